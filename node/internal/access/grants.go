@@ -1,5 +1,6 @@
-// Package access keeps the ways into a node from outside: attach links and tokens, the connections of guests, and offers to
-// devices nearby. It does not know what a guest may do.
+// Package access manages outside access to a node: attach links and tokens (grants), the connections of
+// clients on other machines (guests), and invites for devices on the local network (offers). It does not
+// decide what a guest may do.
 package access
 
 import (
@@ -21,22 +22,22 @@ import (
 // Limits of grants.
 const (
 	maxGrants = 256
-	usedNoted = time.Minute // uses within it are noted as one
+	usedNoted = time.Minute // minimum time between updates of a grant's last use
 )
 
-// Grants are the ways into this node from outside; chat.Grant says what one is.
+// Grants stores the node's attach links and tokens. See [chat.Grant].
 type Grants struct {
 	store    *storage.Store
-	changing sync.Mutex           // held while a grant is written, across its commit
+	changing sync.Mutex           // serializes writes; held across the commit
 	mu       sync.Mutex           // guards open
-	open     map[string]openGrant // by the hash of the secret
+	open     map[string]openGrant // keyed by the hash of the secret
 }
 
-// openGrant is a chat.Grant as the settings keep it.
+// openGrant is a chat.Grant in the form that is stored in the settings.
 type openGrant struct {
 	chat.Grant
 	Hash  string
-	ended context.Context // when it is revoked, or its time is over
+	ended context.Context // done when the grant is revoked or expires
 	end   context.CancelFunc
 }
 
@@ -45,7 +46,7 @@ func hashOf(secret string) string {
 	return hex.EncodeToString(h[:])
 }
 
-// LoadGrants reads them from a store.
+// LoadGrants initializes g with the grants saved in store.
 func (g *Grants) LoadGrants(ctx context.Context, store *storage.Store) error {
 	g.store, g.open = store, make(map[string]openGrant)
 	kept, err := g.store.Settings(ctx, host.SettingGrant)
@@ -118,7 +119,7 @@ func (g *Grants) AddGrant(ctx context.Context, o chat.GrantOptions) (chat.Grant,
 	return one.Grant, secret, nil
 }
 
-// write makes a grant durable. changing is held.
+// write persists a grant. The caller must hold g.changing.
 func (g *Grants) write(ctx context.Context, one openGrant) error {
 	text, err := json.Marshal(one)
 	if err != nil {
@@ -127,7 +128,7 @@ func (g *Grants) write(ctx context.Context, one openGrant) error {
 	return g.store.Put(ctx, host.SettingGrant+one.ID, text)
 }
 
-// remove ends a grant. changing is held.
+// remove deletes a grant and cancels its context. The caller must hold g.changing.
 func (g *Grants) remove(ctx context.Context, one openGrant) error {
 	if err := g.store.Put(ctx, host.SettingGrant+one.ID, nil); err != nil {
 		return err
@@ -139,7 +140,7 @@ func (g *Grants) remove(ctx context.Context, one openGrant) error {
 	return nil
 }
 
-// Grants lists the grants of a kind that are valid now, by the name of their person.
+// Grants lists the unexpired grants of the given kind, sorted by username.
 func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, error) {
 	var valid []chat.Grant
 	for _, one := range g.list(func(one openGrant) bool { return one.Kind == kind && !one.expired() }) {
@@ -149,7 +150,7 @@ func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, e
 	return valid, nil
 }
 
-// RevokeGrant ends a grant, and with it the connections that it opened.
+// RevokeGrant deletes a grant and closes the connections that use it.
 func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
 	g.changing.Lock()
 	defer g.changing.Unlock()
@@ -160,7 +161,8 @@ func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
 	return g.remove(ctx, found[0])
 }
 
-// UseGrant returns the grant that a secret opens.
+// UseGrant returns the valid grant with the given secret and records the use. The returned context is done
+// when the grant is revoked or expires.
 func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) (granted chat.Grant, ended context.Context, err error) {
 	g.mu.Lock()
 	one, ok := g.open[hashOf(secret)]
@@ -169,7 +171,7 @@ func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret strin
 		return granted, nil, chat.Errorf(chat.CodeForbidden, "This link or token is not valid here: it was revoked, its time is over, or it is for another node.").
 			WithHint("Ask the person who runs the node for a new one.")
 	}
-	_ = g.noteUse(ctx, one.Hash) // a full disk keeps nobody out
+	_ = g.noteUse(ctx, one.Hash) // a full disk must not deny access
 	return one.Grant, one.ended, nil
 }
 

@@ -8,22 +8,22 @@ import (
 	"tertulia/chat"
 )
 
-// Limits of the connections of guests, who are clients on other machines.
+// Connection limits for guests, which are clients on other machines.
 const (
 	maxGuestConns = 128
-	MaxGrantConns = 32 // by one grant
+	MaxGrantConns = 32 // per grant
 )
 
-// Guests is the listener on which their connections arrive.
+// Guests is a net.Listener for the connections of clients on other machines.
 type Guests struct {
 	arrived chan net.Conn
 	closed  chan struct{}
 
 	mu   sync.Mutex
-	open map[string]int // connections by the id of the grant
+	open map[string]int // number of connections per grant ID
 }
 
-// NewGuests returns a listener on which nobody has arrived yet.
+// NewGuests returns a listener without connections.
 func NewGuests() *Guests {
 	return &Guests{arrived: make(chan net.Conn, maxGuestConns), closed: make(chan struct{}), open: make(map[string]int)}
 }
@@ -38,7 +38,7 @@ func (g *Guests) Accept() (net.Conn, error) {
 	}
 }
 
-// Close implements net.Listener. It is called once.
+// Close implements net.Listener. It must be called only once.
 func (g *Guests) Close() error {
 	close(g.closed)
 	return nil
@@ -47,7 +47,7 @@ func (g *Guests) Close() error {
 // Addr implements net.Listener.
 func (g *Guests) Addr() net.Addr { return guestAddr{id: "guests"} }
 
-// HasPlace reports whether one more connection by a grant may come.
+// HasPlace reports whether the limits allow another connection for a grant.
 func (g *Guests) HasPlace(grant string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -58,7 +58,8 @@ func (g *Guests) HasPlace(grant string) bool {
 	return all < maxGuestConns && g.open[grant] < MaxGrantConns
 }
 
-// enter hands over a connection. Several may have found the last place.
+// enter queues c for Accept, or closes it if the queue is full. That can happen when several connections pass
+// [Guests.HasPlace] concurrently.
 func (g *Guests) enter(c *guestConn) {
 	g.mu.Lock()
 	g.open[c.guest.ID]++
@@ -104,7 +105,8 @@ func (c *guestConn) Close() error {
 	return c.Conn.Close()
 }
 
-// Serve hands over the connection of a guest, and closes it when the grant has ended.
+// Serve queues a guest's connection for Accept, and closes it when ended, the context of the guest's grant,
+// is done.
 func (g *Guests) Serve(ended context.Context, c net.Conn, who *chat.Guest) {
 	open, left := context.WithCancel(ended)
 	guest := &guestConn{c, who, sync.OnceFunc(func() {

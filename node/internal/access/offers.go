@@ -10,15 +10,14 @@ import (
 	"tertulia/ordering"
 )
 
-// Rooms nearby: a room may be offered to whoever is on the same network. The offer
-// is an invite for that device alone, which this node keeps in memory and honours
-// itself, so asking writes nothing into the room.
+// A room can be offered to devices on the same network. An offer is an invite for a single device. This node
+// keeps it in memory and validates it itself, so requesting an offer writes no entry to the room.
 
 // Limits of offers.
 const (
-	maxOffers  = 256       // invites kept
-	OfferLasts = time.Hour // and how long
-	offerUses  = 4         // admissions by one, as a lost answer needs another try
+	maxOffers  = 256       // outstanding offers
+	OfferLasts = time.Hour // lifetime of an offer
+	offerUses  = 4         // admissions per offer; allows retries after a lost reply
 )
 
 // offer is an invite that was handed to a device nearby.
@@ -26,7 +25,7 @@ type offer struct {
 	to    ordering.DeviceKey
 	link  invite.Link
 	until time.Time
-	uses  int // that are left
+	uses  int // remaining admissions
 }
 
 // Offers are the invites that were handed to devices nearby.
@@ -35,7 +34,8 @@ type Offers struct {
 	made map[ordering.InviteKey]offer
 }
 
-// To completes the link of an invite for a device, or finds the one it has.
+// To returns an invite link for device d. It reuses an offer that has more than half its lifetime left, or
+// else fills in the secret and expiry of l.
 func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 	now := time.Now()
 	f.mu.Lock()
@@ -60,7 +60,7 @@ func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 	return l, nil
 }
 
-// Holds reports whether a key is that of an offer to a device.
+// Holds reports whether key belongs to a valid offer of the room to device d.
 func (f *Offers) Holds(d ordering.DeviceKey, room ordering.RoomID, key ordering.InviteKey) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -68,7 +68,7 @@ func (f *Offers) Holds(d ordering.DeviceKey, room ordering.RoomID, key ordering.
 	return ok && o.to == d && o.link.Room == room && o.uses > 0 && time.Now().Before(o.until)
 }
 
-// Spend counts a use of an offer, if the key is that of one.
+// Spend counts one use of the offer with the given key, if there is such an offer.
 func (f *Offers) Spend(key ordering.InviteKey) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Withdraw ends the offers of a room that were handed out so far.
+// Withdraw revokes all outstanding offers for a room.
 func (f *Offers) Withdraw(room ordering.RoomID) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

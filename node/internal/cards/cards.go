@@ -1,5 +1,6 @@
-// Package cards keeps the cards of a node's rooms up to date with their moves, and checks a move before it is made.
-// The rules are those of package card.
+// Package cards maintains the state of the cards (polls, lists, minutes) in a node's rooms. It replays stored
+// moves, such as votes, validates new moves, and closes cards whose time is up. Package card defines the
+// rules.
 package cards
 
 import (
@@ -20,7 +21,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Keeper has the cards that were asked for lately.
+// Keeper answers queries about cards, caches the recently used ones, and closes cards whose time is up.
 type Keeper struct {
 	host    *host.Host
 	people  *people.People
@@ -30,12 +31,12 @@ type Keeper struct {
 
 	mu     sync.Mutex
 	tables map[ordering.RoomID]*table
-	due    map[ordering.RoomID]bool // rooms where something may have to be closed or posted
-	owing  map[ordering.RoomID]bool // rooms where a close of this node's is not final yet
+	due    map[ordering.RoomID]bool // rooms to check for cards to close and results to post
+	owing  map[ordering.RoomID]bool // rooms that wait for a closing move to become final
 	wake   chan struct{}
 }
 
-// New returns the keeper of some rooms' cards.
+// New returns a [Keeper] for the cards in the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Keeper {
 	return &Keeper{
 		host: h, people: p, rooms: rooms, history: lines, wake: make(chan struct{}, 1),
@@ -84,7 +85,7 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 	return list, err
 }
 
-// Look calls f with the board of a card, which f must not keep.
+// Look calls f with the current state of a card. f must not retain the board.
 func (k *Keeper) Look(ctx context.Context, r *replica.Room, id string, f func(*card.Board) error) error {
 	return k.at(ctx, r, func(t *table) error {
 		b, err := t.board(ctx, id)
@@ -95,7 +96,8 @@ func (k *Keeper) Look(ctx context.Context, r *replica.Room, id string, f func(*c
 	})
 }
 
-// reader returns for whom a call reads. Somebody who has never written has made no move.
+// reader identifies the person on whose behalf cards are read. The key stays zero for a person who has never
+// written, and so has made no move.
 func (k *Keeper) reader(ctx context.Context, r *replica.Room, username string) card.Reader {
 	v := r.View()
 	to := card.Reader{Admin: v.Room.Admin && host.MayKnow(ctx), Person: func(p card.Voter) chat.Person {
@@ -110,7 +112,7 @@ func (k *Keeper) reader(ctx context.Context, r *replica.Room, username string) c
 	return to
 }
 
-// at calls f when it is the caller's turn at the table of a room.
+// at calls f with exclusive access to the room's card cache, which it creates if necessary.
 func (k *Keeper) at(ctx context.Context, r *replica.Room, f func(*table) error) error {
 	k.mu.Lock()
 	t := k.tables[r.ID]

@@ -12,27 +12,31 @@ import (
 	"tertulia/storage"
 )
 
-// What a node does about cards by itself: it closes them when their time is up, and says the result in words once
-// its close is final.
+// This file closes cards automatically when their time is up. Once a closing move written by this node is
+// final, the node posts the result as a message.
 
 const (
-	// standIn is how long an administrator's node leaves a close to the node that wrote the card.
+	// standIn is how long an administrator's node waits for the card's own node to close an overdue card,
+	// before closing the card itself.
 	standIn = 5 * time.Second
-	// longestWait bounds a wait, since timers stand still while a computer sleeps. It is also the pause after a failure.
+	// longestWait caps every timer, because timers pause while a computer sleeps. It is also the retry delay
+	// after a failure.
 	longestWait = 30 * time.Second
 )
 
-// clientClose begins the client id of a timed close. The id of the card follows.
+// clientClose is the prefix of the client ID of an automatic closing move. The card's ID follows it.
 const clientClose = "tertulia/close/"
 
-// Came is told of each commit, on the room's goroutine.
+// Came wakes Run if a commit may have opened or closed a card, or made a closing move final. It is called on
+// the room's goroutine for every commit.
 func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
 	frames := len(w.Opened) > 0 || w.Meta != nil ||
 		slices.ContainsFunc(w.Entries, func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove })
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if frames || k.owing[r.ID] && len(w.Finals) > 0 {
-		k.due[r.ID], k.owing[r.ID] = true, true // until it is known that nothing is owed
+		// Assume that a closing move is pending until Run has checked.
+		k.due[r.ID], k.owing[r.ID] = true, true
 		select {
 		case k.wake <- struct{}{}:
 		default:
@@ -40,7 +44,8 @@ func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// Run looks after the cards of all rooms from when ready is closed, until ctx ends.
+// Run waits for ready to be closed, then closes overdue cards and posts results in all rooms until ctx is
+// done.
 func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	select {
 	case <-ready:
@@ -87,7 +92,8 @@ func (k *Keeper) takeDue(r *replica.Room) bool {
 	return due
 }
 
-// owe notes whether commits of finals concern a room's cards. What came meanwhile is still to be looked at.
+// owe sets whether Run is woken when entries of the room become final. The flag stays set if a commit has
+// meanwhile marked the room for another check.
 func (k *Keeper) owe(r *replica.Room, owes bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -96,7 +102,8 @@ func (k *Keeper) owe(r *replica.Room, owes bool) {
 	}
 }
 
-// tend does what is due in a room, and returns when something will be, or zero.
+// tend closes a room's overdue cards and posts pending results. It returns the time of the next check, or
+// zero if none is needed.
 func (k *Keeper) tend(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) time.Time {
 	if v := r.View(); v == nil || v.Room.State != chat.Joined && v.Meta.State != string(chat.Joining) {
 		k.owe(r, false)
@@ -118,11 +125,11 @@ func (k *Keeper) tend(ctx context.Context, r *replica.Room, send func(context.Co
 	return work.next
 }
 
-// chores is what a node has to do about the cards of one room.
+// chores collects the closing moves and results to send in one room, and the time of the next check.
 type chores struct {
 	drafts []chat.Draft
 	next   time.Time
-	waits  bool // for a close to become final
+	waits  bool // a closing move is not final yet
 }
 
 func (c *chores) at(t time.Time) {
@@ -138,7 +145,7 @@ func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 		id := b.message.ID.String()
 		switch end := b.Close(); {
 		case end != nil && end.Index == 0:
-			work.waits = true // it may yet be void
+			work.waits = true // a tentative close may still turn out invalid
 		case end != nil && b.closer == k.host.Device:
 			if err := k.tellResult(ctx, t, id, end.By, work); err != nil {
 				return err
@@ -159,11 +166,11 @@ func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 // overdue is the state of an open card whose closing time has passed.
 type overdue struct {
 	collection *collection // nil unless this node has begun to close the card
-	mailboxes  []string    // that the close waits for
+	mailboxes  []string    // names of the mailboxes that delay the close
 }
 
-// closeOverdue drafts the close of a card whose time is up, if this node may close it and has collected the moves
-// that others hold. It tells readers whenever the card reads differently.
+// closeOverdue drafts the closing move of an overdue card, if this node may close the card and has fetched
+// its peers' moves. It notifies readers when the card becomes overdue or the awaited mailboxes change.
 func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *chores) (*overdue, error) {
 	id, v := b.message.ID.String(), t.room.View()
 	before, now := t.overdue[id], new(overdue)
@@ -200,7 +207,8 @@ func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *cho
 	return now, nil
 }
 
-// speaker returns under which name the node acts for somebody: theirs if it has their key, and else its own person's.
+// speaker returns the username under which the node writes on behalf of who. That is who's own name if the
+// node has their key, and otherwise the node's default user.
 func (k *Keeper) speaker(ctx context.Context, who card.Voter) string {
 	if own, ok := k.people.ProfileOf(who.Key); ok {
 		return own.Name

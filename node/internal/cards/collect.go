@@ -10,25 +10,30 @@ import (
 	"tertulia/ordering"
 )
 
-// Waits of a collection.
+// Timeouts and poll intervals for fetching moves before a card is closed.
 const (
-	connectGrace  = 10 * time.Second       // for members to connect after a start, a sleep or a loss of the network
-	memberTimeout = 30 * time.Second       // for a connected member to hand over its entries; a mailbox has no timeout
-	missedBy      = 2 * time.Second        // a node that is this late for a closing time was not running at that time
-	fetchPoll     = 100 * time.Millisecond // between two checks while a connected peer still has to answer
-	awayPoll      = time.Second            // between two checks otherwise
+	// connectGrace is the time that members get to connect after this node starts, wakes from sleep or loses
+	// its network.
+	connectGrace = 10 * time.Second
+	// memberTimeout limits the wait for a connected member's entries. Mailboxes have no timeout.
+	memberTimeout = 30 * time.Second
+	// A node that is more than missedBy late for a closing time is assumed not to have been running at that
+	// time.
+	missedBy  = 2 * time.Second
+	fetchPoll = 100 * time.Millisecond // poll interval while a connected peer's reply is expected
+	awayPoll  = time.Second            // poll interval at all other times
 )
 
 // collection fetches the moves that other nodes hold before this node closes a card whose time is up (C7). The close
 // then has those moves in its causal past, so they come before it in the order and count.
 type collection struct {
 	began      time.Time
-	graceUntil time.Time                        // members that are not connected are awaited until then
+	graceUntil time.Time                        // deadline for disconnected members to connect
 	asked      map[ordering.DeviceKey]time.Time // when each peer was first asked
-	collected  map[ordering.DeviceKey]bool      // peers whose entries are all here
+	collected  map[ordering.DeviceKey]bool      // peers whose entries have all been fetched
 }
 
-// newCollection begins the collection for a card that was due at a time. Started is when the node began to run.
+// newCollection starts collecting moves for a card with closing time due. started is the node's start time.
 func newCollection(v *roomview.View, due, started time.Time) *collection {
 	now := time.Now()
 	c := &collection{began: now, graceUntil: started.Add(connectGrace), asked: map[ordering.DeviceKey]time.Time{}, collected: map[ordering.DeviceKey]bool{}}
@@ -38,8 +43,8 @@ func newCollection(v *roomview.View, due, started time.Time) *collection {
 	return c
 }
 
-// advance asks the connected peers for their entries. It returns when to call it again, or zero if the card may be
-// closed. Offline says that this computer has no network.
+// advance asks the connected peers for their entries. It returns when to call it again, or zero if the card
+// may be closed. offline is true if this computer has no network.
 func (c *collection) advance(ctx context.Context, r *replica.Room, offline bool) (again time.Time, err error) {
 	v, now := r.View(), time.Now()
 	var pending []ordering.DeviceKey

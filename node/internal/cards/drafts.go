@@ -16,7 +16,8 @@ import (
 	"tertulia/storage"
 )
 
-// Opening returns the move that opens a card in a room now, for a person who may not have written there yet.
+// Opening validates spec and returns the move that opens the card. The author, by, need not have written in
+// the room before.
 func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
 	o := card.OpeningOf(spec)
 	switch {
@@ -63,7 +64,8 @@ func (t *table) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	return err
 }
 
-// Move returns what a person signs to make a move on a card, or says why it would have no effect.
+// Move returns the move that d describes, ready for signing, or an error that explains why the move would
+// have no effect.
 func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
 	m = card.MoveOf(d.Move)
 	if m.Do == chat.DoSign {
@@ -97,7 +99,7 @@ func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *ch
 	return m, err
 }
 
-// everybody returns the people of a room by name, without programs.
+// everybody returns the people in a room, including author and excluding bots, sorted by name.
 func everybody(v *roomview.View, author card.Voter) (all []card.Voter) {
 	found := v.Writers(func(_ ordering.DeviceKey, a storage.Author) bool {
 		return a.Marks&(storage.AuthorProgram|storage.AuthorHuman) != storage.AuthorProgram

@@ -11,7 +11,7 @@ import (
 	"tertulia/storage"
 )
 
-// Minutes writes what a card of chat.CardMinutes stands for.
+// Minutes writes the document of a chat.CardMinutes card to w.
 func (k *Keeper) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
 	r, err := k.rooms.Find(ctx, room)
 	if err != nil {
@@ -20,7 +20,8 @@ func (k *Keeper) Minutes(ctx context.Context, room, id string, form chat.Minutes
 	return k.clerk(r).Write(ctx, id, form, w)
 }
 
-// signature returns the move that signs minutes, if this node's history says the same. It works that out once.
+// signature returns the move that signs a minutes card, after checking that the minutes match the local
+// history. A successful check is cached.
 func (k *Keeper) signature(ctx context.Context, r *replica.Room, id string) (m card.Move, err error) {
 	var of *board
 	agreed := false

@@ -18,7 +18,8 @@ func isOfficial(ctx context.Context, r *replica.Room, message *storage.Row) (boo
 	return office && isAtHome(r, message), err
 }
 
-// isAtHome reports whether the author of a message is one of its device's own people. An archive does not record that.
+// isAtHome reports whether a message's author is a local user of the device that wrote it, not a guest or
+// phone user. Archives do not record this, so it is always true for them.
 func isAtHome(r *replica.Room, message *storage.Row) bool {
 	a, _ := r.View().AuthorAt(message.ID.Origin.Device, message.ClientKey)
 	return a.Marks&storage.AuthorAtHome != 0 || r.IsArchive()

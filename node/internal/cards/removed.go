@@ -14,19 +14,20 @@ import (
 	"tertulia/storage"
 )
 
-// Usher takes people who were removed from a room, or left it, off its open lists of speakers. The rules of a card
-// know nothing of membership and cannot change, so the usher makes the ordinary move by which a chair lowers a hand.
-// Every node that chairs a list does so. Earlier versions and minutes then have the same list.
+// Usher takes people who left a room, or were removed, off its open speaker lists. The card rules ignore
+// membership and cannot be changed, so every node that chairs a list sends the ordinary move that lowers a
+// hand. Older versions and minutes therefore show the same list.
 type Usher struct {
 	keeper *Keeper
-	due    sync.Map      // has the id of each room that somebody may have left
+	due    sync.Map      // set of IDs of rooms that somebody may have left
 	wake   chan struct{} // signals that due has grown
 }
 
-// NewUsher returns an usher for the rooms of a keeper.
+// NewUsher returns a new [Usher] for the rooms of k.
 func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: make(chan struct{}, 1)} }
 
-// Came is called for each commit, on the room's goroutine.
+// Came wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
+// for every commit.
 func (u *Usher) Came(r *replica.Room, w *storage.Write) {
 	if !slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
 		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
@@ -40,8 +41,8 @@ func (u *Usher) Came(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// Run lowers hands from when ready is closed until ctx ends. It first checks all rooms, in case the node stopped
-// between a removal and its move.
+// Run waits for ready to be closed, then takes departed people off speaker lists until ctx is done. It first
+// checks all rooms, in case the node stopped between a removal and the corresponding move.
 func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	select {
 	case <-ready:
@@ -64,8 +65,8 @@ func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(contex
 	return nil
 }
 
-// LowerHands takes former people off the lists that this node chairs. The devices in leaving count as gone already:
-// a node calls it before it leaves a room, because no other chair may remain to do so afterwards.
+// LowerHands takes departed people off the speaker lists that this node chairs. The devices in leaving count
+// as departed already: a node calls LowerHands before it leaves a room, because no other chair may remain.
 func (u *Usher) LowerHands(ctx context.Context, r *replica.Room, leaving []ordering.DeviceKey, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	var lists []*board
 	err := u.keeper.at(ctx, r, func(t *table) error {

@@ -10,7 +10,8 @@ import (
 	"tertulia/node/internal/replica"
 )
 
-// Count returns a card for the message that posts its result. The card is the same for every reader.
+// Count returns the tallied card to display in the message that announces its result. The card is the same
+// for every reader.
 func (k *Keeper) Count(ctx context.Context, r *replica.Room, id string) (c chat.Card, err error) {
 	v := r.View()
 	reader := card.Reader{Person: func(p card.Voter) chat.Person { return v.PersonOf(p.Key, naming.Shown(p.Name, "?")) }}
@@ -22,11 +23,13 @@ func (k *Keeper) Count(ctx context.Context, r *replica.Room, id string) (c chat.
 		return err
 	})
 	c.Barred = false
-	c.Items = c.Items[:min(len(c.Items), chat.MaxOptions+1)] // enough for card.Result to show that a list goes on
+	// Keep one extra item, so that card.Result can show that the list is truncated.
+	c.Items = c.Items[:min(len(c.Items), chat.MaxOptions+1)]
 	return c, err
 }
 
-// tellResult drafts the result of a card whose close is final, unless this node has told it.
+// tellResult drafts the result message of a card whose close is final, unless this node has already posted
+// it.
 func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer card.Voter, work *chores) error {
 	name := k.speaker(ctx, closer)
 	if key, ok := k.people.UsedKey(ctx, name); ok {

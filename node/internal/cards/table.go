@@ -14,10 +14,10 @@ import (
 	"tertulia/storage"
 )
 
-// maxBoards is how many cards of a room are in memory: all that one query may name.
+// maxBoards limits the cached cards per room. It is the most that a single query can ask for.
 const maxBoards = 3 * chat.MaxCards
 
-// table has the cards of one room. Whoever has its turn owns it.
+// table caches the cards of one room. The channel turn acts as its mutex.
 type table struct {
 	room    *replica.Room
 	store   *storage.Store
@@ -25,26 +25,27 @@ type table struct {
 	turn    chan struct{}
 
 	boards map[string]*board
-	frames []*board // the newest cards, oldest first, with no moves but those that open and close them
-	framed uint64   // the edition of frames
+	// frames caches the newest cards, oldest first, with only their opening and closing moves applied.
+	frames []*board
+	framed uint64 // the edition at which frames was loaded
 
-	overdue map[string]*overdue // by the id of the card
+	overdue map[string]*overdue // keyed by card ID
 }
 
-// board is a card, and how far it was read.
+// board is the cached state of a card, with the position up to which its moves were replayed.
 type board struct {
 	*card.Board
 	message storage.Row
-	gone    bool   // its message was deleted or forgotten
-	settled []byte // the place of its last final move
+	gone    bool   // the card's message was deleted or forgotten
+	settled []byte // position of the last final move that was applied
 	edition uint64
-	agreed  bool               // it is minutes, and this node has worked out the same
-	closer  ordering.DeviceKey // that wrote its close
+	agreed  bool               // for minutes: they match the local history
+	closer  ordering.DeviceKey // the device that wrote the closing move
 
-	office, officeKnown bool // see noteOffice
+	office, officeKnown bool // see [board.noteOffice]
 }
 
-// edition changes whenever a card may read otherwise. It is never 0.
+// edition returns a version number that changes whenever cached cards may be stale. It is never 0.
 func (t *table) edition() uint64 {
 	e := 2*t.store.Edition() + 1
 	if t.isWhole() {
@@ -53,10 +54,11 @@ func (t *table) edition() uint64 {
 	return e
 }
 
-// isWhole reports whether the room has every line before its last final one.
+// isWhole reports whether the local history has no gaps before its last final line. It may have gaps while
+// the room is being joined.
 func (t *table) isWhole() bool { return t.room.View().Meta.State != string(chat.Joining) }
 
-// board returns a card with all its moves. It reads only those behind the last final one that it has.
+// board returns a card with all its moves applied. It loads only the moves after the last cached final move.
 func (t *table) board(ctx context.Context, id string) (*board, error) {
 	b, edition := t.boards[id], t.edition()
 	if b == nil || b.edition != edition {
@@ -81,8 +83,8 @@ func (t *table) board(ctx context.Context, id string) (*board, error) {
 	return b, b.noteOffice(ctx, t.room)
 }
 
-// isGone reports whether a message is not a card, or no longer one. A posted result is ruled out first, because reading
-// it would wait for the turn at this table.
+// isGone reports whether a message is not, or is no longer, a card. A posted result is ruled out first,
+// because rendering it would deadlock on the lock of t.
 func (t *table) isGone(ctx context.Context, row *storage.Row) bool {
 	return row.Hidden || entrytext.IsResult(row) || t.history.MessageOf(ctx, t.room, *row).Card == ""
 }
@@ -98,7 +100,8 @@ func (t *table) add(id string, row *storage.Row) *board {
 	return t.boards[id]
 }
 
-// read plays the moves that are not settled. Behind a move that waits for its key, nothing is.
+// read replays the moves after b.settled. Moves that follow one that cannot be decrypted yet are applied as
+// tentative.
 func (t *table) read(ctx context.Context, b *board) error {
 	final := t.isWhole()
 	rows, err := t.store.Moves(ctx, t.room.ID, b.message.ID, b.settled)
@@ -123,7 +126,7 @@ func (t *table) read(ctx context.Context, b *board) error {
 	return nil
 }
 
-// play makes a stored move. One without effect is no error.
+// play applies a stored move to b. A move that has no effect is not an error.
 func (t *table) play(ctx context.Context, b *board, row *storage.Row, final bool) (err error) {
 	m := card.Played{
 		Move: card.Decode(row.Line.Text), By: card.Voter{Key: row.ClientKey, Name: row.Line.Sender}, Time: entrytext.WrittenAt(row.WallMS),
@@ -143,7 +146,8 @@ func (t *table) play(ctx context.Context, b *board, row *storage.Row, final bool
 	return nil
 }
 
-// ByAdministrator returns the card.Played.Admin of a move. An archive has no graph, and takes each move's word.
+// ByAdministrator reports whether a move's device was an administrator when it wrote the move, for
+// card.Played.Admin. An archive has no graph to check, so there the result is always true.
 func ByAdministrator(ctx context.Context, r *replica.Room, move *storage.Row) (bool, error) {
 	if r.IsArchive() {
 		return true, nil
@@ -152,7 +156,8 @@ func ByAdministrator(ctx context.Context, r *replica.Room, move *storage.Row) (b
 	return replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().HadOffice(ref) })
 }
 
-// listed returns the newest cards, of which it only tells whether they are open.
+// listed returns the newest cards with only their opening and closing moves applied, which is enough to tell
+// whether they are open.
 func (t *table) listed(ctx context.Context) ([]*board, error) {
 	edition := t.edition()
 	if t.framed == edition {

@@ -18,10 +18,11 @@ import (
 	"tertulia/ordering"
 )
 
-// clientOpening begins the client id of the move that opens a card. A hash of the message's client id follows.
+// clientOpening is the prefix of the client ID of the move that opens a card. A hash of the message's client
+// ID follows it.
 const clientOpening = "tertulia/open/"
 
-// player is who opens a card or makes a move.
+// player is the person who opens a card or makes a move, with their signing key.
 type player struct {
 	card.Voter
 	key ed25519.PrivateKey
@@ -53,7 +54,7 @@ func (s *Sender) sendOfCard(ctx context.Context, r *replica.Room, d chat.Draft) 
 	return s.move(ctx, r, by, d)
 }
 
-// open says a card in words, and makes the move that opens it in the same commit.
+// open posts a message that describes a card as text and, in the same commit, the move that opens the card.
 func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Draft) (chat.Sent, error) {
 	sum := sha256.Sum256([]byte(d.ClientID))
 	id := clientOpening + hex.EncodeToString(sum[:16])
@@ -66,7 +67,7 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		if opening, err = s.cards.Opening(ctx, r, by.Voter, d.Card); err != nil {
 			return chat.Sent{}, err
 		}
-	} else if earlier.Line.Empty() { // deleted since
+	} else if earlier.Line.Empty() { // the card has since been deleted
 		return chat.Sent{ID: earlier.Line.ReplyTo.String(), ClientID: d.ClientID, Duplicate: true}, nil
 	}
 	d.Card, d.Text = nil, opening.Card.Text()
@@ -76,13 +77,14 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	}
 	m.Then = func(words ordering.EntryID) *replica.Saying {
 		move := r.Person(by.key, ordering.LineMove, id, ordering.Payload{Name: by.Name, ReplyTo: &words, Text: opening.Encode()})
-		move.Reply = func(ordering.Ref, bool, error) {} // the outcome of the words is that of both
+		move.Reply = func(ordering.Ref, bool, error) {} // the text message reports the outcome of both entries
 		return move
 	}
 	return sendOne(ctx, r, m)
 }
 
-// move makes a move that has an effect as far as this node knows. A repeat is answered as such, also behind the close.
+// move posts a move if it is valid in the card's local state. A resent move is reported as a duplicate, even
+// after the card has closed.
 func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Draft) (chat.Sent, error) {
 	of, err := s.history.Row(ctx, r, strings.TrimSpace(d.ReplyTo))
 	if err != nil {
@@ -92,12 +94,12 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 	m := card.MoveOf(d.Move)
 	switch {
 	case err != nil:
-	case repeat && earlier.Line.Empty() && earlier.Kind == ordering.LineMove: // erased with its card
+	case repeat && earlier.Line.Empty() && earlier.Kind == ordering.LineMove: // the earlier move was erased with its card
 		return chat.Sent{ID: earlier.ID.String(), ClientID: d.ClientID, Duplicate: true, Index: earlier.Index}, nil
 	case repeat:
 		was := card.Decode(earlier.Line.Text)
 		if m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name); m.Do == chat.DoSign {
-			m = was // the node has filled it in
+			m = was // the node, not the draft, supplied the move's content
 		}
 	default:
 		m, err = s.cards.Move(ctx, r, by.Voter, &d)

@@ -11,8 +11,9 @@ import (
 	"tertulia/storage"
 )
 
-// mayChange returns the kind of the entry by which a person changes a message, which may be nil. An administrator
-// deletes what others wrote by a decision.
+// mayChange checks that a person may apply d (an edit, deletion, reaction or pin) to the message of, and
+// returns the kind of entry to write. A nil message is an error. An administrator's deletion of another
+// person's message is written as a decision entry.
 func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, of *storage.Row, by ordering.PersonKey) (ordering.Kind, error) {
 	if of == nil {
 		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
@@ -43,7 +44,8 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 	return entrytext.ChangeKinds[d.Kind], nil
 }
 
-// handedIn reports whether a person is known to have used a client id. The room answers such a draft as a repeat.
+// handedIn reports whether a person has already used a client ID. The room reports a draft with such an ID as
+// a duplicate.
 func (s *Sender) handedIn(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string) bool {
 	_, found, _ := s.host.Store.Client(ctx, r.ID, by, id)
 	return found

@@ -1,4 +1,5 @@
-// Package compose checks the drafts of people, and has their rooms say them. It does not know how entries are ordered or stored.
+// Package compose validates message drafts and submits them to their rooms. It does not deal with how entries
+// are ordered or stored.
 package compose
 
 import (
@@ -23,7 +24,7 @@ import (
 	"tertulia/storage"
 )
 
-// Sender checks drafts, and has their rooms say them.
+// Sender validates drafts and submits them to their rooms.
 type Sender struct {
 	host      *host.Host
 	people    *people.People
@@ -34,12 +35,13 @@ type Sender struct {
 	successor func(room string) string
 }
 
-// New returns a sender to some rooms. successor returns the id of the room that has taken the place of one, or the same id.
+// New returns a Sender for the given rooms. successor maps a room ID to the ID of the room that replaced it,
+// or to itself if there is none.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, keeper *cards.Keeper, successor func(room string) string) *Sender {
 	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, cards: keeper, successor: successor}
 }
 
-// sendBatch takes some messages, at least one, which are said at once.
+// sendBatch submits a non-empty batch of drafts together and returns their outcomes.
 func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	outcomes := make([]chat.Outcome, len(drafts))
 	r, err := s.rooms.FindToWrite(ctx, s.successor(drafts[0].Room))
@@ -126,10 +128,10 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	return m, nil
 }
 
-// firstUpload returns the file that was sent under a client id, if f repeats it, and else f. The
-// room knows a repeated message by its hash, which covers the file's key.
+// firstUpload returns the file already sent under a client ID if f is a repeated upload of it, and otherwise
+// f. The original is needed because the room detects duplicates by a hash that covers the file's key.
 func (s *Sender) firstUpload(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string, f *ordering.File) (*ordering.File, error) {
-	row, _, _ := s.host.Store.Client(ctx, r.ID, by, id) // the room reads it again, and tells an error
+	row, _, _ := s.host.Store.Client(ctx, r.ID, by, id) // the room repeats this lookup and reports any error
 	same, err := s.cache.Repeats(f, row.Line.File)
 	if same {
 		return row.Line.File, nil
@@ -169,7 +171,8 @@ func checkDraft(d *chat.Draft) error {
 	return nil
 }
 
-// sendAll fills in what became of each draft. Its error is that of all others.
+// sendAll sends drafts and fills in their outcomes. The returned error applies to every draft whose outcome
+// is still empty.
 func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Draft, outcomes []chat.Outcome) error {
 	began := time.Now()
 	messages := make([]replica.Message, 0, len(drafts))
@@ -190,7 +193,7 @@ func (s *Sender) sendAll(ctx context.Context, r *replica.Room, drafts []chat.Dra
 	return r.Send(ctx, began, messages)
 }
 
-// SendAll takes messages for one room, in their order, and tells what became of each.
+// SendAll sends drafts to one room, in order, and returns the outcome of each.
 func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	outcomes := make([]chat.Outcome, 0, len(drafts))
 	for len(drafts) > 0 {
@@ -209,8 +212,8 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	return outcomes
 }
 
-// together returns how many drafts may be said together. A deletion has to find the corrections before it on the disk,
-// and a move the moves before it.
+// together returns how many leading drafts can be sent as one batch. A deletion needs earlier edits to be on
+// disk first, and a card move needs earlier moves.
 func together(drafts []chat.Draft) int {
 	edited := false
 	for i := range drafts {

@@ -10,7 +10,8 @@ import (
 	"tertulia/ordering"
 )
 
-// forward makes p repeat a message as it reads now. Both name the same file, so its bytes are kept once.
+// forward copies the current content of a message into p. The copy refers to the same file, so the file is
+// stored only once.
 func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payload) error {
 	r, err := s.rooms.Find(ctx, from.Room)
 	if err != nil {
@@ -32,12 +33,13 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 		return chat.Errorf(chat.CodeNotFound, "The message has nothing to forward.")
 	case len(p.Text)+len(p.From) > chat.MaxTextBytes:
 		return chat.Errorf(chat.CodeInvalid, "The message is too long to be forwarded.").WithHint("Copy it, and send it in parts.")
-	case m.File != nil && m.File.State != chat.FileHere: // the other room can only get it from here
+	case m.File != nil && m.File.State != chat.FileHere: // the target room can fetch the file only from this node
 		s.cache.Fetch(r, row.ID.Origin.Device, row.Line.File)
 		return chat.Errorf(chat.CodeNotFound, "%s is not on this computer yet.", m.File.Name).WithHint("It is being fetched. Forward it when it is here.")
 	case m.File != nil:
 		p.File = new(*s.history.FileOf(ctx, r, &row))
-		filecache.SetAlbum(p.File, m.Album) // the copies share a new album, which does not join the original
+		// Forwarded pictures form a new album, separate from the original.
+		filecache.SetAlbum(p.File, m.Album)
 	}
 	return nil
 }

@@ -1,5 +1,6 @@
-// Package devices links the devices of one person, and keeps their rooms and choices alike. It changes the node only through the
-// calls that it is given.
+// Package devices links the devices of one person and synchronizes their rooms and settings ("choices"). The
+// shared state is the device book, a set of timestamped facts that devices exchange and merge. The package
+// applies changes to the node only through the interface passed to New.
 package devices
 
 import (
@@ -27,11 +28,12 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// One person on several devices. All have the person's key, and each is a member of its own in the
-// person's rooms. This file links and removes them, sync.go keeps them alike, letters.go does
-// so through a mailbox, rooms.go has what rooms see of them, and leaving.go follows the person out of a room.
+// All of a person's devices hold the person's key, and each is a separate member of the person's rooms. This
+// file links and removes devices. sync.go synchronizes them directly and letters.go through a mailbox.
+// rooms.go expels removed devices from rooms, and leaving.go leaves rooms that the person left on another
+// device.
 
-// Devices are those of this node's person.
+// Devices manages the linked devices of this node's user.
 type Devices struct {
 	*people.Linked
 	host   *host.Host
@@ -39,15 +41,15 @@ type Devices struct {
 	rooms  *registry.Registry
 	node   node
 
-	news chan struct{} // one place: the book is not empty any more
+	news chan struct{} // buffered; wakes Run once the device book is not empty
 
 	expelling sync.Mutex // held while removals are written, so that each is written once
 
-	Mu   sync.Mutex // held while the book changes, across its commit; guards code
+	Mu   sync.Mutex // guards Code and edits of the book; held across the commit
 	Code linkCode
 }
 
-// node does here what the person has chosen on another device.
+// node applies locally the settings that the person changed on another device.
 type node interface {
 	SetUsername(ctx context.Context, name string) error
 	JoinRoom(ctx context.Context, link string) (chat.Room, error)
@@ -55,25 +57,26 @@ type node interface {
 	SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error
 	MarkVerified(ctx context.Context, key ordering.PersonKey, verified bool) error
 	Block(ctx context.Context, p ordering.PersonKey, name string) error
-	// MailboxFacts returns the person's mailboxes as the book has them.
+	// MailboxFacts returns the person's mailboxes, encoded as values for the device book.
 	MailboxFacts() map[ordering.DeviceKey]string
-	// MailboxSecret reports whether a device is a mailbox in use here. One of the person's own has the secret of a link.
+	// MailboxSecret reports whether this node uses device d as a mailbox. For the person's own mailboxes it
+	// also returns the secret of the mailbox link.
 	MailboxSecret(d ordering.DeviceKey) (secret string, used bool)
 	FollowMailbox(ctx context.Context, d ordering.DeviceKey, fact string) error
-	// MembersChanged says that other devices are linked.
+	// MembersChanged is called when the set of linked devices changes.
 	MembersChanged()
 }
 
-// New returns the devices of a node's person. They are to run.
+// New returns the device manager of a node. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, node node) *Devices {
 	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, news: make(chan struct{}, 1)}
 }
 
-// linkCode is the code that was made last.
+// linkCode is the most recently issued code for linking a device.
 type linkCode struct {
 	secret  string
 	Expires time.Time
-	usedBy  ordering.DeviceKey // it may ask again, since an answer can get lost
+	usedBy  ordering.DeviceKey // this device may reuse the code, in case the reply was lost
 }
 
 // Removed reports whether the person has removed this device, and it has joined nothing since.
@@ -95,7 +98,8 @@ func (ds *Devices) unlinkedFrom() (rooms int) {
 	return rooms
 }
 
-// Edit changes the book, and keeps it. A device that was removed forgets it.
+// Edit applies change to the device book and persists the result. If this device is no longer listed, the
+// book is cleared.
 func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now time.Time)) error {
 	ds.Mu.Lock()
 	defer ds.Mu.Unlock()
@@ -124,7 +128,7 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	return nil
 }
 
-// Devices lists the devices of this node's person, the first one first.
+// Devices lists the devices of this node's user, oldest first.
 func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 	if ds.Removed() {
 		return nil, replica.ErrUnlinked
@@ -141,7 +145,7 @@ func (ds *Devices) Devices(context.Context) ([]chat.Device, error) {
 	return list, nil
 }
 
-// LinkCode returns a code by which one new device becomes the person's, for chat.LinkCodeLife.
+// LinkCode returns a code that links one new device to the person. It is valid for chat.LinkCodeLife.
 func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error) {
 	if ds.Removed() {
 		return "", replica.ErrUnlinked
@@ -173,10 +177,11 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	return code.String(), nil
 }
 
-// welcome links a device that has the code, and that lets this one remove it again.
+// welcome handles a link request. Device d must present the current code and its consent to being removed
+// later by this device.
 func (ds *Devices) welcome(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) wire.DevicesReply {
 	self, welcome := ds.host.Device, false
-	own, _ := ds.people.Profile() // there is one where there is a code
+	own, _ := ds.people.Profile() // a profile always exists if a code was issued
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		c := &ds.Code
 		if subtle.ConstantTimeCompare([]byte(req.Secret), []byte(c.secret)) != 1 || now.After(c.Expires) {
@@ -204,7 +209,7 @@ func (ds *Devices) welcome(ctx context.Context, d ordering.DeviceKey, req wire.D
 	return wire.DevicesReply{Person: [32]byte(own.Key.Seed()), Facts: ds.Book().Facts()}
 }
 
-// LinkDevice makes this device one of the person who made a link code.
+// LinkDevice links this device to the person who issued code.
 func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
@@ -232,7 +237,7 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	})
 }
 
-// present shows a code to the device that made it.
+// present sends a link request to the device that issued code.
 func (ds *Devices) present(ctx context.Context, code invite.Device) (wire.DevicesReply, error) {
 	own := devicebook.Book{}
 	own.Link(ds.host.Device, ds.host.NodeID, time.Now())

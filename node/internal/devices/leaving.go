@@ -20,11 +20,11 @@ import (
 // writes one such line for each of its authors, and then its Leave.
 const maxFarewells = 40
 
-// noteFarewells adds to the book that the person has left a room, where the room's history says so. This device then
-// leaves, too, even if it never meets the device on which the person left.
+// noteFarewells records in the device book which rooms the person has left, according to the rooms'
+// histories. This device then leaves too, even if it never connects to the device on which the person left.
 //
-// The fact gets the time of the line and not the present time. Otherwise it would override a later return of the
-// person, and take the other devices out of the room again.
+// The fact is stamped with the time of the "left" line, not the current time. Otherwise it would override a
+// later rejoin and take the other devices out of the room again.
 func (ds *Devices) noteFarewells(ctx context.Context) (errs error) {
 	for _, r := range ds.rooms.All() {
 		line, err := ds.farewellIn(ctx, r)
@@ -72,11 +72,13 @@ func (ds *Devices) farewellIn(ctx context.Context, r *replica.Room) (newest *sto
 	return newest, nil
 }
 
-// ownChains is what a room's graph has of the person's devices.
+// ownChains summarizes the entries of the person's devices in a room's graph.
 type ownChains struct {
-	ended      []ordering.EntryID // the last entries of the devices that are no members any more
-	admissions []ordering.Ref     // of the devices that are members
-	incomplete bool               // a connected peer has further entries of such a device, which may say that the person returned
+	ended      []ordering.EntryID // last entries of the devices that are no longer members
+	admissions []ordering.Ref     // entries that admitted the devices that are still members
+	// incomplete is set if a connected peer has more entries by the person's other devices. They may show
+	// that the person rejoined.
+	incomplete bool
 }
 
 func ownChainsOf(c *core.Core, self ordering.DeviceKey, isOwn func(ordering.DeviceKey) bool) (state ownChains) {

@@ -20,27 +20,30 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// letter is what a device would tell another one, left at a mailbox while that one is away (M12).
+// letter is a sync message for a linked device that is offline. It is stored at a mailbox (M12).
 type letter struct {
 	To      [32]byte
 	Facts   []wire.Fact
-	Invites []string // to the person's groups
+	Invites []string // invite links to the person's groups
 }
 
-// route leads to another device through a mailbox.
+// route identifies a linked device and a mailbox through which to reach it.
 type route struct{ mailbox, device ordering.DeviceKey }
 
-// post is how a route stands in one session of its mailbox.
+// post is the sync state of a route during one connection to its mailbox.
 type post struct {
 	session uint64
 	read    bool
 	told    devicebook.Book
-	mailed  []ordering.RoomID // the groups that had a mailbox, which their invites name
-	pause   time.Duration     // until again; 0: nothing has failed
-	again   time.Time
+	// mailed lists the groups that had a mailbox when the last letter was sent. Invites include the
+	// mailboxes, so a change requires a new letter.
+	mailed []ordering.RoomID
+	pause  time.Duration // current retry backoff; 0 if nothing has failed
+	again  time.Time
 }
 
-// postAll reads and leaves the letters that are due. It returns the waits until what has failed is tried again.
+// postAll exchanges letters with linked devices through the connected mailboxes. It returns the time until
+// the next retry for each failed route.
 func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []time.Duration) {
 	for box, peer := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		secret, used := ds.node.MailboxSecret(box)
@@ -70,7 +73,8 @@ func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []t
 	return waits
 }
 
-// post reads the other device's letter once, and leaves one if there is news. That needs the secret of a link.
+// post fetches the other device's letter once per connection. If that device is offline and something has
+// changed, post also uploads a letter, which requires the secret of the mailbox link.
 func (ds *Devices) post(ctx context.Context, at route, secret string, p *post) (errs error) {
 	if !p.read {
 		errs = ds.read(ctx, at)
@@ -87,7 +91,8 @@ func (ds *Devices) post(ctx context.Context, at route, secret string, p *post) (
 	return errors.Join(errs, err)
 }
 
-// groups returns those of the person. A mailbox shows private rooms by itself (M11).
+// groups returns the person's group rooms. Private rooms are omitted because a mailbox announces them itself
+// (M11).
 func (ds *Devices) groups() []*replica.Room {
 	return slices.DeleteFunc(slices.Clone(ds.rooms.All()), func(r *replica.Room) bool { return !r.View().Inside() || r.View().Private() || ds.LeftElsewhere(r.ID) })
 }
@@ -105,7 +110,7 @@ func (ds *Devices) write(ctx context.Context, at route, secret string, b deviceb
 	l := letter{To: at.device, Facts: b.Facts()}
 	_, removable := b.Consent(at.device, ds.host.Device)
 	for _, r := range ds.groups() {
-		if !removable || r.View().Former(at.device) { // one that has gone comes back only by asking
+		if !removable || r.View().Former(at.device) { // a former member rejoins only at its own request
 			continue
 		}
 		link, err := invites.Of(r).BringIn(ctx, at.device, naming.Shown(b.NameOf(at.device), "?"))

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-// expelRemoved takes the devices that the person has removed out of all rooms, also if they come back.
+// expelRemoved expels the devices that the person has unlinked from all rooms, even if they have rejoined.
 func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 	ds.expelling.Lock()
 	defer ds.expelling.Unlock()
@@ -26,8 +26,8 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 	return errs
 }
 
-// recoverStranded goes on without such voters (P11) once all members are connected: then none has a final
-// message that would be missed.
+// recoverStranded starts recovery (P11) in rooms that have lost their quorum because voters were removed. It
+// waits until all members are connected, so that no member's final messages are missed.
 func (ds *Devices) recoverStranded() {
 	for _, r := range ds.rooms.All() {
 		v := r.View()

@@ -21,12 +21,13 @@ import (
 )
 
 const (
-	syncPause  = 250 * time.Millisecond // between two looks at what has changed
-	syncAgain  = time.Second            // before a device is asked again; doubles
+	syncPause  = 250 * time.Millisecond // minimum interval between checks for changes
+	syncAgain  = time.Second            // initial retry delay; doubles on each retry
 	syncRarely = 5 * time.Minute
 )
 
-// Run keeps this device like the others until ctx ends. It costs nothing before one is linked.
+// Run synchronizes this device with the linked devices until ctx is done. It is idle until a device is
+// linked.
 func (ds *Devices) Run(ctx context.Context) {
 	for len(ds.Book()) == 0 {
 		select {
@@ -56,14 +57,15 @@ func (ds *Devices) Run(ctx context.Context) {
 	}
 }
 
-// observe notes how the person's choices stand here. That the person leaves a room, left notes: a device may
-// be out of one for other reasons.
+// observe records the person's current local settings in b. Leaving a room is recorded by [Devices.Left]
+// instead, because a device can be out of a room for other reasons.
 func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	b.Observe(people.ChoiceName, ds.people.Chosen(), now)
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); v.Inside() {
 			b.Observe(people.ChoiceOf(people.ChoiceRoom, r.ID), people.Chosen, now)
-			if s := v.Room.Settings; s.MutedUntil == 0 { // else another device would stay muted while this one is off
+			// Timed mutes are not synchronized. Another device would stay muted while this one is off.
+			if s := v.Room.Settings; s.MutedUntil == 0 {
 				b.Observe(people.ChoiceOf(people.ChoiceNotify, r.ID), string(s.Notify), now)
 			}
 		}
@@ -77,7 +79,7 @@ func (ds *Devices) observe(b devicebook.Book, now time.Time) {
 	observeAll(b, people.ChoiceMailbox, ds.node.MailboxFacts(), now)
 }
 
-// observeAll notes that a choice holds for some people or devices, and for no others.
+// observeAll records a setting's value for each ID in chosen, and clears the setting for all other IDs.
 func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]string, now time.Time) {
 	values := make(map[string]string)
 	for key := range b {
@@ -93,19 +95,19 @@ func observeAll[ID ~[32]byte](b devicebook.Book, kind string, chosen map[ID]stri
 	}
 }
 
-// Left has the other devices leave a room, too.
+// Left records that the person left a room, so that the linked devices leave it too.
 func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now) })
 }
 
-// follow does what the person has chosen on other devices.
+// follow applies the pending setting changes made on other devices.
 func (ds *Devices) follow(ctx context.Context) (errs error) {
 	for key, e := range ds.Book() {
 		if !e.Pending {
 			continue
 		}
 		done, err := ds.apply(ctx, key, e.Value)
-		if done && (err == nil || chat.CodeOf(err) == chat.CodeInvalid) { // else it is tried again
+		if done && (err == nil || chat.CodeOf(err) == chat.CodeInvalid) { // otherwise retry later
 			err = ds.settle(ctx, key, e)
 		}
 		errs = errors.Join(errs, err)
@@ -117,7 +119,8 @@ func (ds *Devices) settle(ctx context.Context, key string, e devicebook.Entry) e
 	return ds.Edit(ctx, func(b devicebook.Book, _ time.Time) { b.Settle(key, e) })
 }
 
-// apply puts a choice in force. It reports false if that has to wait, as for a room or a later version.
+// apply applies one setting locally. It returns false if the setting must stay pending, for example until a
+// room is joined or a newer version understands it.
 func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err error) {
 	kind, about, _ := strings.Cut(key, "/")
 	id, _ := devicebook.ID(about)
@@ -137,7 +140,7 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		s.Notify, s.MutedUntil = chat.Notify(value), 0
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen:
-		return inside, nil // talk asks for an invite
+		return inside, nil // [Devices.talk] requests the invite
 	case kind == people.ChoiceRoom && r != nil && r.View().Meta.State != roomview.StateLeft:
 		return true, ds.node.LeaveRoom(ctx, about)
 	}
@@ -155,17 +158,19 @@ func WantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
 	return rooms
 }
 
-// talk is the last exchange with another device.
+// talk is the state of the last sync with a linked device.
 type talk struct {
 	session uint64
 	told    devicebook.Book
-	out     int           // rooms that had removed this device: the other one confirms that
-	pause   time.Duration // until again; 0: nothing is open
-	again   time.Time
+	// out counts the rooms that had removed this device. A change triggers a sync, so that the peer can
+	// confirm the removal.
+	out   int
+	pause time.Duration // current retry backoff; 0 if no retry is pending
+	again time.Time
 }
 
-// talkAll talks with the connected devices for which there is news. It returns the waits until what is open
-// is asked again.
+// talkAll syncs with each connected linked device if something has changed or a retry is due. It returns the
+// time until each pending retry.
 func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]talk) (waits []time.Duration) {
 	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		if !ds.Has(d) {
@@ -192,7 +197,7 @@ func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 	return waits
 }
 
-// talk exchanges books with a device, and joins the rooms to which it invites.
+// talk exchanges device books with d, and joins the rooms for which d returns invites.
 func (ds *Devices) talk(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
 	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: WantedRooms(told)})
 	switch {
@@ -206,7 +211,7 @@ func (ds *Devices) talk(ctx context.Context, d ordering.DeviceKey, told devicebo
 	return errors.Join(ds.merge(ctx, d, reply.Facts), ds.join(ctx, told, reply.Invites))
 }
 
-// join joins rooms that a book wants.
+// join joins the rooms of the invite links and marks them as applied in the device book.
 func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []string) (errs error) {
 	for _, link := range links {
 		l, err := invite.Parse(link, time.Time{})
@@ -221,7 +226,7 @@ func (ds *Devices) join(ctx context.Context, told devicebook.Book, links []strin
 	return errs
 }
 
-// merge takes what a device tells, unless it was removed meanwhile.
+// merge adds the facts received from a device to the book, unless that device has been unlinked meanwhile.
 func (ds *Devices) merge(ctx context.Context, from ordering.DeviceKey, facts []wire.Fact) error {
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 		if b.NameOf(from) != "" {
@@ -230,7 +235,7 @@ func (ds *Devices) merge(ctx context.Context, from ordering.DeviceKey, facts []w
 	})
 }
 
-// Serve answers another device of the person, or one that wants to be.
+// Serve handles a sync request from a linked device, or a link request from a new device.
 func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) (reply wire.DevicesReply) {
 	switch {
 	case ds.Book().WasRemoved(d):

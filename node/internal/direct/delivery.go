@@ -19,30 +19,31 @@ import (
 	"tertulia/storage"
 )
 
-// How a direct conversation reaches the other person. This node shows its genesis to that person's devices.
-// They ask to join, and are admitted because they are that person's: there is no secret that could be passed on.
-// A mailbox may show the genesis in this node's place, to devices that were admitted in advance.
+// To request a direct conversation, this node sends the room's genesis entry to the other person's devices.
+// They ask to join and are admitted because they belong to that person, so there is no invite secret that
+// could be passed on. A mailbox may deliver the genesis entry on this node's behalf, to devices that were
+// admitted in advance.
 
 // Limits of requests for direct conversations.
 const (
-	maxUnanswered       = 32 // requests that wait for a yes here
-	MaxUnansweredDevice = 2  // of these, from one device
-	maxDirectsDevice    = 16 // conversations that one device has begun with this one, those that were left included
-	spareRooms          = 32 // of maxRooms, which no request takes
+	maxUnanswered       = 32 // incoming requests that the user has not accepted yet
+	MaxUnansweredDevice = 2  // unanswered requests from a single device
+	maxDirectsDevice    = 16 // conversations started by one device, including those since left
+	spareRooms          = 32 // part of registry.MaxRooms that requests may not use
 	refusalLasts        = 7 * host.Day
 
-	deliverAgain   = time.Second // after a connected device did not take a request; doubles
+	deliverAgain   = time.Second // initial retry delay for a request; doubles on each retry
 	deliverSlowest = time.Hour
 )
 
-// delivery is a request on its way to one session of a device.
+// delivery identifies a conversation request being sent over one connection to a device.
 type delivery struct {
 	room    *replica.Room
 	device  ordering.DeviceKey
 	session uint64
 }
 
-// Wake has run look at the rooms again.
+// Wake signals Run to check the rooms again.
 func (ds *Conversations) Wake() {
 	ds.OnWake()
 	select {
@@ -63,7 +64,9 @@ func (ds *Conversations) Run(ctx context.Context) error {
 		var due []delivery
 		for _, r := range ds.rooms.All() {
 			if v := r.View(); v.Pair.Agreed && v.Inside() && !v.Authors.AtHome(v.Origin.Device, v.Pair.Own) {
-				r.PresentSelfSoon() // another device has said yes, or the other person is verified by now
+				// The request counts as accepted: a linked device accepted it, or the other person has been
+				// verified.
+				r.PresentSelfSoon()
 			}
 			if err := ds.Merge(ctx, r); err != nil && ctx.Err() == nil {
 				r.Log.Warn("could not merge two conversations of the same people", "err", err)
@@ -90,7 +93,7 @@ func (ds *Conversations) Run(ctx context.Context) error {
 	}
 }
 
-// Addressees returns the devices that are to get a room as a request.
+// Addressees returns the devices to which the request for conversation r must be sent.
 func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]string {
 	v := r.View()
 	if v.Room.Waiting.Reason != chat.WaitConsent || ds.Between(v.Pair.Own, v.Pair.Other) != r {
@@ -99,7 +102,7 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 	return ds.rooms.HomesOf(v.Pair.Other)
 }
 
-// deliver asks until the device takes the request, or ctx ends.
+// deliver sends a request, retrying with backoff until the device takes it or ctx is done.
 func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	r := e.room
 	genesis, err := r.Founding(ctx)
@@ -120,7 +123,7 @@ func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	}
 }
 
-// Serve takes a request for a direct conversation, or does not say why not.
+// Serve handles an incoming request for a direct conversation. A refusal gives no reason.
 func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wire.DirectRequest) wire.DirectReply {
 	verified, err := ordering.VerifyRun(req.Genesis)
 	if err != nil {
@@ -136,16 +139,17 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
-	if ds.UsesMailbox(d) { // it stands for the device that made the room
+	if ds.UsesMailbox(d) { // the mailbox acts on behalf of the room's creator
 		if _, own := ds.people.KeyOf(g.Pair.From); own && ds.people.Linked.Has(maker) {
 			return wire.DirectReply{Taken: ds.takeOwn(ctx, run, g, l)}
 		}
 		if r := ds.Between(g.Pair.To, g.Pair.From); r != nil && r.ID != l.Room && ds.delivered(r.View()) || ds.people.Linked.LeftElsewhere(l.Room) {
-			return wire.DirectReply{} // the mailbox may not have heard yet that the room was given up
+			return wire.DirectReply{} // the mailbox may still offer an abandoned room
 		}
 		d = maker
 	}
-	wasHome := func(r *replica.Room) bool { return r.View().Authors.AtHome(maker, g.Pair.From) } // it may have been removed since
+	// The creating device may have been removed since.
+	wasHome := func(r *replica.Room) bool { return r.View().Authors.AtHome(maker, g.Pair.From) }
 	if homes[d] == "" || !slices.ContainsFunc(ds.rooms.All(), wasHome) || homes[self] != "" || ds.rooms.HomesOf(g.Pair.To)[self] == "" || ds.people.Blocks.Has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
@@ -153,7 +157,7 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	return wire.DirectReply{Taken: ds.take(ctx, run, g, l)}
 }
 
-// takeOwn begins to join a room that a linked device has made, unless the person has left it.
+// takeOwn starts joining a room that a linked device created, unless the person has left or deleted the room.
 func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
@@ -163,12 +167,13 @@ func (ds *Conversations) takeOwn(ctx context.Context, genesis ordering.Run, g or
 	return !ds.host.HasDeleted(ctx, l.Room) && !ds.people.Linked.LeftElsewhere(l.Room) && ds.join(ctx, genesis, g, l)
 }
 
-// take begins to join the room of a genuine request, unless it is not wanted.
+// take starts joining the room of a verified request. It returns false if the request is refused or exceeds a
+// limit.
 func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	ds.rooms.Entering.Lock()
 	defer ds.rooms.Entering.Unlock()
 	own := ds.Between(g.Pair.To, g.Pair.From)
-	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // both have asked
+	crossed := own != nil && own.View().Room.Waiting.Reason == chat.WaitConsent // each person sent the other a request
 	if crossed && bytes.Compare(own.ID[:], l.Room[:]) < 0 || !crossed && ds.refuses(ctx, g.Pair.From) {
 		return false
 	}
@@ -189,14 +194,15 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 	return ds.join(ctx, genesis, g, l)
 }
 
-// join makes the room of a genesis, which then asks to be admitted. The caller holds the registry's Entering.
+// join creates a local replica from a genesis entry. The replica then requests admission. The caller must
+// hold ds.rooms.Entering.
 func (ds *Conversations) join(ctx context.Context, genesis ordering.Run, g ordering.Genesis, l invite.Link) bool {
 	meta := replica.Unjoined(l, g.Mode)
 	_, err := ds.node.Open(ctx, &storage.Write{Room: l.Room, Meta: &meta, Entries: []storage.Entry{{Entry: genesis.First(), Run: 1, Sig: genesis.Sig}}})
 	return err == nil
 }
 
-// hasPlace reports whether one more request of a device is within the limits.
+// hasPlace reports whether the limits allow another request from device d.
 func (ds *Conversations) hasPlace(d ordering.DeviceKey, trusted bool) bool {
 	var begun, unanswered, ofDevice int
 	for _, r := range ds.rooms.All() {
@@ -218,7 +224,8 @@ func (ds *Conversations) hasPlace(d ordering.DeviceKey, trusted bool) bool {
 	return len(ds.rooms.All()) < registry.MaxRooms-spareRooms && begun < maxDirectsDevice && (trusted || unanswered < maxUnanswered && ofDevice < MaxUnansweredDevice)
 }
 
-// Expects reports whether a device may join a room without an invite: it is one of the person who was asked.
+// Expects reports whether d may join r without an invite, because it belongs to the person to whom the
+// request was sent.
 func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
 	return v.Pair.Kind == chat.Direct && v.Pair.Began && !v.Pair.Blocked && !v.Former(d) &&

@@ -1,5 +1,6 @@
-// Package direct begins conversations of two people, brings their requests to the other side, and merges two that have
-// crossed. Such a conversation is an ordinary room, and this package does not run it.
+// Package direct sets up one-to-one conversations. It delivers the request to the other person, and merges
+// the two rooms that result when both people start a conversation at once. Each conversation is an ordinary
+// room, which this package does not run.
 package direct
 
 import (
@@ -22,10 +23,12 @@ import (
 	"tertulia/storage"
 )
 
-// Conversations finds and begins private rooms, and brings them to the other person (delivery.go).
+// Conversations finds and starts private rooms, and delivers their requests to the other person.
 type Conversations struct {
-	OnWake      func()                        // is called by Wake: a connection, a room's members or a request has changed
-	UsesMailbox func(ordering.DeviceKey) bool // reports whether a device is a mailbox of the person, or of a room here
+	// OnWake is called by Wake, when a connection, a room's members or a request has changed.
+	OnWake func()
+	// UsesMailbox reports whether a device is a mailbox of the user or of a local room.
+	UsesMailbox func(ordering.DeviceKey) bool
 
 	host    *host.Host
 	people  *people.People
@@ -33,18 +36,18 @@ type Conversations struct {
 	history *history.History
 	node    node
 
-	news chan struct{} // one place: there may be something to deliver or to merge
+	news chan struct{} // buffered; wakes Run to deliver requests and merge rooms
 }
 
-// node makes and ends rooms.
+// node is the part of the node that creates, joins and leaves rooms.
 type node interface {
 	JoinUser(ctx context.Context, room, username string) error
 	LeaveRoom(ctx context.Context, ref string) error
-	// open makes a new room durable, and runs it. The caller holds the registry's entering.
+	// Open persists a new room and starts it. The caller must hold the registry's Entering mutex.
 	Open(context.Context, *storage.Write) (chat.Room, error)
 }
 
-// New returns the direct conversations among rooms. They are to run.
+// New returns a Conversations for the given rooms. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, node node) *Conversations {
 	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, news: make(chan struct{}, 1)}
 }
@@ -61,7 +64,8 @@ func (ds *Conversations) Asker(ctx context.Context, username string) (string, er
 	return ds.people.Person(ctx, username)
 }
 
-// Prepare makes sure that a request can reach a person, and that their node knows who asks.
+// Prepare checks that other has a node of their own to receive a request. It then joins username to the room
+// shared with other, so that their node can identify the requester.
 func (ds *Conversations) Prepare(ctx context.Context, username string, other registry.Contact) error {
 	homes := ds.rooms.HomesOf(other.Key)
 	if delete(homes, ds.host.Device); len(homes) == 0 {
@@ -71,8 +75,8 @@ func (ds *Conversations) Prepare(ctx context.Context, username string, other reg
 	return ds.node.JoinUser(ctx, other.Room.ID.String(), username)
 }
 
-// Between returns the room in which two persons talk, or nil. Of several, that is the newest that both have,
-// else the one with the lowest id.
+// Between returns the private room of two people, or nil. If there are several, it prefers the newest that
+// both sides have, and otherwise the one with the lowest ID.
 func (ds *Conversations) Between(own, other ordering.PersonKey) (best *replica.Room) {
 	for _, r := range slices.Backward(ds.rooms.All()) {
 		v := r.View()
@@ -88,7 +92,7 @@ func (ds *Conversations) Between(own, other ordering.PersonKey) (best *replica.R
 	return best
 }
 
-// delivered reports whether a device of the other person has a private room.
+// delivered reports whether the private room has reached a device of the other person.
 func (ds *Conversations) delivered(v *roomview.View) bool {
 	if v.Pair.Kind != chat.Direct {
 		return false
@@ -96,14 +100,16 @@ func (ds *Conversations) delivered(v *roomview.View) bool {
 	if !v.Pair.Began || v.Over() || v.Authors.Joined(v.Pair.Other) {
 		return true
 	}
-	if len(v.Mailboxes) > 0 { // devices are admitted before they have heard of the room
+	// With a mailbox, devices are admitted before they receive the room, so membership proves nothing.
+	if len(v.Mailboxes) > 0 {
 		return false
 	}
 	homes := ds.rooms.HomesOf(v.Pair.Other)
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return homes[m.Device] != "" && !v.Ours(m.Device) })
 }
 
-// Trusts reports whether a person needs no yes: the person here has verified them, or wanted to talk with them before.
+// Trusts reports whether requests from other are accepted automatically: the local user has verified other,
+// or has started or accepted a conversation with them before.
 func (ds *Conversations) Trusts(own, other ordering.PersonKey) bool {
 	return ds.people.IsVerified(context.Background(), other) || slices.ContainsFunc(ds.rooms.All(), func(r *replica.Room) bool {
 		v := r.View()
@@ -111,15 +117,15 @@ func (ds *Conversations) Trusts(own, other ordering.PersonKey) bool {
 	})
 }
 
-// Refuse has the requests of a person ignored for a week.
+// Refuse makes the node ignore requests from p for a week.
 func (ds *Conversations) Refuse(ctx context.Context, p ordering.PersonKey) error {
 	until := time.Now().Add(refusalLasts).UnixMilli()
 	return ds.host.Store.Put(ctx, host.SettingRefused+hex.EncodeToString(p[:]), strconv.AppendInt(nil, until, 10))
 }
 
-// refuses reports whether a person's request was refused of late.
+// refuses reports whether requests from p are currently ignored. See [Conversations.Refuse].
 func (ds *Conversations) refuses(ctx context.Context, p ordering.PersonKey) bool {
 	b, err := ds.host.Store.Get(ctx, host.SettingRefused+hex.EncodeToString(p[:]))
-	until, _ := strconv.ParseInt(string(b), 10, 64) // 0 if there is none
+	until, _ := strconv.ParseInt(string(b), 10, 64) // 0 if p was never refused
 	return err != nil || time.Now().UnixMilli() < until
 }

@@ -12,7 +12,8 @@ import (
 	"tertulia/storage"
 )
 
-// Merge gives up a room if another one has taken its place.
+// Merge checks whether another room of the same two people has replaced r. If so, it copies the messages and
+// settings of r there and abandons r.
 func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 	v := r.View()
 	if !v.Private() || v.Meta.Reason != roomview.ReasonMerging && (v.Room.State != chat.Joined || ds.delivered(v)) {
@@ -25,7 +26,8 @@ func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 	if err := ds.handSettings(ctx, r, to); err != nil {
 		return err
 	}
-	for _, reason := range []string{roomview.ReasonMerging, roomview.ReasonMerged} { // the second round is for what was written during the first
+	// The second round copies messages written during the first.
+	for _, reason := range []string{roomview.ReasonMerging, roomview.ReasonMerged} {
 		if err := ds.SayAllIn(ctx, r, to); err != nil {
 			return err
 		}
@@ -36,7 +38,7 @@ func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 	return nil
 }
 
-// Successor returns the id of the room that has taken the place of the one with the id ref; else ref.
+// Successor returns the ID of the room into which room ref was merged, or ref if it was not merged.
 func (ds *Conversations) Successor(ref string) string {
 	for _, r := range ds.rooms.All() {
 		if v := r.View(); v.Merged() && v.Room.ID == ref {
@@ -48,7 +50,7 @@ func (ds *Conversations) Successor(ref string) string {
 	return ref
 }
 
-// SayAllIn says the messages of r in another room, with what changes them.
+// SayAllIn reposts the messages of r in another room, with their edits, deletions and reactions.
 func (ds *Conversations) SayAllIn(ctx context.Context, r, to *replica.Room) error {
 	copies := make(map[ordering.EntryID]*storage.Row)
 	for after := uint64(0); ; {
@@ -65,7 +67,7 @@ func (ds *Conversations) SayAllIn(ctx context.Context, r, to *replica.Room) erro
 	}
 }
 
-// sayIn says one line in another room, unless it is there or was erased.
+// sayIn reposts one line in another room, unless it is already there or was erased.
 func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
 	e, _, err := ds.host.Store.Entry(ctx, r.ID, row.ID)
 	if err != nil {
@@ -85,7 +87,8 @@ func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *st
 	} else if !e.Kind.Said() {
 		return nil
 	}
-	if e.Kind == ordering.LineDeleted { // a release holds in one room
+	// Releases, the signed permissions to erase a body, are valid in one room only.
+	if e.Kind == ordering.LineDeleted {
 		if p.Releases, err = ds.history.Releases(ctx, to, about, key, ordering.MaxReleases); err != nil {
 			return err
 		}
@@ -95,7 +98,8 @@ func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *st
 	return to.SayAndWait(ctx, s)
 }
 
-// copyTo brings one line to another room, and notes it in copies. The copy of a hidden line is hidden too.
+// copyTo copies one line to another room and records the copy in copies. The copy of a hidden line is hidden
+// too.
 func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
 	failed := ds.sayIn(ctx, r, to, row, copies)
 	if !row.Kind.Said() && failed == nil {
@@ -112,7 +116,7 @@ func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *s
 	return nil
 }
 
-// handSettings gives another room those settings of r that were not chosen there.
+// handSettings copies the settings of r to another room, except those already set there.
 func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) error {
 	old, s := r.View().Room.Settings, to.View().Room.Settings
 	if s.Notify == chat.NotifyAll {
@@ -124,7 +128,8 @@ func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) 
 	return to.SetSettings(ctx, s)
 }
 
-// DropIfReplaced leaves a request whose two people have another room: it was merged into that.
+// DropIfReplaced leaves the requested room r if the same two people have another active room, into which r
+// was merged. It reports whether that is the case.
 func (ds *Conversations) DropIfReplaced(ctx context.Context, r *replica.Room) bool {
 	v := r.View()
 	replaces := func(other *replica.Room) bool {

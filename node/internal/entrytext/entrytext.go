@@ -1,4 +1,5 @@
-// Package entrytext says how an entry reads: its kind, its line and its author. It has no state, and knows no room.
+// Package entrytext converts entries to their displayed form: the kind, the history line and the author. It
+// is stateless and independent of any room.
 package entrytext
 
 import (
@@ -14,43 +15,44 @@ import (
 	"tertulia/storage"
 )
 
-// What rooms see of the devices of one person (docs/protocol.md#devices).
+// For the entries about a person's linked devices, see docs/protocol.md#devices.
 
-// How the client ids of lines about a person's own device begin.
+// Client ID prefixes of lines about a person's linked device.
 const (
-	ClientLinked = ClientJoined + "/device/" // it joined
-	ClientDevice = "tertulia/device/"        // it became an administrator, or was removed
+	ClientLinked = ClientJoined + "/device/" // the device joined
+	ClientDevice = "tertulia/device/"        // the device became an administrator or was removed
 )
 
-// Client ids of what a person does once in a room.
+// Client IDs of events that occur once per person and room.
 const (
 	ClientJoined = "tertulia/joined"
-	ClientCame   = "tertulia/came"  // joined by an attach link, at the device of somebody else
-	ClientPhone  = "tertulia/phone" // joined on a page that the device serves
+	ClientCame   = "tertulia/came"  // joined through an attach link to somebody else's device
+	ClientPhone  = "tertulia/phone" // joined through the device's web page for phones
 	ClientLeft   = "tertulia/left"
 )
 
-// ClientRenamed begins the client id of a change of name by a person with linked devices. Its number in the room follows.
+// ClientRenamed is the client ID prefix of a name change by a person with linked devices. The number of the
+// change within the room follows it.
 const ClientRenamed = "tertulia/renamed/"
 
-// ClientAsked begins the client id of a decision by which a request for a direct conversation follows the choice of
-// mailbox that the other person has announced.
+// ClientAsked is the client ID prefix of a decision that applies the recipient's announced mailbox to a
+// request for a direct conversation.
 const ClientAsked = "tertulia/asked/"
 
-// ClientMoved begins the client id of a decision that gives new addresses to a mailbox that the room has already.
+// ClientMoved is the client ID prefix of a decision that updates the addresses of a room's existing mailbox.
 const ClientMoved = "tertulia/moved/"
 
-// parentBytes is the length of a text's beginning.
+// parentBytes is the maximum length of an excerpt returned by Beginning, without the ellipsis.
 const parentBytes = 120
 
-// Profile pictures. Each choice is an entry in every room of the person, so members that come later get it
-// with the history. Its version is part of the client id: the person signs it, and a room takes it only once.
+// Each change of profile picture is an entry in all of the person's rooms, so later members receive it with
+// the history. The version is part of the client ID, which the person signs and a room accepts only once.
 
-// ClientPortrait begins the client id of a profile picture.
+// ClientPortrait is the client ID prefix of a profile picture.
 const ClientPortrait = ordering.ClientPortrait // + version
 
-// AuthorOf returns what a line says of its author, if it says anything. The author is nobody's
-// namesake yet, but if he is one, this is the line.
+// AuthorOf extracts the author from a line. It returns false if the line names none. Namesake.Line is set to
+// this line, in case the author turns out to share a name with somebody else.
 func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 	if l == nil || !l.Readable || l.Sender == "" || e.Client == nil || !e.Kind.Encrypted() || e.Kind == ordering.LinePortrait {
 		return storage.Author{}, false
@@ -78,13 +80,13 @@ func IsAboutOwnDevice(clientID string) bool {
 	return strings.HasPrefix(clientID, ClientLinked) || strings.HasPrefix(clientID, ClientDevice)
 }
 
-// WrittenAt returns what an author's wall clock showed. The author may say anything, and JSON has only times
-// of four-digit years.
+// WrittenAt converts an author's timestamp in Unix milliseconds to a time. The value is untrusted, so it is
+// clamped to the four-digit years that JSON can encode.
 func WrittenAt(ms int64) time.Time {
 	return time.UnixMilli(min(max(ms, 0), time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()))
 }
 
-// Beginning cuts a text to parentBytes, at a character.
+// Beginning truncates s to [parentBytes] at a character boundary, adding an ellipsis if it was longer.
 func Beginning(s string) string {
 	if len(s) <= parentBytes {
 		return s
@@ -92,7 +94,7 @@ func Beginning(s string) string {
 	return strings.ToValidUTF8(s[:parentBytes], "") + "…"
 }
 
-// LineOf returns how a line of the history reads, with its payload or without.
+// LineOf returns the history line for an entry. p is the decrypted payload, or nil if that is unavailable.
 func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if !e.Kind.Encrypted() {
 		return PlainLine(e)
@@ -101,7 +103,8 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if e.Client == nil {
 		return l // no person signed it
 	}
-	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease() // then it says nothing, not even a name
+	// An erased entry counts as readable, but has no text or sender name.
+	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease()
 	if p != nil {
 		l.Sender, l.Text, l.ReplyTo, l.Readable = naming.Shown(p.Name, e.Origin.Tag()), p.Text, p.ReplyTo, true
 		l.Bot, l.File = p.Bot, p.File
@@ -115,15 +118,16 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		if m := card.Decode(l.Text); m.Frames() {
 			l.Move = storage.FramingMove
 		}
-	case e.Kind == ordering.LinePortrait: // nothing to search, to fetch or to change
+	case e.Kind == ordering.LinePortrait: // a profile picture has no text, attachment or target message
 		l.Text, l.File, l.ReplyTo = "", nil, nil
 	}
 	return l
 }
 
-// InPair returns how a line reads in a private room. No page shows that one of the two has joined, or which devices
-// have rights, or that the asker has followed the other's choice of mailbox, which would read as the asker's own.
-// Neither deletes what the other wrote.
+// InPair adjusts a line for a private room. It hides the two people's joins and the appointment of
+// administrator devices. It also hides that the requester adopted the recipient's mailbox, which would look
+// like the requester's own choice. Deletions by an administrator have no effect, so neither person can delete
+// the other's messages.
 func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	if p == (ordering.Pair{}) {
 		return l
@@ -139,10 +143,10 @@ func InPair(p ordering.Pair, e *ordering.Entry, l *storage.Line) *storage.Line {
 	return l
 }
 
-// PortraitIn returns the choice that an entry has, nil if it has none within the limits.
+// PortraitIn returns the profile picture that an entry sets, or nil if it is malformed or exceeds the limits.
 func PortraitIn(e *ordering.Entry, p *ordering.Payload) *storage.Portrait {
 	digits, ok := strings.CutPrefix(e.Client.ID, ClientPortrait)
-	version, err := strconv.ParseInt(digits, 10, 63) // a bit less, so that there is a next one
+	version, err := strconv.ParseInt(digits, 10, 63) // 63 bits, so that version+1 cannot overflow
 	if !ok || err != nil {
 		return nil
 	}
@@ -161,8 +165,8 @@ func RoomOf(e *ordering.Entry) ordering.RoomID {
 	return e.Room
 }
 
-// DecisionIn returns what an entry of a plain kind decides, whether the creator or another
-// administrator wrote it.
+// DecisionIn decodes the admin action in an unencrypted entry, whether the creator or another administrator
+// wrote it.
 func DecisionIn(e *ordering.Entry) (d ordering.Decision, ok bool) {
 	var err error
 	//exhaustive:ignore
@@ -184,15 +188,16 @@ func DecisionIn(e *ordering.Entry) (d ordering.Decision, ok bool) {
 	return d, err == nil
 }
 
-// PlainLine returns how an entry of a plain kind reads: its text is the name of the person, of the
-// order or of the room.
+// PlainLine returns the history line for an unencrypted entry. Its text names the subject, such as a person,
+// an ordering mode or the room.
 func PlainLine(e *ordering.Entry) *storage.Line {
 	if d, ok := e.Dismissal(); ok {
 		return &storage.Line{Readable: true, Sender: naming.Shown(d.By, e.Origin.Tag()), Text: naming.Shown(d.Name, "?")}
 	}
 	d, ok := DecisionIn(e)
 	if !ok {
-		return &storage.Line{} // of a later version, or a preview: the graph takes none such
+		// The entry is from a newer version, or is a preview. The graph accepts no malformed decision.
+		return &storage.Line{}
 	}
 	l := &storage.Line{Readable: true}
 	if d.By != "" {

@@ -14,10 +14,10 @@ import (
 	"tertulia/storage"
 )
 
-// Corrections, deletions, reactions and pins. Each is an entry about a message and has a place of its own in
-// the order, so that all members agree which came last.
+// Edits, deletions, reactions and pins are separate entries that refer to a message. Each has its own
+// position in the order, so all members agree which came last.
 
-// ChangeKinds has the entries that people write to change a message.
+// ChangeKinds maps each kind of change to a message to its entry kind.
 var ChangeKinds = map[chat.Kind]ordering.Kind{
 	chat.KindEdited:    ordering.LineEdited,
 	chat.KindDeleted:   ordering.LineDeleted,
@@ -27,7 +27,7 @@ var ChangeKinds = map[chat.Kind]ordering.Kind{
 	chat.KindUnpinned:  ordering.LineUnpinned,
 }
 
-// kinds says as what people see the lines of the history.
+// kinds maps entry kinds to the kinds shown to users.
 var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineMessage: chat.KindText,
 	ordering.LineJoined:  chat.KindJoined,
@@ -61,16 +61,14 @@ var deeds = map[ordering.Deed]chat.Kind{
 	ordering.Settle:    chat.KindSettles,
 }
 
-// Rules of a room, which administrators turn on and off.
-
-// Rules has the names that people see.
+// Rules maps the room rules, which administrators turn on and off, to their user-facing names.
 var Rules = map[ordering.Rule]chat.Rule{ordering.Ask: chat.RuleAsk, ordering.Class: chat.RuleClass}
 
-// How the line ends by which a rule is turned on or off.
+// Suffixes of the text of a line that turns a rule on or off.
 const ruleOn, ruleOff = " on", " off"
 
-// Changes reports whether a line has an effect on another one. Only its author corrects a message. Its author or
-// an administrator deletes it.
+// Changes reports whether line c validly modifies the message of. Only the author can edit a message. The
+// author or an administrator can delete it.
 func Changes(c, of *storage.Row) bool {
 	if !of.Kind.Said() || !c.Line.Readable {
 		return false
@@ -85,9 +83,9 @@ func Changes(c, of *storage.Row) bool {
 	case ordering.LineReacted, ordering.LineUnreacted:
 		return emoji.IsOne(c.Line.Text)
 	case ordering.LinePinned, ordering.LineUnpinned:
-		return true // unless the view overrules it
+		return true // the room's view may still reject the pin
 	case ordering.LineMove:
-		return own && c.Line.Text != "" // it may open the card
+		return own && c.Line.Text != "" // the move may be the one that opens the card
 	}
 	return c.Line.Changes // a decision of an administrator
 }
@@ -98,7 +96,7 @@ func IsResult(row *storage.Row) bool {
 	return ok && row.Kind.Said()
 }
 
-// ChangeOf returns what a line that nobody spoke tells.
+// ChangeOf returns the event that a system line describes, such as a join or a rename.
 func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 	switch k {
 	case chat.KindJoined, chat.KindLeft, chat.KindPortrait:
@@ -123,12 +121,14 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 	return chat.Change{}
 }
 
-// KindOf returns KindUnknown for a kind or a deed of a later version.
+// KindOf returns the user-facing kind for an entry kind or admin action, or KindUnknown for those of a newer
+// version.
 func KindOf(k ordering.Kind, d ordering.Deed) chat.Kind {
 	return cmp.Or(kinds[k], deeds[d], chat.KindUnknown)
 }
 
-// KindOfRow is KindOf for a line that is stored. Its text tells whether a mailbox comes or goes.
+// KindOfRow is like KindOf for a stored line. It uses the text to tell whether a mailbox setting was turned
+// on or off.
 func KindOfRow(row *storage.Row) chat.Kind {
 	kind := KindOf(row.Kind, row.Deed)
 	if off, has := reverses[kind]; has && strings.HasSuffix(row.Line.Text, ruleOff) {
@@ -139,7 +139,7 @@ func KindOfRow(row *storage.Row) chat.Kind {
 
 var reverses = map[chat.Kind]chat.Kind{chat.KindMailboxAdded: chat.KindMailboxRemoved, chat.KindSettles: chat.KindUnsettled}
 
-// OrderOf returns a mode as people know it.
+// OrderOf converts an ordering mode to its user-facing name.
 func OrderOf(m ordering.Mode) chat.Order {
 	if m == ordering.Leader {
 		return chat.Leader
@@ -147,7 +147,7 @@ func OrderOf(m ordering.Mode) chat.Order {
 	return chat.Lamport
 }
 
-// ModeOf returns the mode of an order that somebody names.
+// ModeOf parses the user-facing name of an ordering mode.
 func ModeOf(o chat.Order) (ordering.Mode, error) {
 	switch o {
 	case chat.Lamport:

@@ -1,5 +1,5 @@
-// Package erasure takes off the disk the texts that were deleted or are too old, their files, and rooms that were dropped. It
-// does not decide who may delete.
+// Package erasure removes deleted and expired messages, their files, and dropped rooms from the disk. It does
+// not decide who may delete.
 package erasure
 
 import (
@@ -20,28 +20,28 @@ import (
 	"tertulia/storage/files"
 )
 
-// A person may choose for how long this node keeps the texts of a room
-// (chat.RoomSettings.KeepDays). Other members keep theirs.
+// forgetEvery is the interval between checks for messages older than chat.RoomSettings.KeepDays. That setting
+// is local: other members keep their copies.
 
 const forgetEvery = host.Day
 
-// Eraser takes texts, files and rooms off the disk.
+// Eraser removes message texts, files and rooms from the disk.
 type Eraser struct {
 	host    *host.Host
 	rooms   *registry.Registry
 	history *history.History
 	cache   *filecache.Cache
 
-	forgetting chan struct{} // one place: some texts may have to be erased
+	forgetting chan struct{} // buffered; wakes Run
 }
 
-// New returns an eraser, which is to run Run.
+// New returns an Eraser. The caller must call Run.
 func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *filecache.Cache) *Eraser {
 	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, forgetting: make(chan struct{}, 1)}
 }
 
-// Run erases texts that are older than the time chosen, and those of messages that were deleted: when
-// the node starts, once a day, and when there is a reason to.
+// Run erases expired and deleted messages at startup, once a day, and after each call of
+// [Eraser.LookAtTexts].
 func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 	select {
 	case <-ready:
@@ -70,11 +70,11 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 	return nil
 }
 
-// LookAtTexts has the texts looked at that may have to be erased.
+// LookAtTexts signals Run to check for texts to erase. It never blocks.
 func (x *Eraser) LookAtTexts() {
 	select {
 	case x.forgetting <- struct{}{}:
-	default: // they are looked at soon
+	default: // a check is already pending
 	}
 }
 
@@ -86,12 +86,12 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 	}
 	from := forgotten[r.ID]
 	if from > r.View().Order.FinalIndex {
-		from = 0 // the room began anew
+		from = 0 // the room's final list was reset
 	}
 	erased := false
 	for more := true; more && err == nil; {
 		var rows []storage.Row
-		if rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage); err != nil { // with corrections
+		if rows, err = x.host.Store.Finals(ctx, r.ID, from, chat.MaxPage); err != nil { // includes edits
 			break
 		}
 		old := oldRows(rows, time.Now(), time.Duration(keep)*host.Day)
@@ -116,7 +116,8 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 	return err
 }
 
-// eraseRepeats erases the other copies of erased messages that were handed to several nodes (L7).
+// eraseRepeats erases the duplicates of erased messages. Duplicates arise when a message is submitted to
+// several nodes (L7).
 func (x *Eraser) eraseRepeats(ctx context.Context, r *replica.Room) error {
 	repeats, err := x.host.Store.RepeatsOfErased(ctx, r.ID, chat.MaxPage)
 	return errors.Join(err, x.Forget(ctx, repeats))
@@ -141,8 +142,8 @@ func (x *Eraser) Forget(ctx context.Context, lines []storage.Row) error {
 	return x.cache.Drop(ctx, sent)
 }
 
-// oldRows returns the final rows that come before the first one written within keep of
-// now. A clock that is days ahead says nothing.
+// oldRows returns the leading final rows that are older than keep. A timestamp more than a day in the future
+// is implausible, so its row counts as old.
 func oldRows(rows []storage.Row, now time.Time, keep time.Duration) []storage.Row {
 	for i, row := range rows {
 		written := entrytext.WrittenAt(row.WallMS)
@@ -153,7 +154,8 @@ func oldRows(rows []storage.Row, now time.Time, keep time.Duration) []storage.Ro
 	return rows
 }
 
-// Erase deletes all that the disk has of a room in storage.StateDropped. It goes on where it was interrupted.
+// Erase deletes all stored data of a room in storage.StateDropped. After an interruption, calling it again
+// resumes the work.
 func (x *Eraser) Erase(ctx context.Context, id ordering.RoomID) error {
 	var sent []files.ID
 	for row, err := range x.host.Store.AllFiles(ctx, id) {

@@ -12,8 +12,8 @@ import (
 	"tertulia/storage"
 )
 
-// EraseDeleted erases the texts of messages whose deletion is final, and of their corrections. It looks at all that
-// could be one, since members may write many that delete nothing.
+// EraseDeleted erases the texts of messages whose deletion is final, and of their edits. It pages through all
+// candidate deletions, because members may write many that have no effect.
 func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 	noted, allFinal := r.Deletes.Load(), true
 	for after, more := uint64(0), noted > r.Erased.Load(); more; {
@@ -31,13 +31,13 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 		}
 	}
 	if allFinal {
-		r.Erased.Store(noted) // more may have come meanwhile
+		r.Erased.Store(noted) // deletions that arrived meanwhile stay pending
 	}
 	return nil
 }
 
-// eraseBy erases what some deletions delete, and reports whether others of them are not final yet. The texts go last,
-// since they show that there is work left.
+// eraseBy erases the targets of the final deletions, and reports whether any other deletion is still
+// tentative. The texts are erased last, because a remaining text marks the work as unfinished.
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
 	released := make(ordering.Released)
@@ -47,11 +47,11 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 		case err != nil || !entrytext.Changes(&d, &of):
 		case d.Index == 0:
 			waits = true
-			if err := x.host.Store.Skip(ctx, of.Arrival); err != nil { // it is shown as deleted already
+			if err := x.host.Store.Skip(ctx, of.Arrival); err != nil { // the message is already shown as deleted
 				return false, err
 			}
 		default:
-			all, err := x.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey) // also those without effect
+			all, err := x.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey) // includes changes that had no effect
 			moves, unread := x.host.Store.Moves(ctx, r.ID, of.ID, storage.FinalPlace(0))
 			if err := errors.Join(err, unread, x.collectReleased(ctx, r, &d, &of, released)); err != nil {
 				return false, err
@@ -67,13 +67,14 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 	if err := r.EraseBodies(ctx, released); err != nil {
 		return false, err
 	}
-	if waits || len(texts) > 0 { // fewer may be unread then
+	if waits || len(texts) > 0 { // the unread count may have dropped
 		defer x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
 	}
 	return waits, x.Forget(ctx, texts)
 }
 
-// releasesIn returns the releases of a deletion, and the key that should have signed them.
+// releasesIn returns a deletion's releases (signed permissions to erase an entry's body) and the key that
+// should have signed them.
 func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byte) {
 	if d, ok := entrytext.DecisionIn(e); ok {
 		return d.Releases, e.Origin.Device
@@ -84,7 +85,8 @@ func releasesIn(r *replica.Room, e *ordering.Entry) ([]ordering.Release, [32]byt
 	return nil, [32]byte{}
 }
 
-// collectReleased adds the entries that a final deletion has released, and that still have their bodies.
+// collectReleased adds to into the entries whose bodies a final deletion allows to be erased, unless they are
+// erased already.
 func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, into ordering.Released) error {
 	return x.eachReleased(ctx, r, deletion, of, func(e, erased *ordering.Entry) error {
 		may, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return !e.Erased && c.Graph().MayLackBody(erased) })
@@ -95,8 +97,8 @@ func (x *Eraser) collectReleased(ctx context.Context, r *replica.Room, deletion,
 	})
 }
 
-// Released returns the entries that a deletion releases, each with its release in place of its body. It does not ask
-// whether the deletion is final, and works after the erasure, too.
+// Released returns the erased form of the entries that a deletion covers, with a signed release in place of
+// each body. It does not check that the deletion is final, and also works after the erasure.
 func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storage.Row) (all []*ordering.Entry, err error) {
 	to := deletion.Line.ReplyTo
 	of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(to.Origin), to.Seq)
@@ -113,8 +115,8 @@ func (x *Eraser) Released(ctx context.Context, r *replica.Room, deletion *storag
 	return all, err
 }
 
-// eachReleased calls each for the entries that a deletion has releases for. Corrections that it did not know of
-// have none.
+// eachReleased calls each with the stored and the erased form of every entry for which a deletion carries a
+// release. Edits that the deleter had not received have no release.
 func (x *Eraser) eachReleased(ctx context.Context, r *replica.Room, deletion, of *storage.Row, each func(e, erased *ordering.Entry) error) error {
 	said, err := x.host.Store.Copies(ctx, deletion.Arrival)
 	if err != nil || len(said) == 0 {

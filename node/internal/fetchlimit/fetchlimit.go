@@ -1,4 +1,5 @@
-// Package fetchlimit slows down a member that fetches a room again and again. It refuses nobody, and knows no room.
+// Package fetchlimit throttles members that download a room's history repeatedly. It only delays requests and
+// never refuses them.
 package fetchlimit
 
 import (
@@ -9,27 +10,28 @@ import (
 	"tertulia/ordering"
 )
 
-// A member that fetched a room freeFetches times within a day, or FreeBytes if that is more, gets the rest slowly.
+// A member is throttled once it has fetched, within a day, [freeFetches] times the size of the room or
+// FreeBytes, whichever is more.
 const (
 	freeFetches  = 3
 	FreeBytes    = 64 << 20
-	SlowBytes    = 64 << 10 // a second; the peer gives up below a thousand
+	SlowBytes    = 64 << 10 // throttled rate per second; peers give up below 1,000 bytes/s
 	servedDay    = 24 * time.Hour
-	measureEvery = time.Hour // how large the room is
+	measureEvery = time.Hour // minimum interval between measurements of the room's size
 )
 
-// Ration counts what members fetched of a room.
+// Ration counts the bytes that each member fetches from one room, and throttles members over their quota.
 type Ration struct {
 	Measure func(context.Context) (bytes int, err error)
 
 	Mu       sync.Mutex
 	since    time.Time
-	Bytes    map[ordering.DeviceKey]int // since then
-	size     int                        // of the room
+	Bytes    map[ordering.DeviceKey]int // bytes served in the current day
+	size     int                        // size of the room in bytes
 	measured time.Time
 }
 
-// Charge counts bytes that a member is about to get, and waits if it has had too much.
+// Charge counts bytes about to be sent to member d, and sleeps if d is over its quota.
 func (s *Ration) Charge(ctx context.Context, d ordering.DeviceKey, bytes int) error {
 	if !s.tooMuch(ctx, d, bytes, time.Now()) {
 		return nil
@@ -42,7 +44,7 @@ func (s *Ration) Charge(ctx context.Context, d ordering.DeviceKey, bytes int) er
 	}
 }
 
-// tooMuch counts bytes that a member is about to get, and reports whether it has had too much.
+// tooMuch counts bytes about to be sent to member d, and reports whether d is over its quota.
 func (s *Ration) tooMuch(ctx context.Context, d ordering.DeviceKey, bytes int, now time.Time) bool {
 	s.Mu.Lock()
 	if now.Sub(s.since) > servedDay {

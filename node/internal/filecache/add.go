@@ -16,7 +16,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// AddFile keeps a file, and returns what a chat.Draft names it by.
+// AddFile stores a file and returns the handle to put in chat.Draft.File.
 func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
 	f, err := c.keep(ctx, name, r, o)
 	if err != nil {
@@ -26,7 +26,8 @@ func (c *Cache) AddFile(ctx context.Context, name string, r io.Reader, o chat.Fi
 	return base64.RawURLEncoding.EncodeToString(f.Encode()), nil
 }
 
-// Restore keeps the file of a message. The error is files.ErrWrong if r has another one.
+// Restore stores the content of r as the attachment f. It returns files.ErrWrong if the content does not
+// match f.
 func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) error {
 	err := c.Store.Restore(wholeReader{ctx, r}, files.ID(f.ID), f.Key)
 	if errors.Is(err, files.ErrWrong) || errors.Is(err, files.ErrTooLarge) {
@@ -35,8 +36,8 @@ func (c *Cache) Restore(ctx context.Context, f *ordering.File, r io.Reader) erro
 	return storage.FileError(c.host.Dir, err)
 }
 
-// Keep keeps the file of an imported line, and returns what the line says of it. A picture gets no blur: that
-// takes long, and nobody waits for this file.
+// Keep stores the attachment of an imported message and returns its descriptor. Pictures get no blurred
+// placeholder, which is slow to compute and only useful while waiting for a download.
 func (c *Cache) Keep(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (*ordering.File, error) {
 	f, err := c.keep(ctx, name, r, o)
 	if err == nil {
@@ -64,8 +65,8 @@ func (c *Cache) keep(ctx context.Context, name string, r io.Reader, o chat.FileO
 	return &f.File, nil
 }
 
-// addedFile is a file on its way into the store. A photo is stored as it comes, and then once more without its
-// metadata: cleaning reads it twice, and the store keeps it encrypted meanwhile.
+// addedFile is a file being added to the store. A photo is first stored unchanged and then again without its
+// metadata, because stripping takes two passes and the store keeps the original encrypted meanwhile.
 type addedFile struct {
 	ordering.File
 	store *files.Store
@@ -77,12 +78,13 @@ func (f *addedFile) add(ctx context.Context, r io.Reader) error {
 	return err
 }
 
-// inspect finds the type of the stored file, and puts a clean one in its place. After an error neither is left.
+// inspect detects the stored file's media type and, unless o says otherwise, replaces a photo with a copy
+// without metadata. On error, neither version remains.
 func (f *addedFile) inspect(ctx context.Context, o chat.FileOptions) (err error) {
 	original := f.ID
 	defer func() {
 		if err != nil || f.ID != original {
-			_ = f.store.Remove(files.ID(original)) // the next start removes what no message names
+			_ = f.store.Remove(files.ID(original)) // unreferenced files are also removed at startup
 		}
 	}()
 	stored, err := f.store.Read(files.ID(original))
@@ -114,7 +116,8 @@ func (f *addedFile) inspect(ctx context.Context, o chat.FileOptions) (err error)
 	return f.add(ctx, plan.Reader())
 }
 
-// wholeReader reads until ctx ends. It keeps the store from taking a file that breaks off for one that has ended.
+// wholeReader is a reader that fails once ctx is done. It also replaces io.ErrUnexpectedEOF, so that the
+// store does not mistake a truncated file for a complete one.
 type wholeReader struct {
 	ctx  context.Context
 	from io.Reader

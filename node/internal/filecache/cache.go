@@ -1,9 +1,10 @@
-// Package filecache keeps the files that come with messages: it adds, fetches, serves and clears them. It does not know how a
-// message reads.
+// Package filecache adds, downloads, serves and evicts the files attached to messages. It does not deal with
+// how messages are displayed.
 //
-// A message has the key and the id of its file; the file itself comes from any member that has it. Small ones are fetched at
-// once, others when somebody asks for them. fetch.go gives each its turns, and pull.go moves the pieces.
-// deliveries.go tracks who has the files that were sent from here.
+// A message carries only the ID and the key of its file. The content is downloaded from any member that has
+// it: automatically for small files, and on request for others. fetch.go schedules the downloads, each on its
+// own goroutine, and pull.go transfers the pieces. deliveries.go tracks who has received the files sent from
+// this node.
 package filecache
 
 import (
@@ -27,35 +28,36 @@ import (
 )
 
 const (
-	unaskedDaily = 1 << 30 // bytes of the files of one author that are fetched at once
-	lastFiles    = 200     // of a room, that are looked at when the node starts
+	unaskedDaily = 1 << 30 // daily quota of automatic downloads per author, in bytes
+	lastFiles    = 200     // recent files per room that are checked at startup
 )
 
-// Cache has the files of all rooms.
+// Cache manages the attached files of all rooms.
 type Cache struct {
 	host   *host.Host
 	people *people.People
 	rooms  *registry.Registry
 	Store  *files.Store
-	places chan struct{} // held by what is fetched now
-	flow   flow          // of all files
+	places chan struct{} // semaphore that limits concurrent downloads
+	flow   flow          // transfer rate of all downloads together
 
-	// OnWhole, if set, is told of the rooms of a file that has come.
+	// OnWhole, if set, is called when a download completes, for each room that requested the file.
 	OnWhole func(*replica.Room)
-	// Named is set at a mailbox, which reads no message. It reports whether a room names a file; the zero room stands for any.
+	// Named reports whether a room refers to a file. The zero room ID matches any room. It is set only on a
+	// mailbox, which cannot read messages.
 	Named func(ordering.RoomID, files.ID) bool
 
 	Deliveries  *Deliveries
 	WrongPieces wrongPieces
 
-	changed  chan struct{} // one place: files may be over the limits
-	Clearing sync.Map      // has the ids of the files that are about to be cleared
+	changed  chan struct{} // buffered; signals that the limits may be exceeded
+	Clearing sync.Map      // set of IDs of files being evicted
 
 	mu       sync.Mutex
 	fetches  map[files.ID]*Fetch
-	failed   map[files.ID]*Fetch                  // until somebody asks again
-	placesOf map[ordering.DeviceKey]chan struct{} // the same for each author
-	unasked  map[ordering.DeviceKey]uint64        // bytes that came by themselves today, by author
+	failed   map[files.ID]*Fetch                  // failed downloads, kept until requested again
+	placesOf map[ordering.DeviceKey]chan struct{} // semaphores that limit concurrent downloads per author
+	unasked  map[ordering.DeviceKey]uint64        // bytes downloaded automatically today, per author
 	today    time.Time
 }
 
@@ -68,7 +70,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 	}
 }
 
-// FileOf returns a file as people see it.
+// FileOf returns the user-facing description of a file, including its download state.
 func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere} //nolint:gosec // within the limit
 	showPicture(file, f)
@@ -85,7 +87,8 @@ func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	return file
 }
 
-// Came looks at lines that are on the disk now, and fetches their small files.
+// Came is called after a commit. It starts downloading the small files of the new lines, and tracks the
+// delivery of our own files.
 func (c *Cache) Came(r *replica.Room, w *storage.Write) {
 	for i := range w.Entries {
 		if e := &w.Entries[i]; e.Line != nil {
@@ -99,16 +102,17 @@ func (c *Cache) Came(r *replica.Room, w *storage.Write) {
 		if o.Line.File == nil {
 			continue
 		}
-		if e, _, err := c.host.Store.Entry(context.Background(), r.ID, o.ID); err == nil { // else the next start tracks it
+		if e, _, err := c.host.Store.Entry(context.Background(), r.ID, o.ID); err == nil { // on error, tracking begins at the next startup
 			c.Deliveries.came(r, e, o.Line.File)
 		}
 	}
 }
 
-// fetchSmall fetches a small file. An author cannot fill the disk by them.
+// fetchSmall downloads f automatically if it is below the room's size limit. A daily quota per author keeps
+// such downloads from filling the disk.
 func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *ordering.File) {
 	v := r.View()
-	if f == nil || v.Pair.Kind == chat.Direct && !v.Pair.Agreed { // a stranger puts nothing on this disk
+	if f == nil || v.Pair.Kind == chat.Direct && !v.Pair.Agreed { // no downloads before the conversation is accepted
 		return
 	}
 	if owner, _ := v.Authors.Owner(author); c.people.Blocks.Has(owner.Person) {
@@ -130,10 +134,10 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 	}
 }
 
-// Resume fetches the files of the last messages that did not come before the program ended, and deletes those that
-// no message names.
+// Resume restarts the downloads of recent files that were unfinished at shutdown, and deletes files that no
+// message refers to.
 func (c *Cache) Resume(ctx context.Context) {
-	c.Deliveries.since() // stores the time at the first start
+	c.Deliveries.since() // persists the time of the first startup
 	if err := c.Drop(ctx, c.Store.Found); err != nil && ctx.Err() == nil {
 		c.host.Log.Warn("could not delete files that no message names", "err", err)
 	}
@@ -152,8 +156,8 @@ func (c *Cache) Resume(ctx context.Context) {
 	}
 }
 
-// Drop deletes those of the files that no message names any more. Another one may name the same: its author cannot
-// delete it for others.
+// Drop deletes the listed files, except those that a message still refers to. Several messages can share a
+// file, and one author must not be able to delete it for the others.
 func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 	if len(list) == 0 {
 		return nil
@@ -179,7 +183,7 @@ func (c *Cache) Drop(ctx context.Context, list []files.ID) error {
 	return errors.Join(err, c.Deliveries.dropped(ctx, list, unnamed))
 }
 
-// decline deletes a file, or ends its fetch. It does not come again by itself.
+// decline deletes a file or cancels its download, and excludes it from automatic downloads.
 func (c *Cache) decline(r *replica.Room, id files.ID) error {
 	c.mu.Lock()
 	x := c.fetches[id]
@@ -218,7 +222,7 @@ func (c *Cache) FileFrom(d *chat.Draft) (*ordering.File, error) {
 	return nil, chat.Errorf(chat.CodeNotFound, "The file of the message is not on this node.").WithHint("Add it again.")
 }
 
-// Cancel ends the fetch of a file, and deletes what has come. A file that is here stays.
+// Cancel stops a download and deletes the partial file. A complete file is kept.
 func (c *Cache) Cancel(r *replica.Room, f *ordering.File) error {
 	if c.Store.Has(files.ID(f.ID)) {
 		return nil
@@ -226,7 +230,7 @@ func (c *Cache) Cancel(r *replica.Room, f *ordering.File) error {
 	return c.decline(r, files.ID(f.ID))
 }
 
-// Read writes the file of a line, once it is here.
+// Read writes a line's attachment to w, downloading it first if necessary.
 func (c *Cache) Read(ctx context.Context, r *replica.Room, row *storage.Row, w io.Writer) error {
 	if x := c.Fetch(r, row.ID.Origin.Device, row.Line.File); x != nil {
 		select {

@@ -7,8 +7,9 @@ import (
 	"tertulia/ordering"
 )
 
-// claim is what a message says of a file: where to get it, and how large it is. Several messages may name one file,
-// and any of them may lie. So each has its turns, and a fetch fails only when all have failed.
+// claim is one message's statement of where to get a file and how large it is. Several messages may refer to
+// the same file and any of them may be wrong, so each claim is tried in turn. A download fails only when all
+// its claims have failed.
 type claim struct {
 	room   *replica.Room
 	author ordering.DeviceKey
@@ -18,7 +19,8 @@ type claim struct {
 
 func (cl claim) open() bool { return !cl.failed }
 
-// add notes a claim in the place of its author's last one in that room. The caller holds Cache.mu.
+// add records a claim, replacing any earlier one by the same author in the same room. The caller must hold
+// Cache.mu.
 func (x *Fetch) add(cl claim) {
 	if i := slices.IndexFunc(x.claims, func(o claim) bool { return o.room.ID == cl.room.ID && o.author == cl.author }); i >= 0 {
 		x.claims[i] = cl
@@ -36,7 +38,7 @@ func (c *Cache) claimsOf(x *Fetch) []claim {
 	return slices.Clone(x.claims)
 }
 
-// fail gives up a claim, and reports whether it was the last one.
+// fail marks a claim as failed and reports whether all claims of x have now failed.
 func (c *Cache) fail(x *Fetch, cl claim) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -46,12 +48,12 @@ func (c *Cache) fail(x *Fetch, cl claim) bool {
 	return !slices.ContainsFunc(x.claims, claim.open)
 }
 
-// failedAt reports whether the file could not be fetched at a size. The caller holds Cache.mu.
+// failedAt reports whether a claim with the given size has failed. The caller must hold Cache.mu.
 func (x *Fetch) failedAt(size uint64) bool {
 	return slices.ContainsFunc(x.claims, func(cl claim) bool { return cl.failed && cl.size == size })
 }
 
-// tellAll tells every room that waits for a file.
+// tellAll notifies the readers of every room that is waiting for the file.
 func (c *Cache) tellAll(x *Fetch) {
 	for _, cl := range c.claimsOf(x) {
 		c.tell(cl.room)

@@ -13,15 +13,18 @@ import (
 	"tertulia/storage/files"
 )
 
-// Files are cleared by hand, or by limits. There is no server, so a file only goes after a member has said that it
-// has all of it.
+// Files are evicted ("cleared") on request or when they exceed the limits. There is no server copy, so a file
+// is evicted only after another member confirms that it has the complete file.
 
 const (
-	copyWait   = 5 * time.Second  // for a member to say whether it has a file
-	clearPause = 10 * time.Minute // for which a file stays after its use, and between two looks at the limits
+	copyWait = 5 * time.Second // timeout for asking a member whether it has a file
+	// clearPause is both the time for which a file is kept after use and the minimum interval between checks
+	// of the limits.
+	clearPause = 10 * time.Minute
 )
 
-// ClearRoom takes the files of a room off the disk, or only one of them. With force, no member has to have them.
+// ClearRoom deletes the local copies of a room's files, or just the file only if that is not nil. With force,
+// it does not check that another member has a copy.
 func (c *Cache) ClearRoom(ctx context.Context, r *replica.Room, only *ordering.File, force bool) (chat.Cleared, error) {
 	kept, err := c.kept(ctx, r)
 	if err != nil {
@@ -39,7 +42,7 @@ func (c *Cache) ClearRoom(ctx context.Context, r *replica.Room, only *ordering.F
 	return s.Cleared, err
 }
 
-// SetFileLimits says when files are cleared from now on, and clears those that are over the limits.
+// SetFileLimits saves the age and size limits for stored files, and evicts the files that exceed them.
 func (c *Cache) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error) {
 	if l.Days < 0 || l.Bytes < 0 {
 		return chat.Cleared{}, chat.Errorf(chat.CodeInvalid, "A limit is a number of days or bytes, or 0 for none.")
@@ -62,7 +65,8 @@ func (c *Cache) limits(ctx context.Context) (l chat.FileLimits, err error) {
 	return l, err
 }
 
-// KeepLimits applies the limits once a day, and a while after a file or a member has come.
+// KeepLimits applies the limits once a day, and [clearPause] after a file arrives or a member connects, until
+// ctx is done.
 func (c *Cache) KeepLimits(ctx context.Context) error {
 	for {
 		select {
@@ -81,16 +85,16 @@ func (c *Cache) KeepLimits(ctx context.Context) error {
 	}
 }
 
-// LookAtLimits has the limits applied after a while.
+// LookAtLimits schedules a check of the file limits. It never blocks.
 func (c *Cache) LookAtLimits() {
 	select {
 	case c.changed <- struct{}{}:
-	default: // they are looked at soon
+	default: // a check is already pending
 	}
 }
 
-// applyLimits clears the files that are over the limits, unless they were used within grace. Those that this device
-// has sent stay: else a member that lies could make everybody clear a file.
+// applyLimits evicts the files that exceed the limits, unless they were used within grace. Files sent by this
+// device are kept. Otherwise a member who falsely claims to have a file could make everybody delete it.
 func (c *Cache) applyLimits(ctx context.Context, grace time.Duration) (chat.Cleared, error) {
 	l, err := c.limits(ctx)
 	if err != nil || l == (chat.FileLimits{}) {
@@ -123,17 +127,18 @@ func (c *Cache) applyLimits(ctx context.Context, grace time.Duration) (chat.Clea
 	return s.Cleared, err
 }
 
-// sweep clears files one after the other.
+// sweep holds the state of one eviction pass.
 type sweep struct {
 	*Cache
 	chat.Cleared
 	force  bool
 	silent []ordering.DeviceKey         // members that did not answer are not asked again
-	sent   map[files.ID][]*replica.Room // where the person here has sent or forwarded each file
+	sent   map[files.ID][]*replica.Room // rooms to which the local user sent or forwarded each file
 }
 
-// clear clears a file if a member has it, in its room and in each to which it was sent from here.
-// Meanwhile this node tells nobody that it has the file, so two members that clear at once do not rely on each other.
+// clear evicts a file if another member has it, both in its own room and in every room to which the local
+// user sent it. During the check this node denies having the file, so two members that evict concurrently do
+// not rely on each other.
 func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	if _, busy := s.Clearing.LoadOrStore(f.id, true); busy {
 		return nil
@@ -143,7 +148,8 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 		return err
 	}
 	lacks := func(r *replica.Room) bool {
-		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool { return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id) }) // a mailbox keeps files only for a while
+		// Mailboxes do not count, because their copies expire.
+		return !slices.ContainsFunc(r.View().Connected, func(d ordering.DeviceKey) bool { return r.View().Member[d] && s.hasWhole(ctx, r, d, f.id) })
 	}
 	if !s.force && (lacks(f.room) || slices.ContainsFunc(s.sent[f.id], func(r *replica.Room) bool { return r != f.room && lacks(r) })) {
 		s.Kept++
@@ -154,7 +160,7 @@ func (s *sweep) clear(ctx context.Context, f keptFile) error {
 	return s.decline(f.room, f.id)
 }
 
-// findSent fills in sent, once.
+// findSent initializes s.sent on first use.
 func (s *sweep) findSent(ctx context.Context) error {
 	if s.sent != nil {
 		return nil
@@ -188,7 +194,7 @@ func (s *sweep) hasWhole(ctx context.Context, r *replica.Room, d ordering.Device
 	return has
 }
 
-// keeps reports whether others can rely on this node for a file.
+// keeps reports whether this node has the complete file and is not evicting it.
 func (c *Cache) keeps(id files.ID) bool {
 	_, going := c.Clearing.Load(id)
 	return !going && c.Store.Has(id)

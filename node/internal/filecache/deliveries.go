@@ -22,15 +22,17 @@ import (
 )
 
 const (
-	// DeliveryPeriod is for how long after its message an own file is offered to mailboxes, and warned of.
+	// DeliveryPeriod is how long after sending a file this node offers it to mailboxes and warns if it is
+	// undelivered.
 	DeliveryPeriod = 30 * host.Day
 
 	uploadGrace       = 2 * time.Second // a file that is delivered within this time causes no warning
-	maxUploadWarnings = 10              // of a room; the oldest files come first
+	maxUploadWarnings = 10              // per room; the oldest files come first
 )
 
-// Deliveries tracks who has the bytes of the files that were sent from this device, by its person or by a phone, or
-// from a linked device. A member that has a message need not have its file, so ticks and warnings depend on this.
+// Deliveries tracks who has downloaded the files sent from this device (by its user or a phone) or from a
+// linked device. A member can have a message without its file, so delivery ticks and warnings need this
+// information.
 type Deliveries struct {
 	host    *host.Host
 	linked  *people.Linked
@@ -83,12 +85,16 @@ func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.
 	return sentFile{entry: id, id: files.ID(f.ID), name: f.Name, written: written}, !written.Before(since)
 }
 
-// Delivery says who has all of a file.
+// Delivery describes who has a complete copy of a file.
 type Delivery struct {
 	Holders []ordering.DeviceKey
-	People  int  // the members among Holders. Linked devices count once, and those of this node's person do not count
-	Mailed  bool // a mailbox of the room has the file
-	Fetched bool // one of these has the file, or a former member, a phone or a phone's host has downloaded it
+	// People counts the members among Holders. One person's linked devices count once, and the local user's
+	// do not count.
+	People int
+	Mailed bool // a mailbox of the room has the file
+	// Fetched is set if another member or a mailbox has the file, or if a former member, a phone or a phone's
+	// host has downloaded it.
+	Fetched bool
 }
 
 // Of returns the delivery of a message's file. If that is not tracked, only Mailed is known.
@@ -143,7 +149,7 @@ func (ds *Deliveries) Undelivered(ctx context.Context, v *roomview.View) int {
 	return len(ds.undelivered(ctx, v))
 }
 
-// Warnings names the undelivered files of some rooms.
+// Warnings returns warnings about the undelivered files in the given rooms.
 func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {
 		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return time.Now().Before(f.warnAt) })
@@ -154,7 +160,8 @@ func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all
 	return all
 }
 
-// NoteMailed takes the set of a room's files that are complete at a mailbox. The caller must not modify it afterwards.
+// NoteMailed records the set of a room's files that are complete at a mailbox. The caller must not modify the
+// set afterwards.
 func (ds *Deliveries) NoteMailed(ctx context.Context, room ordering.RoomID, mailbox ordering.DeviceKey, whole map[files.ID]bool) {
 	for _, f := range ds.sentIn(room) {
 		if whole[f.id] {
@@ -200,7 +207,8 @@ func (ds *Deliveries) notify(room ordering.RoomID) {
 	ds.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{room.String(): chat.BeforeAll}})
 }
 
-// dropped stops tracking the messages with one of some files that were erased. No message names the files in unnamed.
+// dropped stops tracking the erased messages that carried a file in list. It also deletes the holder records
+// of unnamed, the files that no message refers to any more.
 func (ds *Deliveries) dropped(ctx context.Context, list, unnamed []files.ID) error {
 	for room, sent := range ds.allSent() {
 		for _, f := range sent {

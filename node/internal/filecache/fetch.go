@@ -15,38 +15,39 @@ import (
 	"tertulia/storage/files"
 )
 
-// Limits and waits of fetching files.
+// Limits and delays for downloads.
 const (
-	maxFetches   = 256             // files of one author that wait or are fetched
-	fetchesOfOne = 2               // of them, at a time
-	fetchesNow   = 4               // of all authors, at a time
-	fetchTurn    = 3 * time.Minute // then others have their turn, as soon as a piece is whole
-	leastPause   = time.Second     // before the members are asked again; doubles
+	maxFetches   = 256             // queued or active downloads per author
+	fetchesOfOne = 2               // concurrent downloads per author
+	fetchesNow   = 4               // concurrent downloads in total
+	fetchTurn    = 3 * time.Minute // a download then yields its slot after the current piece
+	leastPause   = time.Second     // initial retry delay; doubles on each retry
 	longestPause = time.Minute
 	progressTold = 500 * time.Millisecond
-	spareDisk    = 32 << 20 // bytes that files leave free for messages
+	spareDisk    = 32 << 20 // bytes of disk space reserved for messages
 )
 
 var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").WithHint("Free some space, and ask for the file again.")
 
-// Fetch is a file on its way.
+// Fetch is the download of one file.
 type Fetch struct {
 	id      files.ID
-	claims  []claim       // under Cache.mu
+	claims  []claim       // guarded by Cache.mu
 	several chan struct{} // closed when there is more than one claim
-	part    *files.File   // what has come of it; nil before the first turn
-	here    atomic.Int64  // bytes, also of pieces that are not whole yet
+	part    *files.File   // the partial file; nil before the first attempt
+	here    atomic.Int64  // bytes received, including incomplete pieces
 	flow    flow
-	queued  atomic.Bool   // it waits for a place
-	ended   chan struct{} // closed when it is here, or err is set
-	cancel  func()        // it is not wanted any more
-	again   chan struct{} // one place: a member is there that was not
+	queued  atomic.Bool   // waiting for a download slot
+	ended   chan struct{} // closed when the file is complete or err is set
+	cancel  func()        // aborts the download
+	again   chan struct{} // buffered; triggers a retry because a new source is available
 
 	err     error
 	failure chat.FileFailure
 }
 
-// Fetch begins to fetch a file. It returns nil if that is here, or if too many of its author's wait.
+// Fetch starts downloading a file, or joins the download in progress. It returns nil if the file is already
+// stored or its author has too many pending downloads.
 func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.File) *Fetch {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -93,7 +94,8 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 	return x
 }
 
-// end ends a fetch. A part of a file is only kept for the next start: after a failure, messages need its space.
+// end cleans up after a download. A partial file is kept only at shutdown, to be resumed later. After a
+// failure it is deleted to free space for messages.
 func (c *Cache) end(x *Fetch) {
 	id := x.id
 	x.cancel()
@@ -119,7 +121,7 @@ func (c *Cache) end(x *Fetch) {
 	}
 }
 
-// failureOf returns why a fetch has failed, as a fact and in words.
+// failureOf converts a download error to a failure code and a user-facing error.
 func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 	switch {
 	case errors.Is(err, errNoSpace) || storage.IsFull(err):
@@ -131,7 +133,7 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 		WithHint("Look at the disk and the permissions of %s.", c.host.Dir)
 }
 
-// bring asks the members for a file until it is here.
+// bring downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.
 func (c *Cache) bring(ctx context.Context, x *Fetch) error {
 	for pause := leastPause; ; pause = min(2*pause, longestPause) {
 		before := x.here.Load()
@@ -173,11 +175,12 @@ func (c *Cache) PeerUp(d ordering.DeviceKey) {
 func (x *Fetch) wake() {
 	select {
 	case x.again <- struct{}{}:
-	default: // it is about to
+	default: // a retry is already pending
 	}
 }
 
-// enter waits for one of an author's places, but not for long if other claims wait: the author may keep them all busy.
+// enter acquires one of an author's download slots. If the file has other claims to try, it gives up after
+// [leastPause], because the author could keep all slots busy.
 func (x *Fetch) enter(ctx context.Context, places chan<- struct{}) bool {
 	var late <-chan time.Time
 	for several := x.several; ; {
@@ -194,7 +197,8 @@ func (x *Fetch) enter(ctx context.Context, places chan<- struct{}) bool {
 	}
 }
 
-// pull waits for a turn and asks the members that can be reached once. After an error the file cannot come by this claim.
+// pull acquires a download slot and makes one attempt to get the file from the reachable members. An error
+// means that the claim cl has failed permanently.
 func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err error) {
 	c.mu.Lock()
 	own := c.placesOf[cl.author]

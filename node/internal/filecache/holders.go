@@ -11,8 +11,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// localReader stands among the holders of a file for the people who downloaded it from this node without being
-// members: a phone, or the host of the phone that sent the file.
+// localReader is a placeholder in a file's holder list for people who downloaded it locally, not as member
+// devices: a phone user, or the host of the phone that sent the file.
 var localReader ordering.DeviceKey
 
 // holders stores which devices have confirmed a complete copy of a file. A device stays listed if it clears the file later.

@@ -12,11 +12,12 @@ import (
 	"tertulia/storage/files"
 )
 
-// IsPicture reports whether a file is a picture by its type. Only such a one has a size, a blur or an album.
+// IsPicture reports whether f has an image media type. Only pictures have dimensions, a blurred placeholder
+// or an album.
 func IsPicture(f *ordering.File) bool { return strings.HasPrefix(f.Type, "image/") }
 
-// describe notes the size of a stored picture, and its blur if that is wanted. A file that cannot be read
-// as a picture goes without them.
+// describe fills in a stored picture's dimensions and, if blur is set, its blurred placeholder. It leaves
+// them unset if the file cannot be decoded.
 func (c *Cache) describe(f *ordering.File, blur bool) {
 	if !IsPicture(f) || f.Size > picture.MaxBytes {
 		return
@@ -43,7 +44,7 @@ func (c *Cache) describe(f *ordering.File, blur bool) {
 	}
 }
 
-// SetAlbum puts a picture into the album that a client calls so, or into none if name is "".
+// SetAlbum assigns a picture to the album with the client-chosen name, or to no album if name is empty.
 func SetAlbum(f *ordering.File, name string) {
 	if clear(f.Picture.Album[:]); name != "" && IsPicture(f) {
 		sum := sha256.Sum256([]byte(name))
@@ -51,7 +52,7 @@ func SetAlbum(f *ordering.File, name string) {
 	}
 }
 
-// AlbumOf returns the album of a file as people's programs see it, "" if it has none.
+// AlbumOf returns the album ID of a file in hex, or "" if it has none.
 func AlbumOf(f *ordering.File) string {
 	if f.Picture.Album == [len(f.Picture.Album)]byte{} || !IsPicture(f) {
 		return ""
@@ -59,7 +60,7 @@ func AlbumOf(f *ordering.File) string {
 	return hex.EncodeToString(f.Picture.Album[:])
 }
 
-// showPicture gives shown what the author says of a picture, as far as a picture can be so.
+// showPicture copies the sender's dimensions and blurred placeholder from f to shown, if they are valid.
 func showPicture(shown *chat.File, f *ordering.File) {
 	width, height := int(f.Picture.Width), int(f.Picture.Height)
 	if !IsPicture(f) || !picture.IsSize(width, height) {

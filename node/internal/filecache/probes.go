@@ -11,7 +11,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// The backoff of a probe. It outlasts fetchTurn, after which a peer that still downloads sends a request that restarts it.
+// Bounds of the backoff between probes. Probing outlasts [fetchTurn], after which a peer that is still
+// downloading sends a new request, which restarts the backoff.
 const (
 	firstProbePause = 100 * time.Millisecond
 	lastProbePause  = fetchTurn
@@ -50,7 +51,7 @@ type roomFile struct {
 
 type probe struct {
 	due   time.Time
-	pause time.Duration // before the next attempt; above lastProbePause there is none
+	pause time.Duration // next retry delay; probing stops above lastProbePause
 }
 
 // schedule probes a peer for a file soon, and with retry repeats that with a backoff.
