@@ -6,11 +6,11 @@ import (
 	"net/http"
 )
 
-// batchBytes is how much of a stream is written to its client at once.
+// batchBytes is the size of a stream's write buffer.
 const batchBytes = 16 << 10
 
-// batch is a response that sends when it is full or told to. Connect flushes after each message, which costs
-// the node and the client more than the message does.
+// batch is a buffered response that is flushed only when it is full or send is called. Connect flushes after
+// each message, which costs both sides more than the message itself.
 type batch struct {
 	http.ResponseWriter
 	waiting *bufio.Writer
@@ -23,10 +23,10 @@ func (b *batch) Write(p []byte) (int, error) { return b.waiting.Write(p) }
 // Flush implements http.Flusher, and does nothing.
 func (b *batch) Flush() {}
 
-// Unwrap is for http.ResponseController.
+// Unwrap lets http.ResponseController reach the underlying writer.
 func (b *batch) Unwrap() http.ResponseWriter { return b.ResponseWriter }
 
-// send sends all that was written.
+// send flushes the buffer to the client.
 func (b *batch) send() error {
 	if err := b.waiting.Flush(); err != nil {
 		return err
@@ -36,7 +36,7 @@ func (b *batch) send() error {
 
 type batchKey struct{}
 
-// batched returns h with responses that are a batch. batchOf finds it.
+// batched wraps h so that each response is buffered in a [batch]. The handler gets the buffer from [batchOf].
 func batched(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b := newBatch(w)

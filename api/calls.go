@@ -166,8 +166,9 @@ func (s *service) Nearby(ctx context.Context, _ *connect.Request[pb.NearbyReques
 
 func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.SetRoomSettingsRequest]) (*connect.Response[pb.SetRoomSettingsResponse], error) {
 	node, room, given := s.node(ctx), roomRef(req.Msg.GetRoom()), cmp.Or(req.Msg.GetSettings(), new(pb.RoomSettings))
-	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil || given.MutedUntilUnixMs == nil { // an earlier client knows none of them
-		r, _ := node.Room(ctx, room) // the call below tells of an error
+	// Older clients omit these fields, so keep their current values.
+	if given.Pinned == nil || given.Archived == nil || given.MarkedUnread == nil || given.MutedUntilUnixMs == nil {
+		r, _ := node.Room(ctx, room) // SetRoomSettings below reports the error
 		was := &r.Settings
 		given.Pinned, given.Archived, given.MarkedUnread = cmp.Or(given.Pinned, &was.Pinned), cmp.Or(given.Archived, &was.Archived), cmp.Or(given.MarkedUnread, &was.MarkedUnread)
 		given.MutedUntilUnixMs = cmp.Or(given.MutedUntilUnixMs, &was.MutedUntil)
@@ -176,8 +177,8 @@ func (s *service) SetRoomSettings(ctx context.Context, req *connect.Request[pb.S
 	return connect.NewResponse(&pb.SetRoomSettingsResponse{}), err
 }
 
-// LeaveRoom, RenameRoom, SwitchRoom, RecoverRoom and those about a member have no default room:
-// a field that was forgotten must not change the lobby.
+// LeaveRoom requires an explicit room, so that a forgotten field cannot change the default room. So do
+// RenameRoom, SwitchRoom, RecoverRoom and the calls that change a member.
 
 func (s *service) LeaveRoom(ctx context.Context, req *connect.Request[pb.LeaveRoomRequest]) (*connect.Response[pb.LeaveRoomResponse], error) {
 	if req.Msg.GetRoom() == "" {

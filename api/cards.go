@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/remote/guest"
 )
 
-const maxMinutesPart = 256 << 10 // bytes in one answer; clients of gRPC take 4 MiB by default
+const maxMinutesPart = 256 << 10 // bytes per response; gRPC clients accept 4 MiB by default
 
 // cardService implements the calls that read cards.
 type cardService struct {

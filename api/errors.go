@@ -12,8 +12,8 @@ import (
 	"tertulia/chat"
 )
 
-// errorFilter is an interceptor. It turns the errors of calls into those that
-// clients may see, and logs the ones that are the node's own fault.
+// errorFilter is an interceptor that converts handler errors to errors that clients may see, and logs
+// internal errors.
 type errorFilter struct{ log *slog.Logger }
 
 // WrapUnary implements connect.Interceptor.
@@ -31,7 +31,7 @@ func (f errorFilter) WrapStreamingHandler(next connect.StreamingHandlerFunc) con
 	}
 }
 
-// WrapStreamingClient implements connect.Interceptor. A server has no clients.
+// WrapStreamingClient implements connect.Interceptor. It is unused on the server side.
 func (f errorFilter) WrapStreamingClient(next connect.StreamingClientFunc) connect.StreamingClientFunc {
 	return next
 }
@@ -49,7 +49,7 @@ func (f errorFilter) filter(ctx context.Context, call connect.Spec, err error) e
 	return schema.Error(err)
 }
 
-// logFault logs err if it is the node's own fault.
+// logFault logs err if it is an internal error other than a cancellation.
 func logFault(log *slog.Logger, call string, err error) {
 	if chat.CodeOf(err) == chat.CodeInternal && !errors.Is(err, context.Canceled) {
 		log.Error("call failed", "call", call, "err", err)

@@ -11,7 +11,7 @@ import (
 	"tertulia/chat"
 )
 
-// exportedAtOnce is how many bytes of messages go into one answer, at least.
+// exportedAtOnce is how many bytes of messages Export collects before it sends a response.
 const exportedAtOnce = 64 << 10
 
 func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequest], stream *connect.ServerStream[pb.ExportResponse]) error {

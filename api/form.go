@@ -31,12 +31,14 @@ var (
 
 var errForm = chat.Errorf(chat.CodeInvalid, "The form cannot be read.")
 
-// form has the fields of a form by their names.
+// form maps the field names of an HTTP form to their values.
 type form map[string]string
 
-// readForm returns the form that body is, or nil. It refuses a form that has none of the fields that
-// say something. curl says that everything is a form, so an urlencoded body is one only if it has
-// such a field, or several fields of which one is plainly ours.
+// readForm parses body as a form, or returns nil if it is not one. The form must have at least one of the
+// content fields listed in saying.
+//
+// Because curl labels every body as urlencoded by default, such a body counts as a form only if it has a
+// content field, or several fields including one that this API defines.
 func readForm(r *http.Request, body []byte, saying ...string) (f form, err error) {
 	switch kind := mediaType(r); {
 	case kind == formData:
@@ -56,8 +58,8 @@ func readForm(r *http.Request, body []byte, saying ...string) (f form, err error
 	return f, err
 }
 
-// unescape decodes a name or a value. A % that begins no escape stays, as in browsers. White space
-// shows that s was not encoded, so a + stays then.
+// unescape decodes a form field's name or value. An invalid % escape is kept, as in browsers. If s contains
+// white space, it was never encoded, so any + is kept too.
 func unescape(s []byte) []byte {
 	if !bytes.ContainsAny(s, " \t\n") {
 		s = bytes.ReplaceAll(s, []byte("+"), []byte(" "))
@@ -68,7 +70,7 @@ func unescape(s []byte) []byte {
 	})
 }
 
-// readPairs returns the fields of an urlencoded body if one of them has one of the names, or else nil.
+// readPairs parses an urlencoded body. It returns nil unless the body has at least one of the named fields.
 func readPairs(body []byte, names ...string) (form, error) {
 	says := func(name string) bool {
 		return bytes.HasPrefix(body, []byte(name+"=")) || bytes.Contains(body, []byte("&"+name+"="))
@@ -91,8 +93,8 @@ func partsOf(r *http.Request, body io.Reader) *multipart.Reader {
 	return multipart.NewReader(body, params["boundary"])
 }
 
-// readUntilFile adds parts to f, and returns the next file unread, or nil at the end. A part with
-// one of the names in fields is no file, even if its value comes from one.
+// readUntilFile adds multipart fields to f until it reaches a file, which it returns unread. It returns nil
+// at the end of the form. A part named in fields is treated as a field even if it has a file name.
 func (f form) readUntilFile(parts *multipart.Reader, fields []string) (*multipart.Part, error) {
 	for left := int64(maxRequestBytes); left > 0; {
 		part, err := parts.NextPart()
@@ -131,8 +133,8 @@ func (f form) add(name string, value []byte) (err error) {
 	return err
 }
 
-// asJSON returns the form as a JSON object, where the field on is a truth value. It refuses a field that
-// is not known: that is often the rest of a text with an & in it.
+// asJSON encodes the form as a JSON object, with the field "on" as a boolean. It rejects unknown fields,
+// which often result from an unescaped & in the text.
 func (f form) asJSON(known ...string) ([]byte, error) {
 	object := map[string]any{}
 	for _, name := range slices.Sorted(maps.Keys(f)) {

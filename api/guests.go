@@ -15,12 +15,11 @@ import (
 	"tertulia/internal/remote/guest"
 )
 
-// mainMethod names the method of a node that serves a call, for the calls that are open to
-// guests and have another name.
+// mainMethod maps an RPC that guests may call to the node method that serves it, where the two names differ.
 var mainMethod = map[string]string{"SendMessage": "Send", "SendMessages": "SendAll", "Messages": "Finals", "History": "Finals"}
 
-// guestGate answers a guest's request before it is read, if the node would refuse it. The plain
-// form of the service is not for guests.
+// guestGate rejects calls that a guest (a client on another machine) may not make, before reading the request
+// body. That includes the plain HTTP API.
 func guestGate(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		call := strings.TrimPrefix(r.URL.Path, "/"+tertuliav1connect.ChatServiceName+"/")
@@ -29,13 +28,13 @@ func guestGate(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r)
 			return
 		}
-		// An error that cannot be written has no reader.
+		// If the write fails, the client is gone.
 		_ = connect.NewErrorWriter().Write(w, r, schema.Error(guest.ErrRefused))
 	})
 }
 
-// withGuest notes in the context of a connection which guest it belongs to, if any. The
-// address of a guest says that.
+// withGuest adds the connection's guest, if any, to ctx. A guest connection is identified by the type of its
+// remote address.
 func withGuest(ctx context.Context, c net.Conn) context.Context {
 	if g, ok := c.RemoteAddr().(interface{ Guest() *chat.Guest }); ok {
 		return chat.WithGuest(ctx, g.Guest())

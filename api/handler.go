@@ -1,10 +1,10 @@
-// Package api serves a node to its clients: bots, the terminal, the commands
-// and attached windows. api/tertulia/v1/tertulia.proto describes the service;
-// Connect speaks it as gRPC, gRPC-Web and HTTP with JSON on one port.
+// Package api serves a node to its clients: bots, the terminal, the commands and attached windows. The
+// service is defined in api/tertulia/v1/tertulia.proto and served by Connect as gRPC, gRPC-Web and JSON over
+// HTTP, all on one port. The package also provides a plain HTTP API for curl, incoming webhooks and health
+// checks.
 //
-// A stream has no queue of its own. It reads the next messages from the node's
-// storage when the client has taken the last ones, so a slow client delays
-// nobody.
+// Message streams have no queues. A stream reads the next messages from storage once the client has consumed
+// the previous ones, so a slow client delays nobody else.
 package api
 
 import (
@@ -23,18 +23,21 @@ import (
 
 // Limits on what clients may ask for.
 const (
-	maxRequestBytes = 1 << 20 // one request; a message of chat.MaxTextBytes fits six times over, as JSON escapes may need
-	maxStreams      = 1024    // streams open at once, of all clients together; a person at a terminal has three
-	minCompressed   = 4 << 10 // bytes of an answer; compressing a smaller one costs more than it saves
+	// maxRequestBytes fits a message of chat.MaxTextBytes even if JSON escaping makes it six times as long.
+	maxRequestBytes = 1 << 20
+	// maxStreams limits the open streams across all clients. An interactive terminal uses three.
+	maxStreams = 1024
+	// minCompressed is the smallest response, in bytes, that is worth compressing.
+	minCompressed = 4 << 10
 )
 
-// Node is what the service needs of a node. A client.Client is one, too.
+// Node is the backend of the service. A client.Client also implements it.
 type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the service of n, which includes the calls of [chat.Phones], [chat.Cards], [chat.Mailboxes]
-// and [chat.MailboxAdmin] if n has them. It logs the errors that are the node's own fault.
+// NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Cards], [chat.Mailboxes] and
+// [chat.MailboxAdmin] if n implements them. Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
 	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
@@ -60,7 +63,7 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 
 // service implements the calls; its errors go through errorFilter.
 type service struct {
-	node    func(context.Context) Node // as the caller may use it
+	node    func(context.Context) Node // returns the node, restricted to the caller's rights
 	log     *slog.Logger
 	streams chan struct{} // one token for each open stream
 }
@@ -73,7 +76,7 @@ func roomRef(ref string) string {
 	return ref
 }
 
-// open counts a new stream, or refuses it when there are maxStreams.
+// open reserves a slot for a stream. It fails if maxStreams are already open.
 func (s *service) open() (release func(), err error) {
 	select {
 	case s.streams <- struct{}{}:

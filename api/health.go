@@ -15,14 +15,14 @@ import (
 	"tertulia/chat"
 )
 
-// Limits on what questions after the health may cost: anybody may ask.
+// Limits on the cost of health checks, which need no authentication.
 const (
-	checkWait = 5 * time.Second // for the node to answer
-	checkRest = time.Second     // an answer is as old as that, at most
+	checkWait = 5 * time.Second // timeout for one check
+	checkRest = time.Second     // how long a result is cached
 )
 
-// HandleHealth serves /healthz, /readyz and gRPC's health service. They tell a stranger
-// nothing but whether the node works. check returns nil if it does, see node.Node.Check.
+// HandleHealth serves /healthz, /readyz and gRPC's health service, which reveal only whether the node works.
+// check must return nil if it does; see node.Node.Check.
 func HandleHealth(mux *http.ServeMux, check func(context.Context) error) {
 	h := &health{check: check}
 	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "The process works.") })
@@ -30,7 +30,7 @@ func HandleHealth(mux *http.ServeMux, check func(context.Context) error) {
 	mux.Handle(grpchealth.NewHandler(h, connect.WithReadMaxBytes(maxRequestBytes)))
 }
 
-// health keeps the last answer for a moment, so that questions cost the disk little.
+// health caches the result of the last check briefly, to limit disk load.
 type health struct {
 	check func(context.Context) error
 
@@ -39,7 +39,7 @@ type health struct {
 	err error
 }
 
-// ready returns nil if the disk takes writes and all rooms answer.
+// ready returns nil if the disk is writable and all rooms respond.
 func (h *health) ready() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -14,8 +14,8 @@ import (
 	"tertulia/chat"
 )
 
-// A page of a history grows by pageFinals final messages at a time, until it has chat.MaxPage of them or pageTextBytes of
-// text. The tentative ones are read by chat.MaxPage.
+// A history page is filled with pageFinals final messages at a time, until it has chat.MaxPage messages or
+// pageTextBytes of text. Tentative messages are read chat.MaxPage at a time.
 const (
 	pageFinals    = 100
 	pageTextBytes = 128 << 10
@@ -23,7 +23,7 @@ const (
 
 // pageToken says where the next page of a history begins.
 type pageToken struct {
-	index uint64 // of the last final message sent
+	index uint64 // index of the last final message sent
 	tail  string // position of the last tentative message sent; "" = none yet
 }
 
@@ -59,7 +59,7 @@ func history(ctx context.Context, n Node, req *pb.HistoryRequest) (*pb.HistoryRe
 	}
 	resp := &pb.HistoryResponse{}
 	textBytes := 0
-	// finals adds the next final messages, at most limit, and says whether more may follow.
+	// finals appends up to limit final messages and reports whether more may follow.
 	finals := func(limit uint64) (more bool, err error) {
 		limit = min(limit, last-at.index)
 		messages, err := n.Finals(ctx, room, at.index, int(limit))

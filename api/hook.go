@@ -15,7 +15,7 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// HookPath is where an incoming webhook is served: its token follows.
+// HookPath is the URL path prefix of incoming webhooks. The webhook's token follows it.
 const HookPath = "/v1/hooks/"
 
 // HookNode is what incoming webhooks need of a node.
@@ -24,9 +24,8 @@ type HookNode interface {
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 }
 
-// NewHookHandler returns the incoming webhooks of n. Each posts into one room, under one
-// name. The token in the address is all that a program needs, so no guard stands before
-// this handler.
+// NewHookHandler returns the handler for n's incoming webhooks. Each webhook posts to one room under one
+// name. The token in the URL authenticates the request, so the handler needs no other access control.
 func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 	s := &service{log: log}
 	mux := http.NewServeMux()
@@ -46,7 +45,7 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 		if _, err := n.Send(r.Context(), d); err != nil {
 			return err
 		}
-		_, err = fmt.Fprint(w, "ok") // the answer that programs made for Slack wait for
+		_, err = fmt.Fprint(w, "ok") // the response that Slack integrations expect
 		return err
 	}))
 	mux.HandleFunc(HookPath, s.plain(func(http.ResponseWriter, *http.Request) error {
@@ -55,18 +54,18 @@ func NewHookHandler(n HookNode, log *slog.Logger) http.Handler {
 	return mux
 }
 
-// slackFields are the fields of a form for Slack. Most are not used.
+// slackFields are the form fields accepted for compatibility with Slack. Most are ignored.
 var slackFields = strings.Fields(`text blocks attachments client_id mrkdwn
 	username channel token icon_emoji icon_url link_names parse unfurl_links unfurl_media thread_ts as_user`)
 
-// hookDraft reads a message as text, or as programs send it to Slack: JSON, a form, or a form with
-// JSON in `payload`.
+// hookDraft parses a webhook request. The body is plain text or in one of Slack's formats: JSON, a form, or a
+// form with JSON in `payload`.
 func hookDraft(r *http.Request) (chat.Draft, error) {
 	body, err := readBody(r)
 	if err != nil {
 		return chat.Draft{}, err
 	}
-	f, err := readPairs(body, "payload") // whatever the request calls its body
+	f, err := readPairs(body, "payload") // regardless of the Content-Type
 	if f == nil && err == nil {
 		f, err = readForm(r, body, "payload", "text", "blocks", "attachments")
 	}
@@ -75,7 +74,7 @@ func hookDraft(r *http.Request) (chat.Draft, error) {
 	case err != nil:
 	case packed && !strings.HasPrefix(strings.TrimSpace(payload), "{"):
 		return chat.Draft{Text: payload}, nil
-	case packed && !json.Valid([]byte(payload)): // curl -d leaves an & as it is
+	case packed && !json.Valid([]byte(payload)): // curl -d does not escape &
 		body = unescaped
 	case packed:
 		body = []byte(payload)

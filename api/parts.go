@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-// download sends what is written to a client, in parts.
+// download is an io.Writer that sends each write to the client as one chunk.
 type download func(part []byte) error
 
 func (send download) Write(p []byte) (int, error) {
@@ -19,7 +19,8 @@ func (send download) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// receiveFile hands use the first request of a stream, and the file whose parts are in all requests.
+// receiveFile handles a streamed upload. It calls use with the first request and a reader over the chunks,
+// which part extracts from each request.
 func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], part func(*Req) []byte, use func(*Req, io.Reader) (*Resp, error)) (*connect.Response[Resp], error) {
 	release, err := s.open()
 	if err != nil {
@@ -37,7 +38,7 @@ func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], p
 type upload[T any] struct {
 	stream *connect.ClientStream[T]
 	part   func(*T) []byte
-	rest   []byte // of the last part
+	rest   []byte // unread bytes of the current chunk
 }
 
 func (u *upload[T]) Read(b []byte) (int, error) {

@@ -70,8 +70,8 @@ func (s phoneService) OfferInstallers(ctx context.Context, req *connect.Request[
 	return connect.NewResponse(&pb.OfferInstallersResponse{Names: schema.FileNames(names)}), err
 }
 
-// isHere reports whether the caller with the address peer is on the node's computer. A guest is not, nor is
-// a client that reaches the API's port from another host.
+// isHere reports whether the caller at address peer is on the node's computer. It is false for guests and for
+// TCP connections from other hosts.
 func isHere(ctx context.Context, peer string) bool {
 	if chat.GuestOf(ctx) != nil {
 		return false

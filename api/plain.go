@@ -22,19 +22,19 @@ import (
 	"tertulia/chat/jsonline"
 )
 
-// The plain form of the service is for curl, and for bots in languages without a client.
-// It speaks in the lines of `tertulia chat --json`:
+// The plain HTTP API serves curl, and bots in languages without a client library. It uses the same JSON lines
+// as `tertulia chat --json`:
 //
-//	GET  /v1/rooms/ROOM/messages   the room's messages as they become final
-//	POST /v1/rooms/ROOM/messages   sends one
+//	GET  /v1/rooms/ROOM/messages   streams messages as they become final
+//	POST /v1/rooms/ROOM/messages   sends a message
 //	POST /v1/rooms/ROOM/files      sends a file; so does PUT, also to files/NAME
-//	GET  /v1/rooms/ROOM/files/ID   the file of a message
+//	GET  /v1/rooms/ROOM/files/ID   downloads a message's file
 //
-// docs/bots.md explains it to people.
+// See docs/bots.md.
 
 const (
-	quietTime = 20 * time.Second // without a line; then a stream sends a ping
-	plainName = "bot"            // of a sender that gives no name
+	quietTime = 20 * time.Second // idle time after which a stream sends a ping
+	plainName = "bot"            // default username of a sender
 )
 
 const filesHint = "A file goes to /v1/rooms/ROOM/files, as by curl -F file=@plan.pdf."
@@ -43,7 +43,7 @@ var (
 	errEmpty = chat.Errorf(chat.CodeInvalid, "The message is empty.").WithHint(`Its words go in the field text: {"text":"…"} or text=…`)
 	errFile  = chat.Errorf(chat.CodeInvalid, "This address takes no file.").WithHint(filesHint)
 
-	jsonStart = regexp.MustCompile(`^\s*'?\{\s*("|text\s*:)`) // also as the shells of Windows mangle it
+	jsonStart = regexp.MustCompile(`^\s*'?\{\s*("|text\s*:)`) // also matches quotes mangled by Windows shells
 )
 
 func (s *service) handlePlain(mux *http.ServeMux) {
@@ -59,7 +59,7 @@ func (s *service) handlePlain(mux *http.ServeMux) {
 	}))
 }
 
-// plain returns answer as a handler that tells the client of an error.
+// plain adapts answer to an http.HandlerFunc that reports any returned error to the client.
 func (s *service) plain(answer func(http.ResponseWriter, *http.Request) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		if err := answer(w, r); err != nil {
@@ -69,7 +69,7 @@ func (s *service) plain(answer func(http.ResponseWriter, *http.Request) error) h
 	}
 }
 
-// WriteError answers a request of the plain form with an error.
+// WriteError writes err as a JSON response in the format of the plain HTTP API.
 func WriteError(w http.ResponseWriter, status int, err error) {
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
@@ -104,7 +104,8 @@ func httpStatus(code chat.Code) int {
 	return http.StatusInternalServerError
 }
 
-// sendPlain sends a message and answers once the node has it on its disk, or once it is final.
+// sendPlain sends a message. It responds once the message is persisted or, with until=final, once it is
+// final.
 func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	d, err := plainDraft(r)
 	if err != nil {
@@ -123,7 +124,8 @@ func (s *service) sendPlain(w http.ResponseWriter, r *http.Request) error {
 	return s.sendDraft(w, r, d, "")
 }
 
-// sendDraft sends d and answers. uncleaned is about its file.
+// sendDraft sends d and writes the response. uncleaned is passed on as a warning that the attached file's
+// metadata was not removed.
 func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft, uncleaned chat.Uncleaned) error {
 	sent, err := s.node(r.Context()).Send(r.Context(), d)
 	if err != nil {
@@ -138,8 +140,8 @@ func (s *service) sendDraft(w http.ResponseWriter, r *http.Request, d chat.Draft
 	return jsonline.Write(w, line)
 }
 
-// plainDraft reads the message that a request has: its body is the text, JSON or a form. What
-// the body does not say may stand in the query.
+// plainDraft parses a request whose body is plain text, JSON or a form. Query parameters supply defaults for
+// fields that the body omits.
 func plainDraft(r *http.Request) (chat.Draft, error) {
 	q, err := query(r, "username", "reply_to", "client_id", "until")
 	if err != nil {
@@ -153,9 +155,9 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 	asked := struct {
 		*jsonline.Said
 		Until string `json:"until"`
-		File  any    `json:"file"` // as chat --json takes it
+		File  any    `json:"file"` // valid in chat --json, but rejected here
 
-		ClientID string `json:"clientId"` // as Connect spells them
+		ClientID string `json:"clientId"` // Connect's camel-case spelling
 		ReplyTo  string `json:"replyTo"`
 	}{Said: &said, Until: q.Get("until")}
 	saying := []string{"text", "edit", "delete", "react", "pin", "forward"}
@@ -185,7 +187,7 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 		return botDraft(said, asked.Until)
 	}
 	if ofCard.Card != nil && asked.Until != "final" && !ofCard.Card.Until.IsZero() {
-		asked.Until = q.Get("until") // that of the body is when the card closes
+		asked.Until = q.Get("until") // the body's "until" was the card's closing time
 	}
 	d, err := botDraft(said, asked.Until)
 	d.Kind, d.Text, d.ReplyTo, d.Card, d.Move = ofCard.Kind, "", cmp.Or(ofCard.ReplyTo, d.ReplyTo), ofCard.Card, ofCard.Move
@@ -205,7 +207,9 @@ func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 func readBody(r *http.Request) ([]byte, error) {
 	var body []byte
 	var err error = &http.MaxBytesError{}
-	if r.ContentLength <= maxRequestBytes || r.Header.Get("Expect") == "" { // a client that is sending would miss an early answer
+	// Reject an oversized body unread only if the client waits for "100 Continue". A client that is already
+	// sending would miss an early response.
+	if r.ContentLength <= maxRequestBytes || r.Header.Get("Expect") == "" {
 		body, err = io.ReadAll(http.MaxBytesReader(nil, r.Body, maxRequestBytes))
 	}
 	if _, long := errors.AsType[*http.MaxBytesError](err); long {
@@ -228,8 +232,9 @@ func notJSON(err error) error {
 		WithHint(`Send {"text":"…"} with \" for a quote and \n for a line break, or plain text with Content-Type: text/plain.`)
 }
 
-// isJSON reports whether a body is meant as JSON, even if it is broken. curl says that everything is
-// a form, unless it is told otherwise. A text may begin with a whole object that has none of our fields.
+// isJSON reports whether body is intended as JSON, even if malformed. Because curl labels every body as
+// urlencoded by default, such bodies are judged by their content. A complete object followed by more text
+// counts as plain text, unless it has a field listed in ours.
 func isJSON(r *http.Request, body []byte, ours []string) bool {
 	if kind := mediaType(r); kind != urlencoded {
 		return kind == "application/json"
@@ -242,8 +247,8 @@ func isJSON(r *http.Request, body []byte, ours []string) bool {
 		slices.ContainsFunc(ours, func(name string) bool { return first[name] != nil }))
 }
 
-// query returns the parameters of a request, and refuses those that are not known: with a
-// wrong one, a bot would miss messages and not know why.
+// query returns the request's query parameters. It rejects unknown ones, because a typo could make a bot miss
+// messages silently.
 func query(r *http.Request, known ...string) (url.Values, error) {
 	q := r.URL.Query()
 	for name := range q {
@@ -254,14 +259,14 @@ func query(r *http.Request, known ...string) (url.Values, error) {
 	return q, nil
 }
 
-// streamPlain sends the messages of a room until the client has enough.
+// streamPlain streams a room's messages until the client disconnects.
 func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	req, tentative, err := plainRequest(r)
 	if err != nil {
 		return err
 	}
 	if _, err := s.node(r.Context()).Room(r.Context(), req.GetRoom()); err != nil {
-		return err // now it has a status of its own
+		return err // fail while the HTTP status can still be set
 	}
 	release, err := s.open()
 	if err != nil {
@@ -276,8 +281,8 @@ func (s *service) streamPlain(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-// plainRequest reads where a stream begins. The header Last-Event-ID is that of a browser
-// which connects again.
+// plainRequest parses the parameters of a stream. The Last-Event-ID header, which a browser sends when it
+// reconnects, overrides "from".
 func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err error) {
 	q, err := query(r, "from", "tentative")
 	if err != nil {
@@ -293,7 +298,9 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 		if last == "" {
 			index = max(index, 1) - 1
 		}
-		req.Resume = &pb.Cursor{Index: index} // not From: a node that is behind waits, and repeats nothing
+		// With Resume, unlike From, a node that is behind the client waits to catch up and repeats no
+		// message.
+		req.Resume = &pb.Cursor{Index: index}
 	}
 	if text := q.Get("tentative"); text != "" {
 		if tentative, err = strconv.ParseBool(text); err != nil {
@@ -303,11 +310,11 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 	return req, tentative, nil
 }
 
-// plainStream writes lines to one client, as they are or as server-sent events.
+// plainStream writes to one client, as JSON lines or as server-sent events.
 type plainStream struct {
 	*batch
 	events bool
-	quiet  *time.Timer // since the last line
+	quiet  *time.Timer // fires when a ping is due
 }
 
 func newPlainStream(w http.ResponseWriter, r *http.Request) plainStream {
@@ -318,7 +325,7 @@ func newPlainStream(w http.ResponseWriter, r *http.Request) plainStream {
 		w.Header().Set("Content-Type", events)
 	}
 	w.Header().Set("Cache-Control", "no-store")
-	w.Header().Set("X-Accel-Buffering", "no") // else nginx keeps lines back
+	w.Header().Set("X-Accel-Buffering", "no") // stops nginx from buffering the stream
 	return p
 }
 
@@ -351,7 +358,8 @@ func (p plainStream) await(changes <-chan chat.Changes) (chat.Changes, error) {
 	return chat.Changes{}, err
 }
 
-// write writes a line. With it, the client has the final messages up to index; nil = as before.
+// write writes event as one line. A non-nil index is that of the last final message delivered, and becomes
+// the id of the server-sent event.
 func (p plainStream) write(event any, index *uint64) error {
 	p.quiet.Reset(quietTime)
 	if p.events {

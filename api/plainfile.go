@@ -16,7 +16,7 @@ import (
 	"tertulia/internal/file/userfile"
 )
 
-// fileFields may come with a file, in the query or in its form.
+// fileFields are the query parameters and form fields allowed in a file upload.
 var fileFields = []string{"name", "text", "username", "reply_to", "client_id", "until", "keep_metadata", "album"}
 
 // addPlain sends a file: the body of the request, or the one file in its form.
@@ -34,7 +34,7 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if _, err := p.draft(); err != nil { // before the file is read
+	if _, err := p.draft(); err != nil { // validate before reading the file
 		return err
 	}
 	o := chat.FileOptions{KeepMetadata: p.fields.Get("keep_metadata") == "true", Uncleaned: new(chat.Uncleaned)}
@@ -53,11 +53,11 @@ func (s *service) addPlain(w http.ResponseWriter, r *http.Request) error {
 	return s.sendDraft(w, r, d, *o.Uncleaned)
 }
 
-// postedFile is a request with a file, which is streamed.
+// postedFile is a file upload that is read as a stream.
 type postedFile struct {
 	name   string
 	file   io.Reader
-	fields url.Values // of the query, and of the form as far as it is read
+	fields url.Values // query parameters and the form fields read so far
 	form   form
 	parts  *multipart.Reader // nil unless the body is a form
 }
@@ -103,7 +103,7 @@ func (p *postedFile) readFields() (*multipart.Part, error) {
 	return file, err
 }
 
-// finish reads the fields behind the file.
+// finish reads the form fields that follow the file.
 func (p *postedFile) finish() error {
 	if p.parts == nil {
 		return nil
@@ -124,7 +124,7 @@ func (p *postedFile) draft() (chat.Draft, error) {
 	return botDraft(jsonline.Said{Text: get("text"), Username: get("username"), ReplyTo: get("reply_to"), ClientID: get("client_id"), Album: get("album")}, get("until"))
 }
 
-// readPlain writes the file of a message, once it is here.
+// readPlain serves a message's file, waiting until the node has fetched it.
 func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	release, err := s.open()
 	if err != nil {
@@ -142,7 +142,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	}
 	h := w.Header()
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
-	h.Set("Content-Type", "application/octet-stream") // a browser is not to run what somebody sends
+	h.Set("Content-Type", "application/octet-stream") // keeps browsers from running untrusted content
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Content-Length", strconv.FormatInt(f.Size, 10))
 	out := &counted{ResponseWriter: w}
@@ -150,7 +150,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 		return nil
 	}
 	if out.written {
-		panic(http.ErrAbortHandler) // the client sees that the file is not whole
+		panic(http.ErrAbortHandler) // abort, so that the client sees the file is incomplete
 	}
 	clear(h)
 	return err

@@ -11,17 +11,17 @@ import (
 	"golang.org/x/net/netutil"
 )
 
-// Limits on what connections may cost.
+// Connection limits and timeouts.
 const (
 	maxConns         = 512              // connections open at once; more wait
 	maxConnStreams   = 128              // calls at once on one HTTP/2 connection
 	maxHeaderBytes   = 16 << 10         // request line and header
-	headerTimeout    = 5 * time.Second  // to send the header
+	headerTimeout    = 5 * time.Second  // for the client to send the header
 	idleTimeout      = 2 * time.Minute  // between two calls
 	shutdownTimeout  = 1 * time.Second  // for calls to end when the server is asked to stop
-	pingAfter        = 15 * time.Second // of silence on an HTTP/2 connection
+	pingAfter        = 15 * time.Second // idle time before an HTTP/2 ping
 	pingTimeout      = 15 * time.Second // for the answer to a ping
-	writeByteTimeout = 30 * time.Second // for a client to take any byte at all
+	writeByteTimeout = 30 * time.Second // for a write to make any progress
 )
 
 // Serve answers calls on l with h until ctx ends, then closes l, ends all
@@ -31,7 +31,7 @@ func Serve(ctx context.Context, l net.Listener, h http.Handler) error {
 	var protocols http.Protocols
 	protocols.SetHTTP1(true)
 	protocols.SetUnencryptedHTTP2(true)
-	calls, endCalls := context.WithCancelCause(context.Background()) // streams end with it
+	calls, endCalls := context.WithCancelCause(context.Background()) // cancelling it ends all streams
 	defer endCalls(nil)
 	server := &http.Server{
 		Handler:           endStalled(h),

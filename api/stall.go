@@ -5,20 +5,18 @@ import (
 	"time"
 )
 
-// stallLimit is how long a client may take nothing of an answer. Without a limit, one
-// that has stopped reading would hold its connection and its stream for ever. A bot may
-// think for a while between two messages.
+// stallLimit is how long a write to a client may block. Without it, a client that stopped reading would hold
+// its connection and stream forever. It is long because a bot may be slow to handle a message.
 const stallLimit = 2 * time.Minute
 
-// endStalled returns h with answers that fail when the client has taken nothing for
-// stallLimit.
+// endStalled wraps h so that a write fails after blocking for stallLimit.
 func endStalled(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 		h.ServeHTTP(answer{w}, req)
 	})
 }
 
-// answer is a response that does not wait for its client for ever.
+// answer is an http.ResponseWriter whose writes time out after stallLimit.
 type answer struct{ http.ResponseWriter }
 
 func (a answer) Write(b []byte) (n int, err error) {
@@ -31,7 +29,7 @@ func (a answer) Flush() {
 	a.limit(func() { http.NewResponseController(a.ResponseWriter).Flush() }) //nolint:errcheck // the next write tells
 }
 
-// Unwrap is for http.ResponseController.
+// Unwrap lets http.ResponseController reach the underlying writer.
 func (a answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
 // limit makes write fail if it takes longer than stallLimit.

@@ -11,19 +11,19 @@ import (
 	"tertulia/chat"
 )
 
-// stepMessages is how many messages a stream reads at once. For a client that has stopped
-// reading, the node keeps so many in memory: 1 MB of the longest ones.
+// stepMessages is how many messages a stream reads at once. It bounds the memory held for a stalled client to
+// 1 MB of text.
 const stepMessages = 16
 
-// receiver is the client of a stream. Events and messages may wait until await.
+// receiver is the output of a stream. It may buffer events and messages until await is called.
 type receiver interface {
 	event(*pb.MessagesResponse) error
 	message(*chat.Message) error
-	// await sends all that waits, and returns the next changes.
+	// await flushes the buffered output, then waits for the next changes.
 	await(<-chan chat.Changes) (chat.Changes, error)
 }
 
-// stoppingUnless returns the error of a channel of changes that is closed.
+// stoppingUnless returns errStopping if the changes channel was closed, and nil if it is open.
 func stoppingUnless(open bool) error {
 	if open {
 		return nil
@@ -31,7 +31,7 @@ func stoppingUnless(open bool) error {
 	return errStopping
 }
 
-// connectReceiver is a client that speaks Connect or gRPC.
+// connectReceiver is the receiver for a Connect or gRPC client.
 type connectReceiver struct {
 	*batch
 	stream *connect.ServerStream[pb.MessagesResponse]
@@ -39,7 +39,8 @@ type connectReceiver struct {
 
 func (c connectReceiver) event(e *pb.MessagesResponse) error {
 	err := c.stream.Send(e)
-	if err == nil && e.GetAttached() != nil { // the client goes on while the first messages are read
+	// Flush now, so that the client can proceed while the first messages are loaded.
+	if err == nil && e.GetAttached() != nil {
 		err = c.send()
 	}
 	return err
@@ -57,29 +58,27 @@ func (c connectReceiver) await(changes <-chan chat.Changes) (chat.Changes, error
 	return changed, stoppingUnless(open)
 }
 
-// delivery is one Messages stream.
+// delivery is the state of one Messages stream.
 //
-// It reads final messages by index, so it leaves out none, whatever happens to them
-// while they are tentative. Tentative messages are divided by a mark, the newest
-// arrival when the stream begins: those up to the mark are sent first, in predicted
-// order, the later ones as they arrive. So each is sent as tentative once.
+// Final messages are read by index, so none is skipped. Tentative messages are split at mark, the highest
+// arrival number when the stream began. Those up to mark (the backlog) are sent first, in predicted order,
+// and later ones are sent as they arrive. Each message is thus sent as tentative at most once.
 //
-// One goroutine reads both. When it looks for tentative messages and finds a final
-// one, it skips it: it comes with the finals, and a tentative line never follows the
-// final line of the same message.
+// One goroutine reads both kinds, and skips final messages while it scans for tentative ones. A message is
+// therefore never sent as tentative after it was sent as final.
 type delivery struct {
 	ctx        context.Context
 	node       Node
-	room       string // id
+	room       string // room id
 	out        receiver
 	finalsOnly bool
 
-	index    uint64 // final messages up to here were sent or are not wanted
-	mark     uint64 // arrivals up to here belong to the first part
-	position string // how far the first part was sent
-	walked   bool   // the first part was sent whole
+	index    uint64 // index of the last final message sent or skipped
+	mark     uint64 // last arrival number of the backlog, later the last one read
+	position string // position reached in the tentative backlog
+	walked   bool   // the whole backlog has been sent
 
-	readers map[string]uint64 // up to which index the client knows that each person has read; nil = not wanted
+	readers map[string]uint64 // read index last sent for each person; nil if not requested
 }
 
 // deliver serves one Messages stream until out fails or ctx ends.
@@ -124,7 +123,7 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, out receiver,
 	return err
 }
 
-// attach finds the room and where to begin, and tells the client.
+// attach resolves the room and the starting point, and sends the Attached event.
 func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	room, err := d.node.Room(d.ctx, roomRef(req.GetRoom()))
 	if err != nil {
@@ -143,7 +142,9 @@ func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	case resume != nil:
 		d.index = resume.GetIndex()
 	case req.GetReplay():
-		d.index = max(req.GetFrom(), 1) - 1 // also if this node is behind: another one may have shown the messages before
+		// Honour From even if this node is behind: the client may have the earlier messages from another
+		// node.
+		d.index = max(req.GetFrom(), 1) - 1
 	default:
 		d.index = room.FinalIndex
 	}
@@ -166,8 +167,8 @@ func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	}}})
 }
 
-// catchUp sends the final messages up to last that the client wants, then the
-// tentative ones up to the mark.
+// catchUp sends the requested final messages up to index last, then the tentative backlog and the CaughtUp
+// event.
 func (d *delivery) catchUp(last uint64) error {
 	for d.index < last {
 		if sent, err := d.sendFinals(last); err != nil {
@@ -215,8 +216,8 @@ func (d *delivery) sendFinals(last uint64) (int, error) {
 	return len(messages), nil
 }
 
-// sendNew sends all messages that became final or arrived. It takes a step of each
-// in turn, so that neither waits for the other.
+// sendNew sends all messages that have become final or arrived. It alternates between batches of the two
+// kinds, so that neither is starved.
 func (d *delivery) sendNew() error {
 	for {
 		finals, err := d.sendFinals(math.MaxUint64)
@@ -230,7 +231,8 @@ func (d *delivery) sendNew() error {
 	}
 }
 
-// sendArrived sends the tentative ones of the next stepMessages that arrived, and returns how many arrived.
+// sendArrived reads up to stepMessages newly arrived messages and sends the tentative ones. It returns the
+// number read.
 func (d *delivery) sendArrived() (int, error) {
 	if d.finalsOnly {
 		return 0, nil
@@ -246,7 +248,7 @@ func (d *delivery) sendArrived() (int, error) {
 	return len(arrived), err
 }
 
-// sendReaders tells the client which persons have read further.
+// sendReaders sends the read positions that have advanced since the last call.
 func (d *delivery) sendReaders() error {
 	if d.readers == nil {
 		return nil
@@ -267,8 +269,8 @@ func (d *delivery) sendReaders() error {
 	return nil
 }
 
-// newestArrival finds the highest arrival number of a room by doubling and halving,
-// in about 2·log2(n) reads of one message each.
+// newestArrival finds a room's highest arrival number by exponential and then binary search, in about
+// 2·log2(n) single-message reads.
 func newestArrival(ctx context.Context, n Node, room string) (uint64, error) {
 	// A message has the number low, or low is 0; none had a number above high.
 	var low, high uint64

@@ -17,10 +17,10 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// The text of requests becomes UTF-8 here, or is refused. Files and binary protobuf are no text.
+// This file converts request text to UTF-8, or rejects it. Uploaded files and binary protobuf are left alone.
 
-// decodeBody returns the body of a request as UTF-8, without line breaks at its end. It refuses
-// escapes of JSON and of forms that do not stand for Unicode.
+// decodeBody returns a request body as UTF-8, without trailing newlines. It rejects JSON and form escapes
+// that do not decode to valid Unicode.
 func decodeBody(r *http.Request, raw []byte) ([]byte, error) {
 	kind := mediaType(r)
 	if strings.HasPrefix(kind, "multipart/") {
@@ -72,8 +72,8 @@ func textAddresses(next http.Handler) http.Handler {
 	})
 }
 
-// textCalls decodes the calls that Connect gets as plain JSON. In compressed calls and in streams,
-// Connect takes only UTF-8.
+// textCalls converts uncompressed unary JSON requests to UTF-8 before Connect parses them. Compressed and
+// streaming requests must already be UTF-8.
 func textCalls(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if mediaType(r) != "application/json" || r.Header.Get("Content-Encoding") != "" || r.ContentLength > maxRequestBytes {
@@ -81,7 +81,7 @@ func textCalls(next http.Handler) http.Handler {
 			return
 		}
 		body, err := io.ReadAll(io.LimitReader(r.Body, maxRequestBytes+1))
-		if err == nil && len(body) <= maxRequestBytes { // Connect refuses a longer one
+		if err == nil && len(body) <= maxRequestBytes { // Connect rejects longer bodies itself
 			body, err = decodeBody(r, body)
 		}
 		if err != nil {
@@ -90,7 +90,7 @@ func textCalls(next http.Handler) http.Handler {
 		}
 		decoded := r.Clone(r.Context())
 		decoded.Body, decoded.ContentLength = io.NopCloser(io.MultiReader(bytes.NewReader(body), r.Body)), -1
-		decoded.Header.Set("Content-Type", "application/json") // without the charset that it had
+		decoded.Header.Set("Content-Type", "application/json") // drops the original charset parameter
 		next.ServeHTTP(w, decoded)
 	})
 }

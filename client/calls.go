@@ -13,7 +13,7 @@ import (
 	"tertulia/chat"
 )
 
-// View returns what a window shows of the node.
+// View returns an overview of the node: its identity, rooms, peers and warnings.
 func (c *Client) View(ctx context.Context) (chat.View, error) {
 	resp, err := call(ctx, c.service.View, &pb.ViewRequest{})
 	view := schema.ChatView(resp)
@@ -47,14 +47,13 @@ func (c *Client) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) 
 	}, err
 }
 
-// Since reads the messages that the node stored after the arrival number, in that
-// order, at most limit.
+// Since returns up to limit messages that arrived after the given arrival number, in order of arrival.
 func (c *Client) Since(ctx context.Context, room string, arrival uint64, limit int) ([]chat.Message, error) {
 	resp, err := call(ctx, c.service.Since, &pb.SinceRequest{Room: room, Arrival: arrival, Limit: int64(limit)})
 	return schema.ChatMessages(resp.GetMessages()), err
 }
 
-// Finals reads the final messages behind the index after, at most limit.
+// Finals returns up to limit final messages whose index is greater than after.
 func (c *Client) Finals(ctx context.Context, room string, after uint64, limit int) ([]chat.Message, error) {
 	resp, err := call(ctx, c.service.Finals, &pb.FinalsRequest{Room: room, After: after, Limit: int64(limit)})
 	return schema.ChatMessages(resp.GetMessages()), err
@@ -70,13 +69,13 @@ func (c *Client) Pins(ctx context.Context, room string) ([]chat.Message, error) 
 	return pins, err
 }
 
-// Hide deletes messages on the node alone.
+// Hide deletes messages on this node only. Other members keep them.
 func (c *Client) Hide(ctx context.Context, room string, ids []string) error {
 	_, err := call(ctx, c.service.Hide, &pb.HideRequest{Room: room, Ids: ids})
 	return err
 }
 
-// Room returns the room with a name, an id, or the only id that begins with ref.
+// Room looks up a room by name, id or unique id prefix.
 func (c *Client) Room(ctx context.Context, ref string) (chat.Room, error) {
 	resp, err := call(ctx, c.service.Room, &pb.RoomRequest{Room: ref})
 	room := schema.ChatRoom(resp.GetRoom())
@@ -121,7 +120,7 @@ func (c *Client) PromoteMember(ctx context.Context, room, member string) error {
 	return err
 }
 
-// DemoteMember withdraws the right of an administrator.
+// DemoteMember revokes a member's administrator rights.
 func (c *Client) DemoteMember(ctx context.Context, room, member string) error {
 	_, err := call(ctx, c.service.DemoteMember, &pb.DemoteMemberRequest{Room: room, Member: member})
 	return err
@@ -133,7 +132,7 @@ func (c *Client) AcceptNewcomer(ctx context.Context, room, newcomer string) erro
 	return err
 }
 
-// RefuseNewcomer tells a newcomer that it does not come in.
+// RefuseNewcomer rejects a newcomer's request to join a room.
 func (c *Client) RefuseNewcomer(ctx context.Context, room, newcomer string) error {
 	_, err := call(ctx, c.service.RefuseNewcomer, &pb.RefuseNewcomerRequest{Room: room, Newcomer: newcomer})
 	return err
@@ -151,7 +150,7 @@ func (c *Client) SwitchOrder(ctx context.Context, room string, order chat.Order)
 	return err
 }
 
-// RecoverRoom goes on without voters of a room that are lost for good.
+// RecoverRoom lets a room resume ordering messages without voters that are permanently lost.
 func (c *Client) RecoverRoom(ctx context.Context, room string) error {
 	_, err := call(ctx, c.service.RecoverRoom, &pb.RecoverRoomRequest{Room: room})
 	return err
@@ -181,27 +180,27 @@ func (c *Client) Members(ctx context.Context, room string) ([]chat.Member, error
 	return schema.ChatMembers(resp.GetMembers()), err
 }
 
-// Compare returns the code of two people of a room: username, who uses the node, and person, by
-// name or id.
+// Compare returns the verification code for two people in a room: the local user username, and person, given
+// by name or id.
 func (c *Client) Compare(ctx context.Context, room, username, person string) (chat.Comparison, error) {
 	resp, err := call(ctx, c.service.Compare, &pb.CompareRequest{Room: room, Username: username, Person: person})
 	return schema.ChatComparison(resp), err
 }
 
-// SetVerified notes at the node that the codes of a person were compared and match, or takes that back.
+// SetVerified sets or clears the node's record that person's verification code was compared and matched.
 func (c *Client) SetVerified(ctx context.Context, room, person string, verified bool) error {
 	_, err := call(ctx, c.service.SetVerified, &pb.SetVerifiedRequest{Room: room, Person: person, Verified: verified})
 	return err
 }
 
-// Send returns once the node has the message on its disk.
+// Send sends a message and returns once the node has persisted it.
 func (c *Client) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	o := c.SendAll(ctx, []chat.Draft{d})[0]
 	return o.Sent, o.Err
 }
 
-// SendAll sends messages to one room, at most chat.MaxPage, in their order, and returns
-// the outcome of each. After a temporary error the node takes none of the others.
+// SendAll sends up to chat.MaxPage messages to one room, in order, and returns the outcome of each. After a
+// temporary error, the node rejects the remaining messages too.
 func (c *Client) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	j, _ := c.unsent.kept()
 	if j == nil {
@@ -217,13 +216,13 @@ func (c *Client) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	outcomes := c.sendAll(ctx, drafts)
 	for i, o := range outcomes {
 		if o.Err != nil && !chat.Temporary(o.Err) && !errors.Is(o.Err, ErrOver) {
-			_ = j.Done(drafts[i]) // its sender is told
+			_ = j.Done(drafts[i]) // the caller gets the error, so never resend
 		}
 	}
 	return outcomes
 }
 
-// failed returns the outcomes of messages that none of which was sent.
+// failed returns count outcomes that all report err.
 func failed(count int, err error) []chat.Outcome {
 	return slices.Repeat([]chat.Outcome{{Err: err}}, count)
 }
@@ -264,13 +263,13 @@ func chatSent(s *pb.SendMessageResponse) chat.Sent {
 	return chat.Sent{ID: s.GetId(), ClientID: s.GetClientId(), Duplicate: s.GetDuplicate()}
 }
 
-// JoinUser says that a person takes part in a room.
+// JoinUser announces that username has joined a room.
 func (c *Client) JoinUser(ctx context.Context, room, username string) error {
 	_, err := call(ctx, c.service.JoinUser, &pb.JoinUserRequest{Room: room, Username: username})
 	return err
 }
 
-// LeaveUser says that a person does not take part in a room any more.
+// LeaveUser announces that username has left a room.
 func (c *Client) LeaveUser(ctx context.Context, room, username string) error {
 	_, err := call(ctx, c.service.LeaveUser, &pb.LeaveUserRequest{Room: room, Username: username})
 	return err
@@ -282,38 +281,38 @@ func (c *Client) SetUsername(ctx context.Context, name string) error {
 	return err
 }
 
-// MarkRead notes on the node up to which position its person has read a room.
+// MarkRead stores on the node the position up to which the user has read a room.
 func (c *Client) MarkRead(ctx context.Context, room, position string) error {
 	_, err := call(ctx, c.service.MarkRead, &pb.MarkReadRequest{Room: room, Position: []byte(position)})
 	return err
 }
 
-// ConfirmRead tells the room that a person has read it up to a final message.
+// ConfirmRead sends the room a read receipt for all messages up to the final message id.
 func (c *Client) ConfirmRead(ctx context.Context, room, username, id string) error {
 	_, err := call(ctx, c.service.ConfirmRead, &pb.ConfirmReadRequest{Room: room, Username: username, Id: id})
 	return err
 }
 
-// Confirmations says who has read the message id. Without an id it says that of a
-// person's newest final messages, oldest first.
+// Confirmations returns who has read message id. If id is empty, it returns the readers of username's latest
+// final messages, oldest first.
 func (c *Client) Confirmations(ctx context.Context, room, username, id string) ([]chat.Confirmation, error) {
 	resp, err := call(ctx, c.service.Confirmations, &pb.ConfirmationsRequest{Room: room, Username: username, Id: id})
 	return schema.ChatConfirmations(resp.GetConfirmations()), err
 }
 
-// Readers says how far each person has read a room, sorted by name.
+// Readers returns how far each person has read a room, sorted by name.
 func (c *Client) Readers(ctx context.Context, room string) ([]chat.Reader, error) {
 	resp, err := call(ctx, c.service.Readers, &pb.ReadersRequest{Room: room})
 	return schema.ChatReaders(resp.GetReaders()), err
 }
 
-// Info returns all that the node knows about one message.
+// Info returns the details of one message.
 func (c *Client) Info(ctx context.Context, room, id string) (chat.Info, error) {
 	resp, err := call(ctx, c.service.Info, &pb.InfoRequest{Room: room, Id: id})
 	return schema.ChatInfo(resp), err
 }
 
-// RenameRoom changes the name of a room. Only the node that created the room can.
+// RenameRoom changes the name of a room. Only an administrator of the room may rename it.
 func (c *Client) RenameRoom(ctx context.Context, room, name string) error {
 	_, err := call(ctx, c.service.RenameRoom, &pb.RenameRoomRequest{Room: room, Name: name})
 	return err
@@ -325,7 +324,7 @@ func (c *Client) SetRoomSettings(ctx context.Context, room string, s chat.RoomSe
 	return err
 }
 
-// Typing tells the room that the node's person is writing just now.
+// Typing notifies the room that the user is typing.
 func (c *Client) Typing(ctx context.Context, room string) error {
 	_, err := call(ctx, c.service.Typing, &pb.TypingRequest{Room: room})
 	return err

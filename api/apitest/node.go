@@ -1,5 +1,5 @@
-// Package apitest is a node in memory, for tests of the service and of its clients.
-// Its messages become final when a test says so.
+// Package apitest provides a fake in-memory node for testing the API service and its clients. The test
+// controls when messages become final.
 package apitest
 
 import (
@@ -16,13 +16,13 @@ var Start = time.Date(2026, 1, 2, 3, 4, 5, 678e6, time.UTC)
 
 // Node is an api.Node. Set its exported fields before it is served.
 type Node struct {
-	Name    string // "n1"
+	Name    string // defaults to "n1"
 	Peer    string
 	Answers Answers
 	// OnPage and OnFinals are called before each Page and Finals, so that a test
 	// can change the room in the middle of a stream.
 	OnPage, OnFinals func()
-	// OnSend may refuse a draft.
+	// OnSend, if set, can reject a draft by returning an error.
 	OnSend func(chat.Draft) error
 
 	mu      sync.Mutex
@@ -33,7 +33,7 @@ type Node struct {
 	waiters map[chan chat.Changes]bool
 }
 
-// Answers are what the calls with the same names return.
+// Answers holds canned results for the Node methods of the same names.
 type Answers struct {
 	View          chat.View
 	Status        chat.Status
@@ -47,7 +47,7 @@ type Answers struct {
 	Grants        []chat.Grant
 	Confirmations []chat.Confirmation
 	Events        []chat.Event
-	Uncleaned     chat.Uncleaned // of AddFile
+	Uncleaned     chat.Uncleaned // reported by AddFile
 }
 
 // New returns a node with the room `lobby`.
@@ -57,7 +57,7 @@ func New() *Node {
 	return n
 }
 
-// change runs f on the room called name and tells those who wait for changes.
+// change runs f on the named room and notifies the subscribers of Changes.
 func (n *Node) change(name string, f func(*room)) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -91,17 +91,17 @@ func (n *Node) AddRoom(name string, state chat.RoomState) {
 	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, sent: make(map[string]chat.Message)})
 }
 
-// SetWaiting says what a room waits for.
+// SetWaiting sets the reason why a room is waiting.
 func (n *Node) SetWaiting(name string, reason chat.WaitReason) {
 	n.change(name, func(r *room) { r.Waiting = chat.Waiting{Reason: reason} })
 }
 
-// SetUnread says how many messages of a room are unread.
+// SetUnread sets a room's unread count.
 func (n *Node) SetUnread(name string, messages int) {
 	n.change(name, func(r *room) { r.Unread = messages })
 }
 
-// SetReaders says how far persons have read every room.
+// SetReaders sets the read positions reported for every room.
 func (n *Node) SetReaders(rs ...chat.Reader) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -109,15 +109,14 @@ func (n *Node) SetReaders(rs ...chat.Reader) {
 	n.tick()
 }
 
-// Put stores m in a room and fills in what it lacks. m.Position only says where it
-// stands among the tentative messages. If m is final, it takes the next index.
+// Put stores m in a room, filling in missing fields. m.Position is used only as a sort key among tentative
+// messages. A final m gets the next index.
 func (n *Node) Put(name string, m chat.Message) (stored chat.Message) {
 	n.change(name, func(r *room) { stored = r.put(n.Name, m) })
 	return stored
 }
 
-// Finalise makes messages final, in this order. A repeat of a final message takes
-// no index.
+// Finalise makes the messages final, in the given order. A duplicate of a final message gets no index.
 func (n *Node) Finalise(name string, ids ...string) {
 	n.change(name, func(r *room) {
 		for _, id := range ids {
@@ -126,17 +125,17 @@ func (n *Node) Finalise(name string, ids ...string) {
 	})
 }
 
-// SetMailed says that a mailbox holds a message.
+// SetMailed marks a message as stored by a mailbox.
 func (n *Node) SetMailed(name, id string) {
 	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Mailed = true })
 }
 
-// SetReceived says how many members hold a message.
+// SetReceived sets how many members have received a message.
 func (n *Node) SetReceived(name, id string, members int) {
 	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Received = members })
 }
 
-// Skip drops an index from the final list, as no real node may.
+// Skip drops an index from the final list, to simulate a faulty node.
 func (n *Node) Skip(name string, index uint64) {
 	n.change(name, func(r *room) {
 		r.finals = slices.DeleteFunc(r.finals, func(l *line) bool { return l.Index == index })

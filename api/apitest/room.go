@@ -19,10 +19,10 @@ type room struct {
 	sent     map[string]chat.Message // by client id
 }
 
-// line is a message as it stands now.
+// line is a stored message in its current state.
 type line struct {
 	chat.Message
-	hidden bool // it repeats a final message
+	hidden bool // duplicate of a final message
 }
 
 func byPosition(l *line, position string) int { return strings.Compare(l.Position, position) }
@@ -62,12 +62,12 @@ func (r *room) hide(l *line) {
 	}
 }
 
-// repeats reports whether l and o are the same message, handed in twice.
+// repeats reports whether l and o are the same message, submitted twice.
 func (l *line) repeats(o *line) bool {
 	return l.ClientID == o.ClientID && l.SenderID == o.SenderID && l.Text == o.Text
 }
 
-// finalise gives l the next index and hides its repeats.
+// finalise gives l the next index and hides its duplicates.
 func (r *room) finalise(l *line) {
 	if l.hidden {
 		return
@@ -80,7 +80,9 @@ func (r *room) finalise(l *line) {
 	r.finals = append(r.finals, l)
 	r.FinalIndex = l.Index
 	r.show(l)
-	if l.ClientID == "" { // nothing repeats it, and tests have thousands of these
+	// A message without a client id has no duplicates. Skip the scan, because tests store thousands of such
+	// messages.
+	if l.ClientID == "" {
 		return
 	}
 	for _, o := range r.arrivals {

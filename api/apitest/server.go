@@ -47,7 +47,7 @@ func (s *Server) Start() {
 	}()
 }
 
-// Stop ends the server like that of a node that stops.
+// Stop shuts the server down gracefully, as a stopping node does.
 func (s *Server) Stop() {
 	if s.stop == nil {
 		return
@@ -59,7 +59,7 @@ func (s *Server) Stop() {
 	}
 }
 
-// Address is the server's address as the file DIR/api has it.
+// Address returns the server's address in the format of the file DIR/api.
 func (s *Server) Address() string { return "unix:" + s.path }
 
 // Dial connects to the server.

@@ -40,7 +40,7 @@ func (n *Node) with(ref string, f func(*room) error) error {
 	return f(r)
 }
 
-// copies returns lines as they stand now, and counts them as read.
+// copies returns copies of the messages in lines and adds their number to the Read counter.
 func (n *Node) copies(lines []*line) []chat.Message {
 	n.read += len(lines)
 	list := make([]chat.Message, len(lines))
@@ -207,7 +207,7 @@ func (n *Node) Readers(context.Context, string) ([]chat.Reader, error) {
 	return n.readers, nil
 }
 
-// The rest returns what the test put into Answers, or notes the call.
+// The remaining methods return canned Answers or record the call.
 
 func (n *Node) note(format string, args ...any) error {
 	n.mu.Lock()
@@ -258,7 +258,7 @@ func (n *Node) Grants(context.Context, chat.GrantKind) ([]chat.Grant, error) {
 
 func (n *Node) RevokeGrant(_ context.Context, id string) error { return n.note("revoke grant %s", id) }
 
-// Export gives each message as its text.
+// Export calls each with the text of every final message.
 func (n *Node) Export(_ context.Context, name string, _ bool, each func([]byte) error) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -274,7 +274,7 @@ func (n *Node) Export(_ context.Context, name string, _ bool, each func([]byte) 
 	return nil
 }
 
-// Import notes the length of the file.
+// Import records the call and returns the file's size as the number of messages added.
 func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room, uint64, error) {
 	size, err := io.Copy(io.Discard, file)
 	if err != nil {
@@ -283,7 +283,7 @@ func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room
 	return chat.Room{Name: name, State: chat.Archived}, uint64(size), n.note("import %s", name)
 }
 
-// AddFile notes the length of the file.
+// AddFile records the call and returns "name:size" as the file's handle.
 func (n *Node) AddFile(_ context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
 	if o.Uncleaned != nil && !o.KeepMetadata {
 		*o.Uncleaned = n.Answers.Uncleaned
@@ -319,7 +319,7 @@ func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
 	return n.note("delete room %s %t", room, force)
 }
 
-// ReadFile writes the id of the message.
+// ReadFile writes the message id in place of the file's content.
 func (n *Node) ReadFile(_ context.Context, room, id string, w io.Writer) error {
 	_, err := io.WriteString(w, id)
 	return errors.Join(err, n.note("read file %s %s", room, id))
@@ -389,7 +389,7 @@ func (n *Node) RemoveMember(_ context.Context, room, member string) error {
 	return n.note("remove %s from %s", member, room)
 }
 
-// Compare notes that it was asked, unlike the other calls that only tell something.
+// Compare records the call, although it is read-only.
 func (n *Node) Compare(_ context.Context, room, username, person string) (chat.Comparison, error) {
 	return n.Answers.Comparison, n.note("compare %s with %s in %s", username, person, room)
 }
@@ -438,7 +438,7 @@ func (n *Node) RevokeInvite(_ context.Context, room, id string) error {
 	return n.note("revoke %s of %s", id, room)
 }
 
-// SealedBackup writes a few words instead of a copy.
+// SealedBackup writes placeholder text instead of a backup.
 func (n *Node) SealedBackup(_ context.Context, keyFile string, w io.Writer) error {
 	_, err := io.WriteString(w, "a copy for "+keyFile)
 	return err

@@ -5,11 +5,11 @@ import (
 	"tertulia/chat"
 )
 
-// ErrNoCards is the error of a node that lacks the calls of [chat.Cards].
+// ErrNoCards is returned if the node does not implement [chat.Cards].
 var ErrNoCards error = chat.Errorf(chat.CodeLater, "The node that runs has no polls.").
 	WithHint("Install a newer version on its computer, and start it again.")
 
-// CardSpec returns s, which may be nil, as the service sends it.
+// CardSpec converts s, which may be nil, to its protobuf form.
 func CardSpec(s *chat.CardSpec) *pb.CardSpec {
 	if s == nil {
 		return nil
@@ -37,7 +37,7 @@ func chatCardSpec(s *pb.CardSpec) chat.CardSpec {
 	}
 }
 
-// Move returns m, which may be nil, as the service sends it.
+// Move converts m, which may be nil, to its protobuf form.
 func Move(m *chat.Move) *pb.Move {
 	if m == nil {
 		return nil
@@ -53,7 +53,7 @@ func ChatMove(m *pb.Move) *chat.Move {
 	return &chat.Move{Do: chat.Action(m.GetDo()), Choices: numbers[int](m.GetChoices()), Item: m.GetItem(), Text: m.GetText(), Seconds: int(m.GetSeconds())}
 }
 
-// Cards returns cards as the service sends them.
+// Cards converts cards to protobuf form.
 func Cards(cards []chat.Card) []*pb.Card { return each(cards, card) }
 
 // ChatCards is the inverse of Cards.
@@ -98,7 +98,7 @@ func chatResult(c *pb.Card) *chat.Card {
 	return new(chatCard(c))
 }
 
-// somebody leaves out a person who is nobody.
+// somebody converts p to its protobuf form, or returns nil for the zero Person.
 func somebody(p chat.Person) *pb.Person {
 	if p == (chat.Person{}) {
 		return nil

@@ -5,7 +5,7 @@ import (
 	"tertulia/chat"
 )
 
-// Devices returns devices as the service sends them.
+// Devices converts devices to protobuf form.
 func Devices(list []chat.Device) []*pb.Device {
 	return each(list, func(d chat.Device) *pb.Device {
 		return &pb.Device{Name: d.Name, PeerId: d.PeerID, Self: d.Self, Online: d.Online, LinkedUnixMs: UnixMS(d.Linked)}

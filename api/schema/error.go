@@ -11,9 +11,8 @@ import (
 	"tertulia/chat"
 )
 
-// Error returns err as the service sends it: a Connect error whose detail has
-// the code, the message and the hint. The cause of a chat.Error, and the text
-// of any other error, stay on the node.
+// Error converts err to a Connect error whose detail holds the code, message and hint. It does not reveal the
+// cause of a chat.Error, or the text of an internal error.
 func Error(err error) error {
 	if err == nil {
 		return nil
@@ -35,7 +34,7 @@ func Error(err error) error {
 	return sent
 }
 
-// Detail returns what clients are told of err.
+// Detail returns the part of err that clients may see.
 func Detail(err error) *pb.Error {
 	told, ok := errors.AsType[*chat.Error](err)
 	if !ok {
@@ -53,7 +52,7 @@ func phrase(p *chat.Phrase) *pb.Phrase {
 	}
 	told := &pb.Phrase{Key: p.Key}
 	for _, arg := range p.Args {
-		told.Arguments = append(told.Arguments, strings.ToValidUTF8(arg, "\uFFFD")) // protobuf takes nothing else
+		told.Arguments = append(told.Arguments, strings.ToValidUTF8(arg, "\uFFFD")) // protobuf requires valid UTF-8
 	}
 	return told
 }
@@ -73,9 +72,9 @@ func ChatDetail(told *pb.Error) error {
 	}
 }
 
-// ChatError is the inverse of Error: the chat.Error in err's detail, else the
-// one in err's chain, else one with CodeUnreachable: an error that no node has
-// signed comes from the way to it.
+// ChatError is the inverse of Error. It returns the chat.Error in err's detail or, failing that, in err's
+// chain. A failed authentication gets CodeForbidden. Any other error is taken for a transport failure and
+// gets CodeUnreachable.
 func ChatError(err error) error {
 	if err == nil {
 		return nil

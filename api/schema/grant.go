@@ -5,7 +5,7 @@ import (
 	"tertulia/chat"
 )
 
-// Grant returns a grant as the service sends it.
+// Grant converts a grant to its protobuf form.
 func Grant(g chat.Grant) *pb.OpenGrant {
 	return &pb.OpenGrant{
 		Id: g.ID, Kind: string(g.Kind), Username: g.Username, Room: g.Room, Owner: g.Owner,
@@ -21,7 +21,7 @@ func ChatGrant(g *pb.OpenGrant) chat.Grant {
 	}
 }
 
-// Grants returns grants as the service sends them.
+// Grants converts grants to protobuf form.
 func Grants(gs []chat.Grant) []*pb.OpenGrant { return each(gs, Grant) }
 
 // ChatGrants is the inverse of Grants.

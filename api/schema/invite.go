@@ -5,7 +5,7 @@ import (
 	"tertulia/chat"
 )
 
-// Invites returns invites as the service sends them.
+// Invites converts invites to protobuf form.
 func Invites(is []chat.Invite) []*pb.OpenInvite {
 	return each(is, func(i chat.Invite) *pb.OpenInvite {
 		return &pb.OpenInvite{

@@ -5,11 +5,11 @@ import (
 	"tertulia/chat"
 )
 
-// ErrNoMailboxes is the error of a node that lacks the calls of [chat.Mailboxes] or [chat.MailboxAdmin].
+// ErrNoMailboxes is returned if the node does not implement [chat.Mailboxes] or [chat.MailboxAdmin].
 var ErrNoMailboxes error = chat.Errorf(chat.CodeLater, "The node that runs does not know mailboxes.").
 	WithHint("Install a newer version on its computer, and start it again.")
 
-// Mailbox returns b as the service sends it.
+// Mailbox converts b to its protobuf form.
 func Mailbox(b chat.Mailbox) *pb.Mailbox {
 	return &pb.Mailbox{Name: b.Name, PeerId: b.PeerID, Online: b.Online, Settles: b.Settles, Votes: b.Votes, Full: string(b.Full)}
 }
@@ -19,13 +19,13 @@ func ChatMailbox(b *pb.Mailbox) chat.Mailbox {
 	return chat.Mailbox{Name: b.GetName(), PeerID: b.GetPeerId(), Online: b.GetOnline(), Settles: b.GetSettles(), Votes: b.GetVotes(), Full: chat.Fullness(b.GetFull())}
 }
 
-// Mailboxes returns bs as the service sends them.
+// Mailboxes converts bs to protobuf form.
 func Mailboxes(bs []chat.Mailbox) []*pb.Mailbox { return each(bs, Mailbox) }
 
 // ChatMailboxes is the inverse of Mailboxes.
 func ChatMailboxes(bs []*pb.Mailbox) []chat.Mailbox { return each(bs, ChatMailbox) }
 
-// MailboxLink returns l as the service sends it.
+// MailboxLink converts l to its protobuf form.
 func MailboxLink(l chat.MailboxLink) *pb.MailboxLink {
 	return &pb.MailboxLink{Id: l.ID, Label: l.Label, Link: l.Link, MadeUnixMs: UnixMS(l.Made), Rooms: int64(l.Rooms)}
 }
@@ -35,13 +35,13 @@ func ChatMailboxLink(l *pb.MailboxLink) chat.MailboxLink {
 	return chat.MailboxLink{ID: l.GetId(), Label: l.GetLabel(), Link: l.GetLink(), Made: ChatTime(l.GetMadeUnixMs()), Rooms: int(l.GetRooms())}
 }
 
-// MailboxLinks returns ls as the service sends them.
+// MailboxLinks converts ls to protobuf form.
 func MailboxLinks(ls []chat.MailboxLink) []*pb.MailboxLink { return each(ls, MailboxLink) }
 
 // ChatMailboxLinks is the inverse of MailboxLinks.
 func ChatMailboxLinks(ls []*pb.MailboxLink) []chat.MailboxLink { return each(ls, ChatMailboxLink) }
 
-// MailboxLimits returns l as the service sends it.
+// MailboxLimits converts l to its protobuf form.
 func MailboxLimits(l chat.MailboxLimits) *pb.MailboxLimits {
 	return &pb.MailboxLimits{Bytes: l.Bytes, FileDays: int64(l.FileDays)}
 }

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-// Reader returns r as the service sends it.
+// Reader converts r to its protobuf form.
 func Reader(r chat.Reader) *pb.Reader { return &pb.Reader{Person: person(r.Person), UpTo: r.UpTo} }
 
 // ChatReader is the inverse of Reader.
@@ -15,7 +15,7 @@ func ChatReader(r *pb.Reader) chat.Reader {
 	return chat.Reader{Person: chatPerson(r.GetPerson()), UpTo: r.GetUpTo()}
 }
 
-// Readers and ChatReaders turn whole lists.
+// Readers converts rs to protobuf form.
 func Readers(rs []chat.Reader) []*pb.Reader { return each(rs, Reader) }
 
 // ChatReaders is the inverse of Readers.
@@ -37,7 +37,7 @@ func chatPortrait(p *pb.PortraitInfo) chat.Portrait {
 	return chat.Portrait{Person: p.GetPerson(), Version: p.GetVersion(), Mine: p.GetMine()}
 }
 
-// Comparison returns c as the service sends it.
+// Comparison converts c to its protobuf form.
 func Comparison(c chat.Comparison) *pb.CompareResponse {
 	return &pb.CompareResponse{Person: person(c.Person), Code: c.Code}
 }
@@ -47,7 +47,7 @@ func ChatComparison(c *pb.CompareResponse) chat.Comparison {
 	return chat.Comparison{Person: chatPerson(c.GetPerson()), Code: c.GetCode()}
 }
 
-// RoomSettings returns s as the service sends it.
+// RoomSettings converts s to its protobuf form.
 func RoomSettings(s chat.RoomSettings) *pb.RoomSettings {
 	return &pb.RoomSettings{
 		Notify: string(s.Notify), HideRead: s.HideRead, Nearby: s.Nearby, KeepDays: int64(s.KeepDays), FetchBelow: s.FetchBelow,
@@ -93,7 +93,7 @@ func chatTurn(t *pb.Turn) chat.Turn {
 	}
 }
 
-// Confirmations returns cs as the service sends them.
+// Confirmations converts cs to protobuf form.
 func Confirmations(cs []chat.Confirmation) []*pb.Confirmation {
 	return each(cs, func(c chat.Confirmation) *pb.Confirmation {
 		return &pb.Confirmation{Message: Message(c.Message), Readers: each(c.Readers, person)}
@@ -107,7 +107,7 @@ func ChatConfirmations(cs []*pb.Confirmation) []chat.Confirmation {
 	})
 }
 
-// Info returns i as the service sends it.
+// Info converts i to its protobuf form.
 func Info(i chat.Info) *pb.InfoResponse {
 	return &pb.InfoResponse{
 		Message: Message(i.Message),
@@ -149,7 +149,7 @@ func ChatInfo(i *pb.InfoResponse) chat.Info {
 	}
 }
 
-// Nearby returns rooms as the service sends them.
+// Nearby converts rooms to protobuf form.
 func Nearby(rs []chat.Nearby) []*pb.NearbyRoom {
 	return each(rs, func(r chat.Nearby) *pb.NearbyRoom {
 		return &pb.NearbyRoom{Room: r.Room, RoomId: r.RoomID, By: r.By, Invite: r.Invite, Node: r.Node}

@@ -7,11 +7,11 @@ import (
 	"tertulia/chat"
 )
 
-// ErrNoPhones is the error of a node that lacks the calls of [chat.Phones].
+// ErrNoPhones is returned if the node does not implement [chat.Phones].
 var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The node that runs cannot serve phones.").
 	WithHint("Install a newer version on its computer, and start it again.")
 
-// PhoneAddress returns a as the service sends it.
+// PhoneAddress converts a to its protobuf form.
 func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
 	return &pb.PhoneAddress{
 		Id: a.ID, Url: a.URL, Others: a.Others, Room: a.Room, RoomId: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector,
@@ -33,14 +33,14 @@ func ChatPhoneAddress(a *pb.PhoneAddress) chat.PhoneAddress {
 	}
 }
 
-// PhoneAddresses returns addresses as the service sends them.
+// PhoneAddresses converts addresses to protobuf form.
 func PhoneAddresses(as []chat.PhoneAddress) []*pb.PhoneAddress { return each(as, PhoneAddress) }
 
 // ChatPhoneAddresses is the inverse of PhoneAddresses.
 func ChatPhoneAddresses(as []*pb.PhoneAddress) []chat.PhoneAddress { return each(as, ChatPhoneAddress) }
 
-// FileNames returns the names of files as the service sends them.
+// FileNames makes file names valid UTF-8, for use in protobuf.
 func FileNames(names []string) []string { return each(names, fileName) }
 
-// fileName returns a name as UTF-8. A disk allows other bytes, and protobuf does not.
+// fileName replaces invalid UTF-8 in name, which file systems allow but protobuf does not.
 func fileName(name string) string { return strings.ToValidUTF8(name, "\uFFFD") }

@@ -1,7 +1,6 @@
-// Package schema turns the values of package chat into messages of the
-// service and back. Server and client use the same functions, so that a value
-// comes out as it went in: times keep their milliseconds, everything else is
-// kept whole.
+// Package schema converts between the types of package chat and the API's protobuf messages. Server and
+// client share these functions, so values survive the round trip unchanged, except that times are truncated
+// to milliseconds.
 package schema
 
 import (
@@ -13,7 +12,7 @@ import (
 	"tertulia/internal/locale/words"
 )
 
-// Message returns m as the service sends it.
+// Message converts m to its protobuf form.
 func Message(m chat.Message) *pb.Message {
 	sent := &pb.Message{
 		Id:         m.ID,
@@ -126,13 +125,13 @@ func ChatMessage(m *pb.Message) chat.Message {
 	}
 }
 
-// Messages and ChatMessages turn whole lists.
+// Messages converts ms to protobuf form.
 func Messages(ms []chat.Message) []*pb.Message { return each(ms, Message) }
 
 // ChatMessages is the inverse of Messages.
 func ChatMessages(ms []*pb.Message) []chat.Message { return each(ms, ChatMessage) }
 
-// Room returns r as the service sends it.
+// Room converts r to its protobuf form.
 func Room(r chat.Room) *pb.RoomInfo {
 	info := &pb.RoomInfo{
 		Id:         r.ID,
@@ -185,7 +184,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 	return info
 }
 
-// waitsForMembers lists the reasons with which chat.Waiting.Members are those that a room waits for.
+// waitsForMembers lists the wait reasons for which chat.Waiting.Members names the members being waited for.
 var waitsForMembers = []chat.WaitReason{chat.WaitNobody, chat.WaitReturn, chat.WaitAnswer, chat.WaitConsent, chat.WaitCreator, chat.WaitApproval}
 
 // ChatRoom is the inverse of Room.
@@ -234,13 +233,13 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 	return room
 }
 
-// Rooms and ChatRooms turn whole lists.
+// Rooms converts rs to protobuf form.
 func Rooms(rs []chat.Room) []*pb.RoomInfo { return each(rs, Room) }
 
 // ChatRooms is the inverse of Rooms.
 func ChatRooms(rs []*pb.RoomInfo) []chat.Room { return each(rs, ChatRoom) }
 
-// Members returns ms as the service sends them.
+// Members converts ms to protobuf form.
 func Members(ms []chat.Member) []*pb.Member {
 	return each(ms, member)
 }
@@ -286,7 +285,7 @@ func chatMember(m *pb.Member) chat.Member {
 	}
 }
 
-// View returns v as the service sends it.
+// View converts v to its protobuf form.
 func View(v chat.View) *pb.ViewResponse {
 	return &pb.ViewResponse{
 		NodeId:    v.NodeID,
@@ -319,7 +318,7 @@ func ChatView(v *pb.ViewResponse) chat.View {
 	}
 }
 
-// Changes returns c as the service sends it.
+// Changes converts c to its protobuf form.
 func Changes(c chat.Changes) *pb.ChangesResponse {
 	return &pb.ChangesResponse{All: c.All, Node: c.Node, Rooms: c.Rooms}
 }
@@ -329,7 +328,7 @@ func ChatChanges(c *pb.ChangesResponse) chat.Changes {
 	return chat.Changes{All: c.GetAll(), Node: c.GetNode(), Rooms: c.GetRooms()}
 }
 
-// Status returns s as the service sends it.
+// Status converts s to its protobuf form.
 func Status(s chat.Status) *pb.StatusResponse {
 	return &pb.StatusResponse{
 		NodeId:      s.NodeID,
@@ -394,7 +393,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 	}
 }
 
-// Event returns e as the service sends it.
+// Event converts e to its protobuf form.
 func Event(e chat.Event) *pb.EventsResponse {
 	return &pb.EventsResponse{
 		Type:     string(e.Type),
@@ -527,7 +526,7 @@ func chatRoomStatus(r *pb.RoomStatus) chat.RoomStatus {
 	}
 }
 
-// change keeps nil for a line that tells of none, as the wire does.
+// change converts c to its protobuf form, or returns nil for the zero Change.
 func change(c chat.Change) *pb.Change {
 	if c == (chat.Change{}) {
 		return nil
@@ -546,7 +545,7 @@ func chatWaiting(w *pb.Waiting) chat.Waiting {
 	return chat.Waiting{Reason: chat.WaitReason(w.GetReason()), Members: w.GetMembers(), Index: w.GetIndex(), Enough: int(w.GetEnough()), Away: w.GetAway(), Unlinked: w.GetUnlinked(), Restored: w.GetRestored()}
 }
 
-// each keeps nil for an empty list, as the wire does.
+// each applies turn to every element of list. It returns nil for an empty list, as protobuf decoding does.
 func each[A, B any](list []A, turn func(A) B) []B {
 	if len(list) == 0 {
 		return nil
@@ -558,7 +557,7 @@ func each[A, B any](list []A, turn func(A) B) []B {
 	return turned
 }
 
-// UnixMS returns a time as the service sends it.
+// UnixMS returns t in Unix milliseconds, or 0 for the zero time.
 func UnixMS(t time.Time) int64 {
 	if t.IsZero() {
 		return 0
@@ -574,7 +573,7 @@ func ChatTime(ms int64) time.Time {
 	return time.UnixMilli(ms).UTC()
 }
 
-// kindOf returns the kind that a node tells. A newer one may know others.
+// kindOf parses a message kind. Unrecognised kinds, which a newer node may send, become KindUnknown.
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
 	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,

@@ -5,7 +5,7 @@ import (
 	"tertulia/chat"
 )
 
-// Space returns s as the service sends it.
+// Space converts s to its protobuf form.
 func Space(s chat.Space) *pb.SpaceResponse {
 	return &pb.SpaceResponse{
 		Used: s.Used, Free: s.Free, Limits: FileLimits(s.Limits), Unconverted: int64(s.Unconverted),
@@ -31,7 +31,7 @@ func ChatSpace(s *pb.SpaceResponse) chat.Space {
 	}
 }
 
-// FileLimits returns l as the service sends it.
+// FileLimits converts l to its protobuf form.
 func FileLimits(l chat.FileLimits) *pb.FileLimits {
 	return &pb.FileLimits{Days: int64(l.Days), Bytes: l.Bytes}
 }
@@ -41,7 +41,7 @@ func ChatFileLimits(l *pb.FileLimits) chat.FileLimits {
 	return chat.FileLimits{Days: int(l.GetDays()), Bytes: l.GetBytes()}
 }
 
-// Cleared returns c as the service sends it.
+// Cleared converts c to its protobuf form.
 func Cleared(c chat.Cleared) *pb.Cleared {
 	return &pb.Cleared{Files: int64(c.Files), Bytes: c.Bytes, Kept: int64(c.Kept)}
 }
