@@ -1,4 +1,4 @@
-// Package naming checks the names that people enter, and makes those that others send safe to show. It has no state.
+// Package naming validates names that users enter and sanitizes names received from peers. It has no state.
 package naming
 
 import (
@@ -16,11 +16,11 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// OfFile returns a name under which a file can be saved everywhere, and which reads as what it is.
+// OfFile returns a file name that is valid on every system and does not disguise the file's type.
 func OfFile(name string) string { return savefile.Name(name) }
 
-// Clean checks a name that somebody entered: NFC, 1 to 64 characters, no
-// controls. What it is opens the error's sentence.
+// Clean normalizes a user-entered name to NFC and checks that it has 1 to 64 characters and no control
+// characters. what is the subject of the error message, such as "The node id".
 func Clean(what, name string) (string, error) {
 	if utf8.ValidString(name) {
 		name = strings.Map(withoutCheckMark, name)
@@ -39,7 +39,7 @@ func Clean(what, name string) (string, error) {
 	return name, nil
 }
 
-// withoutCheckMark drops what looks like the mark of somebody who is verified.
+// withoutCheckMark drops check marks, which could imitate the badge of a verified person.
 func withoutCheckMark(r rune) rune {
 	if strings.ContainsRune("✓✔☑✅🗸🗹√", r) {
 		return -1
@@ -47,7 +47,8 @@ func withoutCheckMark(r rune) rune {
 	return r
 }
 
-// Shown returns a name as another node gave it, or instead where that cannot be shown.
+// Shown returns the cleaned form of a name received from a peer, or the fallback instead if the name is
+// invalid.
 func Shown(name, instead string) string {
 	if clean, err := Clean("A name", name); err == nil {
 		return clean
@@ -55,15 +56,15 @@ func Shown(name, instead string) string {
 	return instead
 }
 
-// OfRoom is a room's name as others gave it, or the beginning of its id.
+// OfRoom returns the cleaned room name, or a prefix of the room's id if the name is invalid.
 func OfRoom(name string, id ordering.RoomID) string { return Shown(name, id.String()[:12]) }
 
 func invisible(r rune) bool {
 	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) || r == '\u2028' || r == '\u2029'
 }
 
-// OfMembers gives each member the name to show: its node id, with a tag where two
-// members have the same, or the tag alone.
+// OfMembers returns each member's node id for display. A tag is appended to duplicate ids and replaces
+// invalid ones.
 func OfMembers(members []dag.Member, have ordering.Vector) map[ordering.DeviceKey]string {
 	count := make(map[string]int)
 	for _, m := range members {
@@ -74,7 +75,7 @@ func OfMembers(members []dag.Member, have ordering.Vector) map[ordering.DeviceKe
 		name, err := Clean("The node id", m.Name)
 		switch {
 		case err != nil || name != m.Name || strings.Contains(name, "~"):
-			name = "~" + TagOf(m.Device, have) // a name that could pass for another
+			name = "~" + TagOf(m.Device, have) // the name could impersonate another member
 		case count[name] > 1:
 			name += "~" + TagOf(m.Device, have)
 		}
@@ -83,7 +84,7 @@ func OfMembers(members []dag.Member, have ordering.Vector) map[ordering.DeviceKe
 	return names
 }
 
-// TagOf returns the tag of a device's first origin that wrote here.
+// TagOf returns the tag of the first origin of d in have, or of d with a zero instance if there is none.
 func TagOf(d ordering.DeviceKey, have ordering.Vector) string {
 	for _, o := range have.Origins() {
 		if o.Device == d {
@@ -93,10 +94,11 @@ func TagOf(d ordering.DeviceKey, have ordering.Vector) string {
 	return ordering.Origin{Device: d}.Tag()
 }
 
-// Outline is equal for names that look alike, also where they consist of signs alone.
+// Outline returns a comparison key that is equal for lookalike names. A name made only of symbols is its own
+// key.
 func Outline(name string) string { return cmp.Or(lookalike.Outline(name), name) }
 
-// OfNode returns the name that somebody chose for a node.
+// OfNode cleans and validates a user-chosen node id.
 func OfNode(text string) (string, error) {
 	name, err := Clean("The node id", text)
 	if err == nil && strings.Contains(name, "~") {

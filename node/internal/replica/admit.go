@@ -12,13 +12,14 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// How newcomers come in. One that has an invite asks a member, which writes an Admit entry. Where
-// only administrators may do that, the member passes the question on to those that it is connected
-// with. The newcomer asks again until the entry is there.
+// This file admits newcomers. A newcomer with an invite asks a member, which writes an Admit entry. If only
+// administrators may admit, the member forwards the request to the connected administrators. The newcomer
+// retries until the entry exists.
 
-const passOnWait = 5 * time.Second // for the administrators to answer
+const passOnWait = 5 * time.Second // timeout for a request forwarded to administrators
 
-// JoinProof is what the holder of an invite signs. asked is the member that the newcomer talks to.
+// JoinProof returns the bytes that a newcomer signs with the invite's key. asked is the member that receives
+// the request.
 func JoinProof(req wire.JoinRequest, asked ordering.DeviceKey) []byte {
 	e := ordering.Encoder{B: []byte("tertulia join v1\x00")}
 	e.Raw(req.Room[:])
@@ -29,20 +30,23 @@ func JoinProof(req wire.JoinRequest, asked ordering.DeviceKey) []byte {
 	return e.B
 }
 
-// PassOn tells the connected administrators of a newcomer, and returns why it does not come in yet.
+// PassOn forwards a join request to the connected administrators and returns the reason why the newcomer is
+// not admitted yet.
 func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string) {
 	reply, err := r.tellAdmins(ctx, req)
 	switch {
 	case err != nil:
 		r.Log.Debug("no administrator knows of the newcomer", "err", err)
 		return wire.RefusedNeedsCreator
-	case reply.Refused == wire.RefusedNotMember || reply.Refused == wire.RefusedUnknownInvite: // it may not have heard of the invite yet
+	// The administrator may not have received the invite yet.
+	case reply.Refused == wire.RefusedNotMember || reply.Refused == wire.RefusedUnknownInvite:
 		return wire.RefusedNeedsCreator
 	}
 	return reply.Refused
 }
 
-// tellAdmins hands a request to the connected administrators, and a refusal to the mailboxes too.
+// tellAdmins sends req to the connected administrators, and also to the connected mailboxes if req reports a
+// refusal.
 func (r *shared) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
 	v := r.View()
 	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
@@ -56,18 +60,19 @@ func (r *shared) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.Joi
 type Joiner struct {
 	Device ordering.DeviceKey
 	Invite ordering.InviteKey
-	Node   string // its node id
-	person string // the name of its person, "" if it has none
+	Node   string // the device's node id
+	person string // name of the device's user, or ""
 }
 
-// JoinerOf returns the device that asks in a request; node is its node id, checked.
+// JoinerOf returns the Joiner for a join request. node is the requester's node id, which the caller has
+// validated.
 func JoinerOf(req wire.JoinRequest, node string) Joiner {
 	return Joiner{Device: req.Origin.Device, Invite: req.Invite, Node: node, person: naming.Shown(req.Person, "")}
 }
 
 func (c Joiner) name() string { return cmp.Or(c.person, c.Node) }
 
-// AskToAdmit admits a newcomer, or returns why not.
+// AskToAdmit tries to admit a newcomer. If that fails, the reply has the reason.
 func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 	answer := make(chan wire.JoinReply, 1)
 	if err := r.post(ctx, func() { r.admit(c, answer) }); err == nil {
@@ -78,7 +83,8 @@ func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 	return wire.JoinReply{Refused: wire.RefusedNotMember}
 }
 
-// admit writes the Admit entry, unless the device is a member already or people decide about it.
+// admit decides on a join request and sends the reply to answer. It writes an Admit entry if the invite is
+// valid, the device is not yet a member, and the room needs no administrator's approval.
 func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	g, now := r.core.Graph(), time.Now()
 	problem := g.CheckInvite(c.Invite, r.self.Device, c.Device, now.UnixMilli())
@@ -86,7 +92,8 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	case r.broken:
 		answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
 	case g.IsMember(c.Device) && r.Host.Mailbox && !slices.ContainsFunc(r.keys.Grants, func(x KeyGrant) bool { return slices.Contains(x.To, c.Device) }):
-		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator} // its keys are not here yet (M2)
+		// This mailbox has no key grant for the device yet (M2).
+		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case g.IsMember(c.Device):
 		answer <- r.welcome()
 	case problem == dag.UnknownInvite && r.Directs.Expects(r, c.Device):
@@ -94,7 +101,7 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 		r.letIn(c, answer)
 	case problem != "":
 		answer <- wire.JoinReply{Refused: string(problem)}
-	case r.Host.Mailbox: // M1
+	case r.Host.Mailbox: // a mailbox cannot write entries (M1)
 		answer <- wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case g.HasRule(ordering.Ask):
 		answer <- wire.JoinReply{Refused: r.requests.Note(c, now)}
@@ -103,7 +110,7 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	}
 }
 
-// letIn writes the Admit entry, and answers when it is durable.
+// letIn writes the Admit entry and sends the reply once the entry is durable.
 func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
 	r.reportName(c)
 	a := ordering.Admit{Device: c.Device, Invite: c.Invite, Name: c.Node}
@@ -113,14 +120,14 @@ func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
 			return
 		}
 		if len(r.core.Graph().Mailboxes()) > 0 {
-			r.keys.RekeyAt = time.Now() // this member may be gone in a moment (M2)
+			r.keys.RekeyAt = time.Now() // grant keys now, as this node may soon go offline (M2)
 		}
-		r.views.show() // or what it asks for at once would be refused
+		r.views.show() // publish first, or the newcomer's next request is refused
 		answer <- r.welcome()
 	}))
 }
 
-// welcome tells a new member where the room begins, how far it goes, and its keys.
+// welcome returns the reply for an admitted member: the room's genesis, current heads and keys.
 func (r *Room) welcome() wire.JoinReply {
 	genesis, ok := r.genesis()
 	if !ok {

@@ -12,7 +12,8 @@ import (
 	"tertulia/ordering"
 )
 
-// NoteAsker notes which person waits for this device to be let in, which may take days. It reports whether the device waits.
+// NoteAsker records which local person requested to join. The name is persisted, because admission may take
+// days. It reports whether the room is still being joined, and records nothing otherwise.
 func (r *Room) NoteAsker(ctx context.Context, name string, key ed25519.PrivateKey) (bool, error) {
 	return ask(ctx, r.shared, func() bool {
 		waits := r.meta.State == string(chat.Joining)
@@ -45,7 +46,7 @@ func (j *joining) loadAsker(ctx context.Context) error {
 	return err
 }
 
-// askerName returns the name of the person who asks, "" if this node cannot know it.
+// askerName returns the name of the local person who requested to join, or "" if it is unknown.
 func (j *joining) askerName() string {
 	if who := j.asker.Load(); who != nil {
 		return who.Name
@@ -53,9 +54,9 @@ func (j *joining) askerName() string {
 	return cmp.Or(j.People.Chosen(), j.People.Only())
 }
 
-// soleOwner returns the only person of a node without a chosen name, or nil. The request to join had that person's
-// name, and members also need the key to send a direct message. It returns nil in a private room, where the line
-// "joined" would accept the conversation.
+// soleOwner returns the node's only person if no name was chosen for the node, or else nil. That person's
+// name was in the join request, but members also need the key to send a direct message. It returns nil in a
+// private room, where writing a "joined" line would accept the conversation.
 func (j *joining) soleOwner() *people.Profile {
 	name := j.People.Only()
 	key, ok := j.People.UsedKey(j.ctx, name)
@@ -65,7 +66,7 @@ func (j *joining) soleOwner() *people.Profile {
 	return &people.Profile{Name: name, Key: key, Person: people.PersonKey(key)}
 }
 
-// present writes that this node's person, and the one who asked, have joined.
+// present writes "joined" lines for the node's own person and for the person who requested to join.
 func (j *joining) present() {
 	j.outbox.PresentSelf()
 	who := cmp.Or(j.asker.Swap(nil), j.soleOwner())

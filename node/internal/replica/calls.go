@@ -14,17 +14,18 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// The calls by which other goroutines hand a room work, and ask what its view does not say.
+// This file has the methods that other goroutines use to submit work to a room and to query state that is not
+// in its published view.
 
-// View returns what the room has published last. It is nil until the room is loaded.
+// View returns the room's latest published snapshot, or nil until the room is loaded.
 func (r *shared) View() *roomview.View { return r.view.Load() }
 
-// Inspect returns what f reads from the core. f runs on the room's goroutine, and changes nothing.
+// Inspect runs f on the room's goroutine and returns its result. f must not modify the core.
 func Inspect[T any](ctx context.Context, r *Room, f func(*core.Core) T) (T, error) {
 	return ask(ctx, r.shared, func() T { return f(r.core) })
 }
 
-// Open reads the room from the disk and publishes its view. The room does not run.
+// Open loads the room from disk and publishes its view. It does not start the room's goroutine.
 func (r *Room) Open(ctx context.Context) error {
 	if err := r.load(ctx); err != nil {
 		return err
@@ -33,7 +34,7 @@ func (r *Room) Open(ctx context.Context) error {
 	return nil
 }
 
-// Reopen is open for a room that an earlier run has left on the disk.
+// Reopen is like Open, for a room stored before the node restarted. It also completes an interrupted Resign.
 func (r *Room) Reopen(ctx context.Context) error {
 	if err := r.load(ctx); err != nil {
 		return err
@@ -44,7 +45,8 @@ func (r *Room) Reopen(ctx context.Context) error {
 	return nil
 }
 
-// Start reports whether the room is still to be run: it has one goroutine. A room that waits to be admitted begins to ask.
+// Start marks the room as started. It returns true on the first call only, and the caller must then run the
+// room. If the device is not admitted yet, Start begins sending join requests.
 func (r *Room) Start() bool {
 	if r.started.Swap(true) {
 		return false
@@ -55,10 +57,10 @@ func (r *Room) Start() bool {
 	return true
 }
 
-// Running reports whether the room has its goroutine.
+// Running reports whether Start has been called.
 func (r *Room) Running() bool { return r.started.Load() }
 
-// End ends the room's goroutine, and waits for that.
+// End stops the room's goroutine and waits for it to exit.
 func (r *Room) End(ctx context.Context) error {
 	if err := r.post(ctx, func() { r.stop() }); err != nil {
 		return err
@@ -67,10 +69,10 @@ func (r *Room) End(ctx context.Context) error {
 	return nil
 }
 
-// Refresh publishes the view anew, with the titles that people have now.
+// Refresh republishes the view with people's current display names.
 func (r *Room) Refresh(ctx context.Context) error { return r.do(ctx, r.views.ShowTitles) }
 
-// LinesChanged tells readers that any line may read otherwise.
+// LinesChanged notifies readers that any line of the history may have changed.
 func (r *Room) LinesChanged(ctx context.Context) error {
 	return r.post(ctx, func() {
 		r.lines.changedFrom = chat.BeforeAll
@@ -78,7 +80,7 @@ func (r *Room) LinesChanged(ctx context.Context) error {
 	})
 }
 
-// Reconcile has the room look again at whom it is shared with. It does not wait.
+// Reconcile signals the room to refresh the set of peers that share it. It never blocks.
 func (r *Room) Reconcile() {
 	select {
 	case r.again <- struct{}{}:
@@ -86,7 +88,7 @@ func (r *Room) Reconcile() {
 	}
 }
 
-// Observe tells what the failure detector knows of a peer. It does not wait.
+// Observe passes a peer's health from the failure detector to the room. It never blocks.
 func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {
 	r.hint(func() {
 		now := time.Now()
@@ -95,16 +97,17 @@ func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {
 	})
 }
 
-// HealthChanged says that the disk has changed, or that the node is about to stop. It does not wait.
+// HealthChanged notifies the room that the disk failed or recovered, or that the node is about to stop. It
+// never blocks.
 func (r *Room) HealthChanged() {
 	r.hint(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
 }
 
-// Woke says that the machine has slept. It does not wait.
+// Woke notifies the room that the machine resumed from sleep. It never blocks.
 func (r *Room) Woke() { r.hint(func() { r.core.Woke(time.Now()) }) }
 
-// CatchUp returns those of some connected peers whose entries are all here, as they held them at some moment after
-// since. It asks the others which entries they hold, so a later call may return them too.
+// CatchUp returns the subset of peers that this replica has caught up with: it holds every entry that the
+// peer held at some moment after since. It queries the remaining peers, so a later call may return them too.
 func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since time.Time) ([]ordering.DeviceKey, error) {
 	if len(peers) == 0 {
 		return nil, nil
@@ -114,31 +117,32 @@ func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since ti
 	})
 }
 
-// RecoverOrder goes on without the voters that are lost (P11).
+// RecoverOrder resumes ordering without the voters that are lost (P11).
 func (r *Room) RecoverOrder(ctx context.Context) error {
 	return r.do(ctx, func() error { return r.core.Recover(time.Now()) })
 }
 
-// TryRecover is RecoverOrder without an answer. The core refuses if the voters are back.
+// TryRecover is like RecoverOrder but does not wait for the result. The core refuses if the voters are back.
 func (r *Room) TryRecover() { r.hint(func() { _ = r.core.Recover(time.Now()) }) }
 
-// RenewSoon has the room go on under the instance that the disk names for it.
+// RenewSoon asynchronously switches the room to the instance id that is stored for it.
 func (r *Room) RenewSoon() {
 	r.Host.Go(func(ctx context.Context) { r.post(ctx, r.renew) }) //nolint:errcheck // stopping
 }
 
-// PresentSelf writes that this node's person has joined or has another name, unless the room knows.
+// PresentSelf announces that the node's own person has joined or changed their name, unless the room already
+// records that.
 func (r *Room) PresentSelf(ctx context.Context) error { return r.post(ctx, r.outbox.PresentSelf) }
 
 // PresentSelfSoon is PresentSelf for a caller that cannot wait.
 func (r *Room) PresentSelfSoon() { r.hint(r.outbox.PresentSelf) }
 
-// PresentPortraits has the room write the profile pictures that it lacks.
+// PresentPortraits schedules writing the local people's profile pictures that the room lacks.
 func (r *Room) PresentPortraits(ctx context.Context) error {
 	return r.post(ctx, func() { r.lines.portraitsDue = true })
 }
 
-// HasOrder reports whether the room has an order or is about to get it.
+// HasOrder reports whether the room uses the given ordering mode or is about to switch to it.
 func (r *Room) HasOrder(ctx context.Context, mode ordering.Mode) (bool, error) {
 	return ask(ctx, r.shared, func() bool { return r.pending.hasOrder(mode) })
 }
@@ -148,7 +152,7 @@ func (r *Room) LastTurns(ctx context.Context) ([]chat.Turn, error) {
 	return ask(ctx, r.shared, func() []chat.Turn { return slices.Clone(r.turns) })
 }
 
-// Founding returns the run with which the room begins; it has no entries if it is not here.
+// Founding returns the room's genesis run, or an empty run if it is not stored locally.
 func (r *Room) Founding(ctx context.Context) (ordering.Run, error) {
 	return ask(ctx, r.shared, func() ordering.Run {
 		run, _ := r.genesis()
@@ -159,10 +163,10 @@ func (r *Room) Founding(ctx context.Context) (ordering.Run, error) {
 // Keyring returns the room's keys.
 func (r *Room) Keyring() *roomkey.Ring { return &r.keys.Ring }
 
-// WasDelivered reports whether another member had an own entry when the node last stopped.
+// WasDelivered reports whether another member already held our entry id when the node last stopped.
 func (r *Room) WasDelivered(id ordering.EntryID) bool { return id.Seq <= r.delivered.upTo[id.Origin] }
 
-// SetSettings replaces what this node alone keeps of the room.
+// SetSettings replaces and persists the room's local settings, which members do not share.
 func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 	b, err := json.Marshal(s)
 	if err != nil {
@@ -190,15 +194,15 @@ func (r *Room) KeepDays(ctx context.Context) (int, error) {
 // IsArchive reports whether the room was imported.
 func (r *shared) IsArchive() bool { return r.View().Meta.State == string(chat.Archived) }
 
-// NewArchive returns the room of an archive, which has a view and nothing else.
+// NewArchive returns a read-only Room for an imported archive. It has a view, but no core or goroutine.
 func NewArchive(e *Env, v *roomview.View) *Room {
 	r := New(e, v.Meta)
 	r.view.Store(v)
-	close(r.done) // nobody reads its inbox
+	close(r.done) // no goroutine serves the inbox, so calls must not wait
 	return r
 }
 
-// RefusedInvites returns the invites by which a newcomer was refused.
+// RefusedInvites returns the invites that were used by newcomers who were refused.
 func (r *Room) RefusedInvites(ctx context.Context) ([]ordering.InviteKey, error) {
 	return ask(ctx, r.shared, r.requests.refusedBy)
 }

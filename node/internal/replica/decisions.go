@@ -12,8 +12,8 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// Decides returns the entry of what an administrator decides. For the creator, earlier versions
-// have kinds of their own: byCreator, with its body.
+// Decides builds the entry for an admin action. If this device created the room and byCreator is not zero,
+// the entry has that kind and body instead, which older versions understand.
 func (r *Room) Decides(ctx context.Context, d ordering.Decision, byCreator ordering.Kind, body []byte) (*Saying, error) {
 	if byCreator != 0 && r.made() {
 		return Act(byCreator, body, nil), nil
@@ -21,7 +21,8 @@ func (r *Room) Decides(ctx context.Context, d ordering.Decision, byCreator order
 	return r.DecidesAs(ctx, "", d)
 }
 
-// DecidesAs returns the entry of what the node's person decides, with a client id that begins with a prefix.
+// DecidesAs builds the entry for an admin action signed by the node's own person. The entry's client id
+// begins with prefix.
 func (r *Room) DecidesAs(ctx context.Context, prefix string, d ordering.Decision) (*Saying, error) {
 	name, err := r.People.Person(ctx, "")
 	if err != nil {
@@ -35,21 +36,23 @@ func (r *Room) DecidesAs(ctx context.Context, prefix string, d ordering.Decision
 	return r.Decision(key, prefix+uuid.NewString(), d), nil
 }
 
-// Decision makes the entry of a decision, with the client id and the signature of the person who decides.
+// Decision builds the entry for an admin action, with the client id id, signed with the deciding person's
+// key.
 func (r *Room) Decision(key ed25519.PrivateKey, id string, d ordering.Decision) *Saying {
 	s := Act(ordering.LineDecision, d.Encode(), nil)
 	s.Client = ordering.SignClient(key, r.ID, 0, r.Host.Device, id, s.Body)
 	return s
 }
 
-// made reports whether this device made the room.
+// made reports whether this device created the room.
 func (r *Room) made() bool {
 	return slices.ContainsFunc(r.View().Members, func(m dag.Member) bool { return m.Creator && m.Device == r.Host.Device })
 }
 
-// AboutOwnDevice makes the entry of what the person decides about another device of theirs.
+// AboutOwnDevice builds the entry for an admin action that the node's person takes on another of their own
+// devices.
 func (r *Room) AboutOwnDevice(d ordering.Decision) *Saying {
-	own, _ := r.People.Profile() // a linked device has one
+	own, _ := r.People.Profile() // a linked device always has a profile
 	d.By, d.Name = own.Name, own.Name
 	return r.Decision(own.Key, entrytext.ClientDevice+uuid.NewString(), d)
 }

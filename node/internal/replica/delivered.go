@@ -11,8 +11,8 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// delivered says how far another member or a mailbox held the person's chains when the node last stopped. Members tell that
-// again when they meet; until then, old messages would look as if nobody had them.
+// delivered records how much of the local person's chains other members and mailboxes held when the node last
+// stopped. Without it, old messages would appear undelivered after a restart until the members reconnect.
 type delivered struct {
 	// Neither vector changes while the room runs.
 	upTo   ordering.Vector // held by another member
@@ -52,5 +52,5 @@ func (d *delivered) save(r *shared, held []core.Held) {
 	write(host.SettingMailed, d.mailed, func(h core.Held) uint64 { return h.Mailed })
 }
 
-// WasMailed reports whether a mailbox had an own entry when the node last stopped.
+// WasMailed reports whether a mailbox already held our entry id when the node last stopped.
 func (r *Room) WasMailed(id ordering.EntryID) bool { return id.Seq <= r.delivered.mailed[id.Origin] }

@@ -23,8 +23,7 @@ import (
 	"tertulia/storage"
 )
 
-// load restores the core from disk. It is called before run, and again when a
-// write failed.
+// load restores the core from disk. It is called before the room runs, and again after a failed write.
 func (r *Room) load(ctx context.Context) error {
 	self, err := r.Host.OriginIn(ctx, r.ID)
 	if err != nil {
@@ -82,7 +81,7 @@ func (r *Room) load(ctx context.Context) error {
 	return nil
 }
 
-// restore hands a new core the entries on the disk.
+// restore replays the stored entries into the new core c.
 func (r *Room) restore(ctx context.Context, c *core.Core) error {
 	restored := func(e *ordering.Entry) {
 		r.separation.Has(e)
@@ -115,7 +114,7 @@ func (r *Room) restore(ctx context.Context, c *core.Core) error {
 	return nil
 }
 
-// SavedOrder reads where the order of a room stood, without the recent part of the final list.
+// SavedOrder loads a room's persisted ordering state, except for the recent part of the final list.
 func SavedOrder(ctx context.Context, store *storage.Store, room ordering.RoomID) (s core.Saved, err error) {
 	var errs [6]error
 	s.Control, s.Mark, errs[0] = store.Control(ctx, room)
@@ -127,7 +126,8 @@ func SavedOrder(ctx context.Context, store *storage.Store, room ordering.RoomID)
 	return s, errors.Join(errs[:]...)
 }
 
-// loadAside reads what is kept of the room beside its entries, once.
+// loadAside loads the room's local state: settings, partition markers and who requested to join. It does
+// nothing on a reload.
 func (r *Room) loadAside(ctx context.Context) error {
 	if r.core != nil {
 		return nil
@@ -148,8 +148,8 @@ func (r *Room) loadAside(ctx context.Context) error {
 	return r.joining.loadAsker(ctx)
 }
 
-// persist makes durable what a Ready wants durable, in one commit, runs with
-// their readable text; it returns the room keys that came with them.
+// persist writes the durable parts of ready in one commit, including the decrypted text of its runs. It
+// returns the room keys that those runs grant to this device.
 func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if !ready.Durable() {
 		return nil, nil
@@ -175,7 +175,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	if meta.Name = cmp.Or(r.pending.named(ready), meta.Name); meta.Name != r.meta.Name {
 		w.Meta, w.Follows = &meta, false
 	}
-	// The outcome must be known, also while stopping.
+	// Ignore cancellation: we must know whether the commit succeeded, even during shutdown.
 	if err := r.lines.commit(context.WithoutCancel(r.ctx), w); err != nil {
 		return nil, err
 	}
@@ -193,10 +193,11 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	return w.Keys, nil
 }
 
-// A history takes much memory while it waits for its order. An idle program would keep that for minutes.
+// A long history uses a lot of memory until it becomes final, and an idle process would keep that memory for
+// minutes. So memory is returned to the OS after a large commit.
 const (
-	manyFinals = 10_000          // in one commit
-	freeAfter  = 3 * time.Second // until nothing refers to them any more
+	manyFinals = 10_000          // entries made final by one commit
+	freeAfter  = 3 * time.Second // delay until those entries are unreferenced
 )
 
 func freeMemory(ctx context.Context) {
@@ -220,8 +221,8 @@ func (r *Room) logWrite(w *storage.Write) {
 	}
 }
 
-// fill adds entries to a commit, with their readable text, and the room keys among them. What
-// comes with its key is readable at once.
+// fill adds the accepted entries to w, with their decrypted text and the room keys that they grant. A key
+// granted in this batch is used at once to decrypt the entries after it.
 func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 	var given roomkey.Ring
 	for _, a := range accepted {
@@ -233,9 +234,9 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 				plain, _ = given.Read(e)
 			}
 			s := storage.Entry{Entry: e, Line: r.lines.Line(e, plain), Beside: a.Branch != ordering.Hash{}, Quiet: r.lines.quiet(e)}
-			s.Quiet = s.Quiet || s.Line != nil && e.Kind.Said() && s.Line.Empty() // it was deleted before it came
+			s.Quiet = s.Quiet || s.Line != nil && e.Kind.Said() && s.Line.Empty() // the message was deleted before it arrived
 			s.Quiet = s.Quiet || r.lines.writtenHere(e, s.Line, w.Authors)
-			r.pending.take(e, r.core.Graph()) // a name may be final in the same commit
+			r.pending.take(e, r.core.Graph()) // a rename may become final in this same commit
 			if author, ok := entrytext.AuthorOf(e, s.Line); ok {
 				w.Authors = append(w.Authors, author)
 			}
@@ -256,7 +257,7 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 	}
 }
 
-// learn draws the consequences of entries that are durable now.
+// learn updates keys, typing indicators and other in-memory state after entries have been persisted.
 func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	for _, k := range keys {
 		r.lines.AddKey(k)
@@ -288,8 +289,8 @@ func (r *shared) saveMeta() error {
 	return r.Host.Store.Commit(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m})
 }
 
-// breakDown is called when a commit failed: the core knows entries that are not
-// on disk, so it is not used again. Reading goes on.
+// breakDown marks the room as broken after a failed commit. The core holds entries that are not on disk, so
+// it must not be used again. The room stays readable.
 func (r *Room) breakDown(err error) {
 	r.broken, r.probeAt = true, time.Now().Add(ProbeEvery)
 	r.Siblings.SetDisk(err)
@@ -297,9 +298,10 @@ func (r *Room) breakDown(err error) {
 	r.Log.Error("the disk takes no writes", "err", err)
 }
 
-// mend tries the disk and, if it takes writes, goes on from what it holds.
+// mend tests whether the disk is writable again and, if so, reloads the room from it. It reports whether it
+// succeeded.
 func (r *Room) mend() bool {
-	err := r.Host.Store.Put(r.ctx, "probe", make([]byte, probeBytes)) // more than most commits
+	err := r.Host.Store.Put(r.ctx, "probe", make([]byte, probeBytes)) // larger than most commits
 	if err == nil {
 		err = r.Host.Store.Put(r.ctx, "probe", nil)
 	}

@@ -10,28 +10,29 @@ import (
 	"tertulia/storage"
 )
 
-// Env is what a replica needs of the node around it. All rooms of a node have the same.
+// Env holds a replica's dependencies on the rest of the node. All rooms of a node share one Env.
 type Env struct {
 	Host     *host.Host
 	People   *people.People
 	Siblings siblings
 	Directs  pairs
 	Metrics  Metrics
-	Order    core.Config // its Priority, Waits and Keep hold for all rooms
+	Order    core.Config // Priority, Waits and Keep apply to all rooms
 
-	OnCommit   func(*Room, *storage.Write) // is told of lines that are durable now
-	OnDeletion func()                      // some texts may have to be erased
+	OnCommit   func(*Room, *storage.Write) // called after lines are persisted
+	OnDeletion func()                      // called when texts may need erasing
 }
 
-// siblings is what concerns all rooms of a node at once.
+// siblings has the operations that span all rooms of a node.
 type siblings interface {
-	// MembersChanged says that a room has other members, or another state.
+	// MembersChanged signals that a room's membership or state changed.
 	MembersChanged()
-	// SetDisk says whether the disk takes writes; nil means that it does.
+	// SetDisk records the disk's write error, or nil if the disk is writable again.
 	SetDisk(error)
-	// KeepAlone adds to put the instance of each room that has to keep it.
+	// KeepAlone adds settings to put that pin the current instance id for each room that must not switch to a
+	// new one.
 	KeepAlone(put map[string][]byte)
-	// RenewOthers has all rooms but one go on under the directory's instance.
+	// RenewOthers switches every room except but to the data directory's instance id.
 	RenewOthers(but *Room)
 	// NameOf returns a device's node id.
 	NameOf(ordering.DeviceKey) string
@@ -39,14 +40,15 @@ type siblings interface {
 	OwnsDevice(ordering.PersonKey) bool
 }
 
-// pairs knows the direct conversations of a node.
+// pairs gives access to the node's direct conversations.
 type pairs interface {
-	// trusts reports whether a person's request needs no yes.
+	// Trusts reports whether a conversation request from other to own is accepted automatically.
 	Trusts(own, other ordering.PersonKey) bool
-	// expects reports whether a device may join a room without an invite.
+	// Expects reports whether a device may join a room without an invite.
 	Expects(*Room, ordering.DeviceKey) bool
-	// DropIfReplaced leaves a room that is being joined if its two people have another one, and reports whether they have.
+	// DropIfReplaced abandons a direct room that is being joined if the same two people have another one, and
+	// reports whether they do.
 	DropIfReplaced(context.Context, *Room) bool
-	// wake says that a direct conversation has changed.
+	// Wake signals that a direct conversation has changed.
 	Wake()
 }

@@ -20,23 +20,28 @@ import (
 	"tertulia/storage"
 )
 
-// Waits of joining.
+// Timeouts and retry delays for joining.
 const (
-	JoinTimeout = 15 * time.Second // one round over an invite's addresses
+	JoinTimeout = 15 * time.Second // for one attempt at all of an invite's addresses
 	joinAgain   = 500 * time.Millisecond
-	joinUnknown = 2 * time.Minute  // for an invite to reach the members that do not know it
-	joinSlowest = 15 * time.Second // between rounds, after doubling
-	joinWaiting = 4 * time.Second  // between rounds, while an administrator is asked; nobody is served much more often
-	joinStall   = 30 * time.Second // without progress, after which joining looks for another way
-	joinLeft    = 3 * time.Second  // likewise, where nothing but the admission is missing
+	// joinUnknown is how long to retry while members have not received the invite.
+	joinUnknown = 2 * time.Minute
+	joinSlowest = 15 * time.Second // upper limit of the backoff
+	// joinWaiting is the retry delay while approval is pending. Members do not serve requests much more
+	// often.
+	joinWaiting = 4 * time.Second
+	// joinStall is the time without progress after which the join counts as stalled.
+	joinStall = 30 * time.Second
+	// joinLeft replaces joinStall when only the Admit entry is missing.
+	joinLeft = 3 * time.Second
 )
 
-// Unjoined is a room that this device asks to be admitted to by an invite.
+// Unjoined returns the metadata of a room that this device is about to join with the invite l.
 func Unjoined(l invite.Link, mode ordering.Mode) storage.Room {
 	return storage.Room{ID: l.Room, Name: naming.OfRoom(l.Name, l.Room), State: string(chat.Joining), Invite: l.String(), Mode: mode}
 }
 
-// joining brings the history of a room here, once a member admits this device.
+// joining requests admission to a room and tracks the download of its history.
 type joining struct {
 	*shared
 	lines     *lines
@@ -46,21 +51,21 @@ type joining struct {
 	orphans   *orphans
 	sharing   *sharing
 	views     *views
-	StallAt   time.Time                      // when joining is taken to be stuck
-	spare     invite.Link                    // handed in last while this device took itself for a member
-	Looks     Looks                          // after a refusal (refused.go)
-	asker     atomic.Pointer[people.Profile] // who asks to be let in, if they said so; the room's goroutine sets it
+	StallAt   time.Time   // when the join counts as stalled
+	spare     invite.Link // latest invite received while apparently still a member
+	Looks     Looks       // retry schedule after a refusal (refused.go)
+	// asker is the local person who requested to join, if known. The room's goroutine sets it.
+	asker atomic.Pointer[people.Profile]
 }
 
-// AskBy has a room that is here ask by an invite, unless a member admitted this device
-// meanwhile.
+// askBy restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
 func (j *joining) askBy(l invite.Link) error {
 	asking := j.asking()
 	if !asking && j.meta.State == string(chat.Joining) {
 		return nil
 	}
 	j.meta = Unjoined(l, j.meta.Mode)
-	j.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // after leaving it was about to go
+	j.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
 	err := j.saveMeta()
 	j.views.show()
 	if err == nil && !asking {
@@ -75,8 +80,8 @@ func (r *shared) asking() bool {
 	return r.meta.State == string(chat.Joining) && r.meta.Via == (ordering.DeviceKey{})
 }
 
-// AskToJoin asks the members that the invite names until one admits this device
-// or refuses, or the room is left.
+// AskToJoin sends join requests, with backoff, to the members named in the invite until one admits or refuses
+// this device, or the room is left.
 func (j *joining) AskToJoin(ctx context.Context) {
 	pause, unknown := joinAgain, time.Time{}
 	for {
@@ -84,11 +89,12 @@ func (j *joining) AskToJoin(ctx context.Context) {
 		if m.State != string(chat.Joining) || m.Via != (ordering.DeviceKey{}) {
 			return
 		}
-		l, expired := invite.Parse(m.Invite, time.Now()) // it is used once more: this device may be admitted already
+		// An expired invite gets one more try, because this device may already be admitted.
+		l, expired := invite.Parse(m.Invite, time.Now())
 		news := j.Host.Net.News()
 		reply, via, err := j.askOnce(ctx, l, false)
 		if err == nil || errors.Is(err, p2p.ErrNewer) || errors.Is(err, p2p.ErrOlder) {
-			news = nil // members that answer are asked at their pace
+			news = nil // a member is reachable, so network changes must not skip the backoff
 		}
 		switch {
 		case ctx.Err() != nil:
@@ -114,11 +120,11 @@ func (j *joining) AskToJoin(ctx context.Context) {
 			pause = min(pause, joinWaiting)
 		case reply.Kept:
 			j.wait(ctx, chat.WaitMailbox)
-		case reply.Refused == wire.RefusedNotMember && reply.Away: // a mailbox that cannot keep the request
+		case reply.Refused == wire.RefusedNotMember && reply.Away: // from a mailbox that cannot store the request
 			j.wait(ctx, chat.WaitInviters)
 		case reply.Refused == wire.RefusedNotMember:
 			j.noMember(ctx)
-		case reply.Refused == wire.RefusedUnknownInvite: // it may not have reached them yet
+		case reply.Refused == wire.RefusedUnknownInvite: // the invite may not have replicated yet
 			if unknown.IsZero() {
 				unknown = time.Now().Add(joinUnknown)
 			} else if time.Now().After(unknown) {
@@ -127,7 +133,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 			}
 			j.wait(ctx, chat.WaitInvite)
 		case reply.Refused != "":
-			j.GiveUp(ctx, chat.WaitReason(reply.Refused), nil) // the two have the same words
+			j.GiveUp(ctx, chat.WaitReason(reply.Refused), nil) // refusals and wait reasons use the same strings
 			return
 		default:
 			if why, err := j.admitted(ctx, reply, via); why != "" && ctx.Err() == nil {
@@ -145,13 +151,13 @@ func (j *joining) AskToJoin(ctx context.Context) {
 	}
 }
 
-// askOnce goes once over the addresses of an invite, and of those who share the
-// room with this device already. With look it only asks whether it is a member by now.
+// askOnce makes one join attempt, using the invite's addresses and the peers that already share the room. If
+// look is set, it only checks whether this device has been admitted.
 func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.JoinReply, ordering.DeviceKey, error) {
 	ctx, cancel := context.WithTimeout(ctx, JoinTimeout)
 	defer cancel()
 	var addrs []string
-	var known []ordering.DeviceKey // from other rooms
+	var known []ordering.DeviceKey // devices whose addresses are known from other rooms
 	v := j.View()
 	for _, p := range l.Peers {
 		if len(p.Addrs) == 0 {
@@ -163,14 +169,14 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 			}
 		}
 	}
-	if v.Removed { // nobody else can let it in
+	if v.Removed { // only an administrator can readmit a removed device
 		for _, m := range v.Members {
 			if m.Admin > 0 {
 				addrs = append(addrs, j.Host.Net.AddrsOf(m.Device)...)
 			}
 		}
 	} else {
-		for d := range j.Host.Connections.Sharing(j.ID) { // for them this device is a member
+		for d := range j.Host.Connections.Sharing(j.ID) { // these peers consider this device a member
 			addrs = append(addrs, j.Host.Net.AddrsOf(d)...)
 		}
 	}
@@ -181,27 +187,27 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 	})
 }
 
-// wait notes what joining waits for.
+// wait records why the join is still pending.
 func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 	j.post(ctx, func() { //nolint:errcheck // stopping
 		if !j.asking() {
 			return
 		}
 		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.meta.Reason != string(why)
-		if j.meta.Reason = string(why); news { // people can hurry an administrator
+		if j.meta.Reason = string(why); news { // notify the user, who can remind an administrator
 			j.tellState()
 		}
 	})
 }
 
-// noMember is for an answer of devices that are no members.
+// noMember handles a reply from a device that is not a member of the room.
 func (j *joining) noMember(ctx context.Context) {
 	if !j.Directs.DropIfReplaced(ctx, j.whole) {
 		j.wait(ctx, chat.WaitMember)
 	}
 }
 
-// waitForYes notes that an administrator is asked, and who they are.
+// waitForYes records that the join awaits approval, and which administrators can give it.
 func (j *joining) waitForYes(ctx context.Context, reply wire.JoinReply) {
 	w := chat.Waiting{Reason: chat.WaitApproval, Away: reply.Away}
 	for _, name := range reply.Admins {
@@ -213,7 +219,7 @@ func (j *joining) waitForYes(ctx context.Context, reply wire.JoinReply) {
 	j.wait(ctx, chat.WaitApproval)
 }
 
-// GiveUp ends joining with a reason; err is its cause, for the log, or nil.
+// GiveUp marks the join as failed for the reason why. err is only logged and may be nil.
 func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 	j.Log.Info("could not join", "reason", string(why), "err", err)
 	j.post(ctx, func() { //nolint:errcheck // stopping
@@ -232,14 +238,14 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 	})
 }
 
-// tellState tells how far this node is with the room.
+// tellState emits an event with the room's join state.
 func (r *shared) tellState() {
 	m := &r.meta
 	r.Host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: r.ID.String(), State: m.State, Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)}})
 }
 
-// admitted begins to fetch the room: its genesis, its keys, then from the newest
-// page for the eye to everything. It returns why that cannot be, "" if it can.
+// admitted handles a successful join reply. It stores the genesis and keys, starts syncing the history, and
+// fetches the newest page as a preview. It returns the reason for a failure, or "".
 func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via ordering.DeviceKey) (chat.WaitReason, error) {
 	genesis, err := ordering.VerifyRun(reply.Genesis)
 	if err != nil || ordering.RoomID(genesis.Run().First().Hash()) != j.ID {
@@ -281,9 +287,9 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 	return "", nil
 }
 
-// Pursue ends joining when everything up to the heads shown at admission
-// is here, and looks for another way when nothing comes any more: heads can be
-// invented, and who admitted can be gone.
+// Pursue completes the join once all entries up to the heads reported at admission have arrived. The download
+// can stall, because the heads may be false or the admitting member offline. Pursue then completes the join
+// without the missing entries, or requests admission again.
 func (j *joining) Pursue(now time.Time) {
 	if j.meta.State != string(chat.Joining) || j.asking() {
 		j.StallAt = time.Time{}
@@ -296,7 +302,7 @@ func (j *joining) Pursue(now time.Time) {
 		return
 	}
 	stall := joinStall
-	if g.Have().Covers(j.meta.Target) { // whoever was asked did not know yet that this device had left
+	if g.Have().Covers(j.meta.Target) { // the member that replied had not yet seen this device leave
 		stall = joinLeft
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {
@@ -313,12 +319,12 @@ func (j *joining) Pursue(now time.Time) {
 		return
 	}
 	j.meta.Via = ordering.DeviceKey{}
-	j.views.show() // AskToJoin reads it
+	j.views.show() // AskToJoin reads the published view
 	j.Siblings.MembersChanged()
 	j.Host.Go(j.AskToJoin)
 }
 
-// arrive ends joining: everything up to the heads shown at admission is here.
+// arrive completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) arrive() {
 	j.meta.State, j.meta.Target, j.meta.Reason = string(chat.Joined), nil, ""
 	if err := j.saveMeta(); err != nil {
@@ -334,8 +340,8 @@ func (j *joining) arrive() {
 	j.Host.Go(func(ctx context.Context) { j.post(ctx, j.present) }) //nolint:errcheck // stopping
 }
 
-// preview fetches the newest page, to be read while the rest comes. The graph parks its runs until
-// their past is here, so they need not come twice.
+// preview fetches the newest page of messages, to show while the rest of the history downloads. The graph
+// buffers these runs until their causal past arrives, so they are not fetched twice.
 func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 	var runs []ordering.Verified
 	entries := 0
@@ -362,7 +368,8 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 	})
 }
 
-// showEarly shows the lines of runs whose past is not here yet, while this device joins.
+// showEarly stores the lines of runs as a preview, before their causal past has arrived. It does nothing
+// unless the room is being joined.
 func (j *joining) showEarly(runs ...ordering.Verified) {
 	if j.meta.State != string(chat.Joining) {
 		return
@@ -384,10 +391,10 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 	j.lines.changedFrom = chat.BeforeAll
 }
 
-// KeepInvite keeps an invite in case this device turns out to be removed. It does not wait.
+// KeepInvite saves an invite for use if this device turns out to have been removed. It never blocks.
 func (r *Room) KeepInvite(l invite.Link) { r.hint(func() { r.joining.spare = l }) }
 
-// AskBy has the room ask to be admitted by an invite, unless a member has admitted this device meanwhile.
+// AskBy requests admission with the invite l, unless this device was admitted in the meantime.
 func (r *Room) AskBy(ctx context.Context, l invite.Link) error {
 	return r.do(ctx, func() error { return r.joining.askBy(l) })
 }

@@ -19,12 +19,12 @@ import (
 // profile picture without a version, which earlier programs ignore. Its text is the newcomer's device key in hex,
 // followed by the name.
 
-const clientJoinerName = ordering.ClientPortrait + "newcomer/" // + a random id
+const clientJoinerName = ordering.ClientPortrait + "newcomer/" // followed by a random id
 
-// joinerNames has the names that newcomers gave, as members have reported them.
+// joinerNames stores the names from newcomers' join requests, as reported by members.
 type joinerNames struct {
-	prefix  string            // of the settings of this room
-	names   map[string][]byte // by the key of the setting
+	prefix  string            // prefix of this room's setting keys
+	names   map[string][]byte // indexed by setting key
 	unsaved []string          // keys that the next commit stores
 }
 
@@ -38,7 +38,7 @@ func (n *joinerNames) key(joinerHex string, reporter ordering.DeviceKey) string 
 	return n.prefix + joinerHex + "/" + hex.EncodeToString(reporter[:])
 }
 
-// take notes the name that a line reports, if it is such a line.
+// take records the newcomer's name if e is a line that reports one.
 func (n *joinerNames) take(e *ordering.Entry, p *ordering.Payload) {
 	const digits = 2 * len(ordering.DeviceKey{})
 	if p == nil || !strings.HasPrefix(e.Client.ID, clientJoinerName) || len(p.Text) <= digits {
@@ -77,8 +77,8 @@ func (n *joinerNames) of(g *dag.Graph, d ordering.DeviceKey) string {
 	return string(n.names[n.key(hex.EncodeToString(d[:]), admitted[0].Origin.Device)])
 }
 
-// reportName writes the name of a newcomer who may not be there to write it. The device signs the line, because a
-// server may have no person.
+// reportName writes the name of a newcomer who is offline and so cannot write it. The device key signs the
+// line, because a server node may have no person.
 func (r *Room) reportName(c Joiner) {
 	g := r.core.Graph()
 	waited := len(g.Mailboxes()) > 0 || g.HasRule(ordering.Ask)

@@ -9,13 +9,13 @@ import (
 	"tertulia/ordering"
 )
 
-// Resign writes that this device leaves, if it is a member, and marks the room as left.
+// Resign writes a Leave entry, if this device is a member, and marks the room as left.
 func (r *Room) Resign(ctx context.Context) error {
 	inside := r.View().Inside()
 	reason := ""
 	if inside {
 		v := r.View()
-		alone := len(v.Connected) == 0 && len(v.Member) == 1 // nobody can take over the seat
+		alone := len(v.Connected) == 0 && len(v.Member) == 1 // no other member can take over voting
 		if len(v.Connected) == 0 && len(v.Member) > 1 {
 			reason = roomview.ReasonUntold
 		}
@@ -52,7 +52,7 @@ func (r *Room) finishResign() {
 	}
 }
 
-// GiveUp marks the room as left for a reason, and tells no member.
+// GiveUp marks the room as left for the given reason, without notifying any member.
 func (r *Room) GiveUp(ctx context.Context, reason string) error {
 	return r.do(ctx, func() error {
 		r.meta.State, r.meta.Reason = roomview.StateLeft, reason
@@ -60,8 +60,8 @@ func (r *Room) GiveUp(ctx context.Context, reason string) error {
 	})
 }
 
-// handOver lets others take over what this device does for the order of the room,
-// until done says so or HandoverWait is over: then they must go on without it.
+// handOver marks this replica as draining, so that others take over its roles as leader and voter. It waits
+// until done returns true, or at most HandoverWait; the timeout is not an error.
 func (r *Room) handOver(ctx context.Context, done func() bool) error {
 	ticker := time.NewTicker(handoverLook)
 	defer ticker.Stop()

@@ -17,29 +17,29 @@ import (
 	"tertulia/storage"
 )
 
-// lines knows how the entries of a room read, and asks for the keys of those that cannot be
-// read yet.
+// lines turns a room's entries into readable history lines, tracks their authors, and requests the keys of
+// entries that cannot be decrypted yet.
 type lines struct {
 	*shared
 	keys        *keys
 	Authors     roomview.Authors
 	Phones      roomview.Phones
 	joiners     joinerNames
-	changedFrom string // the position from which on lines read otherwise than people were told
+	changedFrom string // earliest position changed since readers were last notified
 	Wanted      map[ordering.KeyID]*Wanted
-	AskAt       time.Time // the earliest that members are asked for keys again
-	restored    bool      // the room is joined again after a backup was restored: its history may be news
+	AskAt       time.Time // earliest time for the next key request
+	restored    bool      // rejoining after a backup restore, so history may be unread
 
-	portraitsDue bool // the room may lack a profile picture of somebody who writes here
+	portraitsDue bool // the room may lack a local author's profile picture
 }
 
-// Wanted says when to ask for a room key again.
+// Wanted is the retry schedule for requesting a missing room key.
 type Wanted struct {
 	At    time.Time
 	Pause time.Duration
 }
 
-// load reads the room's keys, and who writes at which device.
+// load reads the room's keys and each device's authors from disk.
 func (ls *lines) load(ctx context.Context) error {
 	held, err := ls.Host.Store.Keys(ctx, ls.ID)
 	if err != nil {
@@ -73,8 +73,8 @@ func (ls *lines) load(ctx context.Context) error {
 	return err
 }
 
-// commit makes lines durable, notes their authors, and has people told of what changed. While
-// the room is being joined that may be anything: previews are removed.
+// commit persists w, updates the authors, and records from which position readers must reload. While the room
+// is being joined they must reload everything, because commits remove preview lines.
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	phones, news, others := ls.Phones.With(w.Authors, ls.Authors, ls.namesake)
 	others = ls.Authors.OnAllDevices(ls.Authors.News(others, ls.namesake))
@@ -103,7 +103,8 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	return nil
 }
 
-// dismissed returns the people on phones whom w removes. It makes those lines readable whose authors had the right.
+// dismissed returns the phone users that entries in w remove. It also makes the line of each authorized
+// removal readable.
 func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []storage.Author) {
 	for i, x := range w.Entries {
 		if d, is := x.Entry.Dismissal(); is && ls.pair == (ordering.Pair{}) {
@@ -115,9 +116,10 @@ func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []st
 	return gone
 }
 
-// namesake says whose name an author has taken. Those who write at this device were let in here, unless they are on phones.
+// namesake returns the other known person who already uses a's name, if any. Local authors are exempt,
+// because this node let them in, unless they are phone users.
 func (ls *lines) namesake(a storage.Author) storage.Namesake {
-	var together ordering.RoomID // whose people all come at once
+	var together ordering.RoomID // a room being joined, whose authors all arrive at once
 	if ls.meta.State == string(chat.Joining) {
 		together = ls.ID
 	}
@@ -128,18 +130,18 @@ func (ls *lines) namesake(a storage.Author) storage.Namesake {
 	return storage.Namesake{Of: of, Line: a.Namesake.Line, SeenMS: time.Now().UnixMilli()}
 }
 
-// Line returns how an entry reads, nil for one that takes no line. p is its payload, if
-// it was read already.
+// Line returns the history line for e, or nil if its kind has none. p is the decrypted payload, or nil to
+// decrypt it here.
 func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if !e.Kind.IsLine() {
 		return nil
 	}
 	if e.Kind == ordering.LineDecision && !ls.core.Graph().Decided(e.Ref()) {
-		return &storage.Line{} // its author had no right to it, or commit judges that
+		return &storage.Line{} // unauthorized, or a phone user's removal that commit checks
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error
-		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have come since it was verified
+		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have arrived since e was verified
 			l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, nil))
 			l.KeyID, _ = roomkey.KeyOf(e)
 			ls.wantKey(l.KeyID)
@@ -148,7 +150,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	}
 	l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, p))
 	if d, _ := entrytext.DecisionIn(e); d.Deed == ordering.Appoint && entrytext.IsAboutOwnDevice(e.Client.ID) {
-		l.Changes = true // on no page: the device says that it was linked
+		l.Changes = true // hide the line: the linked device announces itself
 	}
 	if e.Kind == ordering.LinePortrait && l.Readable {
 		l.Portrait = entrytext.PortraitIn(e, p)
@@ -160,8 +162,8 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	return l
 }
 
-// quiet reports whether nobody here waits to read an entry: it is no message, it is of the history before
-// this node joined, or this node's person wrote it, or somebody who is blocked.
+// quiet reports whether e should not count as unread: it is not a message, predates this node's joining, or
+// was written by the node's own person or by a blocked person.
 func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
 		return true
@@ -170,9 +172,9 @@ func (ls *lines) quiet(e *ordering.Entry) bool {
 	return e.Client != nil && (ok && e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
 }
 
-// writtenHere reports whether a human who is at home on this node wrote a line here, while the
-// node has no person of its own. All who write there then share one count of unread messages.
-// Pending has the authors of the earlier lines in the same commit, where a person may have just joined.
+// writtenHere reports whether l was written on this node by a human whose key the node holds, while the node
+// has no person of its own. All such users share one unread count. pending has the authors of earlier lines
+// in the same commit, in which the person may have just joined.
 func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []storage.Author) bool {
 	if l == nil || l.Bot || e.Client == nil || e.Origin.Device != ls.Host.Device || ls.People.Chosen() != "" {
 		return false
@@ -182,20 +184,20 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 	})
 }
 
-// isHistory reports whether an entry was there when this node was let into a group. In a direct conversation,
-// it would be meant for the person here.
+// isHistory reports whether e already existed when this node was admitted to a group. It is false in a direct
+// conversation, where earlier messages are addressed to the local person.
 func (ls *lines) isHistory(e *ordering.Entry) bool {
 	return e.Seq <= ls.meta.Target[e.Origin] && !ls.restored && ls.pair == ordering.Pair{}
 }
 
-// AddKey takes a room key that is on disk and opens what it sealed.
+// AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.
 func (ls *lines) AddKey(k ordering.RoomKey) {
 	ls.keys.Ring.Add(k)
 	ls.openSealed(k.ID())
 	ls.openSealed(k.ID().Short())
 }
 
-// openSealed opens what was sealed by a key that is here.
+// openSealed decrypts the stored entries that were waiting for the key id, which is now available.
 func (ls *lines) openSealed(id ordering.KeyID) {
 	delete(ls.Wanted, id)
 	for {
@@ -205,7 +207,7 @@ func (ls *lines) openSealed(id ordering.KeyID) {
 		}
 		w := &storage.Write{Room: ls.ID}
 		for _, e := range sealed {
-			// What cannot be opened now never will: it loses its key id.
+			// If decryption fails now it always will, so the line loses its key id and is not retried.
 			l := ls.Line(e, nil)
 			w.Opened = append(w.Opened, storage.Opened{ID: e.ID(), Line: *l})
 			if a, ok := entrytext.AuthorOf(e, l); ok {
@@ -219,9 +221,8 @@ func (ls *lines) openSealed(id ordering.KeyID) {
 	}
 }
 
-// reopen looks again at lines whose key was not here when they came: what a
-// crash between a key and its lines left behind is opened, and for the rest the
-// key is asked for.
+// reopen retries the lines that arrived before their key. It decrypts those whose key is stored, which a
+// crash can leave behind, and requests the other keys.
 func (ls *lines) reopen() {
 	ids, err := ls.Host.Store.Sealed(ls.ctx, ls.ID)
 	if err != nil {
@@ -239,15 +240,15 @@ func (ls *lines) reopen() {
 	}
 }
 
-// wantKey notes a key that members may have. Who invents key ids gets them asked
-// for ever more rarely.
+// wantKey schedules requests for a missing key. The requests back off, so made-up key ids cause little
+// traffic.
 func (ls *lines) wantKey(id ordering.KeyID) {
 	if _, ok := ls.Wanted[id]; !ok && len(ls.Wanted) < maxWanted {
 		ls.Wanted[id] = &Wanted{At: time.Now(), Pause: KeysEvery}
 	}
 }
 
-// wantCurrent notes the key that others encrypt with, if it is not here.
+// wantCurrent schedules a request for the room's current encryption key if it is missing.
 func (ls *lines) wantCurrent() {
 	for g := range ls.keys.safe {
 		if _, ok := ls.keys.Ring.Get(g.ID); !ok && ls.keys.somebodyWent() {
@@ -275,8 +276,8 @@ func (ls *lines) keysDue() time.Time {
 	return due
 }
 
-// AskKeys asks the connected members, one after the other, for keys that sealed
-// entries here and were never handed to this device, until all are here.
+// AskKeys requests the missing room keys that are due. In the background it tries one connected member after
+// another until it has them all.
 func (ls *lines) AskKeys(now time.Time) {
 	ls.AskAt = now.Add(KeysEvery)
 	var ids []ordering.KeyID

@@ -11,7 +11,8 @@ import (
 	"tertulia/ordering"
 )
 
-// ungranted returns the room keys for which no grant names some members, the room's first key first (M2).
+// ungranted returns the room keys that some members were never granted, starting with the room's first key.
+// It returns nil in a room without mailboxes (M2).
 func (ks *keys) ungranted() (due []lack) {
 	g := ks.core.Graph()
 	state := [3]int{g.MembersVersion(), len(ks.Grants), len(ks.Ring.All())}
@@ -46,7 +47,7 @@ type lack struct {
 	members []ordering.DeviceKey
 }
 
-// grantAgain repeats the grants that members lack, so that their keys wait at the mailboxes (M2).
+// grantAgain writes the missing key grants, so that offline members can get their keys from a mailbox (M2).
 func (o *outbox) grantAgain() {
 	for _, l := range o.keys.ungranted() {
 		g, err := roomkey.Grant(l.key, l.members)
@@ -54,17 +55,19 @@ func (o *outbox) grantAgain() {
 			o.Log.Warn("could not grant a room key", "err", err)
 			return
 		}
-		for _, d := range l.members { // one without a valid key is named too, or it would be due for ever
+		// List devices with an invalid public key too, or their grant would be retried forever.
+		for _, d := range l.members {
 			if !slices.ContainsFunc(g.Keys, func(k ordering.SealedKey) bool { return k.Device == d }) {
 				g.Keys = append(g.Keys, ordering.SealedKey{Device: d})
 			}
 		}
-		g.Keys = append(g.Keys, ordering.SealedKey{})                                                     // nothing is sealed for the zero device: anybody could open it
-		o.sayRun([]*Saying{Act(ordering.KindKey, g.Encode(), func(ordering.Ref, bool, error) {})}, l.key) // after a failure it is due again
+		// The zero device gets no encrypted key, because anybody could decrypt it.
+		g.Keys = append(g.Keys, ordering.SealedKey{})
+		o.sayRun([]*Saying{Act(ordering.KindKey, g.Encode(), func(ordering.Ref, bool, error) {})}, l.key) // a failed grant is retried later
 	}
 }
 
-// NoteFull shows what a mailbox has said of its space.
+// NoteFull records the storage status that a mailbox reported, for display in the view.
 func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomview.Space) error {
 	return r.post(ctx, func() {
 		if r.fullAt[mailbox] != s {
@@ -74,8 +77,8 @@ func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomv
 	})
 }
 
-// SetFull says whether this node, a mailbox, takes no more entries of the room. It then leaves the lead to other
-// voters, if there are any.
+// SetFull sets whether this mailbox node has stopped accepting the room's entries. A full mailbox yields
+// leadership if there are other voters.
 func (r *Room) SetFull(ctx context.Context, full bool) error {
 	return r.post(ctx, func() {
 		r.full = full

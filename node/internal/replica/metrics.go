@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// Metrics has how long messages take that are written at this node.
+// Metrics holds latency histograms for locally written messages.
 type Metrics struct {
 	Tentative prometheus.Histogram
 	Final     prometheus.Histogram
@@ -31,19 +31,19 @@ func NewMetrics() Metrics {
 	}
 }
 
-// maxTimed is how many messages that are not final a room times.
+// maxTimed is the maximum number of tentative messages per room whose latency is tracked.
 const maxTimed = 1024
 
-// timed is a message of this node that is not final yet.
+// timed tracks a locally written message until it is final.
 type timed struct {
 	id    ordering.EntryID
 	by    ordering.PersonKey
 	at    time.Time     // when it was written
-	final chan<- uint64 // as in saying
+	final chan<- uint64 // receives the final index; may be nil
 }
 
-// timeFinals measures how long those of o.timed took that are in finals, and tells their senders. The entries of
-// an origin become final in their order.
+// timeFinals records the latency of the messages in o.Timed that have become final, and notifies their
+// senders. It relies on an origin's entries becoming final in sequence order.
 func (o *outbox) timeFinals(finals []linear.Final) {
 	for _, f := range finals {
 		if f.ID.Origin != o.self {

@@ -15,31 +15,32 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Limits of newcomers that wait for people here to decide.
+// Limits on join requests that await approval.
 const (
-	MaxRequests  = 64             // of a room
-	RequestLasts = 24 * time.Hour // after the newcomer has asked last, or was refused
+	MaxRequests  = 64             // per room
+	RequestLasts = 24 * time.Hour // lifetime after the last request or refusal
 )
 
-// requests has the newcomers that wait for people here to decide, in a room with the rule Ask. They
-// are in memory only: a newcomer asks again every few seconds.
+// requests holds the join requests that await approval in a room with the rule Ask. They are not persisted,
+// because a newcomer retries every few seconds.
 type requests struct {
 	*shared
 	List map[ordering.DeviceKey]request
 }
 
 type request struct {
-	Joiner                       // as it asked last
-	since   time.Time            // it began to ask
-	asked   time.Time            // it asked last, or was refused
-	refused []ordering.InviteKey // by which it does not come in
-	by      ordering.DeviceKey   // the administrator that refused it last
+	Joiner                       // from the latest request
+	since   time.Time            // time of the first request
+	asked   time.Time            // time of the latest request or refusal
+	refused []ordering.InviteKey // invites with which the newcomer was refused
+	by      ordering.DeviceKey   // administrator who last refused the newcomer
 }
 
-// isRefused reports whether the newcomer was refused. By another invite it may ask again.
+// isRefused reports whether the newcomer was refused with its current invite. It may ask again with another
+// invite.
 func (x *request) isRefused() bool { return slices.Contains(x.refused, x.Invite) }
 
-// Note takes a newcomer that asks, and returns why it does not come in yet.
+// Note records a join request and returns the reason why the newcomer is not admitted yet.
 func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 	q.tidy(now)
 	x, known := q.List[c.Device]
@@ -48,15 +49,15 @@ func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 	switch {
 	case slices.Contains(x.refused, c.Invite):
 		if x.by == q.self.Device {
-			q.tellRefusal(c) // another administrator may have started since
+			q.tellRefusal(c) // another administrator may have come online since
 		}
 		return wire.RefusedDeclined
 	case !known && len(q.List) >= MaxRequests:
-		return wire.RefusedNeedsCreator // there is a place when others were answered
+		return wire.RefusedNeedsCreator // the list is full until other requests are answered
 	case !known || x.isRefused():
 		x.since = now
 		q.tell(c)
-	case named: // until now, people have read only what the computer is called
+	case named: // the earlier event had only the computer's name
 		q.tell(c)
 	}
 	x.Joiner, x.asked = c, now
@@ -64,12 +65,12 @@ func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 	return wire.RefusedNeedsCreator
 }
 
-// tell tells people here of a newcomer.
+// tell emits an event about the join request for local users.
 func (q *requests) tell(c Joiner) {
 	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
 }
 
-// refuse notes that an administrator does not let a newcomer in by its invite.
+// refuse records that the administrator by has refused c with c's current invite.
 func (q *requests) refuse(c Joiner, by ordering.DeviceKey, now time.Time) {
 	x, known := q.List[c.Device]
 	switch {
@@ -85,7 +86,7 @@ func (q *requests) refuse(c Joiner, by ordering.DeviceKey, now time.Time) {
 	q.List[c.Device] = x
 }
 
-// refusedBy returns the invites by which somebody was refused. Whoever gets a new one can ask again.
+// refusedBy returns the invites used by refused newcomers. A newcomer can ask again with a new invite.
 func (q *requests) refusedBy() (keys []ordering.InviteKey) {
 	for _, x := range q.List {
 		keys = append(keys, x.refused...)
@@ -93,8 +94,8 @@ func (q *requests) refusedBy() (keys []ordering.InviteKey) {
 	return keys
 }
 
-// tellRefusal tells the other administrators that this one has refused a newcomer, so that nobody
-// lets it in unknowingly.
+// tellRefusal notifies the other administrators that this device refused c, so that none admits c unaware of
+// the refusal.
 func (q *requests) tellRefusal(c Joiner) {
 	req := wire.JoinRequest{Room: q.ID, Invite: c.Invite, Origin: ordering.Origin{Device: c.Device}, Name: c.Node, Person: c.person, Declined: true}
 	q.Host.Go(func(ctx context.Context) {
@@ -104,7 +105,7 @@ func (q *requests) tellRefusal(c Joiner) {
 	})
 }
 
-// HearRefusal takes it from another administrator that it has refused a newcomer.
+// HearRefusal records that another administrator has refused a newcomer.
 func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
 	_ = r.post(ctx, func() {
 		r.requests.refuse(c, by, time.Now())
@@ -112,8 +113,7 @@ func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey)
 	})
 }
 
-// tidy drops newcomers that do not ask any more, those whose invite has ended, and those that
-// another administrator let in.
+// tidy drops requests that have expired, whose invite is no longer valid, or whose device is now a member.
 func (q *requests) tidy(now time.Time) {
 	g := q.core.Graph()
 	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
@@ -121,8 +121,7 @@ func (q *requests) tidy(now time.Time) {
 	})
 }
 
-// show fills in the newcomers that people are asked about, and those that were refused, the first
-// ones first.
+// show adds the pending and the refused newcomers to v, oldest first.
 func (q *requests) show(v *roomview.View) {
 	if len(q.List) == 0 {
 		return
@@ -157,7 +156,7 @@ func (q *requests) removerOf(v *roomview.View, d ordering.DeviceKey) string {
 	return ""
 }
 
-// Accept lets a newcomer in that has asked.
+// Accept approves the join request of who: a name, node id or peer id.
 func (r *Room) Accept(ctx context.Context, who string) error {
 	x, err := r.requestOf(ctx, who)
 	if err != nil {
@@ -174,7 +173,7 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 	return err
 }
 
-// Refuse tells a newcomer that it does not come in.
+// Refuse declines the join request of who: a name, node id or peer id.
 func (r *Room) Refuse(ctx context.Context, who string) error {
 	x, err := r.requestOf(ctx, who)
 	if err != nil {
@@ -187,7 +186,7 @@ func (r *Room) Refuse(ctx context.Context, who string) error {
 	})
 }
 
-// requestOf returns the one newcomer that has a name, a node id or a peer id.
+// requestOf returns the request whose name, node id or peer id is who. It fails unless exactly one matches.
 func (r *Room) requestOf(ctx context.Context, who string) (x request, err error) {
 	v := r.View()
 	if err := v.Administrator("let newcomers in"); err != nil {

@@ -7,19 +7,20 @@ import (
 	"tertulia/ordering"
 )
 
-// A person who writes faster than the room makes messages final would have everybody else wait behind a
-// growing heap. So that person is answered later: the message is on the disk, and the next may wait a little.
+// This file applies backpressure. A person who posts faster than messages become final would build a backlog
+// that delays everybody else. Such a person's message is persisted at once, but the call returns late, which
+// delays the next message.
 
 // Limits of pacing.
 const (
-	PaceFree  = 8             // messages on their way to being final that a person may always have
-	PaceBusy  = 64            // such messages of this node from which on those who have more must wait
-	PaceBatch = 16            // messages that are said at once
+	PaceFree  = 8             // tentative messages that a person may have without being slowed
+	PaceBusy  = 64            // tentative local messages above which pacing starts
+	PaceBatch = 16            // messages written per batch
 	PaceMost  = time.Second   // the longest wait between two batches of a person
-	paceStuck = 10 * PaceMost // if nothing becomes final for so long, waiting does not help
+	paceStuck = 10 * PaceMost // pacing stops if nothing becomes final for this long
 )
 
-// pace returns when a pause is over.
+// pace waits until pause is closed, or at most PaceMost. It returns at once if pause is nil.
 func (r *Room) pace(ctx context.Context, pause <-chan struct{}) {
 	if pause == nil {
 		return
@@ -32,7 +33,8 @@ func (r *Room) pace(ctx context.Context, pause <-chan struct{}) {
 	}
 }
 
-// pause returns nil if a person may say more at once, or else a channel that is closed when there is room.
+// pause returns nil if person may post again immediately, or else a channel that is closed when the backlog
+// has shrunk.
 func (o *outbox) pause(person ordering.PersonKey) <-chan struct{} {
 	if len(o.Timed) <= PaceBusy || len(o.peers) == 0 || time.Since(o.finalAt) > paceStuck {
 		return nil
@@ -52,7 +54,7 @@ func (o *outbox) pause(person ordering.PersonKey) <-chan struct{} {
 	return o.paced
 }
 
-// letGo answers those who wait, if there is room for more.
+// letGo releases the paused senders if the backlog is within PaceBusy.
 func (o *outbox) letGo() {
 	if o.paced != nil && len(o.Timed) <= PaceBusy {
 		close(o.paced)

@@ -9,7 +9,8 @@ import (
 	"tertulia/ordering"
 )
 
-// tellPair tells of what has become of a private room since the view old.
+// tellPair signals when a private room's members or waiting reason changed between old and v, and emits an
+// event for a new conversation request.
 func (vs *views) tellPair(old, v *roomview.View, members bool) {
 	now := v.Room.Waiting.Reason
 	if !v.Private() || old == nil || !members && old.Room.Waiting.Reason == now {
@@ -21,13 +22,15 @@ func (vs *views) tellPair(old, v *roomview.View, members bool) {
 	}
 }
 
-// mayBePrivate reports whether the pair of a genesis is to be believed, since anybody can name any two persons there.
-// Either the genesis is here already, made here or checked by ServeDirect, or a linked device has the room.
+// mayBePrivate reports whether to trust a genesis that declares the room private to two people, which anybody
+// could claim. It is trusted if it is already stored (created locally or checked by ServeDirect), or if a
+// linked device has the room.
 func (r *shared) mayBePrivate() bool {
 	return r.View().Private() || r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)].Value == people.Chosen
 }
 
-// pairingOf returns the pairing of a view that has its members.
+// pairingOf describes the two people of a private room, and returns the zero value for a group. The members
+// of v must already be filled in.
 func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 	if vs.pair == (ordering.Pair{}) {
 		return roomview.Pairing{}
@@ -43,7 +46,7 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 	return p
 }
 
-// resident returns the person as whom this node joins the room by itself, if it does.
+// resident returns the person whom this node automatically announces in the room, if there is one.
 func (r *shared) resident() (people.Profile, bool) {
 	v := r.View()
 	if r.pair == (ordering.Pair{}) {
@@ -53,7 +56,8 @@ func (r *shared) resident() (people.Profile, bool) {
 	return own, ok && v.Pair.Agreed
 }
 
-// AuthorIn is author, but in a private room this node acts as that room's person alone.
+// AuthorIn resolves username to an author's name, like People.Author. In a private room it ignores username
+// and returns the local participant.
 func (r *Room) AuthorIn(ctx context.Context, username string) (string, error) {
 	v := r.View()
 	if !v.Private() {

@@ -13,13 +13,13 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// How a room gets another order, and another name.
+// This file tracks changes of a room's ordering mode and name.
 
-// pendingChanges are what administrators asked for.
+// pendingChanges tracks the mode changes and renames that administrators have requested.
 type pendingChanges struct {
 	*shared
 	at     ordering.Key
-	mode   ordering.Mode // asked for last; zero: none but the one it began with
+	mode   ordering.Mode // latest requested mode, or zero if there was no request
 	first  string        // the name that the room began with
 	titles map[ordering.EntryID]*title
 	judged int // dag.Graph.MembersVersion when the name was last decided
@@ -28,10 +28,10 @@ type pendingChanges struct {
 // title is a name that an administrator gives the room.
 type title struct {
 	name  string
-	index uint64 // of the entry in the final list; 0 while it is not final
+	index uint64 // the entry's index in the final list; 0 while tentative
 }
 
-// take notes an entry that asks for another order or another name. G has it.
+// take records e if it is the genesis, a mode change or a rename. g must contain e.
 func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
 	if first, err := ordering.DecodeGenesis(e.Body); e.Kind == ordering.KindGenesis && err == nil {
 		w.first, w.pair = naming.OfRoom(first.Name, w.ID), first.Pair
@@ -48,8 +48,8 @@ func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
 	}
 }
 
-// named returns the name of the room once ready is on the disk: the last one that is final and was not
-// overruled. "" means that it is as before.
+// named returns the room's name after ready is persisted: that of the last final rename that was not
+// overruled. It returns "" if nothing affects the name.
 func (w *pendingChanges) named(ready core.Ready) string {
 	news := w.judged != w.core.Graph().MembersVersion()
 	place := func(id ordering.EntryID, index uint64) {
@@ -73,7 +73,7 @@ func (w *pendingChanges) named(ready core.Ready) string {
 
 func (w *pendingChanges) name(g *dag.Graph) string {
 	w.judged = g.MembersVersion()
-	if w.pair != (ordering.Pair{}) { // each side has its own
+	if w.pair != (ordering.Pair{}) { // each side of a private room has its own name for it
 		return w.meta.Name
 	}
 	overruled, name, last := g.Overruled(), w.first, uint64(0)
@@ -85,7 +85,7 @@ func (w *pendingChanges) name(g *dag.Graph) string {
 	return name
 }
 
-// place reads where the names are in the final list.
+// place loads the final index of each rename from disk.
 func (w *pendingChanges) place(ctx context.Context) error {
 	for id, t := range w.titles {
 		row, err := w.Host.Store.Find(ctx, w.ID, ordering.OriginTag(id.Origin), id.Seq)
@@ -97,12 +97,12 @@ func (w *pendingChanges) place(ctx context.Context) error {
 	return nil
 }
 
-// asksName reports whether an administrator asked for a name.
+// asksName reports whether an administrator has requested renaming the room to name.
 func (w *pendingChanges) asksName(name string) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(w.titles)), func(t *title) bool { return t.name == name })
 }
 
-// HasOrder reports whether the room has an order or is about to get it.
+// hasOrder reports whether the room uses the given ordering mode or is about to switch to it.
 func (w *pendingChanges) hasOrder(mode ordering.Mode) bool {
 	order := w.core.Order()
 	return cmp.Or(w.mode, w.meta.Mode) == mode && (order.Mode == mode || order.Tentative > 0)

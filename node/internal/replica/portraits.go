@@ -12,7 +12,8 @@ import (
 	"tertulia/storage"
 )
 
-// notePortraits draws the consequences of a commit for profile pictures.
+// notePortraits schedules writing profile pictures if w changes a local author, and notifies front ends if w
+// contains a profile picture.
 func (ls *lines) notePortraits(w *storage.Write) {
 	if slices.ContainsFunc(w.Authors, func(a storage.Author) bool { return a.Device == ls.Host.Device }) {
 		ls.portraitsDue = true
@@ -23,7 +24,8 @@ func (ls *lines) notePortraits(w *storage.Write) {
 	}
 }
 
-// PresentPortraits writes the newest choices of the persons who write at this device, on whichever device they were made.
+// presentPortraits writes each local author's newest profile picture to the room, even if it was chosen on
+// another device.
 func (o *outbox) presentPortraits() {
 	if !o.lines.portraitsDue || o.meta.State != string(chat.Joined) || !o.isMember() {
 		return
@@ -37,7 +39,9 @@ func (o *outbox) presentPortraits() {
 		id := entrytext.ClientPortrait + strconv.FormatInt(p.Version, 10)
 		if key, ok := o.People.KeyOf(a.Person); ok && p.Version > 0 {
 			s := o.Person(key, ordering.LinePortrait, id, ordering.Payload{Name: a.Name, Text: base64.StdEncoding.EncodeToString(p.Picture)})
-			s.Reply = func(ordering.Ref, bool, error) {} // the room may have it under an earlier name; after a failed commit, it is due again
+			// Ignore errors: the room may already have the picture under an earlier name, and a failed commit
+			// is retried.
+			s.Reply = func(ordering.Ref, bool, error) {}
 			o.Say(s)
 		}
 	}

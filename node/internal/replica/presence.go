@@ -16,13 +16,13 @@ import (
 	"tertulia/storage"
 )
 
-// presence tells the members how far people have read and who is writing.
+// presence exchanges read receipts and typing indicators with the members.
 type presence struct {
 	*shared
 	receipts.Book
 	lines    *lines
-	durable  []roomview.Reader  // as last made durable
-	spreader ordering.DeviceKey // passes receipts on in a large room; zero: nobody does
+	durable  []roomview.Reader  // read positions as last persisted
+	spreader ordering.DeviceKey // relays receipts in a large room; zero if none
 }
 
 // load reads the receipts on disk.
@@ -39,8 +39,9 @@ func (p *presence) load(ctx context.Context) error {
 	return err
 }
 
-// counting returns which receipts count: those of members, for people who have written in the room, up
-// to what is final here. Otherwise a member could say that others have read what nobody has written yet.
+// counting returns a filter for valid receipts. A remote receipt must come from a member, name a known
+// author, and not exceed the index final. Otherwise a member could claim that messages not yet written have
+// been read.
 func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
 		known := p.lines.Phones.Find(r.Person) != nil
@@ -51,8 +52,8 @@ func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
 	}
 }
 
-// Heard takes what a member tells of people. It is called on that peer's
-// goroutine: signatures are verified here, of what says more than is known.
+// Heard handles read receipts and typing indicators from the peer d. It runs on the peer's goroutine, and
+// verifies signatures only for receipts that advance a read position.
 func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	v := p.View()
 	if !v.Eligible(d) {
@@ -81,7 +82,8 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	p.hint(func() {
 		now, counts := time.Now(), p.counting(p.core.Order().FinalIndex)
 		for _, x := range good {
-			if !m.Phones || p.lines.Phones.Find(x.Person) != nil { // else it would wait in the place of a member's
+			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
+			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
 				p.Receive(now, d, x, counts)
 			}
 		}
@@ -96,13 +98,13 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	})
 }
 
-// Tell does what is due for people: it makes new receipts durable, then
-// tells them to the members that are connected.
+// Tell expires typing indicators and, when due, persists new receipts and sends them to the connected
+// members.
 func (p *presence) Tell(now time.Time) {
 	p.Expire(now)
 	if spreader := p.core.Spreader(); spreader != p.spreader {
 		p.spreader = spreader
-		p.Plan(now) // the last one may not have told everything
+		p.Plan(now) // the previous relay may not have forwarded everything
 	}
 	if p.Due.IsZero() || now.Before(p.Due) {
 		return
@@ -124,12 +126,12 @@ func (p *presence) Tell(now time.Time) {
 		hidden = func(x *ordering.Receipt) bool { return x.Person == own.Person && x.Device == p.Host.Device }
 	}
 	sharing := p.Host.Connections.Sharing(p.ID)
-	p.Due = time.Time{} // what noteOwnReading found is told now
+	p.Due = time.Time{} // the receipt that noteOwn scheduled is sent below
 	for d := range p.listeners {
 		hears := sharing[d].Vital.Hears
 		switch {
 		case p.spreader == p.self.Device || p.spreader == d:
-			hears = nil // the device of a receipt may have told the spreader alone
+			hears = nil // a receipt's device may have sent it only to the relay
 		case slices.Contains(sharing[p.spreader].Vital.Hears, d):
 			continue
 		}
@@ -143,8 +145,8 @@ func (p *presence) Tell(now time.Time) {
 	}
 }
 
-// noteElsewhere marks as read here the messages that a person of this node has read at another one.
-// A message that is not final here yet is marked once it is.
+// noteElsewhere marks messages as read that a local person has read on another node. A message that is still
+// tentative locally is marked once it is final.
 func (p *presence) noteElsewhere() {
 	reader, upTo := p.People.Chosen(), uint64(0)
 	for key, r := range p.Receipts {
@@ -168,15 +170,15 @@ func (p *presence) noteElsewhere() {
 	}
 }
 
-// noteOwn makes the receipt of the window's person, who also reads on when
-// something read in the tail becomes final.
+// noteOwn updates the receipt of the node's own person. The receipt also advances when a message that was
+// read while tentative becomes final.
 func (p *presence) noteOwn(now time.Time) {
 	if own, ok := p.People.Profile(); ok {
 		p.noteRead(now, own.Key, own.Name)
 	}
 }
 
-// NoteRead makes the receipt of a person who has read what is read on this node.
+// noteRead creates a person's receipt from this node's stored read position.
 func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
 	if p.settings.HideRead || !p.isMember() {
 		return
@@ -191,9 +193,9 @@ func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) 
 	p.confirm(now, key, name, upTo)
 }
 
-// confirm takes a person's own receipt.
+// confirm signs and records a local person's receipt if upTo advances it.
 func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, upTo uint64) {
-	if v := p.View(); v.Private() && !v.Pair.Agreed { // a request can be read unnoticed
+	if v := p.View(); v.Private() && !v.Pair.Agreed { // no receipts until the conversation request is accepted
 		return
 	}
 	device := p.Host.Device
@@ -202,7 +204,7 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 	}
 }
 
-// NoteRead tells the members how far a person here has read, by what KeepRead has kept.
+// NoteRead sends the members a local person's receipt for the position that KeepRead stored.
 func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
 	err := r.post(ctx, func() {
 		if name == r.People.Chosen() {
@@ -212,12 +214,12 @@ func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string
 		}
 	})
 	if errors.Is(err, host.ErrStopping) {
-		return nil // it is on disk
+		return nil // the read position is already persisted
 	}
 	return err
 }
 
-// KeepRead keeps on the disk that people here have read up to a place.
+// KeepRead persists to as this node's read position in the room.
 func (r *shared) KeepRead(ctx context.Context, to []byte) error {
 	err := r.Host.Store.Commit(ctx, &storage.Write{Room: r.ID, ReadTo: to})
 	if err == nil {
@@ -226,20 +228,21 @@ func (r *shared) KeepRead(ctx context.Context, to []byte) error {
 	return err
 }
 
-// ConfirmRead tells the members that a person has read up to a final index.
+// ConfirmRead sends the members a receipt that a person has read up to a final index.
 func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name string, index uint64) error {
 	return r.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
 }
 
-// TakeReceipt tells the members of a receipt that this device has signed.
+// TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
 	return r.post(ctx, func() { r.presence.Take(time.Now(), r.Host.Device, x) })
 }
 
-// Typing tells the members that a person is writing. It does not wait.
+// Typing sends a typing indicator to the members. It never blocks.
 func (r *Room) Typing(t ordering.Typing) { r.hint(func() { r.presence.TellTyping(time.Now(), t) }) }
 
-// ReaderCame has the room look at how far the people here have read at other nodes. It does not wait.
+// ReaderCame signals the room to apply the read positions that local people reached on other nodes. It never
+// blocks.
 func (r *Room) ReaderCame() { r.hint(r.presence.noteElsewhere) }
 
 func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
@@ -250,8 +253,8 @@ func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
 	}
 }
 
-// listeners yields the members that share the room. A removed one that still votes shares it
-// too, and is told nothing of people.
+// listeners yields the connected peers that are members. A removed device that still votes is a peer too, but
+// must get no receipts or typing indicators.
 func (p *presence) listeners(yield func(ordering.DeviceKey) bool) {
 	for d := range p.peers {
 		if p.core.Graph().IsMember(d) && !yield(d) {

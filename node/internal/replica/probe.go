@@ -13,8 +13,9 @@ import (
 	"tertulia/storage"
 )
 
-// Probe opens a room to the tests of whole nodes, which play hostile members and move timers. Nothing else may use it, and
-// tidy_test.go holds that. All but Do and Post belongs to the room's goroutine.
+// Probe exposes a room's internals to whole-node tests, which simulate hostile members and adjust timers.
+// tidy_test.go enforces that nothing else uses it. Except for Do and Post, the fields may be used only on the
+// room's goroutine.
 type Probe struct {
 	Do   func(context.Context, func() error) error
 	Post func(context.Context, func()) error
@@ -46,7 +47,7 @@ type Probe struct {
 	Learn    func([]dag.Accepted, []ordering.RoomKey)
 }
 
-// Probe opens the room to a test.
+// Probe returns the room's internals, for tests only.
 func (r *Room) Probe() Probe {
 	return Probe{
 		Do: r.do, Post: r.post, Keys: r.keys, Lines: r.lines, Outbox: r.outbox, Transfers: r.transfers, Strangers: r.strangers, Presence: r.presence,

@@ -11,30 +11,30 @@ import (
 	"tertulia/storage"
 )
 
-// A device that an administrator refused looks now and then whether one let it in after all. The
-// members answer without asking anybody.
+// A device whose join request was declined polls occasionally, in case an administrator admits it later.
+// Members answer these polls without prompting any user.
 
-// Waits of looking again.
+// Polling intervals after a declined join request.
 const (
-	lookSoon   = 15 * time.Second   // between the first looks; later ones are ever rarer
-	lookRarely = time.Hour          // between looks, at most
-	LookLasts  = 7 * 24 * time.Hour // after the refusal
+	lookSoon   = 15 * time.Second   // initial interval, which grows over time
+	lookRarely = time.Hour          // maximum interval
+	LookLasts  = 7 * 24 * time.Hour // polling ends this long after the refusal
 )
 
-// Looks says when a device that was refused looks again.
+// Looks is the schedule on which a refused device polls for admission.
 type Looks struct {
-	Since time.Time // the refusal, or the start of the node after it
-	Next  time.Time // zero: never
+	Since time.Time // time of the refusal, or of a later node start
+	Next  time.Time // next poll; zero for none
 	Until time.Time
 }
 
-// declined reports whether an administrator did not let this device in. The room's goroutine alone
-// calls it.
+// declined reports whether an administrator declined this device's join request. Only the room's goroutine
+// may call it.
 func (r *shared) declined() bool {
 	return r.meta.State == string(chat.Failed) && r.meta.Reason == string(chat.WaitDeclined)
 }
 
-// saveRefusal stores that an administrator did not let this device in, and until when it looks.
+// saveRefusal starts the polling schedule and persists the refusal with the time when polling ends.
 func (j *joining) saveRefusal(now time.Time) error {
 	j.Looks = Looks{Since: now, Next: now.Add(lookSoon), Until: now.Add(LookLasts)}
 	m := j.meta
@@ -42,7 +42,7 @@ func (j *joining) saveRefusal(now time.Time) error {
 	return j.Host.Store.Commit(context.WithoutCancel(j.ctx), &storage.Write{Room: j.ID, Meta: &m, Put: map[string][]byte{host.SettingLooks + j.ID.String(): until}})
 }
 
-// loadRefusal is for the start of a node. If it was refused before, it looks at once.
+// loadRefusal restores the polling schedule of a refused device at startup. The first poll is due at once.
 func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
 	if !j.declined() {
 		return nil
@@ -54,7 +54,7 @@ func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
 	return err
 }
 
-// LookAgain looks whether this device is a member by now, when that is due.
+// LookAgain polls the members, if a poll is due, to see whether this refused device has been admitted.
 func (j *joining) LookAgain(now time.Time) {
 	l := &j.Looks
 	if !j.declined() || now.After(l.Until) {
@@ -66,7 +66,7 @@ func (j *joining) LookAgain(now time.Time) {
 	l.Next = now.Add(min(max(now.Sub(l.Since)/4, lookSoon), lookRarely))
 	link := j.meta.Invite
 	j.Host.Go(func(ctx context.Context) {
-		l, _ := invite.Parse(link, now) // an expired one serves as well
+		l, _ := invite.Parse(link, now) // an expired invite is good enough for polling
 		reply, via, err := j.askOnce(ctx, l, true)
 		if err == nil && reply.Refused == "" {
 			_, err = j.admitted(ctx, reply, via)

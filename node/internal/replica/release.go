@@ -9,7 +9,8 @@ import (
 	"tertulia/storage"
 )
 
-// noteDeletions has what a commit deletes or corrects looked at: at once, and again when it is final. The commit is on the disk.
+// noteDeletions calls OnDeletion if the persisted commit w may delete or edit a message. While erasure is
+// outstanding, it also does so whenever entries become final.
 func (r *shared) noteDeletions(w *storage.Write) {
 	deletes := func(e storage.Entry) bool {
 		k := e.Entry.Kind
@@ -24,7 +25,8 @@ func (r *shared) noteDeletions(w *storage.Write) {
 	}
 }
 
-// EraseBodies erases bodies on the disk, and in the control log that members may still be sent.
+// EraseBodies erases the released entries' bodies from disk, and from control log records that may still be
+// sent to members.
 func (r *Room) EraseBodies(ctx context.Context, released ordering.Released) error {
 	if len(released) == 0 {
 		return nil
@@ -35,8 +37,8 @@ func (r *Room) EraseBodies(ctx context.Context, released ordering.Released) erro
 	})
 }
 
-// eraseOverlaps takes the releases of entries that were here already when a longer run brought them again. Runs
-// are read back from their entries, and with the bodies that one could be too large for anybody to fetch.
+// eraseOverlaps erases the bodies of stored entries that arrived again, erased, as part of a longer run. Runs
+// are rebuilt from the stored entries, and with those bodies the longer run could be too large to fetch.
 func (r *Room) eraseOverlaps(w *storage.Write, accepted []dag.Accepted) error {
 	released := make(ordering.Released)
 	for _, a := range accepted {

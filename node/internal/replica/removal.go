@@ -14,7 +14,7 @@ import (
 	"tertulia/storage"
 )
 
-// Expel removes a device, and returns when that is durable.
+// Expel removes a device from the room and waits until the removal is durable.
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
 	removal, err := r.Decides(ctx, ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
 	if err != nil {
@@ -24,7 +24,7 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 	removal.Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
 	err = r.post(ctx, func() {
 		r.outbox.Say(removal)
-		if removal.Kind == ordering.KindRemove { // a Decision is a line itself
+		if removal.Kind == ordering.KindRemove { // unlike a Decision, this kind has no history line of its own
 			r.outbox.tellRemoval(device)
 		}
 	})
@@ -35,21 +35,19 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 	return cmp.Or(err, failed)
 }
 
-// tellRemoval has the room's history say that a device is removed, in the commit in
-// which it is.
+// tellRemoval queues the history line about the removal of d, for the same commit as the removal itself.
 func (o *outbox) tellRemoval(d ordering.DeviceKey) {
 	line := ordering.Removed{Device: d, Name: o.View().TitleOf(d)}
 	o.Say(Act(ordering.LineRemoved, line.Encode(), nil))
 }
 
-// A member that is removed is told while it is connected. One that was away is
-// a stranger when it returns, and is served nothing: so whoever it connects to shows it
-// the signed entry, which says enough. The entry cannot go into the graph, as
-// its past is not there and never will be; it is kept beside it, and counts until the
-// graph holds it.
+// A connected member receives its own removal like any other entry. A member that was offline can no longer
+// fetch anything, so each member that it connects to pushes it the signed removal entry as proof. The removed
+// device cannot add this entry to its graph, because it lacks the causal past. It stores the entry separately
+// and honours it for as long as the graph does not contain it.
 
-// showRemovals shows to those who take this device for a member of their room that they
-// were removed, once for each of their connections.
+// showRemovals sends each removed device that still tries to share the room its removal entry, once per
+// connection.
 func (s *strangers) showRemovals() {
 	if s.meta.State != string(chat.Joined) {
 		return
@@ -66,8 +64,8 @@ func (s *strangers) showRemovals() {
 	}
 }
 
-// showEntry sends a run that has one entry to devices. Where it cannot be read it is
-// shown again at the next connection.
+// showEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
+// disk, the next connection retries.
 func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 	for run, err := range s.Host.Store.Runs(s.ctx, s.ID, []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}, 1) {
 		if err != nil || run.First().Ref() != at {
@@ -79,16 +77,16 @@ func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 	}
 }
 
-// removes reports whether a run says that this device is removed from the room, by an
-// administrator that is known here or a device of the same person. Its signature was checked.
+// removes reports whether the verified run v removes this device from the room, and was written by a known
+// administrator or by another device of the same person.
 func (s *strangers) removes(v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Excludes()
 	return removes && gone == s.Host.Device && e.Room == s.ID && (s.core.Graph().IsAdmin(e.Origin.Device) || s.core.Graph().IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.pair != ordering.Pair{}))
 }
 
-// learnRemoval takes the removal of this device whose past is not here. While it asks to
-// be admitted again, that is no news.
+// learnRemoval persists a removal of this device whose causal past is missing, and reports whether it did. It
+// ignores the removal while the device is rejoining.
 func (s *strangers) learnRemoval(v ordering.Verified) bool {
 	if s.meta.State != string(chat.Joined) || s.core.Graph().HoldsRef(v.Run().First().Ref()) {
 		return false
@@ -102,8 +100,8 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 	return true
 }
 
-// comeBack asks by an invite that was handed in before this device knew of its removal,
-// if it may have been made since: invites from before are known here.
+// comeBack rejoins with an invite that the user entered before this device learned of its removal. It uses
+// only an invite that is missing from the graph, since those in the graph predate the removal.
 func (j *joining) comeBack() {
 	l := j.spare
 	if l.Name == "" || j.meta.State != string(chat.Joined) || !j.isRemoved() {
@@ -118,8 +116,7 @@ func (j *joining) comeBack() {
 	}
 }
 
-// tellRemoved tells people that this device was removed, when they saw another view
-// before.
+// tellRemoved emits an event if this device has been removed since the view old.
 func (vs *views) tellRemoved(old *roomview.View) {
 	v := vs.View()
 	if old == nil || old.Removed || !v.Removed || v.Meta.State != string(chat.Joined) {
@@ -142,17 +139,18 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 	return nil
 }
 
-// IsMember reports whether this device may write, by all that is known here.
+// isMember reports whether this device is a member, and so may write. It honours a removal that is not in the
+// graph.
 func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMember(r.Host.Device) }
 
-// keepsRoom reports whether this device is a member or a mailbox, by all that is known here.
+// keepsRoom reports whether this device is a member or a mailbox. It honours a removal that is not in the
+// graph.
 func (r *shared) keepsRoom() bool {
 	g := r.core.Graph()
 	return g.Keeps(r.Host.Device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
 }
 
-// isRemoved reports whether this device was removed, and only an administrator lets it in
-// again.
+// isRemoved reports whether this device was removed, in which case only an administrator can readmit it.
 func (r *shared) isRemoved() bool { return r.removedBy() != ordering.DeviceKey{} }
 
 // removedBy returns the administrator that removed this device; zero if it was not removed.

@@ -1,6 +1,15 @@
-// Package replica runs one room: a goroutine that owns the room's core, makes its work durable, speaks to the members, and
-// publishes a view. It also joins the room, and lets others in. Other parts read the view and use the calls of Room.
-// It knows other rooms only through Env, and no page, file or window.
+// Package replica runs this node's copy of one room. It connects the pure state machine of ordering/room, the
+// core, to the disk, the network and the clock. It also joins the room and admits newcomers.
+//
+// Each [Room] has one goroutine, which alone touches the core. Other goroutines submit work through the
+// methods of Room, which queue it in an inbox, and read the immutable snapshot that View returns.
+//
+// After each batch of input, the goroutine persists the core's output in one commit, then sends messages to
+// peers, and then publishes a new snapshot. If a commit fails, the room is read-only until the disk recovers
+// and the core is reloaded.
+//
+// A Room reaches the rest of the node, including other rooms, only through [Env]. History pages, attachments
+// and user interfaces are handled elsewhere.
 package replica
 
 import (
@@ -21,73 +30,73 @@ import (
 	"tertulia/storage"
 )
 
-// Limits and waits of a room's owner.
+// Limits and timeouts of a room's goroutine.
 const (
-	inboxSize    = 1024 // things waiting for the room's goroutine
-	drainMost    = 256  // of these, taken before one commit
+	inboxSize    = 1024 // calls queued for the room's goroutine
+	drainMost    = 256  // queued calls batched into one commit
 	probeBytes   = 512 << 10
-	ProbeEvery   = time.Second // between tries while the disk takes nothing
-	PreviewSize  = 50          // newest messages shown while history comes
+	ProbeEvery   = time.Second // retry interval while the disk is not writable
+	PreviewSize  = 50          // newest messages shown while the history downloads
 	fetchTimeout = 10 * time.Minute
 	handoverLook = 20 * time.Millisecond
-	HandoverWait = 3 * time.Second // for another to lead, before this node leaves
+	HandoverWait = 3 * time.Second // timeout for handing over leadership before leaving
 )
 
-// Room owns the core of one room. Its goroutine alone touches the core and the parts; others
-// post to the inbox and read the view.
+// Room is the local replica of one room. Only its goroutine touches the core and the components below; other
+// goroutines post to the inbox and read the view.
 type Room struct {
 	*shared
-	keys       *keys              // which room key seals (roomkeys.go)
-	lines      *lines             // how entries read, and who wrote them (lines.go)
-	pending    *pendingChanges    // the order and the names that the creator asked for (pending.go)
-	outbox     *outbox            // what waits to be said (say.go)
-	transfers  *transfers         // what is fetched from peers (sharing.go)
-	strangers  *strangers         // what devices that do not share the room are shown (strangers.go, removal.go)
-	presence   *presence          // how far people have read, and who is writing (presence.go)
-	separation *separation        // parts of the room that talked separately (separation.go)
-	orphans    *orphans           // what only an older copy of the directory has (setback.go)
-	sharing    *sharing           // with whom the room is shared now (sharing.go)
-	views      *views             // what others may know of the room (views.go)
-	joining    *joining           // until the history is here (join.go)
-	requests   *requests          // newcomers that people decide about (newcomers.go)
-	served     *fetchlimit.Ration // what members fetched (serve.go)
-	delivered  delivered          // which own messages others had before the start (delivered.go)
+	keys       *keys              // chooses the encryption key (roomkeys.go)
+	lines      *lines             // decrypted lines and their authors (lines.go)
+	pending    *pendingChanges    // requested mode changes and renames (pending.go)
+	outbox     *outbox            // entries waiting to be written (say.go)
+	transfers  *transfers         // fetches from peers (sharing.go)
+	strangers  *strangers         // proofs of admission and removal (strangers.go, removal.go)
+	presence   *presence          // read receipts and typing indicators (presence.go)
+	separation *separation        // detects healed network partitions (separation.go)
+	orphans    *orphans           // recovers entries after a rollback (setback.go)
+	sharing    *sharing           // the peers that currently share the room (sharing.go)
+	views      *views             // publishes snapshots (views.go)
+	joining    *joining           // this device's admission and first sync (join.go)
+	requests   *requests          // join requests that await approval (newcomers.go)
+	served     *fetchlimit.Ration // rate limit for members' fetches (serve.go)
+	delivered  delivered          // delivery status as of the last shutdown (delivered.go)
 
 	started atomic.Bool
-	again   chan struct{} // one place: look again at whom the room is shared with
+	again   chan struct{} // signals Reconcile; buffer of one
 	turns   []chat.Turn
 	probeAt time.Time // when to try the disk again
-	stop    func()    // ends run; for its own goroutine
+	stop    func()    // stops Run; call only on the room's goroutine
 }
 
-// shared is what the parts of a room have in common.
+// shared is the state common to all components of a Room.
 type shared struct {
 	*Env
-	whole *Room // for those that env names; no part uses it
+	whole *Room // the enclosing Room, only for passing to Env's callbacks
 	ID    ordering.RoomID
 	Log   *slog.Logger
 	inbox chan func()
-	done  chan struct{} // closed when run returned
+	done  chan struct{} // closed when Run returns
 	view  atomic.Pointer[roomview.View]
 
-	Deletes atomic.Uint64 // counts the commits that deleted or corrected something (release.go)
-	Erased  atomic.Uint64 // how many of them have left no text on the disk
+	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
+	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
 
-	// The room's goroutine alone touches what follows.
-	ctx      context.Context // of run: ends what the room started
-	self     ordering.Origin // under which this device writes here
+	// Only the room's goroutine may access the fields below.
+	ctx      context.Context // Run's context; cancels work that the room started
+	self     ordering.Origin // this device's origin in the room
 	core     *core.Core
 	meta     storage.Room
-	pair     ordering.Pair // as the genesis has it
+	pair     ordering.Pair // the two people of a private room, from the genesis
 	settings chat.RoomSettings
-	peers    map[ordering.DeviceKey]uint64         // that share the room, and in which session
-	removal  ordering.Ref                          // by which this device was removed, as it was shown (see learnRemoval)
+	peers    map[ordering.DeviceKey]uint64         // connection session of each peer that shares the room
+	removal  ordering.Ref                          // this device's removal, as pushed by a member (see learnRemoval)
 	unlinked bool                                  // removal was written by a linked device, with the consent of this one
-	approval chat.Waiting                          // who can let this device in, as a member said last
-	fullAt   map[ordering.DeviceKey]roomview.Space // of mailboxes, as they said last
-	full     bool                                  // this node is a mailbox, and takes no more of the room
-	broken   bool                                  // the disk took no writes; the core is not to be trusted
-	census   int                                   // MembersVersion that the view shows; -1: its titles are out of date
+	approval chat.Waiting                          // who can approve the join, from the latest reply
+	fullAt   map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
+	full     bool                                  // this node is a mailbox with no space left for the room
+	broken   bool                                  // a commit failed, so the core must not be used
+	census   int                                   // MembersVersion of the published view; -1 forces a rebuild
 }
 
 // New returns a room that is not loaded yet.
@@ -128,7 +137,7 @@ func New(e *Env, meta storage.Room) *Room {
 	return r
 }
 
-// Run owns the room until ctx ends.
+// Run runs the room's event loop until ctx is cancelled or End is called.
 func (r *Room) Run(ctx context.Context) error {
 	defer close(r.done)
 	ctx, r.stop = context.WithCancel(ctx)
@@ -152,8 +161,8 @@ func (r *Room) Run(ctx context.Context) error {
 	return nil
 }
 
-// next handles what comes or is due next, or nothing until latest. It reports false when ctx has
-// ended.
+// next waits for input or a deadline, at most until latest, and processes it. It returns false once ctx is
+// done.
 func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bool {
 	if d := r.deadline(); !d.IsZero() && d.Before(latest) {
 		latest = d
@@ -173,8 +182,7 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	return true
 }
 
-// leave hands leadership over before this node goes (B9), for as long as
-// HandoverWait.
+// leave hands over leadership before the room stops (B9), waiting at most HandoverWait.
 func (r *Room) leave(timer *time.Timer) {
 	until := time.Now().Add(HandoverWait)
 	r.core.Health(time.Now(), r.Host.DiskOK(), true)
@@ -208,7 +216,7 @@ func (r *Room) deadline() time.Time {
 	return next
 }
 
-// post hands f to the room's goroutine, and waits while the inbox is full.
+// post queues f for the room's goroutine. It blocks while the inbox is full.
 func (r *shared) post(ctx context.Context, f func()) error {
 	select {
 	case r.inbox <- f:
@@ -220,8 +228,7 @@ func (r *shared) post(ctx context.Context, f func()) error {
 	}
 }
 
-// hint hands f to the room's goroutine unless the inbox is full: what is dropped
-// is repaired by anti-entropy.
+// hint queues f for the room's goroutine, or drops it if the inbox is full. Anti-entropy repairs the loss.
 func (r *shared) hint(f func()) {
 	select {
 	case r.inbox <- f:
@@ -246,7 +253,7 @@ func (r *shared) do(ctx context.Context, f func() error) error {
 	return cmp.Or(err, failed)
 }
 
-// await waits for an answer that the room's goroutine owes.
+// await waits for a result from the room's goroutine. It fails if ctx ends or the room stops first.
 func await[T any](ctx context.Context, r *shared, answer <-chan T) (T, error) {
 	var none T
 	select {
@@ -264,7 +271,7 @@ func await[T any](ctx context.Context, r *shared, answer <-chan T) (T, error) {
 	}
 }
 
-// flush brings what happened to disk, then to the peers, then to people.
+// flush persists the core's pending output, then sends it to peers, and then publishes a new view.
 func (r *Room) flush() {
 	now := time.Now()
 	if r.broken {
@@ -310,12 +317,12 @@ func (r *Room) flush() {
 	r.views.show()
 }
 
-// due does what its time has come for.
+// due runs the timed tasks whose deadline has passed.
 func (r *Room) due(now time.Time) {
 	if !r.keys.RekeyAt.IsZero() && !now.Before(r.keys.RekeyAt) {
 		r.keys.RekeyAt = time.Time{}
 		if r.keys.owed() {
-			_, _ = r.outbox.rekey() // it logs what fails
+			_, _ = r.outbox.rekey() // rekey logs its errors
 		} else {
 			r.outbox.grantAgain()
 		}

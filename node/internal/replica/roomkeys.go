@@ -11,36 +11,38 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// A room's keys: which one seals, which are asked for, when a new one is due.
+// This file chooses the room's encryption key and rotates it when a member leaves or is removed.
 
-// Limits and waits of a room's keys.
+// Limits and delays for room keys.
 const (
-	KeysEvery   = 5 * time.Second // between asking members for a room key, doubling
+	KeysEvery   = 5 * time.Second // initial delay between requests for a missing key; doubles
 	keysRarely  = 10 * time.Minute
-	maxWanted   = 1024 // room keys asked for
+	maxWanted   = 1024 // missing keys tracked at once
 	rekeyFirst  = 500 * time.Millisecond
-	rekeyStep   = 2 * time.Second // more for each member that ranks before us
-	reopenBatch = 256             // entries made readable in one commit
+	rekeyStep   = 2 * time.Second // extra delay for each member that ranks before this device
+	reopenBatch = 256             // entries decrypted per commit
 )
 
-// keys knows which room key seals.
+// keys tracks the room's keys and grants, and chooses the key that encrypts new entries.
 type keys struct {
 	*shared
 	Ring    roomkey.Ring
 	Grants  []KeyGrant
-	gone    ordering.Key // of the last entry by which somebody left or was removed
-	RekeyAt time.Time    // when to write a new room key unless somebody else did
-	named   [3]int       // how many facts, grants and keys there were when every member was last named for every key (M2)
+	gone    ordering.Key // sort key of the latest leave or removal entry
+	RekeyAt time.Time    // when to rotate the key, unless another member does first
+	// named has the MembersVersion and the numbers of grants and keys when ungranted last found nothing
+	// missing, so that the scan can be skipped (M2).
+	named [3]int
 }
 
-// KeyGrant says that an entry at a place handed out a room key.
+// KeyGrant records that the entry with the sort key At gave the room key ID to the devices To.
 type KeyGrant struct {
 	At ordering.Key
 	ID ordering.KeyID
 	To []ordering.DeviceKey
 }
 
-// take notes a durable entry that hands out a key, or by which somebody goes who holds them.
+// take records a durable entry if it is a key grant, a leave or a removal.
 func (ks *keys) take(e *ordering.Entry, g *dag.Graph) {
 	_, removes := e.Removes()
 	removes = removes && (e.Kind != ordering.LineDecision || g.Decided(e.Ref()))
@@ -62,8 +64,7 @@ func (ks *keys) take(e *ordering.Entry, g *dag.Graph) {
 	slices.SortFunc(ks.Grants, func(a, b KeyGrant) int { return a.At.Compare(b.At) })
 }
 
-// safe yields the grants of members whose keys only members hold, the first in the predicted
-// order first.
+// safe yields, in tentative order, the grants that a current member wrote and whose key only members hold.
 func (ks *keys) safe(yield func(KeyGrant) bool) {
 	for _, g := range ks.Grants {
 		if !ks.leaked(g) && ks.core.Graph().IsMember(g.At.Origin.Device) && !yield(g) {
@@ -72,9 +73,9 @@ func (ks *keys) safe(yield func(KeyGrant) bool) {
 	}
 }
 
-// Current returns the room key that seals: the first one that is here and that only members hold. A
-// later one has no use, and nobody can tell whether its author gave it to all members. Without a key,
-// it is time for rekey.
+// Current returns the key for encrypting new entries: the earliest locally available key that only members
+// hold. A later key has no advantage, and nobody can verify that its author gave it to all members. If there
+// is no such key, the caller must rekey.
 func (ks *keys) Current() (ordering.RoomKey, bool) {
 	if k, ok := ks.Ring.First(); ok && !ks.somebodyWent() {
 		return k, true
@@ -87,19 +88,19 @@ func (ks *keys) Current() (ordering.RoomKey, bool) {
 	return ordering.RoomKey{}, false
 }
 
-// leaked reports whether somebody who is no member may hold a key: it was handed out before
-// they went, or to them beside it.
+// leaked reports whether a non-member may hold the key of g: the grant precedes the latest departure, or
+// names a device that is not a member.
 func (ks *keys) leaked(g KeyGrant) bool {
 	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, func(d ordering.DeviceKey) bool { return !ks.core.Graph().IsMember(d) })
 }
 
-// somebodyWent reports whether a device that was a member is none. It holds the room's first key.
+// somebodyWent reports whether the room has a former member, which still holds the room's first key.
 func (ks *keys) somebodyWent() bool {
 	return slices.ContainsFunc(ks.core.Graph().Known(), func(m dag.Member) bool { return m.Former })
 }
 
-// Newest returns the keys that a joiner is told at once, the room's first and
-// the newest; it asks for others when it meets them.
+// Newest returns the keys sent in a join reply: the room's first key and the most recent ones. The new member
+// requests other keys as needed.
 func (ks *keys) Newest() []ordering.RoomKey {
 	var keys []ordering.RoomKey
 	told := make(map[ordering.RoomKey]bool)
@@ -120,7 +121,7 @@ func (ks *keys) Newest() []ordering.RoomKey {
 	return keys
 }
 
-// owed reports whether somebody who is no member may hold every room key.
+// owed reports whether a new key is needed because every existing key may be known to a non-member.
 func (ks *keys) owed() bool {
 	for range ks.safe {
 		return false
@@ -128,8 +129,8 @@ func (ks *keys) owed() bool {
 	return ks.somebodyWent()
 }
 
-// plan sets the time at which this member writes a new room key or repeats a grant, if that is
-// due: the first of those connected soon, the others in turn in case it does not.
+// plan sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
+// among the connected members, so the first acts soon and the others are fallbacks.
 func (ks *keys) plan() {
 	if !ks.isMember() || ks.meta.State != string(chat.Joined) || !ks.owed() && len(ks.ungranted()) == 0 {
 		ks.RekeyAt = time.Time{}
@@ -147,8 +148,8 @@ func (ks *keys) plan() {
 	ks.RekeyAt = time.Now().Add(rekeyFirst + time.Duration(rank)*rekeyStep)
 }
 
-// rekey writes a new room key for those who are members now, and returns it. What is said next
-// is sealed with it, and becomes durable in the same commit.
+// rekey generates a room key, grants it to the current members and returns it. Entries written next can use
+// the key, because they are persisted in the same commit as the grant.
 func (o *outbox) rekey() (key ordering.RoomKey, err error) {
 	var devices []ordering.DeviceKey
 	for _, m := range o.core.Graph().Members() {

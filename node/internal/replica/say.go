@@ -17,48 +17,49 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// How what is said becomes entries.
+// This file batches local writes into runs of entries.
 
-const runBudget = 240 << 10 // bytes of entries said as one run
+const runBudget = 240 << 10 // maximum bytes of entries per run
 
-// outbox has what waits to be said, and who waits until it is durable.
+// outbox holds the entries waiting to be written and the callbacks waiting for their commit.
 type outbox struct {
 	*shared
 	keys    *keys
 	lines   *lines
 	sayings []*Saying
-	waits   []func(error) // told when the next commit is done
+	waits   []func(error) // called with the result of the next commit
 	Timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
-	finalAt time.Time     // when one of them last became final
-	paced   chan struct{} // closed when those who write too much may go on
+	finalAt time.Time     // when a message in Timed last became final
+	paced   chan struct{} // closed to release senders paused by backpressure
 
 	renames int // the last number that renameID took; its line may not be stored yet
 }
 
-// Saying is an entry on its way in. An encrypted kind has its payload in plain, until
-// the entry has its place and the payload is sealed for it.
+// Saying is an entry waiting to be written. For an encrypted kind, Payload holds the plaintext, because
+// encryption depends on the entry's id, which is not assigned yet.
 type Saying struct {
 	core.Draft
 	Payload []byte
-	Reply   func(ref ordering.Ref, duplicate bool, err error) // nil: a failure is only logged
-	Final   chan uint64                                       // one place, for its index; nil: nobody waits for that
+	Reply   func(ref ordering.Ref, duplicate bool, err error) // called with the result; if nil, failures are logged
+	Final   chan uint64                                       // optional; receives the final index; needs a buffer of one
 
-	// Then, if it is set, makes an encrypted line that is said next, in the same commit. It is told the id of this one.
+	// Then, if set, is called with this entry's id and returns an encrypted entry to write next, in the same
+	// commit.
 	Then func(ordering.EntryID) *Saying
 }
 
-// Act makes an entry whose body is plain.
+// Act returns a pending entry with an unencrypted body.
 func Act(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate bool, err error)) *Saying {
 	return &Saying{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
 }
 
-// Person makes the entry of what a person does.
+// Person returns a pending entry with the payload p, signed with a person's key under the client id id.
 func (r *shared) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
 	stamp, plain := roomkey.Stamped(key, r.ID, r.Host.Device, id, p)
 	return &Saying{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
 }
 
-// Say adds entries to those that go into the next run.
+// Say queues entries for the next flush.
 func (o *outbox) Say(says ...*Saying) {
 	for _, s := range says {
 		if s.Reply == nil {
@@ -72,7 +73,8 @@ func (o *outbox) Say(says ...*Saying) {
 	o.sayings = append(o.sayings, says...)
 }
 
-// Speak writes what was said: as few runs as hold it.
+// Speak passes the queued entries to the core in as few runs as possible. It skips duplicates and rotates the
+// room key when needed.
 func (o *outbox) Speak() {
 	says := o.sayings
 	o.sayings = nil
@@ -109,10 +111,10 @@ func (o *outbox) Speak() {
 	o.grantAgain()
 }
 
-// WhyClosed returns the error that says why nothing can be said here.
+// WhyClosed returns an error that explains why this device cannot post to the room.
 func (r *Room) WhyClosed(ctx context.Context) error { return r.do(ctx, r.outbox.closed) }
 
-// closed says why nothing can be said here.
+// closed returns an error that explains why this device cannot post to the room.
 func (o *outbox) closed() error {
 	switch g := o.core.Graph(); {
 	case o.View().Room.Waiting.Unlinked:
@@ -129,13 +131,14 @@ func (o *outbox) closed() error {
 	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", o.meta.Name).WithHint("Wait until its history is here, then try again.")
 }
 
-// repeats are those that handed in a client id more than once within a batch.
+// repeats holds the content hash for a client id, and the later entries of the same batch that duplicate it.
 type repeats struct {
 	hash ordering.Hash
 	also []*Saying
 }
 
-// repeated answers a saying whose client id was handed in before.
+// repeated reports whether s must be skipped because its client id was used before, on disk or in this batch.
+// It then takes care of the reply: a duplicate if the content matches, or else a conflict.
 func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 	if s.Client == nil {
 		return false
@@ -175,7 +178,8 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 	return false
 }
 
-// sayRun says as many as fit one run, at least one, and returns the others. The key seals them.
+// sayRun writes as many of says as fit in one run, at least one, encrypting them with key. It returns the
+// rest.
 func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 	seq := o.core.NextSeq()
 	var drafts []core.Draft
@@ -225,7 +229,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 	return says[n:]
 }
 
-// answer tells those who wait for the last commit how it went.
+// answer passes the result of the last commit to the waiting callbacks.
 func (o *outbox) answer(err error) {
 	for _, tell := range o.waits {
 		tell(err)
@@ -233,7 +237,7 @@ func (o *outbox) answer(err error) {
 	o.waits = nil
 }
 
-// fail answers everybody who waits with an error.
+// fail reports err to all waiting callbacks and drops the queued entries.
 func (o *outbox) fail(err error) {
 	o.answer(err)
 	for _, s := range o.sayings {
@@ -242,12 +246,11 @@ func (o *outbox) fail(err error) {
 	o.sayings = nil
 }
 
-// SayAndWait says entries together and waits until they are durable; it tells
-// of the last.
+// SayAndWait writes entries in one batch and waits until they are durable. It returns the last entry's error.
 func (r *Room) SayAndWait(ctx context.Context, says ...*Saying) error {
 	answer := make(chan error, 1)
 	for _, s := range says {
-		s.Reply = func(ordering.Ref, bool, error) {} // the last one's outcome is that of all
+		s.Reply = func(ordering.Ref, bool, error) {} // only the last entry's result is reported
 	}
 	says[len(says)-1].Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
 	if err := r.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
@@ -257,6 +260,6 @@ func (r *Room) SayAndWait(ctx context.Context, says ...*Saying) error {
 	return cmp.Or(err, failed)
 }
 
-// ErrUnlinked is the error at a device that its person has removed.
+// ErrUnlinked is returned on a device that its owner has removed from their linked devices.
 var ErrUnlinked = chat.Errorf(chat.CodeForbidden, "You removed this device on another one of yours.").
 	WithHint("To use this computer again, link it with an empty data directory.")

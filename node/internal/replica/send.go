@@ -12,15 +12,16 @@ import (
 	"tertulia/ordering"
 )
 
-// Message is a draft that was found right, and the person who says it.
+// Message is a validated draft with its author's name and key.
 type Message struct {
 	*Saying
 	Name    string
 	Key     ed25519.PrivateKey
-	Outcome *chat.Outcome // send fills it in
+	Outcome *chat.Outcome // filled in by Send
 }
 
-// JoinedID returns the client id with which a person joins.
+// JoinedID returns the client id for the caller's "joined" line. A guest other than the owner gets a
+// different id.
 func JoinedID(ctx context.Context) string {
 	if g := chat.GuestOf(ctx); g != nil && !g.Owner {
 		return entrytext.ClientCame
@@ -28,16 +29,17 @@ func JoinedID(ctx context.Context) string {
 	return entrytext.ClientJoined
 }
 
-// Knows reports whether the room has lines of a person of this node.
+// Knows reports whether the person with this key has written in the room from this device.
 func (r *shared) Knows(key ed25519.PrivateKey) bool {
 	return r.View().Authors.Find(r.Host.Device, people.PersonKey(key)) >= 0
 }
 
-// Send says messages together, and fills in the outcome of each. Its error is that of all others. began is when they were handed in.
+// Send writes messages in one batch and fills in each Outcome. A returned error applies to all messages that
+// have no outcome yet. began is the time of submission, for the latency metric.
 func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) error {
 	type answer struct {
 		to    *Message
-		pause <-chan struct{} // as outbox.pause returns it
+		pause <-chan struct{} // result of outbox.pause
 		chat.Outcome
 	}
 	answers := make(chan answer, len(messages))
@@ -45,9 +47,10 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 	var says []*Saying
 	for i := range messages {
 		m := &messages[i]
-		if !joined[m.Name] && !r.Knows(m.Key) && host.PhoneOf(ctx) == nil { // a person that speaks has joined; a phone did so before
+		// A person's first message joins the room implicitly. Phone users have joined already.
+		if !joined[m.Name] && !r.Knows(m.Key) && host.PhoneOf(ctx) == nil {
 			join := r.Person(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
-			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome is that of both
+			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome covers the join too
 			says = append(says, join)
 		}
 		joined[m.Name] = true

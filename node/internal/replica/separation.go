@@ -13,13 +13,13 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// separation notices when parts of the room come together that had talked separately.
+// separation detects when a network partition heals after both sides wrote messages.
 type separation struct {
 	*shared
 	partition.Tracker
 }
 
-// save keeps them on disk, where nothing is lost by it that people said.
+// save persists the tracker's state. A failure is only logged, because it loses no messages.
 func (s *separation) save() {
 	maps.DeleteFunc(s.Away, func(d ordering.DeviceKey, _ time.Time) bool { return !s.core.Graph().IsMember(d) })
 	if err := s.Host.Store.Put(context.WithoutCancel(s.ctx), host.SettingSeams+s.ID.String(), s.Encode()); err != nil {
@@ -27,7 +27,7 @@ func (s *separation) save() {
 	}
 }
 
-// settle ends a merge to which nothing more comes.
+// settle closes the current merge once entries have stopped arriving.
 func (s *separation) settle(now time.Time) {
 	due := s.Due()
 	if due.IsZero() || now.Before(due) {
@@ -40,7 +40,8 @@ func (s *separation) settle(now time.Time) {
 	s.tell()
 }
 
-// tell ends the merge, and tells of it if those on this side had talked meanwhile too.
+// tell closes the current merge, and records it for display if this side of the partition also wrote
+// messages.
 func (s *separation) tell() {
 	done := s.Close()
 	if done == nil {
@@ -57,7 +58,7 @@ func (s *separation) tell() {
 	}
 }
 
-// look looks for merges in what came; pulled is when a fetch brought something last.
+// look feeds accepted entries to the merge detection. pulled is when a fetch last delivered a run.
 func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 	var entries []*ordering.Entry
 	for _, a := range accepted {
@@ -76,7 +77,7 @@ func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 	s.Learn(now, s.Host.Device, entries, s.core.Fetching() || now.Sub(pulled) < partition.MergeQuiet)
 }
 
-// part notes that all are out of reach from here on: the node ends.
+// part records all peers as unreachable from now on. It is called at shutdown.
 func (s *separation) part() {
 	if s.Open != nil {
 		s.tell()

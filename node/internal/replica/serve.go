@@ -8,14 +8,14 @@ import (
 	"tertulia/storage"
 )
 
-// What members fetch from this node's disk.
+// This file serves members' requests for entries, the final list and keys.
 
 const (
-	fetchBytes  = 8 << 20 // in one answer; the peer asks again
+	fetchBytes  = 8 << 20 // per response; the peer requests the rest separately
 	listedBytes = ordering.OriginSize + 8
 )
 
-// ServeFetch answers a member from the disk alone: what it gets is durable.
+// ServeFetch sends a member the requested runs. It reads only from disk, so everything sent is durable.
 func (r *Room) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.FetchRequest, send func(ordering.Run) error) (more bool, err error) {
 	if req.Newest > 0 {
 		runs, err := r.Host.Store.Newest(ctx, req.Room, min(req.Newest, PreviewSize))
@@ -42,7 +42,7 @@ func (r *Room) ServeFetch(ctx context.Context, d ordering.DeviceKey, req wire.Fe
 	return sent >= fetchBytes, nil
 }
 
-// ServeFinals answers a member with the final list, from the disk alone.
+// ServeFinals sends a member the final list after req.After, read from disk.
 func (r *Room) ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire.FinalsRequest, send func(first uint64, part []ordering.Listed) error) error {
 	for after := req.After; ; {
 		part, err := r.Host.Store.Listed(ctx, req.Room, after, storage.MaxListed)

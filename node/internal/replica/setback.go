@@ -19,31 +19,29 @@ import (
 	"tertulia/storage"
 )
 
-// A data directory that is older than what members remember of it, a restored
-// backup, goes on as a new instance (docs/protocol.md#set-back). Its chains may
-// have been continued by what was lost, so that whatever it wrote since may be a
-// fork: the room whose members say so begins anew from what they hold, and what only
-// this copy has is said again under the new instance, with the stamps of those who
-// said it. Until that is done the old copy is kept aside (storage.SetAside).
+// This file handles rollback: members have seen more from this replica than its disk holds, typically after a
+// backup was restored (docs/protocol.md#set-back). Anything written since the restore may fork the replica's
+// chain. So the device takes a new instance id and fetches the room again from the members. Entries that only
+// the old copy has are then reposted under the new instance, with their authors' original signatures. The old
+// copy is kept until that is done (storage.SetAside).
 
-// Waits of saying again what was set aside.
+// Retry delays for reposting entries from the old copy.
 const (
-	salvageAgain   = 5 * time.Second // after it failed, or not all of it is final yet; doubling
+	salvageAgain   = 5 * time.Second // initial delay after an error or while entries are tentative
 	salvageSlowest = 10 * time.Minute
 )
 
-// goOnAnew is called when members remember more of this replica than its disk
-// holds: the room begins anew, and so does the instance of every other. On the disk
-// this is one commit.
+// goOnAnew handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
+// fetched again and, if needed, stores a new instance id, to which the other rooms switch too.
 func (r *Room) goOnAnew() {
 	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) {
-		return // nothing is said in it any more
+		return // this device no longer writes to the room
 	}
 	r.Host.Renewing.Lock()
 	defer r.Host.Renewing.Unlock()
 	instance := *r.Host.Instance.Load()
 	put := make(map[string][]byte)
-	drawn := r.self.Instance == instance || r.Host.HasDeleted(r.ctx, r.ID) // the directory's instance has had a chain here
+	drawn := r.self.Instance == instance || r.Host.HasDeleted(r.ctx, r.ID) // the current instance id was already used in this room
 	if drawn {
 		rand.Read(instance[:])
 		put[host.SettingInstance] = instance[:]
@@ -52,7 +50,7 @@ func (r *Room) goOnAnew() {
 	put[host.SettingKept+r.ID.String()] = nil
 	m := r.meta
 	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.wayBack()
-	if r.Host.Mailbox { // nobody admits it: members introduce themselves
+	if r.Host.Mailbox { // a mailbox does not join; members introduce themselves to it
 		m = r.meta
 	}
 	var entries []storage.Entry
@@ -84,8 +82,9 @@ func (r *Room) goOnAnew() {
 	r.tellState()
 }
 
-// awaitMember has a room that a copy has kept under the old instance wait for a member, over any number of
-// starts. Its first election ends the wait for good, since that changes the term.
+// awaitMember makes the core wait for a member if the data directory was copied and this room kept its old
+// instance id. The wait survives restarts. It ends permanently with the first election, which changes the
+// term.
 func (r *Room) awaitMember() {
 	term, err := r.Host.Store.Get(r.ctx, host.SettingCopied+r.ID.String())
 	if err != nil && r.ctx.Err() == nil {
@@ -98,14 +97,14 @@ func (r *Room) awaitMember() {
 	}
 }
 
-// renew goes on under the instance that is the room's now.
+// renew reloads the room if the instance id stored for it has changed.
 func (r *Room) renew() {
 	self, err := r.Host.OriginIn(r.ctx, r.ID)
 	if r.broken || err == nil && self == r.self {
-		return // mending reads it anyway
+		return // a broken room picks up the id when it is reloaded
 	}
 	if err == nil {
-		r.outbox.answer(errRenewed) // of what the old core had taken
+		r.outbox.answer(errRenewed) // fail the writes that the old core accepted
 		err = r.load(r.ctx)
 	}
 	if err != nil {
@@ -117,7 +116,7 @@ func (r *Room) renew() {
 
 var errRenewed = errors.New("node: the room goes on under another instance")
 
-// genesis returns the run with which the room begins, if it is here.
+// genesis returns the room's genesis run, if it is stored locally.
 func (r *shared) genesis() (run ordering.Run, ok bool) {
 	for run, err := range r.Host.Store.Runs(r.ctx, r.ID, []ordering.Want{{Origin: r.core.Graph().Creator()}}, 1) {
 		return run, err == nil && len(run.Entries) == 1 && run.First().Kind == ordering.KindGenesis
@@ -125,8 +124,8 @@ func (r *shared) genesis() (run ordering.Run, ok bool) {
 	return run, false
 }
 
-// wayBack is a link by which this device, a member already, asks the members to be
-// shown the room: its secret opens nothing.
+// wayBack returns an invite link with members' addresses, which this device uses to fetch the room again. The
+// secret is random and grants nothing; the device is already a member.
 func (r *Room) wayBack() string {
 	l := invite.Link{Room: r.ID, Name: r.meta.Name}
 	rand.Read(l.Secret[:])
@@ -146,17 +145,18 @@ func (r *Room) wayBack() string {
 	return l.String()
 }
 
-// orphans are what only an older copy of the directory has.
+// orphans recovers the entries that exist only in a copy of the room that was set aside after a rollback.
 type orphans struct {
 	*shared
 	keys      *keys
 	pending   *pendingChanges
 	outbox    *outbox
 	transfers *transfers
-	busy      bool // they are being said again
+	busy      bool // recovery is running
 }
 
-// salvage begins to say again what was set aside, once the room is joined.
+// salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
+// until the room is joined.
 func (l *orphans) salvage() {
 	if l.busy || l.meta.State != string(chat.Joined) {
 		return
@@ -180,10 +180,9 @@ func (l *orphans) salvage() {
 	})
 }
 
-// sayAll says again what was set aside, and drops it once the own words in it are
-// final: until then another branch may still win over that by which the room has
-// them. Own words carry their old stamps, and others' runs are themselves, so what
-// the room has already is no news to it, however often this is done.
+// sayAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
+// are final, because until then they could still lose to another branch of a fork. It is idempotent: our
+// messages keep their client ids, and other devices' runs are unchanged.
 func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
 	asides, err := l.Host.Store.Asides(ctx, l.ID)
 	if err != nil {
@@ -222,9 +221,8 @@ func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
 	return done, nil
 }
 
-// SayAgain says what people said in an own run and is not final, and renews those
-// own acts that others wait for. It returns how many that were, once they are
-// durable.
+// SayAgain reposts, from one of this device's old runs, the messages that are not final and the
+// administrative entries that the room still lacks. It waits until they are durable and returns their number.
 func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 	var says []*Saying
 	answers := make(chan error, len(run.Entries))
@@ -272,14 +270,14 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 		switch err = cmp.Or(err, failed); {
 		case err == nil:
 			waits++
-		case chat.CodeOf(err) != chat.CodeConflict: // else another text took the id meanwhile
+		case chat.CodeOf(err) != chat.CodeConflict: // a conflict means that another message now has the client id
 			return 0, err
 		}
 	}
 	return waits, nil
 }
 
-// owes reports whether an own act without a stamp is unknown to the room.
+// owes reports whether the room still lacks the effect of s, an old administrative entry without a client id.
 func (l *orphans) owes(s *Saying) bool {
 	g := l.core.Graph()
 	switch s.Kind {
@@ -304,8 +302,8 @@ func (l *orphans) owes(s *Saying) bool {
 	return false
 }
 
-// offer takes a run of somebody else's that the members did not have, unless it
-// stands on what nobody has any more; it returns when that is durable.
+// offer adds another device's set-aside run to the room and waits until it is durable. It skips a run that
+// the room already has or whose dependencies are missing.
 func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 	v, err := l.transfers.verify(run)
 	if err != nil {
@@ -331,7 +329,7 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 	return cmp.Or(err, failed)
 }
 
-// founded reports whether a graph holds all that a run stands on.
+// founded reports whether g holds the predecessor and all dependencies of run.
 func founded(g *dag.Graph, run ordering.Run) bool {
 	if first := run.First(); first.Seq > 1 && !g.Holds(ordering.EntryID{Origin: first.Origin, Seq: first.Seq - 1}) {
 		return false

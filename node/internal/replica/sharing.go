@@ -12,7 +12,7 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// sharing knows with whom the room is shared now.
+// sharing keeps the core's peers in sync with the node's connections.
 type sharing struct {
 	*shared
 	strangers  *strangers
@@ -21,14 +21,16 @@ type sharing struct {
 	reconciled uint64 // the version of the connections at the last reconcile
 }
 
-// reconcileFor is reconcile before a message of a peer. It costs little if nothing has changed.
+// reconcileFor calls reconcile, if needed, before a message from d is handled. It is cheap when nothing has
+// changed.
 func (sh *sharing) reconcileFor(d ordering.DeviceKey) {
 	if _, shares := sh.peers[d]; !shares || !sh.mayShare(d) || sh.reconciled != sh.Host.Connections.Version.Load() {
 		sh.reconcile()
 	}
 }
 
-// reconcile connects the core with the members that share the room now.
+// reconcile connects the core to the eligible peers that currently share the room, and disconnects it from
+// all others.
 func (sh *sharing) reconcile() {
 	sh.reconciled = sh.Host.Connections.Version.Load()
 	sharing := sh.Host.Connections.Sharing(sh.ID)
@@ -66,19 +68,19 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	return sh.core.Graph().Keeps(d) || sh.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
 }
 
-// transfers bring entries from peers, and from the own disk.
+// transfers performs the core's sends, its fetches from peers and its reads from the local disk.
 type transfers struct {
 	*shared
 	keys   *keys
-	pulled time.Time // when a fetch brought something last
+	pulled time.Time // when a fetch last delivered a run
 }
 
-// verify checks a run from outside and reads what can be read. It is called off the
+// verify verifies a received run and decrypts the entries whose keys are available. It runs outside the
 // room's goroutine.
 func (t *transfers) verify(run ordering.Run) (ordering.Verified, error) {
 	v, err := t.Host.Signatures.VerifyRun(run)
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok {
-		t.Host.Count(ref.Reason) // the graph counts what it refuses itself
+		t.Host.Count(ref.Reason) // the graph counts only its own rejections
 	}
 	if err == nil {
 		t.read(v)
@@ -89,12 +91,12 @@ func (t *transfers) verify(run ordering.Run) (ordering.Verified, error) {
 func (t *transfers) read(v ordering.Verified) {
 	for i, e := range v.Run().Entries {
 		if e.Kind.Encrypted() {
-			v.Plain[i], _ = t.keys.Ring.Read(e) // nil: not readable yet
+			v.Plain[i], _ = t.keys.Ring.Read(e) // stays nil if decryption is not possible yet
 		}
 	}
 }
 
-// received takes a pushed run, verified, from a peer.
+// received queues a verified run that a peer pushed. The run is dropped if the inbox is full.
 func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 	r.hint(func() {
 		if r.broken {
@@ -117,17 +119,18 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 	})
 }
 
-// refused logs why a run was not taken. A duplicate is no news.
+// refused logs why a run was rejected, unless it was a duplicate.
 func (r *shared) refused(err error) {
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok && ref.Reason != ordering.Duplicate {
 		r.Log.Debug("refused", "entry", ref.ID.String(), "reason", string(ref.Reason))
 	}
 }
 
-// maxUseless is how many runs in a row a peer may send that bring nothing new. Then another one is asked.
+// maxUseless is the number of consecutive duplicate or rejected runs after which a fetch is cancelled, so
+// that another peer can be tried.
 const maxUseless = 64
 
-// fetch brings entries from a peer's disk.
+// fetch downloads entries from a peer in the background and passes them to the core.
 func (t *transfers) fetch(f core.Fetch) {
 	t.Host.Go(func(whole context.Context) {
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
@@ -159,10 +162,10 @@ func (t *transfers) fetch(f core.Fetch) {
 	})
 }
 
-// maxChecks is how many runs of a fetch are being verified, or wait for their turn: 16 MiB at most.
+// maxChecks limits the runs of one fetch that are being verified or await delivery, to 16 MiB at most.
 const maxChecks = 64
 
-// checks verifies several runs at once: a long history has many signatures.
+// checks verifies runs in parallel, because a long history has many signatures.
 type checks struct {
 	verify func(ordering.Run) (ordering.Verified, error)
 	queue  chan chan checkedRun // in the order of the runs
@@ -174,8 +177,8 @@ type checkedRun struct {
 	err error
 }
 
-// CheckRuns returns checks that hand the runs to take, one after the other in their order. After an
-// error of a run or of take they call cancel, and take gets no more.
+// CheckRuns returns a parallel verifier that passes runs to take sequentially, in the order they were added.
+// On the first error from verification or take, it calls cancel and discards the remaining runs.
 func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error) *checks {
 	c := &checks{verify: t.verify, queue: make(chan chan checkedRun, maxChecks), ended: make(chan error, 1)}
 	go func() {
@@ -198,7 +201,7 @@ func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error)
 	return c
 }
 
-// Add waits while too many runs are being verified.
+// Add starts verifying run. It blocks while maxChecks runs are outstanding.
 func (c *checks) Add(run ordering.Run) error {
 	result := make(chan checkedRun, 1)
 	c.queue <- result
@@ -209,13 +212,13 @@ func (c *checks) Add(run ordering.Run) error {
 	return nil
 }
 
-// End waits until all runs are handed on, and returns the first error.
+// End waits until all added runs are processed and returns the first error.
 func (c *checks) End() error {
 	close(c.queue)
 	return <-c.ended
 }
 
-// fetchFinals brings a part of the final list from a peer.
+// fetchFinals downloads part of the final list from a peer in the background.
 func (t *transfers) fetchFinals(f core.FetchFinals) {
 	t.Host.Go(func(whole context.Context) {
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
@@ -231,7 +234,7 @@ func (t *transfers) fetchFinals(f core.FetchFinals) {
 	})
 }
 
-// readBack hands the core runs from the own disk.
+// readBack reads runs from the local disk in the background and passes them to the core.
 func (t *transfers) readBack(wants []ordering.Want) {
 	asked := t.core
 	t.Host.Go(func(ctx context.Context) {
@@ -251,7 +254,7 @@ func (t *transfers) readBack(wants []ordering.Want) {
 	})
 }
 
-// send says what the core wants said.
+// send transmits the messages in ready and starts the fetches and disk reads that it requests.
 func (t *transfers) send(ready core.Ready) {
 	for _, m := range ready.Send {
 		t.Host.Net.Send(m.To, t.ID, m.Msg)
@@ -270,7 +273,7 @@ func (t *transfers) send(ready core.Ready) {
 	}
 }
 
-// Hear takes a message of a peer, on that peer's goroutine.
+// Hear handles a protocol message from the peer d. It is called on that peer's goroutine.
 func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
 	if !r.View().Eligible(d) {
 		if push, ok := m.(*ordering.Push); !ok || !r.meet(d, push.Run) {
@@ -299,7 +302,8 @@ func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
 	}
 }
 
-// Gossip takes a run that was published. It is a hint: what matters comes by comparison.
+// Gossip handles a run received by gossip. Delivery is best effort; anti-entropy fetches any run that is
+// missed.
 func (r *Room) Gossip(from ordering.DeviceKey, v ordering.Verified) {
 	if r.View().Member[v.Run().Origin().Device] {
 		r.transfers.read(v)

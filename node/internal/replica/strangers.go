@@ -8,33 +8,32 @@ import (
 	"tertulia/ordering"
 )
 
-// A member that comes back may meet one who was admitted meanwhile, while all who
-// saw that are away. The Admit entry and its past are not there yet, so to the one
-// that comes back the other is a stranger, of whom it would take nothing. So a
-// member shows to whoever is a member and does not share the room with it by whose
-// hand it came in: the Admit entries that led to it. A member that does not hold one of
-// them, and takes its author for a member, listens to the device it names from then on:
-// it says how far it is, and serves nothing. What is pulled brings the entries
-// themselves, and the graph judges as ever.
+// A member A that was offline may connect to a member B that was admitted in the meantime, while everybody
+// else is offline. A lacks B's Admit entry, so it would ignore B.
+//
+// To resolve this, B introduces itself to each connected member that does not share the room with it, by
+// pushing the chain of Admit entries that led to its admission. If A lacks such an entry and considers its
+// author a member, A provisionally accepts messages from the admitted device. A reports its own progress but
+// serves no entries. It then fetches the missing entries, which the graph validates as usual.
 
 // Limits of introductions.
 const (
-	maxIntroduction = 16 // Admit entries that a device is introduced with
-	MaxShown        = 64 // Admit entries that are looked at for one connection of a stranger
-	maxVouched      = 64 // devices a room listens to that are no members by its graph
+	maxIntroduction = 16 // Admit entries sent in one introduction
+	MaxShown        = 64 // Admit entries examined per connection of an unknown device
+	maxVouched      = 64 // provisionally accepted devices per room
 )
 
-// strangers are devices that do not share the room with this one, for lack of entries on one
-// side: they are shown the entry that says who is a member.
+// strangers handles peers that disagree with this device about membership because one side lacks entries. It
+// exchanges the admission or removal entries that settle the question.
 type strangers struct {
 	*shared
-	introduced map[ordering.DeviceKey]uint64  // to whom this device showed how it was admitted, and in which session
-	expelled   map[ordering.DeviceKey]uint64  // who was shown that it is removed, and in which session
-	Vouched    map[ordering.DeviceKey]voucher // devices that are listened to, though no members by the graph
+	introduced map[ordering.DeviceKey]uint64  // session in which each peer was sent our introduction
+	expelled   map[ordering.DeviceKey]uint64  // session in which each removed peer was sent its removal
+	Vouched    map[ordering.DeviceKey]voucher // provisionally accepted devices, not yet members in the graph
 }
 
-// introduce shows members that do not share the room with this device how it came in,
-// once for each of their connections.
+// introduce sends this device's Admit entries to the connected members that do not share the room with it,
+// once per connection.
 func (s *strangers) introduce() {
 	g := s.core.Graph()
 	if s.meta.State != string(chat.Joined) || !s.keepsRoom() {
@@ -55,8 +54,8 @@ func (s *strangers) introduce() {
 	}
 }
 
-// Reintroduce has this device introduce itself to a mailbox once more. One that has just begun to keep the room has
-// ignored an earlier introduction, and knows only the creator.
+// Reintroduce resends this device's introduction to a mailbox. A mailbox that has just started storing the
+// room ignored any earlier introduction, and recognizes only the creator.
 func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) error {
 	return r.post(ctx, func() {
 		delete(r.strangers.introduced, mailbox)
@@ -64,8 +63,8 @@ func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) erro
 	})
 }
 
-// meet takes an entry by which a stranger shows that it is a member or a mailbox, and reports whether it was looked
-// at.
+// meet handles an entry that an unknown peer pushed to prove that it is a member or mailbox. It reports
+// whether the entry was examined, whether or not it was valid.
 func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
 	device, includes := run.First().Includes()
 	if len(run.Entries) != 1 || !includes || run.First().Room != r.ID {
@@ -86,13 +85,13 @@ func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
 	}) == nil
 }
 
-// voucher is by whom a device was admitted, and the entry that says so.
+// voucher identifies the entry that admitted a device, and the entry's author.
 type voucher struct {
 	by ordering.DeviceKey
 	at ordering.Ref
 }
 
-// vouch has the room listen to a device that a member admitted, and reports whether that is new.
+// vouch provisionally accepts device on the evidence of v, and reports whether it did.
 func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
 	if s.broken || s.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.tellsNews(device, v) {
 		return false
@@ -101,8 +100,8 @@ func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
 	return true
 }
 
-// endVouching drops those that the graph can judge by now, those that members who were
-// removed had admitted, and then those that these admitted.
+// endVouching drops the provisionally accepted devices whose admission is now in the graph or was written by
+// a removed member, and transitively the devices that they admitted.
 func (s *strangers) endVouching() {
 	for before := -1; before != len(s.Vouched); {
 		before = len(s.Vouched)
@@ -110,8 +109,8 @@ func (s *strangers) endVouching() {
 	}
 }
 
-// tellsNews reports whether an admission makes a member of a device by what is not here
-// yet. A removed one comes back by an administrator alone.
+// tellsNews reports whether v is a credible admission of d that the graph does not have yet. Only an
+// administrator can readmit a removed device.
 func (s *strangers) tellsNews(d ordering.DeviceKey, v voucher) bool {
 	g := s.core.Graph()
 	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {

@@ -11,15 +11,14 @@ import (
 	"tertulia/storage"
 )
 
-// ShowTitles brings the titles up to date.
+// ShowTitles republishes the view with recomputed display names.
 func (vs *views) ShowTitles() error {
 	vs.census = -1
 	vs.show()
 	return nil
 }
 
-// PresentSelf writes that this node's person joined or took another name, unless
-// the room knows.
+// PresentSelf queues a "joined" or "renamed" line for the node's own person, unless the room is up to date.
 func (o *outbox) PresentSelf() {
 	own, ok := o.resident()
 	if !ok || o.meta.State != string(chat.Joined) || !o.core.Graph().IsMember(o.Host.Device) {
@@ -54,9 +53,9 @@ func (o *outbox) renameID(p ordering.PersonKey) string {
 	return uuid.NewString()
 }
 
-// farewells are the lines that those who write at this device leave.
+// farewells returns a "left" line for each person who writes from this device.
 func (o *outbox) farewells() (says []*Saying) {
-	if o.People.Linked.LeftElsewhere(o.ID) { // they were said there
+	if o.People.Linked.LeftElsewhere(o.ID) { // a linked device already wrote the lines
 		return nil
 	}
 	for _, a := range o.View().Authors[o.Host.Device] {
@@ -67,11 +66,11 @@ func (o *outbox) farewells() (says []*Saying) {
 	return says
 }
 
-// PresentAgain writes that those who wrote at this device before it left or was removed
-// have joined again: once for each admission, before anything else is said after it.
+// PresentAgain queues new "joined" lines for this device's earlier authors after the device left or was
+// removed and has been readmitted. The lines are written once per admission, ahead of any other entry.
 func (o *outbox) PresentAgain() {
 	admitted := o.core.Graph().Admissions(o.Host.Device, 1)
-	if len(admitted) == 0 || !o.core.Graph().EverWent(o.Host.Device) { // it may only have fetched the room anew
+	if len(admitted) == 0 || !o.core.Graph().EverWent(o.Host.Device) { // the device may only have refetched the room
 		return
 	}
 	for _, a := range o.lines.Authors[o.Host.Device] {

@@ -10,7 +10,8 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// tell tells people what happened to the order.
+// tell handles the core's events: it reports leader changes, new epochs and forks, and starts recovery from a
+// rollback.
 func (r *Room) tell(events []core.Event) {
 	self, setBack := r.self, false
 	for _, e := range events {
@@ -21,7 +22,7 @@ func (r *Room) tell(events []core.Event) {
 			at.Type = chat.EventLeader
 			if e.Leader == (ordering.Origin{}) {
 				r.turn(at, "")
-				continue // soon there is another
+				continue // emit no event, as a new leader follows soon
 			}
 			at.Leader, at.Order = v.NameOf(e.Leader), entrytext.OrderOf(v.Mode())
 		case core.EpochOpened:
@@ -32,7 +33,9 @@ func (r *Room) tell(events []core.Event) {
 			continue
 		case core.Forked:
 			if setBack && e.Origin == self {
-				continue // the entry that proves the set-back; no member has the other branch from here
+				// This fork is only the evidence of our own rollback. No member received the other branch
+				// from this node.
+				continue
 			}
 			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
 			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: r.ID.String(), NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
@@ -50,8 +53,8 @@ func (r *Room) tell(events []core.Event) {
 	}
 }
 
-// isNews reports whether people should hear of a turn. A newcomer goes through all past epochs
-// at once, and a leader that was not heard for a moment is still the one that they know.
+// isNews reports whether a leader or epoch change should be shown to users. It filters out past epochs, which
+// a newcomer replays all at once, and the return of a briefly unreachable leader in the same term.
 func (r *Room) isNews(e chat.Event) bool {
 	if e.Type == chat.EventEpoch {
 		return e.Epoch == r.core.Order().Epoch
@@ -64,7 +67,7 @@ func (r *Room) isNews(e chat.Event) bool {
 	return true
 }
 
-// turn notes a change in who leads or in what moves the room's order.
+// turn records a leader or epoch change, keeping the last chat.MaxTurns.
 func (r *Room) turn(e chat.Event, reason string) {
 	if v := r.View(); e.Order == "" && v != nil {
 		e.Order = entrytext.OrderOf(v.Mode())

@@ -7,12 +7,12 @@ import (
 	"tertulia/chat"
 )
 
-// FinalLook is the time between two looks at the disk for a message that is not final yet. The room tells at
-// once when an own entry gets its index. But the message may have been handed to another node, too, or get its
-// index from a snapshot.
+// FinalLook is the interval at which awaitFinal polls the disk. The room signals at once when a local entry
+// becomes final, but polling is needed if the message was also submitted to another node or gets its index
+// from a snapshot.
 const FinalLook = time.Second
 
-// awaitFinal fills in the index of a message that was sent, unless that takes longer than chat.FinalWait.
+// awaitFinal waits up to chat.FinalWait for a sent message to become final, and sets sent.Index.
 func (r *Room) awaitFinal(ctx context.Context, s *Saying, sent *chat.Sent) {
 	look := time.NewTimer(FinalLook)
 	defer look.Stop()
@@ -23,7 +23,7 @@ func (r *Room) awaitFinal(ctx context.Context, s *Saying, sent *chat.Sent) {
 		select {
 		case sent.Index = <-s.Final:
 		case <-look.C:
-			if row, found, _ := r.Host.Store.Client(ctx, r.ID, s.Client.Key, s.Client.ID); found { // an error is tried again
+			if row, found, _ := r.Host.Store.Client(ctx, r.ID, s.Client.Key, s.Client.ID); found { // on error, the next poll retries
 				sent.ID, sent.Index = row.ID.String(), row.Index
 			}
 			look.Reset(FinalLook)

@@ -19,11 +19,11 @@ import (
 	"tertulia/storage"
 )
 
-// maxReceived is how many own entries are looked through for the first one that more
-// members hold: beyond it, all of the room is read again.
+// maxReceived limits how many entries receivedFrom searches. If more changed their delivery status, readers
+// reload the whole room.
 const maxReceived = 64
 
-// views publishes what others may know of the room.
+// views builds and publishes the room's snapshots for other goroutines.
 type views struct {
 	*shared
 	lines         *lines
@@ -31,14 +31,14 @@ type views struct {
 	presence      *presence
 	separation    *separation
 	requests      *requests
-	shownHeld     uint64               // HeldVersion last shown
-	shownReceipts uint64               // version of people last shown
-	shownLinks    uint64               // version of the connections last shown
-	shownPeers    []ordering.DeviceKey // that shared the room then
+	shownHeld     uint64               // HeldVersion in the last snapshot
+	shownReceipts uint64               // receipts version in the last snapshot
+	shownLinks    uint64               // connections version in the last snapshot
+	shownPeers    []ordering.DeviceKey // connected peers in the last snapshot
 }
 
-// show publishes the room's view, and tells what reads otherwise in it. It runs after every
-// input, so it takes from the last view all that cannot have changed.
+// show publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
+// the unchanged parts of the previous snapshot.
 func (vs *views) show() {
 	g, old := vs.core.Graph(), vs.View()
 	if vs.census != g.MembersVersion() {
@@ -83,7 +83,7 @@ func (vs *views) show() {
 	vs.tellChanges(old, v, !sameMembers)
 }
 
-// showConnections fills in which members are there.
+// showConnections fills in which members are connected or online.
 func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
 	version, peers := vs.Host.Connections.Version.Load(), vs.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
@@ -96,7 +96,7 @@ func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) })
 }
 
-// tellChanges tells what reads otherwise in v than in old.
+// tellChanges notifies readers of the differences between old and v.
 func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
@@ -106,7 +106,8 @@ func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 		from = chat.FirstOf(from, vs.receivedFrom(old.Held, v.Held))
 	}
 	switch {
-	case old == nil && v.KeptFromGuests(): // it is not registered yet, so guests would be told
+	// The room is not registered yet, so the notification would not be hidden from guests.
+	case old == nil && v.KeptFromGuests():
 	case members || from != "" || !v.Room.Equal(&old.Room) || v.Removed != old.Removed || !v.SameForPhones(old):
 		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
@@ -114,7 +115,8 @@ func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 	}
 }
 
-// guests are devices that are told of the room though they may be no members.
+// guests returns the devices that may exchange room messages even if they are not members: voters, learners
+// and provisionally accepted devices.
 func (vs *views) guests(o *core.Order) map[ordering.DeviceKey]bool {
 	guests := make(map[ordering.DeviceKey]bool)
 	for d := range vs.strangers.Vouched {
@@ -147,22 +149,22 @@ func (vs *views) showMembers(v *roomview.View) {
 	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
-	vs.presence.Plan(time.Now()) // new members are told what is known
+	vs.presence.Plan(time.Now()) // send the known receipts to new members
 }
 
-// showPeople fills in what the view tells of receipts, anew where they changed.
+// showPeople fills in delivery status and read receipts, recomputing them only if they changed.
 func (vs *views) showPeople(v, old *roomview.View) {
 	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
 	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
 		v.Held = old.Held
 	} else if vs.shownHeld = version; v.HasAudience() {
 		vs.core.SetLinked(v.LinkedDevices())
-		v.Held = vs.core.HeldByGroup(v.FirstOf) // a copy on the author's own laptop has reached nobody
+		v.Held = vs.core.HeldByGroup(v.FirstOf) // the author's own devices do not count as recipients
 	} else {
 		vs.core.SetLinked(nil)
 		v.Held = vs.core.Held()
 	}
-	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // so at most once a telling
+	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // rebuild at most once per batch of persisted receipts
 		v.Read = old.Read
 		return
 	}
@@ -173,7 +175,7 @@ func (vs *views) showPeople(v, old *roomview.View) {
 	}
 }
 
-// showRoom fills in what a list shows of the room.
+// showRoom fills in v.Room, the summary shown in room lists.
 func (vs *views) showRoom(v *roomview.View) {
 	v.Room = chat.Room{
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
@@ -197,8 +199,8 @@ func (vs *views) showRoom(v *roomview.View) {
 	}
 }
 
-// receivedFrom returns the position of the first own message that more or fewer members
-// are known to hold than before, "" when there is none.
+// receivedFrom returns the position of our first message whose delivery status differs between old and now,
+// or "" if there is none.
 func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 	for _, h := range now {
 		i := slices.IndexFunc(old, func(o core.Held) bool { return o.Origin == h.Origin })
@@ -215,7 +217,7 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 		for seq := first; seq <= last && seq > 0; seq++ {
 			row, err := vs.Host.Store.Find(vs.ctx, vs.ID, ordering.OriginTag(h.Origin), seq)
 			if errors.Is(err, storage.ErrNotFound) {
-				continue // it takes no line
+				continue // the entry has no history line
 			}
 			if err != nil {
 				return chat.BeforeAll
