@@ -7,12 +7,14 @@ import (
 	"tertulia/ordering"
 )
 
-// spareSeqs begins the seqs for lines of an archive whose own id is taken.
+// spareSeqs is the start of the sequence numbers assigned to archive lines whose own ID is already in use.
 const spareSeqs = 1 << 62
 
-// AppendArchived is Commit for the next lines of an archive: w has Entries, a final for each, and perhaps Meta
-// and Authors. The lines are final and read from the beginning. None is a repeat of another, and
-// they form no graph. A line whose id is taken gets another one.
+// AppendArchived appends lines to an archive, with the guarantees of Commit. w must have Entries and one
+// final per entry, and may have Meta and Authors.
+//
+// The lines are stored as final and already read. They are not deduplicated and do not form a graph. A line
+// whose ID is already in use gets a new ID.
 func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 	return s.hand(ctx, newJob("write to an archive", w.size(), func(t *writer) {
 		t.apply(&Write{Room: w.Room, Meta: w.Meta, Authors: w.Authors})
@@ -33,8 +35,8 @@ func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
 	}))
 }
 
-// Replace gives the room draft the id and the other facts of meta, in one commit. It reports whether a room had
-// that id before. That room then has the id draft, and is in StateDropped.
+// Replace atomically gives the room identified by draft the ID and metadata in meta. It reports whether
+// another room already had meta.ID. If so, that room now has the ID draft and is in StateDropped.
 func (s *Store) Replace(ctx context.Context, draft ordering.RoomID, meta Room) (bool, error) {
 	var replaced bool
 	err := s.do(ctx, "replace room "+meta.ID.String(), func(t *writer) {
@@ -49,7 +51,8 @@ func (s *Store) Replace(ctx context.Context, draft ordering.RoomID, meta Room) (
 	return err == nil && replaced, err
 }
 
-// IsNotice reports whether a line is a system line of another program, in an archive. It is stored as a message of no person.
+// IsNotice reports whether r is a system message imported from another chat program into an archive. It is
+// stored as a message without a sender.
 func (r Row) IsNotice() bool {
 	return r.Kind.Said() && r.Line.Readable && r.ClientKey == [32]byte{} && r.Line.Sender == ""
 }

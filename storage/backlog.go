@@ -10,8 +10,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// keepBacklog stores the records of a round. Those of a room are stored together, so that a line that is
-// final by now is written only once.
+// keepBacklog writes the journal records in r to the database. It processes each room's records together, so
+// a line that has since become final is written only once.
 func (t *writer) keepBacklog(r *round) {
 	if r.upTo == t.journaled {
 		return
@@ -30,13 +30,14 @@ func (t *writer) keepBacklog(r *round) {
 				x.keepRecords(records)
 				break
 			}
-			t.keepRecord(room, records[0]) // which lines count as read depends on each step
+			// Apply the records one by one: which lines count as read depends on the intermediate states.
+			t.keepRecord(room, records[0])
 			records = records[1:]
 		}
 	}
 }
 
-// keepLog stores the control log of some records, and what they have seen.
+// keepLog stores the control log changes and the Seen values of records.
 func (t *writer) keepLog(room int64, records []*record) {
 	var sum control.Save
 	var appended control.Saved
@@ -46,7 +47,7 @@ func (t *writer) keepLog(room int64, records []*record) {
 			d := *r.Control
 			appended.Apply(d)
 			if len(d.Append) > 0 && len(appended.Log) == len(d.Append) {
-				t.Exec(cutLog, room, query.Number(d.Append[0].Index)) // also if a later record drops these again
+				t.Exec(cutLog, room, query.Number(d.Append[0].Index)) // truncate even if a later record drops the appended ones
 			}
 			d.Append = nil
 			sum = sum.Then(d)
@@ -61,14 +62,14 @@ func (t *writer) keepLog(room int64, records []*record) {
 	t.keepControl(room, &sum, mark, runsOf(records))
 }
 
-// keepRecord stores the entries of a record, and then its finals.
+// keepRecord stores the entries of a journal record, then its finals.
 func (t *writer) keepRecord(room int64, r *record) {
 	t.emission(room).keepRecords([]*record{{&Write{Room: r.Room, Entries: r.Entries}, r.first, r.arrivedMS}})
 	t.readAgain(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
 	t.keepFinals(room, r.Finals)
 }
 
-// keepRecords emits the finals of records, and then inserts their entries as they are by then.
+// keepRecords applies the finals of records first, then inserts their entries in the resulting state.
 func (x *emission) keepRecords(records []*record) {
 	count := 0
 	for _, r := range records {

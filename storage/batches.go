@@ -11,10 +11,11 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// A batch of the control log repeats runs that are rows of entries. If one transaction stores both, the batch is kept
-// in brief: its epoch, its leader, and for each run the number of its first row and its length.
+// A batch in the control log duplicates runs that are also in the entries table. If one transaction stores
+// both, the batch is stored in "brief" form: its epoch, its leader, and the first row number and length of
+// each run.
 
-// storedRuns has the runs of some records, by their signatures.
+// storedRuns indexes the runs in a set of journal records by signature.
 type storedRuns map[[64]byte]storedRun
 
 type storedRun struct {
@@ -27,7 +28,7 @@ func runsOf(records []*record) storedRuns {
 	for _, r := range records {
 		for i := range r.Entries {
 			if x := &r.Entries[i]; x.Run > 0 {
-				from := i + 1 - x.Run // the runs of a routine write are whole
+				from := i + 1 - x.Run // a routine write contains only complete runs
 				runs[x.Sig] = storedRun{r.first + int64(from), r.Entries[from : i+1]}
 			}
 		}
@@ -35,13 +36,13 @@ func runsOf(records []*record) storedRuns {
 	return runs
 }
 
-// shorten returns the data of a record, in brief if it is a batch of these runs. Nobody has verified a batch yet, so
-// every byte is compared.
+// shorten returns the data to store for r, in brief form if r is a batch made up of these runs. The batch is
+// still unverified, so it is compared with the runs byte by byte.
 func (runs storedRuns) shorten(r *control.Record) (data []byte, brief bool) {
 	if len(runs) == 0 || r.Kind != control.KindNormal {
 		return r.Data, false
 	}
-	d := ordering.Decoder{B: r.Data} // decoding the entries would hash them once more
+	d := ordering.Decoder{B: r.Data} // DecodeCommand would hash the entries again
 	d.U16()                          // version and kind
 	batch := ordering.Batch{Epoch: d.U64(), Leader: d.Origin()}
 	var w ordering.Encoder
@@ -68,11 +69,12 @@ func (runs storedRuns) shorten(r *control.Record) (data []byte, brief bool) {
 	return w.B, true
 }
 
-// batchReader reads the batches of a room that are kept in brief. One after the other, they mostly name neighbouring rows.
+// batchReader expands a room's batches that are stored in brief form. It caches rows, because consecutive
+// batches usually refer to adjacent rows.
 type batchReader struct {
 	db   query.Reader
 	room ordering.RoomID
-	rows map[uint64]signedRow // those that were read last, by their numbers
+	rows map[uint64]signedRow // recently read rows, by row number
 }
 
 type signedRow struct {
@@ -81,7 +83,7 @@ type signedRow struct {
 	entry *ordering.Entry
 }
 
-// whole returns the data of a record.
+// whole expands a brief batch to the original record data.
 func (r *batchReader) whole(ctx context.Context, brief []byte) ([]byte, error) {
 	d := ordering.Decoder{B: brief}
 	batch := ordering.Batch{Epoch: d.Uvarint(), Leader: d.Origin()}
@@ -104,7 +106,8 @@ func (r *batchReader) whole(ctx context.Context, brief []byte) ([]byte, error) {
 	return ordering.EncodeCommand(&batch), nil
 }
 
-// row returns zero if the room has no such row. It reads the following ones along.
+// row returns the row numbered num, or the zero value if the room has no such row. On a cache miss it also
+// prefetches the following rows.
 func (r *batchReader) row(ctx context.Context, num uint64) (signedRow, error) {
 	if row, ok := r.rows[num]; ok {
 		return row, nil

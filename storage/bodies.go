@@ -10,7 +10,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Copies returns the entry of a line, named by Row.Arrival, and those that repeat it; at most chat.MaxPage.
+// Copies returns the entry with the given Row.Arrival and its hidden duplicates, at most chat.MaxPage in
+// total.
 func (s *Store) Copies(ctx context.Context, arrival uint64) ([]*ordering.Entry, error) {
 	return query.All(ctx, s.stmts, "copies", `SELECT `+packed.Bytes+` FROM entries e WHERE num = ?1 UNION ALL
 		SELECT `+packed.Bytes+` FROM entries t CROSS JOIN entries e INDEXED BY lines_twins ON e.room = t.room AND e.stamp = t.stamp AND e.payload = t.payload
@@ -18,8 +19,9 @@ func (s *Store) Copies(ctx context.Context, arrival uint64) ([]*ordering.Entry, 
 		args{query.Number(arrival), chat.MaxPage}, func(e **ordering.Entry) []any { return []any{query.Entry(e)} })
 }
 
-// EraseBodies puts entries that have a release in the place of those with their bodies, in the control log, too.
-// FinishForgetting removes the last traces.
+// EraseBodies replaces stored entries, including those in the control log, with their released versions,
+// which carry a signed erasure permit instead of a body. Call FinishForgetting to remove the remaining
+// traces.
 func (s *Store) EraseBodies(ctx context.Context, room ordering.RoomID, released ordering.Released) error {
 	return s.do(ctx, "erase bodies", func(t *writer) {
 		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)

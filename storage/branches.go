@@ -12,10 +12,10 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// An origin that forks has several entries with one seq. Branch 0 is its chain; the
-// others are kept beside it, each seq with numbers of its own.
+// A forked origin has several entries with the same seq. Branch 0 is its main chain. The other entries have
+// positive branch numbers, assigned separately for each seq.
 
-// stored is an entry that is here, as the final list sees it.
+// stored holds the columns of a stored entry that are needed to finalize it.
 type stored struct {
 	num    int64
 	place  []byte
@@ -24,11 +24,12 @@ type stored struct {
 	stamp  stamp
 	final  sql.NullInt64
 	branch int64
-	lines  int // 1, or 0 for one that changes another and is not counted
-	move   Move
+	// lines is what the entry adds to the room's line count: 1, or 0 if it modifies another line.
+	lines int
+	move  Move
 }
 
-// at returns the entries of an origin with one seq, the chain's first.
+// at returns all entries with the given origin and seq, starting with the one on the main chain.
 func (x *emission) at(origin int64, seq uint64) []stored {
 	return query.FindAll(x.Writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
 		FROM entries WHERE room = ? AND origin = ? AND seq = ? ORDER BY branch`, args{x.room, origin, query.Number(seq)}, func(e *stored) []any {
@@ -36,15 +37,15 @@ func (x *emission) at(origin int64, seq uint64) []stored {
 	})
 }
 
-// entry reads an entry; when that fails, it is an empty one.
+// entry loads the entry in row num. It returns an empty entry on failure.
 func (x *emission) entry(num int64) *ordering.Entry {
 	e := &ordering.Entry{}
 	x.Find(`SELECT `+packed.Bytes+` FROM entries e WHERE num = ?`, args{num}, query.Entry(&e))
 	return e
 }
 
-// choose returns the entry that a final names, nil when it fails. If its origin forked
-// there, the entry takes its place in the chain, and the others are emitted as lost.
+// choose returns the entry that f refers to, or nil on failure. If the origin forked at that seq and f is not
+// lost, the entry moves to the main chain and the competing entries are emitted as lost.
 func (x *emission) choose(f *linear.Final) *stored {
 	if r := x.fresh[f.ID]; r != nil {
 		return &r.stored
@@ -69,7 +70,7 @@ func (x *emission) choose(f *linear.Final) *stored {
 	return &all[i]
 }
 
-// toChain exchanges the branches of an entry and of the chain's entry with the same seq.
+// toChain moves all[i] to the main chain, swapping branch numbers with the entry that is there.
 func (x *emission) toChain(all []stored, i int) {
 	const setBranch = `UPDATE entries SET branch = ? WHERE num = ?`
 	first, named := all[0], all[i]
@@ -77,16 +78,16 @@ func (x *emission) toChain(all []stored, i int) {
 		return
 	}
 	x.now.others = true
-	x.Exec(setBranch, -1, named.num) // no two have the same branch at any time
+	x.Exec(setBranch, -1, named.num) // temporary value that keeps branch numbers unique
 	if first.branch == 0 {
 		x.Exec(setBranch, named.branch, first.num)
 	}
 	x.Exec(setBranch, 0, named.num)
 }
 
-// follow makes the branch that leads to an entry the chain.
+// follow makes the branch that ends at tip the origin's main chain.
 func (x *emission) follow(origin int64, tip ordering.Ref) {
-	var first uint64 // 0: the origin has no branches
+	var first uint64 // lowest forked seq, or 0 if there is no fork
 	x.Find(`SELECT min(seq) FROM entries INDEXED BY entries_beside WHERE room = ? AND origin = ? AND branch > 0`,
 		args{x.room, origin}, (*query.Unsigned)(&first))
 	want := tip.Hash

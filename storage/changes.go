@@ -13,8 +13,9 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Deletions returns up to limit (at most chat.MaxPage) lines that may delete another one of which there is still
-// a text, or of what has changed it: those behind a Row.Arrival, in the order they came.
+// Deletions returns possible deletions that still have content to erase, either in the target line or in a
+// change to it. It returns up to limit (at most chat.MaxPage) rows whose Row.Arrival is greater than after,
+// in arrival order.
 func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
@@ -22,15 +23,15 @@ func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint6
 				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
 }
 
-// AllDeletions is Deletions with those of whose lines no text is left.
+// AllDeletions is like Deletions but includes deletions whose target is already erased.
 func (s *Store) AllDeletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
 			AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
 }
 
-// RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden lines that still say what was erased of the line
-// that they repeat.
+// RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden duplicates that still have their text or
+// file although the original line was erased.
 func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
 		WHERE room = `+roomNum+` AND hidden = 1 AND stamp IS NOT NULL AND (text <> '' OR file IS NOT NULL)
@@ -38,11 +39,12 @@ func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit
 				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
 }
 
-// maxChanges is how many changes of a line count.
+// maxChanges limits how many changes to one line are considered.
 const maxChanges = 4096
 
-// Changes returns what changes a line, in the order of the room. If there is too much of it, decisions of
-// administrators count first, then what its own author wrote, and then the last of the rest.
+// Changes returns the lines that modify line id (edits, reactions and so on), in room order. If there are
+// more than maxChanges, it prefers administrators' decisions, then changes by author, then the newest of the
+// rest.
 func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.EntryID, author [32]byte) ([]Row, error) {
 	rows, err := query.All(ctx, s.stmts, "changes", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about = `+originNum+` AND about_seq = ?3 AND move <= 0 AND about IS NOT NULL AND hidden = 0
@@ -51,7 +53,7 @@ func (s *Store) Changes(ctx context.Context, room ordering.RoomID, id ordering.E
 	return rows, err
 }
 
-// FilesNamed returns the ids of all files that come with a line.
+// FilesNamed returns the IDs of all files attached to stored lines or previews.
 func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) {
 	lines, err := query.All(ctx, s.stmts, "files", `SELECT file FROM entries INDEXED BY lines_files WHERE file IS NOT NULL UNION ALL SELECT file FROM previews WHERE file IS NOT NULL`,
 		nil, func(l *Line) []any { return []any{query.Blob(l.scanFile)} })
@@ -68,12 +70,12 @@ func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]R
 		WHERE room = `+roomNum+` AND file IS NOT NULL AND hidden = 0 ORDER BY num DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
 }
 
-// AllFiles yields the lines of a room that have a file, in the order they came.
+// AllFiles yields the lines of a room that have a file, in arrival order.
 func (s *Store) AllFiles(ctx context.Context, room ordering.RoomID) iter.Seq2[Row, error] {
 	return s.filesAfter(ctx, room, 0)
 }
 
-// FilesSince is AllFiles for the lines that came after the last one with a file that was stored before a time.
+// FilesSince is like AllFiles but starts after the last file that was stored before since.
 func (s *Store) FilesSince(ctx context.Context, room ordering.RoomID, since time.Time) iter.Seq2[Row, error] {
 	after, err := query.First(ctx, s.stmts, "files", `SELECT num FROM entries INDEXED BY lines_files
 		WHERE room = `+roomNum+` AND file IS NOT NULL AND coalesce(arrived_ms, 0) < ?2 ORDER BY num DESC LIMIT 1`, args{room[:], since.UnixMilli()},

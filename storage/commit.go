@@ -9,77 +9,78 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// Limits of the queue before the disk.
+// Limits of the commit queue.
 const (
-	maxWaiting    = 4096    // jobs; further callers wait for a place
-	maxGroupBytes = 8 << 20 // of entries and records in one transaction; the job that passes it is the last
+	maxWaiting = 4096 // queued jobs; further callers block
+	// maxGroupBytes is a soft limit on the size of the entries and records in one transaction. The job that
+	// exceeds it is the last one included.
+	maxGroupBytes = 8 << 20
 )
 
-// Write is what one Commit makes durable, all or nothing. It belongs to the
-// store once handed over.
+// Write is a set of changes that Commit persists atomically. The store takes ownership of it.
 type Write struct {
 	Room    ordering.RoomID
-	Follows bool               // it need not survive a power cut by itself
-	Meta    *Room              // set: inserts or replaces the room's row
-	Entries []Entry            // in acceptance order, whole runs
-	Opened  []Opened           // lines that became readable later
-	Finals  []linear.Final     // of entries that are here, or among Entries, in the list's order
-	Control *control.Save      // of the control log
-	Mark    []byte             // the final list's small state, replaced whole; nil: unchanged
-	Seen    []ordering.Seen    // each in place of what was seen of that origin
-	Install *control.Install   // after all of the above
-	ReadTo  []byte             // a place: what stands up to it was read. How far was read never goes back
-	Keys    []ordering.RoomKey // room keys to keep
-	Read    []ordering.Receipt // each in place of a lower one of the same person and device
-	Authors []Author           // who writes at which device, each in place of what was known
+	Follows bool               // no sync needed: the write may be lost in a power cut
+	Meta    *Room              // if set, inserts or replaces the room's row
+	Entries []Entry            // complete runs, in acceptance order
+	Opened  []Opened           // stored lines that have now been decrypted
+	Finals  []linear.Final     // in final order; each entry must be stored or in Entries
+	Control *control.Save      // changes to the control log
+	Mark    []byte             // replaces the saved linearizer state, unless nil
+	Seen    []ordering.Seen    // replaces the last known progress of these origins
+	Install *control.Install   // snapshot to install after all of the above
+	ReadTo  []byte             // advances the read position to this place; never rewinds
+	Keys    []ordering.RoomKey // room keys to store
+	Read    []ordering.Receipt // each replaces a lower receipt of that person and device
+	Authors []Author           // inserts or updates which person writes from which device
 	Put     map[string][]byte  // settings; a nil value deletes
 
-	changes bool // set by Commit: lines are among it that change others
+	changes bool // set by Commit if any of the lines modifies another line
 }
 
-// Entry is an accepted entry and what people read of it.
+// Entry is an accepted entry together with its decrypted content.
 type Entry struct {
 	Entry *ordering.Entry
-	Run   int      // on the last entry of a run the number of its entries, else 0
-	Sig   [64]byte // of that run
-	Line  *Line    // nil: a control entry, which takes no line in the history
-	// Beside says that the entry is of another branch than its origin's chain here
-	// (a fork). It is not shown unless the final order names it.
+	Run   int      // length of the run if this is its last entry, else 0
+	Sig   [64]byte // the run's signature, if Run > 0
+	Line  *Line    // nil for a control entry, which is not shown in the history
+	// Beside marks an entry from a fork that is not on the origin's locally stored chain. It stays hidden
+	// unless the final order selects it.
 	Beside bool
-	// Quiet says that the line counts as read from the beginning.
+	// Quiet stores the line as already read.
 	Quiet bool
-	// Record is the object of a file that a line of an archive came from.
+	// Record is the original object in the imported file, for a line of an archive.
 	Record []byte
 }
 
-// Line is the opened side of an entry.
+// Line is the decrypted content of an entry that is part of the chat history.
 type Line struct {
 	Sender    string
 	SenderKey [32]byte
 	Text      string
 	ReplyTo   *ordering.EntryID
-	Bot       bool // a program wrote it
+	Bot       bool // written by a program
 	File      *ordering.File
-	Forwarded string // the name of its first author
+	Forwarded string // original author's name, if the message was forwarded
 	Readable  bool
-	Changes   bool           // it changes the line ReplyTo, and is none to read itself
-	KeyID     ordering.KeyID // the room key that sealed it
+	Changes   bool           // modifies the line ReplyTo and is not displayed itself
+	KeyID     ordering.KeyID // the room key that encrypted the entry
 
-	Move     Move      // only with Changes; rows need not have it
-	Portrait *Portrait // only with Changes; Store.Portrait reads it, and rows need not have it
+	Move     Move      // only with Changes; may be unset in query results
+	Portrait *Portrait // only with Changes; read it back with Store.Portrait
 }
 
 // Empty reports whether a readable line has neither a text nor a file, as after Store.Forget.
 func (l *Line) Empty() bool { return l.Readable && l.Text == "" && l.File == nil }
 
-// Opened replaces an unreadable line. One that stays unreadable may change its
-// KeyID, so that Unreadable no longer returns it.
+// Opened is the result of another attempt to decrypt a stored line, and replaces that line. If the line is
+// still unreadable, changing its KeyID stops Unreadable from returning it.
 type Opened struct {
 	ID   ordering.EntryID
 	Line Line
 }
 
-// Room is a room as this node keeps it.
+// Room is the locally stored metadata of a room.
 type Room struct {
 	ID     ordering.RoomID
 	Name   string
@@ -91,24 +92,25 @@ type Room struct {
 	Mode   ordering.Mode
 }
 
-// job is a change on its way through Run.
+// job is a change queued for the committer.
 type job struct {
-	task  string // for its error
+	task  string // description for error messages
 	bytes int
-	write *Write        // that apply makes; nil for a change of another kind
-	apply func(*writer) // nil: it only waits until the database has caught up
+	write *Write        // the Write that apply performs; nil for other changes
+	apply func(*writer) // nil if the job only waits for the database to catch up
 	err   error
-	done  chan error // one slot
+	done  chan error // buffered, capacity 1
 }
 
 func newJob(task string, bytes int, apply func(*writer)) *job {
 	return &job{task: task, bytes: bytes, apply: apply, done: make(chan error, 1)}
 }
 
-// Commit returns nil only when w would survive a power cut, unless it Follows. All callers that
-// wait share one sync. When the disk refuses, the error is a chat.Error of
-// CodeDisk and nothing of w is kept; any other error is w's own fault. When ctx
-// ends first, w may become durable or not.
+// Commit persists w. A nil result means that w will survive a power cut, unless w.Follows is set. Concurrent
+// callers share one sync.
+//
+// If the disk fails, the error is a chat.Error with CodeDisk and nothing of w is stored. Other errors mean
+// that w is invalid. If ctx ends first, w may or may not be persisted.
 func (s *Store) Commit(ctx context.Context, w *Write) error {
 	return s.hand(ctx, writeJob(w))
 }
@@ -119,12 +121,12 @@ func writeJob(w *Write) *job {
 	return j
 }
 
-// do is hand for a change of another kind. An error says which task failed.
+// do runs apply in a write transaction and waits for the commit. task describes the change in error messages.
 func (s *Store) do(ctx context.Context, task string, apply func(*writer)) error {
 	return s.hand(ctx, newJob(task, 0, apply))
 }
 
-// hand waits for a place in the queue and for the job's end.
+// hand queues j, blocking while the queue is full, and waits for its result.
 func (s *Store) hand(ctx context.Context, j *job) error {
 	select {
 	case s.slots <- struct{}{}:
@@ -153,7 +155,7 @@ func (s *Store) hand(ctx context.Context, j *job) error {
 func (s *Store) wakeRun() {
 	select {
 	case s.wake <- struct{}{}:
-	default: // Run is awake, or will be
+	default: // a wakeup is already pending
 	}
 }
 
@@ -163,7 +165,7 @@ func (s *Store) refuseMore() {
 	s.closed = true
 }
 
-// stop refuses further jobs and fails those that nobody will take.
+// stop rejects new jobs and fails the queued ones with ErrClosed.
 func (s *Store) stop() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -175,7 +177,7 @@ func (s *Store) stop() {
 	s.hasStopped()
 }
 
-// takeGroup takes all waiting jobs, up to maxGroupBytes.
+// takeGroup dequeues jobs until their total size reaches maxGroupBytes.
 func (s *Store) takeGroup() (_ []*job, more bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

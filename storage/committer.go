@@ -14,51 +14,55 @@ import (
 	"tertulia/storage/internal/journal"
 )
 
-// When the database catches up with the journal, if no reader asks earlier.
+// Thresholds and delays for flushing the journal to the database and for background maintenance. A reader can
+// force an earlier flush.
 const (
 	maxBacklogBytes = 2 << 20
-	tidyPause       = time.Second           // after a write; then its words are indexed, too
-	tidyAgain       = time.Minute           // after the disk did not take that
-	chorePause      = 20 * time.Millisecond // between two outlines while nobody writes, or two steps of converting
-	busyRecords     = 32                    // since the last tidying; then those wait
+	tidyPause       = time.Second           // delay from a write until it is flushed and indexed
+	tidyAgain       = time.Minute           // retry delay after a flush or maintenance failed
+	chorePause      = 20 * time.Millisecond // pause between outlines when idle, or conversion steps
+	// Outlines and conversion are postponed if at least busyRecords records were journaled since the last
+	// maintenance.
+	busyRecords = 32
 )
 
-// minFreeBytes is the free space below which the journal is not used: the database must be able to follow.
+// minFreeBytes is the free disk space below which the journal is bypassed, because the database must have
+// room for every journaled write.
 const minFreeBytes = 16 * journal.MaxBytes
 
-// committer makes jobs durable. Routine writes (routine.go) go to the journal, and the database catches up
-// with many of them at once, on a goroutine of its own. All other jobs go to the database, after the
-// backlog. It belongs to whoever holds turn.
+// committer persists jobs. Routine writes (see routine.go) are appended to the journal, and a separate
+// goroutine flushes them to the database in batches. All other jobs go directly to the database, after the
+// journal's backlog. The fields are guarded by turn.
 type committer struct {
 	*Store
-	turn     sync.Mutex // Run holds it unless it sleeps
+	turn     sync.Mutex // held by Run except while it sleeps
 	asleep   bool
-	w        *writer // while the database catches up, that goroutine has it
+	w        *writer // owned by the flush goroutine during a flush
 	journal  *journal.File
 	forecast *forecast
-	direct   bool // the database has failed, so the journal takes nothing more
-	shortLog bool // the disk was nearly full at the last commit to the database; the same holds
+	direct   bool // a database commit failed; bypass the journal
+	shortLog bool // the write-ahead log is limited; also bypasses the journal
 
-	backlog  []*record // that the database lacks
-	bytes    int       // of those that it has not begun with
-	readers  []*job    // that wait for those
-	round    *round    // under way, or nil
+	backlog  []*record // journal records not yet in the database
+	bytes    int       // size of the backlog that no flush has picked up yet
+	readers  []*job    // jobs waiting for the next flush
+	round    *round    // flush in progress, or nil
 	ended    chan error
-	tidyAt   <-chan time.Time // nil: nothing is planned
+	tidyAt   <-chan time.Time // maintenance timer; nil if none is scheduled
 	tidyDue  bool
-	tidiedTo uint64 // the number of the newest record at the last tidying
+	tidiedTo uint64 // newest record number at the last maintenance
 }
 
-// round is one transaction in which the database catches up.
+// round is one transaction that flushes journal records to the database.
 type round struct {
 	records []*record
-	upTo    uint64 // the number of the last one
+	upTo    uint64 // number of the last record
 	readers []*job
-	chores  []*job // work that could wait
-	synced  bool   // else a power cut may undo it, and the journal is still needed
+	chores  []*job // low-priority maintenance jobs
+	synced  bool   // if false, the journal must be kept in case of a power cut
 }
 
-// recover gives the database the records that a killed process has left in the journal.
+// recover replays into the database the records that a killed process left in the journal.
 func (c *committer) recover() (err error) {
 	c.journal.Last = c.w.journaled
 	if c.backlog, err = readRecords(c.journal); err != nil {
@@ -70,7 +74,7 @@ func (c *committer) recover() (err error) {
 	return c.journal.Remove()
 }
 
-// Run commits what waits until ctx ends, then what still waits, and returns nil.
+// Run commits queued jobs until ctx ends. It then drains the queue and returns nil.
 func (s *Store) Run(ctx context.Context) error {
 	defer s.stop()
 	c := s.committer
@@ -84,12 +88,12 @@ func (s *Store) Run(ctx context.Context) error {
 	s.refuseMore()
 	c.commitWaiting()
 	if c.toDatabase(nil) == nil {
-		_ = c.journal.Remove() // the next start does what fails here
+		_ = c.journal.Remove() // on failure, the next start removes it
 	}
 	return nil
 }
 
-// sleep gives up the turn until there may be work.
+// sleep releases c.turn and blocks until there may be work.
 func (c *committer) sleep(ctx context.Context) {
 	tidyAt, due := c.tidyAt, false
 	c.asleep = true
@@ -106,8 +110,8 @@ func (c *committer) sleep(ctx context.Context) {
 	}
 }
 
-// commitHere commits a group on the caller's goroutine if Run sleeps, which saves two hand-overs. It reports whether
-// Run may go on sleeping. Jobs that come meanwhile wake it.
+// commitHere commits one group on the caller's goroutine if Run is asleep, which saves two goroutine
+// switches. If it returns false, the caller must wake Run. Jobs queued in the meantime wake Run themselves.
 func (c *committer) commitHere() bool {
 	if !c.turn.TryLock() {
 		return false
@@ -120,7 +124,7 @@ func (c *committer) commitHere() bool {
 	return !c.commitGroup() && c.tidyAt == tidyAt
 }
 
-// commitWaiting commits everything that waits, a group at a time.
+// commitWaiting commits all queued jobs, one group at a time.
 func (c *committer) commitWaiting() {
 	for c.commitGroup() {
 	}
@@ -142,7 +146,7 @@ func (c *committer) commitGroup() (more bool) {
 	return more
 }
 
-// commit commits jobs together, and tells those who wait for them.
+// commit commits the jobs together and delivers their results.
 func (c *committer) commit(group []*job) {
 	began := time.Now()
 	var err error
@@ -157,7 +161,7 @@ func (c *committer) commit(group []*job) {
 	answer(group, err)
 }
 
-// answer ends jobs, each with its own error unless there is one of the disk.
+// answer sends each job its result. A non-nil disk error overrides the job's own error.
 func answer(jobs []*job, disk error) {
 	for _, j := range jobs {
 		if disk != nil {
@@ -167,7 +171,7 @@ func answer(jobs []*job, disk error) {
 	}
 }
 
-// toJournal reports whether the journal took the jobs. If not, toDatabase must follow.
+// toJournal tries to append the jobs to the journal. If it returns false, the caller must call toDatabase.
 func (c *committer) toJournal(group []*job) bool {
 	if c.direct || c.shortLog || len(c.backlog) == 0 && !c.hasSpace() {
 		return false
@@ -200,16 +204,17 @@ func (c *committer) hasSpace() bool {
 	return err == nil && free >= minFreeBytes
 }
 
-// limitLog keeps the write-ahead log short on a nearly full disk, and during a conversion. A
-// conversion rewrites every row, and a long log would take more space than the conversion frees.
-// No round may be under way.
+// limitLog keeps the write-ahead log short on a nearly full disk and during a conversion. A conversion
+// rewrites every row, and a long log would take more space than the conversion frees. It must not be called
+// during a flush.
 func (c *committer) limitLog() {
 	if short := c.w.words.Renewing || c.w.converting || !c.hasSpace(); short != c.shortLog && dbfile.LimitLog(c.w.Conn, short) == nil {
 		c.shortLog = short
 	}
 }
 
-// toDatabase commits the backlog and the jobs in one synced transaction. The error is the disk's.
+// toDatabase commits the backlog and the jobs in one synced transaction. It returns only disk errors; other
+// errors are recorded in the jobs.
 func (c *committer) toDatabase(group []*job) error {
 	if c.round != nil {
 		c.endRound(<-c.ended)
@@ -228,7 +233,7 @@ func (c *committer) toDatabase(group []*job) error {
 	return c.caughtUp(r, err)
 }
 
-// plan begins a round if there is a reason to.
+// plan starts a background flush if one is due, and otherwise schedules any pending maintenance.
 func (c *committer) plan() {
 	select {
 	case err := <-c.ended:
@@ -268,7 +273,8 @@ func (c *committer) plan() {
 	}
 }
 
-// mayConvert reports whether something is left to convert, and the disk has space for that. No round may be under way.
+// mayConvert reports whether old-format data remains and there is enough disk space to convert it. It must
+// not be called during a flush.
 func (c *committer) mayConvert() bool { return (c.w.words.Renewing || c.w.converting) && c.hasSpace() }
 
 func (c *committer) newRound(synced bool) *round {
@@ -281,11 +287,12 @@ func (c *committer) endRound(err error) {
 	r := c.round
 	c.round = nil
 	if c.caughtUp(r, err) != nil || slices.ContainsFunc(r.chores, func(j *job) bool { return j.err != nil }) {
-		c.tidyAt = time.After(tidyAgain) // messages need what space there is
+		c.tidyAt = time.After(tidyAgain) // back off, leaving any free space to messages
 	}
 }
 
-// caughtUp takes the outcome of a transaction, and returns it in words.
+// caughtUp records the result of the flush r and releases the readers waiting for it. It returns err as a
+// user-facing error.
 func (c *committer) caughtUp(r *round, err error) error {
 	c.unindexed.Store(c.w.words.Unindexed > 0)
 	if err != nil {
@@ -306,14 +313,14 @@ func (c *committer) caughtUp(r *round, err error) error {
 	return nil
 }
 
-// catchUp returns when the database has all that was committed.
+// catchUp blocks until all journaled writes are in the database.
 func (s *Store) catchUp(ctx context.Context) error {
 	if s.applied.Load() >= s.journaled.Load() {
 		return nil
 	}
 	err := s.hand(ctx, newJob("catch up", 0, nil))
 	if errors.Is(err, ErrClosed) {
-		<-s.stopped // Run catches up before it ends
+		<-s.stopped // Run flushes the journal before it returns
 		if s.applied.Load() >= s.journaled.Load() {
 			return nil
 		}

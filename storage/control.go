@@ -13,8 +13,8 @@ import (
 
 const cutLog = `DELETE FROM control_log WHERE room = ? AND idx >= ?`
 
-// keepControl does what control.Saved.Apply does, and replaces the mark. nil changes
-// nothing. The runs are stored by the same transaction.
+// keepControl applies d to the stored control log, like control.Saved.Apply, and replaces the mark (the saved
+// linearizer state). A nil d or mark leaves that part unchanged. runs must be stored in the same transaction.
 func (t *writer) keepControl(room int64, d *control.Save, mark []byte, runs storedRuns) {
 	if d == nil {
 		d = &control.Save{}
@@ -34,7 +34,7 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte, runs stor
 		t.Exec(`INSERT OR REPLACE INTO control_snapshots (room, idx, term, conf, state) VALUES (?, ?, ?, ?, ?)`,
 			room, query.Number(s.Index), int64(s.Term), s.Conf, s.State)
 	}
-	var term, vote, committed, applied any // nil: unchanged
+	var term, vote, committed, applied any // nil leaves the column unchanged
 	if h := d.Hard; h != nil {
 		term, vote, committed = int64(h.Term), int64(h.Vote), int64(h.Commit)
 	}
@@ -50,14 +50,14 @@ func (t *writer) keepControl(room int64, d *control.Save, mark []byte, runs stor
 	}
 }
 
-// Control returns the room's control log and the mark of its final list, zeros
-// when it has none. LinApplied is what the mark says, or the snapshot's index
-// where the mark is not behind the snapshot.
+// Control returns the room's control log and its mark (the saved linearizer state), or zero values if there
+// are none. saved.LinApplied comes from the mark. It is raised to the snapshot's index if the mark is at
+// least as recent as the snapshot.
 func (s *Store) Control(ctx context.Context, room ordering.RoomID) (saved control.Saved, mark []byte, err error) {
-	if err := s.catchUp(ctx); err != nil { // a replica must not go on from less than it has promised
+	if err := s.catchUp(ctx); err != nil { // a replica must not restart from stale Raft state
 		return saved, nil, err
 	}
-	now, end, err := s.stmts.Snapshot(ctx) // so that the parts belong together
+	now, end, err := s.stmts.Snapshot(ctx) // read all parts consistently
 	if err != nil {
 		return saved, nil, err
 	}
@@ -109,7 +109,7 @@ func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []c
 
 // linApplied returns how far the linearizer has applied the control log.
 func linApplied(mark []byte, at *control.Snapshot) (uint64, error) {
-	list, err := linear.ParseState(append(bytes.Clone(mark), 0, 0)) // a mark is a state without chains
+	list, err := linear.ParseState(append(bytes.Clone(mark), 0, 0)) // a mark is an encoded state minus the chains
 	if err != nil {
 		return 0, fmt.Errorf("storage: read mark: %w", err)
 	}
@@ -119,7 +119,7 @@ func linApplied(mark []byte, at *control.Snapshot) (uint64, error) {
 	return list.Applied, nil
 }
 
-// Seen returns what other replicas showed of themselves, by origin.
+// Seen returns the last known progress of the other replicas, sorted by origin.
 func (s *Store) Seen(ctx context.Context, room ordering.RoomID) ([]ordering.Seen, error) {
 	return query.All(ctx, s.stmts, "what was seen", `SELECT o.origin, s.seq, s.pledge FROM seen s JOIN origins o ON o.num = s.origin
 		WHERE s.room = `+roomNum+` ORDER BY o.origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, func(x *ordering.Seen) []any {

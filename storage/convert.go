@@ -7,18 +7,20 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// What an earlier version stored is converted in the background, a transaction at a time. All of it can be read meanwhile.
+// Data stored by an earlier version is converted in the background, one transaction at a time. It stays
+// readable throughout.
 
-// convertSome is the job that takes one step. Search gains more from it than the disk does, so the index comes first.
+// convertSome performs one conversion step. It rebuilds the search index before packing entries, because
+// better search matters more than the disk space saved.
 func convertSome(t *writer) {
 	if t.words.Renewing {
 		t.words.Renewing = t.words.Renew()
 	} else if t.converting = t.packer.Convert(); !t.converting {
-		t.scrub = true // the file gets shorter when the log is emptied
+		t.scrub = true // the database file shrinks once the WAL is truncated
 	}
 }
 
-// Unconverted returns how many percent of the conversion are left: 0 if it is over.
+// Unconverted returns the percentage of the background conversion that remains, or 0 when it is complete.
 func (s *Store) Unconverted(ctx context.Context) (int, error) {
 	return query.First(ctx, s.asIs, "progress of the conversion", `SELECT (50 * ((`+packed.Unconverted+`) + min(last, iif(folding = folding(), old_up_to, last))) + last - 1) / last
 		FROM converted, searchable WHERE done < last`, nil, query.Itself[int])

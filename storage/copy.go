@@ -11,12 +11,12 @@ import (
 	"tertulia/storage/internal/dbfile"
 )
 
-// copyName is the file of a copy, beside the database. It is there while it is in use.
+// copyName is the temporary file that WithCopy creates next to the database.
 const copyName = DatabaseFile + ".copy"
 
-// WithCopy calls use with the name of a copy of the database as it is now, encrypted with
-// the same key, but without some settings. Reading and writing go on meanwhile. The copy
-// is deleted when use returns.
+// WithCopy makes a snapshot of the database and calls use with its file name. The copy is encrypted with the
+// same key and omits the settings listed in without. The store stays usable meanwhile. The copy is deleted
+// when use returns.
 func (s *Store) WithCopy(ctx context.Context, without []string, use func(name string) error) error {
 	if !s.copying.TryLock() {
 		return chat.Errorf(chat.CodeBusy, "Another backup of %s is being made.", s.dir).WithHint("Wait until it is done.")
@@ -27,7 +27,7 @@ func (s *Store) WithCopy(ctx context.Context, without []string, use func(name st
 	}
 	from := dbfile.File{Path: filepath.Join(s.dir, DatabaseFile), Key: s.Key.Database()}
 	to := dbfile.File{Path: filepath.Join(s.dir, copyName), Key: from.Key}
-	if err := to.Remove(); err != nil { // of a process that was killed
+	if err := to.Remove(); err != nil { // a killed process may have left a copy
 		return datadir.Explain(s.dir, err)
 	}
 	defer to.Remove() //nolint:errcheck // the next copy tries again

@@ -10,8 +10,8 @@ import (
 const isDismissed = `EXISTS (SELECT 1 FROM dismissed d
 	WHERE d.room = e.room AND d.origin = coalesce(e.about, e.origin) AND d.seq = coalesce(e.about_seq, e.seq))`
 
-// Dismiss takes lines off all pages and searches, and counts them as read. They keep their place in the final
-// list, and members can still fetch them and their files.
+// Dismiss hides lines from local pages and searches and marks them as read. They stay in the final list, and
+// members can still fetch them and their files.
 func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []ordering.EntryID) error {
 	return s.do(ctx, "dismiss lines", func(t *writer) {
 		for _, id := range lines {
@@ -22,7 +22,7 @@ func (s *Store) Dismiss(ctx context.Context, room ordering.RoomID, lines []order
 	})
 }
 
-// Skip counts a line as read, whatever is unread before it. The line is named by its Row.Arrival.
+// Skip marks only the line with the given Row.Arrival as read. Earlier unread lines stay unread.
 func (s *Store) Skip(ctx context.Context, arrival uint64) error {
 	return s.do(ctx, "skip a line", func(t *writer) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE num = ? AND was_read = 0`, query.Number(arrival))

@@ -20,9 +20,9 @@ const (
 
 var errPlaceTaken = errors.New("another entry has its place")
 
-// keepEntries stores w's entries and counts them.
+// keepEntries stores w's entries and updates the room's line count.
 func (t *writer) keepEntries(room int64, w *Write) {
-	var first, last int64 // the numbers of what was added; others may lie between
+	var first, last int64 // range of the new row numbers; may include other rows
 	text, shown := 0, 0
 	for i := range w.Entries {
 		x := &w.Entries[i]
@@ -62,9 +62,8 @@ func (t *writer) count(room int64, shown int) {
 	}
 }
 
-// keepEntry stores an entry and settles which of two repeats is shown. It returns the
-// row's number, 0 when the entry is here already, and by how much the room's count of
-// shown lines grows.
+// keepEntry stores an entry and, if it has a duplicate, decides which of the two is shown. It returns the row
+// number, or 0 if the entry was already stored, and the change in the room's count of shown lines.
 func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64, shown int) {
 	origin := t.origin(x.Entry.Origin)
 	r := t.newRow(room, x, 0, time.Now().UnixMilli())
@@ -82,7 +81,7 @@ func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64,
 			}
 		}
 	} else if r.branch = t.freeBranch(room, origin, x); r.branch > 0 {
-		r.hidden, r.stamp = true, stamp{} // a line that is not shown has no repeats
+		r.hidden, r.stamp = true, stamp{} // a hidden fork entry is excluded from deduplication
 		num = t.insert(room, &r)
 	}
 	if num > 0 && x.Run > 1 {
@@ -94,9 +93,9 @@ func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64,
 // newRow is an entry that is about to be inserted.
 type newRow struct {
 	*Entry
-	stored    // a num of 0 takes the next number
+	stored    // if num is 0, SQLite assigns the row number
 	arrivedMS int64
-	emitted   *linear.Final // nil while it is tentative
+	emitted   *linear.Final // nil if the entry is tentative
 }
 
 // newRow returns the row of a tentative entry, and removes the previews that it replaces.
@@ -113,7 +112,7 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 	return r
 }
 
-// insert returns the number of the row, 0 if its branch has another entry there.
+// insert inserts r and returns its row number, or 0 if a row with the same origin, seq and branch exists.
 func (t *writer) insert(room int64, r *newRow) int64 {
 	e := r.Entry.Entry
 	var sig []byte
@@ -136,7 +135,7 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 	return num
 }
 
-// runGoesOn reports whether the next entry of the first's origin continues its run.
+// runGoesOn reports whether rest[0] is followed in rest by the next entry of its origin's chain.
 func runGoesOn(rest []Entry) bool {
 	for _, x := range rest[1:] {
 		if x.Entry.Origin == rest[0].Entry.Origin {
@@ -146,7 +145,7 @@ func runGoesOn(rest []Entry) bool {
 	return false
 }
 
-// checkRun fails unless all entries of a run are here.
+// checkRun fails the job unless every entry of the run ending at seq last is stored.
 func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 	if length > ordering.MaxRunEntries || uint64(length) > last {
 		t.Fail(errors.New("its run is too long"))
@@ -157,10 +156,10 @@ func (t *writer) checkRun(room, origin int64, last uint64, length int) {
 	}
 }
 
-// freeBranch returns the number under which an entry is kept beside its chain, 0 when
-// it is here already. It fails when the entry belongs to the chain and another has its
-// place there, unless that one is final: then the final order has named another branch
-// than the one that was held first.
+// freeBranch returns an unused branch number for the fork entry x, or 0 if x is already stored.
+//
+// If x is not marked Beside, a conflicting entry is an error, unless that entry is final. In that case the
+// final order chose a different branch from the one this node received first.
 func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 	var same, last, final int64
 	t.Find(`SELECT count(*) FILTER (WHERE substr(`+packed.Bytes+`, 1, length(?4)) = ?4), coalesce(max(branch), 0), count(final)
@@ -174,8 +173,8 @@ func (t *writer) freeBranch(room, origin int64, x *Entry) int64 {
 	return last + 1
 }
 
-// openLine replaces an unreadable line. A readable one may be a repeat, or show that
-// another line is.
+// openLine replaces an unreadable line with its decrypted content. It then deduplicates, since only readable
+// lines can be recognized as duplicates.
 func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	var num int64
 	var place []byte
@@ -204,7 +203,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.words.Opened(num)
 }
 
-// about returns which line another one changes, as its columns say it.
+// about returns the values of the about and about_seq columns, which identify the line that l modifies.
 func (t *writer) about(l *Line) (origin, seq any) {
 	switch {
 	case l == nil || !l.Changes:
@@ -215,7 +214,8 @@ func (t *writer) about(l *Line) (origin, seq any) {
 	return t.origin(l.ReplyTo.Origin), query.Number(l.ReplyTo.Seq)
 }
 
-// words returns what a packed entry may leave to its row; nil if l may still be opened.
+// words returns the fields that a packed entry can omit because its row stores them. It returns nil if l is
+// not decrypted yet.
 func (l *Line) words() *packed.Words {
 	if !l.Readable {
 		return nil
@@ -223,7 +223,7 @@ func (l *Line) words() *packed.Words {
 	return &packed.Words{Sender: l.Sender, Text: l.Text}
 }
 
-// indexedBytes returns how much text the index gets for l.
+// indexedBytes returns the number of bytes of l that go into the search index.
 func (l *Line) indexedBytes() int {
 	if l.File != nil {
 		return len(l.Text) + len(" ") + len(l.File.Name)
@@ -231,7 +231,7 @@ func (l *Line) indexedBytes() int {
 	return len(l.Text)
 }
 
-// lineValues returns the values of lineColumns; nil stands for no line.
+// lineValues returns the values of lineColumns. l is nil for a control entry.
 func lineValues(l *Line) []any {
 	if l == nil {
 		l = &Line{}
@@ -259,10 +259,9 @@ func lineValues(l *Line) []any {
 	return []any{l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded}
 }
 
-// settle hides one of a shown line and its twin, a shown readable line with the same
-// stamp: the one later in the order, whichever came first (L7). If both are final, both
-// stay: the final list has shown them. It returns by how much the room's count of shown
-// lines grows.
+// settle deduplicates the shown line num. If another shown line has the same stamp, the one later in room
+// order is hidden, regardless of which arrived first (L7). If both are final, both stay, because the final
+// list cannot change. It returns the change in the room's count of shown lines.
 func (t *writer) settle(room, num int64, place []byte, st stamp) (shown int) {
 	twin, twinPlace := t.shownTwin(room, num, st)
 	if twin == 0 || isFinal(place) && isFinal(twinPlace) {
@@ -280,8 +279,8 @@ func (t *writer) hide(num int64, hidden bool) {
 	t.Exec(`UPDATE entries SET hidden = ? WHERE num = ?`, hidden, num)
 }
 
-// shownTwin returns the last shown line with the stamp other than num, 0 when there is
-// none. It is a tentative one only where no final one is.
+// shownTwin returns the last shown line other than num that has stamp st, or 0 if there is none. The result
+// is tentative only if no final line has the stamp.
 func (t *writer) shownTwin(room, num int64, st stamp) (twin int64, place []byte) {
 	if st.client != nil {
 		t.Find(`SELECT num, place FROM entries INDEXED BY lines_stamp

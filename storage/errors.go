@@ -9,8 +9,8 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// StartError puts an error that ended the start on dir in words where the disk is its
-// cause.
+// StartError converts a startup error to a user-facing error if it was caused by the disk or the permissions
+// of dir. Other errors are returned unchanged.
 func StartError(dir string, err error) error {
 	if IsFull(err) {
 		return &chat.Error{Code: chat.CodeDisk, Message: "The disk is full.", Hint: "Free some space and start again.", Err: err}
@@ -21,7 +21,8 @@ func StartError(dir string, err error) error {
 	return err
 }
 
-// FileError turns the error of a file beside the database into one for people, if that is the disk's.
+// FileError converts a disk or permission error on a file in dir to a user-facing error. Other errors are
+// returned unchanged.
 func FileError(dir string, err error) error {
 	if IsFull(err) || datadir.IsDisk(err) || errors.Is(err, fs.ErrPermission) {
 		return datadir.Explain(dir, err)
@@ -29,5 +30,5 @@ func FileError(dir string, err error) error {
 	return err
 }
 
-// IsFull reports whether err says that a disk has no more space.
+// IsFull reports whether err means that the disk is full.
 func IsFull(err error) bool { return datadir.IsFull(err) }

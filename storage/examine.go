@@ -13,17 +13,17 @@ import (
 	"tertulia/storage/internal/journal"
 )
 
-// ErrKey is in the chain of an error of Examine if the key is the cause.
+// ErrKey is wrapped by the error from Examine if the data key is unavailable or wrong.
 var ErrKey = errors.New("storage: the key does not open the data")
 
-// Examined is what Examine has read of a sound directory.
+// Examined is the result of Examine for a healthy data directory.
 type Examined struct {
 	Key      datakey.Key       // zero if there is none yet
-	Settings map[string][]byte // those that were asked for; nil if one is not set
+	Settings map[string][]byte // the requested settings; unset ones are nil
 }
 
-// Examine refuses what Open refuses of the key, the database and the journal in dir, with the
-// same words, and reads every page of the database. It changes nothing, and a node may run meanwhile.
+// Examine checks the key, database and journal in dir and returns the same errors as Open would. It also
+// reads every database page. It changes nothing and is safe to call while a node is running.
 func Examine(ctx context.Context, dir string, access datakey.Access, settings ...string) (x Examined, err error) {
 	if dir, err = filepath.Abs(dir); err != nil {
 		return x, fmt.Errorf("storage: examine %s: %w", dir, err)
@@ -47,12 +47,13 @@ func Examine(ctx context.Context, dir string, access datakey.Access, settings ..
 		db.Key = x.Key.Database()
 	}
 	if begun, _ := datadir.Size(db.Path + "-journal"); empty || begun > 0 {
-		return x, nil // there was no first start, or it was killed: the next one takes back what it wrote
+		// The first start never happened or was killed. The next start rolls back its writes.
+		return x, nil
 	}
 	alsoJournal := func(opened *sql.DB) error { return checkJournal(ctx, opened, db.Path, x.Key) }
 	logged := datadir.Exists(db.Path + "-wal")
 	x.Settings, err = db.Examine(ctx, logged, settings, alsoJournal)
-	if err != nil && !logged && datadir.Exists(db.Path+"-wal") { // a node has started, and changed what was read
+	if err != nil && !logged && datadir.Exists(db.Path+"-wal") { // a node started during the check, so retry
 		x.Settings, err = db.Examine(ctx, true, settings, alsoJournal)
 	}
 	if ctx.Err() != nil {
@@ -64,7 +65,7 @@ func Examine(ctx context.Context, dir string, access datakey.Access, settings ..
 	return x, err
 }
 
-// checkJournal reads the records that the next start would give to the database.
+// checkJournal verifies that the journal records that the next start would replay are readable.
 func checkJournal(ctx context.Context, db *sql.DB, path string, key datakey.Key) error {
 	j := journal.File{Path: filepath.Join(filepath.Dir(path), journal.Name), Key: key}
 	if !datadir.Exists(j.Path) {

@@ -10,7 +10,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Limits of one reading of the final list.
+// Limits on the results of one query of the final list.
 const (
 	MaxListed = 4096
 	maxKept   = 1 << 20 // order hashes, for 2^28 finals
@@ -28,7 +28,7 @@ const (
 	newestFinals = fromFinals + ` ORDER BY place DESC LIMIT ?2`
 )
 
-// newestIndex returns the newest index of a room.
+// newestIndex returns the last index of the room's final list.
 func newestIndex(ctx context.Context, q query.Reader, room ordering.RoomID) (uint64, error) {
 	return query.First(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, query.Itself[uint64])
 }
@@ -42,20 +42,20 @@ func (s *Store) Finals(ctx context.Context, room ordering.RoomID, after uint64, 
 	return query.All(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, (*Row).columns)
 }
 
-// LinesAfter returns all lines behind a place as of one moment, so that none of them is missed by becoming final.
-// Unlike a page, it has those that change another line. It is meant for the end of a room.
+// LinesAfter returns all lines after place from one consistent snapshot, so a line that becomes final
+// concurrently is not missed. Unlike a page, the result includes lines that modify other lines. There is no
+// limit, so place should be near the end of the room.
 func (s *Store) LinesAfter(ctx context.Context, room ordering.RoomID, place []byte) ([]Row, error) {
 	return query.All(ctx, s.stmts, "last lines", `SELECT `+rowColumns+fromShown+` AND place > ?2 ORDER BY place`, args{room[:], place}, (*Row).columns)
 }
 
-// Records returns the objects that up to limit (at most chat.MaxPage) lines of an archive
-// came from, after an index.
+// Records returns the original imported objects of up to limit (at most chat.MaxPage) archive lines after the
+// given index.
 func (s *Store) Records(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([][]byte, error) {
 	return query.All(ctx, s.stmts, "records", `SELECT record`+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, query.Itself[[]byte])
 }
 
-// Listed returns up to limit (at most MaxListed) places of the final list after an
-// index.
+// Listed returns up to limit (at most MaxListed) items of the final list after the given index.
 func (s *Store) Listed(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]ordering.Listed, error) {
 	return query.All(ctx, s.stmts, "final list", `SELECT `+originBytes+`, seq, epoch, term, `+leaderBytes+`, late`+nextFinals,
 		args{room[:], FinalPlace(after), max(1, min(limit, MaxListed))}, func(l *ordering.Listed) []any {
@@ -63,7 +63,7 @@ func (s *Store) Listed(ctx context.Context, room ordering.RoomID, after uint64, 
 		})
 }
 
-// Emitted returns how far each chain was emitted, by origin.
+// Emitted returns the last emitted entry of each chain, sorted by origin.
 func (s *Store) Emitted(ctx context.Context, room ordering.RoomID) ([]ordering.Ref, error) {
 	return query.All(ctx, s.stmts, "emitted chains", `SELECT o.origin, e.seq, e.hash FROM emitted e JOIN origins o ON o.num = e.origin
 		WHERE e.room = `+roomNum+` ORDER BY o.origin LIMIT ?2`, args{room[:], ordering.MaxOrigins}, func(e *ordering.Ref) []any {

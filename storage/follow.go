@@ -10,44 +10,44 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// Clients that follow a room ask for new lines after each commit. They get them from memory, also before
-// the database has them.
+// Clients that follow a room ask for new lines after each commit. This file implements the cache that serves
+// them, even before the journal is flushed to the database.
 
-// Limits of what is remembered of a room.
+// Per-room cache limits.
 const (
 	maxRecent      = 1024      // lines
-	maxRecentBytes = 512 << 10 // of their texts
+	maxRecentBytes = 512 << 10 // total text size
 )
 
-// news is what a commit changes in the lines of a room.
+// news describes how a commit changed a room's lines.
 type news struct {
-	lines  []*Row // new ones, in the order of storing
+	lines  []*Row // new lines, in arrival order
 	finals []finalLine
-	others bool // it hides, shows or opens lines that are here
+	others bool // existing lines were hidden, unhidden or decrypted
 }
 
-// finalLine is a line that gets its index.
+// finalLine identifies a line that became final.
 type finalLine struct {
 	arrival uint64
 	*linear.Final
 }
 
-// newest has the last lines of each room that was written to since the start.
+// newest caches the latest lines of each room that was written to since the store was opened.
 type newest struct {
 	mu    sync.Mutex
 	rooms map[ordering.RoomID]*recent
 }
 
-// recent has the last shown lines of a room as they are on the disk.
+// recent caches the latest shown lines of one room, mirroring the disk.
 type recent struct {
-	rows       []*Row // all that arrived after afterLine, in that order
-	finals     []*Row // all after the index afterFinal, in that order; they are among rows
+	rows       []*Row // all lines with Arrival > afterLine, in arrival order
+	finals     []*Row // the subset of rows with Index > afterFinal, by index
 	bytes      int
 	afterLine  uint64
 	afterFinal uint64 // math.MaxUint64 until a line becomes final
 }
 
-// take notes what a commit has changed. Every commit is told, or forget is called.
+// take applies a commit's changes to the cache. Every commit must call either this method or [newest.forget].
 func (n *newest) take(room ordering.RoomID, w *news) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -57,7 +57,7 @@ func (n *newest) take(room ordering.RoomID, w *news) {
 		delete(n.rooms, room)
 		return
 	case r == nil && len(w.lines) == 0:
-		return // it is not known where the room ends
+		return // the room's last arrival number is unknown
 	case r == nil:
 		r = &recent{afterLine: w.lines[0].Arrival - 1, afterFinal: math.MaxUint64}
 		n.rooms[room] = r
@@ -84,7 +84,7 @@ func (r *recent) settle(f finalLine) {
 	}
 }
 
-// find returns where the line with an arrival is, or would be.
+// find returns the position in r.rows where arrival is or would be inserted, and whether it was found.
 func (r *recent) find(arrival uint64) (int, bool) {
 	return slices.BinarySearchFunc(r.rows, arrival, func(x *Row, a uint64) int { return cmp.Compare(x.Arrival, a) })
 }
@@ -105,7 +105,7 @@ func dropFirst(rows []*Row, n uint64) []*Row {
 	return rows[n:]
 }
 
-// copyFirst returns up to limit rows.
+// copyFirst returns copies of the first rows, up to limit.
 func copyFirst(rows []*Row, limit int) []Row {
 	copies := make([]Row, min(limit, len(rows)))
 	for i := range copies {
@@ -114,7 +114,7 @@ func copyFirst(rows []*Row, limit int) []Row {
 	return copies
 }
 
-// since returns what Store.Since does, and whether it is known.
+// since answers Store.Since from the cache. It returns false on a miss.
 func (n *newest) since(room ordering.RoomID, arrival uint64, limit int) ([]Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -126,7 +126,7 @@ func (n *newest) since(room ordering.RoomID, arrival uint64, limit int) ([]Row, 
 	return copyFirst(r.rows[i:], limit), true
 }
 
-// finals returns what Store.Finals does, and whether it is known.
+// finals answers Store.Finals from the cache. It returns false on a miss.
 func (n *newest) finals(room ordering.RoomID, after uint64, limit int) ([]Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -137,7 +137,7 @@ func (n *newest) finals(room ordering.RoomID, after uint64, limit int) ([]Row, b
 	return copyFirst(r.finals[min(after-r.afterFinal, uint64(len(r.finals))):], limit), true
 }
 
-// line returns what Store.Find does, and whether it is known.
+// line answers Store.Find from the cache. It returns false on a miss.
 func (n *newest) line(room ordering.RoomID, originTag string, seq uint64) (Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -151,7 +151,7 @@ func (n *newest) line(room ordering.RoomID, originTag string, seq uint64) (Row, 
 	return Row{}, false
 }
 
-// forget is called after changes of another kind.
+// forget clears the cache. It is called after changes that [news] cannot describe.
 func (n *newest) forget() {
 	n.mu.Lock()
 	defer n.mu.Unlock()

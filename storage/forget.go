@@ -10,14 +10,14 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Forget erases the texts of lines, the keys and previews of their files, named by Row.Arrival, and the words by which
-// they are found. Their entries stay as they were signed, sealed with the room's key, since other
-// members may still fetch them from here. With nothing left to read, they count as read.
+// Forget erases the text, the file key and preview, and the search terms of the lines with the given
+// Row.Arrival values, and marks the lines as read. The signed entries remain, encrypted with the room key,
+// because other members may still fetch them.
 func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	err := s.do(ctx, fmt.Sprintf("forget %d texts", len(arrivals)), func(t *writer) {
 		t.Exec(`INSERT OR IGNORE INTO settings (key, value) VALUES (?, x'01')`, settingForgetting)
 		t.words.CatchUp()
-		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // else the index keeps the words until it is merged
+		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // otherwise the words remain until the index is merged
 		for _, num := range arrivals {
 			t.words.Remove(`num = ?`, query.Number(num))
 			t.Exec(`UPDATE entries AS e SET bytes = `+packed.Bytes+`, text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
@@ -29,29 +29,30 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 	return s.FinishForgetting(ctx)
 }
 
-// settingForgetting is there while the index and the log may have traces of erased texts.
+// settingForgetting is set while the search index or write-ahead log may contain traces of erased text.
 const settingForgetting = "forgetting"
 
-// FinishForgetting removes the last traces of erased texts. The end of a process may have interrupted that.
+// FinishForgetting removes the traces of erased text from the search index and write-ahead log. It also
+// resumes an erasure that was interrupted when the process ended.
 func (s *Store) FinishForgetting(ctx context.Context) error {
 	due, err := s.Get(ctx, settingForgetting)
 	if due == nil {
 		return err
 	}
-	for more := true; more; { // words of another folding go only with their whole table
+	for more := true; more; { // an outdated index can only be erased as a whole
 		if err := s.do(ctx, "renew the index", func(t *writer) { more = t.words.Renew() }); err != nil {
 			return err
 		}
 	}
-	// A page of the index may still begin with an erased word. Writing the index anew drops it, a little at a time, so
-	// that messages need not wait.
-	for pages, more := -pagesMerged, true; more; pages = pagesMerged { // negative: all parts of the index
+	// An erased word may survive as the first term of an index page. Merging rewrites the index without it.
+	// Merge in small steps so as not to delay messages.
+	for pages, more := -pagesMerged, true; more; pages = pagesMerged { // a negative count merges all segments
 		err := s.do(ctx, "write the index anew", func(t *writer) {
 			changed, _ := t.Exec(`INSERT INTO words (words, rank) VALUES ('merge', ?)`, pages)
-			more = changed >= 2 // SQLite counts its own bookkeeping
+			more = changed >= 2 // SQLite reports one change even if nothing was merged
 		})
 		if err != nil {
-			return err // the job may still run, and use the variables
+			return err // the job may still be running and using the loop variables
 		}
 	}
 	return s.do(ctx, "empty the log", func(t *writer) {
@@ -60,15 +61,15 @@ func (s *Store) FinishForgetting(ctx context.Context) error {
 	})
 }
 
-const pagesMerged = 256 // of the index of words, at once; some 10 ms
+const pagesMerged = 256 // search index pages per merge step, which takes about 10 ms
 
 const (
-	scrubWait  = 50 * time.Millisecond // for those who read the log
-	scrubAgain = time.Second           // after somebody read it
+	scrubWait  = 50 * time.Millisecond // how long to wait for readers of the WAL
+	scrubAgain = time.Second           // retry delay if readers blocked the truncation
 )
 
-// scrubLog empties the log, which still has erased texts. Somebody who reads it may be in the way. It is tried again
-// with a later commit then; the end of the program empties the log, too.
+// scrubLog truncates the write-ahead log, which may still contain erased text. If a reader prevents that, a
+// later commit retries. The log is also emptied at shutdown.
 func (t *writer) scrubLog() {
 	if !t.scrub || time.Now().Before(t.scrubAt) {
 		return
@@ -78,7 +79,8 @@ func (t *writer) scrubLog() {
 	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, scrubWait.Milliseconds()))
 	t.scrub = !t.Find(`PRAGMA wal_checkpoint(TRUNCATE)`, nil, &busy, &pages, &written) || busy > 0
 	t.Exec(fmt.Sprintf(`PRAGMA busy_timeout = %d`, dbfile.BusyTimeoutMS))
-	t.Exec(`PRAGMA shrink_memory`) // pages in memory may have copies of erased rows, and would take them to the log again
+	// Drop cached pages, which may hold erased rows and could be written to the log again.
+	t.Exec(`PRAGMA shrink_memory`)
 	t.Err = nil
 	if !t.scrub {
 		t.scrubAt = time.Time{}

@@ -7,23 +7,27 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Move says whether a line that changes another is a move on a card.
+// Move classifies a line as a move on a card, such as a vote in a poll. Zero means that the line is not a
+// move.
 type Move int
 
-// The moves. Store.Changes has the framing ones, and leaves out the others: a card may have thousands.
+// The kinds of moves. Store.Changes returns only framing moves, because a card may have thousands of the
+// others.
 const (
-	FramingMove Move = -1 // it may open or close a card
-	OtherMove   Move = 1  // also one that is not readable
+	FramingMove Move = -1 // may open or close a card
+	OtherMove   Move = 1  // any other move, including an unreadable one
 )
 
-// ReadAgain stands for the key of lines that an earlier version has stored without understanding them.
+// ReadAgain is a placeholder key ID. It marks lines that an earlier version stored but could not interpret,
+// so that they are decoded again.
 var ReadAgain = ordering.KeyID([]byte("read these again"))
 
-// Edition counts the commits that may have changed a move or a card's message. While it stays, so do they.
+// Edition returns the number of commits that may have changed a move or a card's message. Cached cards are
+// valid as long as it is unchanged.
 func (s *Store) Edition() uint64 { return s.editions.Load() }
 
-// Moves returns the moves on a card behind a place, in the order of the room and as of one moment. Among them are the
-// room's moves that wait for their key, since they may be on this card.
+// Moves returns the moves on card after the given place, in room order and from one consistent snapshot. It
+// includes the room's moves that cannot be decrypted yet, since they may belong to this card.
 func (s *Store) Moves(ctx context.Context, room ordering.RoomID, card ordering.EntryID, after []byte) ([]Row, error) {
 	const moves = `SELECT ` + rowColumns + `, place FROM entries e INDEXED BY lines_changing
 		WHERE room = ` + roomNum + ` AND about IS NOT NULL AND hidden = 0 AND place > ?4 AND `
@@ -32,14 +36,15 @@ func (s *Store) Moves(ctx context.Context, room ordering.RoomID, card ordering.E
 		args{room[:], card.Origin.Bytes(), query.Number(card.Seq), after}, (*Row).columns)
 }
 
-// FramingMoves returns up to limit (at most chat.MaxPage) of a room's moves that may open or close a card, the last first.
+// FramingMoves returns up to limit (at most chat.MaxPage) of a room's moves that may open or close a card,
+// newest first.
 func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
 		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
 }
 
-// ErasedFramingMoves returns up to limit (at most chat.MaxPage) of a room's framing moves whose text was erased with
-// their card: those after a Row.Arrival, in the order of their arrival.
+// ErasedFramingMoves returns the framing moves whose text was erased along with their card. It returns up to
+// limit (at most chat.MaxPage) rows whose Row.Arrival is greater than after, in arrival order.
 func (s *Store) ErasedFramingMoves(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "erased framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
 		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`,

@@ -13,22 +13,21 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// emission gives entries their place in a room's final list.
+// emission appends entries to a room's final list within one transaction.
 //
-// There are two ways to remember that a final line was read. Either it stands up to
-// readFinal. Or it was read in the tail, or from the beginning, and then became final
-// beyond an unread line; then it is marked itself. So read lines stay read, and unread
-// lines stay unread.
+// It preserves each line's read state. A final line counts as read if it is at or before readFinal, or if its
+// own was_read flag is set. The flag is needed when a line that is already read becomes final after an unread
+// line.
 type emission struct {
 	*writer
 	room      int64
-	head      uint64 // the newest index
-	readFinal []byte // the final list was read up to here
-	readTail  []byte // the tail was read up to here
-	moved     bool   // one of the two has changed
-	shown     int    // by how much the count of shown lines grows
+	head      uint64 // last index of the final list
+	readFinal []byte // read position in the final list
+	readTail  []byte // read position among the tentative lines
+	moved     bool   // a read position has changed
+	shown     int    // change in the count of shown lines
 	emitted   map[ordering.Origin]ordering.Ref
-	fresh     map[ordering.EntryID]*newRow // not inserted yet
+	fresh     map[ordering.EntryID]*newRow // rows not inserted yet
 }
 
 func (t *writer) emission(room int64) *emission {
@@ -64,15 +63,14 @@ func (x *emission) emitAll(finals []linear.Final) {
 	}
 }
 
-// emit gives an entry its index, or emits it without one. An entry that has just this
-// index already stays as it is.
+// emit finalizes the entry of f, with an index if f has one. It is idempotent.
 func (x *emission) emit(f *linear.Final) {
 	e := x.choose(f)
 	if e != nil && e.place != nil && e.lines == 0 {
 		x.now.others, x.changes = true, x.changes || e.move != OtherMove
 	}
 	switch {
-	case e == nil: // it failed
+	case e == nil: // choose has recorded the error
 	case e.final.Valid && uint64(e.final.Int64) == f.Index:
 	case e.final.Valid:
 		x.Fail(errors.New("it is emitted already, and otherwise"))
@@ -87,16 +85,16 @@ func (x *emission) emit(f *linear.Final) {
 	}
 }
 
-// show moves a line from the tail to its index.
+// show moves a tentative line to its index in the final list.
 func (x *emission) show(f *linear.Final, e *stored) {
 	was := e.place
-	if e.hidden { // a tentative line that is shown has no twin
+	if e.hidden { // only a hidden line can have a shown duplicate
 		x.shown += e.lines
 		if twin, twinPlace := x.shownTwin(x.room, e.num, e.stamp); twin != 0 && !isFinal(twinPlace) {
 			x.hide(twin, true)
 			x.shown -= e.lines
 			if bytes.Compare(twinPlace, was) < 0 {
-				was = twinPlace // the same words were shown there
+				was = twinPlace // inherit the duplicate's read state
 			}
 		}
 	}
@@ -110,8 +108,8 @@ func (x *emission) show(f *linear.Final, e *stored) {
 	x.now.finals = append(x.now.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
 }
 
-// consume emits an entry without an index. Its line, if it has one, is hidden, and a
-// repeat is shown instead unless the same words are shown already.
+// consume emits an entry without an index and hides its line, if any. If that leaves no copy of the message
+// shown, a tentative duplicate is unhidden.
 func (x *emission) consume(f *linear.Final, e *stored) {
 	x.put(f, e, e.place, e.place != nil, false)
 	x.now.others = x.now.others || e.place != nil
@@ -135,14 +133,14 @@ func (x *emission) put(f *linear.Final, e *stored, place []byte, hidden, read bo
 	}
 	x.Exec(`UPDATE entries SET (place, was_read, `+finalColumns+`) = (?2, ?3, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?1`,
 		x.appendFinal(append(make(args, 0, 10), e.num, place, read), f)...)
-	if hidden != e.hidden { // by itself, since SQLite rewrites every index that names a column which is set
+	if hidden != e.hidden { // updated separately: SQLite rewrites every index on an assigned column
 		x.hide(e.num, hidden)
 	}
 }
 
 const finalColumns = `final, fate, order_hash, epoch, term, leader, late`
 
-// appendFinal appends the values of finalColumns; nil stands for a tentative entry.
+// appendFinal appends the values of finalColumns. f is nil for a tentative entry.
 func (t *writer) appendFinal(values args, f *linear.Final) args {
 	if f == nil {
 		return append(values, nil, nil, nil, nil, nil, nil, nil)
@@ -160,7 +158,7 @@ func (t *writer) appendFinal(values args, f *linear.Final) args {
 	return append(values, int64(f.Index), fate, orderHash, int64(f.Epoch), int64(f.Term), leader, f.Late)
 }
 
-// end stores the sums of the emission.
+// end stores the accumulated chain tips, line count and read positions.
 func (x *emission) end() {
 	x.grown[x.room] = true
 	for _, e := range x.emitted {
@@ -172,9 +170,8 @@ func (x *emission) end() {
 	x.keepReading(x.readTail)
 }
 
-// keepReading stores how far people have read. For the tail this is the last line at or
-// below upTo: a line that comes there later is unread, even when all others have become
-// final.
+// keepReading stores the read positions. The tail position is lowered to the last tentative line at or before
+// upTo, so a line that later arrives in that range is unread, even if all the others have become final.
 func (x *emission) keepReading(upTo []byte) {
 	tail := tailBegins
 	if !bytes.Equal(upTo, tailBegins) {
@@ -187,8 +184,8 @@ func (x *emission) keepReading(upTo []byte) {
 	}
 }
 
-// markRead notes that people have read up to a place. The line that had this place may
-// have another by now.
+// markRead advances the read position to the place to. The line that was at this place may have become final
+// since.
 func (t *writer) markRead(room int64, to []byte) {
 	if !IsPlace(to) {
 		t.Fail(errors.New("not a place"))
@@ -211,9 +208,8 @@ func (t *writer) markRead(room int64, to []byte) {
 	x.keepReading(tail)
 }
 
-// indexOf returns the index of a line that was in the tail, 0 when it was emitted
-// without one. A line that is still in the tail stands behind the whole final list: for
-// it this is the head.
+// indexOf returns the final index of a line that was tentative, or 0 if it was emitted without one. For a
+// line that is still tentative it returns x.head, since the whole final list precedes that line.
 func (x *emission) indexOf(id ordering.EntryID) uint64 {
 	var final sql.NullInt64
 	x.Find(`SELECT final FROM entries WHERE room = ? AND origin = (`+findOrigin+`) AND seq = ? ORDER BY branch`,
@@ -224,9 +220,9 @@ func (x *emission) indexOf(id ordering.EntryID) uint64 {
 	return uint64(final.Int64)
 }
 
-const installEntries = 64 // of a chain read at a time by install; at most 5 MiB
+const installEntries = 64 // entries that install reads at a time; at most 5 MiB
 
-// install takes over a snapshot with the final list up to it.
+// install stores a control log snapshot and extends the final list up to it.
 func (t *writer) install(room int64, in *control.Install) {
 	if len(in.Order) != len(in.Hashes) || len(in.Order) != len(in.Entries) {
 		t.Fail(errors.New("its order and its hashes differ in length"))
@@ -253,7 +249,7 @@ func (t *writer) install(room int64, in *control.Install) {
 	x.end()
 }
 
-// consumeChain emits the rest of a chain up to its tip without an index.
+// consumeChain emits, without an index, all entries up to tip that are not emitted yet.
 func (x *emission) consumeChain(tip ordering.Ref) {
 	origin := x.origin(tip.Origin)
 	x.follow(origin, tip)
@@ -263,7 +259,7 @@ func (x *emission) consumeChain(tip ordering.Ref) {
 		var emitted int
 		x.Find(`SELECT count(final) FROM entries WHERE room = ? AND origin = ? AND branch = 0 AND seq BETWEEN ? AND ?`,
 			args{x.room, origin, query.Number(done + 1), query.Number(min(done+installEntries, tip.Seq-1))}, &emitted)
-		if emitted == installEntries { // as most are: they need not be read
+		if emitted == installEntries { // common case: all are emitted already, so skip reading them
 			done += installEntries
 			continue
 		}

@@ -15,15 +15,15 @@ import (
 // Limits of one outline.
 const (
 	outlineEntries = 2048
-	outlineBytes   = 8 << 20 // of entries; the one that passes it is the last
+	outlineBytes   = 8 << 20 // soft limit on the total size of the entries covered
 )
 
-// Outline stands for entries of a room that are all emitted, when the room is opened. The store makes
-// outlines when it has little else to do. A room with a fork is opened without them.
+// Outline is a compact summary of a range of emitted entries. Opening a room loads its outlines instead of
+// those entries. The store builds outlines when it is nearly idle. They are not used for a room with a fork.
 type Outline struct {
-	UpTo   uint64          // the number of the last entry
-	Graph  []byte          // as dag.Outline returns it
-	Recent []linear.Recent // those that are among the newest linear.Window of the final list
+	UpTo   uint64          // row number of the last entry covered
+	Graph  []byte          // encoded by dag.Outline
+	Recent []linear.Recent // the covered entries among the last linear.Window finals
 }
 
 const noFork = `NOT EXISTS (SELECT 1 FROM entries INDEXED BY entries_beside WHERE room = r.num AND branch > 0)`
@@ -46,7 +46,7 @@ func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Ou
 	}
 }
 
-// beforeRecent returns the index before the newest linear.Window, once the database has caught up.
+// beforeRecent flushes the journal and returns the index that precedes the last linear.Window finals.
 func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64, error) {
 	if err := s.catchUp(ctx); err != nil {
 		return 0, err
@@ -65,7 +65,7 @@ func (t *writer) outlineSome() {
 	}
 }
 
-// outline reports whether it could make the next outline of a room.
+// outline tries to build the room's next outline and reports whether it did.
 func (t *writer) outline(room int64) bool {
 	const following = ` FROM entries e INDEXED BY entries_room WHERE room = ? AND num > ? ORDER BY num LIMIT `
 	var upTo, lastFinal int64

@@ -9,10 +9,10 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// The finals of an outline are kept in brief, by index. An origin is named once, a number is given by the bits that
-// differ from the last one, and an order hash is left out if it follows from the last one.
+// An outline's finals are sorted by index and encoded compactly. Each origin is written once, numbers are
+// XORed with their predecessor, and an order hash is omitted if it can be computed from the previous one.
 
-// outlinedFinal is the place of an outline's entry in the final list.
+// outlinedFinal maps an entry of an outline to its index and order hash in the final list.
 type outlinedFinal struct {
 	index, entry uint64
 	order        ordering.Hash
@@ -21,7 +21,7 @@ type outlinedFinal struct {
 func encodeFinals(finals []outlinedFinal, entries []*ordering.Entry) []byte {
 	slices.SortFunc(finals, func(a, b outlinedFinal) int { return cmp.Compare(a.index, b.index) })
 	var w ordering.Encoder
-	var chains []ordering.EntryID // the last of each origin
+	var chains []ordering.EntryID // last entry written for each origin
 	var last outlinedFinal
 	for _, f := range finals {
 		e := entries[f.entry]
@@ -48,12 +48,13 @@ func encodeFinals(finals []outlinedFinal, entries []*ordering.Entry) []byte {
 // finalsDecoder reads the finals of an outline.
 type finalsDecoder struct {
 	ordering.Decoder
-	hashes []ordering.Hash // of its entries
+	hashes []ordering.Hash // hashes of the outline's entries
 	chains []ordering.EntryID
 	last   outlinedFinal
 }
 
-// decodeRecent reads the finals after an index. o must have its Graph.
+// decodeRecent decodes b and appends the finals with an index greater than after to o.Recent. o.Graph must be
+// set.
 func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
 	d := finalsDecoder{Decoder: ordering.Decoder{B: b}}
 	next := d.long
@@ -70,7 +71,7 @@ func (o *Outline) decodeRecent(b []byte, brief bool, after uint64) error {
 	return d.Err
 }
 
-// long reads a final of an earlier version.
+// long decodes a final in the uncompressed format of earlier versions.
 func (d *finalsDecoder) long() linear.Recent {
 	return linear.Recent{Index: d.U64(), ID: d.ID(), OrderHash: d.Hash()}
 }

@@ -11,22 +11,21 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Query asks for a stretch of a room's lines. At most one of Before, After (places,
-// as of Row.Place), Around and At is set; none means the newest.
+// Query selects a range of a room's lines. At most one of Before, After, Around and At may be set; if none
+// is, it selects the newest lines.
 type Query struct {
-	Before []byte            // the page ends just before it
-	After  []byte            // the page begins just after it
-	Around *ordering.EntryID // the page has it near the middle
-	// At has the page begin with a line that was written then or later, by its
-	// author's clock, while the line before was not. Authors' clocks differ, so
-	// there may be several; it is one of them.
+	Before []byte            // the page ends just before this Row.Place
+	After  []byte            // the page begins just after this Row.Place
+	Around *ordering.EntryID // the page is centered on this line
+	// At starts the page at a line written at or after this time whose predecessor was written earlier.
+	// Authors' clocks differ, so several lines may qualify, and any of them may be chosen.
 	At    time.Time
 	Limit int // 1 to chat.MaxPage
 }
 
-// Page returns a stretch of the room's lines and previews, and whether there are lines
-// before and after it. The final list comes first, then the tail in predicted order;
-// hidden and dismissed lines are left out. The error is ErrNotFound when q.Around is not here.
+// Page returns the lines and previews that q selects, and whether older and newer lines exist. Final lines
+// come first, then tentative lines in their predicted order. Hidden and dismissed lines are omitted. It
+// returns ErrNotFound if q.Around is not stored.
 func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows []Row, older, newer bool, err error) {
 	now, end, err := s.stmts.Snapshot(ctx) // a line may become final, and move, between two reads
 	if err != nil {
@@ -44,7 +43,7 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 type pager struct {
 	now      query.Reader
 	room     ordering.RoomID
-	previews bool // there are some
+	previews bool // whether the room has previews
 }
 
 func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer bool, err error) {
@@ -82,8 +81,8 @@ func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer boo
 	}
 }
 
-// around shares limit between both sides of place; what one side lacks the other
-// may fill.
+// around returns up to limit rows centered on place. If one side has too few rows, the other side fills the
+// page.
 func (p *pager) around(ctx context.Context, place []byte, limit int) (rows []Row, older, newer bool, err error) {
 	earlier, older, err := p.read(ctx, before, place, limit)
 	if err != nil {
@@ -102,14 +101,14 @@ func (p *pager) around(ctx context.Context, place []byte, limit int) (rows []Row
 	return append(earlier, later[:keepLater]...), older, newer, nil
 }
 
-// writtenAt returns the place before a page of Query.At. It is found by halving:
-// some 30 reads, however long the room is.
+// writtenAt returns the place just before the page that Query.At selects. It uses binary search, so even a
+// long room takes only about 30 reads.
 func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	last, err := newestIndex(ctx, p.now, p.room)
 	if err != nil {
 		return nil, err
 	}
-	earlier := func(place []byte) (bool, error) { // the line there or next after it, if any, is
+	earlier := func(place []byte) (bool, error) { // is the first line from place on older than at?
 		rows, _, err := p.read(ctx, after, place, 1)
 		return err == nil && len(rows) > 0 && rows[0].WallMS < at.UnixMilli(), err
 	}
@@ -117,7 +116,7 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	if err != nil || index < last {
 		return FinalPlace(index), err
 	}
-	// All that is final is earlier: on in the tail, whose places begin with the ts.
+	// All final lines are older. Continue among the tentative lines, whose places sort by ts.
 	inTail := func(ts uint64) []byte { return tailPlace(ordering.Key{TS: ts}) }
 	rows, _, err := p.read(ctx, before, pastAll, 1)
 	if err != nil || len(rows) == 0 || rows[0].Final.Index > 0 {
@@ -127,7 +126,7 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Lines of one ts stand by author; the first that is late enough is wanted.
+	// Lines with equal ts sort by author, so scan them for the first that is recent enough.
 	place := inTail(earliest)
 	for {
 		rows, _, err := p.read(ctx, after, next(place), 1)
@@ -138,8 +137,8 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	}
 }
 
-// halve returns the least n in [low, high) for which before(n) is false, or high,
-// where before is true up to some n and false from there.
+// halve uses binary search to find the smallest n in [low, high) for which before(n) is false. It returns
+// high if there is none. before must be true up to some n and false afterwards.
 func halve(low, high uint64, before func(uint64) (bool, error)) (uint64, error) {
 	for low < high {
 		middle := low + (high-low)/2
@@ -156,15 +155,15 @@ func halve(low, high uint64, before func(uint64) (bool, error)) (uint64, error) 
 	return low, nil
 }
 
-// side is the lines on one side of a place.
+// side holds the SQL queries for the lines before or after a place.
 type side struct{ lines, withPreviews string }
 
 var (
 	before = newSide(`<`, `DESC`)
-	after  = newSide(`>=`, `ASC`) // with the line at the place
+	after  = newSide(`>=`, `ASC`) // includes the line at the place
 )
 
-// newSide selects up to ?3 lines, the nearest to the place ?2 first.
+// newSide builds queries for up to ?3 lines, starting with the one nearest to the place ?2.
 func newSide(compare, order string) side {
 	near := ` AND place ` + compare + ` ?2 ORDER BY place ` + order + ` LIMIT ?3`
 	return side{
@@ -187,5 +186,5 @@ func (p *pager) read(ctx context.Context, s side, place []byte, limit int) ([]Ro
 	return rows[:min(len(rows), limit)], len(rows) > limit, err
 }
 
-// bound keeps a limit within 1 and chat.MaxPage.
+// bound clamps limit to the range from 1 to chat.MaxPage.
 func bound(limit int) int { return max(1, min(limit, chat.MaxPage)) }

@@ -9,16 +9,16 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Limits of what is kept or returned of people and their devices.
+// Limits on stored and returned people and devices.
 const (
 	MaxAuthors       = 16384 // returned by Authors
 	MaxReceipts      = 2048  // returned by Receipts
-	MaxPhoneReceipts = 8192  // more, for people on phones
-	MaxPeers         = 1024  // the last seen stay
-	MaxPeerAddrs     = 32    // of one peer; the newest stay
+	MaxPhoneReceipts = 8192  // additional receipts for people on phones
+	MaxPeers         = 1024  // the most recently seen are kept
+	MaxPeerAddrs     = 32    // per peer; the newest are kept
 )
 
-// Author is a person who writes at a device, by the name used there.
+// Author is a person who writes from a device, with the name they use on it.
 type Author struct {
 	Device ordering.DeviceKey
 	Person ordering.PersonKey
@@ -28,15 +28,15 @@ type Author struct {
 	Namesake Namesake
 }
 
-// Namesake says that a person took the name of another whom this node knew before.
+// Namesake records that a person used the same name as someone this node had seen earlier.
 type Namesake struct {
-	Of     ordering.PersonKey // the other; zero: nobody, and the rest is zero, too
+	Of     ordering.PersonKey // the earlier person; if zero, all fields are zero
 	Line   string             // client id of the first line under that name
-	SeenMS int64              // when it came; Unix time. 0: the person has another name now
+	SeenMS int64              // when that line arrived, in Unix ms; 0 if renamed since
 }
 
-// Then returns what is to be known once a person has another name, of which now tells the same.
-// A line under the name of another person stays marked.
+// Then returns the Namesake to store after the person changes their name, where now describes the new name.
+// An earlier line written under someone else's name stays marked.
 func (n Namesake) Then(now Namesake) Namesake {
 	switch now.Of {
 	case ordering.PersonKey{}:
@@ -48,28 +48,28 @@ func (n Namesake) Then(now Namesake) Namesake {
 	return now
 }
 
-// AuthorMarks say what lines tell of their author. They add up, so the order in which the
-// lines come does not matter.
+// AuthorMarks is a set of facts about an author, derived from the room's lines. Marks are only ever added, so
+// the order in which lines arrive does not matter.
 type AuthorMarks uint8
 
-// The marks.
+// The bits of AuthorMarks.
 const (
 	AuthorAtHome  AuthorMarks = 1 << iota // joined on the device itself, not by an attach link
 	AuthorProgram                         // a program has written under the name
-	AuthorHuman                           // a human has
-	AuthorLinked                          // the device was linked to another one of the person
-	AuthorPhone                           // on a page that the device serves
-	AuthorRemoved                         // such a person was removed from the room
-	AuthorLeft                            // the person has left the room once, while the device stayed
+	AuthorHuman                           // a human has written under the name
+	AuthorLinked                          // the device was linked to another device of the person
+	AuthorPhone                           // uses the phone page that the device serves
+	AuthorRemoved                         // a phone user who was removed from the room
+	AuthorLeft                            // left the room at some point, while the device stayed
 )
 
 // IsBot reports whether only programs write under the name.
 func (a Author) IsBot() bool { return a.Marks&(AuthorProgram|AuthorHuman) == AuthorProgram }
 
-// IsOwner reports whether the device is that of the person.
+// IsOwner reports whether the device belongs to the person.
 func (a Author) IsOwner() bool { return a.Marks&AuthorAtHome != 0 && !a.IsBot() }
 
-// Authors returns who writes in the room, in the order of their first lines.
+// Authors returns the room's authors, in the order of their first lines.
 func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, error) {
 	return query.All(ctx, s.stmts, "authors", `SELECT device, person, name, marks, namesake, namesake_line, namesake_ms FROM authors WHERE room = `+roomNum+` ORDER BY num LIMIT ?2`,
 		args{room[:], MaxAuthors}, func(a *Author) []any {
@@ -77,7 +77,7 @@ func (s *Store) Authors(ctx context.Context, room ordering.RoomID) ([]Author, er
 		})
 }
 
-// Receipts returns how far persons have read the room, as it was committed.
+// Receipts returns the room's stored read receipts.
 func (s *Store) Receipts(ctx context.Context, room ordering.RoomID) ([]ordering.Receipt, error) {
 	return query.All(ctx, s.stmts, "receipts", `SELECT device, person, name, up_to, signed, sig FROM receipts
 		WHERE room = `+roomNum+` ORDER BY device, person LIMIT ?2`, args{room[:], MaxReceipts + MaxPhoneReceipts}, func(r *ordering.Receipt) []any {
@@ -90,11 +90,10 @@ type Peer struct {
 	Device ordering.DeviceKey
 	Name   string
 	Addrs  []string
-	SeenMS int64 // Unix time
+	SeenMS int64 // when last seen, in Unix milliseconds
 }
 
-// SavePeer keeps what is known of a peer now. The addresses of earlier times stay,
-// behind those of addrs.
+// SavePeer inserts or updates a peer. Previously stored addresses are kept, after those in addrs.
 func (s *Store) SavePeer(ctx context.Context, device ordering.DeviceKey, name string, addrs []string, seenMS int64) error {
 	return s.do(ctx, "keep peer "+name, func(t *writer) {
 		var earlier string
@@ -106,7 +105,7 @@ func (s *Store) SavePeer(ctx context.Context, device ordering.DeviceKey, name st
 	})
 }
 
-// recentAddrs returns a line for each address, each once, the newest first.
+// recentAddrs joins up to MaxPeerAddrs distinct addresses with newlines, newest first.
 func recentAddrs(now, earlier []string) string {
 	var lines []string
 	for _, a := range slices.Concat(now, earlier) {
@@ -117,14 +116,14 @@ func recentAddrs(now, earlier []string) string {
 	return strings.Join(lines, "\n")
 }
 
-// Peers returns the peers kept, the last seen first.
+// Peers returns the stored peers, most recently seen first.
 func (s *Store) Peers(ctx context.Context) ([]Peer, error) {
 	return query.All(ctx, s.stmts, "peers", `SELECT device, name, addrs, seen_ms FROM peers ORDER BY seen_ms DESC`, nil, func(p *Peer) []any {
 		return []any{query.Array(p.Device[:]), &p.Name, (*fields)(&p.Addrs), &p.SeenMS}
 	})
 }
 
-// fields scans a text into its words.
+// fields scans a text column and splits it at white space.
 type fields []string
 
 // Scan implements sql.Scanner.

@@ -8,7 +8,7 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// pinOf returns the value of the column pin.
+// pinOf returns the value of the pin column: true for a pin, false for an unpin, and nil for other kinds.
 func pinOf(k ordering.Kind) any {
 	if !k.Pins() {
 		return nil
@@ -16,8 +16,8 @@ func pinOf(k ordering.Kind) any {
 	return k == ordering.LinePinned
 }
 
-// Pinned returns up to limit (at most chat.MaxPage) pinned lines that still say something, the last pinned first.
-// If devices are named, only their pins count.
+// Pinned returns up to limit (at most chat.MaxPage) pinned lines that are not erased, most recently pinned
+// first. If by is not empty, only pins from those devices count.
 func (s *Store) Pinned(ctx context.Context, room ordering.RoomID, by []ordering.DeviceKey, limit int) ([]Row, error) {
 	var devices []byte
 	for _, d := range by {

@@ -10,9 +10,9 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// A place is where a line stands in a room: the final list by index first, then
-// the tail in the predicted order. Places compare bytewise. A place stays good to
-// page from when the line that stood there is elsewhere.
+// A place is the sort key of a line within a room, compared bytewise. Final lines come first, by index. The
+// tentative lines (the "tail") follow in their predicted order. A place remains valid as a paging cursor
+// after its line has moved.
 const (
 	finalPlaceSize = 1 + 8
 	tailPlaceSize  = 1 + ordering.KeySize
@@ -25,19 +25,18 @@ const (
 )
 
 var (
-	tailBegins = []byte{inTail} // below every place in the tail, above every final one
+	tailBegins = []byte{inTail} // sorts between the final and the tentative places
 	pastAll    = []byte{inTail + 1}
 )
 
-// FinalPlace returns the place of the line at an index. That of index 0 is below
-// all lines.
+// FinalPlace returns the place of the final line at index. FinalPlace(0) sorts before all lines.
 func FinalPlace(index uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte{inFinals}, index)
 }
 
 func tailPlace(k ordering.Key) []byte { return append([]byte{inTail}, k.Bytes()...) }
 
-// IsPlace reports whether b may be a place: of a line that is here or not.
+// IsPlace reports whether b is a well-formed place. It does not check that a line exists there.
 func IsPlace(b []byte) bool {
 	return len(b) == finalPlaceSize && b[0] == inFinals || len(b) == tailPlaceSize && b[0] == inTail
 }
@@ -47,7 +46,7 @@ func isFinal(place []byte) bool { return len(place) > 0 && place[0] == inFinals 
 // indexAt returns the index of a final place.
 func indexAt(place []byte) uint64 { return binary.BigEndian.Uint64(place[1:finalPlaceSize]) }
 
-// FinalsUpTo returns the highest index that a line at or before a place may have; 0 for no place.
+// FinalsUpTo returns the highest final index that a line at or before place can have, or 0 if place is empty.
 func FinalsUpTo(place []byte) uint64 {
 	switch {
 	case isFinal(place):
@@ -58,18 +57,18 @@ func FinalsUpTo(place []byte) uint64 {
 	return math.MaxUint64
 }
 
-// idAt returns the entry of a place in the tail.
+// idAt returns the entry ID contained in a tentative place.
 func idAt(place []byte) ordering.EntryID { return decodeID(place[tailPlaceSize-ordering.IDSize:]) }
 
 // decodeID reads the first IDSize bytes of b.
 func decodeID(b []byte) ordering.EntryID { return (&ordering.Decoder{B: b}).ID() }
 
-// next returns the least place above p: bytewise, p with a zero appended.
+// next returns the smallest byte string that sorts after p.
 func next(p []byte) []byte { return append(bytes.Clone(p), 0) }
 
-// From returns, after a Commit, the first place from which on w may let lines read otherwise or stand
-// elsewhere, nil when it lets all of them be. Final lines stay where they are, so that is the
-// first new one, or where the tail begins.
+// From returns the first place at which w may have changed the content or order of lines, or nil if it
+// changed none. Call it after Commit. Final lines never move, so the result is usually the first new final
+// line or the start of the tentative lines.
 func (w *Write) From() []byte {
 	if w.Install != nil || len(w.Opened) > 0 || w.changes {
 		return FinalPlace(0)

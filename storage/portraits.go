@@ -7,22 +7,22 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// maxPortraitsDevice is of how many persons a device can show profile pictures in a room.
+// maxPortraitsDevice limits for how many people one device can supply profile pictures in a room.
 const maxPortraitsDevice = 16
 
-// Portrait is a choice of a profile picture. That with the highest version counts.
+// Portrait is one version of a person's profile picture. The highest version wins.
 type Portrait struct {
 	Person  ordering.PersonKey
 	Version int64
-	Picture []byte // nil: the person wants none
+	Picture []byte // nil if the person chose to have no picture
 }
 
-// KeepPortrait keeps what a person of this node has chosen.
+// KeepPortrait stores the profile picture of a local user.
 func (s *Store) KeepPortrait(ctx context.Context, p Portrait) error {
 	return s.do(ctx, "keep a profile picture", func(t *writer) { t.keepPortrait(0, ordering.DeviceKey{}, &p) })
 }
 
-// keepPortrait keeps p, which may be nil, unless the room has a newer one.
+// keepPortrait stores p, unless it is nil or a newer version is stored for the room and device.
 func (t *writer) keepPortrait(room int64, by ordering.DeviceKey, p *Portrait) {
 	if p == nil {
 		return
@@ -33,7 +33,7 @@ func (t *writer) keepPortrait(room int64, by ordering.DeviceKey, p *Portrait) {
 		room, by[:], p.Person[:], p.Version, p.Picture, maxPortraitsDevice)
 }
 
-// Portrait returns the newest choice of a person. Its version is 0 if there is none.
+// Portrait returns a person's newest profile picture. Its Version is 0 if there is none.
 func (s *Store) Portrait(ctx context.Context, person ordering.PersonKey) (Portrait, error) {
 	p, err := query.First(ctx, s.stmts, "profile picture", `SELECT version, picture FROM portraits WHERE person = ? ORDER BY version DESC LIMIT 1`,
 		args{person[:]}, func(p *Portrait) []any { return []any{&p.Version, &p.Picture} })
@@ -41,7 +41,7 @@ func (s *Store) Portrait(ctx context.Context, person ordering.PersonKey) (Portra
 	return p, err
 }
 
-// Portraits lists the persons that have a picture now, without the pictures.
+// Portraits lists the people who currently have a picture. The Picture fields are left nil.
 func (s *Store) Portraits(ctx context.Context) ([]Portrait, error) {
 	return query.All(ctx, s.stmts, "profile pictures", `SELECT person, newest
 		FROM (SELECT person, max(version) AS newest, length(picture) AS size FROM portraits GROUP BY person) WHERE size > 0 ORDER BY person`,

@@ -7,13 +7,13 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// MaxPreviews is how many lines of a room are kept for display while it is being
-// joined. Beyond it, the first in the predicted order are dropped.
+// MaxPreviews limits the preview lines stored for a room that is being joined. The earliest in the predicted
+// order are dropped first.
 const MaxPreviews = 1000
 
-// Preview keeps lines for display alone, while the room is being joined and its past is
-// not here: only Page and Find return them. A Commit of the same entry replaces its
-// preview. Entries without a line are left out.
+// Preview stores lines for display while the room is being joined and their causal past is still missing.
+// Only Page and Find return them. Committing an entry replaces its preview. Entries without a line are
+// ignored.
 func (s *Store) Preview(ctx context.Context, room ordering.RoomID, entries []Entry) error {
 	return s.do(ctx, "keep preview of room "+room.String(), func(t *writer) {
 		num := t.room(room)
@@ -36,7 +36,7 @@ func (s *Store) ClearPreview(ctx context.Context, room ordering.RoomID) error {
 	})
 }
 
-// preview keeps x's line unless the entry, or the same words, are here already.
+// preview stores x's line as a preview, unless the entry or a duplicate of it is already stored.
 func (t *writer) preview(room int64, x *Entry) {
 	e := x.Entry
 	origin := t.origin(e.Origin)
@@ -64,7 +64,7 @@ func (t *writer) preview(room int64, x *Entry) {
 
 const dropSamePreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`
 
-// previewOf names a preview by its place or by its stamp.
+// previewOf is a map key that identifies a preview by either its place or its stamp.
 type previewOf struct {
 	room  int64
 	place string

@@ -8,8 +8,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// QuietLines returns up to limit (at most chat.MaxPage) readable lines of a person that no page shows and that are
-// about no other line, the last first.
+// QuietLines returns a person's metadata lines, such as profile pictures: readable lines that appear on no
+// page and refer to no other line. It returns up to limit (at most chat.MaxPage) rows, newest first.
 func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ordering.PersonKey, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "quiet lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about = 0 AND about_seq IS NULL AND move = 0

@@ -9,17 +9,17 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Limits of what is returned.
+// Limits on query results.
 const (
-	MaxUnread   = 1000 // lines counted by Counts before it stops
-	MaxSettings = 4096 // by Settings
-	MaxSealed   = 1024 // key ids by Sealed
+	MaxUnread   = 1000 // Counts stops counting unread lines here
+	MaxSettings = 4096 // settings returned by Settings
+	MaxSealed   = 1024 // key IDs returned by Sealed
 	maxLookBack = 10_000
 )
 
 const originNum = `(SELECT num FROM origins WHERE origin = ?2)`
 
-// Rooms returns the rooms that were committed with Meta, in the order of their first mention.
+// Rooms returns the rooms whose Write.Meta has been committed, in the order they were first written to.
 func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
 	return query.All(ctx, s.stmts, "rooms", `SELECT id, name, state, reason, invite, via, target, mode FROM rooms WHERE listed = 1 ORDER BY num`,
 		nil, func(r *Room) []any {
@@ -66,14 +66,13 @@ func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.Room
 		args{room[:]}, func(k *ordering.RoomKey) []any { return []any{query.Array(k[:])} })
 }
 
-// Size returns how many bytes the entries of a room have. It reads all of them.
+// Size returns the total size of a room's entries in bytes. It scans all of them.
 func (s *Store) Size(ctx context.Context, room ordering.RoomID) (int, error) {
 	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(`+packed.Size+`), 0) FROM entries e WHERE room = `+roomNum, args{room[:]}, query.Itself[int])
 }
 
-// Since returns up to limit (at most chat.MaxPage) lines stored after the one of
-// that arrival, in the order of storing, without hidden lines. Finals alone tells that a
-// line became final later.
+// Since returns up to limit (at most chat.MaxPage) lines whose Row.Arrival is greater than arrival, in
+// arrival order. Hidden lines are omitted. Use Finals to learn when a line later becomes final.
 func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64, limit int) ([]Row, error) {
 	if rows, known := s.newest.since(room, arrival, bound(limit)); known {
 		return rows, nil
@@ -83,8 +82,8 @@ func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64,
 		args{room[:], query.Number(arrival), bound(limit)}, (*Row).columns)
 }
 
-// Find returns the line, or the preview, that an id's string names, a hidden one too.
-// The error is ErrNotFound when it is not here.
+// Find returns the line or preview with the given origin tag and seq, even if it is hidden. It returns
+// ErrNotFound if there is none.
 func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
 	if row, known := s.newest.line(room, originTag, seq); known {
 		return row, nil
@@ -102,8 +101,8 @@ func readLine(ctx context.Context, q query.Reader, room ordering.RoomID, originT
 	return r, err
 }
 
-// Client returns the first shown readable line of the room that the client with this key
-// handed in under this id, and whether there is one.
+// Client looks up the first shown, readable line that was submitted with the given client key and client ID,
+// and reports whether it exists.
 func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, id string) (Row, bool, error) {
 	if isNew, _ := s.stamps.isNew(room, clientNumber(key, id)); isNew {
 		return Row{}, false, nil
@@ -118,11 +117,11 @@ func (s *Store) Client(ctx context.Context, room ordering.RoomID, key [32]byte, 
 	return Row{}, false, err
 }
 
-// Entry returns an entry as it was signed, and when it was stored, zero if
-// that was not noted. The error is ErrNotFound when it is not here.
+// Entry returns a signed entry and the time it was stored, which is zero if unknown. It returns ErrNotFound
+// if the entry is not stored.
 func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.EntryID) (*ordering.Entry, time.Time, error) {
 	type stored struct {
-		ms    uint64 // 0: not noted
+		ms    uint64 // 0 if unknown
 		entry *ordering.Entry
 	}
 	found, err := query.First(ctx, s.stmts, "entry", `SELECT arrived_ms, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq = ?3 AND branch = 0`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)},
@@ -136,7 +135,7 @@ func (s *Store) Entry(ctx context.Context, room ordering.RoomID, id ordering.Ent
 	return found.entry, time.UnixMilli(int64(found.ms)), err
 }
 
-// Writers returns whose lines were stored since a time, of the last 10,000.
+// Writers returns the origins of the lines stored at or after since. It considers only the last 10,000 lines.
 func (s *Store) Writers(ctx context.Context, room ordering.RoomID, since time.Time) ([]ordering.Origin, error) {
 	return query.All(ctx, s.stmts, "writers", `SELECT DISTINCT `+originBytes+` FROM (
 			SELECT origin, arrived_ms FROM entries INDEXED BY entries_room
@@ -144,7 +143,7 @@ func (s *Store) Writers(ctx context.Context, room ordering.RoomID, since time.Ti
 		WHERE arrived_ms >= ?2`, args{room[:], since.UnixMilli(), maxLookBack}, query.OneOrigin)
 }
 
-// unread selects up to limit unread lines: of the final list, then of the tail.
+// unread returns SQL that selects up to limit unread lines, final ones first.
 func unread(columns, limit string) string {
 	part := func(readTo, end string) string {
 		return `SELECT * FROM (SELECT ` + columns + fromRead + ` AND place > (SELECT ` + readTo + ` FROM rooms WHERE id = ?1)` + end + `
@@ -158,26 +157,26 @@ var (
 	firstUnread = `SELECT ` + originBytes + `, seq FROM (` + unread(`origin, seq`, `1`) + `) e`
 )
 
-// Counts returns the number of shown lines in the room and of those not read,
-// which is counted up to MaxUnread.
+// Counts returns the number of shown lines in the room and how many of them are unread. The unread count is
+// capped at MaxUnread.
 func (s *Store) Counts(ctx context.Context, room ordering.RoomID) (total, unread uint64, err error) {
 	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], MaxUnread}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
 	return n[0], n[1], err
 }
 
-// Unread counts the lines that are not read, up to a limit of the caller's choice.
+// Unread returns the number of unread lines, capped at limit.
 func (s *Store) Unread(ctx context.Context, room ordering.RoomID, limit int) (uint64, error) {
 	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], limit}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
 	return n[1], err
 }
 
-// Total is Counts without the cost of counting what is unread.
+// Total returns the number of shown lines. It is cheaper than Counts.
 func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error) {
 	n, err := query.First(ctx, s.stmts, "counts", countLines, args{room[:], 0}, func(n *[2]uint64) []any { return []any{&n[0], &n[1]} })
 	return n[0], err
 }
 
-// Tentative returns how many lines of a room stand behind a final index, those that change others included.
+// Tentative returns the number of lines after the given final index, including lines that modify others.
 func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
 	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.Itself[uint64])
 }
@@ -192,8 +191,7 @@ func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering
 	return id, err
 }
 
-// ReadUpTo returns the index up to which the final list was read without a gap, 0
-// for none of it.
+// ReadUpTo returns the index up to which every final line has been read, or 0.
 func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, error) {
 	place, err := query.First(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, query.Itself[[]byte])
 	if len(place) != finalPlaceSize {
@@ -202,15 +200,15 @@ func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 	return indexAt(place), err
 }
 
-// Unreadable returns up to limit (at most chat.MaxPage) entries, in the order of storing, whose lines
-// are not readable and were sealed by the key.
+// Unreadable returns up to limit (at most chat.MaxPage) entries that are encrypted with key and not yet
+// decrypted, in arrival order.
 func (s *Store) Unreadable(ctx context.Context, room ordering.RoomID, key ordering.KeyID, limit int) ([]*ordering.Entry, error) {
 	return query.All(ctx, s.stmts, "unreadable lines", `SELECT `+packed.Bytes+` FROM entries e INDEXED BY lines_sealed
 		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], bound(limit)}, query.OneEntry)
 }
 
-// sealedText goes from each key id to the next: as many steps as there are keys,
-// however many lines they sealed.
+// sealedText selects distinct key IDs by skipping through the index, so its cost depends on the number of
+// keys, not lines.
 const sealedText = `WITH RECURSIVE steps (id) AS (
 		SELECT min(sealed_by) FROM entries INDEXED BY lines_sealed
 			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > x''
@@ -219,8 +217,8 @@ const sealedText = `WITH RECURSIVE steps (id) AS (
 			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > steps.id) FROM steps WHERE steps.id IS NOT NULL)
 	SELECT id FROM steps WHERE id IS NOT NULL LIMIT ?2`
 
-// Sealed returns the ids of the room keys that sealed the room's unreadable lines,
-// each once, at most MaxSealed of them.
+// Sealed returns the distinct IDs of the keys needed to decrypt the room's unreadable lines, at most
+// MaxSealed.
 func (s *Store) Sealed(ctx context.Context, room ordering.RoomID) ([]ordering.KeyID, error) {
 	return query.All(ctx, s.stmts, "keys of unreadable lines", sealedText, args{room[:], MaxSealed},
 		func(id *ordering.KeyID) []any { return []any{query.Array(id[:])} })

@@ -7,20 +7,20 @@ import (
 	"tertulia/storage/internal/journal"
 )
 
-// record is a routine write as the journal has it. A later version must still read this encoding: a
-// program may be killed, and then updated.
+// record is a routine write (see routine.go) as stored in the journal. Later versions must be able to decode
+// it, because the program may be killed and then upgraded.
 type record struct {
 	*Write
-	first     int64 // the number of its first entry; the others follow
+	first     int64 // row number of the first entry; the rest are consecutive
 	arrivedMS int64
 }
 
-// size returns about how many bytes a write has.
+// size estimates the size of w in bytes.
 func (w *Write) size() int {
-	const small = 256 // the fields of fixed length, of one part
+	const small = 256 // allowance for the fixed-size fields of each item
 	n := small*(1+len(w.Entries)+len(w.Finals)+len(w.Seen)) + len(w.Mark)
 	for i := range w.Entries {
-		n += len(w.Entries[i].Entry.Bytes()) + len(w.Entries[i].Entry.Body) // sealed, and readable
+		n += len(w.Entries[i].Entry.Bytes()) + len(w.Entries[i].Entry.Body) // ciphertext plus plaintext
 	}
 	if w.Control != nil {
 		for _, r := range w.Control.Append {
@@ -173,7 +173,7 @@ func decodeList[T any](d *ordering.Decoder, item func(*ordering.Decoder) T) (lis
 	return list
 }
 
-// encodeOptional keeps nil and empty apart.
+// encodeOptional encodes b, preserving the difference between nil and empty.
 func encodeOptional(e *ordering.Encoder, b []byte) {
 	if e.Flag(b != nil); b != nil {
 		e.Bytes(b)
@@ -187,7 +187,7 @@ func decodeOptional(d *ordering.Decoder) []byte {
 	return d.Bytes(len(d.B))
 }
 
-// decodeBy reads a byte string that has an encoding of its own.
+// decodeBy reads a length-prefixed byte string and parses it with decode.
 func decodeBy[T any](d *ordering.Decoder, decode func([]byte) (T, error)) T {
 	v, err := decode(d.Bytes(len(d.B)))
 	d.Fail(err)

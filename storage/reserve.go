@@ -13,7 +13,7 @@ import (
 const (
 	reserveName  = "reserve"
 	reserveBytes = 512 << 10
-	reserveAbove = 16 << 20 // free bytes; with fewer, the rest of the disk is left to messages
+	reserveAbove = 16 << 20 // free bytes required to create the reserve
 )
 
 // Reserve sets space aside, so that a later Open succeeds on a full disk. It does nothing if the disk is nearly

@@ -8,38 +8,37 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// A room whose copy here is older than what others hold of it begins anew. What
-// was kept of it is set aside, under an id of its own, until all that only this
-// copy had was said again: Restore and Runs read it under that id, and nothing
-// else finds it.
+// If the local copy of a room turns out to have been rolled back, the node starts the room again from
+// scratch. The old copy is "set aside" under a derived ID until the messages that only it contains have been
+// posted again. Restore and Runs can read it under that ID; it appears nowhere else.
 
-// Limits of what is set aside.
+// Limits for setting rooms aside and dropping them.
 const (
-	maxAside = 8   // copies of a room; beyond, the newest of them goes
+	maxAside = 8   // copies per room; at the limit, the newest is replaced
 	maxDrops = 512 // entries deleted in one commit
 )
 
 // StateDropped is the state of a room that Drop may delete.
 const StateDropped = "dropped"
 
-// Aside is a copy of a room that was set aside.
+// Aside is an old copy of a room, preserved by SetAside.
 type Aside struct {
 	ID      ordering.RoomID
-	Origins []ordering.Origin // whose entries it has
+	Origins []ordering.Origin // origins that have entries in the copy
 }
 
-// asideID is the id of a room's n-th copy set aside, from 1 on.
+// asideID returns the ID of a room's nth set-aside copy, counting from 1.
 func asideID(room ordering.RoomID, n int) ordering.RoomID {
 	b := append([]byte("tertulia set aside v1\x00"), room[:]...)
 	return ordering.RoomID(sha256.Sum256(append(b, byte(n))))
 }
 
-// SetAside begins w.Room anew: what is kept of it is set aside, but for its keys
-// and receipts, and then w is applied to the empty room. All of this is one commit, as
-// of Commit. Lines that were read count as read again when they come back.
+// SetAside resets w.Room. It moves the room's data, except for its keys and receipts, to an Aside and applies
+// w to the empty room, atomically and with the guarantees of Commit. Lines that had been read are marked as
+// read when they are fetched again.
 func (s *Store) SetAside(ctx context.Context, w *Write) error {
 	return s.do(ctx, "set aside room "+w.Room.String(), func(t *writer) {
-		t.stamps.forget(w.Room) // its lines will come again
+		t.stamps.forget(w.Room) // the same lines will be fetched again
 		t.setAside(w.Room)
 		t.apply(w)
 	})
@@ -49,7 +48,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	old := t.room(id)
 	as := t.freeAside(id)
 	t.words.CatchUp()
-	t.forget() // the id names another row from here on
+	t.forget() // the ID is about to refer to a different row
 	t.words.Remove(`room = ?`, old)
 	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
@@ -59,7 +58,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	}
 }
 
-// asidesOf returns the numbers of the copies of a room that are set aside.
+// asidesOf returns the row numbers of a room's set-aside copies.
 func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	asides, known := t.asides[room]
 	if !known {
@@ -74,8 +73,8 @@ func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	return asides
 }
 
-// readAgain marks those entries of a room, by their numbers, as read that were read in a
-// copy of it that is set aside.
+// readAgain marks the entries in rows first to last as read if they were read in a set-aside copy of the
+// room.
 func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
 	for _, aside := range t.asidesOf(id, room) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
@@ -85,7 +84,7 @@ func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
 	}
 }
 
-// freeAside returns an id under which nothing is kept.
+// freeAside returns an unused ID for a set-aside copy. If all are in use, it deletes the last copy.
 func (t *writer) freeAside(room ordering.RoomID) (id ordering.RoomID) {
 	for n := range maxAside {
 		id = asideID(room, n+1)
@@ -119,9 +118,9 @@ func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, erro
 	return all, nil
 }
 
-// Drop deletes a copy that was set aside or a room in StateDropped, a part at a time; it
-// goes on where it was interrupted. No other room is ever deleted. Settings go with it whose key has a
-// slash and then its id.
+// Drop deletes a set-aside copy or a room in StateDropped, and ignores any other room. It also deletes the
+// settings whose key contains "/" followed by id. It works in small transactions; if interrupted, another
+// call resumes.
 func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 	for more := true; more; {
 		err := s.do(ctx, "drop room "+id.String(), func(t *writer) { more = t.dropSome(id) })
@@ -132,8 +131,8 @@ func (s *Store) Drop(ctx context.Context, id ordering.RoomID) error {
 	return nil
 }
 
-// dropSome deletes some entries of a room that may be dropped, or, when there are none, the
-// rest. It reports whether there is more to delete.
+// dropSome performs one step of Drop: it deletes a batch of entries or, if none are left, the room's other
+// data. It reports whether more steps are needed.
 func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	var num int64
 	if !t.Find(`SELECT num FROM rooms WHERE id = ? AND (listed = 0 OR state = ?)`, args{id[:], StateDropped}, &num) {
@@ -142,7 +141,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	t.words.CatchUp()
 	t.forget()
 	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
-	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow for so many; Shrink erases them
+	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow in bulk; Shrink erases the traces
 	t.words.Remove(some, num, maxDrops)
 	if dropped, _ := t.Exec(`DELETE FROM entries WHERE `+some, num, maxDrops); dropped > 0 {
 		t.words.Rewind()

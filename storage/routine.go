@@ -9,35 +9,36 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// A write is routine if it only continues chains, the final list and the control log: it has no fork, no
-// repeat, no correction, no file, nothing forwarded and no setting. The database cannot refuse such a write, and its lines
-// can be told without the database. So it may go to the journal.
+// A write is "routine" if it only appends to chains, the final list and the control log. It contains no fork,
+// duplicate, edit, file, forwarded message or setting. Such a write can go to the journal, because it cannot
+// fail validation in the database later, and its rows can be served without a query.
 
-// maxLookups is how many finals of one routine write may be of entries that only the database knows.
+// maxLookups limits how many finals of a routine write may need a database lookup for their entry.
 const maxLookups = 512
 
-// forecast knows where the rooms end once the database has the whole journal. It reads each fact when a write
-// first needs it; until then, no record has changed that fact. A write that is not routine ends the forecast.
+// forecast caches the ends of each room's chains and final list as they will be once the journal is flushed.
+// Each value is loaded from the database on first use, which is safe because no journal record can have
+// changed it before then. A non-routine write invalidates the cache.
 type forecast struct {
 	db     query.Reader
 	stamps *stamps
-	last   int64 // the highest number of an entry; 0: not read yet
+	last   int64 // highest entry row number; 0 if not loaded yet
 	rooms  map[ordering.RoomID]*roomEnd
 }
 
-// roomEnd is where a room ends.
+// roomEnd holds the ends of a room's final list and chains.
 type roomEnd struct {
 	id     ordering.RoomID
-	head   uint64 // the newest index
+	head   uint64 // last index of the final list
 	chains map[ordering.Origin]*chainEnd
 }
 
-// chainEnd is where a chain ends.
+// chainEnd is the cached state of the end of one chain.
 type chainEnd struct {
 	forked    bool
-	last      uint64      // its highest seq
-	emitted   uint64      // the highest seq that a record has emitted
-	tentative []tentative // the entries that records brought after that one; they end at last
+	last      uint64      // highest seq
+	emitted   uint64      // highest seq emitted by a journal record
+	tentative []tentative // journaled entries after emitted, ending at seq last
 }
 
 // tentative is an entry that is not emitted.
@@ -50,7 +51,8 @@ func newForecast(db query.Reader, s *stamps) *forecast {
 	return &forecast{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
 }
 
-// take returns the record of a routine write and its news, or nil.
+// take applies a routine write to the cache and returns its journal record and line changes. It returns nils
+// if w is not routine.
 func (f *forecast) take(w *Write) (*record, *news) {
 	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Authors)+len(w.Put) > 0 {
 		return nil, nil
@@ -67,7 +69,7 @@ func (f *forecast) take(w *Write) (*record, *news) {
 }
 
 func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
-	run := 0 // entries so far
+	run := 0 // entries seen in the current run
 	for i := range entries {
 		x, e := &entries[i], entries[i].Entry
 		c := f.chain(room, e.Origin)
@@ -135,7 +137,7 @@ func (f *forecast) room(id ordering.RoomID) (_ *roomEnd, err error) {
 	return r, err
 }
 
-// chain returns nil if the chain has branches, or cannot be read.
+// chain returns the end of o's chain, or nil if the chain has forked or cannot be read.
 func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 	if c := room.chains[o]; c != nil {
 		return c
@@ -150,8 +152,8 @@ func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 	return &c
 }
 
-// lookUp returns an entry that is neither emitted nor hidden, and changes no line. Otherwise, and after an
-// error, it returns zero.
+// lookUp finds a tentative entry in the database. It returns the zero value on error, or if the entry is
+// missing, emitted, hidden or modifies another line.
 func (f *forecast) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
 	e, _ := query.First(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
 		`AND seq = ?3 AND final IS NULL AND hidden = 0 AND about IS NULL`,

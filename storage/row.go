@@ -9,30 +9,30 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Row is a line of a room's history with what its entry says.
+// Row is a line of a room's history together with the metadata of its entry.
 type Row struct {
-	Arrival uint64 // rises in the order of storing; 0 for a preview
-	// Final has the entry's id and hash and what the final list says of it. Its Fate is 0
-	// while it is tentative, and where a snapshot left it out; Stamp and Of are empty.
+	Arrival uint64 // increases in storage order; 0 for a preview
+	// Final holds the entry's ID, hash and position in the final list. Fate is 0 if the entry is tentative or
+	// an installed snapshot omitted it from the list. Stamp and Of are not set.
 	linear.Final
 	TS        uint64
 	WallMS    int64
 	Kind      ordering.Kind
-	Deed      ordering.Deed // of a LineDecision
+	Deed      ordering.Deed // the admin action, if Kind is LineDecision
 	ClientKey [32]byte
 	ClientID  string
-	// ClientHash is what that client signed: the digest of the payload.
+	// ClientHash is the payload digest that the client signed.
 	ClientHash ordering.Hash
 	Line       Line
-	Changed    bool // other lines change it: Changes returns them
-	Dismissed  bool // see Store.Dismiss; also of the lines that change such a one
-	Hidden     bool // not shown: the same words stand earlier in the order (L7), or the final list left it out
+	Changed    bool // other lines modify this one; see Store.Changes
+	Dismissed  bool // this line or the one it modifies was dismissed
+	Hidden     bool // a duplicate (L7), or left out of the final list
 }
 
-// Key is the row's place in the predicted order.
+// Key returns the row's sort key in the predicted order.
 func (r Row) Key() ordering.Key { return ordering.Key{TS: r.TS, EntryID: r.ID} }
 
-// Place is where the row stands now: what Query and Write.ReadTo take.
+// Place returns the row's current position, for use in Query and Write.ReadTo.
 func (r Row) Place() []byte {
 	if r.Final.Index > 0 {
 		return FinalPlace(r.Final.Index)
@@ -40,7 +40,8 @@ func (r Row) Place() []byte {
 	return tailPlace(r.Key())
 }
 
-// What Row.columns scans: of entries e, of previews, and of a SELECT from one of these.
+// Column lists that match Row.columns: for the entries table (aliased e), for the previews table, and for a
+// subquery of either.
 const (
 	rowColumns = `e.num, e.hidden, e.final, coalesce(e.fate, 0) AS fate, e.order_hash, e.epoch, e.term, ` + leaderBytes + ` AS leader,
 		coalesce(e.late, 0) AS late, e.readable, e.sealed_by, ` + packed.SenderKey + ` AS sender_key, e.reply, e.sender, e.text, e.bot, e.file, e.forwarded,
@@ -85,11 +86,11 @@ func (r *Row) scanEntry(b []byte) error {
 	return err
 }
 
-// describe fills in what the entry says.
+// describe fills in the fields of r that come from e.
 func (r *Row) describe(e *ordering.Entry) {
 	r.ID, r.Hash, r.TS, r.WallMS, r.Kind = e.ID(), e.Hash(), e.TS, e.WallMS, e.Kind
 	if e.Kind == ordering.LineDecision {
-		d, _ := ordering.DecodeDecision(e.Body) // of a later version: no deed that is known here
+		d, _ := ordering.DecodeDecision(e.Body) // a newer version's decision has no known action
 		r.Deed = d.Deed
 	}
 	if c := e.Client; c != nil {
@@ -97,7 +98,7 @@ func (r *Row) describe(e *ordering.Entry) {
 	}
 }
 
-// rowOf returns the row of a new line as it will be read.
+// rowOf returns the Row that a query would return for the newly stored line x.
 func rowOf(num int64, x *Entry) *Row {
 	r := &Row{Arrival: uint64(num), Line: *x.Line} //nolint:gosec // SQLite counts from 1
 	r.describe(x.Entry)

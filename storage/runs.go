@@ -18,24 +18,23 @@ import (
 )
 
 const (
-	restoreEntries = 256 // read at a time by Restore; at most 17 MiB
+	restoreEntries = 256 // entries that Restore reads at a time; at most 17 MiB
 
-	// A cursor of Runs looks ahead one run, then twice as many each time, up
-	// to maxAhead: a few wants of a big room cost little, and so does a
-	// requester that is far behind.
+	// A cursor prefetches one run at first and doubles that each time, up to maxAhead. This is cheap both for
+	// small requests in a large room and for a peer that is far behind.
 	maxAhead = 64
 
-	maxBeside = 1 << 16 // runs beside a chain in one answer
+	maxBeside = 1 << 16 // runs on fork branches returned per origin
 )
 
-// accepted is an entry with its number, which rises in acceptance order.
+// accepted is an entry with its row number, which increases in acceptance order.
 type accepted struct {
 	num int64
 	Entry
 }
 
-// Restored is an entry with its place in the final list, if it is one of the newest linear.Window there.
-// Else Recent.Index is 0.
+// Restored is an entry returned by Restore. Recent is set only if the entry is among the last linear.Window
+// finals; otherwise Recent.Index is 0.
 type Restored struct {
 	Entry  *ordering.Entry
 	Run    int  // as in Entry
@@ -43,16 +42,16 @@ type Restored struct {
 	Recent linear.Recent
 }
 
-// Restore returns the entries of the room after an Outline.UpTo in acceptance order, each with its Run, as they are
-// signed. It reads a bounded number at a time; entries committed meanwhile may be among them.
+// Restore yields the room's signed entries in acceptance order, starting after the given Outline.UpTo. It
+// reads in bounded batches, so it may include entries committed during the iteration.
 func (s *Store) Restore(ctx context.Context, room ordering.RoomID, after uint64) iter.Seq2[Restored, error] {
 	return func(yield func(Restored, error) bool) {
 		reading, stop := context.WithCancel(ctx)
-		parts := make(chan chan restoredPart, min(runtime.GOMAXPROCS(0), readConns-1)) // each is read while those before are used
+		parts := make(chan chan restoredPart, min(runtime.GOMAXPROCS(0), readConns-1)) // batches are prefetched in parallel
 		go s.restore(reading, room, query.Number(after), parts)
 		defer func() {
 			stop()
-			for part := range parts { // until all readers have ended
+			for part := range parts { // wait for all reader goroutines
 				<-part
 			}
 		}()
@@ -76,8 +75,8 @@ type restoredPart struct {
 	err     error
 }
 
-// restore starts a reader for each restoreEntries of a room. Their parts come in acceptance order; the
-// last one may have an error.
+// restore starts a goroutine for each batch of restoreEntries entries and sends their result channels to
+// parts in acceptance order. The last result may be an error.
 func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, parts chan<- chan restoredPart) {
 	defer close(parts)
 	old, err := s.beforeRecent(ctx, room)
@@ -117,7 +116,7 @@ func (r *Restored) columns() []any {
 	})}
 }
 
-// Origins returns whose entries the room has.
+// Origins returns the origins that have entries in the room.
 func (s *Store) Origins(ctx context.Context, room ordering.RoomID) ([]ordering.Origin, error) {
 	return query.All(ctx, s.stmts, "authors of entries", `SELECT origin FROM origins WHERE num IN
 		(SELECT DISTINCT origin FROM entries INDEXED BY entries_place WHERE room = `+roomNum+`)
@@ -131,7 +130,7 @@ type runEnd struct {
 	seq    uint64
 	length int
 	sig    [64]byte
-	only   *ordering.Entry // if the run is one short entry, as most are
+	only   *ordering.Entry // set if the run is a single short entry, as most are
 }
 
 const (
@@ -139,7 +138,7 @@ const (
 	ofOrigin   = `WHERE room = ` + roomNum + ` AND origin = ` + originNum + ` `
 )
 
-// runEnds runs a statement of selectEnds and ofOrigin; values are its parameters from ?3 on.
+// runEnds executes a query built from selectEnds and ofOrigin. values are bound from ?3 on.
 func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Origin, text string, values ...any) ([]runEnd, error) {
 	ends, err := query.All(ctx, s.asIs, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
 		return []any{&e.num, &e.seq, &e.length, query.Array(e.sig[:]), query.Entry(&e.only)}
@@ -153,19 +152,21 @@ func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Or
 // cursor walks the runs of one origin.
 type cursor struct {
 	origin ordering.Origin
-	ahead  []runEnd // not empty in a heap
-	chunk  int      // length of the last look-up; if it found less, there are no more
+	ahead  []runEnd // prefetched runs; never empty while the cursor is in a heap
+	chunk  int      // limit of the last prefetch; a shorter result means the end
 	full   bool
 }
 
-// beside walks the runs of an origin that are beside its chain. There are few.
+// beside returns a cursor over the origin's runs on fork branches. These are rare, so it loads them all at
+// once.
 func (s *Store) beside(ctx context.Context, room ordering.RoomID, w ordering.Want, high int64) (*cursor, error) {
 	ahead, err := s.runEnds(ctx, room, w.Origin, selectEnds+`INDEXED BY entries_beside `+ofOrigin+
 		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, query.Number(w.After), high, maxBeside)
 	return &cursor{ahead: ahead}, err
 }
 
-// holding returns the run that holds the entry which a want names.
+// holding returns a cursor over the one run that contains the entry w.Tip. The cursor is empty if there is no
+// such run.
 func (s *Store) holding(ctx context.Context, room ordering.RoomID, w ordering.Want) (*cursor, error) {
 	seq := w.After + 1
 	ends, err := s.runEnds(ctx, room, w.Origin, selectEnds+ofOrigin+`AND seq BETWEEN ?3 AND ?4 AND run > seq - ?3 ORDER BY seq LIMIT ?5`,
@@ -185,7 +186,7 @@ func (s *Store) holding(ctx context.Context, room ordering.RoomID, w ordering.Wa
 	return &cursor{}, nil
 }
 
-// fill looks further ahead when nothing is left. If ahead stays empty, there are no more runs.
+// fill prefetches the next runs into c.ahead. If it stays empty, there are no more runs.
 func (c *cursor) fill(ctx context.Context, s *Store, room ordering.RoomID, after uint64, high int64) (err error) {
 	c.chunk = min(max(1, 2*c.chunk), maxAhead)
 	c.ahead, err = s.runEnds(ctx, room, c.origin, selectEnds+ofOrigin+`AND seq > ?3 AND branch = 0 AND run > 0 AND num <= ?4 ORDER BY seq LIMIT ?5`,
@@ -194,7 +195,7 @@ func (c *cursor) fill(ctx context.Context, s *Store, room ordering.RoomID, after
 	return err
 }
 
-// cursors is a heap; the run that was accepted first is on top.
+// cursors is a min-heap ordered by when each cursor's next run was accepted.
 type cursors []*cursor
 
 func (c cursors) Len() int { return len(c) }
@@ -212,11 +213,11 @@ func (c *cursors) Pop() any {
 	return last
 }
 
-// Runs returns the stored runs that have entries after the wants, in acceptance
-// order, hence causes first. A run of which the requester has the beginning is
-// returned whole. It ends before the run that would pass limitBytes, but not
-// before the first; 0 means no limit. Nothing committed after its start is
-// included, and memory stays bounded by one look-ahead for each want.
+// Runs yields the stored runs that wants ask for. They come in acceptance order, so dependencies come first.
+// A run is returned in full even if the requester has part of it.
+//
+// The iteration stops before exceeding limitBytes, but always yields the first run; 0 means no limit. Runs
+// committed after it starts are excluded. Memory use is bounded by one prefetch buffer per want.
 func (s *Store) Runs(ctx context.Context, room ordering.RoomID, wants []ordering.Want, limitBytes int) iter.Seq2[ordering.Run, error] {
 	return func(yield func(ordering.Run, error) bool) {
 		if len(wants) > ordering.MaxOrigins {
@@ -297,8 +298,8 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 	if err != nil {
 		return ordering.Run{}, err
 	}
-	entries := make([]*ordering.Entry, 0, e.length) // the last first
-	for _, n := range slices.Backward(all) {        // other branches may lie between
+	entries := make([]*ordering.Entry, 0, e.length) // in reverse order
+	for _, n := range slices.Backward(all) {        // follow Prev to skip entries of other branches
 		if n.num == e.num || len(entries) > 0 && entries[len(entries)-1].Prev == n.Entry.Entry.Hash() {
 			entries = append(entries, n.Entry.Entry)
 		}

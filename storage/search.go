@@ -21,20 +21,21 @@ type Hit struct {
 	Row
 }
 
-// PersonID is the beginning of a person's key.
+// PersonID is a prefix of a person's key.
 type PersonID [8]byte
 
-// Filter says which lines Search finds, as chat.SearchQuery does. A zero field asks for nothing.
+// Filter selects the lines for Search, like chat.SearchQuery. Zero fields do not restrict the search.
 type Filter struct {
 	Room         *ordering.RoomID
-	Text         string     // as of search.HasWords
-	Persons      []PersonID // one of them
+	Text         string     // matched as by search.HasWords
+	Persons      []PersonID // written by any of these
 	Since, Until time.Time
 	Has          chat.Content
-	Before       uint64 // a Row.Arrival
+	Before       uint64 // only lines with a lower Row.Arrival
 }
 
-// The searches take the limit, the arrival to stay below, the room, Filter.traits, and the queries for words and old_words.
+// The search queries take these parameters: the limit (?1), an upper bound on the arrival (?2), the room
+// (?3), Filter.traits (?4 to ?9), and the MATCH expressions for words (?10) and old_words (?11).
 const (
 	hitColumns = `SELECT r.id, ` + rowColumns
 	joinHit    = ` CROSS JOIN entries e ON e.num = t.num AND e.hidden = 0 AND NOT ` + isDismissed + ` CROSS JOIN rooms r ON r.num = e.room
@@ -44,7 +45,7 @@ const (
 	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
 	searchTraits = hitColumns + ` FROM traits t` + joinHit + `t.num < ?2 ORDER BY t.num DESC LIMIT ?1`
-	// One statement asks both tables, since entries pass from one to the other meanwhile.
+	// Query both indexes in one statement, because entries migrate between them in the background.
 	inWords = `SELECT * FROM (` + hitColumns + ` FROM words` + byWords + `words MATCH ?10 AND w.rowid < ?2 ORDER BY w.rowid DESC LIMIT ?1)
 		UNION ALL SELECT * FROM (` + hitColumns
 	searchWords = inWords + ` FROM old_words` + byWords + oldUpTo + ` > 0 AND old_words MATCH ?11
@@ -52,8 +53,8 @@ const (
 	searchContent = inWords + ` FROM traits t` + joinHit + `t.num < min(?2, ` + oldUpTo + ` + 1) ORDER BY t.num DESC LIMIT ?1) LIMIT ?1`
 )
 
-// Search returns up to limit (at most chat.MaxPage) lines, the last stored first. A correction is found by
-// its author, words and links: the caller checks the time and the file of its message.
+// Search returns up to limit (at most chat.MaxPage) matching lines, most recently stored first. Edits are
+// matched only on author, words and links; the caller must check the time and file of the edited message.
 func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) {
 	words := fold.ParseQuery(f.Text)
 	if words == nil && (f.Text != "" || f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "") {
@@ -64,7 +65,8 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 		return nil, err
 	}
 	type numbers struct{ num, inMatch int64 }
-	var room numbers // the index is slower with the token of a room that has most lines
+	// inMatch is 0 for a room that has most of the lines, because matching its token would slow the search.
+	var room numbers
 	if f.Room != nil {
 		room, err = query.First(ctx, now, "room", `SELECT num, iif(2 * total > (SELECT sum(total) FROM rooms), 0, num) FROM rooms WHERE id = ?`, args{f.Room[:]},
 			func(r *numbers) []any { return []any{&r.num, &r.inMatch} })
@@ -84,8 +86,8 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 	})
 }
 
-// Senders returns the Person and the last Name of everybody who has a message in a room. It looks at all
-// messages, and is for archives, whose Authors are devices.
+// Senders returns the Person and latest Name of everyone with a message in the room. It scans all messages.
+// Use it for archives, where Authors lists devices.
 func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, error) {
 	now, err := s.indexed(ctx)
 	if err != nil {
@@ -95,7 +97,8 @@ func (s *Store) Senders(ctx context.Context, room ordering.RoomID) ([]Author, er
 		LIMIT ?2`, args{room[:], MaxAuthors}, func(a *Author) []any { return []any{query.Array(a.Person[:]), &a.Name} })
 }
 
-// indexed returns statements that find all lines in the index. On a full disk, the newest are missing.
+// indexed brings the search index up to date and returns a reader for it. On a full disk the newest lines
+// stay unindexed.
 func (s *Store) indexed(ctx context.Context) (query.Reader, error) {
 	now := s.stmts.Current(ctx)
 	if s.unindexed.Load() {
@@ -106,7 +109,7 @@ func (s *Store) indexed(ctx context.Context) (query.Reader, error) {
 	return now, nil
 }
 
-// indexWords is the job that has all lines found.
+// indexWords is the job that adds all new lines to the search index.
 func indexWords(t *writer) { t.words.CatchUp() }
 
 var contentBits = map[chat.Content]int{

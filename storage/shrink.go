@@ -5,10 +5,10 @@ import (
 	"fmt"
 )
 
-const pagesFreed = 1024 // in one commit
+const pagesFreed = 1024 // database pages released per commit
 
-// Shrink erases what the index and the log still have of dropped rooms, and gives free pages back to the disk. It
-// does a little at a time, so that messages need not wait.
+// Shrink erases the traces of dropped rooms from the search index and write-ahead log, and returns free pages
+// to the file system. It works in small steps so as not to delay messages.
 func (s *Store) Shrink(ctx context.Context) error {
 	if err := s.Forget(ctx, nil); err != nil {
 		return err
@@ -20,10 +20,10 @@ func (s *Store) Shrink(ctx context.Context) error {
 			t.Fail(t.Conn.Exec(fmt.Sprintf(`PRAGMA incremental_vacuum(%d)`, pagesFreed)))
 			t.Find(`PRAGMA freelist_count`, nil, &after)
 			more = 0 < after && after < before
-			t.scrub = t.scrub || !more // the file gets shorter when the log is emptied
+			t.scrub = t.scrub || !more // the database file shrinks once the WAL is truncated
 		})
 		if err != nil {
-			return err // the job may still run, and use more
+			return err // the job may still be running and writing to more
 		}
 	}
 	return nil

@@ -13,8 +13,8 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Space returns how many bytes the files in the data directory dir take, and how many more
-// its disk has for this user. The reserve holds no data, and is not counted.
+// Space returns the bytes used by the files in the data directory dir, and the free bytes available to this
+// user. The reserve file holds no data and is not counted.
 func Space(dir string) (used, free uint64, err error) {
 	err = filepath.WalkDir(dir, func(_ string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.Type().IsRegular() || entry.Name() == reserveName {
@@ -22,7 +22,7 @@ func Space(dir string) (used, free uint64, err error) {
 		}
 		info, err := entry.Info()
 		if errors.Is(err, os.ErrNotExist) {
-			return nil // it was a temporary one
+			return nil // a temporary file that was just deleted
 		}
 		if err == nil {
 			used += uint64(info.Size())
@@ -45,15 +45,15 @@ func HasPermissions(dir string) bool { return datadir.HasPermissions(dir) }
 // LowSpace is the number of free bytes below which people are warned of a full disk.
 const LowSpace = 512 << 20
 
-// Fits reports whether the disk of dir has so many bytes free, or does not tell.
+// Fits reports whether the disk of dir has at least bytes free. It returns true if the free space is unknown.
 func Fits(dir string, bytes uint64) bool {
 	free, err := datadir.FreeSpace(dir)
 	return err != nil || free >= bytes
 }
 
 const (
-	sampledEntries = 1000 // the newest of a room stand for all
-	rowBytes       = 280  // that an entry takes in other columns and in indexes
+	sampledEntries = 1000 // how many of the newest entries Estimate samples
+	rowBytes       = 280  // per-entry overhead of other columns and indexes
 )
 
 // Estimate returns about how many bytes a room takes in the database, without reading all of it.

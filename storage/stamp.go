@@ -11,20 +11,19 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// stamp tells repeats: a client's key, id and payload hash as two indexed numbers.
-// They are 128 bits of digests. Only the client itself could make two equal ones, by
-// 2^64 tries, to hide its own words. Both are nil where there is no stamp.
+// stamp is the deduplication key of a line: a 64-bit digest of the client's key and ID, and 64 bits of the
+// payload hash. Only the client itself could produce a collision, in 2^64 attempts, and it would only hide
+// its own message. Both fields are nil if the line has no stamp.
 type stamp struct{ client, payload any }
 
-// stampOf returns a readable line's stamp. Anybody can copy a client's stamp onto
-// an entry; only a body that was opened and matches it shows whose words they are. So
-// an unreadable line has none.
+// stampOf returns the stamp of a line, or the zero stamp if the line is unreadable. Anybody can copy a
+// client's stamp onto an entry, so it is trusted only once the decrypted body matches it.
 func stampOf(c *ordering.Stamp, l *Line) stamp {
 	if c == nil || !l.Readable {
 		return stamp{}
 	}
 	payload := int64(binary.BigEndian.Uint64(c.Hash[:]))
-	if l.Changes { // never a repeat of a line that is read, which is counted
+	if l.Changes { // a change must never count as a duplicate of a displayed line
 		payload = ^payload
 	}
 	return stamp{clientNumber(c.Key, c.ID), payload}
@@ -35,22 +34,23 @@ func clientNumber(key [32]byte, id string) int64 {
 	return int64(binary.BigEndian.Uint64(h[:]))
 }
 
-// stamps tells without the database that a client's id is new in a room. It has 32 bits of each: of a
-// million lines, one in 4,000 new ids seems known, and the database is asked.
+// stamps is an in-memory filter that can prove a client ID new in a room without a query. It keeps 32 bits
+// per ID. With a million lines, one new ID in 4,000 is a false positive and falls back to the database.
 type stamps struct {
 	mu      sync.Mutex
-	rooms   map[ordering.RoomID]*roomStamps // those that were written to since the start
+	rooms   map[ordering.RoomID]*roomStamps // rooms written to since the store was opened
 	loading sync.WaitGroup
 }
 
 type roomStamps struct {
-	stored []int32 // when the room was first written to, ascending; nil until they are read
+	stored []int32 // sorted IDs as of the room's first write; nil until loaded
 	added  map[int32]bool
 }
 
 func shorten(client int64) int32 { return int32(client >> 32) }
 
-// isNew reports whether it is certain that no shown line has a clientNumber, and whether the room is known.
+// isNew reports whether client, a clientNumber, is certainly not used by a shown line, and whether the filter
+// tracks the room.
 func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -62,7 +62,7 @@ func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
 	return r.stored != nil && !stored && !r.added[shorten(client)], true
 }
 
-// add notes the stamp of a line that is being stored.
+// add records the stamp of a line that is being stored.
 func (s *stamps) add(room ordering.RoomID, st stamp) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -71,7 +71,8 @@ func (s *stamps) add(room ordering.RoomID, st stamp) {
 	}
 }
 
-// addNew is add for a line on its way to the journal. It reports whether the line is certainly no repeat.
+// addNew records the stamp of a line that is about to be journaled. It returns true if the line is certainly
+// not a duplicate.
 func (s *stamps) addNew(db query.Reader, room *roomEnd, st stamp) bool {
 	if st.client == nil {
 		return true
@@ -85,10 +86,11 @@ func (s *stamps) addNew(db query.Reader, room *roomEnd, st stamp) bool {
 	return isNew
 }
 
-// maxStampsAwaited is the length of a room, in lines, up to which a write waits until its stamps are read.
+// maxStampsAwaited is the largest room, in lines, whose stamps are loaded synchronously. Larger rooms load in
+// the background.
 const maxStampsAwaited = 4096
 
-// begin has the stamps of a room read. Until that has succeeded, its lines go to the database.
+// begin starts loading a room's stamps. Until they are loaded, the room's lines bypass the journal.
 func (s *stamps) begin(db query.Reader, room *roomEnd) {
 	id, r := room.id, &roomStamps{added: make(map[int32]bool)}
 	s.mu.Lock()
