@@ -1,5 +1,5 @@
-// Package fakenode is for tests of sessions and windows. It has a node that keeps its rooms in memory, and
-// rooms, members and messages to fill it with. It has no network, disk or order.
+// Package fakenode provides an in-memory node for tests of sessions and windows, and sample rooms, members
+// and messages to fill it with. It has no network, storage or ordering protocol.
 package fakenode
 
 import (
@@ -54,30 +54,33 @@ func (n *Node) SetBlocked(_ context.Context, _, person string, blocked bool) err
 	return n.Do(fmt.Sprintf("block %s %t", person, blocked), func() {})
 }
 
-// Node keeps rooms in memory and writes down what it was asked.
+// Node is a fake node that keeps its rooms in memory and records the calls it receives.
 type Node struct {
 	Mu        sync.Mutex
 	State     chat.View
 	Messages  map[string][]chat.Message // by room id, in order
 	Calls     []string
 	edits     []chat.Draft // the edits, deletions and reactions that were sent
-	Reads     []string     // which rooms and pages it was asked for, and the view
+	Reads     []string     // log of the calls to View, Room and Page
 	Changed   chan chat.Changes
 	told      toldState
 	Health    chat.Status
 	Details   chat.Info
 	Offered   []chat.Nearby
-	People    []chat.Member // of every room; three where there are none
-	Link      string        // answers Invite, unless it is ""
-	Issued    []chat.Invite // of every room
+	People    []chat.Member // members of every room; nil means ThreeMembers
+	Link      string        // returned by Invite, if not empty
+	Issued    []chat.Invite // returned by Invites for every room
 	Addresses []chat.PhoneAddress
-	Boxes     []chat.Mailbox // of the person
-	Outdated  string         // a member that must update before anything settles the order
-	Fail      error          // answers every call that does something
-	Hold      chan struct{}  // unless nil, SetUsername, JoinRoom and LeaveRoom answer when it is closed
+	Boxes     []chat.Mailbox // the user's own mailboxes
+	// Outdated names a member that runs an old version. If it is set, letting a mailbox settle the order
+	// requires Force.
+	Outdated string
+	Fail     error // if set, every mutating call returns this error
+	// If Hold is not nil, SetUsername, JoinRoom and LeaveRoom block until it is closed.
+	Hold chan struct{}
 }
 
-// New returns a node without a name or a room.
+// New returns a node with no username and no rooms.
 func New() *Node {
 	return &Node{
 		State:    chat.View{NodeID: "n1", Online: 2, Healthy: true},
@@ -87,7 +90,8 @@ func New() *Node {
 	}
 }
 
-// Do notes a call and makes its change, unless Fail is set.
+// Do records a call, runs change with Mu held and notifies the Changed channel. If Fail is set, Do only
+// records the call and returns Fail.
 func (n *Node) Do(call string, change func()) error {
 	n.Mu.Lock()
 	n.Calls = append(n.Calls, call)
@@ -102,7 +106,7 @@ func (n *Node) Do(call string, change func()) error {
 	return err
 }
 
-// toldState is a node as it was when changes were told last.
+// toldState is a snapshot of the node at the last call of Signal.
 type toldState struct {
 	view     chat.View
 	members  []chat.Member
@@ -110,7 +114,7 @@ type toldState struct {
 	messages map[string][]chat.Message
 }
 
-// Signal reports only the changes since its last call.
+// Signal reports on the Changed channel what has changed since the previous call.
 func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -139,8 +143,7 @@ func indexOfRoom(rooms []chat.Room, id string) int {
 	return slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
 }
 
-// changedFrom is the position from which on two lists of messages differ, "" when they
-// are equal.
+// changedFrom returns the first position at which two lists of messages differ, or "" if they are equal.
 func changedFrom(a, b []chat.Message) string {
 	i := 0
 	for i < len(a) && i < len(b) && reflect.DeepEqual(a[i], b[i]) {
@@ -264,7 +267,7 @@ func (n *Node) Nearby(context.Context) ([]chat.Nearby, error) {
 	return slices.Clone(n.Offered), nil
 }
 
-// ChangeRoom changes a room of the view.
+// ChangeRoom applies change to the room in n.State with the given id.
 func (n *Node) ChangeRoom(room string, change func(*chat.Room)) {
 	for i := range n.State.Rooms {
 		if n.State.Rooms[i].ID == room {
@@ -287,7 +290,7 @@ func (n *Node) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
 	return pageOf(n.Messages[q.Room], q), nil
 }
 
-// pageOf answers q from all messages of a room, which are in order.
+// pageOf returns the page that q selects from a room's sorted messages.
 func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 	at := func(position string) (int, bool) {
 		return slices.BinarySearchFunc(all, position, func(m chat.Message, p string) int { return cmp.Compare(m.Position, p) })
@@ -448,7 +451,7 @@ func (n *Node) Members(context.Context, string) ([]chat.Member, error) {
 	return ThreeMembers(), nil
 }
 
-// Compare has the same code for everybody.
+// Compare implements ui.Node. It returns the same verification code for every person.
 func (n *Node) Compare(_ context.Context, _, _, person string) (chat.Comparison, error) {
 	return chat.Comparison{Person: chat.Person{ID: person}, Code: "18460 89308 67520 45925 58446 77006"}, nil
 }
@@ -525,7 +528,8 @@ func (n *Node) member(peer string) *chat.Member {
 
 // LeaveRoom implements ui.Node.
 func (n *Node) LeaveRoom(_ context.Context, room string) error {
-	if n.Hold != nil { // the device is no member any more, and the room is still there
+	// Simulate the moment when the device has lost its membership but the room is still listed.
+	if n.Hold != nil {
 		_ = n.Do("leaving", func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }) })
 		<-n.Hold
 	}
@@ -572,7 +576,7 @@ func (n *Node) Arrive(room, sender, text, replyTo string) {
 	})
 }
 
-// SetFile changes the file of a message.
+// SetFile replaces the attachment of message i in the first room.
 func (n *Node) SetFile(i int, f *chat.File) {
 	_ = n.Do("file", func() {
 		room := n.State.Rooms[0].ID
@@ -624,7 +628,7 @@ func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
 	return n.Do("delete room "+room, func() {})
 }
 
-// Said returns the noted calls that begin with prefix.
+// Said returns the recorded calls that begin with prefix.
 func (n *Node) Said(prefix string) []string {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()

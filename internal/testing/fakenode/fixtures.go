@@ -10,7 +10,8 @@ import (
 	"tertulia/node/invite"
 )
 
-// Hebrew writes a text in Hebrew letters. Capitals stand for Hebrew letters, as in Unicode's annex 9.
+// Hebrew replaces the capitals A to Z in s with Hebrew letters, following the notation of the examples in
+// Unicode Standard Annex #9.
 func Hebrew(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r >= 'A' && r <= 'Z' {
@@ -20,7 +21,7 @@ func Hebrew(s string) string {
 	}, s)
 }
 
-// AboutMessage returns the details of a message, without the message itself.
+// AboutMessage returns sample message details. The Message field is left empty.
 func AboutMessage() chat.Info {
 	return chat.Info{
 		Author: chat.Member{Name: "n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567"},
@@ -35,7 +36,7 @@ func AboutMessage() chat.Info {
 	}
 }
 
-// ThreeMembers has this computer as the one that started the room.
+// ThreeMembers returns three sample members. The first is the local device and the room's creator.
 func ThreeMembers() []chat.Member {
 	return []chat.Member{
 		{Name: "n1", Title: "n1", PeerID: "peer-n1", Fingerprint: "ABCD EFGH IJKL MNOP QRST UVWX YZ23 4567", Self: true, Creator: true, Admin: 1},
@@ -47,7 +48,7 @@ func ThreeMembers() []chat.Member {
 // Start is the time of the first message.
 var Start = time.Date(2026, 11, 20, 9, 0, 0, 0, time.Local)
 
-// Message is the i-th of a room; texts differ in length.
+// Message returns the i-th sample message of a room. The length of the text varies with i.
 func Message(i int, sender string) chat.Message {
 	return chat.Message{
 		ID: fmt.Sprintf("m/%d", i), Position: fmt.Sprintf("01%012d", i*10), Arrival: uint64(i) + 1, Kind: chat.KindText, State: chat.Tentative,
@@ -65,12 +66,12 @@ func Messages(n int) []chat.Message {
 	return out
 }
 
-// SomeInvite is a link to a room named Book circle.
+// SomeInvite returns an invite link to a room named "Book circle".
 func SomeInvite(expires time.Time) string {
 	return invite.Link{Name: "Book circle", Expires: expires}.String()
 }
 
-// Finalize gives m an index.
+// Finalize marks m as final at the given index.
 func Finalize(m *chat.Message, index uint64) {
 	m.State, m.Index, m.Position = chat.Final, index, fmt.Sprintf("00%016x", index)
 }
@@ -80,7 +81,7 @@ func SortRoom(all []chat.Message) {
 	slices.SortStableFunc(all, func(a, b chat.Message) int { return strings.Compare(a.Position, b.Position) })
 }
 
-// TwoRooms gives n a person and the rooms "a" and "b".
+// TwoRooms gives n a username and the rooms "a" and "b".
 func TwoRooms(n *Node) {
 	n.State.Username = "Ana"
 	n.State.Rooms = []chat.Room{
@@ -90,7 +91,7 @@ func TwoRooms(n *Node) {
 	n.Messages["a"], n.Messages["b"] = Messages(400), Messages(3)
 }
 
-// Circle is the members of the book circle.
+// Circle returns the members of the sample room "Book circle".
 func Circle() []chat.Member {
 	return []chat.Member{
 		{Name: "ana-laptop", Title: "ana-laptop", PeerID: "p1", Self: true, Creator: true, State: chat.PeerConnected},
@@ -101,7 +102,8 @@ func Circle() []chat.Member {
 	}
 }
 
-// AboutNetwork is the book circle, led by Bob, without Carla.
+// AboutNetwork returns a sample network status of the room "Book circle", in which Bob is the leader and
+// Carla is not responding.
 func AboutNetwork() chat.Status {
 	hash := strings.Repeat("5f", 32)
 	at := Start.Add(time.Hour)
@@ -142,7 +144,7 @@ func AboutNetwork() chat.Status {
 	}
 }
 
-// Crowd is n members, each connected with each, some through a relay.
+// Crowd returns the status and members of a fully connected room of n members. Some connections are relayed.
 func Crowd(n int) (chat.Status, []chat.Member) {
 	hash := strings.Repeat("5f", 32)
 	r := chat.RoomStatus{ID: "a", Order: chat.Lamport, State: chat.Joined, Epoch: 1, FinalIndex: 9, OrderHash: hash, Clocks: map[string]uint64{}}
@@ -164,13 +166,13 @@ func Crowd(n int) (chat.Status, []chat.Member) {
 	return s, members
 }
 
-// People who wait to be let in.
+// Sample newcomers who are waiting for approval to join.
 var (
 	Ben   = chat.Newcomer{Name: "Ben", PeerID: "peer-ben", InvitedBy: "Ana"}
 	Carla = chat.Newcomer{Name: "Carla", PeerID: "peer-carla"}
 )
 
-// LongInvite is as long as links from a house with several networks are.
+// LongInvite returns an invite link with many addresses, as devices on several networks produce.
 func LongInvite() string {
 	l := invite.Link{Name: "Book circle"}
 	for i := range 3 {
@@ -183,17 +185,17 @@ func LongInvite() string {
 	return l.String()
 }
 
-// Lobby gives n a person and a room with count messages.
+// Lobby gives n a username and one room with count messages.
 func Lobby(n *Node, count int) {
 	n.State.Username = "Ana"
 	n.State.Rooms = []chat.Room{{ID: "lobby", Name: "lobby", Order: chat.Lamport, State: chat.Joined, Members: 3, Online: 2}}
 	n.Messages["lobby"] = Messages(count)
 }
 
-// DeviceCode is the answer of Node.LinkCode.
+// DeviceCode is the code that [Node.LinkCode] returns.
 var DeviceCode = invite.Device{Secret: "secret", Username: "Ana"}.String()
 
-// Furnish gives n a person and five rooms in different states, with messages and a network.
+// Furnish fills n with a username, five rooms in different states, messages and a network status.
 func Furnish(n *Node) {
 	n.State.Username = "Ana"
 	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}

@@ -9,10 +9,11 @@ import (
 	"tertulia/node/invite"
 )
 
-// MailboxLink is a link to a mailbox named attic.
+// MailboxLink returns a link to a mailbox named "attic".
 func MailboxLink() string { return invite.Mailbox{Username: "attic", Secret: "secret"}.String() }
 
-// changeBoxes notes a call, and changes the mailboxes of a room or, for "", of the person.
+// changeBoxes records a call and applies change to the mailboxes of a room, or to the user's own mailboxes if
+// room is "".
 func (n *Node) changeBoxes(call, room string, change func([]chat.Mailbox) []chat.Mailbox) error {
 	return n.Do(call, func() {
 		if room == "" {
@@ -23,7 +24,7 @@ func (n *Node) changeBoxes(call, room string, change func([]chat.Mailbox) []chat
 	})
 }
 
-// outdated returns the error of a call that needs Force.
+// outdated returns a conflict error if n.Outdated is set and settle is requested without force.
 func (n *Node) outdated(settle, force bool) error {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()

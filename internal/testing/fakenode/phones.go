@@ -45,7 +45,7 @@ func (n *Node) RevokePhones(_ context.Context, id string) error {
 	})
 }
 
-// OfferInstallers finds one installer in every folder.
+// OfferInstallers pretends to find one installer in any folder.
 func (n *Node) OfferInstallers(_ context.Context, folder string) ([]string, error) {
 	return []string{"tertulia.deb"}, n.Do("installers "+folder, func() {
 		for i := range n.Addresses {
@@ -54,7 +54,7 @@ func (n *Node) OfferInstallers(_ context.Context, folder string) ([]string, erro
 	})
 }
 
-// OnPhones returns so many people on phones.
+// OnPhones returns count sample people who take part from phones.
 func OnPhones(count int) (people []chat.Person) {
 	names := []string{"Kim", "Leo", "Mei", "Noor", "Otto"}
 	for i := range count {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// SmallDisk returns a directory on a file system of its own, with so many bytes of space.
+// SmallDisk mounts a temporary file system of the given size and returns its directory.
 func SmallDisk(t *testing.T, bytes int) string {
 	t.Helper()
 	dir := t.TempDir()

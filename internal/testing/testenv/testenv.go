@@ -1,5 +1,5 @@
-// Package testenv decides what becomes of a test that this machine cannot run. It knows
-// nothing of the program, and only tests use it.
+// Package testenv skips or fails tests whose requirements the machine does not meet. It does not depend on
+// the rest of the program, and only tests import it.
 package testenv
 
 import (
@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// Lacks ends a test that needs root, a tool or something else that is not here. The test is
-// skipped, unless the variable CI is set: there every test has to run, so it fails.
+// Lacks skips a test because a requirement, such as root access or a tool, is missing. If the environment
+// variable CI is set, the test fails instead, because CI must run every test.
 func Lacks(t testing.TB, format string, args ...any) {
 	t.Helper()
 	if os.Getenv("CI") != "" {
@@ -18,8 +18,8 @@ func Lacks(t testing.TB, format string, args ...any) {
 	}
 }
 
-// NeedsOwnNetwork is for a test whose nodes use multicast or listen on all interfaces. It ends the
-// test as Lacks does, unless .ci/offline keeps the process away from the machine's network.
+// NeedsOwnNetwork calls [Lacks] unless .ci/offline has isolated the process from the machine's network. Call
+// it in tests whose nodes use multicast or listen on all interfaces.
 func NeedsOwnNetwork(t testing.TB) {
 	t.Helper()
 	if os.Getenv("TEST_OWN_NETWORK") == "" {

@@ -8,8 +8,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// drawAbandoned changes the view of an open card that no remaining member can close. The view promises no close, and
-// it is undocked, because it would otherwise stay above the conversation forever.
+// drawAbandoned adjusts the view of an open card that no remaining member can close. It removes the notes
+// that refer to a future close, and undocks the card, which would otherwise stay above the conversation
+// forever.
 func drawAbandoned(v *View, c *chat.Card, r Reader) {
 	if c.Overdue {
 		drawOverdue(v, c, r)

@@ -10,8 +10,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// NameAwayVoters returns the views of the last Read, with the people whose phones are away added to each question
-// before the close of a poll. A view that equals the one in previous keeps that pointer, so it is not drawn again.
+// NameAwayVoters returns the views of the last Read, extending each poll's close confirmation with the names
+// of the people who could still vote but whose phones are unreachable. A view that equals its counterpart in
+// previous keeps that pointer, so it is not redrawn.
 func (s *Shelf) NameAwayVoters(members []chat.Member, previous map[string]*View, r Reader) map[string]*View {
 	views := s.shown.ByID
 	for i := range s.cards {
@@ -39,8 +40,8 @@ func (s *Shelf) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	return views
 }
 
-// awayPhones returns the people on phones who are known to be unreachable. A connected member of an earlier
-// version does not report on its pages, so its people are left out.
+// awayPhones returns the phone users who are known to be unreachable. A connected member that runs an older
+// version does not report the presence of its phone users, so those are omitted.
 func awayPhones(members []chat.Member) (away []chat.Person) {
 	skip := map[string]bool{}
 	for i := range members {
@@ -60,7 +61,8 @@ func awayPhones(members []chat.Member) (away []chat.Person) {
 	return away
 }
 
-// mayStillVote is false if the card shows that a person has voted, or is not on the list of a decision.
+// mayStillVote returns false if the card shows that p has already voted or is not an eligible voter of the
+// decision.
 func mayStillVote(c *chat.Card, p chat.Person) bool {
 	same := func(other chat.Person) bool { return other.ID == p.ID }
 	if c.Listed > 0 && len(c.Missing) == c.Listed-c.Voted {

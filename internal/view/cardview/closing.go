@@ -6,7 +6,8 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// closeQuestion is what the chair is asked before a vote closes. It says first what a decision still lacks.
+// closeQuestion returns the confirmation that the chair sees before closing a vote. For a decision, it starts
+// with warnings about a missed quorum and outstanding votes.
 func closeQuestion(c *chat.Card, r Reader) string {
 	question := r.tr(phrase.CardEndSure)
 	if c.Voted < c.Listed {

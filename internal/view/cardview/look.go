@@ -7,45 +7,48 @@ import (
 	"tertulia/chat"
 )
 
-// Look is what the front ends know of a type of card.
+// Look describes how the front ends present one type of card.
 type Look struct {
-	Icon string // for the window: a filled SVG path on a grid of 24; "": that of a poll
-	List *List  // nil if each front end has a form of its own for the type
+	// Icon is the window's icon, a filled SVG path on a 24×24 grid. If it is empty, the poll icon is used.
+	Icon string
+	List *List // nil if each front end has a custom form for the type
 
-	// The terminal's words, which are English.
-	Noun, How string // what it is called, and how people take part
-	Numbered  bool   // its items get numbers
+	// The following fields are used by the terminal, and are not translated.
+	Noun, How string // name of the type, and a hint on how to take part
+	Numbered  bool   // whether items are numbered
 
-	draw func(v *View, c *chat.Card, r Reader, open bool) // open says that the reader can make moves
+	// draw fills in the type-specific parts of v. open is true if the reader can make moves on the card.
+	draw func(v *View, c *chat.Card, r Reader, open bool)
 }
 
-// List describes a type that needs only a title to be opened. The front ends make its menu entry, its form, its
-// commands and its place on the projector from this.
+// List describes a card type that needs only a title to be created. The front ends derive the type's menu
+// entry, form, commands and position on the projector from it.
 type List struct {
 	Type       chat.CardType
-	Menu, Wall int    // its place among the lists in menus, and on the projector
-	Outline    string // the icon for the page: an SVG path of strokes, which begins with M
+	Menu, Wall int    // sort order in menus, and on the projector
+	Outline    string // icon for the web page: a stroked SVG path that begins with M
 
-	// Phrases.
-	Name, Topic string   // of the menu entry and the form; the title that the window proposes
-	About       []string // the window's small print
-	Unnamed     string   // the warning if names are left off; "": the form does not offer that
+	// Name, Topic, About and Unnamed are keys from package phrase.
+	Name, Topic string   // label of the menu entry and form; default title in the window
+	About       []string // explanatory notes in the window
+	Unnamed     string   // warning about hiding names; "" if the form has no such option
 
-	Title    string // in the terminal, if none is given
+	Title    string // default title in the terminal
 	Commands []Command
 }
 
-// Command is a move in the terminal. Its Usage may end in TEXT, TIME, the NUMBER of an item or the NAME of its
-// person, in brackets if that is optional.
+// Command is a terminal command that makes a move on a card. Usage may end in one argument, in brackets if
+// optional: TEXT, TIME, the NUMBER of an item, or the NAME of the item's person.
 type Command struct {
 	Do          chat.Action
 	Usage, What string
 }
 
-// Looks has all types. The file of each adds it, and nothing changes it later.
+// Looks is the registry of card types. Each type registers itself in an init function, and the map is
+// read-only afterwards.
 var Looks = map[chat.CardType]Look{}
 
-// Lists returns the lists in the order of menus.
+// Lists returns the [List] of every card type that has one, in menu order.
 func Lists() (all []*List) {
 	for _, look := range Looks {
 		if look.List != nil {

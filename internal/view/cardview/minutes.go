@@ -17,7 +17,7 @@ func init() {
 	}
 }
 
-// signingTime is how long minutes stay within reach of those who have not signed.
+// signingTime is how long minutes stay docked above the conversation for readers who have not signed them.
 const signingTime = 24 * time.Hour
 
 func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
@@ -41,7 +41,8 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
-// OpenVoteWarning returns a warning that names the open polls among the cards before some minutes, or "" if there are none.
+// OpenVoteWarning returns a warning that names the polls in earlier that are still open, or "" if there are
+// none. earlier holds the cards that precede a minutes card.
 func OpenVoteWarning(earlier []chat.Card, lang locale.Language) string {
 	var titles []string
 	for _, c := range earlier {

@@ -10,8 +10,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// drawOverdue changes the view of an open card whose closing time has passed. The node refuses every move but a close,
-// so the view offers no other, and it says what the close waits for.
+// drawOverdue adjusts the view of an open card whose closing time has passed. It removes every move except
+// close, because the node would reject them, and explains what is delaying the close.
 func drawOverdue(v *View, c *chat.Card, r Reader) {
 	if c.Type == chat.CardPoll {
 		v.Status = r.tr(phrase.CardSoFar, locale.Args{"Votes": v.Status})

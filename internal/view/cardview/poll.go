@@ -14,7 +14,7 @@ func init() {
 	Looks[chat.CardPoll] = Look{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
 }
 
-// Majorities has the phrase of each majority.
+// Majorities maps each majority rule to the phrase that names it.
 var Majorities = map[chat.Majority]string{
 	chat.MajoritySimple: phrase.MajoritySimple, chat.MajorityTwoThirds: phrase.MajorityTwoThirds,
 	chat.MajorityAbsolute: phrase.MajorityAbsolute, chat.MajorityUnanimous: phrase.MajorityUnanimous,
@@ -86,7 +86,9 @@ func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
 	if counted {
 		item.Count, item.Percent = r.number(o.Count), (200*o.Count+c.Voted)/(2*max(c.Voted, 1))
 	}
-	if counted && c.Majority == "" { // a share that includes abstentions is not what a majority is measured by
+	// Decisions show no percentage, because it would include abstentions and so differ from how the majority
+	// is measured.
+	if counted && c.Majority == "" {
 		item.Share = strconv.Itoa(item.Percent) + "%"
 	}
 	if len(o.People) > 0 {
@@ -121,7 +123,7 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 	}
 	v.Notes = append(v.Notes, needs)
 	if c.Unofficial {
-		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // lists of cards show no notes
+		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
 		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
 	if len(c.Missing) > 0 {

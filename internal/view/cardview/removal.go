@@ -9,8 +9,8 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// RemovalNotes returns sentences about what the removal of a person means for the open cards of a room. There are
-// none if the cards cannot be read, since that must not prevent a removal.
+// RemovalNotes returns sentences that explain how removing a person affects the room's open cards. It returns
+// nil if the cards cannot be read, because that error must not prevent the removal.
 func RemovalNotes(ctx context.Context, node Node, room string, lang locale.Language) (notes []string) {
 	open, _ := node.Cards(ctx, chat.CardQuery{Room: room, Open: true})
 	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type == chat.CardPoll }) {

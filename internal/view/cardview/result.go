@@ -8,8 +8,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// TextOf returns the text of a message. That of a posted result is the reader's own count, in the reader's language.
-// The choices of a decision are translated, too.
+// TextOf returns the text to display for a message. For a posted card result, it builds the text in lang from
+// the local tally. It also translates the choices of a decision.
 func TextOf(m *chat.Message, lang locale.Language) string {
 	switch {
 	case m.Result != nil:

@@ -8,36 +8,39 @@ import (
 	"tertulia/chat"
 )
 
-// Node is what has the cards.
+// Node is the part of a node that this package needs to query cards.
 type Node interface {
 	Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
 }
 
-// Shown are the cards that one reader sees in a room. A view keeps its pointer while it reads the same.
+// Shown holds the views of the cards that one reader sees in a room. A view keeps the same pointer for as
+// long as its content is unchanged.
 type Shown struct {
 	ByID   map[string]*View
-	Docked []*View // the newest first
+	Docked []*View // cards pinned above the conversation, newest first
 }
 
-// Shelf reads the cards of the room that one reader has open, when they may have changed.
+// Shelf caches the cards of the room that one reader has open, and reloads them when they may have changed.
 type Shelf struct {
 	room  string
-	held  []string // the cards among the reader's messages
+	held  []string // ids of the cards among the loaded messages
 	cards []chat.Card
 	fresh bool
 	shown Shown
 
-	// awaited has the room of each poll that was seen before it was final: a vote in it may yet come late.
+	// awaited maps the id of each poll that was not final when last seen to its room. The reader's vote in
+	// such a poll may still turn out to be too late.
 	awaited map[string]string
 }
 
-// Changed takes what reads otherwise at the node.
+// Changed invalidates the cache if c may affect the cards of the current room.
 func (s *Shelf) Changed(c chat.Changes) {
 	s.fresh = s.fresh && !c.All && !c.Node && c.Rooms[s.room] == ""
 }
 
-// Read returns the open cards of a room, and the cards and results among some of its messages. late names the polls of which it has
-// just become certain that the reader's vote does not count. After an error, it returns what it had.
+// Read returns views of the room's open cards, and of the cards and posted results among messages. late lists
+// the polls in which the reader's vote has just turned out to be too late to count. On error, Read returns
+// the previous views.
 func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
 	if room != s.room {
 		s.room, s.cards, s.shown, s.fresh = room, nil, Shown{}, false

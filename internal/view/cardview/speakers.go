@@ -78,7 +78,7 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 	if waiting > 0 && ownTurn == "" {
 		hands = r.count(phrase.PluralHands, waiting)
 	}
-	// The own place comes first, since a narrow bar cuts off the end.
+	// The reader's place in the queue comes first, because a narrow bar truncates the status.
 	v.Status = cmp.Or(join(ownTurn, speaks, hands), r.tr(phrase.SpeakNobody))
 	if c.Seconds > 0 {
 		v.Kind = join(v.Kind, r.tr(phrase.SpeakEach, locale.Args{"Time": Clock(time.Duration(c.Seconds) * time.Second)}))
@@ -97,7 +97,7 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
-// Clock writes the time that a speaker has left, or has gone over, in minutes and seconds.
+// Clock formats a speaker's remaining time as minutes and seconds. Overtime is prefixed with "+".
 func Clock(left time.Duration) string {
 	sign := ""
 	if left = left.Round(time.Second); left < 0 {

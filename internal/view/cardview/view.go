@@ -1,5 +1,6 @@
-// Package cardview says how a card looks to one reader, in one language. The window and the page draw a View
-// without knowing its type. All its texts are plain, and safe to show.
+// Package cardview turns a card (a poll, a list of speakers or questions, or minutes) into a [View] for one
+// reader, in that reader's language. The desktop window and the web page can draw a View without knowing the
+// card's type. All strings in a View are plain text and safe to display.
 package cardview
 
 import (
@@ -12,45 +13,45 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// View is a card as it is drawn, from top to bottom. Nobody changes it later.
+// View is a card prepared for drawing, with its fields in top-to-bottom order. It is immutable once returned.
 type View struct {
 	ID      string        `json:"id"`
 	Type    chat.CardType `json:"type"`
-	Kind    string        `json:"kind"` // what it is, in small letters above the title
+	Kind    string        `json:"kind"` // small label above the title that names the card's type
 	Title   string        `json:"title"`
 	Items   []Item        `json:"items,omitempty"`
-	Verdict string        `json:"verdict,omitempty"` // of a decision
+	Verdict string        `json:"verdict,omitempty"` // outcome of a decision
 	Carried bool          `json:"carried,omitempty"`
-	Status  string        `json:"status"`            // how far it is; also what a bar above the conversation says
-	Warning string        `json:"warning,omitempty"` // to the reader
+	Status  string        `json:"status"` // progress summary, also shown in the docked bar
+	Warning string        `json:"warning,omitempty"`
 	Notes   []string      `json:"notes,omitempty"`   // small print
 	Actions []Action      `json:"actions,omitempty"` // buttons
-	More    []Action      `json:"more,omitempty"`    // a menu
+	More    []Action      `json:"more,omitempty"`    // overflow menu
 
 	Closed bool `json:"closed,omitempty"`
 	Final  bool `json:"final,omitempty"`
-	Docked bool `json:"docked,omitempty"` // it stays within reach above the conversation
-	Due    bool `json:"due,omitempty"`    // it waits for the reader
-	Late   bool `json:"late,omitempty"`   // it is certain that the reader's last vote does not count, as Warning says
+	Docked bool `json:"docked,omitempty"` // pinned in a bar above the conversation
+	Due    bool `json:"due,omitempty"`    // the reader is expected to act
+	Late   bool `json:"late,omitempty"`   // the reader's last vote definitely came too late; see Warning
 
-	ClosesMS int64 `json:"closes,omitempty"` // the Unix time at which it closes by itself
+	ClosesMS int64 `json:"closes,omitempty"` // automatic closing time, in Unix milliseconds
 }
 
-// Countdown is for how long before a card closes a clock counts down to that. The page has the same time.
+// Countdown is how long before a card's closing time a countdown appears. The web page uses the same value.
 const Countdown = 10 * time.Minute
 
-// Mark is the control before an item.
+// Mark is the kind of control that is drawn in front of an item.
 type Mark string
 
-// The marks.
+// The kinds of control.
 const (
-	MarkRadio  Mark = "radio"  // Tap chooses it
-	MarkCheck  Mark = "check"  // the front end keeps what is ticked, for an action that NeedsChoices
-	MarkUpvote Mark = "upvote" // a button with Count in it, which does Tap
+	MarkRadio  Mark = "radio"  // radio button that triggers Item.Tap
+	MarkCheck  Mark = "check"  // checkbox; the front end collects the ticks for NeedsChoices
+	MarkUpvote Mark = "upvote" // button that shows Item.Count and triggers Item.Tap
 )
 
-// Grade says of an option of a closed quiz whether it is right. A right one has a tick in place of its mark, and a
-// wrong one that was chosen a cross.
+// Grade marks an option of a closed quiz as right or wrong. A right option is drawn with a tick in place of
+// its [Mark], and a wrong option that the reader chose with a cross.
 type Grade string
 
 // The grades.
@@ -62,46 +63,46 @@ const (
 // Item is an option, a speaker, a question or a signature.
 type Item struct {
 	ID      string   `json:"id"`
-	Heading string   `json:"heading,omitempty"` // stands above it
+	Heading string   `json:"heading,omitempty"` // section heading above the item
 	Mark    Mark     `json:"mark,omitempty"`
 	Chosen  bool     `json:"chosen,omitempty"`
 	Grade   Grade    `json:"grade,omitempty"`
 	Text    string   `json:"text"`
-	Detail  string   `json:"detail,omitempty"` // small, below the text
-	Count   string   `json:"count,omitempty"`  // at its end
-	Share   string   `json:"share,omitempty"`  // small, beside the count
+	Detail  string   `json:"detail,omitempty"` // small print below Text
+	Count   string   `json:"count,omitempty"`  // shown at the end of the row
+	Share   string   `json:"share,omitempty"`  // percentage, in small print beside Count
 	Bar     bool     `json:"bar,omitempty"`
 	Percent int      `json:"percent,omitempty"` // the length of the bar
-	Strong  bool     `json:"strong,omitempty"`  // it has won, is right, or speaks now
+	Strong  bool     `json:"strong,omitempty"`  // emphasized: winner, right answer or current speaker
 	Faint   bool     `json:"faint,omitempty"`
-	EndsMS  int64    `json:"ends,omitempty"` // the Unix time to which a clock beside it counts down
+	EndsMS  int64    `json:"ends,omitempty"` // end of the item's countdown, in Unix milliseconds
 	Tap     *Action  `json:"tap,omitempty"`
-	More    []Action `json:"more,omitempty"` // a menu
+	More    []Action `json:"more,omitempty"` // overflow menu
 }
 
-// Needs says what a front end does for an action, beyond making its move.
+// Needs is the extra step that a front end performs for an action, such as prompting for input.
 type Needs string
 
-// What an action may need. The last three make no move.
+// The extra steps. Actions with one of the last three send no move.
 const (
-	NeedsChoices Needs = "choices" // the ticked items, from 1
-	NeedsText    Needs = "text"    // it asks for one
-	NeedsSeconds Needs = "seconds" // it asks for a time
-	NeedsReading Needs = "reading" // it shows the minutes as text first, and then offers the move if there is one
-	NeedsNames   Needs = "names"   // it shows Whole
-	NeedsCSV     Needs = "csv"     // it saves the result
-	NeedsPage    Needs = "page"    // it saves the minutes
+	NeedsChoices Needs = "choices" // collect the ticked items, numbered from 1
+	NeedsText    Needs = "text"    // prompt for text
+	NeedsSeconds Needs = "seconds" // prompt for a duration
+	NeedsReading Needs = "reading" // show the minutes as text, then offer the move, if any
+	NeedsNames   Needs = "names"   // show the view that [Whole] returns
+	NeedsCSV     Needs = "csv"     // save the result as CSV
+	NeedsPage    Needs = "page"    // save the minutes as a web page
 )
 
-// Action is something that the reader can do: a move on the card, as a chat.Move has it.
+// Action is a button or menu entry of a card. Do, Choices and Item describe the [chat.Move] that it sends.
 type Action struct {
 	Label   string      `json:"label"`
 	Do      chat.Action `json:"do,omitempty"`
 	Choices []int       `json:"choices,omitempty"`
 	Item    string      `json:"item,omitempty"`
 	Needs   Needs       `json:"needs,omitempty"`
-	Submit  string      `json:"submit,omitempty"` // the label of the button that makes the move after a reading
-	Sure    string      `json:"sure,omitempty"`   // a question to be answered first
+	Submit  string      `json:"submit,omitempty"` // with NeedsReading, label of the button that sends the move
+	Sure    string      `json:"sure,omitempty"`   // confirmation question to ask first, if any
 	Primary bool        `json:"primary,omitempty"`
 }
 
@@ -110,15 +111,15 @@ func (a *Action) Draft(room, card string) chat.Draft {
 	return chat.Draft{Room: room, Kind: chat.KindMove, ReplyTo: card, Move: &chat.Move{Do: a.Do, Choices: a.Choices, Item: a.Item}}
 }
 
-// Reader is who looks at a card.
+// Reader describes the person for whom a view is built.
 type Reader struct {
 	Lang  locale.Language
 	Now   time.Time
-	Plays bool // may write in the room
+	Plays bool // the reader may write in the room
 	whole bool
 }
 
-// Of returns how a card looks, or nil for a type of a later version.
+// Of returns the view of c for r, or nil if this version does not support the card's type.
 func Of(c *chat.Card, r Reader) *View {
 	draw := Looks[c.Type].draw
 	if draw == nil {
@@ -128,7 +129,7 @@ func Of(c *chat.Card, r Reader) *View {
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
 	switch {
-	case c.Abandoned && c.Type != chat.CardMinutes: // minutes need no close
+	case c.Abandoned && c.Type != chat.CardMinutes: // minutes do not have to be closed
 		drawAbandoned(v, c, r)
 	case c.Overdue:
 		drawOverdue(v, c, r)
@@ -144,7 +145,8 @@ func Of(c *chat.Card, r Reader) *View {
 	return v
 }
 
-// Whole returns how a card looks that was read with chat.CardQuery.Names: it names everybody, and offers nothing.
+// Whole returns a view of c that lists all names and has no actions. The card must have been queried with
+// [chat.CardQuery.Names].
 func Whole(c *chat.Card, r Reader) *View {
 	r.whole, r.Plays = true, false
 	v := Of(c, r)
@@ -162,10 +164,11 @@ func (r Reader) count(plural string, n int) string {
 	return r.Lang.Plural(plural, n, locale.Args{"Count": r.number(n)})
 }
 
-// maxNames is how many people a line names, unless the card is whole.
+// maxNames is the maximum number of names in one line. It does not apply to [Whole].
 const maxNames = 12
 
-// names names the first of some people, who are all in all.
+// names formats a possibly truncated list of people. all is the total number, from which the count of omitted
+// names is computed.
 func (r Reader) names(people []chat.Person, all int) string {
 	if !r.whole {
 		people = people[:min(len(people), maxNames)]
@@ -179,7 +182,7 @@ func (r Reader) names(people []chat.Person, all int) string {
 
 func nameOf(p *chat.Person) string { return markup.VisibleLine(p.Called()) }
 
-// join puts the parts of a line together that are not empty.
+// join joins the non-empty parts with middle dots.
 func join(parts ...string) string {
 	var line []string
 	for _, p := range parts {

@@ -1,13 +1,13 @@
 package monogram
 
-// Notes stands in the place of an id for the face of the notes.
+// Notes is the pseudo-id that selects the avatar of the notes-to-self room.
 const Notes = "notes/"
 
-// Seating has the places in the palette of the people of one room. It may be nil.
+// Seating maps the ids of the people in one room to palette indexes. It may be nil.
 type Seating map[string]int
 
-// Seat gives different colours to the first Colors of some ids. Each gets its usual colour, or the next that is free.
-// So no id changes the colour of an earlier one.
+// Seat assigns distinct colours to the first [Colors] different ids. Each id gets its default colour or the
+// next free one, so appending an id never changes the colour of an earlier id.
 func Seat(ids []string) Seating {
 	s, taken := Seating{}, [Colors]bool{}
 	for _, id := range ids {
@@ -23,7 +23,7 @@ func Seat(ids []string) Seating {
 	return s
 }
 
-// Color returns the place of an id in the palette. An id without a seat has its usual colour.
+// Color returns the palette index assigned to id, or the id's default colour if none is assigned.
 func (s Seating) Color(id string) int {
 	if c, seated := s[id]; seated {
 		return c

@@ -1,5 +1,5 @@
-// Package monogram decides what stands for a person or a room without a picture: a colour and a letter. The window and
-// the page for phones each have a palette, in the same order.
+// Package monogram chooses the colour and letter of the avatar for a person or room that has no picture.
+// Colours are palette indexes. The window and the web page each define a palette, in the same order.
 package monogram
 
 import (
@@ -11,7 +11,7 @@ import (
 // Colors is the length of a palette.
 const Colors = 8
 
-// Color returns the usual place of an id in the palette. A Seating may give it another in one room.
+// Color returns the default palette index for id. A [Seating] may override it within a room.
 func Color(id string) int {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(id)) // never fails

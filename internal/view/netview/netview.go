@@ -1,5 +1,5 @@
-// Package netview puts the status of a room's connections and replicas into the sentences and the table
-// that a reader sees, in one language. It knows no toolkit, and calls no node.
+// Package netview formats the status of a room's connections and replicas as localized sentences and a table
+// of members. It depends on no UI toolkit and makes no calls to the node.
 package netview
 
 import (
@@ -15,48 +15,49 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// slowRTT is the round trip from which on messages do not seem to arrive at once.
+// slowRTT is the round-trip time at or above which the summary describes delivery as slow.
 const slowRTT = 500 * time.Millisecond
 
 // State describes a room's connections and replicas. It is immutable.
 type State struct {
-	lang    locale.Language
-	cause   string           // why messages do not arrive, if that is known
-	kind    chat.WarningKind // of that cause
-	room    chat.Room
-	Status  chat.RoomStatus
-	peers   []chat.Peer
-	Members []Member // this node first, then the leader, then the members that are online; mailboxes last
+	lang   locale.Language
+	cause  string           // explanation of a delivery problem, or ""
+	kind   chat.WarningKind // kind of the warning behind cause
+	room   chat.Room
+	Status chat.RoomStatus
+	peers  []chat.Peer
+	// Members is sorted: this node, the leader, online members, offline members, mailboxes.
+	Members []Member
 	Links   []chat.Link
-	wrong   []string // members that sent wrong pieces of a file
+	wrong   []string // members that sent corrupt pieces of a file
 }
 
 // Member is a device of the room as the network view shows it.
 type Member struct {
 	lang    locale.Language
 	Name    string // node id
-	Title   string // what people call it
-	Face    string // what its colour derives from
+	Title   string // display name
+	Face    string // key that selects the avatar colour
 	Self    bool
-	remote  bool // with Self: the node is on another computer
+	remote  bool // the reader's own node, running on another computer
 	Leader  bool
-	mailbox bool // it is no member
+	mailbox bool // a mailbox, not a real member
 	state   chat.PeerState
 	rtt     time.Duration // 0 = not measured
 	relayed bool
 	near    bool   // connected over the local network
-	via     string // the member that relays, "" = none
-	apart   bool   // others are connected with it, and this node is not
+	via     string // member that relays the connection, or ""
+	apart   bool   // reachable by other members but not by this node
 	seen    time.Time
 	clock   uint64
-	replica *chat.Replica // nil where it was not heard of yet
+	replica *chat.Replica // nil until the member has reported its status
 }
 
 // Online reports whether the member can be reached.
 func (m *Member) Online() bool { return m.Self || m.state == chat.PeerConnected }
 
-// New puts together what the node says of a room and of its members. elsewhere says that the node
-// is on another computer.
+// New builds the State of a room from the node's status and member list. elsewhere is true if the node runs
+// on another computer.
 func New(lang locale.Language, room *chat.Room, status *chat.Status, members []chat.Member, elsewhere bool) *State {
 	n := &State{lang: lang, room: *room, peers: status.Peers}
 	n.cause = cmp.Or(present.CauseText(lang, status.Warnings, room.ID), present.CauseText(lang, status.Warnings, ""))
@@ -111,7 +112,7 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	for i := range n.peers {
 		if p := &n.peers[i]; p.Name == c.Name && !c.Self {
 			m.state, m.rtt, m.relayed, m.near, m.via, m.apart = p.State, p.RTT, p.Relayed, p.Near, p.Via, len(p.HeardBy) > 0
-			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected { // its silence is brief
+			if p.State == chat.PeerSuspected && c.State == chat.PeerConnected { // silent only briefly, so still shown as connected
 				m.state = c.State
 			}
 		}
@@ -124,7 +125,7 @@ func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	return m
 }
 
-// title is what people call a node.
+// title returns the display name for a node id.
 func (n *State) title(node string) string { return cmp.Or(n.Status.Titles[node], node) }
 
 func (n *State) titles(nodes []string) []string {
@@ -135,7 +136,7 @@ func (n *State) titles(nodes []string) []string {
 	return list
 }
 
-// allLinks returns the links that the node reports. It completes the node's own links from its peers.
+// allLinks returns the links that the node reports, with the node's own links filled in from its peer list.
 func (n *State) allLinks() []chat.Link {
 	links := slices.Clone(n.Status.Links)
 	if len(n.Members) == 0 || !n.Members[0].Self {
@@ -158,11 +159,11 @@ func (n *State) allLinks() []chat.Link {
 
 // agreement is the result of comparing the final lists of all members.
 type agreement struct {
-	same    int      // members with our list at our position, this one included
-	all     int      // members
-	differs []string // members whose list is another
-	at      uint64   // where: the first position that differs, 0 = none does
-	atMost  bool     // at is known to differ, and may not be the first
+	same    int      // members whose list equals ours, including this node
+	all     int      // total number of members
+	differs []string // members whose list has diverged from ours
+	at      uint64   // first index at which the lists differ; 0 if none
+	atMost  bool     // at is only an upper bound of that index
 }
 
 // agreement compares order hashes; lists of different lengths cannot be compared.
@@ -193,10 +194,10 @@ type listStanding int
 
 const (
 	standsUnknown listStanding = iota
-	standsSame                 // same position, same hash
-	standsBehind               // another position: nothing to compare yet
-	standsAhead                // likewise
-	standsApart                // another list
+	standsSame                 // same length, same hash
+	standsBehind               // shorter than ours, so not comparable yet
+	standsAhead                // longer than ours, so not comparable yet
+	standsApart                // diverged from ours
 )
 
 func (n *State) standing(m *Member) listStanding {
@@ -216,7 +217,7 @@ func (n *State) standing(m *Member) listStanding {
 	return standsSame
 }
 
-// agreed says on how many members the order is the same.
+// agreed returns a sentence that counts the members with the same order as this node.
 func (n *State) agreed() string {
 	a := n.agreement()
 	text := n.lang.Tr(phrase.SameOn, locale.Args{"Some": n.lang.Number(uint64(a.same)), "All": n.lang.Number(uint64(a.all))})
@@ -229,7 +230,7 @@ func (n *State) agreed() string {
 	return text
 }
 
-// Alarm says where the members' orders differ, or returns "" if they agree.
+// Alarm returns a warning that says where the members' orders diverge, or "" if they agree.
 func (n *State) Alarm() string {
 	a := n.agreement()
 	if a.at == 0 {
@@ -245,7 +246,8 @@ func (n *State) Alarm() string {
 	return text
 }
 
-// Summary says who is online, and what that means for new messages.
+// Summary returns a headline about who is online, a sentence about the effect on new messages, and the tone
+// to show them in.
 func (n *State) Summary() (how, means string, tone present.Tone) {
 	r := &n.room
 	if !present.MayWrite(r) {
@@ -300,12 +302,12 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	return how, means, tone
 }
 
-// leaderless says that a leader is wanted and there is none.
+// leaderless reports whether the room is in leader mode but has no leader.
 func (n *State) leaderless() bool {
 	return n.Status.Order == chat.Leader && n.Status.Leader == ""
 }
 
-// held says what is held back, and whom it waits for.
+// held describes how many messages are not final yet, and which members they are waiting for.
 func (n *State) held() string {
 	s := &n.Status
 	text := n.lang.Tr(phrase.NothingHeld)
@@ -322,7 +324,7 @@ func (n *State) held() string {
 	return text
 }
 
-// connection says in words how a member is connected with this node.
+// connection describes the member's connection to this node.
 func (m *Member) connection() string {
 	switch {
 	case m.remote:
@@ -338,7 +340,8 @@ func (m *Member) connection() string {
 		return m.way()
 	case chat.PeerSuspected:
 		return m.lang.Tr(phrase.Silent)
-	case chat.PeerLeft, chat.PeerJoined, chat.PeerForked: // after a crash, members that were met are PeerJoined too
+	// After a crash, members that were connected before also have the state PeerJoined.
+	case chat.PeerLeft, chat.PeerJoined, chat.PeerForked:
 	}
 	if m.apart {
 		return m.lang.Tr(phrase.Apart)
@@ -346,7 +349,7 @@ func (m *Member) connection() string {
 	return m.lang.Tr(phrase.Away)
 }
 
-// way says by which way a connected member is reached.
+// way describes the route to a connected member: relay, local network or internet.
 func (m *Member) way() string {
 	switch {
 	case m.via != "":
@@ -359,7 +362,8 @@ func (m *Member) way() string {
 	return m.lang.Tr(phrase.OnInternet)
 }
 
-// Apart says what to do about members that only others reach, "" if there are none.
+// Apart returns advice about members that other members can reach but this node cannot, or "" if there are
+// none.
 func (n *State) Apart() string {
 	var names []string
 	for i := range n.Members {
@@ -373,7 +377,7 @@ func (n *State) Apart() string {
 	return n.lang.Tr(phrase.ApartFrom, locale.Args{"Names": n.lang.Names(names)})
 }
 
-// text says how a member's list compares with ours.
+// text returns the localized label of s.
 func (s listStanding) text(lang locale.Language) string {
 	switch s {
 	case standsSame:
@@ -389,7 +393,7 @@ func (s listStanding) text(lang locale.Language) string {
 	return "–"
 }
 
-// leads says who leads, or why nobody does.
+// leads returns a sentence that names the leader or explains why there is none.
 func (n *State) leads() string {
 	s := &n.Status
 	switch {
@@ -424,7 +428,7 @@ func (n *State) TurnText(t *chat.Turn) string {
 	return ""
 }
 
-// TurnTime writes the time of a turn, with its date unless that is today.
+// TurnTime formats the time of a leader or epoch change, including the date unless it is today.
 func TurnTime(t, now time.Time) string {
 	if locale.DayOf(t) == locale.DayOf(now) {
 		return zone.Local(t).Format("15:04:05")
@@ -447,7 +451,7 @@ func (m *Member) Caption() string {
 	return m.connection()
 }
 
-// Presence says whether the member gets messages now.
+// Presence returns a label that says whether the member can currently receive messages.
 func (m *Member) Presence() string {
 	switch {
 	case m.Self:
@@ -456,13 +460,13 @@ func (m *Member) Presence() string {
 		return m.withRole(m.lang.Tr(phrase.Present))
 	case m.mailbox:
 		return m.withRole(m.lang.Tr(phrase.Away))
-	case m.Online(), m.apart: // others pass the messages on
+	case m.Online(), m.apart: // other members forward messages to one that we cannot reach
 		return m.lang.Tr(phrase.Present)
 	}
 	return m.lang.Absence(m.seen, time.Now())
 }
 
-// withRole puts before words that m is a mailbox, if it is one.
+// withRole prefixes words with "mailbox" if m is a mailbox.
 func (m *Member) withRole(words string) string {
 	if m.mailbox {
 		return m.lang.Tr(phrase.MailboxWord) + ", " + words
@@ -470,7 +474,7 @@ func (m *Member) withRole(words string) string {
 	return words
 }
 
-// final is how many messages are final at the member.
+// final formats the length of the member's final list.
 func (m *Member) final() string {
 	if m.replica == nil {
 		return "–"
@@ -478,7 +482,7 @@ func (m *Member) final() string {
 	return m.lang.Number(m.replica.FinalIndex)
 }
 
-// RoundTrip writes a round-trip time.
+// RoundTrip formats a round-trip time.
 func RoundTrip(lang locale.Language, d time.Duration) string {
 	if d < time.Millisecond {
 		return "< 1 ms"
@@ -486,10 +490,10 @@ func RoundTrip(lang locale.Language, d time.Duration) string {
 	return lang.Number(uint64(d.Round(time.Millisecond)/time.Millisecond)) + " ms"
 }
 
-// Differs reports whether a member has another order than this node.
+// Differs reports whether the member's message order has diverged from this node's.
 func (n *State) Differs(m *Member) bool { return n.standing(m) == standsApart }
 
-// WrongPieces names the members that sent wrong pieces of a file, or returns "".
+// WrongPieces returns a warning that names the members that sent corrupt pieces of a file, or "".
 func (n *State) WrongPieces() string {
 	if len(n.wrong) == 0 {
 		return ""
@@ -497,7 +501,8 @@ func (n *State) WrongPieces() string {
 	return n.lang.Tr(phrase.WrongPieces, locale.Args{"Names": n.lang.Names(n.wrong)})
 }
 
-// Facts describe the room's order. The first fact says whether all members agree on it.
+// Facts returns labelled details about the room's ordering. The first says whether all members agree on the
+// order.
 func (n *State) Facts() []markup.Fact {
 	const hashDigits = 16
 	l, s := n.lang, &n.Status

@@ -14,31 +14,31 @@ import (
 )
 
 const (
-	noticePause      = 4 * time.Second // between two notifications of one room
-	pageNews         = 30              // messages looked through when a room changes
-	maxNewsTextBytes = 200             // of a notification
+	noticePause      = 4 * time.Second // minimum interval between notifications for one room
+	pageNews         = 30              // number of recent messages checked when a room changes
+	maxNewsTextBytes = 200             // maximum length of a notification's text
 )
 
-// attention notifies a person who is not looking of new messages. Each room has at most one notification per
-// noticePause, which counts the messages of that time.
+// attention holds the state for notifying the user of new messages in rooms that they are not watching. Each
+// room gets at most one notification per [noticePause], covering all messages of that interval.
 type attention struct {
-	rooms map[string]*news // by id
+	rooms map[string]*news // by room id
 }
 
 // news is the state of one room's notifications.
 type news struct {
-	last    string // ID of the newest message when it was looked at
+	last    string // ID of the newest message at the last check
 	unread  int
-	arrival uint64 // of the last message that was considered
-	synced  bool   // the room had been fetched when it was looked at
-	count   int    // of messages for the next notification
+	arrival uint64 // highest arrival number checked so far
+	synced  bool   // the history was fully fetched at the last check
+	count   int    // messages pending for the next notification
 	newest  *chat.Message
-	told    bool            // there is a notification
+	told    bool            // a notification was sent and not yet withdrawn
 	waiting []chat.Newcomer // the newcomers that were waiting at the last check
 	next    time.Time       // the earliest time for the next notification
 }
 
-// changed reports whether a room may have messages that were not considered yet.
+// changed reports whether the room may have new messages since the previous call.
 func (n *news) changed(r *chat.Room) bool {
 	last := ""
 	if r.Last != nil {
@@ -49,8 +49,8 @@ func (n *news) changed(r *chat.Room) bool {
 	return last != was.last || r.Unread > was.unread || !was.synced
 }
 
-// hear takes the newest messages of a room. If quiet is set, they cause no notification. Otherwise worth selects
-// those that do.
+// hear scans a room's newest messages, and adds the new ones that satisfy worth to the pending notification.
+// If quiet is set, it only marks the messages as checked.
 func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
 	known := n.arrival
 	for i := range messages {
@@ -63,7 +63,7 @@ func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Messag
 	}
 }
 
-// due returns the notification of a room that is due now, and resets its count.
+// due returns the room's pending notification if it may be sent now, and clears it.
 func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
 	if n.count == 0 || now.Before(n.next) {
 		return Notification{}, false
@@ -76,7 +76,7 @@ func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notificat
 	return note, true
 }
 
-// knock returns a notification of somebody who asks to be let in, once for each.
+// knock returns a notification for a new join request. Each request is reported at most once.
 func (n *news) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
@@ -95,7 +95,7 @@ func (n *news) forget() bool {
 	return was
 }
 
-// newsText returns the text of a notification of m.
+// newsText returns the notification text for m.
 func newsText(lang locale.Language, m *chat.Message) string {
 	text := PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
 	if m.Unreadable {
@@ -130,7 +130,7 @@ func (s *Session) attend(ctx context.Context) {
 		quiet := s.watched(r.ID) || alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyNone
 		if first && !s.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
 			alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
-			n.count, n.newest = r.Unread, r.Last // the program has started in the tray, so nobody sees the list
+			n.count, n.newest = r.Unread, r.Last // started in the tray, where unread counts are not visible
 		}
 		if note, ok := n.begun(s.language(), r, quiet || first); ok {
 			s.OnNotify(note)
@@ -156,9 +156,10 @@ func (s *Session) attend(ctx context.Context) {
 	}
 }
 
-// listen reads the newest messages of a room; quiet only notes them.
+// listen loads a room's newest messages and updates its pending notification. If quiet is set, the messages
+// are only marked as checked.
 func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
-	newest := s.feed.Messages // of the room, if the feed has them
+	newest := s.feed.Messages // reused if the feed holds the end of this room
 	if r.ID != s.feed.room || s.feed.Newer {
 		page, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
 		if err != nil {
@@ -171,7 +172,9 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 	}
 	alert := alertOf(r.Settings.Notify, s.Alert())
 	people := func(yield func(string) bool) {
-		members, _ := s.node.Members(ctx, r.ID) // without them, a longer name of another person counts as a mention
+		// On error, a mention of someone whose name starts with the user's name counts as a mention of the
+		// user.
+		members, _ := s.node.Members(ctx, r.ID)
 		NameBook{}.With(members).All(yield)
 	}
 	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
@@ -179,7 +182,7 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 	})
 }
 
-// answersMine tells whether m answers a message of the person's own.
+// answersMine reports whether m is a reply to one of the user's messages.
 func answersMine(ctx context.Context, node Node, room string, m *chat.Message) bool {
 	if m.ReplyTo == "" {
 		return false
@@ -202,15 +205,16 @@ func (s *Session) nextNews() time.Time {
 	return next
 }
 
-// Notification tells a person who looks elsewhere of new messages in a room. It replaces the room's last one.
+// Notification announces new messages in a room that the user is not watching. It replaces the room's
+// previous notification.
 type Notification struct {
-	Room  string // id
+	Room  string // room id
 	Title string
-	Text  string // "" takes the room's notification away
-	Open  string // the name of the action that opens the room
+	Text  string // "" withdraws the room's notification
+	Open  string // label of the action that opens the room
 }
 
-// alertOf returns the stricter of a room's choice and the reader's.
+// alertOf returns the stricter of the room's notification level and the reader's global level.
 func alertOf(room, reader chat.Notify) chat.Notify {
 	if room == chat.NotifyNone || room == chat.NotifyMentions && reader != chat.NotifyNone {
 		return room
@@ -218,7 +222,8 @@ func alertOf(room, reader chat.Notify) chat.Notify {
 	return reader
 }
 
-// begun returns a notification of a direct conversation that has just come with a request or with messages.
+// begun returns a notification for a newly arrived direct conversation that has a pending request or unread
+// messages.
 func (n *news) begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
 	switch {

@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-// Fetch is Do for a call that returns something.
+// Fetch is like [Calls.Do] for a call that returns a value.
 func Fetch[T any](c *Calls, call func(context.Context) (T, error), done func(T, error)) {
 	var got T
 	c.Do(func(ctx context.Context) (err error) {
@@ -21,7 +21,7 @@ func Fetch[T any](c *Calls, call func(context.Context) (T, error), done func(T, 
 // Busy returns the error for a queue that is full.
 func Busy() error { return chat.Errorf(chat.CodeBusy, "Too many things are under way.") }
 
-// Calls calls a node off the reader's goroutine, and hands the answers back to it.
+// Calls runs node calls in the background and delivers their results on the reader's (UI) goroutine.
 type Calls struct {
 	Post func(func()) // runs a function on the reader's goroutine
 	Now  func() time.Time
@@ -29,11 +29,11 @@ type Calls struct {
 	actions chan func(context.Context)
 }
 
-// run makes the calls in group until ctx ends, at most maxActions at once.
+// run starts queued calls in group until ctx is done, at most maxActions at a time.
 func (c *Calls) run(ctx context.Context, group *sync.WaitGroup) {
 	slots := make(chan struct{}, maxActions)
 	for {
-		slots <- struct{}{} // calls end with ctx
+		slots <- struct{}{} // cannot block forever: running calls end when ctx does
 		select {
 		case <-ctx.Done():
 			return
@@ -46,8 +46,8 @@ func (c *Calls) run(ctx context.Context, group *sync.WaitGroup) {
 	}
 }
 
-// Do calls the node off the reader's goroutine. done, where it is not nil,
-// runs on that goroutine.
+// Do runs call in the background, and then done on the reader's goroutine. If the queue is full, done is
+// called immediately with [Busy]. done must not be nil.
 func (c *Calls) Do(call func(context.Context) error, done func(error)) {
 	a := func(ctx context.Context) {
 		err := call(ctx)
@@ -63,7 +63,8 @@ func (c *Calls) Do(call func(context.Context) error, done func(error)) {
 	}
 }
 
-// Try is Do for a call that the reader can stop. done is not called after that.
+// Try is like [Calls.Do], but returns a function that cancels the call. done is not called after
+// cancellation.
 func (c *Calls) Try(call func(context.Context) error, done func(error)) (stop func()) {
 	wanted, stop := context.WithCancel(context.Background())
 	c.Do(func(ctx context.Context) error {

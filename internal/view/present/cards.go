@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// readCards returns the cards of the open room, and tells the reader of a vote that has come too late.
+// readCards returns the card views of the open room. It reports votes that came too late through OnRefused.
 func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown {
 	node, ok := s.node.(cardview.Node)
 	if !ok || room.ID == "" {
@@ -17,7 +17,7 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	}
 	reader := cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room)}
 	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, reader)
-	if code := chat.CodeOf(err); code != chat.CodeLater && code != chat.CodeUnreachable { // an earlier version has no cards
+	if code := chat.CodeOf(err); code != chat.CodeLater && code != chat.CodeUnreachable { // older nodes do not support cards
 		s.report(ctx, err)
 	}
 	for _, id := range late {
@@ -41,14 +41,14 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	return shown
 }
 
-// urgency orders the open cards: a vote, then a list on which somebody speaks or waits, then the others. Within
-// each, a card that waits for the reader comes first.
+// urgency ranks docked cards: polls highest, then speaker lists that are not empty, then the rest. Within
+// each group, cards that need the reader's action rank higher.
 func urgency(v *cardview.View) (rank int) {
 	switch {
 	case v.Closed:
 	case v.Type == chat.CardPoll:
 		rank = 4
-	case len(v.Items) > 0 && v.Items[0].Mark == "": // people in a queue
+	case len(v.Items) > 0 && v.Items[0].Mark == "": // a list of speakers
 		rank = 2
 	}
 	if v.Due {

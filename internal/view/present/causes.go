@@ -10,8 +10,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// CauseText says why messages do not arrive or do not get their place, and what to do. It tells of the room with
-// an id or, for "", of the node. It is "" if no cause is known.
+// CauseText explains why messages are not being delivered or finalized, and what to do about it. room is a
+// room id, or "" for node-wide problems. The result is "" if no cause is known.
 func CauseText(lang locale.Language, warnings []chat.Warning, room string) string {
 	w := CauseOf(warnings, room)
 	if w.Kind == "" {
@@ -32,7 +32,7 @@ func CauseText(lang locale.Language, warnings []chat.Warning, room string) strin
 	return text + mailboxAdvice(lang, w)
 }
 
-// mailboxAdvice returns the sentences that follow the cause of a warning about a mailbox, each after a space.
+// mailboxAdvice returns the advice to append to a mailbox warning. Each sentence starts with a space.
 func mailboxAdvice(lang locale.Language, w chat.Warning) (text string) {
 	switch {
 	case w.Kind == chat.WarnMailboxAway && !w.Member:
@@ -61,7 +61,7 @@ func CauseOf(warnings []chat.Warning, room string) chat.Warning {
 	return warnings[i]
 }
 
-// CauseHeadlines stand above causeTexts when nobody is reached.
+// CauseHeadlines holds the headlines shown above a [CauseText] when no member is reachable.
 var CauseHeadlines = map[chat.WarningKind]string{
 	chat.WarnFirewall: phrase.FirewallHead,
 	chat.WarnTooOld:   phrase.VersionHead,
@@ -87,8 +87,8 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnRestored:        phrase.RestoredHere,
 }
 
-// RoomTexts returns the text of the banner above a room, and the one that stands in place of the composer. A known
-// cause replaces the texts that say that the others are away.
+// RoomTexts returns the banner shown above a room and the text that replaces the composer. If the cause of a
+// problem is known, it replaces the generic text about other members being offline.
 func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
 	banner, closed = waitingText(lang, r), ClosedText(lang, r)
 	cause := CauseText(lang, v.Warnings, r.ID)
@@ -110,8 +110,9 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	return banner, closed
 }
 
-// warnsOtherwise reports whether the warnings about mailboxes and old voters may differ for two states of a room. They are read with
-// the whole view, and a node tells only that the room has changed.
+// warnsOtherwise reports whether a change to a room may have changed the warnings about mailboxes or outdated
+// voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
+// holds the warnings.
 func warnsOtherwise(was, now *chat.Room) bool {
 	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
 	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||

@@ -13,18 +13,18 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Link says how a session is connected with a node elsewhere. The zero link is that to the
-// node in this program.
+// Link describes a session's connection to a remote node. The zero value means that the node runs in this
+// process.
 type Link struct {
 	Elsewhere bool
-	Lost      chat.Code // why no node answers, "" while one does
-	Before    string    // the node that was used before this one, "" = none
-	Since     time.Time // when it was left
-	Differs   string    // id of a room that has another order at this node, "" = none is known
+	Lost      chat.Code // why no node is reachable; "" while connected
+	Before    string    // node used before the last failover, or ""
+	Since     time.Time // time of that failover
+	Differs   string    // id of a room whose order differs between the two nodes, or ""
 }
 
-// noteLost notes why there is no connection to a node, nil if there is one, and lets the
-// reader know. It reports whether there is none.
+// noteLost records the connection error, which is nil while connected, and sends the reader a snapshot if the
+// state changed. It reports whether the connection is lost.
 func (s *Session) noteLost(why error) bool {
 	if code := chat.CodeOf(why); code != s.link.Lost {
 		s.link.Lost = code
@@ -35,23 +35,24 @@ func (s *Session) noteLost(why error) bool {
 		if was := s.latest.Load(); was != nil {
 			snap = *was
 		}
-		s.looks++ // open sheets then read from the node again, and notice the change
+		s.looks++ // makes open dialogs query the node again and notice the change
 		snap.Link, snap.View, snap.Looks = s.link, s.view, s.looks
 		s.deliver(&snap)
 	}
 	return why != nil
 }
 
-// forgetPresence is for a node that does not answer: nobody knows who is online now.
+// forgetPresence clears the online counts and typing indicators, which are unknown while the node is
+// unreachable.
 func (s *Session) forgetPresence() {
-	s.view.Rooms = slices.Clone(s.view.Rooms) // the reader has the others
+	s.view.Rooms = slices.Clone(s.view.Rooms) // earlier snapshots share the old slice
 	for i := range s.view.Rooms {
 		s.view.Rooms[i].Online, s.view.Rooms[i].Typing = 0, nil
 	}
 }
 
-// arrive is called when another node has taken over. was is the last view of the previous node. Its read
-// positions are copied to the new node.
+// arrive handles a failover to another node. It copies the read positions from was, the previous node's last
+// view, to the new node.
 func (s *Session) arrive(ctx context.Context, was *chat.View) error {
 	s.link.Before, s.link.Since = was.NodeID, s.Now()
 	clear(s.attention.rooms)
@@ -67,7 +68,7 @@ func (s *Session) arrive(ctx context.Context, was *chat.View) error {
 	return s.look(ctx)
 }
 
-// differ reports whether a message that is final in both lists has another order before it.
+// differ reports whether a and b have different order hashes at an index that is final in both.
 func differ(a, b []chat.Message) bool {
 	hashes := make(map[uint64]string)
 	for i := range a {
@@ -101,8 +102,8 @@ func readUpTo(ctx context.Context, node Node, r *chat.Room) (string, error) {
 	return before.Messages[0].Position, nil
 }
 
-// ConnectionText says which node elsewhere is used and what is the matter with the
-// connection, and its tone; "" when there is nothing to say.
+// ConnectionText returns the status line that names the remote node in use and any connection problem, and
+// its tone. The text is "" if there is nothing to report.
 func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) {
 	node := locale.Args{"Node": markup.VisibleLine(v.NodeID), "Before": markup.VisibleLine(l.Before), "Time": locale.Clock(zone.Local(l.Since))}
 	switch {
@@ -121,7 +122,7 @@ func ConnectionText(lang locale.Language, v *chat.View, l *Link) (string, Tone) 
 	return strings.TrimSpace(lang.Tr(phrase.NodeUsed, node) + " " + trouble), tone
 }
 
-// troubleText says what is the matter with a node that answers.
+// troubleText describes a problem of a reachable node, or returns "".
 func troubleText(lang locale.Language, v *chat.View) (string, Tone) {
 	switch cause := CauseText(lang, v.Warnings, ""); {
 	case v.NodeID == "":

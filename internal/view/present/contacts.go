@@ -12,27 +12,28 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Limits of the people whom one knows.
+// Limits of the contact list.
 const (
-	maxContactRooms = 500  // rooms whose members are read, newest first
+	maxContactRooms = 500  // rooms scanned for contacts, newest first
 	maxContacts     = 5000 // people
-	MaxInvited      = 50   // people who are invited at once
+	MaxInvited      = 50   // people per batch of invites
 )
 
 // Contact is a person with whom the reader shares a room, and to whom they can write.
 type Contact struct {
-	chat.Person          // it has a Tag if another contact has its name
-	Rooms       []string // names of the groups that both are in
-	In          []string // ids of those
+	chat.Person          // Tag is set if another contact has the same name
+	Rooms       []string // names of the shared group rooms
+	In          []string // ids of the shared group rooms
 	Direct      string   // id of their direct conversation, "" if there is none yet
 }
 
 // Title returns the contact's name as a list shows it.
 func (c *Contact) Title() string { return markup.VisibleLine(c.Called()) }
 
-// Known says where the reader knows the contact from, after a warning if the name is another person's.
+// Known describes which rooms the reader shares with the contact. It starts with a warning if the contact
+// uses another person's name.
 func (c *Contact) Known(lang locale.Language) string {
-	const named = 3 // rooms
+	const named = 3 // maximum number of rooms listed
 	text := lang.Tr(phrase.KnownDirectly)
 	if len(c.Rooms) > 0 {
 		text = lang.Tr(phrase.KnownFrom, locale.Args{"Rooms": strings.Join(c.Rooms[:min(len(c.Rooms), named)], ", ")})
@@ -48,8 +49,8 @@ type MembersNode interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 }
 
-// ReadContacts returns the people of some rooms, those of the first rooms first. It leaves out the reader, blocked
-// people, programs, people who write at another's computer or on a phone, and those whose request waits for an answer.
+// ReadContacts returns the people in the given rooms, in room order. It omits the reader, blocked people,
+// bots, guests on someone else's computer, phone users, and people with a pending conversation request.
 func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]Contact, error) {
 	b := contactBook{index: map[string]int{}, out: map[string]bool{}}
 	for i := range rooms[:min(len(rooms), maxContactRooms)] {
@@ -62,7 +63,7 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 			b.add(r.With).Direct = r.ID
 		default:
 			members, err := node.Members(ctx, r.ID)
-			if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // it was left meanwhile
+			if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // not found: the user has just left the room
 				return nil, err
 			}
 			b.addMembers(r, members)
@@ -76,11 +77,11 @@ func ReadContacts(ctx context.Context, node MembersNode, rooms []chat.Room) ([]C
 // contactBook collects contacts.
 type contactBook struct {
 	all   []Contact
-	index map[string]int  // by the person's id
-	out   map[string]bool // people who are no contacts after all
+	index map[string]int  // index into all, by person id
+	out   map[string]bool // ids of people to exclude from the result
 }
 
-// add returns the contact of a person. In a full book that is one which is not kept.
+// add returns the contact for p, creating it if needed. If the book is full, the new contact is not stored.
 func (b *contactBook) add(p chat.Person) *Contact {
 	i, known := b.index[p.ID]
 	switch {
@@ -108,7 +109,8 @@ func (b *contactBook) addMembers(r *chat.Room, members []chat.Member) {
 	}
 }
 
-// tagNamesakes gives people of one name the digits of their ids. A room only does so for its own members.
+// tagNamesakes tags contacts that share a name with the first digits of their ids. Existing tags only
+// distinguish people within one room.
 func tagNamesakes(all []Contact) {
 	count := map[string]int{}
 	for i := range all {
@@ -127,8 +129,8 @@ type DirectNode interface {
 	AnswerRequest(ctx context.Context, room string, accept bool) error
 }
 
-// OpenDirect opens the conversation with a person. It accepts that person's silent request, since the reader, who was
-// not told of it, asks for the same.
+// OpenDirect opens the direct conversation with a person. If that person has already made a [SilentRequest],
+// which the reader never saw, OpenDirect accepts it.
 func OpenDirect(ctx context.Context, node DirectNode, room, username, person string) (chat.Room, error) {
 	r, err := node.OpenDirect(ctx, room, username, person)
 	if err == nil && SilentRequest(r) {
@@ -145,8 +147,8 @@ type InviteNode interface {
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
 }
 
-// InviteAll sends each person an invite to a room in their direct conversation. Each invite can be used once.
-// It returns the people who got none, and the first reason.
+// InviteAll sends each person a single-use invite to room in their direct conversation. It returns the people
+// who could not be invited, and the first error.
 func InviteAll(ctx context.Context, node InviteNode, room string, people []chat.Person) (missed []chat.Person, first error) {
 	v, err := node.View(ctx)
 	if err != nil {

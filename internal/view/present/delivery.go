@@ -9,21 +9,21 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// hasAudience reports whether what the person writes in a room is meant for another computer.
+// hasAudience reports whether the user's messages in r have to be delivered to another device.
 func hasAudience(r *chat.Room) bool {
 	return MayWrite(r) && r.Kind != chat.Notes && r.Waiting.Reason != chat.WaitAlone && (r.Members > 1 || r.Kind == chat.Direct)
 }
 
-// delivered reports whether another member or a mailbox has an own message.
+// delivered reports whether the user's message m has reached another member or a mailbox.
 func delivered(m *chat.Message) bool { return m.Received > 1 || m.Mailed }
 
-// WaitsAtMailbox reports whether nobody else is online in a room, and a mailbox takes its messages.
+// WaitsAtMailbox reports whether no other member of r is online, but a mailbox is accepting its messages.
 func WaitsAtMailbox(r *chat.Room) bool {
 	return hasAudience(r) && !OthersOnline(r) && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full != chat.FullForAll })
 }
 
-// lastUndelivered reports whether the newest line of a room is the person's, and no other member or mailbox has it. The
-// lines of one computer arrive in order, so the newest speaks for all.
+// lastUndelivered reports whether the room's newest message is the user's and has reached no other member or
+// mailbox. A device's messages arrive in order, so checking the newest is enough.
 func lastUndelivered(r *chat.Room) bool {
 	m := r.Last
 	if m != nil && m.File != nil && m.File.State != chat.FileHere { // another device of the person delivers the file
@@ -37,13 +37,14 @@ func waitsForOthers(r *chat.Room) bool {
 	return (r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
 }
 
-// undeliveredText says whom such messages wait for, and that the program has to stay open.
+// undeliveredText returns the banner for undelivered messages. It says who must come online, and that the
+// program has to stay open.
 func undeliveredText(lang locale.Language, r *chat.Room) string {
 	text := phrase.WaitNobody
 	switch {
 	case r.Waiting.Reason == chat.WaitConsent:
 		text = phrase.WaitConsent
-	case len(r.Mailboxes) > 0: // none of them takes messages
+	case len(r.Mailboxes) > 0: // every mailbox is full or offline
 		if i := slices.IndexFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online }); i >= 0 {
 			return lang.Tr(phrase.WaitMailboxFull, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[i].Name)})
 		}
@@ -57,7 +58,8 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 // Undelivered returns the rooms with messages or files that only the node of v has.
 func Undelivered(v *chat.View) []chat.Room {
 	return slices.DeleteFunc(slices.Clone(v.Rooms), func(r chat.Room) bool {
-		// A line that was written here for somebody else, as for a phone, has no count of receivers.
+		// A message that this node wrote on behalf of someone else, such as a phone user, has no receiver
+		// count.
 		written := r.Waiting.Reason == chat.WaitNobody && r.HasTentative() && r.Last != nil && !r.Last.Mine && !r.Last.Mailed && r.Last.Origin == v.NodeID
 		uploads := r.UndeliveredFiles > 0
 		return !hasAudience(&r) || !lastUndelivered(&r) && !written && !uploads
@@ -95,7 +97,7 @@ func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) strin
 		return lang.Tr(phrase.LastFileNone)
 	case last.Received <= 1:
 		return lang.Tr(phrase.LastToNobody)
-	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // after a start, it is not known who had it
+	case last.Received == 2 && r.Online <= 1 && r.Kind != chat.Direct: // earlier receivers are unknown after a restart
 		return lang.Tr(phrase.LastToOne)
 	case last.Received >= r.Members:
 		return lang.Tr(phrase.LastToAll)

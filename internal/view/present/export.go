@@ -13,10 +13,10 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Transcribed returns a message in the words of its row.
+// Transcribed formats a message for a transcript, with the same wording as its row in the message list.
 func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
 	theirs := *m
-	theirs.Mine = false // others read the file, so it calls nobody "you"
+	theirs.Mine = false // avoid "you", because other people read the transcript
 	r := RowOf(lang, &theirs)
 	told := transcript.Told{Name: markup.VisibleLine(m.Author()), Text: r.Text}
 	if r.Note != "" {
@@ -46,7 +46,7 @@ func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
 	return told
 }
 
-// TranscriptWords returns the sentences of a transcript in a language.
+// TranscriptWords returns the localized strings and formatters for a transcript.
 func TranscriptWords(lang locale.Language) transcript.Words {
 	return transcript.Words{
 		Language: string(lang), Bot: lang.Tr(phrase.Bot), Earlier: lang.Tr(phrase.NotHere), NotFinal: lang.Tr(phrase.NotFinal), Legend: lang.Tr(phrase.NotFinalBelow),
@@ -54,12 +54,12 @@ func TranscriptWords(lang locale.Language) transcript.Words {
 	}
 }
 
-// PinsTranscript returns the pinned messages of a room, of which there is at least one, as a page or as text.
+// PinsTranscript renders a room's pinned messages in format f. pins must not be empty.
 func PinsTranscript(lang locale.Language, pins []chat.Message, f transcript.Format) ([]byte, error) {
 	var out bytes.Buffer
 	w, err := transcript.NewWriter(&out, f, lang.Tr(phrase.PinsOf, locale.Args{"Name": markup.VisibleLine(pins[0].Room)}), TranscriptWords(lang))
 	for _, m := range pins {
-		m.Pinned, m.ReplyTo = false, "" // all are pinned, and the answered messages are not among them
+		m.Pinned, m.ReplyTo = false, "" // all are pinned, and reply targets are not included
 		err = errors.Join(err, w.Add(m))
 	}
 	err = errors.Join(err, w.End())

@@ -9,38 +9,37 @@ import (
 	"tertulia/chat"
 )
 
-// Limits of what a session holds of a room.
+// Limits on how much of a room a session keeps in memory.
 const (
 	PageMessages = 100 // messages in one request
-	FeedMessages = 600 // messages held; beyond, those at the far end are let go
-	pageQuotes   = 20  // answered messages asked for in one go
-	maxQuotes    = 500 // answered messages kept that are not among the held
+	FeedMessages = 600 // loaded messages; the excess is dropped at the far end
+	pageQuotes   = 20  // quoted messages newly fetched per snapshot
+	maxQuotes    = 500 // cached quoted messages outside the loaded range
 )
 
-// Feed is a stretch of one room's messages, held in order: usually the newest,
-// or an older stretch while history is read. One goroutine owns it.
+// Feed is a sliding window over one room's ordered messages. It usually holds the newest messages, or an
+// older range while the user reads history. It is not safe for concurrent use.
 type Feed struct {
 	Node     Node
-	room     string // id; "" = none
+	room     string // room id, or ""
 	Messages []chat.Message
-	Older    bool                     // there are messages before the first held
-	Newer    bool                     // there are messages after the last held
-	newest   int                      // counts LoadNewest
-	members  []chat.Member            // of the room; nil: to be read
-	quoted   map[string]*chat.Message // a nil one is to be read again
+	Older    bool                     // more messages precede the loaded range
+	Newer    bool                     // more messages follow the loaded range
+	newest   int                      // number of successful LoadNewest calls
+	members  []chat.Member            // cached members of the room; nil if not loaded
+	quoted   map[string]*chat.Message // cached quoted messages by ID; nil values are stale
 
-	revisions int // counts the times when any message may have changed, also one that is not held
+	revisions int // incremented when any message, loaded or not, may have changed
 	pins      []chat.Message
-	pinsOf    int // the revisions when they were read
+	pinsOf    int // value of revisions when pins was loaded
 
-	size int // messages in one request; 0: PageMessages
+	size int // messages per request; 0 means PageMessages
 }
 
 func (f *Feed) pageSize() int { return cmp.Or(f.size, PageMessages) }
 
-// Open turns to a room and loads its newest page, or, when around is the ID of
-// a message that is here, the page around it; then it returns the ID under which
-// this is shown.
+// Open switches to a room. If the message with the ID around exists, Open loads the page around it and
+// returns the ID under which it is displayed. Otherwise it loads the newest page and returns "".
 func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 	f.room, f.Messages, f.Older, f.Newer, f.quoted, f.members = room, nil, false, false, nil, nil
 	f.revisions++
@@ -56,7 +55,7 @@ func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 	return "", f.LoadNewest(ctx)
 }
 
-// LoadNewest replaces the held messages with the newest page.
+// LoadNewest replaces the loaded messages with the newest page.
 func (f *Feed) LoadNewest(ctx context.Context) error {
 	p, err := f.page(ctx, chat.PageQuery{Limit: f.pageSize()})
 	if err != nil {
@@ -67,9 +66,9 @@ func (f *Feed) LoadNewest(ctx context.Context) error {
 	return nil
 }
 
-// LoadOlder adds a page before the held messages. It keeps the message at, which is at the top of the view, and
-// one page after it. If the first message has become final and moved since it was read, a message may be missing
-// or repeated until the next Reload.
+// LoadOlder prepends a page to the loaded messages. When trimming, it keeps the message with the ID at, which
+// is the topmost visible one, and one page after it. If the first loaded message has become final and moved,
+// a message may be missing or duplicated until the next Reload.
 func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	if !f.Older || len(f.Messages) == 0 || f.index(at)+2*f.pageSize() > chat.MaxPage {
 		return nil
@@ -84,7 +83,8 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	return nil
 }
 
-// LoadNewer adds a page after the held messages. It keeps the message at and all later ones.
+// LoadNewer appends a page to the loaded messages. When trimming, it keeps the message with the ID at and all
+// later ones.
 func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	if !f.Newer || len(f.Messages) == 0 {
 		return nil
@@ -99,9 +99,9 @@ func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	return nil
 }
 
-// Reload reads the changed part of the held messages again. It gets the position of the first change, and the IDs
-// of the messages in view, topmost first. Final messages before that position stay. All others are read in one
-// call, so that a message that moves meanwhile is neither lost nor repeated.
+// Reload refreshes the loaded messages after a change. from is the first changed position, and view holds the
+// IDs of the visible messages, topmost first. Final messages before from are kept. The rest are read in a
+// single call, so that a message that moves concurrently is neither lost nor duplicated.
 func (f *Feed) Reload(ctx context.Context, from string, following bool, view []string) error {
 	if from <= FinalPosition(0) {
 		f.revisions++
@@ -117,7 +117,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	case kept == 0 || following && f.Newer:
 		return f.reloadAll(ctx, following, view)
 	case f.Newer && kept == len(f.Messages):
-		return nil // the change is outside the held messages
+		return nil // the change is outside the loaded range
 	}
 	p, err := f.page(ctx, chat.PageQuery{After: f.Messages[kept-1].Position, Limit: min(len(f.Messages)-kept+f.pageSize(), chat.MaxPage)})
 	if err != nil {
@@ -145,11 +145,10 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 	return nil
 }
 
-// reloadAll reads the held stretch again: a message may come to stand anywhere in
-// the tentative tail, become readable, or become final and move. Following the
-// end, it reads the newest messages; else a stretch around what is in view,
-// whose IDs are given topmost first: a position is no place to read on from,
-// since it changes when its message becomes final.
+// reloadAll reloads the whole range, because messages can be inserted anywhere among the tentative ones,
+// become readable, or move when they become final. If following is set, it loads the newest messages.
+// Otherwise it loads a range around the visible messages, whose IDs view lists topmost first. It anchors on
+// IDs because a message's position changes when it becomes final.
 func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) error {
 	if f.room == "" {
 		return nil
@@ -172,16 +171,15 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 	if err != nil {
 		return err
 	}
-	if p.Messages == nil { // nothing that is in view is shown any longer
+	if p.Messages == nil { // all visible messages have disappeared
 		return f.LoadNewest(ctx)
 	}
 	f.Messages, f.Older, f.Newer = p.Messages, p.Older, p.Newer
 	return nil
 }
 
-// steadiest orders the messages in view by how likely they are to stay where
-// they are: the final ones never move, and of a tentative tail not all settle
-// at once.
+// steadiest returns the IDs of the visible messages as candidate anchors. Final messages come first, because
+// they never move. Tentative ones are still useful, because they do not all become final at once.
 func (f *Feed) steadiest(view []string) []string {
 	var final, tentative []string
 	for _, id := range view {
@@ -199,8 +197,9 @@ func (f *Feed) steadiest(view []string) []string {
 	return append(final, tentative...)
 }
 
-// around reads the messages on both sides of an anchor, as many as are held now. The anchor is the first of ids
-// that has not moved or, if all have moved, the first that is still shown. The page is empty if none is shown.
+// around loads a range of about the current size around an anchor message. The anchor is the first of ids
+// that has not moved or, failing that, the first that still exists. At most three ids are tried, and the page
+// is empty if none of them exists.
 func (f *Feed) around(ctx context.Context, ids []string) (chat.Page, error) {
 	const tries = 3
 	if len(ids) > tries {
@@ -227,8 +226,8 @@ func (f *Feed) around(ctx context.Context, ids []string) (chat.Page, error) {
 	return moved, nil
 }
 
-// loadAround holds a stretch around the message id, and returns the ID under
-// which it is shown: that of another if it is a repeat.
+// loadAround loads a page around the message id. It returns the ID under which the message is displayed,
+// which is the original's ID if the message is a duplicate.
 func (f *Feed) loadAround(ctx context.Context, id string) (string, error) {
 	m, err := f.find(ctx, id)
 	if err != nil {
@@ -242,8 +241,8 @@ func (f *Feed) loadAround(ctx context.Context, id string) (string, error) {
 	return m.ID, nil
 }
 
-// loadPage holds the page that q asks for and returns the ID of its first
-// message; the newest page and "" when it is empty.
+// loadPage loads the page that q selects and returns the ID of its first message. If that page is empty, it
+// loads the newest page and returns "".
 func (f *Feed) loadPage(ctx context.Context, q chat.PageQuery) (string, error) {
 	q.Limit = f.pageSize()
 	p, err := f.page(ctx, q)
@@ -257,13 +256,13 @@ func (f *Feed) loadPage(ctx context.Context, q chat.PageQuery) (string, error) {
 	return p.Messages[0].ID, nil
 }
 
-// before counts the messages of room before those held; it is exact unless the
-// first is amid the tentative ones.
+// before returns the number of messages that precede the loaded range. It is an estimate if the range starts
+// among the tentative messages.
 func (f *Feed) before(room *chat.Room) uint64 {
 	switch {
 	case len(f.Messages) == 0 || !f.Older:
 		return 0
-	case f.Messages[0].Index > 0: // corrections and reactions have an index, too
+	case f.Messages[0].Index > 0: // capped, because edits and reactions also use up indexes
 		return min(f.Messages[0].Index-1, max(room.Total, uint64(len(f.Messages)))-uint64(len(f.Messages)))
 	case f.Newer:
 		return room.FinalIndex
@@ -271,7 +270,7 @@ func (f *Feed) before(room *chat.Room) uint64 {
 	return max(room.Total, uint64(len(f.Messages))) - uint64(len(f.Messages))
 }
 
-// find returns the message id, or the one that it repeats.
+// find fetches the message id, or the original if that message is a duplicate.
 func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 	p, err := f.page(ctx, chat.PageQuery{Around: id, Limit: 1})
 	if err != nil {
@@ -283,7 +282,8 @@ func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 	return p.Messages[0], nil
 }
 
-// isBehind reports whether a held message stands behind another one. That may be "", or not held.
+// isBehind reports whether the loaded message held comes after the message other. other may be "" or outside
+// the loaded range.
 func (f *Feed) isBehind(ctx context.Context, held, other string) bool {
 	i := f.index(held)
 	if i < 0 || other == "" {
@@ -293,8 +293,8 @@ func (f *Feed) isBehind(ctx context.Context, held, other string) bool {
 	return err == nil && f.Messages[i].Position > m.Position
 }
 
-// quotes returns the messages that held ones answer, by the ID they answer.
-// One that is not here yet is asked for again later.
+// quotes returns the messages that the loaded messages reply to, keyed by ReplyTo. Messages that have not
+// arrived yet are retried on the next call.
 func (f *Feed) quotes(ctx context.Context) map[string]*chat.Message {
 	out := map[string]*chat.Message{}
 	asked := 0
@@ -332,7 +332,7 @@ func (f *Feed) quotes(ctx context.Context) map[string]*chat.Message {
 	return out
 }
 
-// index is where the message id is, -1 when it is not held.
+// index returns the index of the message id in f.Messages, or -1.
 func (f *Feed) index(id string) int {
 	return IndexOf(f.Messages, id)
 }
@@ -353,7 +353,8 @@ func (f *Feed) letGoOldest(at string) {
 	}
 }
 
-// letGoNewest keeps a page behind the message at.
+// letGoNewest drops the newest messages beyond FeedMessages, but keeps one page after the message with the ID
+// at.
 func (f *Feed) letGoNewest(at string) {
 	if keep := max(FeedMessages, f.index(at)+f.pageSize()); len(f.Messages) > keep {
 		f.Messages = f.Messages[:keep:keep]
@@ -370,8 +371,8 @@ func (f *Feed) page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	return p, nil
 }
 
-// join makes one new list of two that are each in order, a's before b's. A
-// message in both is kept once, as it is in b.
+// join returns a new slice with the messages of a followed by those of b. For a message that is in both, only
+// b's copy is kept.
 func join(a, b []chat.Message) []chat.Message {
 	in := make(map[string]bool, len(b))
 	for i := range b {
@@ -386,14 +387,14 @@ func join(a, b []chat.Message) []chat.Message {
 	return append(out, b...)
 }
 
-// FinalPosition is that of the n-th final message of a room, 1 first.
+// FinalPosition returns the position of a room's n-th final message, counting from 1.
 func FinalPosition(n uint64) string { return fmt.Sprintf("%s%016x", chat.BeforeAll, n) }
 
 // pinned returns the pinned messages of the room. It asks the node only if they may have changed.
 func (f *Feed) pinned(ctx context.Context) []chat.Message {
 	if f.pinsOf != f.revisions && f.room != "" {
 		var err error
-		if f.pins, err = f.Node.Pins(ctx, f.room); !chat.Temporary(err) { // an older node has none
+		if f.pins, err = f.Node.Pins(ctx, f.room); !chat.Temporary(err) { // no retry after a permanent error: older nodes lack pins
 			f.pinsOf = f.revisions
 		}
 	}

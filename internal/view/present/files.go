@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// RowFile is the file of a row. The zero value is none.
+// RowFile is the attachment of a row. The zero value means no attachment.
 type RowFile struct {
 	chat.File
 	Room  string
@@ -25,12 +25,12 @@ func HasFile(m chat.Message) bool { return m.File != nil }
 // HasFileHere reports whether m has a file that the node holds.
 func HasFileHere(m chat.Message) bool { return HasFile(m) && m.File.State == chat.FileHere }
 
-// IsPicture reports whether a file is shown in the list.
+// IsPicture reports whether f is an image that the message list displays inline.
 func IsPicture(f *chat.File) bool {
 	return f != nil && f.Size <= picture.MaxBytes && slices.Contains([]string{"image/jpeg", "image/png", "image/gif", "image/webp"}, f.Type)
 }
 
-// FileStatus says how large a file is, how much of it has come, or why it has not.
+// FileStatus describes a file's size, its download progress, or why the download failed.
 func FileStatus(lang locale.Language, f *chat.File) string {
 	size := lang.FileSize(f.Size)
 	switch {
@@ -48,8 +48,8 @@ func FileStatus(lang locale.Language, f *chat.File) string {
 	return lang.Tr(phrase.FileDisk)
 }
 
-// BadPictureText says why a picture is not shown. err is that of picture.Decode. A WebP file is never called damaged,
-// because its decoder has the same errors for the variants that it does not support.
+// BadPictureText explains why a picture cannot be shown, given the error from picture.Decode. A WebP file is
+// never reported as damaged, because its decoder returns the same errors for unsupported variants.
 func BadPictureText(lang locale.Language, f *chat.File, err error) string {
 	unsupported := errors.As(err, new(jpeg.UnsupportedError)) || errors.As(err, new(png.UnsupportedError)) || f.Type == "image/webp"
 	if errors.Is(err, picture.ErrBroken) && !unsupported {

@@ -9,9 +9,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// One row stands for several messages where they are the pictures of an album, or many lines that say who joined.
+// This file groups several messages into one row: the pictures of an album, or consecutive join notices.
 
-// IDs yields the messages that the row stands for, oldest first. Key is one of them.
+// IDs yields the IDs of the messages in the row, oldest first. Key is one of them.
 func (r *Row) IDs() iter.Seq[string] {
 	return func(yield func(string) bool) {
 		if r.ids != "" {
@@ -22,7 +22,7 @@ func (r *Row) IDs() iter.Seq[string] {
 	}
 }
 
-// Has reports whether key is that of the row, or the ID of a message that it stands for.
+// Has reports whether key is the row's key or the ID of one of its messages.
 func (r *Row) Has(key string) bool {
 	if r.ids == "" {
 		return r.Key == key
@@ -43,23 +43,24 @@ func idsOf(messages []*chat.Message) string {
 	return strings.Join(ids, "\n")
 }
 
-// inAlbum reports whether m is shown as a picture, and was sent with others.
+// inAlbum reports whether m is a displayable picture that was sent as part of an album.
 func inAlbum(m *chat.Message) bool {
 	return m.Album != "" && m.Kind == chat.KindText && IsPicture(m.File) && HasContent(*m) && !m.Blocked
 }
 
-// pictureText stands for a picture without a caption.
+// pictureText returns the placeholder text for a picture without a caption.
 func pictureText(lang locale.Language, m *chat.Message) string {
 	if m.Album != "" {
 		return lang.Tr(phrase.Album)
 	}
 	if m.File.Type == "image/gif" {
-		return "GIF" // in every language
+		return "GIF" // not translated
 	}
 	return lang.Tr(phrase.Photo)
 }
 
-// captioned returns m with the caption of its album, if it has none and the stretch holds one. m may be nil.
+// captioned returns m with its album's caption, if m has no text and the caption is in l.Messages. m may be
+// nil.
 func (l Stretch) captioned(m *chat.Message) *chat.Message {
 	if m == nil || m.Text != "" || !inAlbum(m) {
 		return m
@@ -74,9 +75,9 @@ func (l Stretch) captioned(m *chat.Message) *chat.Message {
 	return m
 }
 
-// album returns the pictures of the album that begins with message i, and the index after its last one. Messages
-// between these that are no pictures of it are deleted. A picture begins another album if its caption or quote
-// would not be shown. One picture is no album.
+// album returns the pictures of the album that starts at message i, and the index after the last picture. It
+// skips deleted messages in between. A picture whose caption or quote the album could not show starts a new
+// album. The result is nil if there are fewer than two pictures.
 func (l Stretch) album(i int, merges map[string][]chat.Merge) (pictures []*chat.Message, end int) {
 	first := &l.Messages[i]
 	if !inAlbum(first) {
@@ -101,7 +102,8 @@ func (l Stretch) album(i int, merges map[string][]chat.Merge) (pictures []*chat.
 	return pictures, end
 }
 
-// albumRow is the row of the picture that has the caption, or else of the first, with all pictures in it.
+// albumRow returns one row for all pictures of an album. It is based on the captioned picture, or on the
+// first if there is no caption.
 func (l Stretch) albumRow(pictures []*chat.Message) Row {
 	whole, last := *pictures[0], pictures[len(pictures)-1]
 	tiles, pinned := make([]Tile, len(pictures)), false
@@ -113,7 +115,7 @@ func (l Stretch) albumRow(pictures []*chat.Message) Row {
 	}
 	whole.ReplyTo, whole.Pinned = pictures[0].ReplyTo, pinned
 	whole.State, whole.Index, whole.File = last.State, last.Index, new(*whole.File)
-	least := last // the ticks are those of the picture that has come least far
+	least := last // show the delivery status of the least delivered picture
 	for _, m := range pictures {
 		if delivered(least) && !delivered(m) {
 			least = m
@@ -126,10 +128,11 @@ func (l Stretch) albumRow(pictures []*chat.Message) Row {
 	return r
 }
 
-// minJoins is how many lines that say who joined become one.
+// minJoins is the minimum number of consecutive join notices that are collapsed into one row.
 const minJoins = 4
 
-// joins returns the lines from message i on that say that somebody joined in the same way, if they are many.
+// joins returns the consecutive join notices of the same kind that start at message i, or nil if there are
+// fewer than minJoins.
 func (l Stretch) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Message) {
 	first := &l.Messages[i]
 	for j := i; j < len(l.Messages); j++ {
@@ -147,7 +150,7 @@ func (l Stretch) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Mes
 	return lines
 }
 
-// joinsRow is one line for several that say who joined.
+// joinsRow collapses several join notices into one row.
 func (l Stretch) joinsRow(lines []*chat.Message) Row {
 	names := make([]string, len(lines))
 	for i, m := range lines {

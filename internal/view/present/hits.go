@@ -12,34 +12,34 @@ import (
 
 // Limits of a search, in messages.
 const (
-	PageHits    = 100    // are listed at first, and then again and again
-	CountedHits = 1000   // are read ahead for the count
-	MaxHits     = 20_000 // are held
+	PageHits    = 100    // hits added to the list at a time
+	CountedHits = 1000   // hits prefetched to show a count
+	MaxHits     = 20_000 // hits kept in memory
 )
 
-// Hits is a search and what it has found, newest first. It reads more as the reader scrolls or steps.
-// It is for the reader's goroutine. The callbacks are set before Find.
+// Hits holds a search and its results, newest first. It loads more results as the reader scrolls or steps
+// through them. Use it only on the reader's goroutine, and set the callbacks before calling Find.
 type Hits struct {
 	Calls  *Calls
 	Search func(context.Context, chat.SearchQuery) ([]chat.Message, error)
-	Counts bool // it reads ahead for Count
+	Counts bool // prefetch hits for Count
 
 	OnChange func()              // the hits, their count or At have changed
-	OnGo     func(*chat.Message) // the reader has gone to a hit
+	OnGo     func(*chat.Message) // the reader has selected a hit
 	OnFail   func(error)
 
 	Query   chat.SearchQuery
-	At      int  // index of the hit that the reader went to, -1 = none
-	Waiting bool // the query has no answer yet
+	At      int  // index of the selected hit, or -1
+	Waiting bool // the first results have not arrived yet
 
 	held   []chat.Message
-	before uint64 // asks for the hits after those held; 0 if there are none
-	listed int    // how many the reader has asked for
-	aim    int    // index of the hit to go to once it is held, -1 = none
-	stop   func() // cancels the call under way; nil if there is none
+	before uint64 // cursor for the next page; 0 if there are no more hits
+	listed int    // number of hits that the list should show
+	aim    int    // index of the hit to select once it is loaded, or -1
+	stop   func() // cancels the running call; nil if there is none
 }
 
-// Find begins a search, and cancels the one before. An empty query finds nothing.
+// Find cancels the previous search and starts a new one. An empty query has no results.
 func (h *Hits) Find(q chat.SearchQuery) {
 	h.cancel()
 	h.Query, h.Waiting = q, !q.Empty()
@@ -50,7 +50,7 @@ func (h *Hits) Find(q chat.SearchQuery) {
 	h.OnChange()
 }
 
-// Again repeats the search, since messages have come or gone. The reader stays at their hit.
+// Again repeats the search after messages were added or removed. It keeps the selected hit.
 func (h *Hits) Again() {
 	if !h.Query.Empty() {
 		h.cancel()
@@ -58,10 +58,10 @@ func (h *Hits) Again() {
 	}
 }
 
-// Listed returns the hits that a list shows. The caller does not change them.
+// Listed returns the hits to display. The caller must not modify them.
 func (h *Hits) Listed() []chat.Message { return h.held[:min(h.listed, len(h.held))] }
 
-// Full reports whether there are older hits that cannot be held.
+// Full reports whether the list has reached MaxHits although older hits exist.
 func (h *Hits) Full() bool { return h.before != 0 && len(h.Listed()) >= MaxHits }
 
 // More lists another page, if there is one.
@@ -74,7 +74,7 @@ func (h *Hits) More() {
 	h.OnChange()
 }
 
-// Step goes to the next older hit, or to the next newer one if by is -1. The first step goes to the newest.
+// Step selects the next older hit, or the next newer one if by is -1. The first step selects the newest.
 func (h *Hits) Step(by int) {
 	from := h.At
 	if h.aim >= 0 {
@@ -83,7 +83,7 @@ func (h *Hits) Step(by int) {
 	h.Go(max(from+by, 0))
 }
 
-// Go goes to a hit, once it is held. Beyond the last hit it goes to the last.
+// Go selects hit i as soon as it is loaded. If there are fewer hits, it selects the last.
 func (h *Hits) Go(i int) {
 	h.aim = min(i, MaxHits-1)
 	h.listed = max(h.listed, (h.aim/PageHits+1)*PageHits)
@@ -96,8 +96,8 @@ func (h *Hits) CanStep(by int) bool {
 	return to >= 0 && (to < len(h.held) || h.before != 0 && to < MaxHits)
 }
 
-// Count says where the reader is: "3 of 143", "143 results" before the first step, and "1,000+" while there are more.
-// It is "" without an answer.
+// Count returns the result counter: "3 of 143", or "143 results" before a hit is selected. The total reads
+// "1,000+" if more hits exist. Count returns "" until results arrive.
 func (h *Hits) Count(lang locale.Language) string {
 	all := lang.Number(uint64(len(h.held)))
 	if h.before != 0 {
@@ -123,7 +123,7 @@ func (h *Hits) cancel() {
 	}
 }
 
-// settle reads what is still wanted, and goes to the hit that the reader waits for if it is held.
+// settle starts loading any hits that are still needed, and selects the requested hit if it is loaded.
 func (h *Hits) settle() {
 	h.readOn()
 	arrived := h.aim >= 0 && (h.aim < len(h.held) || h.stop == nil)
@@ -136,7 +136,7 @@ func (h *Hits) settle() {
 	}
 }
 
-// readOn reads the hits that are to be listed or counted, unless a call is under way.
+// readOn starts loading the hits needed for the list or the count, unless a call is already running.
 func (h *Hits) readOn() {
 	want := h.listed
 	if h.Counts {
@@ -147,7 +147,8 @@ func (h *Hits) readOn() {
 	}
 }
 
-// read asks for n hits before an arrival. Without one, they replace those held.
+// read starts loading n hits with arrival numbers below before. If before is 0, they replace the current
+// hits.
 func (h *Hits) read(before uint64, n int) {
 	var (
 		found    []chat.Message
@@ -161,7 +162,7 @@ func (h *Hits) read(before uint64, n int) {
 		return err
 	}, func(err error) {
 		h.stop, h.Waiting, answered = nil, false, true
-		if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // as a name that nobody has
+		if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // not found, such as an unknown sender, means no hits
 			h.aim, h.listed = -1, min(h.listed, len(h.held)) // the next step or scroll tries again
 			h.OnFail(err)
 			h.OnChange()
@@ -171,15 +172,16 @@ func (h *Hits) read(before uint64, n int) {
 		h.before = next
 		h.settle()
 	})
-	if !answered { // a full queue answers at once
+	if !answered { // the callback has already run if the queue was full
 		h.stop = stop
 	}
 }
 
-// pages reads n hits, and returns the arrival from which older ones follow, or 0. It runs off the reader's goroutine.
+// pages fetches up to n hits and returns the cursor for older hits, or 0 if there are none. It runs in the
+// background.
 func (h *Hits) pages(ctx context.Context, q chat.SearchQuery, n int) (found []chat.Message, next uint64, err error) {
 	for {
-		q.Limit = min(n+1-len(found), chat.MaxPage) // one more tells whether there are more
+		q.Limit = min(n+1-len(found), chat.MaxPage) // one extra hit reveals whether more exist
 		page, err := h.Search(ctx, q)
 		switch found = append(found, page...); {
 		case len(found) > n:
@@ -191,9 +193,10 @@ func (h *Hits) pages(ctx context.Context, q chat.SearchQuery, n int) (found []ch
 	}
 }
 
-// take adds hits to those held, or replaces them.
+// take appends found to the loaded hits, or replaces them.
 func (h *Hits) take(found []chat.Message, replace bool) {
-	// The node lists hits as they arrived, and an import or a member's return brings old messages late.
+	// The node returns hits in arrival order, but old messages can arrive late, from an import or a
+	// reconnecting member.
 	slices.SortStableFunc(found, func(a, b chat.Message) int {
 		if h.Query.Room != "" {
 			return cmp.Compare(b.Position, a.Position)
@@ -211,13 +214,14 @@ func (h *Hits) take(found []chat.Message, replace bool) {
 	}
 	for i := range found {
 		k := key{found[i].RoomID, found[i].ID}
-		if _, twice := index[k]; !twice { // a message may be found by two corrections
+		if _, twice := index[k]; !twice { // two edits of one message can both match
 			index[k], h.held = len(h.held), append(h.held, found[i])
 		}
 	}
 	if h.At >= 0 {
 		i, kept := index[key{was[h.At].RoomID, was[h.At].ID}]
-		if h.At = min(h.At, len(h.held)) - 1; kept { // else the next step leads to the hit after it
+		// If the selected hit is gone, select the previous one, so that the next step reaches its successor.
+		if h.At = min(h.At, len(h.held)) - 1; kept {
 			h.At = i
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// ImportText says what an import has brought and what it has left out.
+// ImportText summarizes what an import added and what it skipped.
 func ImportText(lang locale.Language, report *chatexport.Report) string {
 	var sentences []string
 	count := func(key string, n int) {

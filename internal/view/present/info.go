@@ -12,8 +12,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// InfoText says which members lack a message, and what is unusual about its place.
-// Only an imported message can be without a signature.
+// InfoText describes which members have not received a message, and whether it is late or not final yet.
+// Unsigned messages are always imported ones.
 func InfoText(lang locale.Language, info *chat.Info) string {
 	if !info.Signed {
 		return lang.Tr(phrase.InfoImported)
@@ -34,8 +34,8 @@ func InfoText(lang locale.Language, info *chat.Info) string {
 	return words
 }
 
-// InfoFacts returns the delivery and the origin of a message. Its details are for experts: its place in the order,
-// and its keys. A message that nobody signed has only what its export says.
+// InfoFacts returns the facts for the message info dialog. plain covers delivery and author. details, for
+// experts, covers ordering and keys. An imported message is unsigned and has only the facts from its export.
 func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, details []markup.Fact) {
 	m := &info.Message
 	var facts []markup.Fact
@@ -57,7 +57,7 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
 	} else if m.Mailed {
 		held = lang.Tr(phrase.Mailbox)
-	} else if len(info.Missing) > 0 && len(info.Readers) == 0 { // a reader may have left
+	} else if len(info.Missing) > 0 && len(info.Readers) == 0 { // someone who read the message may have left since
 		held = lang.Tr(phrase.InfoNobody)
 	}
 	add(phrase.InfoHolders, held)

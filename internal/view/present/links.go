@@ -12,16 +12,16 @@ import (
 	"tertulia/node/invite"
 )
 
-// InviteScheme begins a link that asks to join a room.
+// InviteScheme is the prefix of invite links.
 const InviteScheme = weblink.InviteScheme
 
-// IsInvite says that a link asks to join a room.
+// IsInvite reports whether link is an invite link.
 func IsInvite(link string) bool {
 	return len(link) >= len(InviteScheme) && strings.EqualFold(link[:len(InviteScheme)], InviteScheme)
 }
 
-// NameInvites has invites in a text read "Invite to “Garden”", and returns the text that
-// is shown then. They keep their address.
+// NameInvites replaces each invite link in passages with a label such as "Invite to “Garden”", and returns
+// the resulting text. The spans keep their link targets.
 func NameInvites(lang locale.Language, text string, passages []markup.Passage) string {
 	var b strings.Builder
 	done, shift := 0, 0 // bytes of text copied to b; bytes by which the replacements have moved later passages
@@ -50,7 +50,7 @@ func NameInvites(lang locale.Language, text string, passages []markup.Passage) s
 	return b.String() + text[done:]
 }
 
-// InviteName is what an invite is for, "" where it is none.
+// InviteName returns the label for an invite link, or "" if link is not a valid invite.
 func InviteName(lang locale.Language, link string) string {
 	i := inviteOf(link)
 	if i.Link == "" {
@@ -59,7 +59,7 @@ func InviteName(lang locale.Language, link string) string {
 	return lang.Tr(phrase.InviteTo, locale.Args{"Room": i.Name})
 }
 
-// Invite is what a link says of the room that it asks to join. The zero value is no invite.
+// Invite is an invite link with the id and name of its room. The zero value means no invite.
 type Invite struct{ Link, Room, Name string }
 
 func inviteOf(link string) Invite {
@@ -71,7 +71,7 @@ func inviteOf(link string) Invite {
 	return Invite{link, l.Room.String(), string(name[:min(len(name), chat.MaxNameRunes)])}
 }
 
-// FirstInvite returns the first invite of a text that no spoiler covers.
+// FirstInvite returns the first invite in passages that is not inside a spoiler.
 func FirstInvite(passages []markup.Passage) Invite {
 	for _, p := range passages {
 		for _, s := range p.Spans {

@@ -2,7 +2,8 @@ package present
 
 import "iter"
 
-// List is an immutable list. It is linked and no slice, so that rows compare with ==. The zero value is empty.
+// List is an immutable linked list. Unlike a slice, it keeps a [Row] comparable with ==. The zero value is
+// empty.
 type List[T comparable] struct {
 	first any // link[T]; nil in an empty list
 }

@@ -13,25 +13,25 @@ import (
 
 // Card describes a member, or a person on a phone, in a list of members.
 type Card struct {
-	ID       string // as RemoveMember takes it
-	Who      string // the colour of the face derives from it
+	ID       string // argument for RemoveMember
+	Who      string // key that selects the avatar colour
 	Title    string
 	Note     string // follows the title: "you", "admin"
-	Below    string // presence, and the other names that write there
+	Below    string // second line: presence, and other names used on the device
 	Verified bool
 	Online   bool
 	Phone    bool // a person on a phone
 }
 
-// Cards returns a card for each member, with the devices of a person as one, and then for each person on a phone.
-// The cards of people who are online come first.
+// Cards returns a card for each member, merging the devices of one person, and then for each phone user.
+// People who are online come first.
 func Cards(lang locale.Language, members []chat.Member) []Card {
 	members = chat.ByPerson(members)
 	var cards []Card
 	for i := range members {
 		cards = append(cards, MemberCard(lang, &members[i]))
 	}
-	below := map[*chat.Member]string{} // hundreds of people may have the same host
+	below := map[*chat.Member]string{} // cached, because hundreds of people may share a host
 	for _, p := range OnPhones(members) {
 		if below[p.Host] == "" {
 			below[p.Host] = throughText(lang, p.Host)
@@ -75,7 +75,7 @@ func MemberCard(lang locale.Language, m *chat.Member) Card {
 	return c
 }
 
-// shortDoubt warns that a member has the name of another person, or returns "".
+// shortDoubt returns a short warning that a member uses another person's name, or "".
 func shortDoubt(lang locale.Language, n chat.Namesake) string {
 	switch n {
 	case chat.NamesakeOwn:
@@ -100,7 +100,7 @@ func AliasText(lang locale.Language, m *chat.Member) string {
 	return lang.Tr(phrase.AlsoAs, locale.Args{"Names": lang.Names(names)})
 }
 
-// othersAt are the guests and programs that write at a member, with the mark of programs.
+// othersAt returns the names of the guests and bots that post through m. Bots are tagged.
 func othersAt(lang locale.Language, m *chat.Member) (names []string) {
 	for _, p := range m.People {
 		switch {
@@ -113,7 +113,7 @@ func othersAt(lang locale.Language, m *chat.Member) (names []string) {
 	return names
 }
 
-// PersonOf returns the person that gives a member its name, or nil if nobody writes there.
+// PersonOf returns the person after whom the member device is named, or nil if there is none.
 func PersonOf(m *chat.Member) *chat.Person {
 	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == FaceKey(m) }); i >= 0 {
 		return &m.People[i]
@@ -121,12 +121,12 @@ func PersonOf(m *chat.Member) *chat.Person {
 	return nil
 }
 
-// MayDecide says whether this computer may remove a member and change its rights.
+// MayDecide reports whether the local device may remove the member about and change its rights.
 func MayDecide(members []chat.Member, about *chat.Member) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Self && m.Outranks(about) })
 }
 
-// Settles reports whether a member is to settle the order of a room.
+// Settles reports whether m has been appointed to finalize the room's message order.
 func Settles(r *chat.Room, m *chat.Member) bool {
 	return m.Settles || slices.Contains(r.Settlers, m.Title)
 }

@@ -19,7 +19,7 @@ func tagOf(lang locale.Language, m *chat.Message) string {
 	return m.Tag
 }
 
-// WithTag puts a tag in brackets after a name, unless it is "".
+// WithTag returns "name (tag)", or just name if tag is empty.
 func WithTag(name, tag string) string {
 	if tag == "" {
 		return name
@@ -27,10 +27,10 @@ func WithTag(name, tag string) string {
 	return name + " (" + tag + ")"
 }
 
-// NameBook has people as they are called now, by their keys.
+// NameBook maps person ids to people with their current names.
 type NameBook map[string]chat.Person
 
-// Namer is a Node with one room that keeps its NameBook for many sessions.
+// Namer is optionally implemented by a single-room [Node] that shares one NameBook among many sessions.
 type Namer interface {
 	Names(ctx context.Context) NameBook
 }
@@ -70,8 +70,8 @@ func (b NameBook) Of(messages []chat.Message) []chat.Message {
 	return out
 }
 
-// FaceKey returns the key that the colour of a member's face derives from. It is the key of the person who writes
-// there, so the face matches that person's messages.
+// FaceKey returns the key that selects a member's avatar colour. It prefers the id of the person who uses the
+// device, so that the colour matches that person's messages.
 func FaceKey(m *chat.Member) string {
 	for _, p := range m.People {
 		if p.Owner {
@@ -84,7 +84,7 @@ func FaceKey(m *chat.Member) string {
 	return m.PeerID
 }
 
-// mentionedIn returns the names that a text mentions after "@". It knows the names in the book, and me.
+// mentionedIn returns the @-mentions in text. It recognizes the names in b, and the reader's name me.
 func (b NameBook) mentionedIn(text, me string) markup.Mentions {
 	if !strings.ContainsAny(text, "@＠") {
 		return markup.Mentions{}

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// OnPhone is a person on a phone, with the member that serves the page.
+// OnPhone is a phone user, together with the member that serves their web page.
 type OnPhone struct {
 	chat.Person
 	Host *chat.Member
@@ -37,7 +37,7 @@ func OnPhones(members []chat.Member) []OnPhone {
 	return list
 }
 
-// Card returns the card above a sentence that says through which computer the person writes.
+// Card returns the person's card without the host's name, for places that name the host separately.
 func (p *OnPhone) Card(lang locale.Language) Card {
 	if p.Here || p.Elsewhere {
 		return p.card(lang, lang.Tr(phrase.Present))
@@ -53,7 +53,7 @@ func (p *OnPhone) card(lang locale.Language, below string) Card {
 		below += " · " + lang.Tr(phrase.Blocked)
 	}
 	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
-		below = doubt + " · " + below // first, because a long line is cut
+		below = doubt + " · " + below // first, because long lines are truncated
 	}
 	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here || p.Elsewhere, Phone: true}
 }

@@ -11,12 +11,12 @@ import (
 )
 
 const (
-	maxOutbox  = 1000        // messages that wait for a node elsewhere
-	againAfter = time.Second // a message that no node took is sent again
+	maxOutbox  = 1000        // messages queued for a remote node
+	againAfter = time.Second // retry interval for failed sends
 )
 
-// outbox has the messages on their way to a node elsewhere, oldest first. The reader sees
-// them below all others until the node tells of them.
+// outbox holds the messages being sent to a remote node, oldest first. They are displayed at the end of the
+// list until they have been read back from the node.
 type outbox struct {
 	mu   sync.Mutex
 	list []outgoing
@@ -24,7 +24,7 @@ type outbox struct {
 
 type outgoing struct {
 	chat.Draft
-	sent bool // the node has it
+	sent bool // accepted by the node
 }
 
 func (o *outbox) add(d chat.Draft) {
@@ -33,7 +33,7 @@ func (o *outbox) add(d chat.Draft) {
 	o.list = append(o.list, outgoing{d, false})
 }
 
-// note says that the node has a message.
+// note marks a message as accepted by the node.
 func (o *outbox) note(clientID string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -42,7 +42,7 @@ func (o *outbox) note(clientID string) {
 	}
 }
 
-// sent lists the messages that the node has. What is read from it now has them, too.
+// sent returns the client ids of the accepted messages. Any later read from the node includes them.
 func (o *outbox) sent() (clientIDs []string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -54,7 +54,7 @@ func (o *outbox) sent() (clientIDs []string) {
 	return clientIDs
 }
 
-// unsent lists the messages that no node has taken yet.
+// unsent returns the messages that no node has accepted yet.
 func (o *outbox) unsent() (drafts []chat.Draft) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -72,20 +72,20 @@ func (o *outbox) remove(clientIDs ...string) {
 	o.list = slices.DeleteFunc(o.list, func(d outgoing) bool { return slices.Contains(clientIDs, d.ClientID) })
 }
 
-// in lists the messages to a room.
+// in returns the outgoing messages for a room.
 func (o *outbox) in(room string) []outgoing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(o.list), func(d outgoing) bool { return d.Room != room })
 }
 
-// Inherit has messages sent that were written for nodes elsewhere which did not answer.
+// Inherit queues drafts that an earlier session could not deliver to its remote nodes. Call it before Run.
 func (s *Session) Inherit(drafts []chat.Draft) {
 	s.inherited = drafts
 }
 
-// keepDrafts has messages survive the program before they are shown, and hands them on to be
-// sent.
+// keepDrafts persists each draft so that it survives a restart, then adds it to the outbox for display and
+// passes it to kept for sending.
 func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	keep := func(d chat.Draft) {
 		if err := s.hold(d); err != nil {
@@ -96,7 +96,7 @@ func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 		s.ask(want{kind: wantAnswer})
 		select {
 		case kept <- d:
-		case <-ctx.Done(): // it is sent after the next start
+		case <-ctx.Done(): // already persisted, so it is sent after the next start
 		}
 	}
 	for _, d := range s.inherited {
@@ -115,7 +115,7 @@ func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	}
 }
 
-// refuse gives a message back to its author.
+// refuse removes a rejected draft from the outbox and reports it through OnRefused.
 func (s *Session) refuse(d chat.Draft, err error) {
 	s.outbox.remove(d.ClientID)
 	if snap := s.latest.Load(); isVote(&d) && chat.CodeOf(err) == chat.CodeExpired && snap != nil && snap.Cards.ByID[d.ReplyTo] != nil {
@@ -124,8 +124,8 @@ func (s *Session) refuse(d chat.Draft, err error) {
 	s.Post(func() { s.OnRefused(d, err) })
 }
 
-// handIn hands a message to the node within last. While ctx lasts, it tries again if the node is
-// elsewhere and will answer again.
+// handIn sends a draft to the node, using last as the context of each attempt. With a remote node, it retries
+// after temporary errors and lost connections until ctx is done.
 func (s *Session) handIn(ctx, last context.Context, d chat.Draft) (err error) {
 	sendretry.Retry(ctx, againAfter, againAfter, func() bool {
 		var sent chat.Sent
@@ -138,8 +138,8 @@ func (s *Session) handIn(ctx, last context.Context, d chat.Draft) (err error) {
 	return err
 }
 
-// onTheWay returns the messages to the open room that the node has not told of yet, as the
-// list shows them at its end.
+// onTheWay returns placeholder messages for the open room's outbox entries that are not in the feed yet. They
+// are displayed at the end of the list.
 func (s *Session) onTheWay() []chat.Message {
 	held := s.feed.Messages
 	if s.feed.Newer {

@@ -10,15 +10,15 @@ import (
 // Reaction is an emoji below a message.
 type Reaction struct {
 	Emoji string
-	Count string // of the people who put it there
-	Names string // of these people
+	Count string // formatted number of people who reacted
+	Names string // their names
 	Mine  bool   // the reader is one of them
 }
 
-// Reactions are those of a row, in the order in which they are shown.
+// Reactions lists a row's reactions in display order.
 type Reactions = List[Reaction]
 
-// UsualReactions are offered first.
+// UsualReactions are the emoji that the reaction picker offers first.
 var UsualReactions = [...]string{"👍", "❤️", "😂", "😮", "😢", "🙏"}
 
 // reactionsOf returns the reactions to a message, or to all pictures of an album. A person counts once for an emoji.
@@ -50,7 +50,8 @@ func reactionsOf(lang locale.Language, messages ...*chat.Message) Reactions {
 	return listOf(all)
 }
 
-// ReactionTo returns the ID of the message that gets an emoji which the reader chooses for the row, or loses it.
+// ReactionTo returns the ID of the message on which to toggle the reader's reaction. In an album, that is the
+// picture that already has the reaction, if any.
 func (r *Row) ReactionTo(emoji string) string {
 	for t := range r.Album.All() {
 		for reaction := range t.reactions.All() {

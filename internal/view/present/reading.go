@@ -7,31 +7,34 @@ import (
 	"tertulia/chat"
 )
 
-// reading tracks how far the person has read in the open room. All messages that arrived up to a certain one count
-// as read, whatever their place in the order.
+// reading tracks how far the user has read in the open room. Messages count as read up to an arrival number,
+// regardless of their place in the order.
 type reading struct {
-	upTo uint64 // arrival of the newest message read
-	told mark   // the mark that the node got last
+	upTo uint64 // arrival number of the newest read message
+	told mark   // last mark sent to the node
 
-	skipped bool // as in Snapshot
+	skipped bool // see Snapshot.Skipped
 
-	line   bool   // the unread line is shown,
-	lineID string // above this message while it is held, else
-	lineAt uint64 // above the first message of another that arrived after this one
+	line   bool   // whether the unread divider is shown
+	lineID string // the divider is above this message, if it is loaded
+	// lineAt is the fallback for lineID: the divider is above the first incoming message with a higher
+	// arrival number.
+	lineAt uint64
 }
 
-// mark is a read position, with the counters that decide whether the node needs a new one.
+// mark is a read position, with the counters used to decide whether the node must be updated.
 type mark struct {
 	position       string
-	arrival, final uint64 // the newest arrival, and the newest index
+	arrival, final uint64 // highest arrival number and highest final index read
 }
 
-// beyond reports whether more was read than at the mark other.
+// beyond reports whether m is ahead of other in any field.
 func (m mark) beyond(other mark) bool {
 	return m.position > other.position || m.arrival > other.arrival || m.final > other.final
 }
 
-// open starts on a room with these held messages. unread is the ID of the first unread message, or "".
+// open resets r for a newly opened room with the given loaded messages. unread is the ID of the first unread
+// message, or "".
 func (r *reading) open(messages []chat.Message, unread string) {
 	*r = reading{upTo: newestArrival(messages)}
 	i := IndexOf(messages, unread)
@@ -42,8 +45,8 @@ func (r *reading) open(messages []chat.Message, unread string) {
 	r.line, r.lineID, r.lineAt = true, unread, r.upTo
 }
 
-// miss notes the messages that came while the person was not looking. The unread line moves if any of them is new
-// since the person last looked.
+// miss is called while the user is not watching the end of the room. If unread messages have arrived, it
+// moves the unread divider above the first of them.
 func (r *reading) miss(messages []chat.Message) {
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.upTo && !Own(m) {
@@ -55,16 +58,16 @@ func (r *reading) miss(messages []chat.Message) {
 	}
 }
 
-// answer marks all held messages as read, because the person has written one. Messages that a jump has led past
-// stay unread.
+// answer marks all loaded messages as read, because the user has sent a message. It does nothing if the user
+// jumped past unread messages.
 func (r *reading) answer(messages []chat.Message) {
 	if !r.skipped {
 		r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
 	}
 }
 
-// firstUnread is the ID of the message above which the unread line stands, ""
-// when there is no line. Below the first of all held messages nobody can tell.
+// firstUnread returns the ID of the message just below the unread divider, or "" if no divider is shown. The
+// fallback by arrival number never picks the first loaded message, because earlier ones may be unread too.
 func (r *reading) firstUnread(messages []chat.Message) string {
 	if !r.line {
 		return ""
@@ -72,7 +75,7 @@ func (r *reading) firstUnread(messages []chat.Message) string {
 	if r.lineID != "" && IndexOf(messages, r.lineID) >= 0 {
 		return r.lineID
 	}
-	if r.lineID != "" && len(messages) > 0 && messages[0].Arrival > r.lineAt { // the line is above the held messages
+	if r.lineID != "" && len(messages) > 0 && messages[0].Arrival > r.lineAt { // the divider is above the loaded range
 		return ""
 	}
 	for i := range messages {
@@ -100,8 +103,8 @@ func finals(messages []chat.Message) (newest uint64) {
 	return newest
 }
 
-// markRead tells the node how far the person has read. It does so again whenever a line came or moved, because
-// only the node knows which lines count. It reports whether the node was told.
+// markRead sends the read position to the node, and reports whether it did. It resends the position whenever
+// a message arrives or moves, because only the node can determine which messages count as unread.
 func (s *Session) markRead(ctx context.Context) bool {
 	f, room := &s.feed, s.room(s.feed.room)
 	if s.read.skipped {
@@ -123,7 +126,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	if !now.beyond(s.read.told) {
 		return false
 	}
-	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the messages were read later than the room
+	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the cached room is older than the loaded messages
 		if fresh, err := s.node.Room(ctx, f.room); err == nil {
 			room = fresh
 		}
@@ -134,7 +137,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		}
 		return false
 	}
-	s.owed.keep(room, func(id string) bool { // those below stay unread at the node
+	s.owed.keep(room, func(id string) bool { // mentions below the mark stay unread on the node
 		i := f.index(id)
 		return i < len(read) && (i >= 0 || atEnd || f.isBehind(ctx, last.ID, id))
 	})
@@ -145,7 +148,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	return true
 }
 
-// readAll tells the node that a room was read to its end.
+// readAll marks a whole room as read on the node.
 func readAll(ctx context.Context, node Node, id string) error {
 	newest, err := node.Page(ctx, chat.PageQuery{Room: id, Limit: 1})
 	if err == nil && len(newest.Messages) > 0 {
@@ -161,7 +164,7 @@ func readAll(ctx context.Context, node Node, id string) error {
 	return unmark(ctx, node, room)
 }
 
-// unmark takes back that the person has marked a room as unread.
+// unmark clears the room's manual "marked as unread" flag.
 func unmark(ctx context.Context, node Node, r chat.Room) error {
 	if !r.Settings.MarkedUnread {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/view/monogram"
 )
 
-// LeaveLabel returns the label of the action that takes a room off the list.
+// LeaveLabel returns the label of the action that removes a room from the room list.
 func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Archived:
@@ -26,7 +26,8 @@ func LeaveLabel(lang locale.Language, r *chat.Room) string {
 	return lang.Tr(phrase.RemoveRoom)
 }
 
-// LeaveText says what that action does. members are those of the room.
+// LeaveText returns the confirmation text for the action that [LeaveLabel] names. members are the room's
+// members.
 func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string {
 	room := locale.Args{"Room": markup.VisibleLine(r.Name)}
 	switch {
@@ -53,8 +54,8 @@ func LeaveText(lang locale.Language, r *chat.Room, members []chat.Member) string
 	return text
 }
 
-// waitingText says why messages of a room wait, and what to do, or returns "". Members that are away are no
-// reason: they get the messages when they return.
+// waitingText returns the banner about a problem in the room, such as undelivered messages, or "". Offline
+// members alone do not cause a banner, because they catch up when they return.
 func waitingText(lang locale.Language, r *chat.Room) string {
 	switch {
 	case len(r.Outsiders) > 0:
@@ -62,7 +63,7 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 	case r.With.Namesake != "":
 		return namesakeText(lang, r.With.Namesake, r.With.Name)
 	case !MayWrite(r):
-		return "" // the text in place of the composer explains it
+		return "" // ClosedText explains this case
 	case r.Waiting.Reason == chat.WaitDiffers:
 		return lang.Tr(phrase.WaitDiffers)
 	case len(r.Forked) > 0:
@@ -73,7 +74,8 @@ func waitingText(lang locale.Language, r *chat.Room) string {
 	return ""
 }
 
-// ClosedText says why one cannot write in a room, and what to do; "" where one can.
+// ClosedText explains why the user cannot write in a room and what to do, or returns "" if writing is
+// possible.
 func ClosedText(lang locale.Language, r *chat.Room) string {
 	if MayWrite(r) {
 		return ""
@@ -99,7 +101,7 @@ func MayWrite(r *chat.Room) bool {
 	return r.State == chat.Joined && r.Waiting.Reason != chat.WaitRemoved && !DirectClosed(r)
 }
 
-// closedTexts say why nobody can write in a room.
+// closedTexts maps each reason why the user cannot write to its phrase.
 var closedTexts = map[chat.WaitReason]string{
 	"":                 phrase.WaitMoment,
 	chat.WaitAdmission: phrase.WaitMoment,
@@ -129,7 +131,8 @@ var closedTexts = map[chat.WaitReason]string{
 	chat.WaitDisk:      phrase.WaitDisk,
 }
 
-// nobodyOnline says that there are others in some rooms, and neither they nor their mailboxes are online.
+// nobodyOnline reports whether the user shares a group room with others, but no room has another member or a
+// mailbox online.
 func nobodyOnline(rooms []chat.Room) bool {
 	others := slices.ContainsFunc(rooms, func(r chat.Room) bool { return MayWrite(&r) && !r.Private() && r.Members > 1 })
 	return others && !slices.ContainsFunc(rooms, func(r chat.Room) bool { return OthersOnline(&r) || WaitsAtMailbox(&r) })
@@ -138,13 +141,14 @@ func nobodyOnline(rooms []chat.Room) bool {
 // OthersOnline reports whether another member of a room is online, or a person on a phone that this node serves.
 func OthersOnline(r *chat.Room) bool { return r.Online > 1 || r.PhonesHere > 0 }
 
-// directStates say why one cannot write in a direct conversation.
+// directStates maps each reason why a direct conversation is read-only to its label.
 var directStates = map[chat.WaitReason]string{chat.WaitRequest: phrase.Request, chat.WaitBlocked: phrase.Blocked, chat.WaitOver: phrase.NoMember}
 
-// DirectClosed reports whether a direct conversation is only requested, blocked or over.
+// DirectClosed reports whether a direct conversation is read-only because it is a pending request, is blocked
+// or has ended.
 func DirectClosed(r *chat.Room) bool { return directStates[r.Waiting.Reason] != "" }
 
-// privateState is RoomState of a private room that this computer is in.
+// privateState implements RoomState for a joined direct conversation or the notes.
 func privateState(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.Kind == chat.Notes:
@@ -159,8 +163,8 @@ func privateState(lang locale.Language, r *chat.Room) string {
 	return lang.Absence(r.Seen, time.Now())
 }
 
-// RoomFace returns the key that a room's face derives from. A direct conversation has the face of the other
-// person.
+// RoomFace returns the key that selects a room's avatar. A direct conversation uses the other person's
+// avatar.
 func RoomFace(r *chat.Room) string {
 	if r.Kind == chat.Notes {
 		return monogram.Notes
@@ -168,8 +172,8 @@ func RoomFace(r *chat.Room) string {
 	return cmp.Or(r.With.ID, r.ID)
 }
 
-// SuccessorOf returns the id of the room that has taken the place of one that is gone, "" if there is none.
-// That happens when two people ask each other at once.
+// SuccessorOf returns the id of the private room that replaced the room gone, or "". A room is replaced when
+// two people open a direct conversation with each other at the same time.
 func SuccessorOf(gone string, before, now []chat.Room) string {
 	was, _ := FindRoom(before, gone)
 	i := slices.IndexFunc(now, func(r chat.Room) bool { return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r) })
@@ -182,7 +186,7 @@ func SuccessorOf(gone string, before, now []chat.Room) string {
 // MayInvite reports whether the person can invite others to a room.
 func MayInvite(r *chat.Room) bool { return MayWrite(r) && r.MayInvite() }
 
-// TypingText says who is writing, "" when nobody is.
+// TypingText returns the typing indicator, or "" if nobody is typing.
 func TypingText(lang locale.Language, people []chat.Person) string {
 	switch len(people) {
 	case 0:
@@ -195,7 +199,7 @@ func TypingText(lang locale.Language, people []chat.Person) string {
 	return lang.Typing(len(people))
 }
 
-// RoomState says in words how a room stands.
+// RoomState returns a room's status line, such as its join progress or member count.
 func RoomState(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Joining && r.Progress.Want > 0:
@@ -222,7 +226,7 @@ func RoomState(lang locale.Language, r *chat.Room) string {
 	return lang.Members(r.Members + r.Phones)
 }
 
-// OrderAbout is the trade-off of an order, in one sentence.
+// OrderAbout describes the trade-off of an ordering mode in one sentence.
 func OrderAbout(lang locale.Language, o chat.Order) string {
 	switch o {
 	case chat.Leader:
@@ -233,7 +237,7 @@ func OrderAbout(lang locale.Language, o chat.Order) string {
 	return ""
 }
 
-// FindRoom returns the room with an id.
+// FindRoom returns the room with the given id.
 func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
 	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
 	if i < 0 {
@@ -242,22 +246,23 @@ func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
 	return rooms[i], true
 }
 
-// HasRoom reports whether one of rooms has an id.
+// HasRoom reports whether rooms contains the given id.
 func HasRoom(rooms []chat.Room, id string) bool {
 	_, ok := FindRoom(rooms, id)
 	return ok
 }
 
-// SameRoom reports whether two rooms read the same.
+// SameRoom reports whether two rooms have equal contents.
 func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }
 
-// IsAdmin says whether this computer may change the name, the order and the members of a room.
+// IsAdmin reports whether the local device is an admin of the room with these members.
 func IsAdmin(members []chat.Member) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool { return m.Admin > 0 && m.Self })
 }
 
-// adminsOf returns the keys of the admins of a room in which only admins invite people. Their messages get a mark
-// there, because others may take their names. Other rooms need no mark.
+// adminsOf returns the person ids of the admins if the room has [chat.RuleClass], under which only admins
+// invite, and nil otherwise. Admins' messages get a badge in such rooms, because others could use their
+// names.
 func adminsOf(r *chat.Room, members []chat.Member) map[string]bool {
 	if !slices.Contains(r.Rules, chat.RuleClass) {
 		return nil
@@ -293,14 +298,14 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
 }
 
-// Welcome returns the newcomers that can be let in all at once. One that was removed before, or has the name of
-// another person, needs an answer of its own.
+// Welcome returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses
+// another person's name, must be decided on individually.
 func Welcome(waiting []chat.Newcomer) []chat.Newcomer {
 	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool { return n.RemovedBy != "" || n.Namesake != "" })
 }
 
-// QuotedName marks where the name of a newcomer begins and ends, so that it cannot pass for a part
-// of the sentence.
+// QuotedName puts a newcomer's name in quotation marks, so that a crafted name cannot pose as part of the
+// surrounding sentence.
 func QuotedName(name string) string {
 	return "“" + strings.NewReplacer("“", "'", "”", "'", "„", "'", "\"", "'").Replace(markup.VisibleLine(name)) + "”"
 }
@@ -314,7 +319,7 @@ func QuotedNames(who []chat.Newcomer) []string {
 	return names
 }
 
-// AwaitsApproval reports whether the person waits until an admin lets them into a room.
+// AwaitsApproval reports whether the user is waiting for an admin to admit them to the room.
 func AwaitsApproval(r *chat.Room) bool {
 	return r.State == chat.Joining && r.Waiting.Reason == chat.WaitApproval
 }
@@ -322,14 +327,14 @@ func AwaitsApproval(r *chat.Room) bool {
 // MayPin reports whether the person can pin messages in a room.
 func MayPin(r *chat.Room) bool { return MayWrite(r) && r.MayPin() }
 
-// Tone says how a sentence is meant. A front end has a colour for each.
+// Tone is the severity of a status text. Front ends map each tone to a colour.
 type Tone int
 
 // The tones.
 const (
 	TonePlain Tone = iota
-	ToneGood       // all is connected
-	ToneNews       // something is happening, or asks for the reader
+	ToneGood       // connected, no problems
+	ToneNews       // activity, or something that needs the reader's attention
 	ToneWaiting
 	ToneError
 )
@@ -359,7 +364,7 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 	return who, text, TonePlain
 }
 
-// LastStanding says how far the last message of a room has come, if it is the person's own.
+// LastStanding returns the delivery status of a room's last message, if the user wrote it.
 func LastStanding(lang locale.Language, r *chat.Room) Standing {
 	if r.Last == nil || !Spoken(r.Last) || r.Last.Deleted() || !MayWrite(r) {
 		return StandingNone

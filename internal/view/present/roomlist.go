@@ -9,9 +9,9 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Arrange returns the rooms of the list, and those that are folded into its row "Archived". In both, the pinned
-// rooms come first, and empty rooms last. A request without a message is left out. Rooms that are not joined, and
-// those whose ids are in inUse, do not count as empty. Otherwise rooms keep their order.
+// Arrange splits rooms into the main list and the "Archived" folder. In both, pinned rooms come first and
+// empty rooms last; otherwise the order is preserved. A [SilentRequest] is omitted. Rooms that are not
+// joined, or whose ids are in inUse, never count as empty.
 func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) {
 	const pinned, usual, last, never = 0, 1, 2, 3
 	place := func(r *chat.Room) int {
@@ -39,16 +39,17 @@ func Arrange(rooms []chat.Room, inUse ...string) (listed, archived []chat.Room) 
 	return listed, archived
 }
 
-// SilentRequest reports whether another person has opened a direct conversation, and has written nothing yet.
-// The reader is not told of it.
+// SilentRequest reports whether another person has opened a direct conversation but written nothing yet. Such
+// rooms are hidden from the reader.
 func SilentRequest(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRequest && r.Last == nil }
 
 // IsUnread reports whether a room has unread messages, or is marked as unread.
 func IsUnread(r *chat.Room) bool { return r.Unread > 0 || r.Settings.MarkedUnread }
 
-// ArchiveLine returns what the row "Archived" says: the first names, and how many of the rooms are unread.
+// ArchiveLine returns the contents of the "Archived" row: the names of the first rooms, and the number of
+// unread rooms.
 func ArchiveLine(archived []chat.Room) (names string, unread int) {
-	const named = 12 // rooms; a line has no space for more
+	const named = 12 // more room names do not fit on one line
 	var first []string
 	for i := range archived {
 		if i < named {
@@ -61,8 +62,9 @@ func ArchiveLine(archived []chat.Room) (names string, unread int) {
 	return strings.Join(first, ", "), unread
 }
 
-// NextRoom returns the next wanted room after the open one, or before it if by is -1. After the last comes the first.
-// If the open room is not among rooms, the search begins at an end. It returns "" if no other room is wanted.
+// NextRoom returns the id of the next room after open that satisfies wanted, or of the previous one if by is
+// -1, wrapping around. If open is not in rooms, the search starts at one end. It returns "" if no other room
+// matches.
 func NextRoom(rooms []chat.Room, open string, by int, wanted func(*chat.Room) bool) string {
 	n, at := len(rooms), slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == open })
 	if at < 0 && by < 0 {
@@ -82,19 +84,19 @@ type SettingsNode interface {
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
 }
 
-// maxSettings is how many changes of settings may wait.
+// maxSettings is the maximum number of queued settings changes.
 const maxSettings = 32
 
-// Settings changes the settings of rooms. A node only takes them whole, so each change starts from what the node has
-// at that time, after the change before it. Settings is for the reader's goroutine.
+// Settings serializes changes to room settings. The node only accepts complete settings, so each change is a
+// read-modify-write that starts after the previous one finishes. Use it only on the reader's goroutine.
 type Settings struct {
 	Calls *Calls
 	Node  SettingsNode
 
-	waiting []func() // the first is under way
+	waiting []func() // queued changes; the first is running
 }
 
-// Change has change edit the settings of a room, off the reader's goroutine. done gets the node's answer.
+// Change applies change to a room's settings in the background, and calls done with the result.
 func (s *Settings) Change(room string, change func(*chat.RoomSettings), done func(error)) {
 	if len(s.waiting) == maxSettings {
 		done(Busy())

@@ -14,100 +14,103 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// RowKind tells what a row of the message list shows.
+// RowKind is the type of a row in the message list.
 type RowKind int
 
 // The kinds of row.
 const (
 	RowMessage  RowKind = iota
-	RowSystem           // a line the room itself adds
-	RowDay              // the day of the messages that follow
-	RowUnread           // the line above the first unread message
-	RowMerge            // says that what follows was added after a separation
-	RowNamesake         // says that somebody has the name of another
+	RowSystem           // system notice, such as a join
+	RowDay              // date separator
+	RowUnread           // divider above the first unread message
+	RowMerge            // marks messages that were merged in after a partition
+	RowNamesake         // warns that someone uses another person's name
 )
 
-// Standing is how far an own message has come, as its row shows it.
+// Standing is the delivery status shown on the user's own messages.
 type Standing int
 
-// The standings, from the first to the last.
+// The delivery statuses, in order of progress.
 const (
-	StandingNone     Standing = iota // it is another's
-	StandingHere                     // only this computer has it
-	StandingReceived                 // another member has it
-	StandingRead                     // somebody read it
+	StandingNone     Standing = iota // no status, as for other people's messages
+	StandingHere                     // stored only on this device
+	StandingReceived                 // received by another member or a mailbox
+	StandingRead                     // read by at least one person
 )
 
-// Quote is what a message's row shows of the message it answers.
+// Quote is the excerpt of the original message that a reply shows.
 type Quote struct {
-	ID   string // of the answered message, "" = none
+	ID   string // ID of the quoted message; "" if there is no quote
 	Name string
 	Who  string
 	Text string
 
-	Edits bool // the draft replaces the text of that message
+	Edits bool // the draft edits the quoted message instead of replying
 }
 
 // Row is one line of the message list. Rows compare with ==: equal rows look
 // the same.
 type Row struct {
-	Key      string // unique in a list and stable: the message's ID
-	Kind     RowKind
-	Text     string // of a row that is no spoken message
-	Body     string // of a spoken message, as it came: shown through markup.Visible alone
-	Note     string // the text is about the message (unreadable, too new), not of it
-	Name     string // the author, shown above the first of a run
-	Tag      string // after the name: that a program or, in a class, an admin wrote it, and a piece of the key where another goes by such a name
-	Verified bool   // the author's code was compared: there is a mark after the name
-	Who      string // what the avatar's colour derives from
-	Doubted  bool   // the name is that of another person: the avatar has no picture
+	Key  string // unique in a list and stable: the message's ID
+	Kind RowKind
+	Text string // text of any row other than a RowMessage
+	Body string // raw message text; display it only through markup.Visible
+	Note string // placeholder shown instead of Body, such as "unreadable"
+	Name string // author's name, shown if First is set
+	// Tag follows the name. It marks bots, and admins in a class room, and has part of the author's key if
+	// someone else has a similar name.
+	Tag      string
+	Verified bool   // the author is verified, and gets a badge after the name
+	Who      string // key that selects the avatar colour
+	Doubted  bool   // someone else has this name, so no profile picture is shown
 	Clock    string
 	at       time.Time // when it was written, to the second, in the reader's zone
-	Day      string    // of a day's row, as DayOf writes it
+	Day      string    // date of a RowDay, formatted by locale.DayOf
 	Mine     bool
-	Private  bool // of a direct conversation or the notes, where the side tells the author
-	First    bool // first of a run by one author
-	Last     bool // last of it
-	Tail     bool // its place is not final yet: it is a little lighter
-	Alarm    bool // of a RowNamesake: the other was verified
-	Blocked  bool // note stands in place of body until it is unfolded
+	Private  bool // direct conversation or notes: alignment shows the author
+	First    bool // first of consecutive messages by one author
+	Last     bool // last of consecutive messages by one author
+	Tail     bool // not final yet, so drawn slightly lighter
+	Alarm    bool // RowNamesake only: the name belongs to a verified person
+	Blocked  bool // blocked author: Note replaces Body until the row is expanded
 	Stand    Standing
-	mailed   bool // a mailbox has it
+	mailed   bool // stored by a mailbox
 	Quote    Quote
 	Named    markup.Mentions
 
-	Card      *cardview.View // is shown in place of Body; the same pointer while it reads the same
-	File      RowFile        // of the message Key
+	Card      *cardview.View // replaces Body; the pointer changes only with the content
+	File      RowFile        // attachment of the message whose ID is Key
 	Album     List[Tile]     // the pictures that are shown in place of File
-	ids       string         // of the messages, if they are several: one on each line
+	ids       string         // newline-separated IDs, if the row groups several messages
 	Reactions Reactions
-	Forwarded string // says whose message it was
-	// The readers of an own message.
+	Forwarded string // label that names the original author
+	// Readers names the people who have read the message, if the user wrote it.
 	Readers string
 }
 
-// IsMessage says that the row stands for a line of the room.
+// IsMessage reports whether the row represents a message or system notice, as opposed to a separator or
+// warning.
 func (r *Row) IsMessage() bool { return r.Kind == RowMessage || r.Kind == RowSystem }
 
-// runGap ends a run of one author's messages.
+// runGap is the pause after which an author's messages are no longer grouped together.
 const runGap = 10 * time.Minute
 
-// Stretch is a range of messages, with all that Rows needs to lay them out.
+// Stretch is a range of messages, with the context that Rows needs to lay them out.
 type Stretch struct {
 	lang     locale.Language
 	Messages []chat.Message // oldest first
 	quotes   map[string]*chat.Message
-	Unread   string // ID of the message above which the unread line stands, "" = nowhere
+	Unread   string // ID of the message below the unread divider, or ""
 	Room     chat.Room
 	Now      time.Time
 	names    NameBook
 	cards    map[string]*cardview.View
-	me       string          // the name of the person who reads
-	admins   map[string]bool // keys of the people whose messages have the admin mark
+	me       string          // the reader's name
+	admins   map[string]bool // ids of the people whose messages get the admin badge
 }
 
-// Rows lays the messages out, with a row before the first of each day, before
-// what a merge added, and before the first that is unread.
+// Rows converts the messages to rows. It inserts a separator before each new day, before messages merged in
+// after a partition, and before the first unread message.
 func (l Stretch) Rows() []Row {
 	rows := make([]Row, 0, len(l.Messages)+4)
 	merges := l.merges()
@@ -150,7 +153,7 @@ func (l Stretch) Rows() []Row {
 	return rows
 }
 
-// row is the row of a message, with what the room adds to it.
+// row extends [RowOf] with details that depend on the room, such as the quote, mentions and receipts.
 func (l Stretch) row(m *chat.Message) Row {
 	r := RowOf(l.lang, m)
 	if r.Kind == RowMessage {
@@ -168,7 +171,8 @@ func (l Stretch) row(m *chat.Message) Row {
 	return r
 }
 
-// namesakeRow warns below the first line of somebody who has the name of another. A person on a phone has no code to compare.
+// namesakeRow returns the warning shown below the first message of someone who uses another person's name.
+// Phone users get a different text, because they have no verification code.
 func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 	r := Row{
 		Key: "namesake/" + m.ID, Kind: RowNamesake, Name: markup.VisibleLine(m.Sender), Who: m.SenderID, Alarm: m.Namesake == chat.NamesakeVerified,
@@ -180,7 +184,7 @@ func namesakeRow(lang locale.Language, m *chat.Message, onPhone bool) Row {
 	return r
 }
 
-// namesakeText warns that somebody has the name of another person, or returns "".
+// namesakeText returns a warning that someone uses another person's name, or "".
 func namesakeText(lang locale.Language, n chat.Namesake, name string) string {
 	switch about := (locale.Args{"Name": markup.VisibleLine(name)}); n {
 	case chat.NamesakeVerified:
@@ -205,9 +209,9 @@ func (l Stretch) merges() map[string][]chat.Merge {
 	return out
 }
 
-// receipts notes how far an own message has come, and who read it.
+// receipts fills in the delivery status and readers of r, if m is the user's own message.
 func (l Stretch) receipts(r *Row, m *chat.Message) {
-	const named = 5 // readers; more are counted
+	const named = 5 // readers listed by name; the rest are only counted
 	if !Own(m) || l.Room.State == chat.Archived || l.Room.Kind == chat.Notes {
 		return
 	}
@@ -240,8 +244,8 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	}
 }
 
-// deserted reports whether the last other member has gone since m was written. Then m waits for nobody, and the
-// node no longer knows whether that member had it.
+// deserted reports whether the last other member has left since m was written. In that case m has no pending
+// recipient, and the node has no record of whether it was delivered.
 func (l Stretch) deserted(m *chat.Message) bool {
 	if l.Room.Members != 1 || m.State != chat.Final {
 		return false
@@ -254,13 +258,13 @@ func (l Stretch) deserted(m *chat.Message) bool {
 	return false
 }
 
-// sameRun says that message i+1 goes on where message i ended.
+// sameRun reports whether messages i and i+1 are displayed as one group by the same author.
 func (l Stretch) sameRun(i int, merges map[string][]chat.Merge) bool {
 	next := &l.Messages[i+1]
 	return l.Messages[i].Namesake == "" && next.ID != l.Unread && merges[next.ID] == nil && sameRun(&l.Messages[i], next)
 }
 
-// QuoteOf returns the quote of the message id. m is that message, or nil if it is not here.
+// QuoteOf returns the quote of the message id. m is that message, or nil if it is unavailable.
 func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	if id == "" {
 		return Quote{}
@@ -278,7 +282,7 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	return Quote{ID: id, Name: WithTag(r.Name, r.Tag), Who: r.Who, Text: OneLine(lang, text)}
 }
 
-// RowOf is the row of a message.
+// RowOf returns the row for a message.
 func RowOf(lang locale.Language, m *chat.Message) Row {
 	written := zone.Local(m.Time)
 	r := Row{
@@ -327,14 +331,14 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
-	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove: // pages have no changes
+	// Of these kinds, only KindUnknown occurs in a page. The others modify existing messages.
+	case chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		r.Note = lang.Tr(phrase.Unknown)
 	}
 	return r
 }
 
-// TipOf tells more of a message than its row: the day and the second it was
-// written, and who read it.
+// TipOf returns a row's tooltip: the full date and time, and who has read the message.
 func TipOf(lang locale.Language, r *Row) string {
 	tip := lang.FullTime(r.at)
 	if r.Readers != "" {
@@ -349,7 +353,7 @@ func TipOf(lang locale.Language, r *Row) string {
 func changeText(lang locale.Language, m *chat.Message) string {
 	c := &m.Change
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))
-	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // earlier versions do not say who it was
+	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // older versions do not name the admin
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
 		return lang.Tr(text, locale.Args{"Name": author})
 	}
@@ -364,7 +368,7 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return lang.Tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
 	case chat.KindLeft:
 		return lang.Tr(phrase.LeftRoom, locale.Args{"Name": author})
-	case chat.KindPortrait: // only an earlier version stores it as a line
+	case chat.KindPortrait: // only older versions store this as a message
 		return lang.Tr(phrase.PortraitLine, locale.Args{"Name": author})
 	case chat.KindRemoved:
 		return lang.Tr(phrase.RemovedLine, who)
@@ -401,16 +405,18 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	return ""
 }
 
-// ownMailboxTexts tell the person of their own decisions about mailboxes.
+// ownMailboxTexts holds the "You …" phrases for the user's own changes to mailboxes.
 var ownMailboxTexts = map[chat.Kind]string{
 	chat.KindMailboxAdded: phrase.YouAddedMailbox, chat.KindMailboxRemoved: phrase.YouRemovedMailbox,
 	chat.KindSettles: phrase.YouLetSettle, chat.KindUnsettled: phrase.YouUnsettled,
 }
 
-// joinedText chooses the line that says how somebody came.
+// joinedText selects the phrase for a join notice.
 func joinedText(m *chat.Message) string {
 	c := &m.Change
-	const afterGenesis = 2 // everybody else is admitted first, and so has a later clock
+	// The creator's join directly follows the genesis entry. Anyone else must be admitted first, and so has a
+	// higher Lamport time.
+	const afterGenesis = 2
 	created := m.Index == 1 && m.Lamport == afterGenesis && !c.Phone && c.At == ""
 	switch {
 	case created && Own(m):
@@ -429,16 +435,16 @@ func joinedText(m *chat.Message) string {
 	return phrase.JoinedRoom
 }
 
-// ruleTexts say that an admin has turned a rule on or off.
+// ruleTexts holds the phrases for an admin turning each rule on or off.
 var ruleTexts = map[chat.Rule]struct{ on, off string }{
 	chat.RuleAsk:   {phrase.AskOn, phrase.AskOff},
 	chat.RuleClass: {phrase.ClassOn, phrase.ClassOff},
 }
 
-// Own reports whether a person here wrote m, and no program that runs here.
+// Own reports whether the local user wrote m. Messages of local bots do not count.
 func Own(m *chat.Message) bool { return m.Mine && !m.Bot }
 
-// Spoken reports whether somebody wrote m. Other lines tell of changes to the room.
+// Spoken reports whether m is a chat message rather than a system notice.
 func Spoken(m *chat.Message) bool {
 	return m.Unreadable || m.Kind.Said() || m.Kind == chat.KindUnknown
 }
@@ -449,7 +455,7 @@ func sameRun(a, b *chat.Message) bool {
 		gap < runGap && gap > -runGap && locale.SameDay(a.Time, b.Time)
 }
 
-// Preview is the message as one line of the room list, after who wrote it.
+// Preview returns the author prefix and one-line text of a message for the room list.
 func Preview(lang locale.Language, m *chat.Message) (who, text string) {
 	r := RowOf(lang, m)
 	if m.Text == "" && IsPicture(m.File) {
@@ -466,16 +472,17 @@ func Preview(lang locale.Language, m *chat.Message) (who, text string) {
 	return markup.VisibleLine(m.Author()) + ": ", OneLine(lang, r.Body)
 }
 
-// OneLine is the beginning of a message without its marks, for a preview.
+// OneLine returns the beginning of text without markup, for a preview.
 func OneLine(lang locale.Language, text string) string {
 	const most = 160 // bytes
 	if cut := markup.Cut(text, most); !strings.ContainsAny(cut, "|[") {
 		return PlainLine(lang, cut)
 	}
-	return markup.Cut(PlainLine(lang, text), most) // half a spoiler or half a named link would be shown as it was written
+	// Parse before truncating, because a cut-off spoiler or named link would be displayed verbatim.
+	return markup.Cut(PlainLine(lang, text), most)
 }
 
-// PlainLine returns all the words of a text on one line, without their marks. Spoilers are left out.
+// PlainLine returns text on one line, without markup or the contents of spoilers.
 func PlainLine(lang locale.Language, text string) string {
 	var words []string
 	for _, p := range markup.Cover(markup.Parse(markup.Visible(text))) {
@@ -494,7 +501,7 @@ func PlainLine(lang locale.Language, text string) string {
 	return strings.ReplaceAll(strings.Join(words, " "), "\n", " ")
 }
 
-// foldBlocked returns the row of a blocked person's message. A click shows its text, and nothing else.
+// foldBlocked returns the collapsed row for a blocked person's message. Expanding it reveals only the text.
 func foldBlocked(lang locale.Language, r *Row) Row {
 	return Row{
 		Key: r.Key, Name: r.Name, Tag: r.Tag, Who: r.Who, Clock: r.Clock, at: r.at, Tail: r.Tail,
@@ -502,7 +509,7 @@ func foldBlocked(lang locale.Language, r *Row) Row {
 	}
 }
 
-// CanRead reports whether m was written by somebody, and is neither deleted nor encrypted.
+// CanRead reports whether m is a chat message that could be decrypted and is not deleted.
 func CanRead(m *chat.Message) bool { return m.Kind.Said() && !m.Unreadable && !m.Deleted() }
 
 // MayEdit reports whether the reader may edit m.
@@ -510,10 +517,10 @@ func MayEdit(m *chat.Message) bool {
 	return Own(m) && CanRead(m) && m.Forwarded == "" && m.Card == "" && m.Result == nil
 }
 
-// ownDeviceTexts are the lines that tell what a person did with another device of theirs.
+// ownDeviceTexts holds the notices for a person linking or removing one of their own devices.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}
 
-// Signed is a text of the row below who wrote it, and when.
+// Signed prefixes text with a line that gives the row's author and time.
 func (r *Row) Signed(text string) string {
 	return WithTag(r.Name, r.Tag) + ", [" + zone.Local(r.at).Format("2006-01-02 15:04") + "]\n" + text
 }

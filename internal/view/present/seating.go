@@ -2,8 +2,8 @@ package present
 
 import "tertulia/internal/view/monogram"
 
-// Seating returns the colours of the people of the open room. Members come first, in their order, and then the other
-// people who write there. In a direct conversation everybody has the usual colour.
+// Seating assigns avatar colours to the people in the open room: first the members, in order, and then the
+// other people who post through them. It returns nil for private rooms, which use the default colours.
 func (s *Snapshot) Seating() monogram.Seating {
 	if room, _ := s.OpenedRoom(); room.Private() {
 		return nil

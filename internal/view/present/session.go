@@ -1,9 +1,15 @@
-// Package present makes what one reader sees of a node: pages of messages, rows, the unread line, ticks,
-// notifications, the messages that wait to be sent, and the sentences about a room. It knows no toolkit,
-// and has no global state: each Session has its own language.
+// Package present is the view model shared by the desktop window and the web page for phones. It turns a
+// node's data into what one user, called the reader, sees: message rows, the unread divider, delivery ticks,
+// notifications, unsent messages and status texts. It depends on no UI toolkit and has no global state; each
+// [Session] has its own language.
 //
-// The goroutine of Session.Run waits for changes, reads from the node, and hands an immutable Snapshot
-// to the reader's goroutine. A front end draws snapshots, and calls the methods of the session.
+// A Session keeps a [Feed], a sliding window over the open room's messages, and converts the messages to
+// [Row] values. The goroutine of [Session.Run] waits for changes and requests, reads from the node, and posts
+// an immutable [Snapshot] to the front end's UI goroutine, called the reader's goroutine. Snapshots that
+// arrive faster than they are drawn are coalesced.
+//
+// A front end draws snapshots and calls the session's methods, which do not block. It makes other node calls
+// in the background through [Calls].
 package present
 
 import (
@@ -26,20 +32,20 @@ import (
 
 // Limits of a session's queues.
 const (
-	maxWants   = 64 // requests of the reader
-	MaxDrafts  = 64 // messages on their way to the node, or to the disk until a node elsewhere answers
-	maxActions = 16 // calls to the node under way
+	maxWants   = 64 // queued requests from the reader
+	MaxDrafts  = 64 // drafts waiting to be sent or, for a remote node, persisted
+	maxActions = 16 // concurrent calls to the node
 )
 
-// lastWait is how long messages may take to the node when the session ends.
+// lastWait is the grace period for sending queued drafts when the session ends.
 const lastWait = 2 * time.Second
 
-// want is something the reader asks of the session.
+// want is a request from the reader to the session's goroutine.
 type want struct {
 	kind wantKind
-	room string // wantRoom, wantMessage, wantAllRead
-	id   string // wantMessage
-	at   Place  // wantRoom: where the room was left
+	room string // for wantRoom, wantMessage and wantAllRead
+	id   string // message ID, for wantMessage
+	at   Place  // saved scroll position, for wantRoom
 	page chat.PageQuery
 }
 
@@ -50,69 +56,69 @@ const (
 	wantOlder
 	wantNewer
 	wantNewest
-	wantLook    // the person looks at the room again
-	wantRead    // other messages are in view
+	wantLook    // update notifications and send a new snapshot
+	wantRead    // the set of visible messages changed
 	wantMessage // go to a message
-	wantAnswer  // the person said something: what is above has been read
+	wantAnswer  // the user sent a message, so earlier ones count as read
 	wantPage    // go to the first message of a page
 	wantUnread  // go to the first unread message
-	wantAllRead // all of a room counts as read
-	wantCards   // a vote may have to be marked as waiting
+	wantAllRead // mark a whole room as read
+	wantCards   // refresh the cards, to flag undelivered votes
 )
 
-// Session carries snapshots from the node to one reader, and calls the other way.
-// Run's goroutine owns everything above wants.
+// Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
+// requests. The fields above [Session.wants] are owned by Run's goroutine.
 type Session struct {
 	*Calls
 
 	node  Node
-	hold  func(...chat.Draft) error // nil for a node in this program
-	link  Link                      // to it
+	hold  func(...chat.Draft) error // persists drafts; nil for an in-process node
+	link  Link                      // state of the connection to the node
 	feed  Feed
 	view  chat.View
-	due   chat.Changes // to be read yet
-	looks int          // how often the whole view was read
+	due   chat.Changes // changes that have not been loaded yet
+	looks int          // number of full reloads of view
 	read  reading
 	owed  owed
 	cards cardview.Shelf
 
 	aim       Aim
-	newest    int // of the feed, when it was last looked at
+	newest    int // last observed value of feed.newest
 	attention attention
-	begin     want // what to open first; the zero value is any room at its end
+	begin     want // initial room and position; zero lets the session choose
 
 	wants     chan want
 	drafts    chan chat.Draft
 	outbox    outbox
 	votes     votes
-	inherited []chat.Draft                // from the source before, whose nodes did not take them
+	inherited []chat.Draft                // unsent drafts of the previous session
 	lang      atomic.Value                // a locale.Language
-	followed  atomic.Pointer[string]      // the room whose end the list shows and follows, "" = none
-	seen      atomic.Bool                 // the reader looks at the open room
+	followed  atomic.Pointer[string]      // room in which the list auto-scrolls, or ""
+	seen      atomic.Bool                 // the reader is watching the open room
 	alert     atomic.Pointer[chat.Notify] // which messages cause a notification
 	inView    atomic.Pointer[inView]
-	jumps     atomic.Int64 // as in Snapshot
-	moved     atomic.Bool  // a wantRead waits
+	jumps     atomic.Int64 // see Snapshot.Jumps
+	moved     atomic.Bool  // a [wantRead] is already queued
 	watch     *watch
-	typing    chan string // room in which the person writes
-	leaving   sync.Map    // ids of the rooms being left: they are shown no more
+	typing    chan string // id of the room in which the user is typing
+	leaving   sync.Map    // ids of the rooms being left, which snapshots omit
 
-	over context.Context // ends when End is called
+	over context.Context // cancelled by End
 	End  context.CancelFunc
 
 	latest  atomic.Pointer[Snapshot]
-	pending atomic.Bool // a post is under way
+	pending atomic.Bool // a call of OnSnapshot is already posted
 
 	// The callbacks are set before Run. All but OnNotify are called through Post.
 	OnSnapshot func(*Snapshot)             // gets the newest snapshot
 	OnFailure  func(error)                 // the snapshot could not be brought up to date
-	OnRefused  func(chat.Draft, error)     // gives back a message that the node refused
-	OnNetwork  func(*NetworkStatus, error) // answers WatchNetwork
+	OnRefused  func(chat.Draft, error)     // returns a draft that the node rejected
+	OnNetwork  func(*NetworkStatus, error) // receives the results of WatchNetwork
 	OnNotify   func(Notification)          // may be nil; it must not block
 }
 
-// Open returns a session of one reader with a node. post runs a function on the reader's goroutine.
-// hold is nil for a node in this program. For a node elsewhere, it keeps messages until they are final.
+// Open returns a new session for one reader. post must run a function on the reader's goroutine. hold is nil
+// for an in-process node. For a remote node, hold must persist drafts until they are final.
 func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post func(func())) *Session {
 	s := &Session{
 		Calls:     &Calls{actions: make(chan func(context.Context), maxActions), Post: post, Now: time.Now},
@@ -136,8 +142,8 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 	return s
 }
 
-// Run serves until ctx ends or End is called, then waits for the calls under way.
-// It returns the messages that the node did not take any more.
+// Run runs the session until ctx is done or End is called, and then waits for running calls. It returns the
+// drafts that could not be sent before shutdown.
 func (s *Session) Run(ctx context.Context) []chat.Draft {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -157,13 +163,14 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 	return unsent
 }
 
-// serveWants serves until ctx ends; calls of the node run in group.
+// serveWants is the session's event loop. It runs until ctx is done, and starts its helper goroutines in
+// group.
 func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 	group.Go(func() { s.readNetwork(ctx) })
 	group.Go(func() { s.tellTyping(ctx) })
 	group.Go(func() { s.Calls.run(ctx, group) })
 	changes := s.node.Changes(ctx)
-	if !s.link.Elsewhere { // a node elsewhere says when it can be read
+	if !s.link.Elsewhere { // a remote node signals a change once it is connected
 		s.report(ctx, s.refresh(ctx, chat.Changes{All: true}))
 	}
 	for {
@@ -186,7 +193,7 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 			}
 			err = s.refresh(ctx, c)
 			if s.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
-				err = nil // the next change tells of that
+				err = nil // the next change reports the lost connection
 			}
 		case w := <-s.wants:
 			err = s.serve(ctx, w)
@@ -195,9 +202,8 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 	}
 }
 
-// sendDrafts hands messages to the node one after the other, in the order they
-// were written, those that wait when ctx ends included. It returns what the
-// node did not take then.
+// sendDrafts sends drafts to the node one at a time, in order. When ctx is done, it flushes the queue for up
+// to [lastWait] and returns the drafts that could not be sent.
 func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []chat.Draft {
 	last, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
@@ -226,7 +232,7 @@ func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 	}
 }
 
-// tellTyping tells the node that the person writes.
+// tellTyping forwards typing notifications to the node until ctx is done.
 func (s *Session) tellTyping(ctx context.Context) {
 	for {
 		select {
@@ -240,7 +246,7 @@ func (s *Session) tellTyping(ctx context.Context) {
 	}
 }
 
-// look reads the view, without the rooms being left.
+// look reloads s.view from the node, omitting the rooms being left.
 func (s *Session) look(ctx context.Context) error {
 	v, err := s.node.View(ctx)
 	if err != nil {
@@ -269,7 +275,8 @@ func (s *Session) setRooms(rooms []chat.Room) {
 	})
 }
 
-// lookAt reads some rooms of the view, by ID; all of it when one of them is gone, or its warnings may differ.
+// lookAt reloads the rooms with the given ids. It reloads the whole view if one of them no longer exists or
+// its warnings may have changed.
 func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 	rooms := slices.Clone(s.view.Rooms)
 	for id := range changed {
@@ -301,7 +308,7 @@ func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
 	return nil
 }
 
-// refresh reads the new changes, and retries the earlier ones that could not be read.
+// refresh loads the changes in c, and retries earlier changes that failed to load.
 func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	s.watch.poke()
 	s.cards.Changed(c)
@@ -326,7 +333,7 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	}
 	if !s.due.All && !s.due.Node && from == "" && slices.EqualFunc(was.Rooms, s.view.Rooms, SameRoom) {
 		s.due = chat.Changes{}
-		return nil // it was read already
+		return nil // these changes were already loaded
 	}
 	err = s.choose(ctx)
 	if s.due.All {
@@ -343,7 +350,7 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if moved && s.feed.room == open && differ(held, s.feed.Messages) {
 		s.link.Differs = open
 	}
-	if moved { // each node counts what arrives there
+	if moved { // arrival numbers differ between nodes
 		s.read.open(s.feed.Messages, s.room(s.feed.room).FirstUnread)
 	}
 	s.hand(ctx)
@@ -351,8 +358,8 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	return err
 }
 
-// choose opens a room when none is open, or the open one is gone: the one that
-// is to be opened first, or the first of all.
+// choose opens a room if none is open or the open one no longer exists. It prefers s.begin, and then the
+// first room of the list.
 func (s *Session) choose(ctx context.Context) error {
 	if HasRoom(s.view.Rooms, s.feed.room) {
 		return nil
@@ -371,14 +378,14 @@ func (s *Session) choose(ctx context.Context) error {
 	return s.enter(ctx, next, Place{})
 }
 
-// room is the room id as the last view has it.
+// room returns the room with the given id from the cached view.
 func (s *Session) room(id string) chat.Room {
 	r, _ := FindRoom(s.view.Rooms, id)
 	return r
 }
 
-// enter opens a room where it was left. A room that was left at its end, or whose place is gone, opens at its first
-// unread message.
+// enter opens a room at its saved scroll position. If left is zero or its message no longer exists, the room
+// opens at its first unread message.
 func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	unread := s.room(room).FirstUnread
 	to := Aim{Kind: AimPlace, Key: left.ID, Bottom: left.Bottom}
@@ -391,7 +398,7 @@ func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	}
 	s.read.open(s.feed.Messages, unread)
 	if id != "" && unread != "" && to.Kind == AimPlace {
-		if first, err := s.feed.find(ctx, unread); err == nil { // it may be far from the held messages
+		if first, err := s.feed.find(ctx, unread); err == nil { // may be outside the loaded range
 			s.read.open([]chat.Message{first}, first.ID)
 		}
 		s.read.skipped = !left.stay && s.feed.isBehind(ctx, id, unread)
@@ -411,11 +418,11 @@ func (s *Session) enter(ctx context.Context, room string, left Place) error {
 func (s *Session) goTo(to Aim) {
 	s.jumps.Add(1)
 	s.Follow("")
-	s.inView.Store(&inView{}) // until the reader has gone there
+	s.inView.Store(&inView{}) // unknown until the front end has scrolled
 	s.aim = to
 }
 
-// goToEnd goes to the end when the newest page was loaded.
+// goToEnd requests a jump to the end if the feed has loaded the newest page since the last call.
 func (s *Session) goToEnd() {
 	if s.newest != s.feed.newest {
 		s.newest = s.feed.newest
@@ -424,8 +431,8 @@ func (s *Session) goToEnd() {
 	}
 }
 
-// Follow sets the room whose end the list follows, and returns the previous one. Both goroutines call it. It
-// stores a room and not a flag, so that a report about one room never applies to another.
+// Follow sets the room in which the list auto-scrolls to new messages, and returns the previous value. It is
+// safe for concurrent use. Storing a room id instead of a flag keeps a late call from affecting another room.
 func (s *Session) Follow(room string) (before string) {
 	if was := s.followed.Swap(&room); was != nil {
 		before = *was
@@ -438,10 +445,10 @@ func (s *Session) follows() bool { return *s.followed.Load() == s.feed.room }
 // inView lists the visible messages of a room. It names the room, because IDs repeat across rooms.
 type inView struct {
 	room string
-	ids  []string // of messages, topmost first
+	ids  []string // message IDs, topmost first
 }
 
-// viewed lists the messages of the open room that are in view, topmost first.
+// viewed returns the IDs of the open room's visible messages, topmost first.
 func (s *Session) viewed() []string {
 	if v := s.inView.Load(); v.room == s.feed.room {
 		return v.ids
@@ -449,7 +456,7 @@ func (s *Session) viewed() []string {
 	return nil
 }
 
-// top is the message at the top of the view, "" when none is in it.
+// top returns the ID of the topmost visible message, or "".
 func (s *Session) top() string {
 	if ids := s.viewed(); len(ids) > 0 {
 		return ids[0]
@@ -457,8 +464,7 @@ func (s *Session) top() string {
 	return ""
 }
 
-// lowest is the index of the message at the bottom of the view, -1 when none of those
-// held is in it.
+// lowest returns the feed index of the bottommost visible message, or -1 if no loaded message is visible.
 func (s *Session) lowest() int {
 	for _, id := range slices.Backward(s.viewed()) {
 		if i := IndexOf(s.feed.Messages, id); i >= 0 {
@@ -498,7 +504,7 @@ func (s *Session) serve(ctx context.Context, w want) error {
 			s.goTo(Aim{Kind: AimTop, Key: id})
 			s.read.skipped = !w.page.At.IsZero() && s.feed.isBehind(ctx, id, s.room(s.feed.room).FirstUnread)
 		}
-	case wantCards: // the snapshot reads them
+	case wantCards: // building the snapshot below refreshes the cards
 	case wantLook:
 		s.attend(ctx)
 	case wantRead:
@@ -512,7 +518,7 @@ func (s *Session) serve(ctx context.Context, w want) error {
 	return err
 }
 
-// serveRoom opens a room, which may be younger than the last view; "" is any.
+// serveRoom opens a room, or any room if room is "". It reloads the view first, because the room may be new.
 func (s *Session) serveRoom(ctx context.Context, room string, left Place) error {
 	if err := s.look(ctx); err != nil {
 		return err
@@ -523,7 +529,7 @@ func (s *Session) serveRoom(ctx context.Context, room string, left Place) error 
 	return errors.Join(unmark(ctx, s.node, s.room(room)), s.enter(ctx, room, left))
 }
 
-// serveMessage goes to a message, in another room where it must.
+// serveMessage jumps to a message, switching rooms if necessary.
 func (s *Session) serveMessage(ctx context.Context, room, id string) error {
 	if room != s.feed.room {
 		if err := s.serveRoom(ctx, room, Place{}); err != nil {
@@ -542,7 +548,7 @@ func (s *Session) serveMessage(ctx context.Context, room, id string) error {
 	return nil
 }
 
-// hand gives the reader a snapshot.
+// hand updates the read position, builds a snapshot and delivers it.
 func (s *Session) hand(ctx context.Context) {
 	f := &s.feed
 	if s.Seen() {
@@ -572,8 +578,8 @@ func (s *Session) hand(ctx context.Context) {
 	})
 }
 
-// deliver gives the reader a snapshot. Snapshots that come faster than the reader
-// draws replace one another: at most one post is under way.
+// deliver posts a snapshot to the reader. At most one post is pending, so a newer snapshot replaces one that
+// the reader has not received yet.
 func (s *Session) deliver(snap *Snapshot) {
 	s.latest.Store(snap)
 	if s.pending.Swap(true) {
@@ -585,11 +591,11 @@ func (s *Session) deliver(snap *Snapshot) {
 	})
 }
 
-// nameBook has the names that people in the open room have now: members as the room
-// knows them, others as in their newest message here.
+// nameBook returns the current names of the people in the open room. Names come from the member list or,
+// failing that, from the person's newest loaded message.
 func (s *Session) nameBook(ctx context.Context) NameBook {
 	if s.feed.members == nil {
-		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // without an answer they are asked for again
+		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // on error, the next call retries
 	}
 	if shared, ok := s.node.(Namer); ok {
 		return shared.Names(ctx)
@@ -610,8 +616,8 @@ func (s *Session) report(ctx context.Context, err error) {
 	s.Post(func() { s.OnFailure(err) })
 }
 
-// ask queues a request of the reader, and never blocks. If the queue is full, the request is dropped: the list
-// asks again when it next moves.
+// ask queues a request without blocking. If the queue is full, the request is dropped; the message list asks
+// again when it next scrolls.
 func (s *Session) ask(w want) {
 	select {
 	case s.wants <- w:
@@ -619,7 +625,7 @@ func (s *Session) ask(w want) {
 	}
 }
 
-// Leave leaves a room. It is gone from the snapshots at once, and back when that fails.
+// Leave leaves a room. The room disappears from snapshots immediately, and reappears if the call fails.
 func (s *Session) Leave(room string, done func(error)) {
 	s.leaving.Store(room, true)
 	s.ask(want{kind: wantRoom})
@@ -630,8 +636,8 @@ func (s *Session) Leave(room string, done func(error)) {
 	})
 }
 
-// Typing lets the node know that the person writes in a room; while it is
-// being told, it is not told again.
+// Typing notifies the node that the user is typing in a room. It does nothing if a notification is already
+// queued.
 func (s *Session) Typing(room string) {
 	select {
 	case s.typing <- room:
@@ -639,7 +645,7 @@ func (s *Session) Typing(room string) {
 	}
 }
 
-// Send queues a message; false when the queue is full.
+// Send queues a draft. It returns false if the queue is full.
 func (s *Session) Send(d chat.Draft) bool {
 	if s.hold != nil {
 		d.ClientID, d.Written = rand.Text(), s.Now()

@@ -8,58 +8,61 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// Place is where the view of a room stands: the lower edge of a message below
-// the room's header. The zero place is the end of the room.
+// Place is a scroll position: a message, and the distance of its lower edge from the room's header. The zero
+// value is the end of the room.
 type Place struct {
 	ID     string
 	Bottom float32
-	stay   bool // reading goes on here, also if there are unread messages above
+	stay   bool // keep marking messages as read even if unread ones are above
 }
 
-// Aim says where the list is to go.
+// Aim is the position to which the message list should scroll.
 type Aim struct {
 	Kind   AimKind
-	Key    string  // of a message
-	Bottom float32 // AimPlace
+	Key    string  // message ID
+	Bottom float32 // for [AimPlace]; see Place
 }
 
-// AimKind tells what an Aim points at.
+// AimKind is the type of a scroll target.
 type AimKind int
 
-// The kinds of aim.
+// The kinds of scroll target.
 const (
-	AimMessage AimKind = iota // light the message up
-	AimUnread                 // to the unread line
-	AimTop                    // the message begins the view, below its day
-	AimPlace                  // to a place
-	AimEnd                    // to the newest message, and follow
+	AimMessage AimKind = iota // show and highlight the message
+	AimUnread                 // show the unread divider
+	AimTop                    // put the message at the top, below its date separator
+	AimPlace                  // restore a saved Place
+	AimEnd                    // show the newest message and auto-scroll from then on
 )
 
-// Snapshot is all that a reader sees at one moment. Nobody changes it later.
+// Snapshot is everything that a reader sees at one moment. It is immutable.
 type Snapshot struct {
 	View         chat.View
-	Looks        int    // when it differs from that of the snapshot before, members may have changed
+	Looks        int    // incremented when members may have changed
 	Room         string // id of the open room, "" = none
 	Rows         []Row
 	Messages     []chat.Message
 	Pins         []chat.Message
 	Cards        cardview.Shown
-	Revisions    int // counts the times when any message may have changed
+	Revisions    int // incremented when any message may have changed
 	Older, Newer bool
-	Skipped      bool                // a jump has led past unread messages, and nothing counts as read until the first was in view
-	Passed       map[string][]string // by room, the mentions that the node counts as read, though they were not seen
-	Jumps        int                 // when it differs from that of the snapshot before, go to Aim
-	Aim          Aim
-	Before       uint64 // messages of the room before those held
-	Names        NameBook
-	Members      []chat.Member // of the open room
-	Link         Link
+	// Skipped is true after a jump past unread messages. Nothing is marked as read until the first unread
+	// message has been visible.
+	Skipped bool
+	// Passed lists, by room, the mentions that the node counts as read although the reader never saw them.
+	Passed  map[string][]string
+	Jumps   int // incremented when the list should scroll to Aim
+	Aim     Aim
+	Before  uint64 // number of messages before the loaded range
+	Names   NameBook
+	Members []chat.Member // members of the open room
+	Link    Link
 }
 
-// OpenedRoom is the open room as the view has it.
+// OpenedRoom returns the open room from s.View.
 func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
 
-// Message returns a message of the open room, or nil if it is not held.
+// Message returns a message of the open room, or nil if it is not loaded.
 func (s *Snapshot) Message(id string) *chat.Message {
 	if i := IndexOf(s.Messages, id); i >= 0 {
 		return &s.Messages[i]
@@ -67,7 +70,7 @@ func (s *Snapshot) Message(id string) *chat.Message {
 	return nil
 }
 
-// People returns the people of the open room: the last to write first, then the others by name.
+// People returns the people in the open room: recent authors first, newest first, and then the rest by name.
 func (s *Snapshot) People() []chat.Person {
 	last := map[string]int{}
 	for i := range s.Messages {

@@ -8,12 +8,12 @@ import (
 
 // Tile is a picture of an album.
 type Tile struct {
-	ID string // of its message
+	ID string // message ID
 	chat.File
 	reactions Reactions
 }
 
-// Box is the place of a picture. The picture fills it, and is cut where their shapes differ.
+// Box is the rectangle of a picture. The picture fills it, and is cropped if the aspect ratios differ.
 type Box struct{ X, Y, Width, Height float32 }
 
 // Sizes of pictures in the list, in points.
@@ -22,11 +22,11 @@ const (
 	minPictureSide = 100
 	TileGap        = 2
 
-	unknownWidth, unknownHeight = 280, 190 // of a picture that does not tell its size
+	unknownWidth, unknownHeight = 280, 190 // default for a picture of unknown size
 )
 
-// PictureBox returns the box of a single picture of so many pixels, or of 0 if that is not known. It is no wider than
-// room. It has the picture's shape, unless that is a thin strip.
+// PictureBox returns the box for a single picture of the given pixel size, which is 0 if unknown. room is the
+// available width. The box keeps the aspect ratio, except for very thin pictures.
 func PictureBox(width, height int, room float32) Box {
 	if width <= 0 || height <= 0 {
 		width, height = unknownWidth, unknownHeight
@@ -38,10 +38,10 @@ func PictureBox(width, height int, room float32) Box {
 	return Box{Width: round(max(w*scale, least)), Height: round(max(h*scale, least*2/3))}
 }
 
-// AlbumBoxes returns the boxes of the tiles in an album of a width, and its height. The tiles stand in lines, in
-// their order. Each line fills the width, and the lines are about equally high.
+// AlbumBoxes lays out an album's tiles in order, in lines of similar height that fill width. It returns the
+// boxes and the total height.
 func AlbumBoxes(album List[Tile], width float32) (boxes []Box, height float32) {
-	const narrowest, widest = 0.6, 1.8 // width to height
+	const narrowest, widest = 0.6, 1.8 // limits of a tile's aspect ratio (width/height)
 	var shapes []float32
 	for t := range album.All() {
 		shape := float32(1)
@@ -63,12 +63,13 @@ func AlbumBoxes(album List[Tile], width float32) (boxes []Box, height float32) {
 	return boxes, max(height-TileGap, 0)
 }
 
-// breakLines returns how many tiles each line has. It chooses the lines whose heights are nearest to the one that
-// makes the album a little wider than high.
+// breakLines returns the number of tiles in each line, given their aspect ratios. It minimizes the deviation
+// from the line height that would make the album slightly wider than tall.
 func breakLines(shapes []float32) []int {
-	const longest, wanted = 5, 0.8 // tiles in a line; the album's height to its width
+	const longest, wanted = 5, 0.8 // maximum tiles per line; target height/width of the album
 	ideal := math.Sqrt(wanted / float64(sum(shapes)))
-	cost, first := make([]float64, len(shapes)+1), make([]int, len(shapes)) // of the best lines from each tile on
+	// cost[i] and first[i] are the cost and first line length of the best layout of shapes[i:].
+	cost, first := make([]float64, len(shapes)+1), make([]int, len(shapes))
 	for i := len(shapes) - 1; i >= 0; i-- {
 		cost[i] = math.Inf(1)
 		for n := 1; n <= longest && i+n <= len(shapes); n++ {
