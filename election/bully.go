@@ -9,12 +9,11 @@ import (
 )
 
 const (
-	// suspectAfter is how long a leader counts as heard after a consensus message
-	// that did not come from it directly (B4).
+	// suspectAfter is how long a relayed Raft message counts as evidence that the leader is alive (B4).
 	suspectAfter = 500 * time.Millisecond
 
-	// wakePause is how long no election starts after a sleep: the longest time-out
-	// of a busy link (B10).
+	// wakePause is how long elections are suspended after the machine wakes from sleep (B10). It equals the
+	// longest failure detector timeout on a busy link.
 	wakePause = maxTimeout
 
 	maxRTT = 2 * time.Second
@@ -22,54 +21,58 @@ const (
 
 // Config has the parameters of a Bully.
 type Config struct {
-	Self   ordering.Origin
-	Hold   time.Duration // T_hold of B8; zero means DefaultHold
-	Seed   uint64        // of the jitter of B6; differs between replicas
-	Mutant mutant.Mutant // see package mutant
+	Self ordering.Origin
+	// Hold is how long a higher-ranking voter must be stable before it takes over (T_hold in B8). Zero means
+	// DefaultHold.
+	Hold   time.Duration
+	Seed   uint64        // seeds the backoff jitter (B6); must differ between replicas
+	Mutant mutant.Mutant // deliberate bug for tests; see package mutant
 }
 
-// Bully decides, for one replica of one room, when to campaign and when to hand
-// the leadership over (docs/protocol.md#election). Its mistakes only cost time:
-// Raft makes sure that a term has one leader.
+// Bully decides when one replica of a room should campaign and when it should transfer leadership
+// (docs/protocol.md#election). A wrong decision only costs time, because Raft guarantees at most one leader
+// per term.
 //
-// Every call decides anew from the whole Scene, so a lost message or a refused
-// action only causes a delay (B4). Its memory is bounded by the number of voters.
+// Every call re-evaluates the whole [Scene], so a lost message or a refused action only causes a delay (B4).
+// Memory use is bounded by the number of voters.
 type Bully struct {
 	cfg     Config
 	peers   map[ordering.Origin]*peer
 	rng     uint64 // state of splitmix64
 	actions []Action
 
-	now            time.Time // of the last call
-	deadline       time.Time
-	wakePauseEnds  time.Time // B10
-	suspects       bool
-	announcedTerm  uint64          // B7: of the last COORDINATOR
-	transferredAt  time.Time       // B9: the last Transfer of a leader that is about to leave
-	formerLeads    time.Time       // B13: since when a former member leads, or since the last Depose; zero: a member leads
-	believedLeader ordering.Origin // mutant.CoordinatorBelieved only
+	now           time.Time // time of the last Update
+	deadline      time.Time
+	wakePauseEnds time.Time // no election starts before this time (B10)
+	suspects      bool
+	announcedTerm uint64    // term of the last COORDINATOR message sent (B7)
+	transferredAt time.Time // time of the last Transfer while draining (B9)
+	// formerLeads is when a former member was first seen leading, or the time of the last Depose. It is zero
+	// while a current member leads (B13).
+	formerLeads    time.Time
+	believedLeader ordering.Origin // used only by mutant.CoordinatorBelieved
 	electionState
 }
 
-// peer is what a Bully remembers of one voter.
+// peer is the state that a Bully keeps for each voter.
 type peer struct {
-	lastTerm, lastIndex uint64 // the end of its log, by its own messages
+	lastTerm, lastIndex uint64 // the voter's last log position, as it reported
 
-	// Of the present election.
-	reported bool // it has sent a message
-	dropped  bool // B4: as a target, since the last pause
-	freed    bool // it lost its leader during my campaign
+	// State of the current election.
+	reported bool // the voter has sent an election message
+	dropped  bool // timed out as the target; skipped until the next pause (B4)
+	freed    bool // the voter lost its leader during our campaign
 
-	// For takeovers and transfers.
-	heard      bool // at the last call
-	flaps      int  // B8: losses and takeovers since it was last steady for maxHold
+	// State for takeovers and leadership transfers.
+	heard      bool // the voter was reachable at the last Update
+	flaps      int  // outages and takeovers; reset after maxHold without any (B8)
 	flappedAt  time.Time
-	readySince time.Time // B8: zero while it may not take over
-	caughtUpAt time.Time // when it was last seen to be caught up
-	offered    bool      // B9: it was offered the leadership and did not take it
+	readySince time.Time // zero while the voter is not ready to take over (B8)
+	caughtUpAt time.Time // when the voter's log was last seen up to date
+	offered    bool      // a transfer to this voter was already tried (B9)
 }
 
-// New returns a Bully that has not heard of any voter.
+// New returns a Bully with no voter state.
 func New(cfg Config) *Bully {
 	if cfg.Hold <= 0 {
 		cfg.Hold = DefaultHold
@@ -77,8 +80,8 @@ func New(cfg Config) *Bully {
 	return &Bully{cfg: cfg, peers: make(map[ordering.Origin]*peer), rng: cfg.Seed}
 }
 
-// Update decides what to do. Call it whenever the Scene has changed, and at the
-// Deadline.
+// Update evaluates s and queues the resulting actions. Call it whenever the [Scene] changes and when the
+// Deadline expires.
 func (b *Bully) Update(s Scene) {
 	first := b.now.IsZero()
 	b.now, b.deadline = s.Now, time.Time{}
@@ -96,10 +99,10 @@ func (b *Bully) Update(s Scene) {
 	case justWoke:
 		b.endElection()
 		b.wakeAt(b.wakePauseEnds)
-	case s.Role == Leader: // B11 is the control log's part
+	case s.Role == Leader: // the control log handles stepping down (B11)
 		b.endElection()
 		b.lead(&s, self)
-	case !b.suspects: // P-8
+	case !b.suspects: // a reachable leader needs no election (P-8)
 		b.endElection()
 		if l := s.voter(s.Leader); l == nil || !l.Heard {
 			b.wakeAt(s.LeaderHeard.Add(suspectAfter + 1))
@@ -110,9 +113,9 @@ func (b *Bully) Update(s Scene) {
 	}
 }
 
-// observe is for a replica that does not know itself as a voter. It does not
-// campaign. But the others may count it as a voter already, if a change of seats is
-// not applied here yet. So it forgets a lost leader, which lets it give its vote.
+// observe updates a replica that is not a voter according to its own log. Such a replica never campaigns, but
+// its peers may already count it as a voter if it has yet to apply a seat change. It therefore forgets an
+// unreachable leader, so that Raft lets it vote.
 func (b *Bully) observe(s *Scene) {
 	switch {
 	case s.Leader == (ordering.Origin{}) || s.Role != Follower:
@@ -123,8 +126,8 @@ func (b *Bully) observe(s *Scene) {
 	}
 }
 
-// Hear handles a message and then does what Update does. The caller has verified
-// that the message comes from this origin.
+// Hear handles an election message and re-evaluates s as Update does. The caller must have authenticated the
+// sender.
 func (b *Bully) Hear(s Scene, from ordering.Origin, m *ordering.Bully) {
 	if b.cfg.Mutant == mutant.CoordinatorBelieved && m.Kind == ordering.Coordinator {
 		b.believedLeader = from
@@ -157,21 +160,21 @@ func (b *Bully) Hear(s Scene, from ordering.Origin, m *ordering.Bully) {
 			b.awaitLeader(&s)
 		}
 	case ordering.Alive, ordering.Coordinator:
-		if m.Term >= s.Term { // a hint (B7); one of an older term is out of date
+		if m.Term >= s.Term { // only a hint (B7); ignore stale terms
 			b.awaitLeader(&s)
 		}
 	}
 }
 
-// Woke says that the process slept (B10).
+// Woke records that the process resumed from sleep, which briefly suspends elections (B10).
 func (b *Bully) Woke(now time.Time) {
 	if b.cfg.Mutant != mutant.WakesBlind {
 		b.wakePauseEnds = now.Add(wakePause)
 	}
 }
 
-// Actions returns what the caller has to do, in this order, and clears the list.
-// Call it after every Update and Hear.
+// Actions returns and clears the queued actions, which the caller must perform in order. Call it after every
+// Update and Hear.
 func (b *Bully) Actions() []Action {
 	a := b.actions
 	b.actions = nil
@@ -182,11 +185,11 @@ func (b *Bully) Actions() []Action {
 // means never.
 func (b *Bully) Deadline() time.Time { return b.deadline }
 
-// Suspects reports whether the last Update saw no leader, or one that is not heard.
+// Suspects reports whether the leader was unknown or unreachable at the last Update.
 func (b *Bully) Suspects() bool { return b.suspects }
 
-// hearsLeader reports whether the leader is heard, directly or within the last
-// suspectAfter through others (B4).
+// hearsLeader reports whether the leader is directly reachable, or a relayed message from it arrived within
+// suspectAfter (B4).
 func (b *Bully) hearsLeader(s *Scene) bool {
 	if s.Role == Leader {
 		return true
@@ -208,7 +211,7 @@ func (b *Bully) hearsLeader(s *Scene) bool {
 	return l != nil && l.Heard || s.Now.Sub(s.LeaderHeard) <= suspectAfter
 }
 
-// rtt returns the longest round trip to a voter that is heard, at most maxRTT.
+// rtt returns the longest round-trip time to a reachable voter, capped at maxRTT.
 func (b *Bully) rtt(s *Scene) time.Duration {
 	var d time.Duration
 	for i := range s.Voters {
@@ -246,8 +249,7 @@ func (b *Bully) send(s *Scene, to ordering.Origin, k ordering.BullyKind) {
 	b.act(Send{to, m})
 }
 
-// act appends an action and removes an older one of the same kind, so that the
-// length of the list is bounded by the number of voters.
+// act queues an action, replacing any equivalent older action. This bounds the queue by the number of voters.
 func (b *Bully) act(a Action) {
 	b.actions = slices.DeleteFunc(b.actions, func(o Action) bool {
 		if said, ok := o.(Send); ok {
@@ -259,8 +261,8 @@ func (b *Bully) act(a Action) {
 	b.actions = append(b.actions, a)
 }
 
-// wakeAt moves the deadline forward to the given time. It ignores a time that has
-// passed: what was due then is done, and the rest waits for a change.
+// wakeAt sets the deadline to t unless an earlier deadline is set. It ignores past times: work that was due
+// has been done, or is blocked until the input changes.
 func (b *Bully) wakeAt(t time.Time) {
 	if !t.After(b.now) {
 		return

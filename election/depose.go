@@ -6,11 +6,12 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// deposeAfter is how long a former member may lead, so that it can hand over by itself (B13).
+// deposeAfter is how long a leader that is no longer a member has to transfer leadership before it is deposed
+// (B13).
 const deposeAfter = time.Second
 
-// trackFormer notes since when a former member leads. A time without a leader does not
-// count as a break: the former member may win again.
+// trackFormer records when a former member began to lead. A period without a leader does not reset the time,
+// because the former member may win again.
 func (b *Bully) trackFormer(s *Scene) {
 	switch l := s.voter(s.Leader); {
 	case l == nil:
@@ -21,8 +22,8 @@ func (b *Bully) trackFormer(s *Scene) {
 	}
 }
 
-// depose takes the lead from a former member that keeps it (B13). Voters of higher rank go
-// first, and each has the time of two campaigns.
+// depose forces an election if a former member fails to give up leadership (B13). Voters try in descending
+// order of rank, two campaign timeouts apart.
 func (b *Bully) depose(s *Scene, self *Voter) {
 	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.Mutant == mutant.FollowsFormer {
 		return

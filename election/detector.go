@@ -1,6 +1,6 @@
-// Package election has the failure detector (B1) and the Bully algorithm that
-// chooses the leader (docs/protocol.md#election). It is told the time, and it starts
-// no goroutine.
+// Package election implements the failure detector (B1) and the Bully algorithm that chooses a room's leader
+// (docs/protocol.md#election). Both are pure state machines: the caller passes in the time, and neither
+// starts a goroutine.
 package election
 
 import "time"
@@ -8,18 +8,18 @@ import "time"
 // Interval is the time between two heartbeats on a busy link.
 const Interval = 100 * time.Millisecond
 
-// What is said on a link says how soon its failure has to be noticed. The first message brings
-// back the fast rate.
+// Heartbeats slow down after these periods without traffic, because the failure of an unused link is less
+// urgent. The next message restores the fast rate.
 const (
-	offerAfter = 2 * time.Second // without traffic; see OfferIdle
+	offerAfter = 2 * time.Second // see OfferIdle
 	idleAfter  = 30 * time.Second
 	quietAfter = 3 * time.Minute
 )
 
-// paces has the time between two heartbeats and the silence after which a peer is suspected: on a busy
-// link, an idle one, a quiet one and a calm one.
+// paces lists the heartbeat interval and the failure timeout for busy, idle, quiet and calm links, in that
+// order.
 var paces = [...]struct{ interval, timeout time.Duration }{
-	{Interval, 0}, // the time-out follows from the jitter
+	{Interval, 0}, // the timeout is computed from the jitter
 	{time.Second, 3 * time.Second},
 	{5 * time.Second, 12 * time.Second},
 	{20 * time.Second, 45 * time.Second},
@@ -30,31 +30,34 @@ const (
 	maxTimeout = 2 * time.Second
 	answerWait = 3 * time.Second // see Ask
 
-	// maxStall is how late a call of Suspects may come. After a longer pause, this
-	// process itself was held up, and the silence says nothing about the peer.
+	// maxStall is how overdue a call to Suspects may be. A longer delay means that this process was stalled,
+	// so the silence is no evidence that the peer failed.
 	maxStall = 200 * time.Millisecond
 
 	jitterWeight = 8 // a new sample has a weight of 1/8 in the average
 )
 
-// Detector decides whether one peer is suspected. Both sides of a link see the same
-// traffic, so both change the rate of their heartbeats at the same time, and neither
-// has to announce it. They announce only whether the link is idle early, and whether it is calm: nobody
-// needs to know soon if one side fails.
+// Detector is a heartbeat-based failure detector for one peer.
+//
+// Both ends of a link see the same traffic, so they change their heartbeat rate together without negotiating.
+// They negotiate only whether to enter the idle rate early, and whether the link is calm, meaning that
+// neither end needs fast failure detection.
 type Detector struct {
-	alive   time.Time // the last sign of life, or the last restart of the time-out
+	alive   time.Time // last sign of life, or last restart of the timeout
 	beat    time.Time // the last heartbeat; zero after a change of rate
-	traffic time.Time // the last frame of either side that was not a heartbeat
+	traffic time.Time // last non-heartbeat frame in either direction
 	checked time.Time // the last call of Suspects
-	asked   time.Time // when an answer was asked for; it has come if alive is later
+	asked   time.Time // last heartbeat request; answered if alive is later
 	jitter  time.Duration
-	pace    int // of paces
+	pace    int // index into paces
 	calm    bool
 
-	offered, peerOffered bool // the last heartbeat of each side called the link idle, and no traffic has followed
+	// offered and peerOffered are set if that side's last heartbeat offered the idle rate and there has been
+	// no traffic since.
+	offered, peerOffered bool
 }
 
-// NewDetector returns a detector for a peer that was heard now.
+// NewDetector returns a detector that considers the peer alive as of now.
 func NewDetector(now time.Time) *Detector {
 	return &Detector{alive: now, traffic: now, checked: now}
 }
@@ -62,18 +65,17 @@ func NewDetector(now time.Time) *Detector {
 // Beat records a heartbeat.
 func (d *Detector) Beat(now time.Time) {
 	d.updateRate(now)
-	if !d.beat.IsZero() && !d.calm { // on a calm link, heartbeats also come early
-		// A pause above the time-out was an outage, not jitter, so it counts only as much
-		// as the time-out. The next loss is then noticed as soon as this one. If the
-		// pauses go on, the average still grows to what the link needs.
+	if !d.beat.IsZero() && !d.calm { // calm links send heartbeats off schedule
+		// A gap longer than the timeout is an outage rather than jitter. Cap the sample, so that one outage
+		// does not delay detection of the next. Repeated gaps still raise the average to what the link needs.
 		off := min((now.Sub(d.beat) - d.Interval()).Abs(), d.Timeout())
 		d.jitter += (off - d.jitter) / jitterWeight
 	}
 	d.beat, d.alive = now, now
 }
 
-// BeatAfter is Beat for a heartbeat that its sender made so long after the one before. One that was made
-// early, to ask or to answer, is no jitter.
+// BeatAfter is like Beat, given the pause that the sender measured since its previous heartbeat. A heartbeat
+// sent early, as a request or reply, does not count as jitter.
 func (d *Detector) BeatAfter(now time.Time, pause time.Duration) {
 	if pause < d.Interval()*9/10 && now.Sub(d.beat) < d.Interval() {
 		d.beat = time.Time{}
@@ -87,30 +89,31 @@ func (d *Detector) Heard(now time.Time) {
 	d.alive = now
 }
 
-// Said records a frame to the peer. It is no sign of life, but it returns the link to
-// the fast rate.
+// Said records a frame sent to the peer. This restores the fast heartbeat rate but is not a sign of life.
 func (d *Detector) Said(now time.Time) {
 	d.traffic, d.offered, d.peerOffered = now, false, false
 	d.updateRate(now)
 }
 
-// OfferIdle reports whether the heartbeat that is sent now calls the link idle. The rate slows when both sides have.
-// A peer that is overdue gets no offer, because a new rate restarts the time-out. Neither does a distant one: after
-// the next message, its first fast heartbeat could come too late.
+// OfferIdle reports whether the outgoing heartbeat should offer the idle rate, which takes effect once both
+// sides have offered it.
+//
+// No offer is made to an overdue peer, because a rate change restarts the timeout. Nor is one made on a
+// high-latency link, where the first fast heartbeat after new traffic could arrive too late.
 func (d *Detector) OfferIdle(now time.Time, rtt time.Duration) bool {
 	d.offered = d.offered || now.Sub(d.traffic) >= offerAfter && d.Silence(now) <= 2*Interval && rtt <= Interval
 	d.updateRate(now)
 	return d.offered
 }
 
-// PeerOffersIdle records whether a heartbeat of the peer calls the link idle.
+// PeerOffersIdle records whether the peer's heartbeat offered the idle rate.
 func (d *Detector) PeerOffersIdle(now time.Time, idle bool) {
 	d.peerOffered = idle
 	d.updateRate(now)
 }
 
-// Ask reports whether the peer is to be asked for a heartbeat now, because something important was sent
-// on a calm link. If so, the peer is suspected unless it is heard within 3 s.
+// Ask reports whether the caller, having sent something important on a calm link, should request a heartbeat.
+// If so, the peer is suspected unless it responds within 3 s.
 func (d *Detector) Ask(now time.Time) bool {
 	if !d.calm || d.waits() || d.Silence(now) < answerWait {
 		return false
@@ -139,8 +142,8 @@ func (d *Detector) Timeout() time.Duration {
 	return min(minTimeout+4*d.jitter, maxTimeout)
 }
 
-// Suspects reports whether the peer was silent for too long. Call it at least once
-// an Interval: after a longer pause between two calls, the time-out begins anew.
+// Suspects reports whether the peer has been silent for too long. Call it at least once per Interval; a
+// longer gap between calls restarts the timeout.
 func (d *Detector) Suspects(now time.Time) bool {
 	due := d.checked.Add(d.Interval())
 	if d.waits() && d.checked.Before(d.Deadline()) {
@@ -154,15 +157,14 @@ func (d *Detector) Suspects(now time.Time) bool {
 	return d.Silence(now) > d.Timeout()
 }
 
-// Silence returns the time since the last sign of life, or since the time-out last
-// began anew.
+// Silence returns the time since the last sign of life or the last restart of the timeout.
 func (d *Detector) Silence(now time.Time) time.Duration { return now.Sub(d.alive) }
 
-// updateRate chooses the rate by the last traffic. If it changes, the time-out begins
-// anew.
+// updateRate selects the heartbeat rate from the time since the last traffic. A rate change restarts the
+// timeout.
 func (d *Detector) updateRate(now time.Time) { d.setRate(now, d.calm) }
 
-// Calm says whether both sides want the link calm.
+// Calm records whether both sides have agreed on the slowest heartbeat rate.
 func (d *Detector) Calm(now time.Time, calm bool) { d.setRate(now, calm) }
 
 func (d *Detector) setRate(now time.Time, calm bool) {
@@ -182,5 +184,5 @@ func (d *Detector) setRate(now time.Time, calm bool) {
 	}
 }
 
-// Deadline returns when Suspects becomes true if nothing is heard until then.
+// Deadline returns when Suspects becomes true if the peer stays silent.
 func (d *Detector) Deadline() time.Time { return d.alive.Add(d.Timeout() + 1) }

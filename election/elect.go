@@ -7,26 +7,26 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Waits of an election. Each adds some round trips.
+// Election timeouts and delays. The T_ names are those of docs/protocol.md#election.
 const (
-	okWait       = 50 * time.Millisecond  // T_ok, with 2 RTT
-	leaderWait   = 100 * time.Millisecond // T_co, with 4 RTT
-	campaignWait = 100 * time.Millisecond // T_camp, with 4 RTT
-	rankPause    = 40 * time.Millisecond  // B6: for each voter of higher rank; jitter adds up to as much again
-	askAgain     = 500 * time.Millisecond // B4: when nobody can lead
+	okWait       = 50 * time.Millisecond  // T_ok; 2 RTT are added
+	leaderWait   = 100 * time.Millisecond // T_co; 4 RTT are added
+	campaignWait = 100 * time.Millisecond // T_camp; 4 RTT are added
+	rankPause    = 40 * time.Millisecond  // backoff per higher-ranking voter, and the maximum jitter (B6)
+	askAgain     = 500 * time.Millisecond // retry delay when no voter can lead (B4)
 )
 
 // electionState is the state of an election, while there is no leader.
 type electionState struct {
 	phase     phase
 	phaseEnds time.Time
-	target    ordering.Origin // while waiting for an OK or a leader
+	target    ordering.Origin // voter expected to win, in awaitingOK and awaitingLeader
 
-	campaignSeen bool   // while campaigning: the control log has started the campaign
+	campaignSeen bool   // the control log has started the requested campaign
 	campaignTerm uint64 // the last term in which this replica was a candidate
 
-	votedTerm uint64    // the last term in which it voted for another
-	votedAt   time.Time // when that was seen; zero once a leader was heard after it
+	votedTerm uint64    // the last term in which it voted for another replica
+	votedAt   time.Time // time of that vote; reset once a leader is reachable
 }
 
 type phase uint8
@@ -34,25 +34,24 @@ type phase uint8
 const (
 	idle           phase = iota // no election, or a new round is due
 	awaitingOK                  // ELECTION was sent: the target has T_ok to answer
-	awaitingLeader              // OK or ALIVE came: a leader has T_co to be heard
-	campaigning                 // for T_camp at most
-	pausing                     // a campaign was lost, nobody can lead, or another has the vote of this replica
+	awaitingLeader              // got OK or ALIVE: a leader must appear within T_co
+	campaigning                 // requesting votes, for at most T_camp
+	pausing                     // backing off: we lost, voted for a peer, or no voter can lead
 )
 
-// elect continues the election. Call it while no leader is heard.
+// elect advances the election. Call it while no leader is reachable.
 func (b *Bully) elect(s *Scene) {
-	// B4. Raft forgets a leader in follower state only. A late message of the leader
-	// may bring it back: then it counts as heard for suspectAfter, and is forgotten
-	// again.
+	// Raft can forget a leader only in follower state. A delayed message may reinstate the leader, which then
+	// counts as alive for suspectAfter and is forgotten again (B4).
 	if s.Role == Follower && s.Leader != (ordering.Origin{}) {
 		b.act(Forget{})
 	}
-	if s.Role == Candidate && s.Term != b.campaignTerm { // after its pre-vote, or by a transfer
+	if s.Role == Candidate && s.Term != b.campaignTerm { // won the pre-vote, or received a transfer
 		b.campaignTerm = s.Term
 		b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
 	}
 	b.advance(s)
-	// B6: do not campaign against the voter that just got the vote.
+	// Do not campaign against the candidate that we just voted for (B6).
 	if yields := b.votedAt.Add(campaignWait + 4*b.rtt(s)); s.Voted && s.Role == Follower && s.Now.Before(yields) {
 		b.enter(pausing, yields)
 	}
@@ -62,17 +61,17 @@ func (b *Bully) elect(s *Scene) {
 	b.wakeAt(b.phaseEnds)
 }
 
-// trackVote notes when this replica votes for another (B6).
+// trackVote records when this replica votes for another replica (B6).
 func (b *Bully) trackVote(s *Scene, first bool) {
 	switch {
-	case first || !b.suspects: // the vote is an old one, or it has led to a leader
+	case first || !b.suspects: // the vote predates this Bully, or a leader was elected
 		b.votedTerm, b.votedAt = s.Term, time.Time{}
 	case s.Voted && s.Term != b.votedTerm:
 		b.votedTerm, b.votedAt = s.Term, s.Now
 	}
 }
 
-// advance leaves the phase if its time is over or its reason is gone.
+// advance ends the current phase if it has timed out or is no longer needed.
 func (b *Bully) advance(s *Scene) {
 	over := !s.Now.Before(b.phaseEnds)
 	once := b.cfg.Mutant == mutant.AsksOnce
@@ -85,7 +84,7 @@ func (b *Bully) advance(s *Scene) {
 		} else if b.chooseTarget(s) != b.target && !once {
 			b.phase = idle
 		}
-	case campaigning: // B6
+	case campaigning: // back off after a lost campaign (B6)
 		b.campaignSeen = b.campaignSeen || s.Role != Follower
 		refused := b.campaignSeen && s.Role == Follower
 		if refused || over && b.cfg.Mutant != mutant.StandsForever {
@@ -151,10 +150,9 @@ func (b *Bully) chooseTarget(s *Scene) ordering.Origin {
 	return best.Origin
 }
 
-// upToDate reports whether the log of v is not behind the logs of a majority, as far
-// as known (B3). Under load, a report from before this election is out of date. It
-// is a lower bound of the log, so a voter without a newer report counts as up to
-// date.
+// upToDate reports whether v's log is at least as recent as those of a majority, as far as known (B3).
+// Positions reported before this election are only lower bounds and go stale under load, so a voter that has
+// not reported since is assumed to be up to date.
 func (b *Bully) upToDate(s *Scene, v *Voter) bool {
 	if v.Origin != b.cfg.Self && !b.peer(v.Origin).reported {
 		return true
@@ -184,7 +182,7 @@ func newer(term, index, thanTerm, thanIndex uint64) bool {
 	return term > thanTerm || term == thanTerm && index > thanIndex
 }
 
-// answer answers an ELECTION or a PROBE (B5). Update has run before.
+// answer replies to an ELECTION or PROBE message (B5). Update must be called first.
 func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
 	self := s.voter(b.cfg.Self)
 	if b.cfg.Mutant == mutant.ElectsDespiteLeader && s.Role == Follower && b.compare(from, self) > 0 {
@@ -192,7 +190,7 @@ func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
 		return
 	}
 	if s.Role == Follower && s.Leader == from.Origin && m.Term >= s.Term {
-		b.act(Forget{}) // a voter that asks for a leader does not lead
+		b.act(Forget{}) // our leader is looking for a leader, so it has stepped down
 		return
 	}
 	if !b.suspects {
@@ -202,17 +200,16 @@ func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
 	if m.Kind == ordering.Election && b.compare(self, from) > 0 && self.Eligible {
 		b.send(s, from.Origin, ordering.OK)
 	}
-	// The sender ignored my pre-vote while it had a leader, and would grant it now. So
-	// ask again, but only once for each voter. In the second half of a campaign, a new
-	// one would throw away the votes that are on their way.
+	// The sender ignored our pre-vote while it had a leader and would grant it now, so campaign again, at
+	// most once per voter. Past the pre-vote phase, restarting would discard the votes in flight.
 	if p := b.peer(from.Origin); s.Role == PreCandidate && b.phase == campaigning && !p.freed {
 		p.freed = true
 		b.act(Campaign{})
 	}
 }
 
-// awaitLeader gives a leader T_co to be heard, after an OK of the target or the news
-// that somebody leads (B4).
+// awaitLeader starts waiting up to T_co for a leader, after the target replied OK or a peer reported a leader
+// (B4).
 func (b *Bully) awaitLeader(s *Scene) {
 	if b.phase == awaitingOK {
 		b.enter(awaitingLeader, s.Now.Add(leaderWait+4*b.rtt(s)))
@@ -220,7 +217,7 @@ func (b *Bully) awaitLeader(s *Scene) {
 	}
 }
 
-// pause lets voters of higher rank go first after a lost campaign (B6).
+// pause backs off after a lost campaign, so that higher-ranking voters retry first (B6).
 func (b *Bully) pause(s *Scene) {
 	jitter := time.Duration(b.random() % uint64(rankPause))
 	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*rankPause+jitter+1))

@@ -8,8 +8,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Rank decides who leads: the voter with the highest one. Two devices never have the
-// same rank.
+// Rank orders the candidates for leader; the highest rank is preferred. No two devices have the same rank.
 type Rank struct {
 	Priority int32
 	Name     string // the node's id

@@ -17,39 +17,42 @@ const (
 	Leader
 )
 
-// Voter is what this replica knows of one voter of the control log.
+// Voter is the locally known state of one voter of the control log.
 type Voter struct {
 	Origin ordering.Origin
 	Rank   Rank
-	// Heard: it is connected and not suspected (B1), and its room is running. Not
-	// used for this replica itself.
+	// Heard is set if the voter is connected, is not suspected (B1) and is running the room. It is ignored
+	// for the local replica.
 	Heard bool
-	// Eligible is B2, as far as known.
+	// Eligible is set if, as far as known, the voter can lead: its disk is writable, it is not shutting down,
+	// and it can reach a majority (B2).
 	Eligible bool
-	// Former: it has left the room or was removed, and still has its seat (B13).
+	// Former is set if the voter has left the room or was removed, but is still in the Raft configuration
+	// (B13).
 	Former bool
-	// LastTerm and LastIndex are the end of its log as last reported; zero if
-	// unknown. Not used for this replica itself.
+	// LastTerm and LastIndex are the voter's last reported log position, or zero if unknown. They are ignored
+	// for the local replica.
 	LastTerm, LastIndex uint64
-	CaughtUp            bool          // it has the whole log; only the leader knows
+	CaughtUp            bool          // the voter has the whole log; known only on the leader
 	RTT                 time.Duration // zero if unknown
 }
 
-// Scene is everything that Bully decides by.
+// Scene is the complete input to a Bully's decisions.
 type Scene struct {
-	Now    time.Time
-	Voters []Voter // of both halves of a joint configuration; this replica too, if it votes
+	Now time.Time
+	// Voters includes both halves of a joint configuration, and the local replica if it votes.
+	Voters []Voter
 
-	// State of the control log here.
+	// State of the local control log.
 	Role                      Role
 	Term, LastTerm, LastIndex uint64
-	Voted                     bool            // for another replica, in this term
+	Voted                     bool            // voted for another replica in this term
 	Leader                    ordering.Origin // zero if unknown
-	LeaderHeard               time.Time       // its last consensus message, direct or relayed
+	LeaderHeard               time.Time       // time of the leader's last Raft message, direct or relayed
 	Leading                   bool            // this replica leads, and a record of its term is applied (P6)
 
-	Busy     bool // an Epoch, a change of seats, a seal or a transfer is on its way
-	Draining bool // this replica is about to stop, is a former member, or its disk takes no writes (B9)
+	Busy     bool // an Epoch, seat change, seal or transfer is in progress
+	Draining bool // shutting down, no longer a member, or disk not writable (B9)
 }
 
 func (s *Scene) voter(o ordering.Origin) *Voter {
@@ -63,9 +66,8 @@ func (s *Scene) voter(o ordering.Origin) *Voter {
 
 func (s *Scene) majority() int { return len(s.Voters)/2 + 1 }
 
-// Action is something that the caller has to do: a Send, Forget, Campaign, Depose or
-// Transfer. All but Send are calls of the control log. It may refuse them, and Bully
-// then tries again.
+// Action is a request to the caller: a Send, Forget, Campaign, Depose or Transfer. All except Send map to
+// control log calls. If the control log refuses one, Bully retries.
 type Action interface{ action() }
 
 // Send sends a message, through relays if needed (B12).
@@ -80,7 +82,7 @@ type Forget struct{}
 // Campaign asks the voters for their votes.
 type Campaign struct{}
 
-// Depose asks the voters for their votes although they follow a leader (B13).
+// Depose starts a campaign in which voters vote even if they have a live leader (B13).
 type Depose struct{}
 
 // Transfer hands the leadership over.

@@ -7,16 +7,20 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// DefaultHold is T_hold for a voter without flaps (B8).
+// DefaultHold is how long a higher-ranking voter with no recent outages must be ready before it takes over
+// leadership (T_hold in B8).
 const DefaultHold = 10 * time.Second
 
 const (
-	maxHold       = 10 * time.Minute        // B8: T_hold doubles up to this; a voter that was steady for as long starts afresh
+	// maxHold caps the doubling of the hold time. The hold time is reset once a voter has been stable for
+	// this long (B8).
+	maxHold       = 10 * time.Minute
 	lagGrace      = time.Second             // B8: how long a voter under load may lag and still count as caught up
 	transferRetry = 1500 * time.Millisecond // B9: the control log gives up a transfer after 1 s
 )
 
-// holdOf returns the present T_hold of a voter (B8).
+// holdOf returns how long voter o must be ready before it takes over. The time doubles with each recent flap
+// (B8).
 func (b *Bully) holdOf(o ordering.Origin, now time.Time) time.Duration {
 	p := b.peers[o]
 	if b.cfg.Mutant == mutant.TakesOverAtOnce {
@@ -32,8 +36,8 @@ func (b *Bully) holdOf(o ordering.Origin, now time.Time) time.Duration {
 	return min(d, maxHold)
 }
 
-// takeoverAt returns when a voter takes over if it stays ready: after its T_hold, or
-// earlier, when its last flap is maxHold ago and T_hold is short again.
+// takeoverAt returns when a voter will take over if it stays ready. That is when its hold time expires, or
+// sooner if the hold time is reset first, maxHold after the last flap.
 func (b *Bully) takeoverAt(o ordering.Origin, p *peer, now time.Time) time.Time {
 	at := p.readySince.Add(b.holdOf(o, now))
 	short := p.readySince.Add(min(b.cfg.Hold, maxHold))
@@ -46,18 +50,18 @@ func (b *Bully) takeoverAt(o ordering.Origin, p *peer, now time.Time) time.Time 
 	return at
 }
 
-// flap counts a loss or a takeover of the voter (B8).
+// flap records that the voter became unreachable or took over leadership (B8).
 func (p *peer) flap(now time.Time) {
 	if now.Sub(p.flappedAt) >= maxHold {
 		p.flaps = 0
 	}
-	const enough = 62 // even 1 ns, doubled so often, is above maxHold
+	const enough = 62 // even 1 ns exceeds maxHold after this many doublings
 	p.flaps, p.flappedAt = min(p.flaps+1, enough), now
 }
 
-// trackPeers counts the voters that were lost since the last call, and drops what is
-// known of origins that vote no more. If a majority was lost, this replica itself was
-// cut off, and after a sleep nothing is known. Neither counts as a flap.
+// trackPeers records a flap for each voter that became unreachable since the last call, and drops the state
+// of former voters. It records no flaps after a sleep, or if a majority is unreachable, which suggests that
+// the local replica is the one cut off.
 func (b *Bully) trackPeers(s *Scene, justWoke bool) {
 	heard := 0
 	for i := range s.Voters {
@@ -85,8 +89,8 @@ func (b *Bully) trackPeers(s *Scene, justWoke bool) {
 	}
 }
 
-// lead does the duties of a leader: announce itself (B7), and hand over when it is
-// about to leave (B9) or a voter of higher rank is ready (B8).
+// lead runs on the leader. It announces the leadership (B7), and transfers it when draining (B9) or when a
+// higher-ranking voter is ready (B8).
 func (b *Bully) lead(s *Scene, self *Voter) {
 	if s.Leading && b.announcedTerm != s.Term {
 		b.announcedTerm = s.Term
@@ -97,7 +101,7 @@ func (b *Bully) lead(s *Scene, self *Voter) {
 		}
 	}
 	if s.Draining {
-		for _, p := range b.peers { // if it stays after all, each T_hold begins anew
+		for _, p := range b.peers { // restart the hold times in case draining is cancelled
 			p.readySince, p.caughtUpAt = time.Time{}, time.Time{}
 		}
 		b.handOver(s, self)
@@ -115,7 +119,7 @@ func (b *Bully) handOver(s *Scene, self *Voter) {
 		return
 	}
 	best := b.bestHeir(s, self)
-	if best == nil { // all had their chance: begin again
+	if best == nil { // every voter was tried; start over
 		for _, p := range b.peers {
 			p.offered = false
 		}
@@ -130,8 +134,8 @@ func (b *Bully) handOver(s *Scene, self *Voter) {
 	b.wakeAt(s.Now.Add(transferRetry))
 }
 
-// bestHeir returns the best voter that was not offered the leadership yet: caught up
-// first, then of highest rank.
+// bestHeir returns the best transfer target that has not been tried yet. It prefers caught-up voters, then
+// higher ranks.
 func (b *Bully) bestHeir(s *Scene, self *Voter) *Voter {
 	var best *Voter
 	for i := range s.Voters {
@@ -146,8 +150,8 @@ func (b *Bully) bestHeir(s *Scene, self *Voter) *Voter {
 	return best
 }
 
-// yield transfers the leadership to the highest-ranking voter above this one that was
-// ready for its T_hold (B8).
+// yield transfers leadership to the highest-ranking voter that outranks the local replica and has been ready
+// for its hold time (B8).
 func (b *Bully) yield(s *Scene, self *Voter) {
 	var best *Voter
 	for i := range s.Voters {
@@ -157,7 +161,7 @@ func (b *Bully) yield(s *Scene, self *Voter) {
 		}
 	}
 	if best == nil || s.Busy || !s.Leading {
-		return // when this changes, Update is called
+		return // Update is called again when these conditions change
 	}
 	p := b.peer(best.Origin)
 	p.flap(s.Now)
@@ -166,8 +170,8 @@ func (b *Bully) yield(s *Scene, self *Voter) {
 	b.wakeAt(s.Now.Add(b.holdOf(best.Origin, s.Now)))
 }
 
-// mayTakeOver reports whether v is caught up and was ready for its T_hold. If it is
-// only a matter of time, it sets the deadline.
+// mayTakeOver reports whether v is caught up and has been ready for its hold time. If v is still waiting, it
+// sets the deadline for the next check.
 func (b *Bully) mayTakeOver(s *Scene, self, v *Voter) bool {
 	p := b.peer(v.Origin)
 	caughtUp := v.CaughtUp || b.cfg.Mutant == mutant.TakesOverBehind

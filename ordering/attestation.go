@@ -14,10 +14,12 @@ const MaxAttestedSnapshot = MaxRaft - maxSeat
 type Attestation struct {
 	From       Origin
 	FinalIndex uint64 // the length of the signer's final list
-	Seat       string // the proof of the signer's seat, as in a Standing
-	Snapshot   []byte // of the control log, which only package control can read; empty if the signer has no seat
-	Ack        *Ack   // nil unless the signer is in the view of a Lamport epoch
-	Sig        [ed25519.SignatureSize]byte
+	Seat       string // the signer's voter certificates, as in [Standing]
+	// Snapshot is a control log snapshot, opaque outside package control. It is empty if the signer has no
+	// seat.
+	Snapshot []byte
+	Ack      *Ack // nil unless the signer is in the view of a Lamport epoch
+	Sig      [ed25519.SignatureSize]byte
 }
 
 func (*Attestation) message()           {}
@@ -42,7 +44,8 @@ func (a *Attestation) signedBytes(room RoomID) []byte {
 	return e.B
 }
 
-// attestation writes the signed fields. Of an Ack, these are only the values that stay true however late they are read.
+// attestation encodes the signed fields. It includes only those Ack fields that remain true however late they
+// are delivered.
 func (e *Encoder) attestation(a *Attestation) {
 	e.Origin(a.From)
 	e.U64(a.FinalIndex)

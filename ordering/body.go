@@ -6,25 +6,25 @@ import (
 	"unicode/utf8"
 )
 
-// Limits of bodies.
+// Sizes and limits of the fields of entry bodies.
 const (
 	MaxName        = 256 // bytes of the name of a person, a node or a room
 	MaxMembers     = 512 // devices in a room
 	RoomKeySize    = 32
 	KeyIDSize      = 16
 	KeyIDSizeV1    = 8                     // in entries of version 1
-	SealedKeySize  = 32 + RoomKeySize + 16 // a room key in an anonymous box
+	SealedKeySize  = 32 + RoomKeySize + 16 // a room key encrypted in an anonymous NaCl box
 	SaltSize       = 16
 	MaxFileName    = 255 // bytes
 	MaxFileType    = 100 // bytes
 	MaxBlur        = 100 // bytes
 	bodyVersion    = 1
-	endsInvites    = 2 // version of a Remove that ends invites
+	endsInvites    = 2 // encoding version of a Remove that revokes invites
 	longKeyID      = 2 // version of a KeyGrant whose id has KeyIDSize bytes
 	roomKeyWrapped = DeviceSize + SealedKeySize
 )
 
-// Mode is a mode of a room.
+// Mode selects how a room agrees on the final order: by acknowledgements or through a leader.
 type Mode uint8
 
 // The modes.
@@ -38,28 +38,28 @@ type InviteKey [32]byte
 
 // Genesis is the body of the first entry of a room, which the creator writes.
 type Genesis struct {
-	Name     string // of the room
+	Name     string // the room's name
 	Mode     Mode
 	NodeName string    // the creator's node id
-	Invite   InviteKey // without an end; zero if there is none
+	Invite   InviteKey // initial invite, which never expires; zero if none
 	Salt     [SaltSize]byte
-	Pair     Pair // zero in a group, and then not encoded
+	Pair     Pair // zero, and not encoded, in a group room
 }
 
-// Pair names the two persons of a direct conversation. In notes, both are the same.
+// Pair identifies the two people in a direct conversation. In a notes-to-self room the keys are equal.
 type Pair struct{ From, To PersonKey }
 
 // Admit makes a device a member.
 type Admit struct {
 	Device DeviceKey
 	Invite InviteKey
-	Name   string // its node id
+	Name   string // the device's node id
 }
 
-// Invite makes an invite. Zero means no limit.
+// Invite is the body of an entry that creates an invite. A zero ExpiresMS or Uses means no limit.
 type Invite struct {
 	Key       InviteKey
-	ExpiresMS int64 // Unix time; checked by the clock of the member that admits
+	ExpiresMS int64 // Unix time; checked against the admitting member's clock
 	Uses      uint32
 }
 
@@ -69,23 +69,22 @@ type Revoke struct{ Key InviteKey }
 // Remove removes a device and ends invites (H6).
 type Remove struct {
 	Device DeviceKey
-	// KeepsInvites is set if an earlier version of the program has written the entry.
-	// Such a removal ends no invites, since members were admitted by them later.
+	// KeepsInvites is set in entries written by older versions. Those removals must not revoke invites,
+	// because the invites may have admitted members since.
 	KeepsInvites bool
 }
 
-// Switch changes the mode of the room when it is final. Only the creator may write it.
+// Switch changes the room's mode once the entry is final. Only the creator may write it.
 type Switch struct{ Mode Mode }
 
 // Title gives the room a new name. Only the creator may write it. The last one in the
 // final order counts.
 type Title struct{ Name string }
 
-// Removed is a line in the history which says that a device was removed. Only the creator
-// may write it.
+// Removed is the visible history line that reports a device's removal. Only the creator may write it.
 type Removed struct {
 	Device DeviceKey
-	Name   string // of the person who wrote there
+	Name   string // name of the person who used the device
 }
 
 // RoomKey is a key that encrypts the messages of a room.
@@ -101,17 +100,18 @@ func (k RoomKey) ID() KeyID {
 	return KeyID(h[:KeyIDSize])
 }
 
-// Short returns the id in entries of version 1.
+// Short returns the truncated id that version 1 entries use.
 func (id KeyID) Short() (short KeyID) {
 	copy(short[:KeyIDSizeV1], id[:])
 	return short
 }
 
-// Nonce returns the nonce with which the key seals the payload of a hash at a BodyPlace. It comes again only with the same
-// ciphertext, and whoever has key and payload need not store it. Earlier versions drew it at random, so any is accepted.
+// Nonce derives the encryption nonce from the key, the entry's [BodyPlace] and the payload's hash. A nonce
+// therefore repeats only for an identical ciphertext, and can be recomputed instead of stored. Readers accept
+// any nonce, because older versions chose it at random.
 func (k RoomKey) Nonce(place []byte, payload Hash) [24]byte {
 	b := append(append(make([]byte, 0, 192), "tertulia nonce v1\x00"...), k[:]...)
-	sum := sha256.Sum256(append(append(b, payload[:]...), place...)) // the length is fixed, and the hash is cut: it cannot be extended
+	sum := sha256.Sum256(append(append(b, payload[:]...), place...)) // fixed-size input and truncation prevent length extension
 	return [24]byte(sum[:])
 }
 
@@ -137,36 +137,36 @@ type KeyGrant struct {
 	Keys []SealedKey
 }
 
-// Payload is the plaintext of an encrypted body. The client signs its hash. Without the
-// salt, a computer that has no room key could guess short texts by that hash.
+// Payload is the plaintext of an encrypted body. The client signs the payload's hash; Salt prevents a node
+// without the room key from guessing short texts from that hash.
 type Payload struct {
 	Salt     [SaltSize]byte
-	Name     string   // the person's
-	ReplyTo  *EntryID // nil if it is not an answer
+	Name     string   // the author's display name
+	ReplyTo  *EntryID // nil unless this is a reply
 	Text     string
-	Bot      bool      // a program wrote it
-	File     *File     // that comes with it, or nil
-	From     string    // of a forwarded message: the name of its first author
-	Releases []Release // of a deletion
-	Later    []byte    // fields of later versions, which the client signed too
+	Bot      bool      // written by a program
+	File     *File     // the attachment, or nil
+	From     string    // the original author's name, if forwarded
+	Releases []Release // in a deletion: signatures that authorize erasure
+	Later    []byte    // unknown trailing fields, kept because they are signed
 }
 
-// File names a file that members give each other, and opens it.
+// File describes an attachment and holds the key that decrypts it.
 type File struct {
-	Name string // as its author called it
-	Type string // as in "image/png"
+	Name string // file name given by the author
+	Type string // MIME type, such as "image/png"
 	Size uint64 // bytes
 	ID   Hash
 	Key  [32]byte
 
-	Picture Picture // zero for other files, and then not encoded
+	Picture Picture // zero, and not encoded, unless the file is a picture
 }
 
-// Picture is what its author says of a picture, so that it can be laid out before it is fetched.
+// Picture is author-supplied metadata that lets a picture be laid out before it is downloaded.
 type Picture struct {
-	Width, Height uint32  // pixels, with the right side up
+	Width, Height uint32  // in pixels, after rotating the picture upright
 	Blur          string  // a BlurHash
-	Album         [8]byte // the same for pictures that were sent together; zero for a single one
+	Album         [8]byte // shared by pictures sent together; zero for a single picture
 }
 
 // Encode returns the encoding.
@@ -194,8 +194,8 @@ func (e *Encoder) picture(p Picture) {
 	}
 }
 
-// picture reads a picture if one follows. Else it takes nothing and does not fail: earlier versions
-// ignore these bytes, and all must agree on whether a message can be read.
+// picture decodes optional picture metadata. If that is absent or malformed, it consumes nothing and does not
+// fail: older versions ignore these bytes, and all versions must agree on whether a message is readable.
 func (d *Decoder) picture() Picture {
 	ahead := *d
 	p := Picture{Width: ahead.U32(), Height: ahead.U32(), Blur: ahead.Str(MaxBlur)}
@@ -417,7 +417,8 @@ func (p Payload) Encode() []byte {
 	}
 	releases := len(p.Releases) > 0 || picture != Picture{} || len(p.Later) > 0
 	more := p.From != "" || releases
-	if p.Bot || p.File != nil || more { // else nothing, as before there was a Bot: a repeat has the same bytes
+	// Omit unused optional fields, so that a resent message has the same bytes as in versions that lack them.
+	if p.Bot || p.File != nil || more {
 		e.Flag(p.Bot)
 	}
 	if p.File != nil || more {
@@ -432,7 +433,7 @@ func (p Payload) Encode() []byte {
 	if releases {
 		e.releases(p.Releases)
 	}
-	e.picture(picture) // not beside its file, where earlier versions expect From
+	e.picture(picture) // cannot follow the file: older versions expect From there
 	e.Raw(p.Later)
 	return e.B
 }

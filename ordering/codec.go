@@ -29,7 +29,8 @@ func (e *Encoder) U32(v uint32) { e.B = binary.BigEndian.AppendUint32(e.B, v) }
 // U64 appends a number.
 func (e *Encoder) U64(v uint64) { e.B = binary.BigEndian.AppendUint64(e.B, v) }
 
-// Uvarint appends a number in as few bytes as it takes. It is for the own disk: such a number has several encodings.
+// Uvarint appends a variable-length number. Use it only for local storage, because the encoding is not
+// canonical.
 func (e *Encoder) Uvarint(v uint64) { e.B = binary.AppendUvarint(e.B, v) }
 
 // Flag appends a flag.
@@ -59,18 +60,18 @@ func (e *Encoder) ID(id EntryID) { e.Origin(id.Origin); e.U64(id.Seq) }
 // Decoder reads from B what an Encoder has written. After the first error, which is in
 // Err, it returns zeros. Byte strings are slices of B, not copies.
 type Decoder struct {
-	B   []byte // the rest
+	B   []byte // unread input
 	Err error
 }
 
-// Fail sets Err, unless it is set.
+// Fail records err unless an error is already recorded.
 func (d *Decoder) Fail(err error) {
 	if d.Err == nil {
 		d.Err = err
 	}
 }
 
-// Check fails if a condition on the values does not hold.
+// Check fails with ErrMalformed unless ok is true.
 func (d *Decoder) Check(ok bool) {
 	if !ok {
 		d.Fail(ErrMalformed)
@@ -94,7 +95,7 @@ func (d *Decoder) Raw(n int) []byte {
 	return v
 }
 
-// Fill reads as many bytes as v has.
+// Fill reads len(v) bytes into v.
 func (d *Decoder) Fill(v []byte) { copy(v, d.Raw(len(v))) }
 
 // U8 returns a number.
@@ -164,7 +165,7 @@ func (d *Decoder) Bytes(max int) []byte {
 // Str returns a string of at most max bytes.
 func (d *Decoder) Str(max int) string { return string(d.Bytes(max)) }
 
-// Count returns a number of items in 16 bits, or 0 if it is not between least and most.
+// Count reads a 16-bit item count. It fails and returns 0 unless the count is between least and most.
 func (d *Decoder) Count(least, most int) int {
 	n := int(d.U16())
 	if d.Check(n >= least && n <= most); d.Err != nil {
@@ -173,9 +174,8 @@ func (d *Decoder) Count(least, most int) int {
 	return n
 }
 
-// Items returns the number of items of a list in 32 bits, or 0 if they are more than
-// most, or more than the rest can hold if each has at least size bytes. So a reader does
-// not allocate memory for items that are not there.
+// Items reads a 32-bit item count. It fails and returns 0 if the count exceeds most, or if the remaining
+// input is too short for that many items of at least size bytes. The result is therefore safe to allocate.
 func (d *Decoder) Items(most, size int) int {
 	n := int(d.U32())
 	if n < 0 || n > most { // negative on a 32-bit machine

@@ -7,8 +7,8 @@ import (
 
 // Limits of commands.
 const (
-	MaxBatchEntries = 64        // P1
-	MaxBatchBytes   = 256 << 10 // of runs in a batch; one run alone always fits
+	MaxBatchEntries = 64        // entries in a batch (P1)
+	MaxBatchBytes   = 256 << 10 // total size of a batch's runs; a single run always fits
 	MaxView         = 16        // members of a view (L12)
 	MaxReason       = 64        // bytes
 	commandVersion  = 1
@@ -30,19 +30,21 @@ const (
 type Epoch struct {
 	N, Base uint64
 	Mode    Mode
-	View    []Origin // ascending, 1 to MaxView
-	Cut     []Ref    // of the epoch that it closes (L9), by origin; empty for a leader epoch
-	Reason  string   // only for people
+	View    []Origin // sorted; 1 to MaxView origins
+	// Cut is the last entry of each chain in the closed epoch, sorted by origin (L9). It is empty if that
+	// epoch had a leader.
+	Cut    []Ref
+	Reason string // for display only
 }
 
-// Batch has the runs that get the next places in a leader epoch (P1, P2).
+// Batch lists the runs that come next in the final order of a leader epoch (P1, P2).
 type Batch struct {
 	Epoch  uint64
-	Leader Origin // that has proposed it
+	Leader Origin // the leader that proposed the batch
 	Runs   []Run
 }
 
-// Checkpoint has the order hash at an index, a multiple of CheckpointEvery.
+// Checkpoint records the hash of the final order at an index that is a multiple of CheckpointEvery.
 type Checkpoint struct {
 	Index uint64
 	Hash  Hash
@@ -87,8 +89,8 @@ func EncodeCommand(c Command) []byte {
 	return e.B
 }
 
-// DecodeCommand reads what EncodeCommand returns, and keeps the bytes. It checks format
-// and limits, and that no body is missing, but it does not verify the runs of a Batch.
+// DecodeCommand decodes the output of EncodeCommand. The result aliases b. It checks the format, the limits
+// and that no body is missing, but does not verify the runs of a Batch.
 func DecodeCommand(b []byte) (Command, error) {
 	d := Decoder{B: b}
 	if d.U8() != commandVersion {
@@ -113,7 +115,7 @@ func DecodeCommand(b []byte) (Command, error) {
 	return c, nil
 }
 
-// CheckpointEvery is the distance of two checkpoints.
+// CheckpointEvery is the number of final list entries between checkpoints.
 const CheckpointEvery = 256
 
 func decodeEpoch(d *Decoder) *Epoch {
@@ -153,12 +155,12 @@ func decodeBatch(d *Decoder) *Batch {
 	return m
 }
 
-// Source says how an entry came into the final list. It is the same on all replicas.
+// Source records how an entry became final. It is the same on all replicas.
 type Source struct {
 	Epoch  uint64
-	Term   uint64 // of the record with its batch; 0 in a Lamport epoch
-	Leader Origin // that has proposed the batch; zero in a Lamport epoch
-	Late   bool   // see L8
+	Term   uint64 // Raft term of the entry's batch; 0 in a Lamport epoch
+	Leader Origin // proposer of the batch; zero in a Lamport epoch
+	Late   bool   // sorts before a message that was already final (L8)
 }
 
 // Listed is an entry of the final list.
@@ -167,7 +169,7 @@ type Listed struct {
 	Source
 }
 
-// NextOrderHash returns the order hash after an entry (L7).
+// NextOrderHash extends the running hash of the final order with an entry's hash (L7).
 func NextOrderHash(last, entry Hash) Hash {
 	var b [2 * HashSize]byte
 	copy(b[:], last[:])
@@ -175,8 +177,8 @@ func NextOrderHash(last, entry Hash) Hash {
 	return sha256.Sum256(b[:])
 }
 
-// NextSourceHash returns the source hash after an entry with this source (P8). At index 0
-// it is zero.
+// NextSourceHash extends the running hash of the final entries' sources with s (P8). The initial hash is
+// zero.
 func NextSourceHash(last Hash, s Source) Hash {
 	e := Encoder{B: make([]byte, 0, HashSize+8+8+OriginSize+1)}
 	e.Raw(last[:])

@@ -2,63 +2,63 @@ package ordering
 
 import "fmt"
 
-// Deed says what an administrator decides.
+// Deed is the kind of administrative action in a Decision.
 type Deed uint8
 
-// The deeds. A version of the program that does not know a later one ignores it.
+// The administrative actions. The comments refer to the fields of Decision. Unknown actions are ignored.
 const (
 	Appoint   Deed = 1  // Device becomes an administrator
-	Withdraw  Deed = 2  // Device is no administrator any more
+	Withdraw  Deed = 2  // Device is no longer an administrator
 	Expel     Deed = 3  // Device is removed
-	EndInvite Deed = 4  // Invite is ended
-	Rename    Deed = 5  // the room gets the name Name
-	Reorder   Deed = 6  // the room gets the mode Mode
-	Restrict  Deed = 7  // the room gets the rule Rule, or loses it
+	EndInvite Deed = 4  // Invite is revoked
+	Rename    Deed = 5  // the room is renamed to Name
+	Reorder   Deed = 6  // the room switches to Mode
+	Restrict  Deed = 7  // Rule is turned on or off
 	Delete    Deed = 8  // the message Message is deleted
-	Mailbox   Deed = 10 // Device becomes a mailbox of the room, or is none any more (M1)
-	Settle    Deed = 11 // Device settles the order, or does so no longer (M3)
+	Mailbox   Deed = 10 // Device is added or removed as a mailbox (M1)
+	Settle    Deed = 11 // Device joins or leaves the designated voters (M3)
 )
 
-// Rule is what a room may ask for beyond the usual. No room begins with one.
+// Rule is an optional restriction on a room. A new room has none.
 type Rule uint8
 
-// The rules. A version of the program that does not know a later one ignores it.
+// The rules. Unknown rules are ignored.
 const (
 	Class Rule = 1 // only administrators invite, and only their devices vote and are in the view
-	Ask   Rule = 2 // an administrator must let newcomers in
+	Ask   Rule = 2 // an administrator must approve new members
 )
 
-// Decision is what an administrator decides (H6). The creator writes one only to appoint, to
-// withdraw and to restrict: for all else, it has kinds of its own, which earlier versions know.
+// Decision is the body of an entry that performs an administrative action (H6). The creator uses it only for
+// Appoint, Withdraw and Restrict, and otherwise writes dedicated entry kinds that older versions understand.
 //
-// Earlier versions take a Decision for a line of an unknown kind, and their entries may depend on
-// any. So every member may write any body. One without the right to decide has no effect.
+// Older versions accept every Decision as a line of unknown kind, and may write entries that depend on it.
+// Replicas must therefore accept any body from any member; an unauthorized Decision simply has no effect.
 type Decision struct {
 	Deed   Deed
 	By     string    // name of the person who decides
-	Device DeviceKey // of Appoint, Withdraw, Expel, Mailbox and Settle
-	Name   string    // of the person who writes at Device, of the mailbox, or of the room
-	Invite InviteKey // of EndInvite
-	Mode   Mode      // of Reorder
-	Rule   Rule      // of Restrict
-	On     bool      // of Restrict, Mailbox and Settle
+	Device DeviceKey // for Appoint, Withdraw, Expel, Mailbox and Settle
+	Name   string    // name of Device's user, of the mailbox, or of the room
+	Invite InviteKey // for EndInvite
+	Mode   Mode      // for Reorder
+	Rule   Rule      // for Restrict
+	On     bool      // for Restrict, Mailbox and Settle
 
-	Message  EntryID   // of Delete
-	Releases []Release // of Delete, by the device
-	Addrs    []string  // of Mailbox: multiaddrs without the peer's id, at most MaxMailboxAddrs
-	Consent  Consent   // of Expel: with that of Device, the author need not be an administrator
+	Message  EntryID   // for Delete
+	Releases []Release // for Delete; signed by the author's device
+	Addrs    []string  // for Mailbox: up to MaxMailboxAddrs multiaddrs, without peer id
+	Consent  Consent   // for Expel: if signed by Device, no admin rights are needed
 }
 
 // Limits of mailboxes.
 const (
-	MaxMailboxes    = 4 // of a room
-	MaxSettlers     = 3 // devices that settle the order of a room
+	MaxMailboxes    = 4 // per room
+	MaxSettlers     = 3 // designated voters per room (M3)
 	MaxMailboxAddrs = 4
-	MaxMailboxAddr  = 100 // bytes; with two names, a Decision has room for all
+	MaxMailboxAddr  = 100 // bytes; all addresses and two names must fit in a Decision
 )
 
-// maxDecision is the most bytes of a Decision, with what later versions add. A longer one has no
-// effect.
+// maxDecision is the maximum size of a Decision in bytes, including any future fields. A longer Decision has
+// no effect.
 const maxDecision = 1024
 
 // Encode returns the encoding.
@@ -131,7 +131,7 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 		}
 	case Delete:
 		d.Message = r.ID()
-		rest := Decoder{B: r.B} // whatever it is, the decision counts, as in earlier versions
+		rest := Decoder{B: r.B} // as in older versions, malformed trailing bytes are not an error
 		if list := rest.releases(); rest.Err == nil {
 			d.Releases = list
 		}
@@ -151,7 +151,7 @@ func (e *Entry) Removes() (DeviceKey, bool) {
 	return r.Device, e.Kind == KindRemove && err == nil
 }
 
-// Excludes is Removes, but also for an entry that removes a mailbox.
+// Excludes is like Removes, but also covers entries that remove a mailbox.
 func (e *Entry) Excludes() (DeviceKey, bool) {
 	if e.Kind == LineDecision {
 		if d, err := DecodeDecision(e.Body); err == nil && d.Deed == Mailbox {

@@ -12,19 +12,18 @@ import (
 const (
 	MaxText      = 65536          // bytes of UTF-8 plaintext in a message
 	MaxBody      = MaxText + 1024 // bytes of a body
-	MaxDeps      = 64             // links
+	MaxDeps      = 64             // links to other entries
 	MaxClientID  = 64             // bytes
 	entryVersion = 2
-	headHint     = 384 // bytes of a head without links, at most
+	headHint     = 384 // maximum size of a head without links, in bytes
 )
 
-// Kind says what an entry's body is.
+// Kind identifies the type of an entry's body.
 type Kind uint8
 
-// The kinds. Those below 16 concern members and keys, and their bodies are in plain text.
-// Those from 16 on are lines of the history, and most of them are encrypted with the room
-// key. A version of the program that does not know such a kind still gives the entry its
-// place in the order.
+// The entry kinds, each commented with its body type. Kinds below 16 manage members and keys and are not
+// encrypted. Kinds from 16 up are lines of the chat history, most of them encrypted with the room key. A line
+// of unknown kind still gets a position in the order.
 const (
 	KindGenesis Kind = 1 // Genesis; the creator's first entry, whose hash is the room id
 	KindAdmit   Kind = 2 // Admit
@@ -33,11 +32,11 @@ const (
 	KindLeave   Kind = 5 // empty: the author's device leaves
 	KindRemove  Kind = 6 // Remove
 	KindKey     Kind = 7 // KeyGrant
-	KindNull    Kind = 8 // empty (L8)
+	KindNull    Kind = 8 // empty: only links to entries so that they become final (L8)
 
 	LineMessage Kind = 16 // Payload
-	LineJoined  Kind = 17 // Payload whose Name joined
-	LineLeft    Kind = 18 // Payload whose Name left
+	LineJoined  Kind = 17 // Payload: the person Name joined
+	LineLeft    Kind = 18 // Payload: the person Name left
 	LineRenamed Kind = 19 // Payload: Name is the new name, Text the old
 	LineSwitch  Kind = 20 // Switch, in plain text: the room changes its mode
 	LineTitle   Kind = 21 // Title, in plain text: the room has a new name
@@ -45,21 +44,21 @@ const (
 
 	LineDecision Kind = 23 // Decision, in plain text: an administrator decided something
 
-	LineEdited    Kind = 24 // Payload: Text takes the place of what the message ReplyTo says
+	LineEdited    Kind = 24 // Payload: Text replaces the text of the message ReplyTo
 	LineDeleted   Kind = 25 // Payload: the message ReplyTo is deleted
-	LineReacted   Kind = 26 // Payload: the person puts the emoji Text under the message ReplyTo
-	LineUnreacted Kind = 27 // Payload: the person takes it away
+	LineReacted   Kind = 26 // Payload: adds the reaction Text to the message ReplyTo
+	LineUnreacted Kind = 27 // Payload: removes that reaction
 	LinePinned    Kind = 28 // Payload: the message ReplyTo is pinned for everybody
-	LineUnpinned  Kind = 29 // Payload: it is pinned no longer
+	LineUnpinned  Kind = 29 // Payload: the message ReplyTo is unpinned
 
 	LinePortrait Kind = 30 // Payload: Text is the profile picture of the person in base64, or empty for none
 
-	// LineMove has a Payload whose Text is a move on the card ReplyTo. It shares the number of a line that earlier
-	// versions pass over in silence; the client id tells the two apart.
+	// LineMove has a Payload whose Text is a move, such as a vote, on the card ReplyTo. It reuses the value
+	// of LinePortrait, which older versions silently skip; the client id distinguishes the two.
 	LineMove = LinePortrait
 )
 
-// ClientPortrait begins the client id of a profile picture.
+// ClientPortrait is the client id prefix of profile picture entries.
 const ClientPortrait = "tertulia/portrait/"
 
 // IsMove reports whether a line of this kind, with a client id, is a move on a card.
@@ -70,11 +69,11 @@ func (k Kind) IsMove(clientID string) bool {
 // IsLine reports whether the kind is a line of the history.
 func (k Kind) IsLine() bool { return k >= 16 }
 
-// Said reports whether a line is what a person said, and no news about the room.
+// Said reports whether the kind is a person's message, as opposed to a room event.
 func (k Kind) Said() bool { return k == LineMessage }
 
-// Changes reports whether an entry of this kind changes another line, and is none to read itself. Those of
-// administrators are a Decision.
+// Changes reports whether the kind modifies another line (an edit, deletion, reaction or pin) instead of
+// being displayed itself. Administrators' changes are Decisions and are not included.
 func (k Kind) Changes() bool { return k >= LineEdited && k <= LineUnpinned }
 
 // Pins reports whether an entry of this kind pins or unpins a message.
@@ -83,12 +82,12 @@ func (k Kind) Pins() bool { return k == LinePinned || k == LineUnpinned }
 // OfCreator reports whether only the creator of the room may write the kind.
 func (k Kind) OfCreator() bool { return k == LineSwitch || k == LineTitle || k == LineRemoved }
 
-// Encrypted reports whether the body is encrypted with the room key. Everybody can read, and
-// so check, what the creator and other administrators decide.
+// Encrypted reports whether the body is encrypted with the room key. Administrative actions are not
+// encrypted, so that every replica can validate them.
 func (k Kind) Encrypted() bool { return k.IsLine() && !k.OfCreator() && k != LineDecision }
 
-// NeedsStamp reports whether an entry is refused without the stamp of a person. Earlier versions did
-// not ask for it on other lines.
+// NeedsStamp reports whether entries of this kind are rejected without a [Stamp]. The other lines are exempt
+// because older versions did not require a stamp on them.
 func (k Kind) NeedsStamp() bool { return k == LineMessage || k > LineRemoved }
 
 // Known reports whether this version of the program knows the kind.
@@ -96,49 +95,48 @@ func (k Kind) Known() bool {
 	return k >= KindGenesis && k <= KindNull || k >= LineMessage && k <= LinePortrait
 }
 
-// Stamp is a client's signature on a message that it hands to a node
-// (docs/protocol.md#entries). By it, a message that was handed to two nodes is
-// recognised.
+// Stamp is a client's signature on a message that it submits to a node (docs/protocol.md#entries). It lets
+// replicas deduplicate a message that was submitted to two nodes.
 type Stamp struct {
 	Key  [ed25519.PublicKeySize]byte
 	ID   string // 1 to MaxClientID bytes
-	Hash Hash   // of the plaintext payload
+	Hash Hash   // hash of the plaintext payload
 	Sig  [ed25519.SignatureSize]byte
 }
 
-// Entry is an entry of a chain. One that Seal or DecodeRun has made must not be changed.
+// Entry is one element of an origin's hash chain. Entries returned by Seal or DecodeRun must not be modified.
 //
-// Its encoding is the head and the body. The head has the SHA-256 of the body, and the
-// entry's hash covers only the head. So the chain can still be verified when a body is
-// erased. In version 1, which earlier programs wrote, the hash covers the body, too.
+// The encoding is a head followed by the body. The head contains the SHA-256 of the body, and the entry's
+// hash covers only the head, so the chain remains verifiable after a body is erased. In the older version 1,
+// the hash also covers the body.
 type Entry struct {
 	Version uint8 // set by Seal and DecodeRun
 
 	Room   RoomID // zero in the genesis entry
-	Gen    uint64 // 0 (P11)
+	Gen    uint64 // room generation; reserved, always 0 (P11)
 	Origin Origin
 	Seq    uint64
-	Prev   Hash  // of the author's previous entry; zero at seq 1
+	Prev   Hash  // hash of the author's previous entry; zero at seq 1
 	Deps   []Ref // links to entries of other origins, at most one for each, sorted by origin
 	TS     uint64
 	WallMS int64 // the author's wall clock, only for display
 	Kind   Kind
-	Client *Stamp // nil if no client has handed in the entry
+	Client *Stamp // nil unless a client submitted the entry
 	Body   []byte
-	Erased bool // the entry has no body any more
+	Erased bool // the body has been erased
 
 	raw  []byte // the head, then the body
-	head int    // bytes of raw
+	head int    // length of the head within raw
 	hash Hash
 }
 
-// ID returns the place of the entry.
+// ID returns the entry's origin and sequence number.
 func (e *Entry) ID() EntryID { return EntryID{e.Origin, e.Seq} }
 
 // Key returns the sort key of the entry.
 func (e *Entry) Key() Key { return Key{e.TS, e.ID()} }
 
-// Ref returns the place and the hash of the entry.
+// Ref returns the entry's ID and hash.
 func (e *Entry) Ref() Ref { return Ref{e.ID(), e.hash} }
 
 // Hash returns the hash of the entry.
@@ -158,7 +156,7 @@ const (
 	clientDomain  = "tertulia client v1\x00"
 )
 
-// Seal returns a copy of e with its encoding and hash.
+// Seal returns a copy of e with its encoding and hash computed.
 func Seal(e Entry) *Entry {
 	w := Encoder{B: make([]byte, 0, headHint+len(e.Deps)*(IDSize+HashSize)+len(e.Body))}
 	w.U8(entryVersion)
@@ -205,8 +203,7 @@ func (e *Entry) Erase() *Entry {
 	return &erased
 }
 
-// DecodeEntry reads the encoding of an entry, and keeps the bytes. It checks only format
-// and limits.
+// DecodeEntry decodes an entry, which aliases b. It checks only the format and limits.
 func DecodeEntry(b []byte) (*Entry, error) {
 	r := Decoder{B: b}
 	e := Entry{Version: r.U8(), raw: b}
@@ -268,7 +265,7 @@ func (e *Entry) readBody(r *Decoder) {
 	}
 }
 
-// SignClient returns the stamp of a client for a payload that it hands to the node of a device.
+// SignClient returns a client's stamp for a payload that it submits to the given node.
 func SignClient(key ed25519.PrivateKey, room RoomID, gen uint64, node DeviceKey, id string, plaintext []byte) *Stamp {
 	s := &Stamp{ID: id, Hash: sha256.Sum256(plaintext)}
 	copy(s.Key[:], key.Public().(ed25519.PublicKey))
@@ -276,9 +273,9 @@ func SignClient(key ed25519.PrivateKey, room RoomID, gen uint64, node DeviceKey,
 	return s
 }
 
-// Verify reports whether the client has handed this payload to this node, for this room.
-// The stamp names the node's device, so that no other member can put it on an entry of
-// its own and make the real message look like a repeat.
+// Verify reports whether the client signed the stamp for this node and room. The signature covers the node,
+// so that another member cannot copy the stamp to its own entry and make the real message look like a
+// duplicate.
 func (s *Stamp) Verify(verify VerifyFunc, room RoomID, gen uint64, node DeviceKey) bool {
 	return verify(s.Key[:], clientMessage(room, gen, node, s), s.Sig[:])
 }
@@ -301,8 +298,8 @@ func hashOf(domain string, b []byte) (h Hash) {
 	return h
 }
 
-// Bare returns the entry without its encoding, and without its body if the order does not
-// need it. It is for entries that wait in memory.
+// Bare returns a copy of e without its encoding, and without its body unless ordering needs it. This saves
+// memory for queued entries.
 func (e *Entry) Bare() *Entry {
 	bare := *e
 	bare.raw, bare.head = nil, 0

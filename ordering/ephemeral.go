@@ -17,27 +17,28 @@ const PersonSize = ed25519.PublicKeySize
 // PersonKey is the public key of a person. A device may have several people.
 type PersonKey [PersonSize]byte
 
-// Ephemeral says how far people have read and who is writing. It is not an entry. If it
-// is lost, the next one has the same or newer information.
+// Ephemeral carries read receipts and typing notifications. It is not an entry, and losing one is harmless
+// because the next supersedes it.
 type Ephemeral struct {
 	Receipts []Receipt // at most MaxReceipts
-	Typing   *Typing   // by a person of the sending device; nil if nobody is
-	// Phones says that all these are people on phones. Earlier versions read such a message as an empty one.
+	Typing   *Typing   // who is typing on the sending device, or nil
+	// Phones is set if the receipts and Typing belong to phone users. Older versions decode such a message as
+	// empty.
 	Phones bool
 }
 
-// Receipt says how far a person has read. UpTo only grows. The person and the device sign
-// it, so any member can pass it on, and none can make one for somebody else.
+// Receipt records how far a person has read. UpTo never decreases. Both the person and the device sign it, so
+// any member can forward a receipt but none can forge one.
 type Receipt struct {
 	Device DeviceKey
 	Person PersonKey
 	Name   string
 	UpTo   uint64                      // the index of the last message that was read, from 1
-	Signed [ed25519.SignatureSize]byte // by the person
-	Sig    [ed25519.SignatureSize]byte // by the device
+	Signed [ed25519.SignatureSize]byte // the person's signature
+	Sig    [ed25519.SignatureSize]byte // the device's signature
 }
 
-// Typing says that a person of the sending device is writing.
+// Typing identifies a person who is typing on the sending device.
 type Typing struct {
 	Person PersonKey
 	Name   string
@@ -74,7 +75,7 @@ func receiptMessage(room RoomID, r *Receipt) []byte {
 	return e.B
 }
 
-// aboutPhones begins an Ephemeral with Phones: no receipt, nobody who writes, and a flag.
+// aboutPhones is the prefix of an encoded Ephemeral with Phones set: an empty Ephemeral followed by a flag.
 const aboutPhones = "\x00\x00\x01"
 
 // EncodeEphemeral returns the encoding of an Ephemeral.

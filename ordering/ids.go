@@ -1,9 +1,13 @@
-// Package ordering has the types of the ordering protocol (docs/protocol.md) and their
-// encodings: Origin, Entry, Run, Vector, and the messages between replicas. The rules are
-// in its subpackages. None of them starts a goroutine, reads a clock or does I/O.
+// Package ordering defines the types of the ordering protocol (docs/protocol.md) and their encodings.
 //
-// DecodeRun makes a Run of bytes, and only VerifyRun makes it a Verified one. The rest of
-// the program accepts nothing else.
+// Each [Origin], an instance of a device, writes a hash chain of [Entry] values. Entries are signed and sent
+// in groups called runs ([Run]). A [Vector] summarizes which entries a replica stores, and replicas exchange
+// [Message] values to synchronize entries and agree on their order.
+//
+// [DecodeRun] parses a run and [VerifyRun] turns it into a [Verified], the only form that the rest of the
+// program accepts.
+//
+// The subpackages implement the protocol's rules. None of them starts a goroutine, reads a clock or does I/O.
 package ordering
 
 import (
@@ -23,7 +27,7 @@ const (
 	DeviceSize   = 32
 	InstanceSize = 8
 	OriginSize   = DeviceSize + InstanceSize
-	IDSize       = OriginSize + 8 // of an EntryID
+	IDSize       = OriginSize + 8 // size of an EntryID
 )
 
 // Hash is a SHA-256 digest.
@@ -56,8 +60,9 @@ func (d DeviceKey) Fingerprint() string {
 // Compare orders devices bytewise.
 func (d DeviceKey) Compare(e DeviceKey) int { return bytes.Compare(d[:], e[:]) }
 
-// Instance is a random number, made with a data directory. A device whose disk was lost
-// or set back goes on as a new instance, so that it breaks no promise.
+// Instance is a random number generated with a data directory. A device whose disk was lost or rolled back
+// continues under a new instance, so that it cannot contradict its earlier entries, votes or
+// acknowledgements.
 type Instance [InstanceSize]byte
 
 // Origin is a device and its instance. It writes one chain.
@@ -81,10 +86,11 @@ func (o Origin) Compare(p Origin) int {
 // members with the same name apart.
 func (o Origin) Tag() string { return tag(o.Bytes(), 8) }
 
-// idTagLen gives 80 bits, so that ids are unique even if somebody searches for equal ones.
+// idTagLen is the length of an OriginTag. Its 80 bits keep ids unique even against a deliberate search for
+// collisions.
 const idTagLen = 16
 
-// EntryID is a place in a chain. Seq counts the entries from 1.
+// EntryID is a position in an origin's chain. Seq starts at 1.
 type EntryID struct {
 	Origin Origin
 	Seq    uint64
@@ -95,7 +101,7 @@ func (id EntryID) String() string {
 	return tag(id.Origin.Bytes(), idTagLen) + "/" + strconv.FormatUint(id.Seq, 10)
 }
 
-// OriginTag returns the part of EntryID.String that stands for the origin.
+// OriginTag returns the part of EntryID.String that identifies the origin.
 func OriginTag(o Origin) string { return tag(o.Bytes(), idTagLen) }
 
 // ParseEntryID reads what EntryID.String returns. The first result is an OriginTag.
@@ -114,14 +120,14 @@ func tag(b []byte, chars int) string {
 
 var tagLetters = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567")
 
-// Ref is an entry by its place and its hash.
+// Ref identifies an entry by its ID and hash.
 type Ref struct {
 	EntryID
 	Hash Hash
 }
 
-// Key is the sort key of an entry: ts, origin, seq. Sorted by key, every entry stands
-// behind its causal past.
+// Key is an entry's sort key: Lamport timestamp, origin and seq. Every entry sorts after all the entries that
+// it depends on.
 type Key struct {
 	TS uint64
 	EntryID

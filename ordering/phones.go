@@ -5,9 +5,10 @@ import (
 	"unicode/utf8"
 )
 
-// What members say of people on phones (docs/protocol.md#phones). Neither the graph nor the order looks at it.
+// This file defines the messages that members exchange about phone users, who take part through a member's
+// web page (docs/protocol.md#phones). They affect neither the graph nor the order.
 
-// Dismiss is the deed of a Dismissal. DecodeDecision refuses it, as earlier versions do.
+// Dismiss is the action code of a Dismissal. DecodeDecision rejects it, as older versions do.
 const Dismiss = 9
 
 // Dismissal is the body of a LineDecision that removes a person on a phone.
@@ -27,7 +28,7 @@ func (d Dismissal) Encode() []byte {
 	return e.B
 }
 
-// Dismissal returns what an entry says, if it is one. It ignores fields that a later version has added.
+// Dismissal decodes e's body and reports whether it is a Dismissal. It ignores unknown trailing fields.
 func (e *Entry) Dismissal() (d Dismissal, ok bool) {
 	if e.Kind != LineDecision || len(e.Body) > maxDecision {
 		return d, false
@@ -40,7 +41,7 @@ func (e *Entry) Dismissal() (d Dismissal, ok bool) {
 
 // Limits of a Notice.
 const (
-	MaxNotice    = 256 << 10 // bytes of its Data
+	MaxNotice    = 256 << 10 // bytes of Notice.Data
 	MaxPageURL   = 256       // bytes
 	MaxAddresses = 64
 	MaxAskers    = 512
@@ -48,8 +49,9 @@ const (
 	MaxPresent   = 8192
 )
 
-// Notice has all that a device says of phones in a room. It is not an entry: it replaces the one before, and any
-// member can pass it on. One of version 0 asks the receiver for all that it has.
+// Notice is a device's signed announcement of how it serves a room to phone users. It is not an entry: each
+// version replaces the previous one, and any member can forward it. A Notice with version 0 requests all the
+// notices that the receiver has.
 type Notice struct {
 	Device  DeviceKey
 	Version uint64
@@ -79,10 +81,10 @@ func (n *Notice) signed(room RoomID) []byte {
 	return e.B
 }
 
-// Serving is what a Notice says.
+// Serving is the decoded content of a Notice.
 type Serving struct {
 	Page      Page
-	Addresses []Address // none: the device does not serve the room
+	Addresses []Address // empty if the device does not serve the room
 	Askers    []Asker
 	Answers   []Answer
 
@@ -93,27 +95,27 @@ type Serving struct {
 // PersonPrefix is the beginning of a PersonKey.
 type PersonPrefix [8]byte
 
-// Page says where a device serves its page.
+// Page describes where a device serves the web page for phones.
 type Page struct {
-	Key  [10]byte // the beginning of the SHA-256 of its X25519 key
+	Key  [10]byte // prefix of the SHA-256 of the device's X25519 key
 	Port uint16
 	TLS  bool
-	URL  string // if it is not "", it takes the place of the device's IP address, Port and TLS
+	URL  string // if set, overrides the device's IP address, Port and TLS
 }
 
-// Address opens a room to those who know its secret.
+// Address is an access link that lets phone users with its secret enter a room.
 type Address struct {
-	Hash      Hash   // of the room and the secret
+	Hash      Hash   // hash of the room id and the secret
 	ExpiresMS uint64 // Unix time; 0: never
 }
 
-// Asker is a person on a phone who waits for an administrator.
+// Asker is a phone user waiting for an administrator's approval to join.
 type Asker struct {
 	Person PersonKey
 	Name   string
 }
 
-// Answer is what an administrator has said to an Asker.
+// Answer is an administrator's response to an Asker.
 type Answer struct {
 	Person   PersonKey
 	Accepted bool

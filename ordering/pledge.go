@@ -2,19 +2,20 @@ package ordering
 
 import "crypto/ed25519"
 
-// Pledge says what a replica has promised to others, with its signature. They keep the newest: only
-// its own pledge proves to a replica that its disk was set back (docs/protocol.md#set-back).
+// Pledge is a signed summary of a replica's durable state: its Raft term, vote and log position, and its
+// acknowledgements. Peers store the newest one and send it back on reconnecting. A replica whose disk is
+// behind its own signed state has proof that the disk was rolled back (docs/protocol.md#set-back).
 type Pledge struct {
 	Origin Origin
-	Term   uint64 // of its control log
-	Vote   uint64 // for whom it voted in Term, as a raft id; 0: nobody
-	Match  uint64 // the last record of its log if that is of Term; else 0
-	Epoch  uint64 // that is open
+	Term   uint64 // current Raft term
+	Vote   uint64 // Raft id voted for in Term, or 0
+	Match  uint64 // index of the last log record if it is from Term, else 0
+	Epoch  uint64 // the open epoch
 
-	// In a Lamport epoch; else zero.
+	// Sealed, Clock and Have are set only in a Lamport epoch.
 	Sealed bool
-	Clock  uint64          // the highest ts on its disk
-	Have   [MaxView]uint64 // the ends of the view's chains there, in the order of the view
+	Clock  uint64          // highest Lamport timestamp on disk
+	Have   [MaxView]uint64 // last stored seq of each view member's chain, in view order
 
 	Sig [ed25519.SignatureSize]byte
 }
@@ -38,8 +39,8 @@ func (p *Pledge) message(room RoomID) []byte {
 	return e.B
 }
 
-// Covers reports whether a replica that keeps p also keeps q. What a replica promises only grows, so
-// a newer pledge covers the older ones.
+// Covers reports whether the state p includes every commitment in q. The state only advances, so a replica's
+// newer state covers its older ones.
 func (p *Pledge) Covers(q *Pledge) bool {
 	switch {
 	case q.Term > p.Term, q.Term == p.Term && (q.Match > p.Match || q.Vote != 0 && q.Vote != p.Vote):
@@ -55,14 +56,14 @@ func (p *Pledge) Covers(q *Pledge) bool {
 	return q.Clock <= p.Clock && (p.Sealed || !q.Sealed)
 }
 
-// EncodePledge returns the encoding. That of nil is one byte.
+// EncodePledge returns the encoding of p. A nil p encodes as one byte.
 func EncodePledge(p *Pledge) []byte {
 	var e Encoder
 	e.pledge(p)
 	return e.B
 }
 
-// DecodePledge reads what EncodePledge returns. Without bytes, it returns nil.
+// DecodePledge decodes the output of EncodePledge. It returns nil for empty input.
 func DecodePledge(b []byte) (*Pledge, error) {
 	d := Decoder{B: b}
 	p := d.pledge()
@@ -92,7 +93,7 @@ func (e *Encoder) promises(p *Pledge) {
 	}
 }
 
-// pledge reads a pledge. Messages of earlier versions end before it.
+// pledge decodes an optional [Pledge], which older versions do not send.
 func (d *Decoder) pledge() *Pledge {
 	if len(d.B) == 0 || !d.Flag() {
 		return nil
@@ -109,7 +110,7 @@ func (d *Decoder) pledge() *Pledge {
 	for i := range n {
 		p.Have[i] = d.U64()
 	}
-	d.Check(n == 0 || p.Have[n-1] != 0) // a value has only one encoding
+	d.Check(n == 0 || p.Have[n-1] != 0) // reject trailing zeros to keep the encoding canonical
 	d.Fill(p.Sig[:])
 	return p
 }

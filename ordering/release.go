@@ -5,17 +5,18 @@ import (
 	"slices"
 )
 
-// Release is the signature by which an entry may be kept and passed on without its body
-// (docs/protocol.md#erasure). It is over the stamp, so it holds for repeats, too.
+// Release is a signature that authorizes storing and forwarding an entry without its body
+// (docs/protocol.md#erasure). It signs the stamp's key and hash, so it also applies to duplicates of the
+// message.
 type Release [ed25519.SignatureSize]byte
 
-// Limits of the releases in a deletion: one is for the message, the others are for its corrections.
+// Limits on the number of releases in a deletion, which has one for the message and one for each edit.
 const (
 	MaxReleases        = 32
-	MaxDecidedReleases = 10 // in a Decision, which is short
+	MaxDecidedReleases = 10 // in a Decision, which has a lower size limit
 )
 
-// SignRelease releases what a person has stamped in a room. payload is Stamp.Hash.
+// SignRelease authorizes erasing a message that person wrote in room. payload is the message's Stamp.Hash.
 func SignRelease(key ed25519.PrivateKey, room RoomID, person PersonKey, payload Hash) Release {
 	return Release(ed25519.Sign(key, released(room, person, payload)))
 }
@@ -24,19 +25,20 @@ func released(room RoomID, person PersonKey, payload Hash) []byte {
 	return slices.Concat([]byte("tertulia release v1\x00"), room[:], person[:], payload[:])
 }
 
-// Release returns the entry with r in place of its body. As with Erase, its hash stays.
+// Release returns a copy of e with r in place of its body. As with Erase, the hash is unchanged.
 func (e *Entry) Release(r Release) *Entry {
 	erased := *e
 	erased.raw, erased.Body, erased.Erased = slices.Concat(e.Head(), r[:]), nil, true
 	return &erased
 }
 
-// HasRelease reports whether e is a message or a correction that has a release, valid or not, in place of its body.
+// HasRelease reports whether e is a message or edit whose body was replaced by a [Release]. It does not
+// verify the signature.
 func (e *Entry) HasRelease() bool {
 	return e.Erased && len(e.raw) > e.head && e.Version > 1 && e.Client != nil && (e.Kind == LineMessage || e.Kind == LineEdited)
 }
 
-// ReleasedBy reports whether e has a release that the key of a person or device has signed.
+// ReleasedBy reports whether e has a [Release] signed by the given person or device key.
 func (e *Entry) ReleasedBy(key [ed25519.PublicKeySize]byte) bool {
 	return e.HasRelease() && ed25519.Verify(key[:], released(e.Room, e.Client.Key, e.Client.Hash), e.raw[e.head:])
 }
@@ -44,10 +46,11 @@ func (e *Entry) ReleasedBy(key [ed25519.PublicKeySize]byte) bool {
 // Stripped reports whether e has neither a body nor a release. Only exports have such entries.
 func (e *Entry) Stripped() bool { return e.Erased && !e.HasRelease() }
 
-// Released has entries with a release in place of their bodies, by their hashes.
+// Released maps entry hashes to the erased forms of the entries, which have a [Release] in place of the body.
 type Released map[Hash]*Entry
 
-// Of returns the released form of e if that is shorter, else e. So no run grows beyond its limit.
+// Of returns the erased form of e if there is one and it is shorter, and otherwise e. Erasure therefore never
+// pushes a run over its size limit.
 func (r Released) Of(e *Entry) *Entry {
 	if erased := r[e.hash]; erased != nil && len(erased.raw) < len(e.raw) {
 		return erased
@@ -55,7 +58,8 @@ func (r Released) Of(e *Entry) *Entry {
 	return e
 }
 
-// In returns the encoding of a command with these entries in the place of the whole ones; false if it has none of them.
+// In re-encodes the command in data with its entries replaced by their erased forms. It returns false if no
+// entry was replaced.
 func (r Released) In(data []byte) (_ []byte, changed bool) {
 	command, _ := DecodeCommand(data)
 	if batch, ok := command.(*Batch); ok {

@@ -61,7 +61,7 @@ func (e *Encoder) Run(r Run) {
 	e.run(r)
 }
 
-// Run returns a run, as DecodeRun does.
+// Run reads a length-prefixed run and decodes it with DecodeRun.
 func (d *Decoder) Run() Run {
 	b := d.Bytes(MaxRunBytes)
 	if d.Err != nil {
@@ -74,8 +74,7 @@ func (d *Decoder) Run() Run {
 	return r
 }
 
-// DecodeRun reads the encoding of a run, and keeps the bytes. It checks only format and
-// limits; VerifyRun checks the rest.
+// DecodeRun decodes a run, which aliases b. It checks only the format and limits; VerifyRun checks the rest.
 func DecodeRun(b []byte) (Run, error) {
 	if len(b) > MaxRunBytes {
 		return Run{}, ErrOversize
@@ -127,7 +126,7 @@ func (v Verified) Run() Run { return v.run }
 // are consecutive. The error is a *Refusal.
 func VerifyRun(r Run) (Verified, error) { return VerifyRunBy(ed25519.Verify, r) }
 
-// VerifyFunc is ed25519.Verify, or a faster function that judges every signature alike.
+// VerifyFunc is ed25519.Verify, or a faster function that accepts exactly the same signatures.
 type VerifyFunc func(key ed25519.PublicKey, message, sig []byte) bool
 
 // VerifyRunBy is VerifyRun with another VerifyFunc.
@@ -153,9 +152,8 @@ func VerifyRunBy(verify VerifyFunc, r Run) (Verified, error) {
 	return Verified{run: r, Plain: make([]*Payload, len(r.Entries))}, nil
 }
 
-// runMessage returns the bytes that the author signs: the number of entries, so that
-// nobody can cut the run, and the hash of the last entry, which covers all entries before
-// it.
+// runMessage returns the bytes that the author signs: the entry count, which prevents truncation, and the
+// hash of the last entry, which covers all earlier entries.
 func runMessage(r Run) []byte {
 	e := Encoder{B: []byte(runDomain)}
 	e.U16(uint16(len(r.Entries)))

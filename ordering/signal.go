@@ -8,16 +8,16 @@ import (
 const (
 	MaxRaft   = 300 << 10       // bytes of a Raft message
 	MaxSignal = MaxRaft + 8<<10 // bytes of an encoded signal
-	MaxHops   = 4               // of a Relay
+	MaxHops   = 4               // hop limit of a Relay
 	maxSeat   = 16 << 10        // bytes of Standing.Seat
 )
 
-// bareClaims is the number of bytes in a Standing in which earlier versions say what the receiver has
-// promised, without its signature. The last one is the number of further values of 8 bytes.
+// bareClaims is the size in bytes of an obsolete part of [Standing], in which older versions sent unsigned
+// claims about the receiver's state. Its last byte counts the 8-byte values that follow.
 const bareClaims = 34
 
-// Signal is a message about the order: a *Raft, *Bully, *Standing, *Ack, *SealAsk,
-// *SealOK, *CutWant, *CutHave, *Votes or *Attestation. A lost signal is sent again, or a later one replaces it.
+// Signal is a control message of the ordering protocol: a pointer to a [Raft], [Bully], [Standing], [Ack],
+// [SealAsk], [SealOK], [CutWant], [CutHave], [Votes] or [Attestation]. A lost signal is resent or superseded.
 type Signal interface {
 	Message
 	signal() signalKind
@@ -39,11 +39,11 @@ const (
 	signalAttestation signalKind = 10
 )
 
-// Raft has a message of the control log. Only package control can read it.
+// Raft carries a control log message, which is opaque outside package control.
 type Raft struct {
 	Data   []byte
-	Pledge *Pledge   // of the sender; nil: there is no new one
-	Votes  []*Pledge // of those that voted for the sender, if it leads: once for each receiver
+	Pledge *Pledge   // the sender's signed hard state; nil if there is no new one
+	Votes  []*Pledge // the votes that elected the sender; sent once to each peer
 }
 
 // BullyKind is the kind of a Bully message.
@@ -51,11 +51,11 @@ type BullyKind uint8
 
 // The kinds.
 const (
-	Election    BullyKind = 1 // B4: to voters of higher rank
-	OK          BullyKind = 2 // B5: from an eligible voter of higher rank
-	Alive       BullyKind = 3 // B5: the sender hears Leader, which leads in Term
-	Coordinator BullyKind = 4 // B7: the sender leads in Term
-	Probe       BullyKind = 5 // B4: to the other voters
+	Election    BullyKind = 1 // sent to higher-ranking voters to start an election (B4)
+	OK          BullyKind = 2 // reply from an eligible higher-ranking voter (B5)
+	Alive       BullyKind = 3 // reply: the sender can reach Leader, which leads in Term (B5)
+	Coordinator BullyKind = 4 // the sender is the leader of Term (B7)
+	Probe       BullyKind = 5 // sent to lower-ranking voters instead of Election (B4)
 )
 
 // Bully is a message of an election. Term, LastTerm and LastIndex are those of the
@@ -65,43 +65,44 @@ type Bully struct {
 	Term      uint64
 	LastTerm  uint64
 	LastIndex uint64
-	Leader    Origin // of Alive and Coordinator
+	Leader    Origin // set for Alive and Coordinator
 }
 
-// Standing is the state of a replica. It is sent when two replicas meet, when it has
-// changed, and in answer to a Probe.
+// Standing reports a replica's state and progress. It is sent when two replicas connect, when it changes, and
+// in reply to a Probe.
 type Standing struct {
 	Origin   Origin // the sender
-	Priority int32  // of its rank
-	Leader   Origin // that it follows; zero if there is none
+	Priority int32  // the sender's election priority
+	Leader   Origin // the sender's current leader, or zero
 
-	Term      uint64 // of its control log
+	Term      uint64 // the sender's Raft term
 	Commit    uint64
 	LastTerm  uint64
 	LastIndex uint64
-	Applied   uint64 // the last record that its final list has applied
+	Applied   uint64 // index of the last record applied to the final list
 
 	Epoch      uint64
 	FinalIndex uint64
-	OrderHash  Hash   // at FinalIndex
+	OrderHash  Hash   // hash of the final order up to FinalIndex
 	CheckIndex uint64 // the highest multiple of 256 up to FinalIndex
-	CheckHash  Hash   // the order hash there
-	Clock      uint64 // the highest ts on its disk
-	Diverged   bool   // its final list is frozen, because it differs from that of others
-	Ask        bool   // it asks for the Standing of the receiver
-	Seat       string // proof of its seat, which only package control can read (P9)
+	CheckHash  Hash   // hash of the final order up to CheckIndex
+	Clock      uint64 // highest Lamport timestamp on the sender's disk
+	Diverged   bool   // the sender froze its final list because it differs from its peers'
+	Ask        bool   // requests the receiver's status in reply
+	Seat       string // the sender's voter certificates, encoded by package control (P9)
 
-	// Seen is what the sender remembers of the receiver (docs/protocol.md#set-back).
+	// Seen is the sender's record of the receiver's progress. The receiver uses it to detect a disk rollback
+	// (docs/protocol.md#set-back).
 	Seen   Seen
-	Pledge *Pledge // of the sender
+	Pledge *Pledge // the sender's signed hard state
 }
 
-// Seen is how far a replica had come, as another one remembers it. The other one keeps it on disk.
+// Seen is a replica's last known progress, as persisted by one of its peers.
 type Seen struct {
 	Origin Origin
-	Seq    uint64  // of its chain
-	Hash   Hash    // of the entry at Seq
-	Pledge *Pledge // the newest that came from it; nil: none
+	Seq    uint64  // last known seq of Origin's chain
+	Hash   Hash    // hash of the entry at Seq
+	Pledge *Pledge // newest signed hard state received from Origin, or nil
 }
 
 // Tip is the end of a chain: a seq and the first bytes of the entry's hash. An empty
@@ -118,32 +119,34 @@ func TipOf(seq uint64, h Hash) Tip {
 	return t
 }
 
-// Ack is an acknowledgement (L3, L4).
+// Ack acknowledges entries in a Lamport epoch. It guarantees that the sender has persisted everything up to
+// Have, and that its future entries will have timestamps above Clock (L3, L4).
 type Ack struct {
-	Instance Instance // of the sender
+	Instance Instance // the sender's instance
 	Epoch    uint64
 	Clock    uint64
-	Have     []Tip  // of the view's chains, in the order of the view
-	Sealed   bool   // the sender is sealed
-	Ask      bool   // it asks for the Ack of the receiver
-	Late     uint16 // members of the view that keep entries from being final at the sender, as bits (L10)
+	Have     []Tip  // tip of each view member's chain, in view order
+	Sealed   bool   // the sender has frozen its Acks for this epoch (L9)
+	Ask      bool   // requests the receiver's Ack in reply
+	Late     uint16 // bitmask of the view members that block finality at the sender (L10)
 	Pledge   *Pledge
 }
 
-// SealAsk asks a replica to seal an epoch (L9, step 1).
+// SealAsk asks a replica to seal an epoch, that is, to acknowledge no further entries in it (L9, step 1).
 type SealAsk struct {
 	Epoch, Term uint64
 }
 
-// SealOK answers a SealAsk with the sender's seal.
+// SealOK answers a SealAsk with the chain tips at which the sender froze its Acks.
 type SealOK struct {
-	Instance    Instance // of the sender
+	Instance    Instance // the sender's instance
 	Epoch, Term uint64
 	Have        []Tip
 	Pledge      *Pledge
 }
 
-// CutWant asks whether a voter has a cut on its disk (L9, step 3).
+// CutWant asks whether a voter has persisted all entries up to Cut, the tips at which the epoch will end (L9,
+// step 3).
 type CutWant struct {
 	Epoch, Term uint64
 	Cut         []Tip
@@ -151,25 +154,27 @@ type CutWant struct {
 
 // CutHave answers a CutWant with the ends of the view's chains on the sender's disk.
 type CutHave struct {
-	Instance    Instance // of the sender
+	Instance    Instance // the sender's instance
 	Epoch, Term uint64
 	Have        []Tip
 	Pledge      *Pledge
 }
 
-// Votes has two pledges of one replica, with different votes in one term: it voted twice.
+// Votes proves that a replica voted twice. It holds two of the replica's signed hard states with different
+// votes in the same term.
 type Votes struct {
 	Pledges []*Pledge
 }
 
-const maxVotes = 16 // pledges in one message
+const maxVotes = 16 // signed hard states per message
 
-// Relay has a signed signal that other members pass on (B12).
+// Relay wraps a signed signal so that other members can forward it to a peer that is not directly reachable
+// (B12).
 type Relay struct {
 	Room     RoomID
 	From, To DeviceKey
-	Nonce    uint64 // different in each Relay of From
-	Hops     uint8  // that are left; not signed
+	Nonce    uint64 // unique among the sender's Relays
+	Hops     uint8  // remaining hops; not signed
 	Data     []byte // an encoded Signal
 	Sig      [ed25519.SignatureSize]byte
 }
@@ -274,7 +279,7 @@ func (e *Encoder) votes(list []*Pledge) {
 	}
 }
 
-// votes reads what the method of Encoder writes. Messages of earlier versions end before it.
+// votes decodes an optional list of signed votes, which older versions do not send.
 func (d *Decoder) votes() (list []*Pledge) {
 	if len(d.B) == 0 {
 		return nil

@@ -9,8 +9,8 @@ import (
 // MaxOrigins is the maximum number of chains in a room.
 const MaxOrigins = 4096
 
-// Vector has the highest seq that a replica holds of each origin. Chains have no gaps, so
-// this describes a set of entries. An origin that is not in it has seq 0.
+// Vector is a version vector: the highest stored seq of each origin, or 0 if the origin is absent. Chains
+// have no gaps, so a Vector describes a set of entries exactly.
 type Vector map[Origin]uint64
 
 // Clone returns a copy.
@@ -51,7 +51,7 @@ func (v Vector) Origins() []Origin {
 func (v Vector) Hash() Hash {
 	var e Encoder
 	e.Vector(v)
-	return sha256.Sum256(e.B[4:]) // without their number
+	return sha256.Sum256(e.B[4:]) // skip the count prefix
 }
 
 // Vector appends a vector: the number of chains that are not empty, then each origin
@@ -78,8 +78,8 @@ func (d *Decoder) Vector() Vector {
 	return v
 }
 
-// Want asks for the entries of an origin after a seq, on all branches. With a Tip, it
-// asks only for the run that has this entry.
+// Want requests the entries of Origin after seq After, on all branches. If Tip is set, it requests only the
+// run that contains that entry.
 type Want struct {
 	Origin Origin
 	After  uint64
@@ -100,7 +100,7 @@ type Digest struct {
 	Count uint64
 }
 
-// Have has the sender's vector. With Answer, it asks for that of the receiver.
+// Have carries the sender's vector. If Answer is set, the receiver should reply with its own.
 type Have struct {
 	Vector Vector
 	Answer bool

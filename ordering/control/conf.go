@@ -11,7 +11,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Limits of the seats.
+// Limits on the Raft configuration.
 const (
 	MaxVoters   = 5
 	MaxLearners = 16
@@ -20,13 +20,13 @@ const (
 	confVersion = 1
 )
 
-// Conf says which origins have a seat. Each list is sorted. It is zero if the replica has
-// nothing of the log yet.
+// Conf is the Raft configuration: the origins that have a seat, as a voter or a learner. Each list is sorted.
+// Conf is zero until the replica has received part of the log.
 type Conf struct {
 	Voters   []ordering.Origin
 	Outgoing []ordering.Origin // the old voters in a joint configuration; a majority of them is needed, too
 	Learners []ordering.Origin
-	Warrants []Warrant // that show these seats to replicas that do not know them (P9)
+	Warrants []Warrant // prove the seats to replicas with an older log (P9)
 }
 
 // Joint reports whether the configuration is joint (P13).
@@ -40,21 +40,19 @@ func (c Conf) Votes(o ordering.Origin) bool {
 // Seats reports whether o is a voter or a learner.
 func (c Conf) Seats(o ordering.Origin) bool { return c.Votes(o) || slices.Contains(c.Learners, o) }
 
-// Change is a change of seats. Learn adds learners, Promote makes learners voters, and
-// Remove takes the seats of voters and learners. A change of more than one seat goes
-// through a joint configuration.
+// Change is a Raft configuration change. Learn adds learners, Promote turns learners into voters, and Remove
+// removes either. A change to more than one seat goes through a joint configuration.
 type Change struct {
 	Learn, Promote, Remove []ordering.Origin
-	Warrants               []Warrant // of Learn; records of earlier versions have none
+	Warrants               []Warrant // certificates for Learn; absent in records from older versions
 }
 
 func (c Change) size() int { return len(c.Learn) + len(c.Promote) + len(c.Remove) }
 
 var errChange = errors.New("control: not a valid change of seats")
 
-// next returns the Conf after a change, or errChange if the change is not valid. All
-// replicas decide alike, so a committed change that is not valid has no effect anywhere.
-// A zero Change ends the joint configuration.
+// next returns the Conf after ch, or errChange if ch is invalid. The check is deterministic, so every replica
+// ignores an invalid committed change. A zero Change leaves the joint configuration.
 func (c Conf) next(cfg Config, ch Change) (Conf, error) {
 	if ch.size() == 0 {
 		if !c.Joint() {
@@ -184,9 +182,9 @@ func decodeConf(b []byte) (Conf, error) {
 	return c, nil
 }
 
-// raftChange returns a Change as raft's type, which is also its encoding. The context has
-// the origin of each raft id, so that all replicas know it, and then the warrants. The record
-// by which raft itself ends a joint configuration has no data.
+// raftChange converts ch to the Raft type, which is also how it is stored. Context holds the origin behind
+// each Raft id, so that all replicas can resolve the ids, followed by the voter certificates. (The record
+// that Raft itself writes to leave a joint configuration has no data.)
 func raftChange(cfg Config, ch Change) *raftpb.ConfChangeV2 {
 	cc := &raftpb.ConfChangeV2{}
 	for _, part := range []struct {
@@ -240,7 +238,7 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 			}
 		case 3:
 			context = v
-		default: // a transition: this package uses only the automatic one, which is not encoded
+		default: // includes Transition: we use only the default, which is not encoded
 			return Change{}, errChange
 		}
 	}
@@ -268,7 +266,7 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 	return ch, d.End()
 }
 
-// protoBytes reads one field of wire type 2.
+// protoBytes reads one length-delimited protobuf field.
 func protoBytes(b []byte) (field uint64, v, rest []byte, err error) {
 	tag, n := binary.Uvarint(b)
 	if n <= 0 || tag&7 != 2 {
@@ -282,7 +280,7 @@ func protoBytes(b []byte) (field uint64, v, rest []byte, err error) {
 	return tag >> 3, b[from : from+int(size)], b[from+int(size):], nil
 }
 
-// protoNumber reads one field of wire type 0.
+// protoNumber reads one varint protobuf field.
 func protoNumber(b []byte) (field, v uint64, rest []byte, err error) {
 	tag, n := binary.Uvarint(b)
 	if n <= 0 || tag&7 != 0 {

@@ -9,12 +9,14 @@ import (
 )
 
 const (
-	maxFeed    = 64 << 10  // bytes of records in one Feed; a larger record goes alone
-	maxBacklog = 256 << 10 // bytes of records that are worth feeding: the observer gets their entries anyway
+	maxFeed = 64 << 10 // bytes of records per Feed; a larger record is sent alone
+	// maxBacklog is the backlog in bytes above which Feed sends a snapshot instead of records. The observer
+	// fetches their entries anyway.
+	maxBacklog = 256 << 10
 )
 
-// FeedsSnapshot reports whether Feed answers with a snapshot: the records after peerCommit are compacted, or
-// they are several and long.
+// FeedsSnapshot reports whether Feed would send a snapshot, because the records after peerCommit are
+// compacted, or there are several and they exceed maxBacklog.
 func (l *Log) FeedsSnapshot(peerCommit uint64) bool {
 	if _, ok := l.store.termOf(peerCommit); !ok {
 		return true
@@ -27,12 +29,12 @@ func (l *Log) FeedsSnapshot(peerCommit uint64) bool {
 	return err == nil && peerCommit+uint64(len(fit)) < applied
 }
 
-// Feed returns a message with the committed records after peerCommit, for an observer that has
-// the log up to there (P5), and the index of the last one. The message may have a snapshot
-// instead. Without news, it is nil.
+// Feed builds a message for an observer, a member outside the Raft group (P5). It contains the committed
+// records after peerCommit, or a snapshot, and upTo is the last index covered. data is nil if there is
+// nothing to send.
 func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 	st := l.node.BasicStatus()
-	commit := min(l.commitIndex(), l.tail.from-1) // raft is about to replace the records behind these
+	commit := min(l.commitIndex(), l.tail.from-1) // exclude records that Raft is about to overwrite
 	if l.cfg.Mutant == mutant.FeedUncommitted {
 		commit = l.store.last()
 	}
@@ -84,9 +86,9 @@ func (l *Log) HoldAttested(signer ordering.DeviceKey, data []byte) {
 	l.held, l.heldFrom = &s, fromMailbox
 }
 
-// Ack returns a message that acknowledges the committed records to the leader; false if
-// no leader is known. Send it when the leader is first heard after Open, and after
-// connecting to it: a leader that has sent a snapshot waits for it.
+// Ack returns a message that acknowledges the committed records to the leader, or false if no leader is
+// known. Send it on first contact with the leader after Open and after each reconnect, because a leader that
+// sent a snapshot waits for this reply.
 func (l *Log) Ack() (Envelope, bool) {
 	st := l.node.BasicStatus()
 	to, known := l.seats.owner(st.Lead)
@@ -101,9 +103,9 @@ func (l *Log) Ack() (Envelope, bool) {
 	return Envelope{To: to, Data: encodeMessage(l.cfg.Self, m, false)}, true
 }
 
-// snapshot makes a snapshot of the present state of the final list. This is not possible
-// while the list has not reached the newest change of seats, since the receiver might
-// have no seat in the snapshot (P13).
+// snapshot captures the current state of the final list. It fails until the list has applied the latest
+// configuration change, because the receiver might otherwise be missing from the snapshot's configuration
+// (P13).
 func (l *Log) snapshot() (Snapshot, bool) {
 	index, state := l.cfg.State()
 	conf, old := l.conf, index < l.confApplied
@@ -124,23 +126,21 @@ func (l *Log) snapshot() (Snapshot, bool) {
 	return Snapshot{Index: index, Term: term, Conf: encodeConf(conf), State: state}, true
 }
 
-// Held returns a snapshot that was received and can be installed when the entries are
-// here (P8); nil if there is none. Raft never sees it: the caller installs it on the disk
-// and opens a new Log.
+// Held returns the received snapshot that is waiting for its entries to be fetched, or nil (P8). The snapshot
+// is never passed to Raft: the caller writes it to disk and opens a new Log.
 func (l *Log) Held() *Snapshot {
 	if l.held == nil {
 		return nil
 	}
 	term, ok := l.tail.termOf(l.store, l.held.Index)
 	if l.held.Index <= l.node.BasicStatus().GetCommit() || ok && term == l.held.Term {
-		l.held = nil // the log has reached it without it
+		l.held = nil // the log caught up, so the snapshot is not needed
 	}
 	return l.held
 }
 
-// Installed ends the Log and returns what the disk must have after s is installed. If the
-// log agrees with s, its later records stay, since the leader may count on their
-// acknowledgements.
+// Installed closes the Log and returns the state to persist in order to install s. If the log matches s, the
+// records after s are kept, because the leader may rely on their acknowledgement.
 func (l *Log) Installed(s Snapshot) Saved {
 	l.ended = true
 	st := l.node.BasicStatus()
@@ -163,7 +163,7 @@ func (l *Log) Installed(s Snapshot) Saved {
 	return saved
 }
 
-// installNow is the mistake mutant.InstallAtOnce.
+// installNow implements the deliberate bug mutant.InstallAtOnce.
 func (l *Log) installNow(s Snapshot) {
 	saved := l.Installed(s)
 	fresh, err := Open(l.cfg, saved)

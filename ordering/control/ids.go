@@ -10,9 +10,9 @@ import (
 
 const seatDomain = "tertulia seat v1\x00"
 
-// seat returns the raft id of an origin in the room. It is not zero, and below 2^63,
-// since raft uses higher ids itself. A device with a wiped disk is a new instance and so
-// has another id. No device can use the id of another.
+// seat returns the Raft id of an origin in this room. The id is nonzero and below 2^63, because Raft reserves
+// higher ids. It is derived from the origin, so a device cannot use another's id and gets a new id if its
+// disk is wiped.
 func (c Config) seat(o ordering.Origin) uint64 {
 	if c.Mutant == mutant.SeatOfDevice {
 		o.Instance = ordering.Instance{}
@@ -24,15 +24,15 @@ func (c Config) seat(o ordering.Origin) uint64 {
 	return max(binary.BigEndian.Uint64(h.Sum(nil))>>1, 1)
 }
 
-// maxMet is how many origins outside its Conf a Log remembers, to answer them. A replica
-// that was away while the seats changed does not know the leader's seat yet.
+// maxMet is how many senders outside the Conf a Log tracks in order to reply to them. Such a sender can even
+// be the leader, if this replica missed a configuration change.
 const maxMet = 64
 
 // directory finds the origin of a raft id.
 type directory struct {
-	seated map[uint64]ordering.Origin // in the Conf
-	met    map[uint64]ordering.Origin // others that have sent messages
-	order  []uint64                   // of met, oldest first
+	seated map[uint64]ordering.Origin // origins in the Conf
+	met    map[uint64]ordering.Origin // other origins that sent us messages
+	order  []uint64                   // keys of met, oldest first
 }
 
 func (c Config) directory(conf Conf) directory {
@@ -41,7 +41,7 @@ func (c Config) directory(conf Conf) directory {
 	return d
 }
 
-// seat replaces seated by the seats of a Conf.
+// seat rebuilds d.seated from conf.
 func (d *directory) seat(c Config, conf Conf) {
 	clear(d.seated)
 	for _, list := range [][]ordering.Origin{conf.Voters, conf.Outgoing, conf.Learners} {

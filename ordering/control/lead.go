@@ -10,8 +10,8 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Tick says that 100 ms have passed. It has an effect only on a leader, so elections start only
-// by Campaign and Depose.
+// Tick advances Raft's clock by 100 ms. It has no effect except on the leader, so only Campaign and Depose
+// start elections.
 func (l *Log) Tick() {
 	if l.ended || !l.leads() {
 		return
@@ -27,8 +27,8 @@ func (l *Log) Tick() {
 	l.noteLead()
 }
 
-// answered reports whether a majority of these voters, with this leader itself, has answered it
-// within the last electionTicks.
+// answered reports whether a majority of voters, counting the leader itself, responded within the last
+// electionTicks.
 func (l *Log) answered(voters []ordering.Origin) bool {
 	n := 0
 	for _, v := range voters {
@@ -39,16 +39,16 @@ func (l *Log) answered(voters []ordering.Origin) bool {
 	return 2*n > len(voters)
 }
 
-// stepDown makes a leader step down (B11). Raft itself only checks every electionTicks
-// whether a majority has answered since the last check, which may take twice as long. Of
-// two checks in a row, the second one finds no answers.
+// stepDown forces the leader to step down (B11). Raft's own quorum check runs only every electionTicks and
+// can take two periods to fail. Running the check twice in a row forces a failure, because the first run
+// clears the record of responses.
 func (l *Log) stepDown() {
 	for range 2 {
 		_ = l.node.Step(&raftpb.Message{Type: raftpb.MsgCheckQuorum.Enum(), From: new(raft.LocalAppendThread)})
 	}
 }
 
-// Campaign starts an election. Only a voter can.
+// Campaign starts an election. It has no effect unless this replica is a voter.
 func (l *Log) Campaign() {
 	if !l.ended && !l.Outdated() {
 		_ = l.node.Campaign()
@@ -71,17 +71,17 @@ func (l *Log) ForgetLeader() {
 	}
 }
 
-// Transfer lets a leader hand over to a voter. Until that ends, it accepts no proposals.
+// Transfer starts a leadership transfer to a voter. The leader rejects proposals until the transfer ends.
 func (l *Log) Transfer(to ordering.Origin) {
 	if !l.ended && l.leads() && l.conf.Votes(to) {
 		l.node.TransferLeader(l.cfg.seat(to))
 	}
 }
 
-// Unreachable tells a leader that o did not get a message (P13).
+// Unreachable reports to Raft that a message to o could not be delivered (P13).
 func (l *Log) Unreachable(o ordering.Origin) { l.node.ReportUnreachable(l.cfg.seat(o)) }
 
-// SnapshotFailed tells a leader that o did not acknowledge a snapshot in time (P13).
+// SnapshotFailed reports to Raft that o did not acknowledge a snapshot in time (P13).
 func (l *Log) SnapshotFailed(o ordering.Origin) {
 	l.node.ReportSnapshot(l.cfg.seat(o), raft.SnapshotFailure)
 	l.noteLead()
@@ -105,7 +105,8 @@ func (l *Log) leading() bool {
 	return ok && term == st.GetTerm()
 }
 
-// Propose appends a command, if this replica leads. After false, nothing of it remains.
+// Propose appends a command to the log if this replica is the leader. If it returns false, nothing was
+// appended.
 func (l *Log) Propose(c ordering.Command) bool {
 	if !l.leading() && (l.cfg.Mutant != mutant.ProposeEarly || !l.leads()) {
 		return false
@@ -158,8 +159,9 @@ func (l *Log) confPending() bool {
 	return l.proposing || l.confLast > l.node.BasicStatus().Applied || l.conf.Joint()
 }
 
-// Unseated reports whether a standing shows that the leader, which is on its way out of the voters, has stepped
-// down. Without a seat it asks for no other leader, and its last commit may not have arrived (B4).
+// Unseated reports whether a peer's status shows that our leader, which is being removed from the voters, has
+// stepped down. A removed leader does not start an election and its last commit may have been lost, so
+// followers must detect this themselves (B4).
 func (s *Status) Unseated(of *ordering.Standing) bool {
 	led := of.Origin == s.Leader && of.Term == s.Term && of.LastTerm == of.Term
 	return led && of.Leader != of.Origin && s.Role == Follower && !slices.Contains(s.Conf.Voters, s.Leader)

@@ -11,12 +11,12 @@ import (
 // AckPause is the longest time between two Acks while there is something new to acknowledge (L3).
 const AckPause = 5 * time.Millisecond
 
-const listenerPause = 250 * time.Microsecond // of that, for each member that gets the Ack
+const listenerPause = 250 * time.Microsecond // delay between Acks per recipient, up to AckPause
 
-const ackRepeat = time.Second // between two Acks without anything new, while something waits (L3)
+const ackRepeat = time.Second // interval for resending an unchanged Ack while entries wait (L3)
 
-// currentAck returns what this replica acknowledges: the entries on its disk, or its seal
-// once the epoch is sealed (L3, L9).
+// currentAck returns the local Ack. It covers the entries on disk or, once the epoch is sealed, those that
+// were on disk at that time (L3, L9).
 func (q *Queue) currentAck() ordering.Ack {
 	if q.seal != nil && q.cfg.Mutant != mutant.NoFreeze {
 		return ordering.Ack{Instance: q.cfg.Self.Instance, Epoch: q.epoch, Clock: q.seal.Clock, Have: q.seal.Have, Sealed: true}
@@ -45,8 +45,8 @@ func (q *Queue) Tips(v ordering.Vector) []ordering.Tip {
 // Member reports whether this replica is in the view of the open epoch.
 func (q *Queue) Member() bool { return slices.Contains(q.view, q.cfg.Self) }
 
-// Ack returns the Ack to send now, if one is due. From a replica outside the view, it only
-// asks for the Acks of the view (L12).
+// Ack returns the Ack to send now, if one is due. On a replica outside the view, the Ack serves only to
+// request the view members' Acks (L12).
 func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 	due := q.AckDue()
 	if due.IsZero() || now.Before(due) {
@@ -63,7 +63,8 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 	return a, true
 }
 
-// Sent says to how many members the last Ack went. The fewer they are, the sooner the next may follow.
+// Sent records how many members the last Ack was sent to. The delay before the next Ack grows with that
+// number.
 func (q *Queue) Sent(listeners int) { q.pause = min(AckPause, time.Duration(listeners)*listenerPause) }
 
 // AckDue returns when Ack has something to send if nothing changes until then; zero means
@@ -96,14 +97,14 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// Question returns an Ack that asks for an Answer, though none is due.
+// Question returns an Ack that requests a reply, whether or not an Ack is due.
 func (q *Queue) Question() ordering.Ack {
 	a := q.currentAck()
 	a.Ask = true
 	return a
 }
 
-// Answer returns the Ack for a replica that asks; false if this replica is not in the view.
+// Answer returns the reply to an Ack request, or false if this replica is not in the view.
 func (q *Queue) Answer() (ordering.Ack, bool) {
 	if !q.Member() {
 		return ordering.Ack{}, false
@@ -111,8 +112,8 @@ func (q *Queue) Answer() (ordering.Ack, bool) {
 	return q.currentAck(), true
 }
 
-// Hear handles an Ack, and reports whether the sender asks for an Answer. Within an epoch,
-// the values of one instance only grow, so of two numbers the larger one is newer.
+// Hear records a peer's Ack and reports whether the peer requested a reply (see Answer). An instance's values
+// only grow within an epoch, so reordered Acks are merged by taking the maximum.
 func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
 	if q.cfg.Mutant == mutant.AnyAck && a.Epoch != q.epoch && len(a.Have) == len(q.view) {
 		a.Epoch = q.epoch

@@ -8,31 +8,31 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Waits of a view change (L9, steps 1 and 2).
+// Timeouts of a view change (L9, steps 1 and 2).
 const (
-	sealRepeat = 100 * time.Millisecond // between two requests to replicas that have not answered
-	lateAnswer = 200 * time.Millisecond // for more answers, once there are enough
-	silentWait = time.Second            // until the answer of a silent replica may be left out
+	sealRepeat = 100 * time.Millisecond // retry interval for unanswered requests
+	lateAnswer = 200 * time.Millisecond // grace period for more replies once there is a quorum
+	silentWait = time.Second            // silence after which a replica's seal may be discarded
 )
 
-// Change is a view change as its leader sees it (L9). It ends with the term and with the open
-// epoch.
+// Change is the leader's state for a view change in progress (L9). It is valid only until the term or the
+// open epoch ends.
 type Change struct {
-	Epoch uint64 // the open one
+	Epoch uint64 // the epoch being closed
 	Term  uint64
-	View  []ordering.Origin // of the open epoch
-	Mode  ordering.Mode     // of the next
-	Next  []ordering.Origin // its view
+	View  []ordering.Origin // view of the epoch being closed
+	Mode  ordering.Mode     // mode of the next epoch
+	Next  []ordering.Origin // view of the next epoch
 
-	Begun    bool // the leader itself is sealed
+	Begun    bool // the leader has sealed the epoch locally
 	Proposed bool
 
 	mutant   mutant.Mutant
 	self     ordering.Origin
 	voters   []ordering.Origin
-	sealed   map[ordering.Origin][]ordering.Tip // the seals
+	sealed   map[ordering.Origin][]ordering.Tip // the chain tips at which each voter sealed
 	have     map[ordering.Origin][]ordering.Tip // what each replica has on disk, as far as known
-	heardAt  map[ordering.Origin]time.Time      // the last answer
+	heardAt  map[ordering.Origin]time.Time      // time of each replica's last reply
 	forked   bool                               // see Forget
 	enoughAt time.Time
 	askAt    time.Time
@@ -46,11 +46,11 @@ func NewChange(c Change, self ordering.Origin, voters []ordering.Origin, m mutan
 	return &c
 }
 
-// Asked returns the replicas that have to seal: the voters. Another member of the view might name
-// entries that nobody has.
+// Asked returns the replicas that are asked to seal the epoch, namely the voters. Other view members are not
+// trusted, because they could claim entries that do not exist.
 func (c *Change) Asked() []ordering.Origin { return slices.Clone(c.voters) }
 
-// SealedBy takes the seal of a replica. The leader's own seal must be on disk.
+// SealedBy records that o sealed the epoch at the given tips. The leader's own seal must be persisted first.
 func (c *Change) SealedBy(o ordering.Origin, have []ordering.Tip, now time.Time) {
 	if len(have) != len(c.View) || !slices.Contains(c.voters, o) {
 		return
@@ -60,11 +60,11 @@ func (c *Change) SealedBy(o ordering.Origin, have []ordering.Tip, now time.Time)
 		c.have[o] = have
 	}
 	if c.enoughAt.IsZero() && c.enough() {
-		c.enoughAt, c.askAt = now, time.Time{} // the next request is about the cut
+		c.enoughAt, c.askAt = now, time.Time{} // send the next request, about the cut, without delay
 	}
 }
 
-// enough reports whether a majority of the voters and a member of the view are sealed.
+// enough reports whether a majority of the voters, including a view member, have sealed the epoch.
 func (c *Change) enough() bool {
 	members := 0
 	for o := range c.sealed {
@@ -75,9 +75,8 @@ func (c *Change) enough() bool {
 	return (2*len(c.sealed) > len(c.voters) || c.mutant == mutant.NoQuorum && len(c.sealed) > 0) && (members > 0 || c.mutant == mutant.NoViewMember)
 }
 
-// LeaveOut leaves out the seal of a replica that is not heard any more, if it has been silent
-// for a second and the other seals are enough (L9, step 2). Nobody could fetch entries that
-// only this replica has.
+// LeaveOut discards the seal of an unreachable replica, if it has been silent for silentWait and the
+// remaining seals are a quorum (L9, step 2). Otherwise the cut could include entries that cannot be fetched.
 func (c *Change) LeaveOut(o ordering.Origin, now time.Time) {
 	have, ok := c.sealed[o]
 	if !ok || o == c.self || c.enoughAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait)) {
@@ -89,15 +88,14 @@ func (c *Change) LeaveOut(o ordering.Origin, now time.Time) {
 	}
 }
 
-// Holds takes what a replica has on disk now, from a CutHave or from the leader's own disk.
+// Holds records the chain tips that o has persisted, taken from a CutHave or from the leader's own disk.
 func (c *Change) Holds(o ordering.Origin, have []ordering.Tip, now time.Time) {
 	if len(have) == len(c.View) {
 		c.have[o], c.heardAt[o] = have, now
 	}
 }
 
-// SealedTips returns the end of the i-th chain of the view in the seal of each member of the
-// view.
+// SealedTips returns the tip of the view's i-th chain as reported by each view member that has sealed.
 func (c *Change) SealedTips(i int) []ordering.Tip {
 	var tips []ordering.Tip
 	for _, o := range c.View {
@@ -108,8 +106,8 @@ func (c *Change) SealedTips(i int) []ordering.Tip {
 	return tips
 }
 
-// Forget forgets what the replicas have on disk. It is for a chain of the view that has
-// forked: the earlier answers do not say which branch they mean. A second call has no effect.
+// Forget discards the recorded disk state of all replicas. Call it when a view member's chain has forked,
+// because earlier replies do not identify the branch. Only the first call has an effect.
 func (c *Change) Forget() {
 	if !c.forked {
 		c.forked, c.askAt = true, time.Time{}
@@ -117,8 +115,8 @@ func (c *Change) Forget() {
 	}
 }
 
-// Union returns the cut: for each chain of the view, the highest end in the seals (L9, step
-// 3). It returns false as long as more seals are needed or expected.
+// Union returns the cut at which the epoch ends: the highest sealed tip of each view member's chain (L9, step
+// 3). It returns false while more seals are needed or expected.
 func (c *Change) Union(now time.Time) ([]ordering.Tip, bool) {
 	if c.enoughAt.IsZero() || len(c.sealed) < len(c.Asked()) && now.Before(c.enoughAt.Add(lateAnswer)) {
 		return nil, false
@@ -163,7 +161,7 @@ func covers(have, cut []ordering.Tip) bool {
 // HeldBy reports whether a replica has the cut on disk.
 func (c *Change) HeldBy(o ordering.Origin, cut []ordering.Tip) bool { return covers(c.have[o], cut) }
 
-// Ask reports whether it is time to ask the replicas that have not answered.
+// Ask reports whether unanswered requests should be resent now, and if so schedules the next retry.
 func (c *Change) Ask(now time.Time) bool {
 	if now.Before(c.askAt) {
 		return false
@@ -175,7 +173,7 @@ func (c *Change) Ask(now time.Time) bool {
 // AskAt returns when Ask next returns true.
 func (c *Change) AskAt() time.Time { return c.askAt }
 
-// Due returns when Union returns the cut even without another seal; zero means never.
+// Due returns when Union stops waiting for more seals, or zero if there is no quorum yet.
 func (c *Change) Due() time.Time {
 	if c.enoughAt.IsZero() {
 		return time.Time{}

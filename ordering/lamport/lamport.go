@@ -1,7 +1,12 @@
-// Package lamport decides what is final in a Lamport epoch, which has no leader
-// (docs/protocol.md#lamport, L3 to L9). It has the hold-back queue, in which an entry waits
-// until every member of the view has acknowledged past it, and the view change that leads
-// from one epoch to the next.
+// Package lamport decides which entries are final in a Lamport epoch, which has no leader
+// (docs/protocol.md#lamport, L3 to L9).
+//
+// Each epoch has a view, the set of members whose acknowledgements count. Their entries, called view entries,
+// wait in a hold-back [Queue] until every view member has stored them and acknowledged their timestamp. Other
+// members' entries become final when a view entry depends on them.
+//
+// A [Change] ends the epoch. Voters seal it by freezing their acknowledgements, and the highest sealed tips
+// form the cut, up to which the remaining entries become final.
 package lamport
 
 import (
@@ -13,14 +18,14 @@ import (
 )
 
 const (
-	adoptAfter = 200 * time.Millisecond // before a member adopts entries from outside the view (L8)
-	adoptStep  = 50 * time.Millisecond  // added for each member that comes before it in the view
-	lateAfter  = 5 * time.Second        // that a native waits for a member, before the view goes on without it (L10)
-	lateMost   = 15 * time.Second       // the same, if it waits for more than half of the view
+	adoptAfter = 200 * time.Millisecond // delay before linking to entries from outside the view (L8)
+	adoptStep  = 50 * time.Millisecond  // extra delay per preceding member of the view
+	lateAfter  = 5 * time.Second        // how long a member may block an entry before eviction (L10)
+	lateMost   = 15 * time.Second       // replaces lateAfter if more than half of the view is blocking
 )
 
-// Chains gives the hashes of the entries that a replica holds. For a forked chain, HashOf is
-// about the branch that was held first, and At about the one that ends with tip.
+// Chains looks up the hashes of locally stored entries. On a forked chain, HashOf uses the branch that was
+// stored first, and At the branch that ends at tip.
 type Chains interface {
 	HashOf(ordering.EntryID) (ordering.Hash, bool)
 	At(tip ordering.Ref, seq uint64) (ordering.Hash, bool)
@@ -33,29 +38,30 @@ type Config struct {
 	Mutant mutant.Mutant
 }
 
-// Queue is the hold-back queue: the entries that this replica has accepted and not emitted.
-// Use New.
+// Queue is the hold-back queue of entries that are accepted but not yet final. Create one with New.
 type Queue struct {
 	cfg       Config
 	epoch     uint64
 	view      []ordering.Origin // ascending; nil in a leader epoch
 	openedAt  time.Time
-	adoptedAt time.Time // the last time that this member adopted entries
+	adoptedAt time.Time // time of the last Adopted call
 
 	held    map[ordering.Hash]*entry
-	natives []*entry // by key (L5)
-	others  []*entry // not natives, in the order of acceptance
+	natives []*entry // entries by view members, sorted by key (L5)
+	others  []*entry // all other entries, in order of acceptance
 
-	have    ordering.Vector // on disk
+	have    ordering.Vector // persisted end of each chain
 	clock   uint64          // the highest ts on disk
 	pending []pending
-	seal    *Seal // of the open epoch
+	seal    *Seal // nil unless the open epoch is sealed locally
 
-	acks      map[ordering.Origin]ordering.Ack // the latest of each origin
-	backdated map[ordering.Origin]bool         // origins that broke the promise of an Ack in this epoch (L4)
-	lastAck   ordering.Ack                     // of this replica
+	acks map[ordering.Origin]ordering.Ack // latest Ack from each origin
+	// backdated holds the origins that, in this epoch, wrote an entry at or below a clock that they had
+	// acknowledged (L4).
+	backdated map[ordering.Origin]bool
+	lastAck   ordering.Ack // last Ack sent
 	lastAckAt time.Time
-	pause     time.Duration // after it
+	pause     time.Duration // minimum delay after lastAckAt
 	askedAt   time.Time     // the last time that this replica asked for Acks
 }
 
@@ -65,7 +71,7 @@ type entry struct {
 	addedAt     time.Time
 	linked      bool // another entry depends on it
 	removed     bool
-	otherBranch bool // not on the branch of its chain that was held first
+	otherBranch bool // on a fork of the branch that was stored first
 }
 
 // pending is an accepted entry that is not on disk yet.
@@ -74,8 +80,7 @@ type pending struct {
 	seq, ts uint64
 }
 
-// New returns the queue of a replica that has these chains on disk, and this as the highest
-// ts.
+// New returns an empty queue. have and clock are the chain ends and the highest timestamp already on disk.
 func New(cfg Config, have ordering.Vector, clock uint64) *Queue {
 	return &Queue{
 		cfg: cfg, held: make(map[ordering.Hash]*entry), have: have.Clone(), clock: clock,
@@ -83,11 +88,11 @@ func New(cfg Config, have ordering.Vector, clock uint64) *Queue {
 	}
 }
 
-// Add adds an entry that the graph has accepted. It counts as on disk when Persisted says so.
+// Add queues an entry that the graph has accepted. The entry is not acknowledged until Persisted covers it.
 func (q *Queue) Add(e *ordering.Entry, otherBranch bool, now time.Time) {
 	p := pending{e.Origin, e.Seq, e.TS}
 	if otherBranch {
-		p.seq = 0 // its chain is not longer by it
+		p.seq = 0 // a fork does not extend the main branch
 	}
 	q.pending = append(q.pending, p)
 	if a, i := q.acks[e.Origin], slices.Index(q.view, e.Origin); i >= 0 && a.Epoch == q.epoch && len(a.Have) == len(q.view) && !otherBranch &&
@@ -97,7 +102,7 @@ func (q *Queue) Add(e *ordering.Entry, otherBranch bool, now time.Time) {
 	q.Restore(e, otherBranch, now)
 }
 
-// Restore adds an entry that is on disk and not emitted. Use it after a restart.
+// Restore queues an entry that is persisted but not final. Use it after a restart.
 func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 	x := &entry{Entry: e.Bare(), addedAt: now, otherBranch: otherBranch}
 	q.held[e.Hash()] = x
@@ -119,11 +124,11 @@ func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 
 func (q *Queue) isNative(x *entry) bool { return !x.otherBranch && slices.Contains(q.view, x.Origin) }
 
-// Pending returns how many entries are accepted and not on disk. After a commit, call
-// Persisted with the number from before.
+// Pending returns the number of accepted entries that are not yet on disk. Read it before a commit and pass
+// it to Persisted afterwards.
 func (q *Queue) Pending() int { return len(q.pending) }
 
-// Persisted says that the first n pending entries are on disk.
+// Persisted marks the first n pending entries as durable.
 func (q *Queue) Persisted(n int) {
 	for _, p := range q.pending[:n] {
 		q.have[p.origin] = max(q.have[p.origin], p.seq)
@@ -135,8 +140,8 @@ func (q *Queue) Persisted(n int) {
 // Durable returns the end of each chain on disk.
 func (q *Queue) Durable() ordering.Vector { return q.have }
 
-// Open begins an epoch (L9, step 5). In a leader epoch, view is nil. Seal is the seal on
-// disk; nil if there is none. It only counts if it is of this epoch.
+// Open starts an epoch (L9, step 5). view is nil for a leader epoch. seal is the persisted seal or nil, and
+// is ignored if it belongs to another epoch.
 func (q *Queue) Open(epoch uint64, view []ordering.Origin, seal *Seal, now time.Time) {
 	q.epoch, q.view, q.openedAt = epoch, view, now
 	clear(q.backdated)
@@ -165,7 +170,7 @@ func (q *Queue) Open(epoch uint64, view []ordering.Origin, seal *Seal, now time.
 	}
 }
 
-// Emitted removes entries that were emitted or passed over.
+// Emitted removes entries that became final or were skipped.
 func (q *Queue) Emitted(hashes []ordering.Hash) {
 	for _, h := range hashes {
 		if x := q.held[h]; x != nil {
@@ -175,8 +180,7 @@ func (q *Queue) Emitted(hashes []ordering.Hash) {
 	q.compact()
 }
 
-// Passed removes the entries of an origin up to seq, because the final list has another
-// branch there.
+// Passed drops o's entries up to seq, because another branch of o's chain became final.
 func (q *Queue) Passed(o ordering.Origin, seq uint64) {
 	for h, x := range q.held {
 		if x.Origin == o && x.Seq <= seq {
@@ -200,7 +204,7 @@ func (q *Queue) compact() {
 // Len returns the number of entries in the queue.
 func (q *Queue) Len() int { return len(q.held) }
 
-// Since returns when the first native was accepted; zero if there is none.
+// Since returns when the first queued entry by a view member was accepted, or zero if there is none.
 func (q *Queue) Since() time.Time {
 	if len(q.natives) == 0 {
 		return time.Time{}
@@ -208,8 +212,8 @@ func (q *Queue) Since() time.Time {
 	return q.natives[0].addedAt
 }
 
-// AdoptDue returns when this member has to write an empty entry, so that an entry from
-// outside the view becomes final (L8); zero means never.
+// AdoptDue returns when this member should adopt entries from outside the view, or zero if there is no need.
+// To adopt is to write an empty entry that links to them, so that they become final with it (L8).
 func (q *Queue) AdoptDue() time.Time {
 	rank := slices.Index(q.view, q.cfg.Self)
 	if rank < 0 || q.cfg.Mutant == mutant.NoAdoption {
@@ -224,8 +228,8 @@ func (q *Queue) AdoptDue() time.Time {
 	return time.Time{}
 }
 
-// Adopted says that this member has written an entry because of AdoptDue.
+// Adopted records that this member wrote the entry that AdoptDue called for.
 func (q *Queue) Adopted(now time.Time) { q.adoptedAt = now }
 
-// AdoptedAt returns when this member last adopted entries, or else when the epoch opened.
+// AdoptedAt returns the time of the last Adopted call or the start of the epoch, whichever is later.
 func (q *Queue) AdoptedAt() time.Time { return later(q.adoptedAt, q.openedAt) }

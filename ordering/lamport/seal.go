@@ -8,16 +8,16 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Seal is what a replica had on disk when an epoch was sealed (L9). From then on it
-// acknowledges nothing more in that epoch, so a seal is durable before it is sent.
+// Seal records what a replica had on disk when it froze an epoch for a view change (L9). The replica must
+// acknowledge nothing further in that epoch, so a Seal is persisted before it is sent.
 type Seal struct {
 	Epoch uint64
-	Have  []ordering.Tip // of the view's chains
+	Have  []ordering.Tip // tip of each view member's chain
 	Clock uint64
 }
 
-// SealNow seals the open epoch, if it is not sealed yet, and returns the seal. A replica
-// outside the view has one too.
+// SealNow seals the open epoch, if it is not sealed yet, and returns the seal. It also works on a replica
+// outside the view.
 func (q *Queue) SealNow() *Seal {
 	if q.seal == nil {
 		q.seal = &Seal{Epoch: q.epoch, Have: q.Tips(q.have), Clock: q.clock}
@@ -55,7 +55,7 @@ func (s *Seal) Encode() []byte {
 
 var errSeal = errors.New("lamport: the seal on disk is damaged")
 
-// DecodeSeal reads what Encode returns. Without bytes, it returns nil.
+// DecodeSeal decodes the output of Encode. It returns nil for empty input.
 func DecodeSeal(b []byte) (*Seal, error) {
 	if len(b) == 0 {
 		return nil, nil

@@ -10,14 +10,15 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Stable returns the natives that are final by L6, each after its causal past (L7). Have is
-// the end of each chain in the graph. The caller emits these entries in this order.
+// Stable returns the view members' entries that the whole view has acknowledged (L6), each preceded by its
+// queued dependencies (L7). have is the end of each chain in the graph. The caller makes the entries final in
+// the returned order.
 func (q *Queue) Stable(have ordering.Vector) []*ordering.Entry {
 	if len(q.natives) == 0 || q.forked() {
 		return nil
 	}
 	acks := make([]ordering.Ack, len(q.view))
-	clock := uint64(1<<64 - 1) // the lowest of all Acks
+	clock := uint64(1<<64 - 1) // minimum clock over all Acks
 	for i, o := range q.view {
 		a, ok := q.acks[o]
 		if o == q.cfg.Self {
@@ -41,8 +42,8 @@ func (q *Queue) Stable(have ordering.Vector) []*ordering.Entry {
 	return q.withPast(q.natives[:n])
 }
 
-// forked reports whether members of the view have another branch of a chain of the view. Then
-// nothing more becomes final until the view changes (docs/protocol.md#forks).
+// forked reports whether a view member acknowledged a branch of a chain that differs from the local one. If
+// so, nothing more becomes final until the view changes (docs/protocol.md#forks).
 func (q *Queue) forked() bool {
 	for _, from := range q.view {
 		a, ok := q.acks[from]
@@ -74,7 +75,7 @@ func (q *Queue) covered(x *entry, acks []ordering.Ack) bool {
 	return true
 }
 
-// WaitsFor returns the members of the view for which the first native waits.
+// WaitsFor returns the view members whose missing acknowledgements block the head of the queue.
 func (q *Queue) WaitsFor() []ordering.Origin {
 	if len(q.natives) == 0 {
 		return nil
@@ -93,8 +94,8 @@ func (q *Queue) WaitsFor() []ordering.Origin {
 	return missing
 }
 
-// backs reports whether a member has a native on disk, and names no entry that this replica would
-// need and does not have.
+// backs reports whether o's Ack counts towards making x final. The Ack must cover x and match the local
+// branches, and its tips for o and for x's author must be stored locally.
 func (q *Queue) backs(o ordering.Origin, a ordering.Ack, x *entry) bool {
 	for i, t := range a.Have {
 		h, held := q.cfg.Chains.HashOf(ordering.EntryID{Origin: q.view[i], Seq: t.Seq})
@@ -106,9 +107,9 @@ func (q *Queue) backs(o ordering.Origin, a ordering.Ack, x *entry) bool {
 	return true
 }
 
-// Late returns the members without which the view has to go on (L10): those that broke a promise,
-// and those for which the first native has waited too long. If it waits for more than half of the view,
-// they get more time, and if it waits for this replica, nobody is to blame.
+// Late returns the members to evict from the view (L10): those that backdated an entry, and those that have
+// blocked the head of the queue for too long. The timeout is longer if more than half of the view is
+// blocking, and does not apply if the local replica is itself blocking.
 func (q *Queue) Late(now time.Time) []ordering.Origin {
 	late := slices.DeleteFunc(slices.Clone(q.view), func(o ordering.Origin) bool { return !q.backdated[o] })
 	if len(q.natives) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.Mutant == mutant.WaitForever {
@@ -122,8 +123,8 @@ func (q *Queue) Late(now time.Time) []ordering.Origin {
 	return late
 }
 
-// Cut returns the natives up to the cut of the open epoch, each after its causal past (L9,
-// step 5). For a forked chain, the cut names the branch.
+// Cut returns the view members' entries up to cut, where the open epoch ends, each preceded by its queued
+// dependencies (L9, step 5). On a forked chain, cut selects the branch.
 func (q *Queue) Cut(cut []ordering.Ref) []*ordering.Entry {
 	var natives []*entry
 	for _, r := range cut {
@@ -143,13 +144,13 @@ func (q *Queue) Cut(cut []ordering.Ref) []*ordering.Entry {
 	return q.withPast(natives)
 }
 
-// compareEntries orders entries by key, and entries of two branches by hash.
+// compareEntries orders entries by key. Ties, which occur only between fork branches, are broken by hash.
 func compareEntries(a, b *entry) int {
 	x, y := a.Hash(), b.Hash()
 	return cmp.Or(a.Key().Compare(b.Key()), bytes.Compare(x[:], y[:]))
 }
 
-// withPast puts before each native the part of its causal past that is not emitted yet,
+// withPast returns the given entries, each preceded by its transitive dependencies that are not yet final,
 // sorted by key (L7).
 func (q *Queue) withPast(natives []*entry) []*ordering.Entry {
 	var all []*ordering.Entry
