@@ -39,7 +39,7 @@ type Cache struct {
 	rooms  *registry.Registry
 	Store  *files.Store
 	places chan struct{} // semaphore that limits concurrent downloads
-	flow   flow          // transfer rate of all downloads together
+	flow   flow          // activity of all downloads together
 
 	// OnWhole, if set, is called when a download completes, for each room that requested the file.
 	OnWhole func(*replica.Room)

@@ -9,17 +9,17 @@ import (
 )
 
 const (
-	flowSilence = 10 * time.Second                // without a byte, a member does not count as sending any more
-	pieceBytes  = files.MaxSize / files.MaxPieces // of every piece but the last
+	flowSilence = 10 * time.Second                // a transfer counts as stalled after this long without data
+	pieceBytes  = files.MaxSize / files.MaxPieces // size of every piece but the last
 )
 
-// flow knows whether members are sending pieces. The zero value is ready.
+// flow tracks whether file data is currently arriving. The zero value is ready to use.
 type flow struct {
-	requests atomic.Int32 // that are open
+	requests atomic.Int32 // requests in flight
 	last     atomic.Pointer[time.Time]
 }
 
-// open notes a request to a member that has answered for the file.
+// open records the start of a request for pieces. The caller must call done when it ends.
 func (f *flow) open() (done func()) {
 	f.touch()
 	f.requests.Add(1)
@@ -32,12 +32,14 @@ func (f *flow) moves() bool {
 	return f.requests.Load() > 0 && time.Since(*f.last.Load()) < flowSilence
 }
 
-// arriving is chat.File.Arriving.
+// arriving reports whether x is receiving data, or is queued behind a download that is. It supplies
+// chat.File.Arriving.
 func (c *Cache) arriving(x *Fetch) bool {
 	return x.flow.moves() || x.queued.Load() && c.flow.moves()
 }
 
-// note takes how many bytes of a piece one member has sent. Of several members, the fastest counts.
+// note records how many bytes of a piece one member has sent. If several members send the piece, the highest
+// count is kept.
 func (p *pull) note(piece int, bytes int64) {
 	p.x.flow.touch()
 	p.flow.touch()
@@ -46,7 +48,7 @@ func (p *pull) note(piece int, bytes int64) {
 	p.partial[piece] = max(p.partial[piece], bytes)
 }
 
-// settle forgets the bytes of a piece that was written, was refused, or broke off.
+// settle discards the partial byte count of a piece that was written, rejected or interrupted.
 func (p *pull) settle(piece int) {
 	p.mu.Lock()
 	delete(p.partial, piece)
@@ -54,14 +56,15 @@ func (p *pull) settle(piece int) {
 	p.count()
 }
 
-// count notes how many bytes are here, and returns how many pieces are not.
+// count updates the download's count of received bytes and returns the number of missing pieces.
 func (p *pull) count() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	size, last := p.f.Size(), p.f.Pieces()-1
 	sizeOf := func(piece int) int64 { return min(pieceBytes, size-int64(piece)*pieceBytes) }
 	var here int64
-	missing := p.f.Missing() // first: a piece that is written meanwhile must not count twice
+	// Read this first, so that a piece written concurrently is not counted twice.
+	missing := p.f.Missing()
 	if p.f.Lacks(last) {
 		here = pieceBytes - sizeOf(last)
 	}
@@ -74,7 +77,7 @@ func (p *pull) count() int {
 	return missing
 }
 
-// tellProgress tells the rooms of every change of the file's progress, until stop is called.
+// tellProgress periodically notifies the rooms' readers of download progress, until stop is called.
 func (p *pull) tellProgress(ctx context.Context) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan struct{})

@@ -20,27 +20,28 @@ import (
 )
 
 const (
-	fileSources = 4  // members from which a file comes at a time
-	piecesAsked = 64 // in one request, at most
-	piecesHeld  = 8  // of one member, that are being checked and written
+	fileSources = 4  // members to download one file from in parallel
+	piecesAsked = 64 // maximum pieces per request
+	piecesHeld  = 8  // pieces per member being verified and written at once
 )
 
-// pull is a file that comes from several members at once.
+// pull is one attempt to download a file, from several members in parallel.
 type pull struct {
 	*Cache
 	x     *Fetch
 	room  *replica.Room
 	f     *files.File
-	done  func()    // nobody needs to be asked any more
-	until time.Time // the end of its turn
+	done  func()    // ends the attempt
+	until time.Time // when the attempt must yield its download slot
 
 	mu      sync.Mutex
-	asked   map[int]int   // how many members are asked for a piece now
-	partial map[int]int64 // bytes that have arrived of pieces that are not written yet
+	asked   map[int]int   // requests in flight per piece
+	partial map[int]int64 // bytes received of each piece that is not written yet
 	failed  error
 }
 
-// fromAll asks all sources, some at a time, until the file is here.
+// fromAll downloads from the sources, [fileSources] at a time, until the file is complete or all have been
+// tried.
 func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 	var all errgroup.Group
 	all.SetLimit(fileSources)
@@ -57,15 +58,16 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 			return nil
 		})
 	}
-	_ = all.Wait() // a member that fails is asked again in the next turn
+	_ = all.Wait() // failed members are retried in the next attempt
 }
 
-// sourcesIn returns the members that are asked for a file: its author, then all that are connected. With far, a few
-// follow that are online elsewhere in a large room.
+// sourcesIn returns the members to request a file from: its author, then all connected members in random
+// order. If far is set, it appends a few members of a large room that are online but not connected to this
+// node.
 func sourcesIn(v *roomview.View, author ordering.DeviceKey, far bool) []ordering.DeviceKey {
 	list := slices.Clone(v.Connected)
 	rand.Shuffle(len(list), func(i, k int) { list[i], list[k] = list[k], list[i] })
-	for d := range v.Heard { // others each time
+	for d := range v.Heard { // map order varies the selection
 		if far && len(list) < len(v.Connected)+fileSources && !slices.Contains(list, d) {
 			list = append(list, d)
 		}
@@ -77,7 +79,8 @@ func sourcesIn(v *roomview.View, author ordering.DeviceKey, far bool) []ordering
 	return slices.Insert(list, 0, author)
 }
 
-// from asks one member for every missing piece, each once: for few at first, since it may be slow.
+// from requests every missing piece from member d, once each. The batches start small and double, because d
+// may be slow.
 func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 	if has, err := p.hashes(ctx, d); err != nil || !has {
 		return err
@@ -92,7 +95,7 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 		err := p.pieces(ctx, d, first, count)
 		p.mu.Lock()
 		for i := first; i < first+count; i++ {
-			p.asked[i]-- // what it does not have, others may
+			p.asked[i]-- // other members may have the pieces that d lacks
 		}
 		p.mu.Unlock()
 		if err != nil {
@@ -105,7 +108,7 @@ func (p *pull) from(ctx context.Context, d ordering.DeviceKey, nth int) error {
 	return nil
 }
 
-// hashes asks a member for the hashes of the pieces. It reports whether the member has anything of the file.
+// hashes requests the piece hashes from member d, and reports whether d has any part of the file.
 func (p *pull) hashes(ctx context.Context, d ordering.DeviceKey) (has bool, err error) {
 	err = p.host.Net.File(ctx, d, wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id)}, func(_ int, data []byte) error {
 		has = true
@@ -123,8 +126,9 @@ func (p *pull) setHashes(data []byte) error {
 	return p.f.SetHashes(data)
 }
 
-// next returns missing pieces that this member was not asked for: up to most for which nobody is asked now, or else
-// one for which others are. So a slow member holds up nothing.
+// next picks a range of up to most missing pieces that are not in tried and not being requested from another
+// member. Failing that, it picks one piece that is being requested, so that a slow member cannot stall the
+// download.
 func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -146,13 +150,14 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 	return 0, 0
 }
 
-// pieces asks a member for some pieces. While one is checked and written, the next ones come.
+// pieces downloads a range of pieces from member d. Pieces are verified and written while the next ones
+// arrive.
 func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
 	puts, ctx := errgroup.WithContext(ctx)
 	puts.SetLimit(piecesHeld)
 	defer p.x.flow.open()()
 	defer p.flow.open()()
-	next, arrived := first, int64(0) // the piece that is on its way, and its bytes
+	next, arrived := first, int64(0) // the piece being received, and its bytes so far
 	defer func() {
 		if arrived > 0 {
 			p.settle(next)
@@ -166,7 +171,7 @@ func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count in
 	}
 	req := wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id), First: first, Count: count}
 	err := p.host.Net.FileWithProgress(ctx, d, req, came, func(i int, data []byte) error {
-		if i != next { // the member lacks that one
+		if i != next { // the member skipped a piece that it lacks
 			p.note(i, arrived)
 			p.settle(next)
 		}
@@ -194,14 +199,14 @@ func (p *pull) check(err error) error {
 	return err
 }
 
-// WrongPieces knows when members last sent a wrong piece, by room and device.
+// wrongPieces records when each member last sent a corrupt piece, keyed by room and device.
 type wrongPieces struct{ last sync.Map }
 
 func (w *wrongPieces) note(room ordering.RoomID, d ordering.DeviceKey) {
 	w.last.Store([2][32]byte{room, d}, time.Now())
 }
 
-// Senders names the members that did so within a day.
+// Senders returns the names of the members that sent a corrupt piece in the last day.
 func (w *wrongPieces) Senders(v *roomview.View) (names []string) {
 	for d := range v.Member {
 		if at, ok := w.last.Load([2][32]byte{v.Meta.ID, d}); ok && time.Since(at.(time.Time)) < host.Day {
@@ -212,7 +217,8 @@ func (w *wrongPieces) Senders(v *roomview.View) (names []string) {
 	return names
 }
 
-// Serve gives a member what is here of a file. Whoever knows its id has read the message.
+// Serve answers a member's file request with the locally available hashes or pieces. Knowing the file's ID
+// shows that the member could read the message.
 func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileRequest, send func(wire.Frame) error) error {
 	if c.Named != nil && !c.Named(r.ID, files.ID(req.File)) {
 		return nil
@@ -224,7 +230,7 @@ func (c *Cache) Serve(r *replica.Room, d ordering.DeviceKey, req wire.FileReques
 	}
 	f, err := c.Store.Read(files.ID(req.File))
 	if err != nil {
-		return nil // it is not here, or not enough of it
+		return nil // the file is missing or too incomplete to serve
 	}
 	defer f.Close()
 	if req.Count == 0 {

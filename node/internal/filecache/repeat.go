@@ -6,8 +6,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// Repeats reports whether f, which is here, is the file earlier that was added once more. Each has
-// its own key, and so its own id.
+// Repeats reports whether the stored file f is a second upload of earlier. Each upload has its own key and
+// therefore its own ID, so the contents are compared.
 func (c *Cache) Repeats(f, earlier *ordering.File) (bool, error) {
 	if earlier == nil || *f == *earlier || f.Name != earlier.Name || f.Size != earlier.Size {
 		return false, nil

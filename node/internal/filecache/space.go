@@ -15,7 +15,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// keptFile is the file of a message, on the disk.
+// keptFile is an attachment that is stored on disk.
 type keptFile struct {
 	room    *replica.Room
 	message ordering.EntryID
@@ -25,7 +25,7 @@ type keptFile struct {
 	used    time.Time
 }
 
-// kept returns the files of a room's messages that are here, each with its first message.
+// kept returns a room's locally stored attachments, each with the first message that refers to it.
 func (c *Cache) kept(ctx context.Context, r *replica.Room) ([]keptFile, error) {
 	var all []keptFile
 	seen := make(map[files.ID]bool)
@@ -42,8 +42,8 @@ func (c *Cache) kept(ctx context.Context, r *replica.Room) ([]keptFile, error) {
 	return all, nil
 }
 
-// Space says what takes the disk.
-// A mailbox cannot read which files its messages name, so it passes its own counts in mailbox.
+// Space reports disk usage by room. A mailbox cannot read which files its messages refer to, so it passes its
+// own counts in mailbox.
 func (c *Cache) Space(ctx context.Context, mailbox []chat.KeptRoom) (chat.Space, error) {
 	used, free, err := storage.Space(c.host.Dir)
 	if err != nil {

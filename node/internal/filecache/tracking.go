@@ -17,7 +17,8 @@ import (
 
 // A peer is probed for a tracked file when the file is sent, when the peer requests the file, and when the peer connects.
 
-// resume tracks the files of DeliveryPeriod, and those among newest, which lists a room's last files from the newest on.
+// resume restores tracking at startup, for the files sent within DeliveryPeriod and those in newest. newest
+// lists the room's latest files, newest first.
 func (ds *Deliveries) resume(ctx context.Context, r *replica.Room, newest []storage.Row) error {
 	add := func(row *storage.Row) {
 		if f, tracked := ds.sentFileOf(row.ID, row.WallMS, row.Line.File); tracked {
@@ -79,7 +80,7 @@ func (ds *Deliveries) untrack(room ordering.RoomID, entry ordering.EntryID) {
 	ds.notify(room)
 }
 
-// connected probes a peer for the files of a room.
+// connected asks a newly connected peer which of the room's tracked files it has.
 func (ds *Deliveries) connected(ctx context.Context, r *replica.Room, d ordering.DeviceKey) {
 	for _, f := range ds.sentIn(r.ID) {
 		ds.probe(ctx, r, d, f.id, false)

@@ -13,28 +13,29 @@ import (
 	"tertulia/storage"
 )
 
-// asChange makes m read as a line that changes another one.
+// asChange completes m for a line c that modifies another message, such as an edit. It hides m, or marks it
+// as unknown, if the change was erased or is invalid.
 func (h *History) asChange(ctx context.Context, r *replica.Room, m *chat.Message, c *storage.Row) {
-	var of storage.Row // none that can be changed, unless it is found
+	var of storage.Row // the target message; stays zero if not found
 	if id := c.Line.ReplyTo; id != nil {
 		of, _ = h.host.Store.Find(ctx, r.ID, ordering.OriginTag(id.Origin), id.Seq)
 	}
 	switch {
-	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the message came without its body
+	case c.Kind == ordering.LineEdited && of.Line.Empty() && of.Line.Sender == "": // the target arrived already erased
 		m.Hide()
-	case c.Kind == ordering.LineEdited && entrytext.IsResult(&of): // earlier versions allowed that
+	case c.Kind == ordering.LineEdited && entrytext.IsResult(&of): // older versions allowed editing a result
 		m.Hide()
 	case entrytext.Changes(c, &of):
 		m.Change.Overruled = r.View().OverrulesPin(c)
-	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // it came without its body
+	case c.Kind == ordering.LineEdited && c.Line.Empty() && c.Line.ReplyTo == nil, // the edit arrived already erased
 		of.Kind.Said() && of.Line.Empty() && c.Line.Empty() && c.Kind != ordering.LineDeleted: // erased with the message
 		m.Hide()
-	default: // as one that corrects what another person wrote
+	default: // for example, an edit of another person's message
 		m.Kind, m.Text, m.ReplyTo = chat.KindUnknown, "", ""
 	}
 }
 
-// changesOf returns what changes a message, in the order of the room.
+// changesOf returns the valid edits, deletions, reactions and other changes to a message, in room order.
 func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Row) []storage.Row {
 	all, err := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
 	if err != nil && ctx.Err() == nil {
@@ -44,7 +45,7 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 	return slices.DeleteFunc(all, func(c storage.Row) bool { return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) })
 }
 
-// asChanged makes m read as it was changed.
+// asChanged applies all valid changes to m.
 func (h *History) asChanged(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
 	for _, c := range h.changesOf(ctx, r, of) {
@@ -63,7 +64,7 @@ func (h *History) asChanged(ctx context.Context, r *replica.Room, m *chat.Messag
 	}
 }
 
-// Earlier returns what a message said before it was corrected.
+// Earlier returns the previous versions of an edited message, or nil if it was deleted.
 func (h *History) Earlier(ctx context.Context, r *replica.Room, of *storage.Row) (list []chat.Version) {
 	last := chat.Version{Text: of.Line.Text, Time: entrytext.WrittenAt(of.WallMS)}
 	for _, c := range h.changesOf(ctx, r, of) {
@@ -79,17 +80,17 @@ func (h *History) Earlier(ctx context.Context, r *replica.Room, of *storage.Row)
 	return list
 }
 
-// A deletion has releases, with which members erase also the encrypted form of a message and of its
-// corrections (docs/protocol.md#erasure).
+// A deletion carries releases: signatures that allow members to erase the encrypted bodies of a message and
+// its edits too (docs/protocol.md#erasure).
 
-// Wordings returns a message and its corrections, at most limit.
+// Wordings returns a message followed by its edits, at most limit rows in total.
 func (h *History) Wordings(ctx context.Context, r *replica.Room, of *storage.Row, limit int) ([]storage.Row, error) {
 	all, err := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
 	all = slices.DeleteFunc(all, func(c storage.Row) bool { return c.Kind != ordering.LineEdited || c.ClientKey != of.ClientKey })
 	return append([]storage.Row{*of}, all[:min(len(all), limit-1)]...), err
 }
 
-// Releases signs those for the deletion of a message.
+// Releases signs the permissions to erase a message and its edits, for inclusion in a deletion.
 func (h *History) Releases(ctx context.Context, r *replica.Room, of *storage.Row, key ed25519.PrivateKey, limit int) (list []ordering.Release, err error) {
 	rows, err := h.Wordings(ctx, r, of, limit)
 	for _, row := range rows {

@@ -8,7 +8,8 @@ import (
 	"tertulia/storage"
 )
 
-// addDelivery fills in who has an own message. A message with a file counts only where the file is complete, too.
+// addDelivery fills in the delivery status of a message that the user sent. A message with a file counts as
+// received only where the file is complete too.
 func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Message, row *storage.Row) {
 	v := r.View()
 	m.Received = 1
@@ -18,11 +19,12 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 			m.Mailed = row.ID.Seq <= by.Mailed
 		}
 	}
-	// A mailbox repeats its receipts only when it is reached. Until then, the receipts saved at the last stop count.
-	// A crash saves none, but a mailbox also has every message that it made final.
+	// A mailbox resends its receipts only on reconnection, so until then use the receipts saved at the last
+	// shutdown. A crash saves none, but a mailbox also has every message that it made final.
 	m.Mailed = m.Mailed || len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID) || v.IsMailbox(row.Final.Leader.Device)
-	// Another member has a message that the person wrote as its guest, or that was delivered before the last start.
-	// A linked device counts as another member only in a room without other people.
+	// At least one other member has the message if the user wrote it as a guest on that member's device, or
+	// if it was delivered before the last startup. A linked device counts as another member only in a room
+	// without other people.
 	writer := row.ID.Origin.Device
 	own := writer == v.Origin.Device || v.HasAudience() && v.FirstOf(writer) == v.FirstOf(v.Origin.Device)
 	elsewhere := !own || r.WasDelivered(row.ID)

@@ -9,7 +9,7 @@ import (
 
 var errHidden = chat.Errorf(chat.CodeNotFound, "The message was deleted on this computer.")
 
-// Hide deletes messages for the people of this node alone.
+// Hide deletes messages for the users of this node only.
 func (h *History) Hide(ctx context.Context, ref string, ids []string) error {
 	r, err := h.rooms.FindOpen(ctx, ref)
 	if err != nil {

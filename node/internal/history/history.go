@@ -1,5 +1,6 @@
-// Package history reads what was said, as people see it: pages, search, pins, mentions and the list of rooms. It says nothing
-// in a room.
+// Package history turns stored lines into the messages that users see, with edits, reactions and delivery
+// status applied. It provides pages, search, pins, mentions and the room list. It never writes entries to a
+// room.
 package history
 
 import (
@@ -23,7 +24,7 @@ import (
 	"tertulia/storage"
 )
 
-// History reads what was said.
+// History answers queries about the messages of a node's rooms.
 type History struct {
 	host   *host.Host
 	people *people.People
@@ -32,18 +33,19 @@ type History struct {
 
 	mentions mentions
 
-	// Complete, if it is set, adds to a room what other parts know of it.
+	// Complete, if set, fills in the fields of a chat.Room that other packages own.
 	Complete func(context.Context, ordering.RoomID, *chat.Room)
-	// Count returns a card for the message that posts its result. It must be set before a message is read.
+	// Count returns the tallied card to display in a result message. It must be set before any message is
+	// read.
 	Count func(ctx context.Context, r *replica.Room, id string) (chat.Card, error)
 }
 
-// New returns the history of some rooms.
+// New returns a History for the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache) *History {
 	return &History{host: h, people: p, rooms: rooms, cache: cache}
 }
 
-// Page returns messages of a room in predicted order.
+// Page returns a page of a room's messages. Tentative messages appear in their predicted order.
 func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	r, err := h.rooms.Find(ctx, q.Room)
 	if err != nil {
@@ -80,7 +82,7 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	return chat.Page{Messages: h.messagesOf(ctx, r, rows), Older: older, Newer: newer, Total: total}, nil
 }
 
-// Since returns messages stored after an arrival, in the order of storing.
+// Since returns the messages stored after the given arrival number, in the order in which they were stored.
 func (h *History) Since(ctx context.Context, ref string, arrival uint64, limit int) ([]chat.Message, error) {
 	return h.after(ctx, ref, arrival, limit, h.host.Store.Since)
 }
@@ -128,7 +130,7 @@ func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storag
 	return list
 }
 
-// MessageOf is a stored line as people read it.
+// MessageOf converts a stored line to the message that users see.
 func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Row) chat.Message {
 	v := r.View()
 	m := chat.Message{
@@ -147,7 +149,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if m.Origin == "" {
 		m.Origin = row.ID.Origin.Tag()
 	}
-	if row.ClientKey == ([32]byte{}) { // no person's doing
+	if row.ClientKey == ([32]byte{}) { // the line was not signed by a person
 		m.SenderID = ""
 	}
 	author, known := v.AuthorAt(row.ID.Origin.Device, row.ClientKey)
@@ -155,7 +157,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	if known && author.Namesake.Line == row.ClientID {
 		m.Namesake = v.WarningOf(ctx, h.people, author)
 	}
-	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // it came without its body
+	if m.Sender == "" && row.Line.Readable && row.Kind.Encrypted() { // the entry arrived already erased
 		m.Sender, _ = v.Authors.NameOf(row.ID.Origin.Device, row.ClientKey)
 		m.Sender = cmp.Or(m.Sender, author.Name)
 	}
@@ -194,26 +196,27 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	//exhaustive:ignore
 	switch row.Kind {
-	case ordering.LineRemoved, ordering.LineTitle, ordering.LineSwitch: // only the creator writes these, without a name
+	case ordering.LineRemoved, ordering.LineTitle, ordering.LineSwitch: // only the creator writes these; they name no sender
 		m.Change.By = cmp.Or(v.Titles[row.ID.Origin.Device], m.Origin)
 	case ordering.LineDecision:
 		if m.Kind.Changes() {
 			break
 		}
 		m.Change.By, m.Change.Overruled = row.Line.Sender, slices.Contains(v.Overruled, row.ID)
-		if !row.Line.Readable { // no decision, or one without the right to it
+		if !row.Line.Readable { // the decision is malformed or unauthorized
 			m.Kind, m.Change, m.Unreadable = chat.KindUnknown, chat.Change{}, false
-			m.Hidden = row.Deed == ordering.Mailbox || row.Deed == ordering.Settle // it may only repeat the one before
+			m.Hidden = row.Deed == ordering.Mailbox || row.Deed == ordering.Settle // it may merely repeat the previous decision
 		}
 	}
-	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil // which no person signs
+	// A removal has no personal signature, so the device decides whether it is ours.
+	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil
 	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || removal || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)
 	}
 	return m
 }
 
-// PositionBytes returns the place that a position names; nil for "".
+// PositionBytes decodes a message position to its storage key. It returns nil for "".
 func PositionBytes(s string) ([]byte, error) {
 	switch s {
 	case "":
@@ -230,10 +233,10 @@ func PositionBytes(s string) ([]byte, error) {
 	return b, nil
 }
 
-// maxParents is how many parents are told of one message.
+// maxParents limits the length of the result of Parents.
 const maxParents = 20
 
-// FileIn returns the file of a message.
+// FileIn returns the room and row of a message, or an error if the message is deleted or has no file.
 func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, storage.Row, error) {
 	r, err := h.rooms.Find(ctx, ref)
 	if err != nil {
@@ -251,10 +254,10 @@ func (h *History) FileIn(ctx context.Context, ref, id string) (*replica.Room, st
 	return r, row, err
 }
 
-// Parents tells what the author of an entry had seen last: what it names, then
-// what it wrote itself before.
+// Parents returns the direct causal predecessors of an entry: its dependencies, then its origin's previous
+// entry.
 func (h *History) Parents(ctx context.Context, r *replica.Room, e *ordering.Entry) ([]chat.Parent, error) {
-	if IsUnsigned(r, e) { // its export does not say what the author had seen
+	if IsUnsigned(r, e) { // imported lines have no causal information
 		return nil, nil
 	}
 	var ids []ordering.EntryID

@@ -13,16 +13,19 @@ import (
 	"tertulia/storage"
 )
 
-// Limits of the look for unread mentions.
+// Limits of the scan for unread mentions.
 const (
-	mentionsKept  = 32     // messages, for one reader of a room
-	mentionsAhead = 100    // entries that arrived before the first unread message, and may stand behind it
-	mentionsAmong = 10_000 // the newest entries, where more is unread than is counted
+	mentionsKept = 32 // mentions cached per reader and room
+	// mentionsAhead is how many entries that arrived before the first unread message are scanned too, because
+	// they may be ordered after it.
+	mentionsAhead = 100
+	// mentionsAmong limits the scan to the newest entries once the unread count has reached chat.MaxUnread.
+	mentionsAmong = 10_000
 )
 
-// mentions remembers which messages are meant for the readers here, so that each line is looked at once.
+// mentions caches which messages mention or reply to local users, so that each line is scanned only once.
 type mentions struct {
-	byName sync.Map // of mentionList, by mentionKey
+	byName sync.Map // maps mentionKey to mentionList
 }
 
 type mentionKey struct {
@@ -31,11 +34,12 @@ type mentionKey struct {
 }
 
 type mentionList struct {
-	upTo uint64   // arrival of the last line that was looked at
-	ids  []string // of messages, the newest last
+	upTo uint64   // arrival number of the last line scanned
+	ids  []string // message IDs, oldest first
 }
 
-// unread returns the newest unread messages of a room that name a person or answer them, oldest first. c is the room as it is now.
+// unread returns the IDs of the newest unread messages that mention or reply to a person, oldest first. c is
+// the room's current state.
 func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *chat.Room, name string) []string {
 	if name == "" || c.FirstUnread == "" || c.Last == nil {
 		return nil
@@ -66,11 +70,11 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 	return append([]string(nil), list.ids...)
 }
 
-// catchUp looks at the lines that have arrived since the last time.
+// catchUp scans the lines that arrived since the last scan.
 func (l *mentionList) catchUp(ctx context.Context, to addressee) {
-	l.ids = slices.Clone(l.ids) // other calls may read them
+	l.ids = slices.Clone(l.ids) // concurrent calls may share the slice
 	for more := true; more; {
-		rows, _ := to.history.host.Store.Since(ctx, to.room.ID, l.upTo, chat.MaxPage) // after an error, the next call goes on here
+		rows, _ := to.history.host.Store.Since(ctx, to.room.ID, l.upTo, chat.MaxPage) // after an error, the next call resumes here
 		for i := range rows {
 			row := &rows[i]
 			if l.upTo = row.Arrival; row.Kind.Said() && to.isMeantBy(ctx, row, row.Line.Text) {
@@ -81,14 +85,14 @@ func (l *mentionList) catchUp(ctx context.Context, to addressee) {
 	}
 }
 
-// addressee is a person of this node who reads a room.
+// addressee is the local user whose mentions in a room are being searched for.
 type addressee struct {
 	history *History
 	room    *replica.Room
 	name    string
 }
 
-// isMeantBy reports whether another person's line, which says text now, names or answers a.
+// isMeantBy reports whether another person's line mentions or replies to a. text is the line's current text.
 func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string) bool {
 	switch {
 	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
@@ -113,7 +117,7 @@ func (a addressee) wrote(row *storage.Row) bool {
 	return here && row.Line.Sender == a.name
 }
 
-// ForgetRoom drops what is remembered of a room that is gone.
+// ForgetRoom drops the cached mentions of a removed room.
 func (h *History) ForgetRoom(r *replica.Room) {
 	for key := range h.mentions.byName.Range {
 		if key.(mentionKey).room == r {

@@ -11,7 +11,8 @@ import (
 	"tertulia/ordering"
 )
 
-// isMine reports whether a person is one of the caller's. The people of this node are not those of a phone.
+// isMine reports whether person is the caller. For a phone, only its own key matches. For other callers, any
+// user of this node matches.
 func (h *History) isMine(ctx context.Context, person ordering.PersonKey) bool {
 	if g := host.PhoneOf(ctx); g != nil {
 		return g.Key != nil && people.PersonKey(g.Key) == person
@@ -20,8 +21,8 @@ func (h *History) isMine(ctx context.Context, person ordering.PersonKey) bool {
 	return mine
 }
 
-// forPhones returns a room as phones see it: without what is the host's own, such as what is unread, and with the host
-// among the others.
+// forPhones adapts a room for phone users. It omits the host's private state, such as unread counts, and
+// lists the host among the other people.
 func (h *History) forPhones(ctx context.Context, r *replica.Room, v *roomview.View, c chat.Room) (_ chat.Room, err error) {
 	c.Admin, c.LoneAdmin, c.Newcomers, c.Refused, c.Settings = false, false, nil, nil, chat.RoomSettings{}
 	c.Readers, c.Typing = v.PhoneReaders, v.PhoneTyping

@@ -9,8 +9,8 @@ import (
 	"tertulia/storage"
 )
 
-// FileOf returns the file of a line, or nil. An earlier version stored a picture without its size, blur and
-// album. The sealed entry still has them.
+// FileOf returns a line's attachment, or nil. An older version stored pictures without dimensions, blur and
+// album, so FileOf recovers those from the encrypted entry.
 func (h *History) FileOf(ctx context.Context, r *replica.Room, row *storage.Row) *ordering.File {
 	f := row.Line.File
 	if f == nil || f.Picture != (ordering.Picture{}) || !filecache.IsPicture(f) || r.IsArchive() {

@@ -19,7 +19,7 @@ func (h *History) Pins(ctx context.Context, ref string) ([]chat.Message, error) 
 	return slices.DeleteFunc(pins, func(m chat.Message) bool { return m.Hidden }), err
 }
 
-// Pinned returns what is pinned for everybody, also what is hidden here.
+// Pinned returns a room's pinned messages, including those hidden locally.
 func (h *History) Pinned(ctx context.Context, r *replica.Room) (pins []chat.Message, err error) {
 	rows, err := h.host.Store.Pinned(ctx, r.ID, r.View().Pinners(), 2*chat.MaxPins) // some may be deleted and not erased yet
 	for i := 0; i < len(rows) && len(pins) < chat.MaxPins; i++ {
@@ -31,7 +31,8 @@ func (h *History) Pinned(ctx context.Context, r *replica.Room) (pins []chat.Mess
 	return pins, err
 }
 
-// MayPin returns an error unless a person may pin or unpin. With adds, there would be one more pin.
+// MayPin returns an error unless a person may pin or unpin. If adds is set, it also checks that the limit
+// allows another pin.
 func (h *History) MayPin(ctx context.Context, r *replica.Room, adds, admin bool) error {
 	v := r.View()
 	if v.Pinners() != nil && !admin {

@@ -12,7 +12,7 @@ import (
 	"tertulia/storage"
 )
 
-// Portrait returns a profile picture that View lists, by the id of its person.
+// Portrait returns the profile picture of the person with the given ID, if Portraits lists it.
 func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
 	shown, err := h.shownPortraits(ctx)
 	if err != nil {
@@ -26,7 +26,7 @@ func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
 	return p.Picture, err
 }
 
-// Portraits lists the profile pictures for View.
+// Portraits lists the profile pictures that the caller may see.
 func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err error) {
 	own, _ := h.people.Profile()
 	if g := chat.GuestOf(ctx); g != nil {
@@ -41,14 +41,14 @@ func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err erro
 	return list, err
 }
 
-// shownPortraits lists the profile pictures that people may see. Anybody can copy a picture, so a person
-// with another's name in any room shows no picture until verified.
+// shownPortraits lists the profile pictures that may be displayed. Anybody can copy a picture, so a person
+// who uses somebody else's name in any room gets none until verified.
 func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error) {
 	all, err := h.host.Store.Portraits(ctx)
 	if len(all) == 0 {
 		return nil, err
 	}
-	namesake := make(map[ordering.PersonKey]bool) // has all known authors
+	namesake := make(map[ordering.PersonKey]bool) // has a key for every known author
 	for _, r := range h.rooms.All() {
 		v := r.View()
 		if !v.ShownTo(ctx) {
@@ -63,7 +63,7 @@ func (h *History) shownPortraits(ctx context.Context) ([]storage.Portrait, error
 	return slices.DeleteFunc(all, func(p storage.Portrait) bool {
 		_, own := h.people.KeyOf(p.Person)
 		doubted, known := namesake[p.Person]
-		if host.PhoneOf(ctx) != nil && !known { // of another room
+		if host.PhoneOf(ctx) != nil && !known { // the person is not in the phone's room
 			return true
 		}
 		return (doubted || !known) && !own && !h.people.IsVerified(ctx, p.Person)

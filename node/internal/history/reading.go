@@ -7,14 +7,14 @@ import (
 	"tertulia/node/internal/roomview"
 )
 
-// confirmations looked through and told of.
+// Confirmations scans the newest [confirmedAmong] final messages and returns at most [confirmedMost].
 const (
 	confirmedAmong = 200
 	confirmedMost  = 20
 )
 
-// Confirmations tells who has read a message or, without an id, each of the newest
-// final messages of a person of this node, oldest first.
+// Confirmations returns the read receipts of a message. If id is empty, it returns those of the user's newest
+// final messages, oldest first.
 func (h *History) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
 	r, err := h.rooms.Find(ctx, ref)
 	if err != nil {

@@ -27,7 +27,7 @@ func (h *History) asResult(ctx context.Context, r *replica.Room, m *chat.Message
 		m.DeletedBy = original.DeletedBy
 		return
 	case original.Hidden, original.Forgotten():
-		return // without a text, the result reads as forgotten
+		return // a result without text is displayed as expired
 	}
 	c, err := h.Count(ctx, r, m.ReplyTo)
 	if err != nil { // the card's key or its opening may still arrive

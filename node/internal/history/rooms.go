@@ -13,10 +13,11 @@ import (
 	"tertulia/storage"
 )
 
-// lookedForLast is how many messages are read for the one that a list shows.
+// lookedForLast is how many recent messages are scanned for the preview in the room list.
 const lookedForLast = 20
 
-// completePair adds to a private room what other rooms tell of it.
+// completePair fills in the fields of a private room that depend on state outside it, such as whether the
+// other person is verified.
 func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Room) {
 	if c.Kind == chat.Direct {
 		c.With.Verified, c.With.Namesake = h.people.IsVerified(ctx, v.Pair.Other), h.people.DoubtOf(ctx, v.Pair.Other)
@@ -38,7 +39,7 @@ func (h *History) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return list, nil
 }
 
-// RoomOf tells of a room what a list shows.
+// RoomOf returns a room's summary for the room list.
 func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error) {
 	v := r.View()
 	c := v.Room
@@ -59,7 +60,8 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	if err != nil {
 		return c, err
 	}
-	if c.State == chat.Joining { // the history is no news, and the number would change all the time
+	// History fetched while joining is not new, and its count would keep changing.
+	if c.State == chat.Joining {
 		unread = 0
 	}
 	c.Total, c.Unread = total, int(unread)
@@ -67,7 +69,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 		switch first, err := h.host.Store.FirstUnread(ctx, r.ID); {
 		case err == nil:
 			c.FirstUnread = first.String()
-		case !errors.Is(err, storage.ErrNotFound): // read meanwhile
+		case !errors.Is(err, storage.ErrNotFound): // ErrNotFound means that the user has just read everything
 			return c, err
 		}
 	}
@@ -77,8 +79,8 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 	return c, err
 }
 
-// lastOf returns the message that a list shows of a room: the newest. A deleted one, or that
-// somebody has another name or device now, is only shown where nothing was said of late.
+// lastOf returns the newest message, for the preview in the room list. Deleted messages, name changes and
+// device changes are used only if there is no other recent message.
 func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Message, err error) {
 	for _, limit := range []int{1, lookedForLast} {
 		rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: limit})
@@ -96,7 +98,7 @@ func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Messa
 	return last, nil
 }
 
-// caption gives the last picture of an album the text of the album, which its first one has.
+// caption copies an album's caption, which is stored with its first picture, to last.
 func (h *History) caption(ctx context.Context, r *replica.Room, last *chat.Message) error {
 	if last.Album == "" || last.Text != "" {
 		return nil

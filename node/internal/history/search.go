@@ -61,12 +61,13 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 	}
 }
 
-// sieve turns hits into messages. The index has every version of a message, and only the last one counts.
+// sieve turns search index hits into messages. The index contains every version of an edited message, but
+// only the current version may match.
 type sieve struct {
 	history *History
 	query   *chat.SearchQuery
 	rooms   []*replica.Room
-	known   map[messageIn]*corrected // a message is read once, however often it was corrected
+	known   map[messageIn]*corrected // cache, so that an edited message is loaded only once
 }
 
 type messageIn struct {
@@ -74,16 +75,17 @@ type messageIn struct {
 	id   ordering.EntryID
 }
 
-// corrected is a message of which a correction was hit.
+// corrected is a message that was found through one of its edits.
 type corrected struct {
 	chat.Message
-	due bool // it matches now, did not at first, and is not listed yet
+	// due is set if the current text matches, the original did not, and the message is not listed yet.
+	due bool
 }
 
 // messageFor returns the message that is listed in the place of a hit, if any.
 func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
 	i := s.roomIndex(hit)
-	if i < 0 { // as a private room, for a guest
+	if i < 0 { // not visible to the caller, such as a private room to a guest
 		return m, false
 	}
 	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
@@ -107,9 +109,10 @@ func (s *sieve) roomIndex(hit *storage.Hit) int {
 	return slices.IndexFunc(s.rooms, func(r *replica.Room) bool { return r.ID == hit.Room })
 }
 
-// resultFor returns the posted result of a card that was found, if the query matches the result as it is shown but not
-// as it is indexed: the posted text lacks the question. The result is listed right before the card. It takes the
-// arrival of the card's opening move, which is never a hit, so that a page can end between the two.
+// resultFor returns the posted result of a matching card, if the query matches the result's displayed text
+// but not its indexed text, which lacks the question. The result is listed just before the card. It borrows
+// the arrival number of the card's opening move, which is never a hit, so that a page can end between the
+// two.
 func (s *sieve) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Message, from []storage.PersonID) (m chat.Message, ok bool) {
 	arrival := hit.Arrival + 1
 	if found.Card == "" || arrival == s.query.Before {
@@ -124,7 +127,7 @@ func (s *sieve) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Mes
 		return m, false
 	}
 	matches := func(text string) bool { return search.Matches(s.query, &chat.Message{Text: text, Time: m.Time}) }
-	listed := matches(row.Line.Text) && matches(m.Text) // as a hit of its own
+	listed := matches(row.Line.Text) && matches(m.Text) // the result is already a hit itself
 	m.Arrival = arrival
 	return m, !listed && s.query.Has == "" && matches(card.Report(m.Result, m.Result.Language))
 }
@@ -140,12 +143,13 @@ func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
 	return &corrected{now, isFindable(&now) && search.Matches(s.query, &now) && !search.Matches(s.query, &first)}
 }
 
-// isFindable reports whether a person who is not blocked said m, or m is a notice, and something of it can still be read.
+// isFindable reports whether m may appear in search results: it is a message or notice with content, and its
+// sender is not blocked.
 func isFindable(m *chat.Message) bool {
 	return (m.Kind.Said() || m.Kind == chat.KindNotice) && !m.Blocked && (m.Text != "" || m.File != nil)
 }
 
-// personsCalled returns the person with an id, else those with a name, else those whose names begin so.
+// personsCalled resolves name to people. It tries a person ID, then an exact name, then a name prefix.
 func (h *History) personsCalled(ctx context.Context, rooms []*replica.Room, name string) ([]storage.PersonID, error) {
 	if id, err := hex.DecodeString(name); err == nil && len(id) == len(storage.PersonID{}) {
 		return []storage.PersonID{storage.PersonID(id)}, nil

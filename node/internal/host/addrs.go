@@ -9,17 +9,17 @@ import (
 	"tertulia/p2p"
 )
 
-// What an invite names, so that it stays short enough for a chat or a code.
+// Limits that keep an invite short enough for a chat message or a QR code.
 const (
 	MaxInviters     = 3
-	maxInviterAddrs = 4 // of each
+	maxInviterAddrs = 4 // per peer
 )
 
-// WorthTelling returns addresses as an invite has them: without the peer's id, at most
-// maxInviterAddrs, of each reach one before there is a second of any, and those of the
-// loopback interface only where there are no others. The first of addrs is always among them.
+// WorthTelling selects up to [maxInviterAddrs] addresses for an invite and strips their peer IDs. It takes
+// one address of each scope (see p2p.ReachOf) before a second of any. Loopback addresses are used only if
+// there are no others. Apart from that, the first of addrs is always included.
 func WorthTelling(addrs []string) []string {
-	var first, again []string // a second way to one host is worth less than a way to another
+	var first, again []string // prefer a new host to a second address of the same host
 	for _, a := range addrs {
 		a = WithoutPeer(a)
 		if slices.ContainsFunc(first, func(b string) bool { return hostOf(a) == hostOf(b) && p2p.ReachOf(a) == p2p.ReachOf(b) }) {
@@ -55,10 +55,9 @@ func hostOf(addr string) string {
 	return host
 }
 
-// AddrsOf returns the full multiaddrs that an invite names; none if it cannot be
-// read.
+// AddrsOf returns the full multiaddrs in an invite link, or nil if the link cannot be parsed.
 func AddrsOf(link string) []string {
-	l, _ := invite.Parse(link, time.Time{}) // an expired one still names addresses
+	l, _ := invite.Parse(link, time.Time{}) // the zero time accepts expired invites too
 	var addrs []string
 	for _, p := range l.Peers {
 		addrs = append(addrs, FullAddrs(p)...)
@@ -76,5 +75,5 @@ func FullAddrs(p invite.Peer) (addrs []string) {
 
 // WithoutPeer cuts the peer's id off a multiaddr.
 func WithoutPeer(addr string) string {
-	return addr[:max(0, strings.LastIndex(addr, "/p2p/"))] // an address by way of another node names that one before
+	return addr[:max(0, strings.LastIndex(addr, "/p2p/"))] // a relayed address also contains the relay's ID
 }

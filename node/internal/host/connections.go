@@ -12,25 +12,25 @@ import (
 
 // Peer is a connected node.
 type Peer struct {
-	Session uint64 // a new one each time it connects
+	Session uint64 // unique for each connection
 	Name    string
-	Rooms   map[ordering.RoomID]bool // those it says to share with us
+	Rooms   map[ordering.RoomID]bool // rooms that the peer claims to share with us
 	Vital   core.Vital
-	shown   int // Admit entries by which it would be listened to
+	shown   int // number of Admit entries presented as proof of membership
 
-	Grace *time.Timer // runs for the first chat.BriefSilence of a suspicion; else nil
+	Grace *time.Timer // set during the first chat.BriefSilence of being suspected
 }
 
-// Connections are the connected nodes.
+// Connections is the table of connected peers.
 type Connections struct {
-	Mu       sync.Mutex // guards what follows; never held across a post or a wait
+	Mu       sync.Mutex // guards the fields below; never held while sending or waiting
 	Peers    map[ordering.DeviceKey]Peer
-	sessions uint64 // that there were
+	sessions uint64 // last session number assigned
 
-	Version atomic.Uint64 // grows after each change of peers
+	Version atomic.Uint64 // incremented after each change to Peers
 }
 
-// Change notes something of a peer, and reports whether it is connected.
+// Change updates a peer's record by calling note, and reports whether the peer is connected.
 func (c *Connections) Change(d ordering.DeviceKey, note func(*Peer)) (p Peer, ok bool) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
@@ -42,7 +42,7 @@ func (c *Connections) Change(d ordering.DeviceKey, note func(*Peer)) (p Peer, ok
 	return p, ok
 }
 
-// Sharing returns the connected peers that say to share a room.
+// Sharing returns the connected peers that claim to share a room.
 func (c *Connections) Sharing(id ordering.RoomID) map[ordering.DeviceKey]Peer {
 	return c.Where(func(p Peer) bool { return p.Rooms[id] })
 }
@@ -54,8 +54,7 @@ func (c *Connections) SessionOf(d ordering.DeviceKey) uint64 {
 	return c.Peers[d].Session
 }
 
-// Unaware returns the connected peers that told which rooms they share, and did not
-// name this one.
+// Unaware returns the connected peers that have sent a list of shared rooms without this room.
 func (c *Connections) Unaware(id ordering.RoomID) map[ordering.DeviceKey]Peer {
 	return c.Where(func(p Peer) bool { return p.Rooms != nil && !p.Rooms[id] })
 }
@@ -73,7 +72,8 @@ func (c *Connections) Where(match func(Peer) bool) map[ordering.DeviceKey]Peer {
 	return found
 }
 
-// SeemsOnline reports whether people see a node online: it answers, or its silence is still brief.
+// SeemsOnline reports whether to display a peer as online: it is responding, or is still within its grace
+// period.
 func (c *Connections) SeemsOnline(d ordering.DeviceKey) bool {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
@@ -81,7 +81,7 @@ func (c *Connections) SeemsOnline(d ordering.DeviceKey) bool {
 	return ok && (!p.Vital.Suspected || p.Grace != nil)
 }
 
-// Silent reports whether a node does not answer: it has stopped to, or is not connected.
+// Silent reports whether a peer is disconnected or has stopped responding.
 func (c *Connections) Silent(d ordering.DeviceKey) bool {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
@@ -89,7 +89,7 @@ func (c *Connections) Silent(d ordering.DeviceKey) bool {
 	return !ok || p.Vital.Suspected
 }
 
-// EndGrace stops the timer of a peer's silence.
+// EndGrace cancels the peer's grace period. See StartGrace.
 func (p *Peer) EndGrace() {
 	if p.Grace != nil {
 		p.Grace.Stop()
@@ -97,11 +97,11 @@ func (p *Peer) EndGrace() {
 	}
 }
 
-// StartGrace keeps a suspected peer online for people during chat.BriefSilence, and then calls ended.
+// StartGrace keeps an unresponsive peer displayed as online for chat.BriefSilence, and then calls ended.
 func (c *Connections) StartGrace(d ordering.DeviceKey, ended func()) {
 	c.Change(d, func(p *Peer) {
 		p.EndGrace()
-		var timer *time.Timer // guarded by connections.mu
+		var timer *time.Timer // guarded by c.Mu
 		timer = time.AfterFunc(chat.BriefSilence, func() {
 			c.Change(d, func(p *Peer) {
 				if p.Grace == timer {
@@ -114,7 +114,7 @@ func (c *Connections) StartGrace(d ordering.DeviceKey, ended func()) {
 	})
 }
 
-// Add notes a node that has connected.
+// Add records a newly connected peer.
 func (c *Connections) Add(d ordering.DeviceKey, name string) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
@@ -123,7 +123,7 @@ func (c *Connections) Add(d ordering.DeviceKey, name string) {
 	c.Version.Add(1)
 }
 
-// Remove forgets a node that is gone.
+// Remove deletes a disconnected peer.
 func (c *Connections) Remove(d ordering.DeviceKey) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
@@ -133,14 +133,15 @@ func (c *Connections) Remove(d ordering.DeviceKey) {
 	c.Version.Add(1)
 }
 
-// NameOf returns what a connected node calls itself.
+// NameOf returns the name that a connected peer announced.
 func (c *Connections) NameOf(d ordering.DeviceKey) string {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
 	return c.Peers[d].Name
 }
 
-// CountShown counts an Admit entry that a node shows, and returns how many it has shown.
+// CountShown increments and returns the number of Admit entries that a peer has presented as proof of
+// membership.
 func (c *Connections) CountShown(d ordering.DeviceKey) int {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()

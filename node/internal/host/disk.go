@@ -8,18 +8,17 @@ import (
 	"tertulia/chat"
 )
 
-// diskHealth says whether the disk takes writes.
+// diskHealth tracks whether writes to the disk succeed.
 type diskHealth struct {
-	diskState atomic.Pointer[chat.Error] // nil: it does
-	mended    atomic.Pointer[time.Time]  // since when it does again; nil: it is steady, or takes none
+	diskState atomic.Pointer[chat.Error] // the last write error; nil if writes succeed
+	mended    atomic.Pointer[time.Time]  // when writes recovered; nil if stable or still failing
 }
 
-// DiskSteady is how long a disk that failed must have taken writes before peers and
-// rooms are told so: one at the edge would else change who leads with every try. People
-// may write at once.
+// DiskSteady is how long a failed disk must work again before it is reported as healthy to peers and rooms.
+// Without the delay, a flapping disk would keep changing the leader. Users may write immediately.
 const DiskSteady = 3 * time.Second
 
-// SetError notes why the disk takes no writes; nil means that it does.
+// SetError records the result of a write. A nil error means that the disk works.
 func (h *diskHealth) SetError(err error) {
 	if err == nil {
 		if now := time.Now(); h.diskState.Swap(nil) != nil {
@@ -35,16 +34,16 @@ func (h *diskHealth) SetError(err error) {
 	h.diskState.Store(e)
 }
 
-// DiskOK is disk_ok of B1.
+// DiskOK reports whether the disk is working and stable. Heartbeats carry this as disk_ok (B1).
 func (h *diskHealth) DiskOK() bool { return h.diskState.Load() == nil && h.mended.Load() == nil }
 
-// Steady reports, once, that the disk has become steady.
+// Steady returns true once per recovery, when the disk has worked for DiskSteady.
 func (h *diskHealth) Steady(now time.Time) bool {
 	since := h.mended.Load()
 	return since != nil && now.Sub(*since) >= DiskSteady && h.mended.CompareAndSwap(since, nil)
 }
 
-// DiskError says why nothing can be written now.
+// DiskError returns the user-facing error for a disk that cannot be written. It is never nil.
 func (h *diskHealth) DiskError() error {
 	if e := h.diskState.Load(); e != nil {
 		return e

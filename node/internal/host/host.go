@@ -1,5 +1,5 @@
-// Package host is what all parts of a node have in common: the identity, the disk, the network, the connected nodes, tasks,
-// and those who wait for changes. It knows no room and no person.
+// Package host holds the resources shared by all parts of a node: identity, storage, network, connected
+// peers, background tasks and change subscriptions. It has no state of rooms or people.
 package host
 
 import (
@@ -16,33 +16,33 @@ import (
 	"tertulia/storage"
 )
 
-// Host is what all parts of a node have in common.
+// Host holds the resources shared by all parts of a node.
 type Host struct {
 	identity
 	Watchers
 	refusals
 	diskHealth
 
-	Mailbox     bool   // the node is one, and a member of none of its rooms
-	Dir         string // of the data
+	Mailbox     bool   // the node is a mailbox, not a member of its rooms
+	Dir         string // data directory
 	Store       *storage.Store
 	Net         *p2p.Network // nil until the rooms are loaded
 	Log         *slog.Logger
-	Ctx         context.Context // ends the rooms and the tasks
+	Ctx         context.Context // canceled to stop the rooms and background tasks
 	Connections Connections
 	Signatures  signature.Verifier
 
-	Instance atomic.Pointer[ordering.Instance] // of the directory
-	Renewing sync.Mutex                        // held while another is drawn, or a room is made under it
+	Instance atomic.Pointer[ordering.Instance] // current instance ID of the data directory
+	Renewing sync.Mutex                        // held while Instance is replaced or used to create a room
 	Draining atomic.Bool                       // the node is about to stop
 
 	tasks    sync.WaitGroup
 	mu       sync.Mutex // guards stopping
-	stopping bool       // no more tasks
+	stopping bool       // no new tasks may start
 }
 
-// New reads the identity in a store, or makes it. NodeID is the name that the user wants, or "". private reports
-// whether the room with an id is kept from guests.
+// New returns a Host with the identity saved in store, creating an identity if necessary. nodeID is the node
+// name that the user requested, or "". private reports whether a room is hidden from guests.
 func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slog.Logger, private func(room string) bool) (*Host, error) {
 	id, err := loadIdentity(ctx, dir, nodeID, store)
 	if err != nil {
@@ -57,7 +57,7 @@ func New(ctx context.Context, dir, nodeID string, store *storage.Store, log *slo
 	return h, nil
 }
 
-// WaitForTasks starts no more tasks, and waits for those that run.
+// WaitForTasks prevents new tasks from starting and waits for the running ones.
 func (h *Host) WaitForTasks() {
 	h.mu.Lock()
 	h.stopping = true
@@ -68,7 +68,8 @@ func (h *Host) WaitForTasks() {
 // PeerID returns the libp2p peer id.
 func (h *Host) PeerID() string { return p2p.PeerIDOf(h.Device) }
 
-// Go runs a task that ends with the node; Run waits for it.
+// Go runs task in a goroutine with the node's context, unless the node is stopping. WaitForTasks waits for
+// it.
 func (h *Host) Go(task func(context.Context)) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -77,12 +78,13 @@ func (h *Host) Go(task func(context.Context)) {
 	}
 }
 
-// Origin is who writes here: this device, under the instance of its directory.
+// Origin returns the default identity for writing entries: this device and its data directory's instance.
 func (h *Host) Origin() ordering.Origin {
 	return ordering.Origin{Device: h.Device, Instance: *h.Instance.Load()}
 }
 
-// OriginIn is who writes in a room.
+// OriginIn returns the origin under which this node writes in a room. A room may override the default
+// instance.
 func (h *Host) OriginIn(ctx context.Context, id ordering.RoomID) (ordering.Origin, error) {
 	o := h.Origin()
 	kept, err := h.Store.Get(ctx, SettingKept+id.String())
@@ -92,14 +94,15 @@ func (h *Host) OriginIn(ctx context.Context, id ordering.RoomID) (ordering.Origi
 	return o, err
 }
 
-// HasDeleted reports whether this device has ever deleted a room. If the disk does not tell, yes is the safe answer.
+// HasDeleted reports whether this device has ever deleted a room. On a read error it returns true, which is
+// the safe answer.
 func (h *Host) HasDeleted(ctx context.Context, room ordering.RoomID) bool {
 	deleted, err := h.Store.Get(ctx, SettingDeleted+room.String())
 	return deleted != nil || err != nil
 }
 
-// Day is the unit of the limits that people choose.
+// Day is the unit of user-configured time limits.
 const Day = 24 * time.Hour
 
-// ErrStopping is the error of a call that the node does not answer any more.
+// ErrStopping is returned by calls made while the node shuts down.
 var ErrStopping = chat.Errorf(chat.CodeUnreachable, "The node is stopping.").WithHint("Start it again.")

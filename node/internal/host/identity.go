@@ -24,13 +24,13 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// identity is who a node is: fixed at the first start on a directory.
+// identity is a node's key and name, fixed when its data directory is first used.
 type identity struct {
 	Key    ed25519.PrivateKey
 	Device ordering.DeviceKey
-	Opened ordering.Origin // under which this device wrote when the directory was opened; see origin
+	Opened ordering.Origin // the origin at startup; see Host.Origin for the current one
 	NodeID string
-	Moved  bool // the directory is a copy: of a backup, or from another machine
+	Moved  bool // the directory is a restored backup or from another machine
 }
 
 // loadIdentity reads the identity of a data directory, or makes it.
@@ -44,7 +44,7 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 	if err != nil {
 		return id, err
 	}
-	first := instance == nil // or the first start was interrupted
+	first := instance == nil // also true if the first startup was interrupted
 	if id.Key, err = LoadKey(filepath.Join(dir, storage.DeviceKeyFile), s.Key, device, first); err != nil {
 		return id, err
 	}
@@ -76,7 +76,8 @@ func loadIdentity(ctx context.Context, dir, wantID string, s *storage.Store) (id
 	return id, nil
 }
 
-// loadNodeID returns the node id fixed for the directory, or fixes it.
+// loadNodeID returns the directory's node ID. At the first startup it saves want, or the hostname if want is
+// empty.
 func loadNodeID(ctx context.Context, want string, s *storage.Store) (string, error) {
 	kept, err := s.Get(ctx, settingNodeID)
 	if err != nil {
@@ -116,9 +117,9 @@ func LoadKey(path string, data datakey.Key, known []byte, first bool) (ed25519.P
 	return saveKey(path, data, seed)
 }
 
-// ReadSeed reads the seed of the device key; nil if the first start has not made one yet. It is sealed
-// with the data's key, unless a version before encryption wrote it. The public half that the data knows,
-// if any, must be that of the key.
+// ReadSeed reads the seed of the device key, or returns nil if first is set and no key exists yet. sealed
+// reports whether the file was encrypted with the data key; versions before encryption wrote plain hex. If
+// known is not nil, it must equal the seed's public key.
 func ReadSeed(path string, data datakey.Key, known []byte, first bool) (seed []byte, sealed bool, _ error) {
 	b, err := bounded.ReadFile(path, bounded.SmallFile)
 	switch {
@@ -151,14 +152,14 @@ func saveKey(path string, data datakey.Key, seed []byte) (ed25519.PrivateKey, er
 	return ed25519.NewKeyFromSeed(seed), nil
 }
 
-// MachineID tells machines apart, as far as the system says.
+// MachineID returns a hash of the system's machine ID, or of the hostname if there is none.
 func MachineID() string {
 	for _, path := range []string{"/etc/machine-id", "/var/lib/dbus/machine-id"} {
 		if b, err := os.ReadFile(path); err == nil && len(b) > 8 {
 			return digest(b)
 		}
 	}
-	name, _ := os.Hostname() // "" where it has none
+	name, _ := os.Hostname() // empty on error
 	return digest([]byte(name))
 }
 

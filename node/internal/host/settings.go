@@ -1,60 +1,61 @@
 package host
 
-// Settings kept in storage.
+// Keys of the settings in storage. A comment of the form "+ suffix: value" marks a key prefix, and describes
+// the rest of the key and the stored value.
 const (
 	settingNodeID   = "node_id"
 	SettingDevice   = "device" // public half of the device key
 	SettingInstance = "instance"
-	SettingKept     = "instance/" // + room id: the instance under which this room alone goes on
-	SettingCopied   = "copied/"   // + room id: the term of the room when this directory was found to be a copy, in decimal
+	SettingKept     = "instance/" // + room id: the instance that overrides the default in this room
+	SettingCopied   = "copied/"   // + room id: the Raft term when this directory was found to be a copy, in decimal
 	SettingMachine  = "machine"
-	SettingPort     = "port"    // the node's own, in decimal
-	SettingRelays   = "relays"  // through which the node is found, with spaces between
-	SettingChecked  = "checked" // when Check last wrote
+	SettingPort     = "port"    // the node's listening port, in decimal
+	SettingRelays   = "relays"  // space-separated relays through which the node is reachable
+	SettingChecked  = "checked" // time of the last test write by Check
 	SettingDevices  = "devices" // the devicebook.Book as JSON
 	SettingUsername = "username"
 	SettingClient   = "client/"   // + username: seed of the client key
-	SettingVerified = "verified/" // + person key in hex: that its code was compared
+	SettingVerified = "verified/" // + person key in hex: set once the person is verified
 	SettingBlocked  = "blocked/"  // + person key in hex: the name of somebody who is blocked
 	SettingRefused  = "refused/"  // + person key in hex: until when their requests are ignored, in Unix milliseconds
-	SettingSeal     = "seal/"     // + room id: what this replica sealed last
+	SettingSeal     = "seal/"     // + room id: this replica's latest epoch seal
 	SettingRoom     = "room/"     // + room id: chat.RoomSettings as JSON
-	SettingSeams    = "seams/"    // + room id: merges, and who was away
-	SettingAsker    = "asker/"    // + room id: the name of the person who waits to be let in
-	SettingRemoval  = "removal/"  // + room id: the run by which this device was removed, where its past is not here
-	SettingLooks    = "looks/"    // + room id: until when this device looks whether it was let in after a refusal, in Unix milliseconds
-	SettingDeleted  = "deleted "  // + room id: this device has deleted a copy of the room; without a slash, so that it outlasts the room
+	SettingSeams    = "seams/"    // + room id: records of healed partitions and of absent members
+	SettingAsker    = "asker/"    // + room id: the name of the person awaiting admission
+	SettingRemoval  = "removal/"  // + room id: the run that removed this device, if its causal past is missing
+	SettingLooks    = "looks/"    // + room id: deadline for polling for admission after a refusal, in Unix milliseconds
+	SettingDeleted  = "deleted "  // + room id: set if the room was deleted here; has no slash, so that it survives the deletion
 	SettingLimits   = "limits"    // chat.FileLimits as JSON
 	SettingGrant    = "grant/"    // + its id: a grant as JSON
-	SettingInvite   = "invite/"   // + room id + "/" + its id: secret of an invite that this node made; without an id, of the genesis invite
-	SettingHeld     = "held/"     // + room id: how far other members hold what this device wrote, as an ordering.Vector
-	SettingMailed   = "mailed/"   // + room id: the same for mailboxes
+	SettingInvite   = "invite/"   // + room id + "/" + invite id: secret of a local invite; the genesis invite has no id
+	SettingHeld     = "held/"     // + room id: which of our entries other members have, as an ordering.Vector
+	SettingMailed   = "mailed/"   // + room id: like SettingHeld, for mailboxes
 
 	SettingAttestations = "attestations/" // + room id: the attestations that this mailbox forwards
 	SettingHolders      = "holders/"      // + file id: the keys of the devices that have confirmed a complete copy, concatenated
-	SettingHoldersSince = "holders_since" // when this directory began to record these, in Unix milliseconds
+	SettingHoldersSince = "holders_since" // when recording of file holders began, in Unix milliseconds
 
-	SettingMailbox       = "mailbox"         // set if the node is one
+	SettingMailbox       = "mailbox"         // set if the node is a mailbox
 	SettingMailboxLink   = "mailbox/link/"   // + its id: a link of this mailbox, as JSON
 	SettingMailboxLimits = "mailbox/limits"  // chat.MailboxLimits as JSON
-	SettingMailboxRoom   = "mailbox/room/"   // + room id: how this mailbox keeps it, as JSON
+	SettingMailboxRoom   = "mailbox/room/"   // + room id: this mailbox's record of the room, as JSON
 	SettingMailboxFile   = "mailbox/file/"   // + room id + "/" + file id: a file that members have offered, as JSON
-	SettingLetter        = "mailbox/letter/" // + two device keys in hex: what the first has left for the second
-	SettingLetterDate    = "mailbox/dated/"  // + the same: when
-	SettingReleased      = "released/"       // + room id + "/" + mailbox in hex: up to where it has the releases of deletions, as JSON
+	SettingLetter        = "mailbox/letter/" // + sender and recipient keys in hex: a sync message between linked devices
+	SettingLetterDate    = "mailbox/dated/"  // + sender and recipient keys in hex: when that message was stored
+	SettingReleased      = "released/"       // + room id + "/" + mailbox in hex: how far deletions have been sent to it, as JSON
 
 	SettingRequest   = "requests/join/" // + room id + "/" + peer id: a newcomer's request that waits at this mailbox, as JSON
 	SettingUser      = "requests/user/" // + person key in hex: the id of the link by which a person uses this mailbox
-	SettingMailboxes = "mailboxes"      // those of the person, as JSON
-	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: which choice of that mailbox is in force in the room
+	SettingMailboxes = "mailboxes"      // the user's mailboxes, as JSON
+	SettingMailedBy  = "mailboxes/"     // + room id + "/" + peer id: the version of that mailbox's setting applied to the room
 
 	SettingSignedAddrs = "signed_addrs/" // + peer id: the newest addresses that a mailbox has signed, as a libp2p envelope
 
 	SettingJoinerName = "joiner/" // + room id + "/" + device in hex + "/" + the reporting device in hex: the name that a newcomer gave
 
-	SettingPagePort   = "phones/port"       // of the page, in decimal
+	SettingPagePort   = "phones/port"       // port of the web page for phones, in decimal
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON
-	SettingVisitor    = "phones/visitor/"   // + that id + "/" + person key in hex: somebody who came by it, as JSON
+	SettingVisitor    = "phones/visitor/"   // + address id + "/" + person key in hex: a visitor who used that address, as JSON
 	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
 )

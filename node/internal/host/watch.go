@@ -14,24 +14,23 @@ import (
 // eventsKept is how many events a slow reader may lag behind.
 const eventsKept = 256
 
-// Watchers are those who wait for changes and events. Nobody among them can slow
-// the node down: changes that wait for one are merged, and a slow reader of events
-// loses the oldest.
+// Watchers delivers changes and events to subscribers. A slow subscriber never blocks the node: its pending
+// changes are merged, and its oldest events are dropped.
 type Watchers struct {
 	mu      sync.Mutex
 	closed  bool
-	changes map[chan chat.Changes]*chat.Guest // the reader; nil if it may know of all rooms
-	events  map[chan chat.Event]*chat.Guest   // the same
+	changes map[chan chat.Changes]*chat.Guest // the subscribing guest; nil if it may see all rooms
+	events  map[chan chat.Event]*chat.Guest   // values as in changes
 	private func(room string) bool
 }
 
-// Changes returns a channel with one place, for what reads otherwise since the reader took
-// something from there.
+// Changes returns a buffered channel that reports what has changed since the last receive. It is closed when
+// ctx is done.
 func (w *Watchers) Changes(ctx context.Context) <-chan chat.Changes {
 	return watch(ctx, w, w.changes, 1)
 }
 
-// Events returns what happens at this node from now on.
+// Events returns a channel of the node's future events. It is closed when ctx is done.
 func (w *Watchers) Events(ctx context.Context) <-chan chat.Event {
 	return watch(ctx, w, w.events, eventsKept)
 }
@@ -59,7 +58,7 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, 
 	return c
 }
 
-// Notify tells of changes that can be read already.
+// Notify reports changes to all subscribers. The changed data must already be readable.
 func (w *Watchers) Notify(changed chat.Changes) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -76,7 +75,7 @@ func (w *Watchers) Notify(changed chat.Changes) {
 	}
 }
 
-// keepsFrom reports whether a guest may not know of a room.
+// keepsFrom reports whether a room is hidden from a guest.
 func (w *Watchers) keepsFrom(g *chat.Guest, room string) bool {
 	if g.Kind == chat.GrantPhone {
 		return room != g.Room
@@ -84,7 +83,7 @@ func (w *Watchers) keepsFrom(g *chat.Guest, room string) bool {
 	return w.private(room)
 }
 
-// Emit tells of an event.
+// Emit sends an event to every subscriber that may see it.
 func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -129,7 +128,7 @@ var reasons = [...]ordering.Reason{
 	ordering.NotMember, ordering.NotAllowed, ordering.TooMany, ordering.BadKind, ordering.NoBody,
 }
 
-// refusals counts them, in the order of reasons.
+// refusals counts rejected input by reason. It is indexed like reasons.
 type refusals [len(reasons)]atomic.Uint64
 
 func (c *refusals) Count(reason ordering.Reason) {
@@ -147,13 +146,15 @@ func (c *refusals) AddRefusals(to map[string]uint64) {
 	}
 }
 
-// MayKnow reports whether a call may be told whom the person here has verified: guests may not.
+// MayKnow reports whether the caller is the node's owner, and so may see private state such as who is
+// verified. Phones and other people's guest connections may not.
 func MayKnow(ctx context.Context) bool {
 	g := chat.GuestOf(ctx)
 	return g == nil || g.Owner && g.Kind != chat.GrantPhone
 }
 
-// PhoneOf returns the person on a phone who makes a call, or nil. One without a key stands for all phones of the room.
+// PhoneOf returns the calling phone user, or nil if the caller is not a phone. A guest without a key
+// represents all phones in the room.
 func PhoneOf(ctx context.Context) *chat.Guest {
 	if g := chat.GuestOf(ctx); g != nil && g.Kind == chat.GrantPhone {
 		return g
@@ -161,5 +162,5 @@ func PhoneOf(ctx context.Context) *chat.Guest {
 	return nil
 }
 
-// ErrPhone is the error of a call that is not for phones.
+// ErrPhone is returned by calls that phones may not make.
 var ErrPhone = chat.Errorf(chat.CodeForbidden, "That cannot be done on a phone.")

@@ -1,6 +1,7 @@
-// Package invites makes and lists the invites of a room. Each is a key that an entry names. Whoever has its secret may
-// ask any member to be admitted, until it ends: by its time, its uses, a Revoke, or the removal of a member that may
-// know it. The secret stays with the node that made it. The package admits no stranger: the replica does.
+// Package invites creates and lists a room's invites. An invite is a public key announced in an entry; only
+// the node that created it stores the secret. Anybody with the secret can ask any member for admission until
+// the invite expires, is used up or is revoked, or until a member who may know it is removed. Package replica
+// handles those requests.
 package invites
 
 import (
@@ -21,35 +22,35 @@ import (
 	"tertulia/p2p"
 )
 
-// Book has the invites of one room.
+// Book manages the invites of one room.
 type Book struct{ *replica.Room }
 
 // Of returns the invites of a room.
 func Of(r *replica.Room) Book { return Book{r} }
 
-// inviteRenewed is the part of an invite's life after which another is handed out in
-// its place.
+// inviteRenewed is the fraction of an invite's lifetime during which it is reused instead of creating a new
+// invite.
 const inviteRenewed = 1.0 / 7
 
-// mailboxesNamed is how many mailboxes an invite names.
+// mailboxesNamed is the maximum number of mailboxes in an invite.
 const mailboxesNamed = 2
 
 // Secret is the seed of an invite's key.
 type Secret [32]byte
 
-// BringIn returns an invite for another device of the person. It admits the device at once where it may.
-// Elsewhere the device asks an administrator, as any newcomer does.
+// BringIn returns an invite for a linked device, and admits the device immediately if this node is allowed
+// to. Otherwise the device must ask an administrator, like any newcomer.
 func (r Book) BringIn(ctx context.Context, d ordering.DeviceKey, name string) (invite.Link, error) {
 	v := r.View()
 	admin := v.IsAdmin(v.Origin.Device)
 	var secret Secret
 	rand.Read(secret[:])
-	if !admin && slices.Contains(v.Rules, chat.RuleClass) { // the invite by which this device came may still be open
-		came, _ := invite.Parse(v.Meta.Invite, time.Time{}) // members say so if it is none
+	if !admin && slices.Contains(v.Rules, chat.RuleClass) { // reuse the invite we joined with; it may still be valid
+		came, _ := invite.Parse(v.Meta.Invite, time.Time{}) // members reject the invite if it is invalid
 		return r.Link(ordering.Invite{}, came.Secret), nil
 	}
 	link := r.Link(ordering.Invite{}, secret)
-	if v.Member[d] { // a member is welcome with any secret
+	if v.Member[d] { // existing members are accepted with any secret
 		return link, nil
 	}
 	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: time.Now().Add(chat.InviteLife).UnixMilli()}
@@ -67,7 +68,7 @@ func (r Book) BringIn(ctx context.Context, d ordering.DeviceKey, name string) (i
 	return link, r.SayAndWait(ctx, says...)
 }
 
-// Invite returns a link by which nobody was refused.
+// Invite returns an invite link. It never reuses an invite with which somebody was refused.
 func (r Book) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
 	refused, err := r.RefusedInvites(ctx)
 	if err != nil {
@@ -80,9 +81,8 @@ func (r Book) Invite(ctx context.Context, o chat.InviteOptions) (string, error) 
 	return r.Link(i, secret).String(), nil
 }
 
-// OpenInvite returns an invite with the limits that are asked for. One for any number of
-// devices is handed out again while most of its time is left, unless it is among not; else a new
-// one is written into the room.
+// OpenInvite returns an invite with the requested limits. It reuses an unlimited-use invite that has most of
+// its lifetime left and is not listed in not. Otherwise it writes a new invite to the room.
 func (r Book) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ordering.InviteKey) (i ordering.Invite, secret Secret, err error) {
 	if err := r.View().MayInvite(); err != nil {
 		return i, secret, err
@@ -107,7 +107,7 @@ func (r Book) OpenInvite(ctx context.Context, o chat.InviteOptions, not []orderi
 	return i, secret, r.Host.Store.Put(ctx, r.SecretAt(i.Key), secret[:])
 }
 
-// lasts reports whether an invite ends about when a new one with that life would.
+// lasts reports whether i expires at about the same time as a new invite with the given lifetime would.
 func lasts(i dag.Invite, life time.Duration) bool {
 	if i.ExpiresMS == 0 || life < 0 {
 		return i.ExpiresMS == 0 && life < 0
@@ -118,16 +118,15 @@ func lasts(i dag.Invite, life time.Duration) bool {
 
 func (s Secret) key() ordering.InviteKey { return invite.Link{Secret: s}.PublicKey() }
 
-// SecretAt names the setting that keeps an invite's secret.
+// SecretAt returns the settings key of an invite's secret.
 func (r Book) SecretAt(k ordering.InviteKey) string {
 	return host.SettingInvite + r.ID.String() + "/" + ID(k)
 }
 
-// ID is how people name an invite.
+// ID returns the short, user-facing ID of an invite.
 func ID(k ordering.InviteKey) string { return hex.EncodeToString(k[:6]) }
 
-// Invites returns the room's invites that stand, and the secrets of those that this
-// node made.
+// Invites returns the room's valid invites, and the secrets of those that this node created.
 func (r Book) Invites(ctx context.Context) ([]dag.Invite, map[ordering.InviteKey]Secret, error) {
 	seeds, err := r.Host.Store.Settings(ctx, host.SettingInvite+r.ID.String())
 	if err != nil {
@@ -156,8 +155,8 @@ func (r Book) Link(i ordering.Invite, secret Secret) invite.Link {
 	return l
 }
 
-// Inviters names this node, the room's mailboxes, and other members that are connected, with where they
-// listen. Of the members, those come first that other machines can reach.
+// Inviters returns the peers to list in an invite, with their addresses: this node, the room's mailboxes,
+// then connected members. Members reachable from other machines are preferred.
 func (r Book) Inviters() []invite.Peer {
 	v := r.View()
 	var boxes, far, near []invite.Peer

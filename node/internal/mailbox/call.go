@@ -10,29 +10,30 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Refusal says why a mailbox does not do what it is asked.
+// Refusal is the reason why a mailbox rejected a request.
 type Refusal string
 
 func (r Refusal) Error() string { return "mailbox: refused: " + string(r) }
 
-// The refusals of all calls.
+// Refusals shared by all calls.
 const (
 	NoMailbox   Refusal = "no-mailbox"
-	UnknownCall Refusal = "unknown-call" // of a later version
+	UnknownCall Refusal = "unknown-call" // the call is from a newer version
 	Malformed   Refusal = "malformed"
 	UnknownLink Refusal = "link"
-	UnknownRoom Refusal = "room"     // it is not kept, or the asker is not known as a member
-	NoPlace     Refusal = "no-place" // for one more room
-	Failed      Refusal = "failed"   // it may work later
+	UnknownRoom Refusal = "room"     // the room is not stored here, or the caller is not a member
+	NoPlace     Refusal = "no-place" // a capacity limit is reached
+	Failed      Refusal = "failed"   // internal error; a retry may succeed
 )
 
-// Call is something that a mailbox can be asked. Its request and its reply travel as JSON.
+// Call is a remote procedure of a mailbox. Requests and replies are encoded as JSON.
 type Call[Request, Reply any] struct{ name string }
 
-// answers has the mailbox's side of each call.
+// answers maps each call name to its handler.
 var answers = map[string]func(context.Context, *Mailbox, ordering.DeviceKey, wire.MailRequest) wire.MailReply{}
 
-// define makes a call that f answers. Anybody can ask, so f checks who does.
+// define registers f as the handler of a new call. Any peer can make the call, so f must authorize the
+// caller.
 func define[Request, Reply any](name string, f func(*Mailbox, context.Context, ordering.DeviceKey, ordering.RoomID, Request) (Reply, error)) Call[Request, Reply] {
 	answers[name] = func(ctx context.Context, m *Mailbox, d ordering.DeviceKey, asked wire.MailRequest) wire.MailReply {
 		var req Request
@@ -55,7 +56,7 @@ func define[Request, Reply any](name string, f func(*Mailbox, context.Context, o
 	return Call[Request, Reply]{name}
 }
 
-// Ask asks a mailbox. If that says no, the error is a Refusal.
+// Ask makes the call to a mailbox. If the mailbox rejects it, the error is a Refusal.
 func (c Call[Request, Reply]) Ask(ctx context.Context, net *p2p.Network, to ordering.DeviceKey, room ordering.RoomID, req Request) (reply Reply, err error) {
 	data, err := json.Marshal(req)
 	if err != nil {

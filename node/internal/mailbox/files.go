@@ -21,27 +21,28 @@ import (
 // Limits of the files of a room (M7).
 const (
 	MaxOffers   = 256                 // files or releases in one call
-	maxFiles    = storage.MaxSettings // at a time
-	maxNamings  = 64                  // entries that are noted for one file
-	partialDays = 7                   // for which a file that does not come whole keeps its space
-	leastFile   = 4 << 10             // bytes that a file takes on a disk
+	maxFiles    = storage.MaxSettings // files stored per room
+	maxNamings  = 64                  // referring entries recorded per file
+	partialDays = 7                   // days after which an incomplete file is deleted
+	leastFile   = 4 << 10             // minimum bytes charged per file
 )
 
-// keptFile is what the disk has of a file of a room, beside its pieces. A value does not change.
+// keptFile is the stored metadata of a room's file. Values are never modified in place.
 type keptFile struct {
 	Size    int64     // bytes
-	Entries []EntryID // that name it
-	Offered time.Time // when the last of them was first offered
+	Entries []EntryID // entries that refer to the file
+	Offered time.Time // when the latest of those entries was first offered
 }
 
-// OfferFiles tells a mailbox of files, which it then fetches from the members. Without files it only asks how full
-// the mailbox is. The asker is sent News from then on.
+// OfferFiles announces files to a mailbox, which then downloads them from the members. An empty list only
+// queries how full the mailbox is. The call also subscribes the caller to notifications of changes.
 var OfferFiles = define("files", (*Mailbox).offer)
 
-// Offer says that an entry names a file.
+// Offer states that an entry refers to a file. The mailbox cannot see this itself, because the entry is
+// encrypted.
 type Offer struct {
 	Entry EntryID
-	File  []byte // its id
+	File  []byte // file ID
 	Size  int64  // bytes
 }
 
@@ -49,22 +50,24 @@ type Offer struct {
 type Offered struct {
 	Fates []Fate // one for each offer
 	roomview.Space
-	Since int64 // when the mailbox began its copy of the room, in Unix nanoseconds; another copy knows nothing of earlier calls
+	// Since is when the mailbox created its copy of the room, in Unix nanoseconds. If it changes, the effects
+	// of earlier calls are lost.
+	Since int64
 }
 
-// Fate says what has become of an offer.
+// Fate is the status of an offered file at the mailbox.
 type Fate string
 
-// The fates. Any but the first two may change.
+// Statuses of an offered file. Only Whole and Obsolete are permanent.
 const (
 	Whole    Fate = "whole"
-	Obsolete Fate = "obsolete" // the entry is erased, or older than files are kept
+	Obsolete Fate = "obsolete" // the entry is erased or older than the retention period
 	Coming   Fate = "coming"
-	Early    Fate = "early" // the entry is not here yet
+	Early    Fate = "early" // the mailbox has not received the entry yet
 	NoSpace  Fate = "no-space"
 )
 
-// member returns a room with its turn held, if a device is a member of it.
+// member returns a room with [kept.turn] locked, or UnknownRoom if d is not a member.
 func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Room, *kept, error) {
 	r := m.rooms.Room(id)
 	if r == nil || !r.View().Member[d] {
@@ -107,7 +110,8 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	return reply, nil
 }
 
-// takeFile notes an offered file, if it may stay. The caller holds the room's turn.
+// takeFile records an offered file if the limits allow it, and returns its status. The caller must hold
+// [kept.turn].
 func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *kept, o Offer) (Fate, error) {
 	e, arrived, err := m.host.Store.Entry(ctx, r.ID, ordering.EntryID(o.Entry))
 	switch {
@@ -121,7 +125,8 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *kept, o Offe
 	id, fate := files.ID(o.File), Coming
 	f, known := k.files[id]
 	before := f.Size
-	f.Size = max(f.Size, o.Size, leastFile) // an offer with a wrong size frees no space
+	// Never shrink the size, so that a false offer cannot free quota.
+	f.Size = max(f.Size, o.Size, leastFile)
 	if size, _, here := m.cache.Store.Used(id); here {
 		f.Size, fate = max(size, leastFile), Whole
 	}
@@ -139,7 +144,7 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *kept, o Offe
 	return fate, m.noteFiles(ctx, r.ID, k, map[files.ID]keptFile{id: f})
 }
 
-// outlived reports whether some days have passed since a time. Negative days never do.
+// outlived reports whether at least the given number of days has passed. A negative number means no limit.
 func outlived(since time.Time, days int) bool {
 	return days >= 0 && int(time.Since(since)/host.Day) >= days
 }
@@ -152,8 +157,8 @@ func (m *Mailbox) fileDays(k *kept) int {
 
 func filesKey(room ordering.RoomID) string { return host.SettingMailboxFile + room.String() + "/" }
 
-// noteFiles replaces the records of some files of a room. A file without entries goes, and so do its pieces unless
-// another room names it. The caller holds the room's turn.
+// noteFiles updates file records of a room. A record without entries is deleted, together with the file
+// unless another room refers to it. The caller must hold [kept.turn].
 func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *kept, changed map[files.ID]keptFile) (err error) {
 	if len(changed) == 0 {
 		return nil
@@ -180,7 +185,7 @@ func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *kept, 
 	}
 	m.mu.Unlock()
 	m.changed(room)
-	return m.cache.Drop(ctx, gone) // after a crash, the next start does it
+	return m.cache.Drop(ctx, gone) // after a crash, the next startup deletes them
 }
 
 // loadFiles reads what noteFiles has stored.
@@ -189,14 +194,14 @@ func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *kept) 
 	for key, b := range stored {
 		var f keptFile
 		id, _ := hex.DecodeString(strings.TrimPrefix(key, filesKey(room)))
-		if len(id) == len(files.ID{}) && json.Unmarshal(b, &f) == nil { // else members offer it again
+		if len(id) == len(files.ID{}) && json.Unmarshal(b, &f) == nil { // skip bad records; members offer those files again
 			k.files[files.ID(id)], k.fileBytes = f, k.fileBytes+f.Size
 		}
 	}
 	return err
 }
 
-// expire drops the files of a room whose time is over.
+// expire deletes a room's files that have exceeded their retention period.
 func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
 	k, err := m.take(room)
 	if err != nil {
@@ -212,7 +217,7 @@ func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
 	return m.noteFiles(ctx, room, k, over)
 }
 
-// Names reports whether a room has named a file to this mailbox. The zero room stands for any.
+// Names reports whether a room stored at this mailbox refers to a file. The zero room ID matches any room.
 func (m *Mailbox) Names(room ordering.RoomID, id files.ID) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -223,7 +228,8 @@ func (m *Mailbox) Names(room ordering.RoomID, id files.ID) bool {
 	return names(m.kept[room])
 }
 
-// FileCame has those who offered files to a room told that one is whole.
+// FileCame is called when a download completes. It schedules a notification to the members that offered files
+// in the room.
 func (m *Mailbox) FileCame(r *replica.Room) {
 	m.mu.Lock()
 	k := m.kept[r.ID]

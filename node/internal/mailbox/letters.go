@@ -12,24 +12,25 @@ import (
 	"tertulia/storage"
 )
 
-// Limits of the letters between the devices of a person (M12).
+// Limits of letters, the encrypted sync messages between a person's linked devices (M12).
 const (
 	maxLetter  = 256 << 10 // bytes
 	maxLetters = 1024
-	letterDays = 90 // after which one goes
+	letterDays = 90 // retention period
 )
 
-// LeaveLetter replaces the letter that waits for a device from the one that asks. The room is zero.
+// LeaveLetter stores a letter from the caller to another device, replacing the previous one. Pass the zero
+// room ID.
 var LeaveLetter = define("leave", (*Mailbox).leaveLetter)
 
 // Letter is the request of LeaveLetter.
 type Letter struct {
-	Secret string // of a link
+	Secret string // secret of a mailbox link
 	To     [32]byte
 	Sealed []byte
 }
 
-// ReadLetter returns the letter that a device has left for the one that asks, if any. The room is zero.
+// ReadLetter returns the letter that the given device stored for the caller, if any. Pass the zero room ID.
 var ReadLetter = define("read", func(m *Mailbox, ctx context.Context, to ordering.DeviceKey, _ ordering.RoomID, from [32]byte) ([]byte, error) {
 	return m.host.Store.Get(ctx, host.SettingLetter+between(from, to))
 })

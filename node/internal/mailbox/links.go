@@ -18,7 +18,7 @@ import (
 
 const maxLinks = 1024
 
-// link is a link as the disk has it.
+// link is the stored form of a mailbox link, whose secret authorizes use of the mailbox.
 type link struct {
 	ID, Label, Secret string
 	Made              time.Time
@@ -28,7 +28,7 @@ func newLink(label string) link {
 	return link{ID: strings.ToLower(rand.Text()[:8]), Label: label, Secret: rand.Text(), Made: time.Now()}
 }
 
-// NewLink makes a link.
+// NewLink creates a link that authorizes its holders to use this mailbox.
 func (m *Mailbox) NewLink(ctx context.Context, label string) (made chat.MailboxLink, err error) {
 	if label != "" {
 		if label, err = naming.Clean("The label", label); err != nil {
@@ -58,7 +58,7 @@ func (m *Mailbox) Links(ctx context.Context) (shown []chat.MailboxLink, err erro
 	return shown, err
 }
 
-// Revoke ends a link. The rooms that came by it stay.
+// Revoke invalidates a link. Rooms that were added with it are kept.
 func (m *Mailbox) Revoke(ctx context.Context, id string) error {
 	all, err := m.links(ctx)
 	if err != nil {
@@ -84,7 +84,7 @@ func (m *Mailbox) links(ctx context.Context) ([]link, error) {
 	return all, err
 }
 
-// linkWith returns the link that has a secret.
+// linkWith returns the link with the given secret, or UnknownLink.
 func (m *Mailbox) linkWith(ctx context.Context, secret string) (link, error) {
 	all, err := m.links(ctx)
 	for _, l := range all {

@@ -1,5 +1,10 @@
-// Package mailbox is a node that keeps rooms for their members (docs/protocol.md#mailboxes): its links, which rooms it
-// takes, and its limits. Replicas run these rooms like any others. The package never sees a room key.
+// Package mailbox implements the server side of a mailbox: a node that stores rooms' encrypted entries and
+// files for members who are offline (docs/protocol.md#mailboxes). It never has a room key. Ordinary replicas
+// run the rooms, and package mailing is the client side.
+//
+// [Mailbox] serves the remote procedures (see [Call]), manages the links that authorize users, and enforces
+// quotas and retention. [Desk] forwards join requests and conversation requests when their recipients
+// connect.
 package mailbox
 
 import (
@@ -17,29 +22,30 @@ import (
 	"tertulia/storage"
 )
 
-// Mailbox answers those who use this node as a mailbox. At other nodes it refuses everything.
+// Mailbox serves the users of this node as a mailbox. On a node that is not a mailbox, it refuses all calls.
 type Mailbox struct {
 	host  *host.Host
 	rooms *registry.Registry
 	node  node
 	cache *filecache.Cache
 
-	DiskFits func(bytes uint64) bool                   // reports whether the disk has so much free
-	OnNews   func(ordering.DeviceKey, ordering.RoomID) // is told at a member that a device has sent news of a room
+	DiskFits func(bytes uint64) bool // reports whether that much disk space is free
+	// OnNews is called on a member's node when a mailbox reports that its status for a room has changed.
+	OnNews func(ordering.DeviceKey, ordering.RoomID)
 
-	posting sync.Mutex // held while the letters on the disk change
+	posting sync.Mutex // serializes changes to the stored letters
 
 	mu     sync.Mutex
-	limits chat.MailboxLimits // of rooms without their own; zero fields mean the defaults
+	limits chat.MailboxLimits // for rooms without overrides; zero fields mean the defaults
 	disk   chat.Fullness
 	kept   map[ordering.RoomID]*kept
 }
 
-// node makes and ends rooms.
+// node is the part of the node that creates and deletes rooms.
 type node interface {
-	// Open makes a new room durable, and runs it. The caller holds the registry's Entering.
+	// Open persists a new room and starts it. The caller must hold the registry's Entering mutex.
 	Open(context.Context, *storage.Write) (chat.Room, error)
-	// Drop ends a room, and deletes it from the disk. The caller holds the registry's Entering.
+	// Drop stops a room and deletes it from the disk. The caller must hold the registry's Entering mutex.
 	Drop(context.Context, *replica.Room) error
 }
 
@@ -53,8 +59,8 @@ func New(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, n node)
 	return m
 }
 
-// Claim reports whether a data directory is a mailbox's. With want, one without rooms becomes so for good, and gets
-// its first link.
+// Claim reports whether a data directory belongs to a mailbox. If want is set, it permanently turns a
+// directory without rooms into a mailbox and creates its first link.
 func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 	set, err := s.Get(ctx, host.SettingMailbox)
 	if err != nil || set != nil || !want {

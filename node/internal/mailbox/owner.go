@@ -13,9 +13,9 @@ import (
 	"tertulia/ordering"
 )
 
-// What the owner of a mailbox sees and changes of its rooms.
+// This file has the operations with which a mailbox's owner inspects and manages the stored rooms.
 
-// Status says what is kept.
+// Status returns the mailbox's limits and the usage of each stored room.
 func (m *Mailbox) Status() *chat.MailboxStatus {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -39,7 +39,7 @@ func (m *Mailbox) Status() *chat.MailboxStatus {
 	return s
 }
 
-// Warnings tells the owner of the rooms that are full.
+// Warnings returns a warning for each room that is out of space.
 func (m *Mailbox) Warnings() (all []chat.Warning) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -57,12 +57,12 @@ func (m *Mailbox) Warnings() (all []chat.Warning) {
 	return all
 }
 
-// votes reports whether a device votes, also as one that is about to hand over.
+// votes reports whether d is a voter, including an outgoing one.
 func votes(v *roomview.View, d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(slices.Concat(v.Order.Voters, v.Order.Outgoing), func(o ordering.Origin) bool { return o.Device == d })
 }
 
-// SetLimits sets those limits that are not zero: of one room, or with "" of all others.
+// SetLimits applies the nonzero fields of l to one room, or to the defaults if room is empty.
 func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
 	if l.Bytes < 0 {
 		return chat.Errorf(chat.CodeInvalid, "A quota is a number of bytes above 0.")
@@ -74,7 +74,7 @@ func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimi
 		if err != nil {
 			return err
 		}
-		defer m.host.Notify(chat.Changes{All: true}) // files may be too old now
+		defer m.host.Notify(chat.Changes{All: true}) // files may have expired under the new limits
 		return m.change(ctx, r.ID, func(r *record) { r.Limits = over(l, r.Limits) })
 	}
 	l = over(l, m.limits)
@@ -88,7 +88,7 @@ func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimi
 	return nil
 }
 
-// DropRoom deletes all that is here of a room.
+// DropRoom deletes all stored data of a room.
 func (m *Mailbox) DropRoom(ctx context.Context, room string) error {
 	m.rooms.Entering.Lock()
 	defer m.rooms.Entering.Unlock()

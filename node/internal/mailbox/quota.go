@@ -13,9 +13,9 @@ import (
 	"tertulia/storage"
 )
 
-const trialBytes = 1 << 20 // the quota of a room that came without a link (M9)
+const trialBytes = 1 << 20 // quota of a trial room, which was added without a link (M9)
 
-// limitsOf returns the limits that hold for a room. The caller holds mu.
+// limitsOf returns a room's effective limits, or the defaults if k is nil. The caller must hold m.mu.
 func (m *Mailbox) limitsOf(k *kept) chat.MailboxLimits {
 	l := over(m.limits, chat.MailboxLimits{Bytes: chat.DefaultMailboxBytes, FileDays: chat.DefaultMailboxFileDays})
 	if k == nil {
@@ -27,12 +27,12 @@ func (m *Mailbox) limitsOf(k *kept) chat.MailboxLimits {
 	return over(k.Limits, l)
 }
 
-// over returns the limits of l, and those of below where l has none.
+// over returns l with its zero fields filled in from below.
 func over(l, below chat.MailboxLimits) chat.MailboxLimits {
 	return chat.MailboxLimits{Bytes: cmp.Or(l.Bytes, below.Bytes), FileDays: cmp.Or(l.FileDays, below.FileDays)}
 }
 
-// Came counts entries that are on the disk now. It runs on the room's goroutine.
+// Came adds newly committed entries to the room's usage. It runs on the room's goroutine.
 func (m *Mailbox) Came(r *replica.Room, w *storage.Write) {
 	if !m.host.Mailbox || len(w.Entries) == 0 {
 		return
@@ -47,7 +47,7 @@ func (m *Mailbox) Came(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// fileQuota returns up to how many bytes a room takes files. The caller holds mu.
+// fileQuota returns the usage in bytes above which a room accepts no files. The caller must hold m.mu.
 func (m *Mailbox) fileQuota(k *kept) int64 {
 	if k.Link == "" {
 		return 0
@@ -62,8 +62,8 @@ func (m *Mailbox) fits(k *kept, bytes int64) bool {
 		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles) //nolint:gosec // not negative
 }
 
-// hasSpace is fits for a file that is offered. The room is full for files until a refused one would fit, or is not
-// offered any more.
+// hasSpace is like fits, but locks m.mu and records a refusal. The room is then reported as full for files
+// until the refused file would fit or is no longer offered.
 func (m *Mailbox) hasSpace(k *kept, bytes int64) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -76,13 +76,13 @@ func (m *Mailbox) hasSpace(k *kept, bytes int64) bool {
 	return false
 }
 
-// fullness says what a room has no space for. The caller holds mu.
+// fullness reports whether a room is too full for files, or for entries too. The caller must hold m.mu.
 func (m *Mailbox) fullness(k *kept) chat.Fullness {
 	used := k.entryBytes + k.fileBytes
 	switch {
 	case m.disk == chat.FullForAll || used >= m.limitsOf(k).Bytes:
 		return chat.FullForAll
-	case k.Link == "": // on trial it takes no files, and that is nothing to warn of
+	case k.Link == "": // trial rooms never accept files, so do not warn
 		return ""
 	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && time.Since(k.refusedAt) < lookEvery && !m.fits(k, k.refused):
 		return chat.FullForFiles
@@ -90,7 +90,7 @@ func (m *Mailbox) fullness(k *kept) chat.Fullness {
 	return ""
 }
 
-// space returns what a room has no space for, and which limit it has reached. The caller holds mu.
+// space returns a room's fullness and the limit that it has reached. The caller must hold m.mu.
 func (m *Mailbox) space(k *kept) roomview.Space {
 	s := roomview.Space{Full: m.fullness(k), Shortage: chat.ShortOfDisk}
 	used := k.entryBytes + k.fileBytes
@@ -118,7 +118,7 @@ func (m *Mailbox) shortOfDisk() bool {
 	return m.disk != ""
 }
 
-// measureDisk notes what the disk has no space for, and reports whether that has changed.
+// measureDisk updates m.disk from the free disk space and reports whether it changed.
 func (m *Mailbox) measureDisk() (moved bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -132,8 +132,9 @@ func (m *Mailbox) measureDisk() (moved bool) {
 	return moved
 }
 
-// applyQuota stops or resumes the entries of a room, and tells the members what has changed. A removed mailbox takes
-// entries also when it is full: it needs them to hand over.
+// applyQuota stops or resumes accepting a room's entries according to its usage, and notifies members of
+// changes. A mailbox that was removed from the room accepts entries even when full, because it needs them for
+// the handover.
 func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) error {
 	v := r.View()
 	m.mu.Lock()

@@ -12,11 +12,12 @@ import (
 	"tertulia/storage/files"
 )
 
-// Erase has a mailbox erase the bodies of entries, and the files that only they name (M8). Invalid releases are
-// ignored. The reply reports whether all entries were there; if not, the call has to be repeated.
+// Erase asks a mailbox to erase the bodies of entries, and the files that no other entry refers to (M8).
+// Invalid releases are ignored. The reply reports whether the mailbox had all the entries; if not, the caller
+// must retry.
 var Erase = define("erase", (*Mailbox).erase)
 
-// Release allows that an entry is kept without its body.
+// Release is a signed permission to erase an entry's body.
 type Release struct {
 	Entry     EntryID
 	Signature []byte // an ordering.Release
@@ -47,7 +48,8 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 		if err != nil {
 			return false, err
 		}
-		if may && !ids[release.Entry] { // also if it is erased already: the control log may have brought the body again
+		// Include entries that are already erased, because the control log may have delivered the body again.
+		if may && !ids[release.Entry] {
 			released[e.Hash()], ids[release.Entry] = erased, true
 			freed += max(0, len(e.Bytes())-len(erased.Bytes()))
 		}
@@ -58,7 +60,7 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	if err := r.EraseBodies(ctx, released); err != nil {
 		return false, err
 	}
-	r.OnDeletion() // for the traces
+	r.OnDeletion() // purge remnants of the bodies from the disk
 	m.mu.Lock()
 	k.entryBytes -= int64(freed)
 	m.mu.Unlock()
@@ -66,7 +68,8 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	return all, m.noteFiles(ctx, id, k, k.without(ids))
 }
 
-// without returns the files that some entries name, as they are without these. The caller holds the turn.
+// without returns the records of the files that the given entries refer to, with those references removed.
+// The caller must hold [kept.turn].
 func (k *kept) without(entries map[EntryID]bool) map[files.ID]keptFile {
 	changed := make(map[files.ID]keptFile)
 	gone := func(e EntryID) bool { return entries[e] }

@@ -11,41 +11,41 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Waits before a device is asked again, while it stays connected.
+// Bounds of the retry backoff for forwarding a request to a connected device.
 const (
-	errandAgain   = time.Second // doubles
+	errandAgain   = time.Second // doubles on each retry
 	errandSlowest = time.Hour
 )
 
-// Desk has the requests that wait at a mailbox: of newcomers for a member, and of direct conversations for a device
-// that does not know of them yet. At other nodes it does nothing.
+// Desk holds requests at a mailbox until their recipients connect: join requests for a room's members, and
+// direct conversations for devices that have not received them. It does nothing on other nodes.
 type Desk struct {
 	host  *host.Host
 	rooms *registry.Registry
-	news  chan struct{} // one place: there may be something to pass on
+	news  chan struct{} // buffered; wakes Run
 
-	mu sync.Mutex // held while the newcomers on the disk change
+	mu sync.Mutex // serializes changes to the stored join requests
 }
 
-// NewDesk returns the desk of a node. It is to run.
+// NewDesk returns a node's [Desk]. The caller must call Run.
 func NewDesk(h *host.Host, rooms *registry.Registry) *Desk {
 	return &Desk{host: h, rooms: rooms, news: make(chan struct{}, 1)}
 }
 
-// errand is a request on its way to one session of a device.
+// errand identifies a request being forwarded over one connection to a device.
 type errand struct {
 	room     ordering.RoomID
 	to       ordering.DeviceKey
 	session  uint64
-	newcomer ordering.DeviceKey // zero: the room itself is shown
+	newcomer ordering.DeviceKey // zero for a direct conversation request
 	invite   ordering.InviteKey
-	person   string // a newcomer may give a name only when it asks again
+	person   string // the newcomer's name, which a repeated request may add
 }
 
-// errands has an attempt for each errand, which reports whether that is done.
+// errands maps each pending request to a function that tries to forward it and reports success.
 type errands map[errand]func(context.Context) bool
 
-// Wake has Run look at the requests again.
+// Wake signals Run to check the requests again. It never blocks.
 func (k *Desk) Wake() {
 	select {
 	case k.news <- struct{}{}:
@@ -53,7 +53,7 @@ func (k *Desk) Wake() {
 	}
 }
 
-// Run passes requests on until ctx ends.
+// Run forwards requests until ctx is done.
 func (k *Desk) Run(ctx context.Context) error {
 	underWay := make(map[errand]func())
 	for k.host.Mailbox {
@@ -84,7 +84,7 @@ func (k *Desk) Run(ctx context.Context) error {
 	return nil
 }
 
-// insist tries until it works, or ctx ends.
+// insist calls try with exponential backoff until it succeeds or ctx is done.
 func insist(ctx context.Context, try func(context.Context) bool) {
 	for pause := errandAgain; !try(ctx); pause = min(2*pause, errandSlowest) {
 		select {
@@ -95,12 +95,12 @@ func insist(ctx context.Context, try func(context.Context) bool) {
 	}
 }
 
-// planShowing shows each private room to its connected members that do not share it. They were admitted in advance,
-// and may never have heard of it.
+// planShowing schedules sending each private room's genesis entry to the connected members that do not list
+// the room. They were admitted in advance and may never have received it.
 func (k *Desk) planShowing(due errands) {
 	for _, r := range k.rooms.All() {
 		v := r.View()
-		if !v.Private() || !v.IsMailbox(k.host.Device) || len(v.Member) < 2 || !v.Member[v.Founder] { // without its maker it was given up
+		if !v.Private() || !v.IsMailbox(k.host.Device) || len(v.Member) < 2 || !v.Member[v.Founder] { // a room that its creator left is abandoned
 			continue
 		}
 		for d, p := range k.host.Connections.Unaware(r.ID) {

@@ -13,27 +13,28 @@ import (
 	"tertulia/storage"
 )
 
-// Limits of direct conversations that come without a link, and that their person has not accepted.
+// Limits on direct conversations that were added without a link and that the recipient has not accepted.
 const (
-	MaxAsked       = 32 // for one person
-	MaxAskedDevice = 2  // of these, from one device; refused ones count here too
+	MaxAsked       = 32 // per recipient
+	MaxAskedDevice = 2  // per recipient and sending device, including refused requests
 )
 
-// Unwanted is the refusal of a room that is for nobody who uses the mailbox.
+// Unwanted means that a conversation's recipient is not a user of this mailbox.
 const Unwanted Refusal = "unwanted"
 
-// Use tells a mailbox that a person uses it, or does so no longer. The room is zero.
+// Use registers or unregisters a person as a user of a mailbox. Pass the zero room ID.
 var Use = define("use", (*Mailbox).use)
 
 // User is the request of Use.
 type User struct {
-	Secret string // of a link
+	Secret string // secret of a mailbox link
 	Person []byte // the public key
 	On     bool
-	Proof  []byte // by the person
+	Proof  []byte // the person's signature over the device and mailbox keys
 }
 
-// NewUser returns the request by which a device tells a mailbox of the person who has a key.
+// NewUser returns the signed request with which device registers (on) or unregisters the owner of key at a
+// mailbox.
 func NewUser(key ed25519.PrivateKey, device, mailbox ordering.DeviceKey, secret string, on bool) User {
 	return User{Secret: secret, Person: key.Public().(ed25519.PublicKey), On: on, Proof: ed25519.Sign(key, userProof(device, mailbox))}
 }
@@ -64,7 +65,8 @@ func (m *Mailbox) use(ctx context.Context, d ordering.DeviceKey, _ ordering.Room
 	return none, m.host.Store.Put(ctx, key, []byte(l.ID))
 }
 
-// AskPerson asks a mailbox to keep a direct conversation for the person who is asked in it. It needs no link.
+// AskPerson asks a mailbox to hold a direct conversation for its recipient, who must be a user of the
+// mailbox. The caller needs no link.
 var AskPerson = define("ask", (*Mailbox).askPerson)
 
 func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, genesis []byte) (none struct{}, err error) {
@@ -96,10 +98,10 @@ func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id orderi
 	return none, m.open(ctx, id, RoomToKeep{Genesis: genesis}, "")
 }
 
-// asking is held from counting the requests until one more is open.
+// asking makes checking the request limits and opening the room atomic.
 var asking sync.Mutex
 
-// hasPlace reports whether one more request of a device for a person is within the limits.
+// hasPlace reports whether the limits allow another request from the device maker to person.
 func (m *Mailbox) hasPlace(person ordering.PersonKey, maker ordering.DeviceKey) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -119,13 +121,13 @@ func (m *Mailbox) hasPlace(person ordering.PersonKey, maker ordering.DeviceKey) 
 	return unanswered < MaxAsked && ofDevice < MaxAskedDevice
 }
 
-// Keeps asks a mailbox whether it keeps a room of which the device that asks is a member.
+// Keeps asks whether a mailbox stores a room. The answer is false unless the caller is a member.
 var Keeps = define("keeps", func(m *Mailbox, _ context.Context, d ordering.DeviceKey, id ordering.RoomID, _ struct{}) (bool, error) {
 	r := m.rooms.Room(id)
 	return r != nil && r.View().Member[d] && r.View().IsMailbox(m.host.Device), nil
 })
 
-// CheckLink asks a mailbox whether it accepts the secret of a link. The room is zero.
+// CheckLink asks whether a mailbox accepts the secret of a link. Pass the zero room ID.
 var CheckLink = define("link", func(m *Mailbox, ctx context.Context, _ ordering.DeviceKey, _ ordering.RoomID, secret string) (none struct{}, err error) {
 	_, err = m.linkWith(ctx, secret)
 	return none, err

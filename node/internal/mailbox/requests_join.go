@@ -19,22 +19,23 @@ import (
 	"tertulia/storage"
 )
 
-// passOnAfter is the time in which a newcomer may reach a member by itself. Two members would both admit it.
+// passOnAfter delays forwarding a join request, so that the newcomer can reach a member directly first.
+// Otherwise two members could both admit it.
 const passOnAfter = 2 * time.Second
 
-// newcomer is a request to join, as the disk has it. It stays until its device is admitted, or its invite ends.
+// newcomer is a stored join request. It is kept until the device is admitted or the invite becomes invalid.
 type newcomer struct {
 	Request  wire.JoinRequest
 	Came     time.Time
 	Former   bool // the device had been a member before
-	Declined bool // by an administrator
+	Declined bool // an administrator refused the request
 }
 
 func keyOf(req wire.JoinRequest) string {
 	return host.SettingRequest + req.Room.String() + "/" + p2p.PeerIDOf(req.Origin.Device)
 }
 
-// newcomers reads the requests whose keys go on with a prefix.
+// newcomers loads the stored join requests under a key prefix, such as a room ID.
 func newcomers(ctx context.Context, s *storage.Store, prefix string) (map[string]newcomer, error) {
 	stored, err := s.Settings(ctx, host.SettingRequest+prefix)
 	all := make(map[string]newcomer, len(stored))
@@ -47,7 +48,7 @@ func newcomers(ctx context.Context, s *storage.Store, prefix string) (map[string
 	return all, err
 }
 
-// put makes a setting durable as JSON.
+// put stores a setting as JSON.
 func put(ctx context.Context, s *storage.Store, key string, value any) error {
 	b, err := json.Marshal(value)
 	if err != nil {
@@ -56,17 +57,17 @@ func put(ctx context.Context, s *storage.Store, key string, value any) error {
 	return s.Put(ctx, key, b)
 }
 
-// Keep answers a newcomer whose proof is checked, and whom the room has refused with a reply. If only a member
-// is missing, the request waits on the disk.
+// Keep handles a verified join request that the mailbox's replica refused with reply, and returns the reply
+// to send instead. If the request only needs a member to admit it, Keep stores it for forwarding.
 func (k *Desk) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, reply wire.JoinReply) wire.JoinReply {
 	kept := wire.JoinReply{Refused: wire.RefusedNotMember, Kept: true}
-	elsewhere := wire.JoinReply{Refused: wire.RefusedNotMember, Away: true} // the newcomer goes on asking
+	elsewhere := wire.JoinReply{Refused: wire.RefusedNotMember, Away: true} // makes the newcomer keep retrying
 	switch v := r.View(); {
-	case reply.Refused == wire.RefusedUnknownInvite || !v.IsMailbox(k.host.Device): // the inviter may know more
+	case reply.Refused == wire.RefusedUnknownInvite || !v.IsMailbox(k.host.Device): // the inviter may have newer entries
 		return elsewhere
 	case reply.Refused != wire.RefusedNeedsCreator:
 		return reply
-	case v.Member[req.Origin.Device]: // its keys are still to come
+	case v.Member[req.Origin.Device]: // already admitted, but still waiting for the room keys
 		return kept
 	}
 	k.mu.Lock()
@@ -92,7 +93,7 @@ func (k *Desk) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, 
 	return kept
 }
 
-// Decline remembers that an administrator has refused a request, if that waits here.
+// Decline marks a stored join request as refused by an administrator.
 func (k *Desk) Decline(ctx context.Context, req wire.JoinRequest) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -107,7 +108,7 @@ func (k *Desk) Decline(ctx context.Context, req wire.JoinRequest) {
 	}
 }
 
-// Count fills in how many newcomers wait for a member of each room.
+// Count fills in the number of pending join requests of each room.
 func (k *Desk) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 	all, err := newcomers(ctx, k.host.Store, "")
 	for _, c := range all {
@@ -116,15 +117,15 @@ func (k *Desk) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 			continue
 		}
 		i := slices.IndexFunc(rooms, func(x chat.KeptRoom) bool { return x.ID == r.View().Room.ID })
-		if open, _, _ := c.stands(ctx, r, nil); open && i >= 0 { // it is not open in a room that has stopped
+		if open, _, _ := c.stands(ctx, r, nil); open && i >= 0 { // open is false if the room has stopped
 			rooms[i].Requests++
 		}
 	}
 	return err
 }
 
-// stands reports whether a request is still open, and which of some devices are to get it: one that may admit the
-// newcomer, or all of them where people decide.
+// stands reports whether a request is still pending, and picks its recipients from among: one member that may
+// admit the newcomer, or all such members if the room requires manual approval.
 func (c newcomer) stands(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
 	d, now := c.Request.Origin.Device, time.Now().UnixMilli()
 	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
@@ -148,7 +149,8 @@ func (c newcomer) stands(ctx context.Context, r *replica.Room, among []ordering.
 	return found.open, found.to, err
 }
 
-// planNewcomers passes requests on to connected members, and deletes those that are over.
+// planNewcomers schedules forwarding of join requests to connected members, and deletes requests that are no
+// longer pending.
 func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -156,7 +158,7 @@ func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 	for key, c := range all {
 		r := k.rooms.Room(c.Request.Room)
 		if r == nil {
-			continue // the request goes with its room
+			continue // the request is deleted with its room
 		}
 		peers := k.host.Connections.Sharing(r.ID)
 		open, to, err := c.stands(ctx, r, slices.SortedFunc(maps.Keys(peers), ordering.DeviceKey.Compare))
@@ -173,7 +175,7 @@ func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 	return errs
 }
 
-// passOn hands a request to a member, and reports whether that has dealt with it.
+// passOn forwards a join request to a member and reports whether the member handled it.
 func (k *Desk) passOn(ctx context.Context, c newcomer, to ordering.DeviceKey) bool {
 	select {
 	case <-ctx.Done():
@@ -184,5 +186,6 @@ func (k *Desk) passOn(ctx context.Context, c newcomer, to ordering.DeviceKey) bo
 	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {
 		k.Decline(ctx, c.Request)
 	}
-	return err == nil && reply.Refused == wire.RefusedNeedsCreator // it has admitted the newcomer, or asks its person
+	// This reply means that the member admitted the newcomer or is asking its user.
+	return err == nil && reply.Refused == wire.RefusedNeedsCreator
 }

@@ -23,49 +23,49 @@ import (
 // Limits of the rooms of a mailbox.
 const (
 	MaxRooms   = 1024
-	maxOnTrial = MaxRooms / 4 // of them, that came without a link and are not confirmed
+	maxOnTrial = MaxRooms / 4 // rooms added without a link and not confirmed since
 )
 
-// record is what the disk has of a kept room, beside its entries and files.
+// record is the persistent metadata of a stored room.
 type record struct {
-	Link    string             // the id of the link by which it came; "" while it is on trial
-	Since   time.Time          // when this copy was begun
-	Again   time.Time          // when it was last added after a removal; zero: never
-	Removed time.Time          // when this mailbox saw that it is removed; zero: it is not
-	Limits  chat.MailboxLimits // zero fields mean those of all rooms
+	Link    string             // ID of the link that added the room; "" for a trial room
+	Since   time.Time          // when this copy of the room was created
+	Again   time.Time          // when the mailbox was last re-added after a removal, or zero
+	Removed time.Time          // when the mailbox noticed its removal from the room, or zero
+	Limits  chat.MailboxLimits // zero fields mean the mailbox's defaults
 }
 
-// kept is a room at this mailbox.
+// kept is the state of a room stored at this mailbox.
 type kept struct {
-	turn sync.Mutex // held while the disk's records of the room change; it comes before Mailbox.mu
-	gone bool       // under turn: the room was dropped
+	turn sync.Mutex // serializes writes of the room's records; lock before Mailbox.mu
+	gone bool       // the room was dropped; guarded by [kept.turn]
 
-	// Run alone touches these.
+	// Only Run uses these fields.
 	logged  chat.Fullness
-	stopped bool // the replica takes no entries
-	removed bool // as the record has it
+	stopped bool // the replica is refusing new entries
+	removed bool // whether the stored record shows a removal
 
-	// Mailbox.mu guards the rest. The record and the files change only with the turn held, too.
+	// Mailbox.mu guards the remaining fields. Changing record or files also requires [kept.turn].
 	record
 	files                 map[files.ID]keptFile
 	entryBytes, fileBytes int64
-	refused               int64 // bytes of the largest file that had no space lately
+	refused               int64 // size of the largest file recently refused for lack of space
 	refusedAt             time.Time
-	askers                map[ordering.DeviceKey]asker // members that get news
-	fileCame              bool                         // and they are not told yet
+	askers                map[ordering.DeviceKey]asker // members to notify of changes
+	fileCame              bool                         // a download has completed since the last notification
 }
 
-// asker is a member that has asked how full the mailbox is.
+// asker is a member that subscribed to status changes by calling OfferFiles.
 type asker struct {
-	knows roomview.Space // by the last answer or news
-	waits bool           // for a file
+	knows roomview.Space // the status at the last reply or notification
+	waits bool           // the member is waiting for a file to complete
 }
 
 func newKept(r record, entryBytes int) *kept {
 	return &kept{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), askers: make(map[ordering.DeviceKey]asker)}
 }
 
-// Load reads how the rooms are kept. They do not run yet.
+// Load reads the limits and records of the stored rooms. It is called before the rooms start.
 func (m *Mailbox) Load(ctx context.Context) error {
 	if !m.host.Mailbox {
 		return nil
@@ -88,14 +88,15 @@ func (m *Mailbox) Load(ctx context.Context) error {
 	return nil
 }
 
-// KeepRoom asks a mailbox to keep the room that begins with a genesis. Its members bring the rest.
+// KeepRoom asks a mailbox to store a room, given its genesis entry. The members then replicate the other
+// entries.
 var KeepRoom = define("keep", (*Mailbox).keep)
 
 // RoomToKeep is the request of KeepRoom.
 type RoomToKeep struct {
-	Secret  string // of a link
+	Secret  string // secret of a mailbox link
 	Genesis []byte // an encoded run
-	Again   bool   // the room has removed this mailbox before, which it may not know
+	Again   bool   // the room removed this mailbox before, perhaps unnoticed by it
 }
 
 func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.RoomID, req RoomToKeep) (none struct{}, err error) {
@@ -106,9 +107,8 @@ func (m *Mailbox) keep(ctx context.Context, _ ordering.DeviceKey, id ordering.Ro
 	return none, m.open(ctx, id, req, l.ID)
 }
 
-// open keeps a room for the link with an id. Without a link the room is
-// on trial: it has a small quota, and takes no files. A room that is kept already stays as it is, but
-// a link ends its trial.
+// open starts storing a room under the given link ID. Without a link it is a trial room, which has a small
+// quota and accepts no files. An existing room is kept, but a link ends its trial.
 func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, link string) error {
 	w, err := founding(id, req.Genesis)
 	if err != nil {
@@ -160,7 +160,7 @@ func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
 	return &storage.Write{Room: id, Meta: &meta, Entries: []storage.Entry{{Entry: first, Run: 1, Sig: run.Sig}}}, nil
 }
 
-// add reports whether there was place for a room.
+// add registers a room, or returns false if the mailbox has no capacity for it.
 func (m *Mailbox) add(id ordering.RoomID, k *kept) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -183,7 +183,7 @@ func (m *Mailbox) forget(id ordering.RoomID) {
 	delete(m.kept, id)
 }
 
-// take returns a room with its turn held. The error is UnknownRoom.
+// take returns a room with [kept.turn] locked, or UnknownRoom.
 func (m *Mailbox) take(id ordering.RoomID) (*kept, error) {
 	m.mu.Lock()
 	k := m.kept[id]
@@ -198,7 +198,7 @@ func (m *Mailbox) take(id ordering.RoomID) (*kept, error) {
 	return k, nil
 }
 
-// change edits the record of a room, on the disk first.
+// change edits a room's record, persisting it before updating memory.
 func (m *Mailbox) change(ctx context.Context, id ordering.RoomID, edit func(*record)) error {
 	k, err := m.take(id)
 	if err != nil {
@@ -219,12 +219,12 @@ func (m *Mailbox) change(ctx context.Context, id ordering.RoomID, edit func(*rec
 	return nil
 }
 
-// changed says that the status of a room reads otherwise.
+// changed notifies subscribers that a room's status has changed.
 func (m *Mailbox) changed(id ordering.RoomID) {
 	m.host.Notify(chat.Changes{Rooms: map[string]string{id.String(): ""}})
 }
 
-// drop deletes all that is here of a room. The caller holds the registry's Entering.
+// drop deletes all stored data of a room. The caller must hold m.rooms.Entering.
 func (m *Mailbox) drop(ctx context.Context, r *replica.Room) error {
 	k, err := m.take(r.ID)
 	if err != nil {

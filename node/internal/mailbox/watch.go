@@ -12,20 +12,21 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Waits of a mailbox.
+// Check intervals and retention periods.
 const (
-	lookEvery   = time.Hour       // at the ages of files and rooms
-	lookAtDisk  = 2 * time.Second // while something is refused for lack of disk space
-	unnamedDays = 1               // for which a room stays that no decision gives to this mailbox
-	removedDays = 7               // for which one stays after the removal, if no member shows that it has taken over
-	trialDays   = 30              // for which one stays on trial
+	lookEvery   = time.Hour       // interval between expiry checks of files and rooms
+	lookAtDisk  = 2 * time.Second // interval between free space checks while the disk is full
+	unnamedDays = 1               // retention of a room that never adds this mailbox by a decision
+	removedDays = 7               // retention after removal, unless the members take over earlier
+	trialDays   = 30              // retention of a room that was added without a link
 )
 
-// news is the call by which a mailbox tells a member that OfferFiles would answer otherwise now.
+// news is the name of the call with which a mailbox notifies a member that the reply to OfferFiles has
+// changed.
 const news = "news"
 
-// Run keeps the rooms within their limits, and drops those that need this mailbox no more. It looks at a room when
-// that has changed, and at all of them seldom.
+// Run enforces the rooms' limits and drops rooms that no longer need this mailbox. It checks a room whenever
+// it changes, and all rooms every hour.
 func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	if !m.host.Mailbox {
 		return nil
@@ -66,7 +67,8 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	return nil
 }
 
-// look does what is due in a room; with ages, also to its files.
+// look drops a room that is no longer needed, or else applies its quota. If ages is set, it also deletes
+// expired files.
 func (m *Mailbox) look(ctx context.Context, r *replica.Room, ages bool) error {
 	m.mu.Lock()
 	k := m.kept[r.ID]
@@ -77,7 +79,7 @@ func (m *Mailbox) look(ctx context.Context, r *replica.Room, ages bool) error {
 	if m.whyDrop(r, k) != "" {
 		m.rooms.Entering.Lock()
 		defer m.rooms.Entering.Unlock()
-		why := m.whyDrop(r, k) // it may have been added again meanwhile
+		why := m.whyDrop(r, k) // the mailbox may have been re-added meanwhile
 		if why == "" || m.rooms.Room(r.ID) != r {
 			return nil
 		}
@@ -106,7 +108,7 @@ func (m *Mailbox) look(ctx context.Context, r *replica.Room, ages bool) error {
 	return nil
 }
 
-// whyDrop says why a room needs this mailbox no more; "" if it does.
+// whyDrop returns the reason to drop a room, or "" if the room must be kept.
 func (m *Mailbox) whyDrop(r *replica.Room, k *kept) string {
 	m.mu.Lock()
 	rec := k.record
@@ -118,7 +120,9 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *kept) string {
 		return "no member is left"
 	case rec.Link == "" && outlived(rec.Since, trialDays):
 		return "nobody has confirmed it"
-	case !outlived(rec.Again, unnamedDays): // the history has a removal, and the decision after it may not be here yet
+	// The mailbox was re-added recently. The history contains the old removal, and the newer decision may not
+	// have arrived yet.
+	case !outlived(rec.Again, unnamedDays):
 		return ""
 	case !named && outlived(rec.Since, unnamedDays):
 		return "no decision names this mailbox"
@@ -128,9 +132,11 @@ func (m *Mailbox) whyDrop(r *replica.Room, k *kept) string {
 	return ""
 }
 
-// takenOver reports whether the members go on without this mailbox. A member shares a room with it until that member
-// knows of the removal, and that the mailbox has no seat. The mailbox may never get the record that ends its vote;
-// then only another voter counts, since any other member may never have known of the vote.
+// takenOver reports whether the members are continuing without this mailbox. A member stops listing the room
+// as shared once it has seen the removal and the mailbox has no seat.
+//
+// The mailbox may never receive the record that ends its vote. In that case only another voter counts as
+// evidence, because other members may never have learned of the vote.
 func (m *Mailbox) takenOver(r *replica.Room) bool {
 	v := r.View()
 	for d := range m.host.Connections.Sharing(r.ID) {
@@ -146,7 +152,8 @@ func (m *Mailbox) takenOver(r *replica.Room) bool {
 	return false
 }
 
-// tell sends news to members. One that misses it asks again by itself, while it waits for something.
+// tell notifies members that a room's status has changed. Failures are not retried, because a member with
+// pending work polls anyway.
 func (m *Mailbox) tell(room ordering.RoomID, members []ordering.DeviceKey) {
 	for _, d := range members {
 		m.host.Go(func(ctx context.Context) {

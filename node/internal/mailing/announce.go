@@ -15,27 +15,27 @@ import (
 	"tertulia/ordering"
 )
 
-// A person tells their groups where requests for them can wait. The line looks like a profile picture without a
-// version, so earlier programs pass over it.
+// A person announces to their groups which mailboxes can hold conversation requests for them. The
+// announcement is encoded as a profile picture line without a valid version, so older programs ignore it.
 
 const (
 	clientMailbox = ordering.ClientPortrait + "mailbox/" // + version
-	quietLines    = 64                                   // the newest of a person in a room, among which one is looked for
+	quietLines    = 64                                   // recent lines per person and room to search for an announcement
 )
 
-// announced is a mailbox in such a line.
+// announced is one mailbox in an announcement.
 type announced struct {
 	Link   string `json:"link"` // with a placeholder for the secret
 	Settle bool   `json:"settle"`
 }
 
-// announcement is the text of such a line, and its version; 0 if there is none.
+// announcement is a person's published list of mailboxes, as JSON. Version 0 means that there is none.
 type announcement struct {
 	version int64
 	text    string
 }
 
-// announcementOf returns what tells others of a list.
+// announcementOf encodes l for publication, without the links' secrets.
 func announcementOf(l *list) (announcement, error) {
 	all := []announced{}
 	for _, c := range l.used() {
@@ -46,10 +46,10 @@ func announcementOf(l *list) (announcement, error) {
 	return announcement{l.Version, string(b)}, err
 }
 
-// choices returns the mailboxes that can be read in an announcement.
+// choices returns the valid mailboxes in an announcement.
 func (a announcement) choices() (found []choice) {
 	var all []announced
-	_ = json.Unmarshal([]byte(a.text), &all) // then there are none
+	_ = json.Unmarshal([]byte(a.text), &all) // invalid JSON yields no mailboxes
 	for _, x := range all[:min(len(all), chat.MaxMailboxes)] {
 		if l, err := invite.ParseMailbox(x.Link); err == nil {
 			l.Username = naming.Shown(l.Username, "?")
@@ -87,7 +87,8 @@ func announcedIn(ctx context.Context, person ordering.PersonKey, rooms ...*repli
 	return newest, nil
 }
 
-// announce writes a person's list into a group, unless that has the same, or a newer one.
+// announce posts a person's mailbox list to a group, unless the group already has the same list or a newer
+// one.
 func announce(ctx context.Context, r *replica.Room, name string, key ed25519.PrivateKey, l *list) error {
 	now, err := announcementOf(l)
 	if err != nil {

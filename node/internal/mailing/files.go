@@ -14,13 +14,14 @@ import (
 	"tertulia/storage/files"
 )
 
-// How long after its message was written a file is offered.
+// Maximum age of a message whose file is still offered to mailboxes.
 const (
 	ownFilesFor   = filecache.DeliveryPeriod
 	otherFilesFor = 7 * host.Day
 )
 
-// offerFiles offers the recent files that are whole here, and reports whether the mailbox still lacks some.
+// offerFiles offers the mailbox the recent files that are complete locally, and reports whether it still
+// lacks any.
 func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 	offers, err := t.offers(ctx)
 	if ask := t.ask.Swap(false); err != nil || len(offers) == 0 && !ask {
@@ -58,7 +59,7 @@ func (t *route) offerFiles(ctx context.Context) (pending bool, err error) {
 	return pending, nil
 }
 
-// offers returns what the mailbox has not answered for good, oldest first.
+// offers returns the files that the mailbox has not yet reported as complete or obsolete, oldest first.
 func (t *route) offers(ctx context.Context) (offers []mailbox.Offer, err error) {
 	for row, err := range t.host.Store.FilesSince(ctx, t.room.ID, time.Now().Add(-ownFilesFor)) {
 		if err != nil {

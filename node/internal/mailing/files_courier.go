@@ -22,25 +22,27 @@ import (
 	"tertulia/storage/files"
 )
 
-// Limits and waits of a courier.
+// Limits and delays of the [Courier].
 const (
-	visitsNow    = 4                      // to all mailboxes, at a time
-	leastRevisit = 100 * time.Millisecond // while something is pending; doubles
+	visitsNow    = 4                      // concurrent syncs across all mailboxes
+	leastRevisit = 100 * time.Millisecond // initial retry delay; doubles on each retry
 	mostRevisit  = 5 * time.Minute
-	confirmWait  = 10 * time.Second // for a mailbox to confirm an own entry, before it is asked whether it is full
+	// If a mailbox does not acknowledge our entry within confirmWait, it is asked whether it is full.
+	confirmWait = 10 * time.Second
 )
 
-// Courier tells mailboxes what they cannot read: the files of messages (M7) and the releases of deletions (M8). It
-// also learns whether they are full (M9).
+// Courier sends mailboxes the information that they cannot read from encrypted entries: which files messages
+// refer to (M7), and the releases that allow erasing deleted messages (M8). It also queries whether they are
+// full (M9).
 type Courier struct {
 	host   *host.Host
 	rooms  *registry.Registry
 	cache  *filecache.Cache
 	eraser *erasure.Eraser
-	places chan struct{} // held during a visit
+	places chan struct{} // semaphore that limits concurrent syncs
 
 	mu     sync.Mutex
-	routes map[ordering.RoomID][]*route // a new list for each change
+	routes map[ordering.RoomID][]*route // the slices are replaced, never modified
 }
 
 // route is one connection to one mailbox of one room.
@@ -51,20 +53,22 @@ type route struct {
 	session uint64
 	end     func()
 
-	due     chan struct{}                    // one place: there is a reason to visit
-	wrote   chan struct{}                    // one place: last has changed
-	last    atomic.Pointer[ordering.EntryID] // that this device has written
-	unfinal atomic.Bool                      // a deletion waits to be final
-	ask     atomic.Bool                      // the next visit asks how full the mailbox is, also without files
+	due     chan struct{}                    // buffered; triggers a sync
+	wrote   chan struct{}                    // buffered; signals that last has changed
+	last    atomic.Pointer[ordering.EntryID] // the newest line written by this device
+	unfinal atomic.Bool                      // a deletion is not final yet
+	ask     atomic.Bool                      // the next sync must query free space, even without files
 
-	// Its goroutine alone touches the rest.
-	since    int64                     // as mailbox.Offered
-	offered  map[ordering.EntryID]bool // whose files need no more offer
-	whole    map[files.ID]bool         // at the mailbox
-	released map[uint64]bool           // deletions behind the cursor that were sent, by arrival: whether for good
+	// Only the route's goroutine uses the remaining fields.
+	since   int64                     // last value of mailbox.Offered.Since
+	offered map[ordering.EntryID]bool // entries whose files need not be offered again
+	whole   map[files.ID]bool         // files that are complete at the mailbox
+	// released holds the deletions after the cursor that were sent, by arrival number. True means that no
+	// resend is needed.
+	released map[uint64]bool
 }
 
-// NewCourier returns a courier, which is to run Run.
+// NewCourier returns a new [Courier]. The caller must call Run.
 func NewCourier(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, eraser *erasure.Eraser) *Courier {
 	return &Courier{host: h, rooms: rooms, cache: cache, eraser: eraser, places: make(chan struct{}, visitsNow), routes: make(map[ordering.RoomID][]*route)}
 }
@@ -96,7 +100,7 @@ func (c *Courier) Run(ctx context.Context) error {
 		for id, routes := range now {
 			for _, t := range routes {
 				if !slices.Contains(before[id], t) {
-					signal(t.due) // only now, when Came finds it
+					signal(t.due) // only after publishing the route, so no commit is missed
 				}
 			}
 		}
@@ -135,11 +139,12 @@ func (c *Courier) routesOf(id ordering.RoomID) []*route {
 func signal(c chan<- struct{}) {
 	select {
 	case c <- struct{}{}:
-	default: // it is about to be seen
+	default: // a signal is already pending
 	}
 }
 
-// Came looks at what is on the disk now. It runs on the room's goroutine.
+// Came triggers a sync with the room's mailboxes if a commit may contain files or deletions. It runs on the
+// room's goroutine.
 func (c *Courier) Came(r *replica.Room, w *storage.Write) {
 	for _, t := range c.routesOf(r.ID) {
 		due := len(w.Opened) > 0
@@ -157,14 +162,14 @@ func (c *Courier) Came(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// FileCame offers a file of a room that is whole now.
+// FileCame is called when a download completes, to offer the file to the room's mailboxes.
 func (c *Courier) FileCame(r *replica.Room) {
 	for _, t := range c.routesOf(r.ID) {
 		signal(t.due)
 	}
 }
 
-// News asks a mailbox again that has news of a room.
+// News handles a change notification from mailbox d by querying its status for the room.
 func (c *Courier) News(d ordering.DeviceKey, room ordering.RoomID) {
 	for _, t := range c.routesOf(room) {
 		if t.mailbox == d {
@@ -174,7 +179,7 @@ func (c *Courier) News(d ordering.DeviceKey, room ordering.RoomID) {
 	}
 }
 
-// run visits the mailbox when there is a reason, and again only while something is pending.
+// run syncs with the mailbox when signaled, and retries with backoff while work is pending.
 func (t *route) run(ctx context.Context) {
 	var again, check <-chan time.Time
 	t.ask.Store(true)
@@ -219,7 +224,7 @@ func (t *route) confirmed(ctx context.Context) bool {
 	return holds
 }
 
-// visit tells the mailbox what it lacks, and reports whether some of that has to be told again.
+// visit sends the mailbox the outstanding file offers and releases, and reports whether any must be retried.
 func (t *route) visit(ctx context.Context) (pending bool, err error) {
 	select {
 	case t.places <- struct{}{}:
@@ -234,15 +239,15 @@ func (t *route) visit(ctx context.Context) (pending bool, err error) {
 	return pending || early, err
 }
 
-// forget forgets what the mailbox was told.
+// forget resets the record of what was sent to the mailbox.
 func (t *route) forget() {
 	t.offered, t.whole, t.released = make(map[ordering.EntryID]bool), make(map[files.ID]bool), make(map[uint64]bool)
 }
 
-// note shows how full the mailbox is.
+// note publishes the mailbox's reported fullness in the room's view.
 func (t *route) note(ctx context.Context, s roomview.Space) error {
 	if s.Full != "" && s.Full != chat.FullForFiles {
-		s.Full = chat.FullForAll // a word of another version is not shown
+		s.Full = chat.FullForAll // treat unknown values from other versions as full
 	}
 	if !slices.Contains([]chat.Shortage{chat.ShortOfDisk, chat.ShortOfQuota, chat.ShortOfFiles}, s.Shortage) {
 		s.Shortage = ""

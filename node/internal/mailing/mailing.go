@@ -1,5 +1,8 @@
-// Package mailing is the side of those who use mailboxes: it adds and removes them, and says with whom the votes of a room
-// lie. Entries reach a mailbox as they reach a member, without this package.
+// Package mailing is the client side of mailboxes. [Client] adds and removes a room's mailboxes, and chooses
+// which devices settle its order, that is, act as its only voters. [Personal] manages the user's own
+// mailboxes, and [Courier] sends file offers and deletions.
+//
+// Entries are replicated to a mailbox just as to a member, without this package.
 package mailing
 
 import (
@@ -20,13 +23,13 @@ import (
 	"tertulia/p2p"
 )
 
-// Client uses mailboxes for the rooms of a node.
+// Client manages the mailboxes of a node's rooms.
 type Client struct {
 	host   *host.Host
 	people *people.People
 	rooms  *registry.Registry
 
-	idPrefix string // of the client ids of its decisions
+	idPrefix string // prefix for the client IDs of the decisions it writes
 }
 
 // New returns the client of a node.
@@ -42,7 +45,7 @@ func mayDecide(r *replica.Room) error {
 	return r.View().Administrator("change its mailboxes")
 }
 
-// Add has a mailbox keep a room, and writes that it does.
+// Add asks a mailbox to store a room, and writes the decision that adds the mailbox.
 func (c *Client) Add(ctx context.Context, r *replica.Room, l invite.Mailbox) error {
 	return c.add(ctx, r, l, func(genesis []byte) error { return c.askToKeep(ctx, r, l, genesis) })
 }
@@ -53,7 +56,7 @@ func (c *Client) askToKeep(ctx context.Context, r *replica.Room, l invite.Mailbo
 	return err
 }
 
-// add is Add with a way to ask the mailbox.
+// add is like Add, but calls ask to send the request to the mailbox.
 func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
 	if err := mayDecide(r); err != nil {
 		return err
@@ -77,14 +80,15 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	addrs = addrs[:min(len(addrs), ordering.MaxMailboxAddrs)]
 	for _, b := range r.View().Mailboxes {
 		isNew := func(a string) bool { return !slices.Contains(b.Addrs, a) }
-		if b.Device == d && !b.Former && !slices.ContainsFunc(addrs, isNew) { // a linked device knows only some of them
+		// A subset is no change, because a linked device has only some of the addresses.
+		if b.Device == d && !b.Former && !slices.ContainsFunc(addrs, isNew) {
 			return nil
 		}
 	}
 	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: l.Username, Addrs: addrs, On: true})
 }
 
-// explain puts into words why a mailbox was asked in vain.
+// explain converts the error of a mailbox call to a user-facing error.
 func explain(err error, name string) error {
 	switch refusal, answered := errors.AsType[mailbox.Refusal](err); {
 	case !answered:
@@ -98,7 +102,7 @@ func explain(err error, name string) error {
 	return chat.Errorf(chat.CodeBusy, "The mailbox %s has refused.", name).WithCause(err).WithHint("Ask its owner.")
 }
 
-// Find returns the mailbox of a room that has a name or a peer id.
+// Find returns the room's mailbox with the given name or peer ID.
 func Find(r *replica.Room, name string) (ordering.DeviceKey, bool) {
 	v := r.View()
 	for _, b := range v.Mailboxes {
@@ -109,7 +113,7 @@ func Find(r *replica.Room, name string) (ordering.DeviceKey, bool) {
 	return ordering.DeviceKey{}, false
 }
 
-// Remove writes that a mailbox keeps a room no longer.
+// Remove writes the decision that removes a mailbox from a room.
 func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceKey) error {
 	if err := mayDecide(r); err != nil {
 		return err
@@ -117,7 +121,7 @@ func (c *Client) Remove(ctx context.Context, r *replica.Room, d ordering.DeviceK
 	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Mailbox, Device: d, Name: r.View().TitleOf(d)})
 }
 
-// Settle writes that a mailbox or a member settles the order of a room, or does so no longer (M3).
+// Settle writes a decision that adds a mailbox or member to the room's designated voters, or removes it (M3).
 func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceKey, on bool) error {
 	v, err := r.View(), mayDecide(r)
 	if on {
@@ -129,7 +133,7 @@ func (c *Client) Settle(ctx context.Context, r *replica.Room, d ordering.DeviceK
 	return c.decide(ctx, r, ordering.Decision{Deed: ordering.Settle, Device: d, Name: v.TitleOf(d), On: on})
 }
 
-// decide returns when a decision is durable and the view shows it.
+// decide writes a decision and waits until it is durable and visible in the room's view.
 func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decision) error {
 	prefix := c.idPrefix
 	if prefix == "" && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {

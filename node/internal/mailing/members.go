@@ -14,10 +14,11 @@ import (
 	"tertulia/ordering"
 )
 
-// introductionWait is how long a mailbox has to show a member the decision that names it.
+// introductionWait is how long a member waits for a mailbox to send the decision that added it to the room.
 const introductionWait = 15 * time.Second
 
-// AllKnowSettling returns an error that names the members, and the people asked, whose programs are known to lack M3.
+// AllKnowSettling returns an error that lists the members and request recipients whose software is known not
+// to support designated voters (M3).
 func (c *Client) AllKnowSettling(r *replica.Room) error {
 	v := r.View()
 	var names []string
@@ -41,9 +42,9 @@ func (c *Client) AllKnowSettling(r *replica.Room) error {
 		WithHint("Until they do, their messages may not become final for them. To go on anyway, add --force.")
 }
 
-// Use adds a mailbox to a room, and has it settle if that is asked for. A member who may not decide that is only
-// connected with a mailbox that the room has. That is enough to find one that has moved: the mailbox signs its
-// addresses, and the network passes them on to the other members.
+// Use adds a mailbox to a room and, if settle is set, makes it a designated voter. For a member without that
+// right, Use only connects to a mailbox that the room already has. That is enough to find a mailbox that has
+// moved: it signs its addresses, and the network passes them on to the other members.
 func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, settle, force bool) error {
 	d := l.Node.Device
 	if refusal := mayDecide(r); refusal != nil {
@@ -64,7 +65,8 @@ func (c *Client) Use(ctx context.Context, r *replica.Room, l invite.Mailbox, set
 	return c.Settle(ctx, r, d, true)
 }
 
-// MaySettle returns an error unless a device settles the order of a room, or can be made to.
+// MaySettle returns an error unless d is a designated voter of the room or can be made one. force skips the
+// check of the members' versions.
 func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) error {
 	v := r.View()
 	switch err := mayDecide(r); {
@@ -78,8 +80,8 @@ func (c *Client) MaySettle(r *replica.Room, d ordering.DeviceKey, force bool) er
 	return c.AllKnowSettling(r)
 }
 
-// meet connects with a mailbox, and reports whether it is one of a room. This node may learn that from the mailbox.
-// It is an error if the room has the mailbox, and the link does not lead to it.
+// meet connects to a mailbox and reports whether it belongs to the room, which this node may first learn from
+// the mailbox itself. It returns an error if the room has the mailbox but it is unreachable through the link.
 func (c *Client) meet(ctx context.Context, r *replica.Room, l invite.Mailbox) (bool, error) {
 	at := l.Node
 	c.host.Net.Remember(at.Device, host.FullAddrs(at))

@@ -20,30 +20,30 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Personal has the mailboxes that a person uses for direct conversations and notes. This file has the list, and
-// rounds.go puts it in force.
+// Personal manages the mailboxes that the user has chosen for direct conversations and notes. This file
+// maintains the list, and rounds.go applies it to the rooms.
 type Personal struct {
 	client  *Client
 	directs *direct.Conversations
-	retie   func()        // says that there are other mailboxes to stay connected with
-	news    chan struct{} // one place: there may be something to do
+	retie   func()        // called when the set of mailboxes to connect to changes
+	news    chan struct{} // buffered; wakes Run
 
-	mu   sync.Mutex // held while the list changes, across its commit
+	mu   sync.Mutex // serializes edits of the list; held across the commit
 	kept atomic.Pointer[list]
 }
 
-// list is the person's mailboxes as the disk has them.
+// list is the stored form of the user's mailboxes.
 type list struct {
 	Choices []choice
-	Version int64 // rises when the person changes the list on this device
+	Version int64 // increases when the user changes the list on this device
 }
 
-// choice is a mailbox of the person.
+// choice is one of the user's mailboxes, with its settings.
 type choice struct {
 	Link          string
 	Settle, Force bool
-	Removed       bool  // it is still to be taken out of the rooms
-	Made          int64 // in Unix milliseconds; each room follows a choice once
+	Removed       bool  // tombstone, until the mailbox is removed from all rooms
+	Made          int64 // Unix milliseconds; each version is applied once per room
 
 	at invite.Mailbox // the link, parsed
 }
@@ -55,7 +55,7 @@ func (l *list) used() []choice {
 	return slices.DeleteFunc(slices.Clone(l.Choices), func(c choice) bool { return c.Removed })
 }
 
-// LoadPersonal reads the person's mailboxes. They are to run.
+// LoadPersonal loads the user's mailboxes. The caller must call Run.
 func LoadPersonal(ctx context.Context, c *Client, directs *direct.Conversations, retie func()) (*Personal, error) {
 	p := &Personal{client: c, directs: directs, retie: retie, news: make(chan struct{}, 1)}
 	var l list
@@ -70,7 +70,7 @@ func LoadPersonal(ctx context.Context, c *Client, directs *direct.Conversations,
 	return p, err
 }
 
-// edit changes the list, on the disk first.
+// edit changes the list, persisting it before updating memory.
 func (p *Personal) edit(ctx context.Context, change func(*list) error) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -93,7 +93,8 @@ func (p *Personal) edit(ctx context.Context, change func(*list) error) error {
 	return nil
 }
 
-// choose puts a choice in the place of the one about the same mailbox. here says that it was made on this device.
+// choose adds c to the list, replacing any entry for the same mailbox. here is true if the change was made on
+// this device.
 func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 	return p.edit(ctx, func(l *list) error {
 		same := func(old choice) bool { return old.device() == c.device() }
@@ -114,7 +115,8 @@ func (p *Personal) choose(ctx context.Context, c choice, here bool) error {
 	})
 }
 
-// Add makes a mailbox one of the person's, once it has accepted the link. The rooms follow.
+// Add checks a link with its mailbox and adds the mailbox to the user's list. The rooms are updated in the
+// background.
 func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool) (chat.Mailbox, error) {
 	h := p.client.host
 	if h.Mailbox {
@@ -141,8 +143,8 @@ func (p *Personal) Add(ctx context.Context, l invite.Mailbox, settle, force bool
 	return p.show(c), nil
 }
 
-// Moved gives a mailbox of the person other addresses, which the person's groups and devices are then told. It does
-// nothing for any other mailbox.
+// Moved updates the addresses of one of the user's mailboxes. The change is then sent to the user's groups
+// and linked devices. Other mailboxes are ignored.
 func (p *Personal) Moved(ctx context.Context, to invite.Peer) error {
 	if c, found := p.find(p2p.PeerIDOf(to.Device)); !found || slices.Equal(c.at.Node.Addrs, to.Addrs) {
 		return nil
@@ -159,12 +161,13 @@ func (p *Personal) Moved(ctx context.Context, to invite.Peer) error {
 	})
 }
 
-// Remove takes a mailbox off the list, by its name or peer id. The rooms follow.
+// Remove takes a mailbox off the list, by name or peer ID. The rooms are updated in the background.
 func (p *Personal) Remove(ctx context.Context, name string) error {
 	return p.change(ctx, name, func(c *choice) { c.Removed = true })
 }
 
-// Settle says whether a mailbox of the person settles the order. The rooms follow.
+// Settle sets whether one of the user's mailboxes is a designated voter. The rooms are updated in the
+// background.
 func (p *Personal) Settle(ctx context.Context, o chat.SettleOptions) error {
 	if c, found := p.find(o.Who); found && o.On {
 		_, err := p.Add(ctx, c.at, true, o.Force)
@@ -205,7 +208,7 @@ func (p *Personal) show(c choice) chat.Mailbox {
 	return b
 }
 
-// List returns the person's mailboxes. Votes and Full say what holds in any of the rooms.
+// List returns the user's mailboxes. Votes and Full are set if they apply in any private room.
 func (p *Personal) List() (shown []chat.Mailbox) {
 	for _, c := range p.kept.Load().used() {
 		shown = append(shown, p.show(c))
@@ -227,20 +230,21 @@ func (p *Personal) Uses(d ordering.DeviceKey) bool {
 	return found || slices.ContainsFunc(p.client.rooms.All(), func(r *replica.Room) bool { return r.View().Inside() && r.View().IsMailbox(d) })
 }
 
-// Secret returns that of the link of one of the person's mailboxes, else "".
+// Secret returns the link secret of the user's mailbox d, or "" if d is not one.
 func (p *Personal) Secret(d ordering.DeviceKey) string {
 	c, _ := p.find(p2p.PeerIDOf(d))
 	return c.at.Secret
 }
 
-// How a choice begins in the book of linked devices. The link follows.
+// Prefixes of a mailbox's value in the device book, which linked devices share. The link follows the prefix.
 const (
 	factKeeps   = "k"
 	factSettles = "s"
-	factForced  = "f" // it settles also where members have to update
+	factForced  = "f" // designated voter even if members run old versions
 )
 
-// Facts returns the choices as the book of linked devices has them. A link loses the addresses that do not fit there.
+// Facts encodes the user's mailboxes for the device book. Addresses that exceed the size limit of a value are
+// omitted.
 func (p *Personal) Facts() map[ordering.DeviceKey]string {
 	facts := make(map[ordering.DeviceKey]string)
 	for _, c := range p.kept.Load().used() {
@@ -263,7 +267,7 @@ func (p *Personal) Facts() map[ordering.DeviceKey]string {
 	return facts
 }
 
-// Follow takes a fact about a mailbox from a linked device. "" removes it.
+// Follow applies a mailbox setting received from a linked device. An empty fact removes the mailbox.
 func (p *Personal) Follow(ctx context.Context, d ordering.DeviceKey, fact string) error {
 	if fact == p.Facts()[d] {
 		return nil
