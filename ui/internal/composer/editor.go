@@ -1,5 +1,5 @@
-// Package composer is where messages are written: the field, its suggestions, the emoji picker, answers,
-// corrections and the draft of each room. It does not know the list of messages.
+// Package composer implements the message input: the text field, autocompletion, the emoji picker, replying,
+// editing and each room's draft. It does not depend on the message list.
 package composer
 
 import (
@@ -20,14 +20,14 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Draft is what is being written in a room.
+// Draft is the unsent content of the composer in one room.
 type Draft struct {
 	Text   string
 	Reply  present.Quote
 	Before string // the draft from before an edit began
 }
 
-// SwapDraft keeps what is being written with the room it is meant for.
+// SwapDraft saves the current draft for the room from and loads the draft of the room to.
 func (e *Editor) SwapDraft(from, to string) {
 	e.Drafts[from] = e.Draft()
 	e.before = ""
@@ -38,10 +38,10 @@ func (e *Editor) SwapDraft(from, to string) {
 	e.findReply()
 }
 
-// Draft is what is being written in the open room.
+// Draft returns the open room's current draft.
 func (e *Editor) Draft() Draft { return Draft{e.Field.Text, e.Reply.To, e.before} }
 
-// findReply reads what a draft kept over a restart answers.
+// findReply fetches the message that a restored draft replies to, since only its ID is saved across restarts.
 func (e *Editor) findReply() {
 	room, id := e.shown.Room, e.Reply.To.ID
 	if id == "" || e.Reply.To.Name != "" {
@@ -58,7 +58,7 @@ func (e *Editor) findReply() {
 	})
 }
 
-// Send sends text to the open room, as a new message or as the correction that was begun.
+// Send sends text to the open room, as a new message or as the edit in progress.
 func (e *Editor) Send(text string) {
 	d := chat.Draft{Room: e.shown.Room, Username: e.shown.View.Username, Text: text, ReplyTo: e.Reply.To.ID}
 	if e.Reply.To.Edits {
@@ -75,7 +75,7 @@ func (e *Editor) Send(text string) {
 	e.OnSent()
 }
 
-// Unsent gives a message that could not be sent back to its author.
+// Unsent shows err and puts the text of the failed message back into its room's draft.
 func (e *Editor) Unsent(d chat.Draft, err error) {
 	e.Notice.Fail(err)
 	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
@@ -105,8 +105,8 @@ func (e *Editor) Unsent(d chat.Draft, err error) {
 	}
 }
 
-// Answer makes what is being written an answer to a message, or to none. If it was a correction, what was
-// written before is there again.
+// Answer sets the message that the draft replies to; a zero Quote clears it. If this ends an edit, the
+// earlier draft is restored.
 func (e *Editor) Answer(to present.Quote) {
 	edited := e.Reply.To.Edits && !to.Edits
 	if e.Reply.set(to) {
@@ -119,50 +119,50 @@ func (e *Editor) Answer(to present.Quote) {
 	e.OnChange()
 }
 
-// StartReply makes the draft an answer to m.
+// StartReply makes the draft a reply to m.
 func (e *Editor) StartReply(m *chat.Message) {
 	e.Answer(present.QuoteOf(kit.Lang(), m.ID, m))
 	e.Win.Canvas().Focus(e.Field)
 }
 
-// UnsentWork is what the editor remembers while the window is built anew.
+// UnsentWork is the editor state that survives a rebuild of the window's widgets.
 type UnsentWork struct {
-	Drafts    map[string]Draft // by room: the unsent text when the person opened another one
-	LastEmoji []string         // the last used first
+	Drafts    map[string]Draft // drafts of rooms that are not open, by room ID
+	LastEmoji []string         // recently used emoji, newest first
 }
 
-// Editor is where messages are written, answered and corrected. It keeps a draft for each room.
+// Editor is the view for writing, replying to and editing messages. It keeps a draft for each room.
 type Editor struct {
 	*sheets.Host
 	*UnsentWork
 	node  Node
-	shown *present.Snapshot     // the snapshot in the window
-	say   func(chat.Draft) bool // queues a message, and reports whether there was room for it
+	shown *present.Snapshot     // the currently displayed snapshot
+	say   func(chat.Draft) bool // queues a message; false if the queue is full
 
 	InSight      func() bool // reports whether nothing covers the editor
 	OnChange     func()      // the draft or the last used emoji have changed
 	OnOtherDraft func()      // the draft of another room has changed
-	OnResize     func()      // the editor wants another height
-	OnSent       func()      // a new message is on its way
-	OnDone       func()      // the cursor can go back to its usual place
+	OnResize     func()      // the editor's height has changed
+	OnSent       func()      // a new message was queued
+	OnDone       func()      // restores the default focus
 
-	Root   *fyne.Container // all of the following
+	Root   *fyne.Container // contains all the widgets below
 	Field  *Field
 	Clip   *kit.Button // sends a file
-	Cards  *kit.Button // opens a poll or another card; hidden at first
-	Smiley *kit.Button // writes an emoji
+	Cards  *kit.Button // creates a poll or another card; initially hidden
+	Smiley *kit.Button // opens the emoji picker
 	Reply  *ReplyBar
 	Left   *counter
 
-	before string // the text that was being written before an own message is corrected
+	before string // the draft to restore after an edit
 }
 
-// Node is what the editor needs of a node.
+// Node is the part of a node that the editor uses.
 type Node interface {
 	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 }
 
-// New returns an editor for the open room of shown. Its callbacks are yet to be set.
+// New returns an editor for the room that is open in shown. The caller must set its callbacks.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool, work *UnsentWork) *Editor {
 	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, say: say, Field: newField(), Reply: newReplyBar(), Left: newCounter()}
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
@@ -194,5 +194,5 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	return e
 }
 
-// Overlay returns the list of suggestions, which lies over the messages.
+// Overlay returns the suggestion list, which is drawn on top of the messages.
 func (e *Editor) Overlay() fyne.CanvasObject { return e.Field.Completion.List.root }

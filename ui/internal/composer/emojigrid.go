@@ -16,27 +16,27 @@ import (
 // Sizes of the grid of emoji.
 const (
 	EmojiColumns         = 10
-	emojiRows            = 6 // in view
+	emojiRows            = 6 // visible rows
 	EmojiCell    float32 = 36
 )
 
-// emojiGroups are the tabs: the last used, then the groups of the catalog.
+// emojiGroups are the picker's tabs: recently used emoji, then the groups of the catalog.
 var emojiGroups = [EmojiColumns]struct{ sign, name string }{
 	{"🕘", phrase.EmojiLast}, {"😀", phrase.EmojiFaces}, {"👋", phrase.EmojiPeople}, {"🐻", phrase.EmojiNature}, {"🍎", phrase.EmojiFood},
 	{"🚗", phrase.EmojiTravel}, {"⚽", phrase.EmojiActivities}, {"💡", phrase.EmojiObjects}, {"🔣", phrase.EmojiSymbols}, {"🏁", phrase.EmojiFlags},
 }
 
-// emojiGrid is a row of tabs, the emoji in view, and the name of the marked one. It draws no others, since each
-// takes a millisecond.
+// emojiGrid draws a row of tabs, a grid of emoji and the name of the highlighted emoji. It draws only the
+// visible rows, because each emoji takes a millisecond.
 type emojiGrid struct {
 	kit.Paint
 	OnPick   func(*catalog.Emoji)
 	OnGroup  func() // called before a group is shown
 	OnTapped func() // called for every click, which takes the focus from the field
 
-	all     []*catalog.Emoji // each group begins a row; nil fills the one before
-	begins  []int            // of the groups in all
-	cells   []*catalog.Emoji // all, or what was found
+	all     []*catalog.Emoji // padded with nil so that each group starts a row
+	begins  []int            // index in all of each group's first emoji
+	cells   []*catalog.Emoji // the displayed emoji: all, or the search results
 	found   bool
 	marked  int
 	top     int // the first row in view
@@ -58,7 +58,7 @@ func newEmojiGrid(groups [][]*catalog.Emoji) *emojiGrid {
 	return g
 }
 
-// find shows the emoji that a text finds; all for "".
+// find shows the emoji that match text, or all emoji if text is empty.
 func (g *emojiGrid) find(text string) {
 	g.cells, g.found, g.marked, g.top, g.pointed = g.all, text != "", 0, 0, -1
 	if g.found {
@@ -78,12 +78,12 @@ func (g *emojiGrid) showGroup(i int) {
 	g.Refresh()
 }
 
-// move moves the mark by so many cells, and keeps it in view.
+// move moves the highlight by the given number of cells and keeps it in view.
 func (g *emojiGrid) move(by int) {
 	if len(g.cells) == 0 {
 		return
 	}
-	past := -1 // the way out of the empty cells at the end of a group
+	past := -1 // direction in which to skip the padding after a group
 	if by == 1 {
 		past = 1
 	}
@@ -100,7 +100,7 @@ var emojiSteps = map[fyne.KeyName]int{
 	fyne.KeyRight: 1, fyne.KeyDown: EmojiColumns, fyne.KeyPageDown: EmojiColumns * emojiRows,
 }
 
-// takes reports whether a key was meant for the grid.
+// takes handles a key and reports whether the grid consumed it.
 func (g *emojiGrid) takes(key fyne.KeyName) bool {
 	switch n := len(g.begins); {
 	case emojiSteps[key] != 0:
@@ -117,7 +117,7 @@ func (g *emojiGrid) takes(key fyne.KeyName) bool {
 	return true
 }
 
-// at returns the tab and the emoji at a place; -1 for none.
+// at returns the indexes of the tab and the emoji at p, or -1 for none.
 func (g *emojiGrid) at(p fyne.Position) (tab, cell int) {
 	column, row := min(int(p.X/EmojiCell), EmojiColumns-1), int(p.Y/EmojiCell)-1
 	if row < 0 {

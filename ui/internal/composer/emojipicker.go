@@ -14,19 +14,20 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-const maxLastEmoji = 2 * EmojiColumns // kept over restarts
+const maxLastEmoji = 2 * EmojiColumns // recent emoji saved across restarts
 
-// commonEmoji fill the row of the last used ones.
+// commonEmoji pad the row of recently used emoji.
 var commonEmoji = []string{"👍", "❤️", "😂", "🎉", "😮", "😢", "🙏", "👎", "🔥", "👀"}
 
-// EmojiPicker is a field to search in, above a grid of emoji. The field keeps the focus and has the keys of both.
+// EmojiPicker is a search field above a grid of emoji. The field keeps the focus and forwards navigation keys
+// to the grid.
 type EmojiPicker struct {
 	widget.Entry
 	Grid  *emojiGrid
 	popup *widget.PopUp
 }
 
-// showEmojiPicker opens a picker whose lower right corner is at a place, as far as the window allows.
+// showEmojiPicker opens a picker with its lower right corner at corner, shifted if needed to fit the window.
 func showEmojiPicker(c fyne.Canvas, corner fyne.Position, last []string, pick func(emoji string)) {
 	const air = 8
 	p := &EmojiPicker{Grid: newEmojiGrid(append([][]*catalog.Emoji{favourites(last)}, catalog.Groups()...))}
@@ -80,16 +81,17 @@ func emojiName(e *catalog.Emoji) string {
 	return e.English
 }
 
-// ChooseEmoji has the person choose an emoji, and remembers it.
+// ChooseEmoji opens the emoji picker, records the choice as recently used and passes it to use.
 func (e *Editor) ChooseEmoji(corner fyne.Position, use func(emoji string)) {
-	e.OnDone() // a click beside the picker closes it without a word
+	// Restore the focus now, because clicking outside the picker closes it without a callback.
+	e.OnDone()
 	showEmojiPicker(e.Win.Canvas(), corner, e.LastEmoji, func(emoji string) {
 		e.usedEmoji(emoji)
 		use(emoji)
 	})
 }
 
-// WriteEmoji has an emoji chosen for the composer.
+// WriteEmoji opens the emoji picker and inserts the choice into the composer.
 func (e *Editor) WriteEmoji() {
 	if e.InSight() && !e.Field.Disabled() {
 		e.ChooseEmoji(e.App.Driver().AbsolutePositionForObject(e.Root).AddXY(e.Root.Size().Width, -kit.PadEdge), e.Field.Insert)

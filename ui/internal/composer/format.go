@@ -11,7 +11,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// formats are the items of the menu Formatting, with the keys that Telegram has for them.
+// formats are the items of the Formatting menu, with the same shortcuts as in Telegram.
 var formats = []struct {
 	label  string
 	format markup.Format
@@ -25,10 +25,10 @@ var formats = []struct {
 	{phrase.FormatSpoiler, markup.FormatSpoiler, desktop.CustomShortcut{KeyName: fyne.KeyP, Modifier: kit.Ctrl | kit.Shift}},
 }
 
-// linkKey makes a link of what is selected. While nothing is, the window has a use for it.
+// linkKey turns the selected text into a link. Without a selection, the window handles this shortcut.
 var linkKey = desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: kit.Ctrl}
 
-// formatMenu returns what the field adds to its menu.
+// formatMenu returns the Formatting submenu for the field's context menu.
 func (c *Field) formatMenu() []*fyne.MenuItem {
 	var items []*fyne.MenuItem
 	for _, f := range formats {
@@ -38,7 +38,7 @@ func (c *Field) formatMenu() []*fyne.MenuItem {
 	return []*fyne.MenuItem{{Label: kit.Tr(phrase.Formatting), Disabled: c.Disabled(), ChildMenu: fyne.NewMenu("", items...)}, fyne.NewMenuItemSeparator()}
 }
 
-// formatBy reports whether a key was one that formats.
+// formatBy applies the formatting bound to key, and reports whether there is any.
 func (c *Field) formatBy(key desktop.CustomShortcut) bool {
 	if key == linkKey && c.SelectedText() != "" {
 		c.OnLink()
@@ -53,8 +53,8 @@ func (c *Field) formatBy(key desktop.CustomShortcut) bool {
 	return false
 }
 
-// format marks the selection or the word at the caret, or takes its marks away. Between words it puts the caret
-// between two marks, and the same key then leaves them.
+// format toggles the markup delimiters of f around the selection or the word at the caret. Between words, it
+// inserts a pair of delimiters around the caret; a second call moves the caret past the closing one.
 func (c *Field) format(f markup.Format) {
 	from, to := c.Selection()
 	mark, selected := string(f), from != to
@@ -71,7 +71,7 @@ func (c *Field) format(f markup.Format) {
 	case ahead && strings.HasSuffix(c.Text[:from], mark):
 		c.Replace(from-len(mark), to+len(mark), "")
 	case ahead:
-		words := len(strings.TrimRight(c.Text[:from], " ")) // a mark behind a space closes nothing
+		words := len(strings.TrimRight(c.Text[:from], " ")) // a closing delimiter must not follow a space
 		c.Replace(words, to+len(mark), mark+c.Text[words:from])
 	case with == "":
 		c.Insert(mark + mark)
@@ -81,7 +81,7 @@ func (c *Field) format(f markup.Format) {
 	}
 }
 
-// askLink asks where the selected words lead, and makes a link of them.
+// askLink asks for a URL and turns the selected text into a link to it.
 func (e *Editor) askLink() {
 	var s *kit.Sheet
 	room, text := e.shown.Room, e.Field.Text

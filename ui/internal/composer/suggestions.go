@@ -13,25 +13,26 @@ import (
 
 // Sizes of the list of suggestions.
 const (
-	suggestionsShown         = 5 // more scroll
+	suggestionsShown         = 5 // visible rows; a longer list scrolls
 	SuggestionHeight float32 = 36
 	suggestionWidth  float32 = 360
 	suggestionPad    float32 = 4
 )
 
-// suggestion is a person or an emoji that may take the place of the word being typed.
+// suggestion is a mention or an emoji that can replace the word being typed.
 type suggestion struct {
-	text        string // the text in the composer
+	text        string // the text to insert
 	title, note string
 	who         string // id of the person; "" for an emoji
 }
 
-// suggestions is a list above the composer. It never has the focus, so typing goes on.
+// suggestions is the autocompletion list above the composer. It never takes the focus, so the user can keep
+// typing.
 type suggestions struct {
 	kit.Paint
 	OnPick func(suggestion)
 
-	root        *fyne.Container // lies over the messages
+	root        *fyne.Container // overlays the messages
 	Items       []suggestion
 	chosen, top int
 	wheel       kit.Notches
@@ -46,7 +47,7 @@ func newSuggestions() *suggestions {
 	return l
 }
 
-// set shows items; without any the list is gone.
+// set shows items, or hides the list if there are none.
 func (l *suggestions) set(items []suggestion) {
 	if len(items) == 0 && !l.Visible() {
 		return
@@ -57,7 +58,7 @@ func (l *suggestions) set(items []suggestion) {
 	l.root.Refresh()
 }
 
-// takes reports whether a key was meant for the list.
+// takes handles a key and reports whether the list consumed it.
 func (l *suggestions) takes(key fyne.KeyName) bool {
 	if !l.Visible() {
 		return false

@@ -1,6 +1,6 @@
-// Package conversation puts the open room together: the header, the list of messages, the editor and the
-// menu of a message. It tells the session which messages are in view. It does not know the list of rooms,
-// the other pages or the settings.
+// Package conversation assembles the view of the open room from the header, the message list, the editor and
+// the message menu. It reports the visible messages to the session. It does not depend on the room list, the
+// other pages or the settings.
 package conversation
 
 import (
@@ -37,37 +37,37 @@ type View struct {
 	Downloads *files.Downloads
 	Cards     *cards.Desk
 	session   *present.Session
-	shown     *present.Snapshot // the snapshot in the window
+	shown     *present.Snapshot // the currently displayed snapshot
 	dialogs   *messages.Dialogs
 
 	InSight  func() bool       // reports whether nothing covers the messages
-	OnChange func()            // other messages are in view
-	OnJump   func()            // the list has gone where the snapshot says
-	OnDone   func()            // the cursor can go back to its usual place
+	OnChange func()            // the set of visible messages has changed
+	OnJump   func()            // the list has scrolled to the snapshot's target
+	OnDone   func()            // restores the default focus
 	OnInvite func(link string) // an invite or a mailbox link in a message was clicked
 
 	Header  *rooms.Header
-	titled  *fyne.Container // header and back
-	head    *fyne.Container // that, or the bar of the selected messages
+	titled  *fyne.Container // contains Header and Back
+	head    *fyne.Container // contains titled, or the selection bar
 	Pins    *messages.PinBar
 	Waiting *kit.Strip
 	Door    *rooms.Door
 	Advice  *kit.AdviceBar
 	List    *messages.List
-	hint    *widget.RichText // in place of messages where there are none
-	Invite  *kit.Button      // below the hint, where the person is alone
-	empty   *fyne.Container  // both
-	Closed  *rooms.Closed    // in place of the editor where nobody can write
-	Back    *kit.Button      // in a narrow window, the way to the rooms
-	Root    *fyne.Container  // all of these
+	hint    *widget.RichText // placeholder text for an empty room
+	Invite  *kit.Button      // shown below the hint if the user is the only member
+	empty   *fyne.Container  // contains hint and Invite
+	Closed  *rooms.Closed    // replaces the editor if the user cannot post
+	Back    *kit.Button      // returns to the room list in a narrow window
+	Root    *fyne.Container  // contains all the widgets above
 
-	menuAt  fyne.Position // where the menu of a message was last
-	Listed  string        // the room whose messages are in list: a moment later than in shown
-	away    bool          // the window is hidden, or has not the focus
-	deleted int           // messages among those shown
+	menuAt  fyne.Position // position of the last message menu
+	Listed  string        // ID of the room in List; briefly lags behind shown.Room
+	away    bool          // the window is hidden or unfocused
+	deleted int           // number of deleted messages in the snapshot
 }
 
-// New lays out the open room of shown around its parts. Its callbacks are yet to be set.
+// New assembles the view of the room that is open in shown. The caller must set its callbacks.
 func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Desk, thumbnails pictures.PictureNode) *View {
 	c := &View{
 		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
@@ -85,7 +85,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	c.Back.Hide()
 
 	clip := container.NewClip(c.List)
-	clip.ExtendBaseWidget(clip) // or it forgets a size it is given before it is asked for one
+	clip.ExtendBaseWidget(clip) // otherwise it loses a size set before its first size query
 	middle := container.NewStack(clip, c.empty, c.corner, e.Overlay())
 	c.Pins, c.List.Several = messages.NewPinBar(), messages.NewSeveral(c.List)
 	c.titled = container.NewBorder(nil, nil, kit.Padded(0, 0, 6, -6, container.NewCenter(c.Back)), nil, c.Header.Root)
@@ -101,7 +101,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	return c
 }
 
-// connect says what the parts do among each other.
+// connect wires up the callbacks between the view's parts.
 func (c *View) connect() {
 	resize := func() {
 		kit.Relayout(c.Root)
@@ -126,7 +126,7 @@ func (c *View) connect() {
 	c.List.OnOlder, c.List.OnNewer, c.List.OnEnd = c.session.LoadOlder, c.session.LoadNewer, c.toEnd
 	c.List.OnHome = func() { c.session.GoToPage(chat.PageQuery{After: chat.BeforeAll}) }
 	c.List.OnSeek = func(n uint64) {
-		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // corrections and reactions have an index, too
+		if room, ok := c.shown.OpenedRoom(); ok && room.Total > 0 && room.FinalIndex > room.Total { // scale n, because edits and reactions also take up indexes
 			n = uint64(float64(n) * float64(room.FinalIndex) / float64(room.Total))
 		}
 		c.session.GoToPage(chat.PageQuery{After: present.FinalPosition(n)})
@@ -155,7 +155,7 @@ func (c *View) connect() {
 	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
 }
 
-// SetFront says whether the window is shown and has the focus. Only then do GIFs move.
+// SetFront records whether the window is visible and focused. GIFs play only while it is.
 func (c *View) SetFront(front bool) {
 	c.away = !front
 	c.List.Animate()
@@ -163,8 +163,8 @@ func (c *View) SetFront(front bool) {
 	c.Cards.Redraw()
 }
 
-// Caption returns the message that files are sent with, and a function to call for each file that is sent.
-// The text that is being written becomes the caption, and stays if nothing is sent.
+// Caption returns the draft to send files with, and a function to call after each file is sent. The
+// composer's text becomes the caption, and is cleared only once a file is sent.
 func (c *View) Caption() (d chat.Draft, sent func()) {
 	was := c.Editor.Draft()
 	d = chat.Draft{Room: c.shown.Room, Username: c.shown.View.Username}
@@ -185,11 +185,11 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 	}
 }
 
-// ShowHint says in place of messages why there are none.
+// ShowHint updates the placeholder text that an empty room shows.
 func (c *View) ShowHint(r *chat.Room, empty bool) {
 	text, invite := "", false
 	switch {
-	case !empty, !present.MayWrite(r): // the text in place of the composer says why
+	case !empty, !present.MayWrite(r): // a read-only room has its explanation in place of the composer
 	case r.Kind == chat.Notes:
 		text = kit.Tr(phrase.NotesHint)
 	case r.Members+r.Phones <= 1 && !r.Private():
@@ -203,8 +203,8 @@ func (c *View) ShowHint(r *chat.Room, empty bool) {
 	}
 }
 
-// AllowWriting has the composer there where one may write. It reports whether one may
-// again.
+// AllowWriting shows the composer if the user may post in r, and whyNot otherwise. It reports whether the
+// composer was just re-enabled.
 func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 	may := present.MayWrite(r)
 	if offered := c.Cards.Offered(r); offered != c.Editor.Cards.Visible() {
@@ -225,7 +225,7 @@ func (c *View) AllowWriting(r *chat.Room, whyNot string) (again bool) {
 	return again
 }
 
-// sent shows the message that the person has sent. After a jump past unread messages the list stays where it is.
+// sent scrolls to the message that the user just sent, unless the user has jumped past unread messages.
 func (c *View) sent() {
 	c.session.NoteAnswer()
 	if !c.shown.Skipped {
@@ -237,7 +237,7 @@ func (c *View) sent() {
 	}
 }
 
-// ToNewest goes to the end of the room, where all counts as read.
+// ToNewest scrolls to the end of the room, which marks everything as read.
 func (c *View) ToNewest() {
 	c.OnDone()
 	c.toEnd()
@@ -251,12 +251,12 @@ func (c *View) toEnd() {
 	c.List.Follow()
 }
 
-// GoTo shows a message of the open room where it stands.
+// GoTo scrolls to a message of the open room.
 func (c *View) GoTo(id string) {
 	c.session.GoToMessage(c.shown.Room, id)
 }
 
-// OpenLink opens an address in the browser; an invite or a mailbox link asks whether to use it.
+// OpenLink opens a URL in the browser. Invite and mailbox links go to OnInvite instead.
 func (c *View) OpenLink(link string) {
 	if present.IsInvite(link) || strings.HasPrefix(link, messages.MailboxScheme) {
 		c.OnInvite(link)
@@ -271,7 +271,7 @@ func (c *View) OpenLink(link string) {
 	}
 }
 
-// askLink shows where a named link leads, and opens it if the person wants that.
+// askLink shows the real URL of a named link, and opens it after confirmation.
 func (c *View) askLink(link string) {
 	host, whole := messages.Address(link)
 	var s *kit.Sheet
@@ -283,14 +283,14 @@ func (c *View) askLink(link string) {
 	s.Show()
 }
 
-// MayAnswer reports whether the person can answer m.
+// MayAnswer reports whether the user can reply to m.
 func (c *View) MayAnswer(m *chat.Message) bool {
 	room, _ := c.shown.OpenedRoom()
 	return present.CanRead(m) && present.MayWrite(&room)
 }
 
-// AskDay asks for a day, beginning with the month of one as DayOf writes it,
-// and goes to the first message of it or later.
+// AskDay opens a calendar at the month of day (YYYY-MM-DD), and scrolls to the first message on or after the
+// chosen date.
 func (c *View) AskDay(day string) {
 	at, err := time.ParseInLocation(time.DateOnly, day, zone.Here())
 	if err != nil {

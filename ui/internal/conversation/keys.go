@@ -10,13 +10,13 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// How messages are reached without a mouse. The cursor stays in the composer: a
-// message that is chosen is lit up, and what is written answers it.
+// This file implements keyboard navigation of messages. The focus stays in the composer, while the chosen
+// message is highlighted and becomes the reply target.
 
-// litTime is how long a message that was jumped to stays lit.
+// litTime is how long a message stays highlighted after a jump to it.
 const litTime = 3 * time.Second
 
-// StepMessage chooses the next message to answer, or the one before.
+// StepMessage moves the highlight and the reply target to the next (1) or previous (-1) message.
 func (c *View) StepMessage(by int) {
 	if !c.InSight() {
 		return
@@ -29,7 +29,7 @@ func (c *View) StepMessage(by int) {
 	c.reply(m)
 }
 
-// chosenMenu opens the menu of the chosen message, or of the last one.
+// chosenMenu opens the menu of the highlighted message, or else of the last message.
 func (c *View) chosenMenu() {
 	if c.List.Lit == "" {
 		c.StepMessage(-1)
@@ -40,7 +40,8 @@ func (c *View) chosenMenu() {
 	}
 }
 
-// endStepWith has the items of a message's menu end an answer that was only begun by stepping to it.
+// endStepWith wraps the menu items so that they first cancel the empty reply that keyboard navigation to the
+// message started.
 func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
 	if c.List.Lit != id || c.Editor.Reply.To.ID != id || c.Editor.Reply.To.Edits || c.Editor.Field.Text != "" {
 		return
@@ -56,7 +57,7 @@ func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
 	}
 }
 
-// Paging gets the keys that concern the messages while one writes.
+// Paging handles the keys that scroll the messages or open their menu while the composer has the focus.
 func (c *View) Paging(e *fyne.KeyEvent) {
 	switch {
 	case e.Name == desktop.KeyMenu, e.Name == fyne.KeyF10 && kit.CurrentModifiers() == fyne.KeyModifierShift:
@@ -66,7 +67,8 @@ func (c *View) Paging(e *fyne.KeyEvent) {
 	}
 }
 
-// fade takes the light off a message that was jumped to, after a while. The current hit of a search keeps it.
+// fade removes the highlight from a jump target after [litTime]. The current search hit and the reply target
+// stay highlighted.
 func (c *View) fade(key string) {
 	time.AfterFunc(litTime, func() {
 		c.session.Post(func() {

@@ -17,13 +17,14 @@ import (
 	"tertulia/ui/internal/messages"
 )
 
-// AskReaction has an emoji chosen for a message, where its menu was.
+// AskReaction opens the emoji picker at the last menu position, to react to a message.
 func (c *View) AskReaction(id string) {
 	const grid = composer.EmojiColumns * composer.EmojiCell
 	c.Editor.ChooseEmoji(c.menuAt.AddXY(grid, grid*3/4), func(emoji string) { c.react(id, emoji) })
 }
 
-// react puts an emoji on a message. If the person has put it there, or on another picture of that album, it goes.
+// react adds a reaction to a message. If the user already reacted with that emoji, to this message or another
+// picture of its album, it removes that reaction instead.
 func (c *View) react(id, emoji string) {
 	if i := c.List.Find(id); i >= 0 {
 		for r := range c.List.Rows[i].Reactions.All() {
@@ -35,7 +36,7 @@ func (c *View) react(id, emoji string) {
 	c.Editor.React(id, emoji)
 }
 
-// reply begins an answer to m. The caption of an album stands for each of its pictures.
+// reply starts a reply to m. A picture in an album is quoted with the album's caption.
 func (c *View) reply(m *chat.Message) {
 	quoted := *m
 	if i := c.List.Find(m.ID); i >= 0 && !c.List.Rows[i].Album.Empty() && !c.List.Rows[i].File.Alone {
@@ -44,10 +45,11 @@ func (c *View) reply(m *chat.Message) {
 	c.Editor.StartReply(&quoted)
 }
 
-// MessageMenu opens the menu of a message at a place. link is the address under the pointer, or "".
+// MessageMenu opens a message's context menu at the given position. link is the URL under the pointer, or "".
 func (c *View) MessageMenu(id, link string, at fyne.Position) { c.popMenu(id, link, at, false) }
 
-// popMenu opens that menu. If keys opened it, it has an item to react, since keys do not reach the emoji.
+// popMenu opens a message's context menu. With byKeys it adds a React item, because the row of emoji is not
+// reachable by keyboard.
 func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	m := c.shown.Message(id)
 	if m == nil {
@@ -98,12 +100,12 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	}
 }
 
-// cardsMenu offers the forms of cards above their button.
+// cardsMenu opens the menu for creating cards, at the composer's card button.
 func (c *View) cardsMenu() {
 	kit.PopMenu(c.Win.Canvas(), c.App.Driver().AbsolutePositionForObject(c.Editor.Cards), c.Cards.NewItems()...)
 }
 
-// fileItems are the items for the file of a message, with their icons.
+// fileItems returns the menu items for m's attachment, with icons.
 func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 	icons := map[string]fyne.Resource{
 		kit.Tr(phrase.PictureShow): theme.VisibilityIcon(), kit.Tr(phrase.PictureCopy): theme.MediaPhotoIcon(),
@@ -117,7 +119,7 @@ func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 	return items
 }
 
-// PinItem is what the menu of a message offers to pin it or to unpin it.
+// PinItem returns the menu item that pins or unpins m.
 func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 	if m.Pinned {
 		return kit.Item(kit.Tr(phrase.Unpin), kit.PinIcon, func() { c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: m.ID}) })
@@ -131,7 +133,7 @@ func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 	})
 }
 
-// askUnpin asks first, since the button of the bar looks as if it only closed the bar.
+// askUnpin confirms before unpinning, because the pin bar's button looks as if it only closed the bar.
 func (c *View) askUnpin(pin present.Quote) {
 	c.AskSure(kit.Tr(phrase.UnpinTitle), "“"+pin.Text+"”", kit.Tr(phrase.Unpin), func(s *kit.Sheet) {
 		s.Hide()
@@ -139,7 +141,7 @@ func (c *View) askUnpin(pin present.Quote) {
 	})
 }
 
-// forgetDeleted takes the texts of messages that are deleted now from where they stand beside the list.
+// forgetDeleted removes deleted messages from the picture viewer, the reply bar and the search results.
 func (c *View) forgetDeleted() {
 	c.Downloads.FollowViewer()
 	if m := c.shown.Message(c.Editor.Reply.To.ID); m != nil && m.Deleted() {
@@ -157,7 +159,7 @@ func (c *View) forgetDeleted() {
 	c.deleted = deleted
 }
 
-// ChangeItems are what the menu of a message offers to change it.
+// ChangeItems returns the menu items that edit and pin m, where allowed.
 func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	room, _ := c.shown.OpenedRoom()
 	if !present.CanRead(m) || !present.MayWrite(&room) {
@@ -173,7 +175,7 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	return items
 }
 
-// buildSeveral says what is done with the selected messages.
+// buildSeveral connects the actions on selected messages.
 func (c *View) buildSeveral() {
 	s := c.List.Several
 	s.OnSave = func(messages []chat.Message) { c.Downloads.SaveFiles(c.shown.Room, messages) }
@@ -192,7 +194,7 @@ func (c *View) buildSeveral() {
 	s.OnTurn = func() {
 		room, _ := c.shown.OpenedRoom()
 		s.MayDelete = room.State == chat.Joined
-		s.Count.Min.Height = c.titled.MinSize().Height // nothing moves
+		s.Count.Min.Height = c.titled.MinSize().Height // match the header's height, so that the list does not shift
 		kit.SetVisible(s.Root, s.Active())
 		kit.SetVisible(c.titled, !s.Active())
 		c.head.Refresh()

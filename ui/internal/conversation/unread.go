@@ -15,14 +15,15 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// ways are the buttons that lead to what is unread.
+// ways holds the floating buttons that navigate to unread messages.
 type ways struct {
 	Newest  *kit.Round
-	Skipped *kit.Round // back to the messages that a jump has led past
+	Skipped *kit.Round // returns to unread messages that a jump skipped
 	Mention *kit.Round
-	corner  fyne.CanvasObject // of the buttons
-	jumping bool              // the list has the rows of a jump, but not its place
-	Seeking bool              // the list is on its way to the first unread message, so nothing counts as read
+	corner  fyne.CanvasObject // container of the buttons
+	jumping bool              // the list has a jump's rows, but has not scrolled yet
+	// Seeking is set during a jump to the first unread message. Nothing is marked as read meanwhile.
+	Seeking bool
 }
 
 func (c *View) buildWays() {
@@ -31,7 +32,7 @@ func (c *View) buildWays() {
 	c.corner = kit.Padded(0, 10, 0, 16, container.NewHBox(layout.NewSpacer(), kit.Column(2, layout.NewSpacer(), c.Mention, c.Skipped, c.Newest)))
 }
 
-// TellNew says on the buttons how many messages are new, and how many of them are for the person.
+// TellNew updates the buttons' counts of unread messages and mentions.
 func (c *View) TellNew(r *chat.Room) {
 	news, count := kit.Lang().NewMessages(r.Unread), kit.Lang().Unread(r.Unread)
 	newest, below := kit.Tr(phrase.NewMessages), ""
@@ -47,7 +48,8 @@ func (c *View) TellNew(r *chat.Room) {
 	}
 }
 
-// showWay shows or hides a button, and reports whether that is a change. A hidden button gives up the focus.
+// showWay shows or hides a button and reports whether its visibility changed. A hidden button loses the
+// focus.
 func (c *View) showWay(b *kit.Round, visible bool) bool {
 	if visible == b.Visible() {
 		return false
@@ -80,7 +82,7 @@ func (c *View) ToMention() {
 	c.OnDone()
 }
 
-// viewed is told which messages are in view, topmost first.
+// viewed is the list's callback with the visible messages, topmost first.
 func (c *View) viewed(keys []string) {
 	if c.isSteady() {
 		c.session.SetInView(c.Listed, keys)
@@ -88,13 +90,13 @@ func (c *View) viewed(keys []string) {
 	c.OnChange()
 }
 
-// isSteady reports whether the list stands where the person sees it, and no jump is under way.
+// isSteady reports whether no jump is in progress, so that the list's position is what the user really sees.
 func (c *View) isSteady() bool { return !c.jumping && !c.session.HasJumped(c.shown) }
 
-// Stuck is told whether the list follows the end.
+// Stuck records whether the list is pinned to the newest message.
 func (c *View) Stuck(stuck bool) {
 	room := ""
-	if stuck && !c.Seeking { // else an older snapshot would call the session back to the end
+	if stuck && !c.Seeking { // otherwise a stale snapshot would send the session back to the end
 		room = c.Listed
 	}
 	if c.isSteady() && c.session.Follow(room) != room && stuck {
@@ -105,8 +107,8 @@ func (c *View) Stuck(stuck bool) {
 	}
 }
 
-// ShowMessages brings the messages up to date; of the room there are so many in all. With
-// jump the list goes where the snapshot says.
+// ShowMessages updates the list from s. all is the room's total number of messages. If jump is set, the list
+// scrolls to the snapshot's target.
 func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	if jump {
 		c.List.Stuck = s.Aim.Kind == present.AimEnd
@@ -128,9 +130,11 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	}
 }
 
-// Two ways lead to the end of a room, and so would mark all of it as read. Both stop at the first unread message.
+// Reaching the end of a room marks everything as read. The next two functions avoid that by going to the
+// first unread message.
 
-// toNew goes to the first unread message. From the unread line on, it goes to the newest.
+// toNew scrolls to the first unread message, or to the newest message if the user is already past the unread
+// divider.
 func (c *View) toNew() {
 	room, _ := c.shown.OpenedRoom()
 	line, viewed := c.List.Find(present.UnreadKey), c.session.IdsInView()
@@ -142,7 +146,8 @@ func (c *View) toNew() {
 	c.toUnread(room.FirstUnread)
 }
 
-// ShowMissed goes back to the first unread message, if the list has followed the end past it while nobody looked.
+// ShowMissed scrolls back to the first unread message if the list auto-scrolled past it while the user was
+// away.
 func (c *View) ShowMissed() {
 	room, _ := c.shown.OpenedRoom()
 	if room.FirstUnread != "" && c.List.Stuck && !slices.Contains(c.session.IdsInView(), room.FirstUnread) {

@@ -1,4 +1,4 @@
-// Package drawtest is for tests of widgets. It walks through the objects that a widget draws.
+// Package drawtest provides test helpers that inspect the objects that a widget draws.
 package drawtest
 
 import (
@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// CheckApart fails where two objects overlap, or one is not within size.
+// CheckApart fails the test if two objects overlap or an object extends beyond size.
 func CheckApart(t *testing.T, objects []fyne.CanvasObject, size fyne.Size) {
 	t.Helper()
 	for i, a := range objects {
@@ -36,8 +36,8 @@ func overlap(a, b fyne.CanvasObject) bool {
 	return p.X+s.Width > q.X+Slack && q.X+z.Width > p.X+Slack && p.Y+s.Height > q.Y+Slack && q.Y+z.Height > p.Y+Slack
 }
 
-// Slack is the error that a position may have, in pixels.
-const Slack = 0.5 // px
+// Slack is the tolerance for comparing positions, in pixels.
+const Slack = 0.5
 
 // SavePicture writes a PNG into the folder that TERTULIA_SHOTS names.
 func SavePicture(t *testing.T, name string, img image.Image) {
@@ -56,7 +56,7 @@ func SavePicture(t *testing.T, name string, img image.Image) {
 	}
 }
 
-// WordsIn is what o says, its lines parted by spaces.
+// WordsIn returns all text drawn within o, separated by spaces.
 func WordsIn(o fyne.CanvasObject) string {
 	words := ""
 	Each(o, func(o fyne.CanvasObject) {
@@ -86,7 +86,7 @@ func Each(o fyne.CanvasObject, visit func(fyne.CanvasObject)) {
 	}
 }
 
-// InBold returns the parts of a text that are drawn in bold because a query finds them.
+// InBold returns the parts of text that are drawn in bold because they match query.
 func InBold(text, query string) (bold string) {
 	for _, r := range typeset.InParts("", text, query) {
 		if r.Emphasis == markup.Bold {

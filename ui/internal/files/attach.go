@@ -1,5 +1,5 @@
-// Package files sends, saves, opens and shows the files of messages: the sheet before sending, the chooser,
-// the picture viewer and the page of shared files. It knows neither the editor nor the list of messages.
+// Package files sends, saves, opens and shows attachments. It provides the send dialog, a file chooser, the
+// picture viewer and the shared files page. It depends on neither the editor nor the message list.
 package files
 
 import (
@@ -19,7 +19,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// ChooseFile has the person choose files to send.
+// ChooseFile opens a file chooser and attaches the chosen files.
 func (a *Uploads) ChooseFile() {
 	if !a.takesFiles() {
 		return
@@ -30,7 +30,7 @@ func (a *Uploads) ChooseFile() {
 	}
 	var paths []string
 	title := kit.Tr(phrase.ChooseFiles)
-	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(phrase.ChooseThere)), nil) // so the conversation stays the same
+	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(phrase.ChooseThere)), nil) // modal, so that the open room cannot change
 	wait.Show()
 	wait.OnHide = a.Calls.Try(func(ctx context.Context) (err error) {
 		paths, err = a.ChooseFiles(ctx, title)
@@ -44,7 +44,7 @@ func (a *Uploads) ChooseFile() {
 	})
 }
 
-// Dropped takes the files that were dropped on the window.
+// Dropped attaches the files that were dropped on the window.
 func (a *Uploads) Dropped(_ fyne.Position, files []fyne.URI) {
 	paths := make([]string, len(files))
 	for i, f := range files {
@@ -53,8 +53,8 @@ func (a *Uploads) Dropped(_ fyne.Position, files []fyne.URI) {
 	a.AttachPaths(paths)
 }
 
-// Paste offers to send the files or the picture in the clipboard. If it has neither, its text goes to a field.
-// Ordinary text does so at once, before the next key.
+// Paste attaches the files or picture in the clipboard. If there are none, it passes the clipboard's text to
+// field. Text that does not look like a path is pasted synchronously, before the next keystroke.
 func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	text := from.Content()
 	if !utf8.ValidString(text) { // some programs give a picture when they are asked for text
@@ -85,9 +85,9 @@ func (a *Uploads) Paste(from fyne.Clipboard, field func(fyne.Shortcut)) {
 	})
 }
 
-// AttachPaths adds files on this computer to those that are about to be sent.
+// AttachPaths adds local files to the send dialog.
 func (a *Uploads) AttachPaths(paths []string) {
-	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // a disk may be slow
+	present.Fetch(a.Calls, func(context.Context) (files []*Upload, refused error) { // in the background, since the disk may be slow
 		for _, path := range paths[:min(len(paths), maxUploads+1)] {
 			u, err := fileUpload(path)
 			if refused = errors.Join(refused, err); err == nil {
@@ -100,7 +100,7 @@ func (a *Uploads) AttachPaths(paths []string) {
 
 func (a *Uploads) takesFiles() bool { return a.Sending != nil || a.Accepts() }
 
-// attach adds files to those that are about to be sent, and shows why others were refused.
+// attach adds files to the send dialog, opening it if needed, and shows the error for any refused files.
 func (a *Uploads) attach(files []*Upload, refused error) {
 	if !a.takesFiles() {
 		a.Notice.Warn(kit.Tr(phrase.FilesNotHere), kit.Tr(phrase.FilesNotHereHint))
@@ -116,7 +116,7 @@ func (a *Uploads) attach(files []*Upload, refused error) {
 	a.Sending.add(files, refused)
 }
 
-// beginSending opens the sheet. Files that come while it sends get the next one.
+// beginSending opens the send dialog. Files attached while it is sending get a new dialog afterwards.
 func (a *Uploads) beginSending() {
 	d, sent := a.Draft()
 	s := newSendSheet(a.Win, a.Calls, a.Node, d)
@@ -138,17 +138,17 @@ type Uploads struct {
 
 	// Accepts reports whether files can be sent to the open room now.
 	Accepts func() bool
-	// Draft returns the message that the first file goes with, and a function to call for each file that is sent.
+	// Draft returns the message to send with the first file, and a function to call after each file is sent.
 	Draft func() (d chat.Draft, sent func())
-	// ChooseFiles waits for the desktop's own chooser. It may be nil.
+	// ChooseFiles opens the desktop's file chooser and blocks until it closes. It may be nil.
 	ChooseFiles func(ctx context.Context, title string) ([]string, error)
 	// ReadClipboard returns the files or the picture in the clipboard. It may block, and may be nil.
 	ReadClipboard func() (paths []string, picture []byte, err error)
 
-	Sending *SendSheet // nil unless it is open
+	Sending *SendSheet // the send dialog; nil unless open
 }
 
-// Node is what sending and saving files needs of a node.
+// Node is the part of a node used to send and save files.
 type Node interface {
 	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
 	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)

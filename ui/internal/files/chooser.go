@@ -19,13 +19,13 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Chooser lets a person tick files where the desktop has no chooser. Its field has a folder, and after it
-// words that narrow the list.
+// Chooser is the built-in file chooser, used if the desktop has none. Its text field holds a folder path,
+// optionally followed by words that filter the list.
 type Chooser struct {
 	*kit.Sheet
 	calls  *present.Calls
 	Picker *kit.Picker
-	Paths  []string // of the items; that of a folder ends with a separator
+	Paths  []string // one per list item; folders end with Separator
 	ticked []string
 }
 
@@ -58,7 +58,7 @@ func (c *Chooser) Enter(folder string) {
 
 func (c *Chooser) list(typed string) {
 	folder, words := filepath.Split(typed)
-	if i := strings.LastIndex(folder, "//"); i >= 0 { // a whole path was typed after what was there
+	if i := strings.LastIndex(folder, "//"); i >= 0 { // an absolute path was typed after the existing text
 		folder = folder[i+1:]
 	}
 	folder = kit.FromHome(filepath.Clean(folder))
@@ -102,10 +102,11 @@ func (c *Chooser) pick(i int) {
 	kit.SetEnabled(c.Action, len(c.ticked) > 0)
 }
 
-// filesIn returns what has some words in its name, folders first. Hidden files need words that begin with a dot.
+// filesIn returns the entries of folder whose names match words, folders first. Hidden files are included
+// only if words begins with a dot.
 func filesIn(folder, words string) []os.FileInfo {
 	var folders, files []os.FileInfo
-	entries, _ := os.ReadDir(folder) // it may be half typed
+	entries, _ := os.ReadDir(folder) // ignore errors: the path may be only partly typed
 	for _, e := range entries {
 		if !kit.Matches(e.Name(), words) || strings.HasPrefix(e.Name(), ".") && !strings.HasPrefix(words, ".") {
 			continue

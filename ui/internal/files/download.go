@@ -15,7 +15,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// OpenFile does what a click on a file asks for.
+// OpenFile handles a click on an attachment.
 func (d *Downloads) OpenFile(m *chat.Message) {
 	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
 		d.showPicture(m)
@@ -24,7 +24,8 @@ func (d *Downloads) OpenFile(m *chat.Message) {
 	d.advanceFile(m)
 }
 
-// advanceFile fetches a file, stops that, or opens it, as FileDeeds says.
+// advanceFile starts the download of a file, cancels it or opens the file, depending on its state. See
+// [FileDeeds].
 func (d *Downloads) advanceFile(m *chat.Message) {
 	room, call := d.Shown.Room, d.Node.FetchFile
 	switch m.File.State {
@@ -38,7 +39,7 @@ func (d *Downloads) advanceFile(m *chat.Message) {
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, room, m.ID) }, d.Notice.Fail)
 }
 
-// FileItems are what the menu of a message offers for its file.
+// FileItems returns the context menu items for m's attachment.
 func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	if m.File == nil {
 		return nil
@@ -85,28 +86,28 @@ func (d *Downloads) copyPicture(f pictures.FileRef, done func(error)) {
 type Downloads struct {
 	*sheets.Host
 	Node  Node
-	Shown *present.Snapshot // the snapshot in the window
+	Shown *present.Snapshot // the currently displayed snapshot
 
 	// WriteClipboard puts a PNG into the clipboard. It may block, and may be nil.
 	WriteClipboard func(png []byte) error
 
-	// Open hands a file to the desktop's program for it, and Reveal shows it in its folder. Both may block.
-	// If one is nil, the toolkit opens the file's or the folder's address.
+	// Open opens a file in its default application, and Reveal shows it in its folder. Both may block. If
+	// either is nil, the toolkit opens the URL of the file or folder instead.
 	Open, Reveal func(ctx context.Context, path string) error
 
 	saved  savedFiles
 	away   bool    // the window is hidden, or has no focus
-	Viewer *viewer // nil unless it is open
+	Viewer *viewer // the picture viewer; nil unless open
 }
 
-// SetFront says whether the window is shown and has the focus. Only then does a GIF move in the viewer.
+// SetFront records whether the window is visible and focused. A GIF in the viewer plays only while it is.
 func (d *Downloads) SetFront(front bool) {
 	if d.away = !front; d.Viewer != nil {
 		d.Viewer.play()
 	}
 }
 
-// FollowViewer closes the picture that is open if its message is deleted.
+// FollowViewer closes the picture viewer if its message was deleted.
 func (d *Downloads) FollowViewer() {
 	if d.Viewer != nil {
 		d.Viewer.follow()

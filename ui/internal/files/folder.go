@@ -14,8 +14,8 @@ import (
 	"tertulia/internal/file/savefile"
 )
 
-// download writes a file among the downloads of the person, under a name that no other has, and returns its path.
-// If it was saved there before, as in an earlier run of the program, it returns that copy.
+// download saves a file in the user's Downloads folder under an unused name and returns its path. If an
+// identical copy was saved there before, even by an earlier run, it returns the path of that copy.
 func download(f *chat.File, content func(io.Writer) error) (string, error) {
 	home, err := os.UserHomeDir()
 	if err != nil {
@@ -25,7 +25,7 @@ func download(f *chat.File, content func(io.Writer) error) (string, error) {
 	if info, err := os.Stat(folder); err != nil || !info.IsDir() {
 		folder = home
 	}
-	name := savefile.Name(f.Name) // a node elsewhere could give any name
+	name := savefile.Name(f.Name) // sanitize: a remote node could supply any name
 	end := filepath.Ext(name)
 	stem := name[:len(name)-len(end)]
 	sum := sync.OnceValue(func() []byte { return sumOf(content) })
@@ -41,7 +41,7 @@ func download(f *chat.File, content func(io.Writer) error) (string, error) {
 	}
 }
 
-// writeNew writes a file that others have sent. The error is os.ErrExist if the path is taken.
+// writeNew saves a received file. It fails with os.ErrExist if path exists.
 func writeNew(path string, content func(io.Writer) error) error {
 	to, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {

@@ -16,7 +16,8 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// openSaved hands the file of a message to the desktop's program for it. It asks first if the file is a program.
+// openSaved saves m's attachment and opens it in its default application. An executable needs confirmation
+// first.
 func (d *Downloads) openSaved(m *chat.Message) {
 	d.withSaved(m, func(path string) {
 		open := func() { d.handOver(d.Open, path, path, phrase.FileNoProgram) }
@@ -51,8 +52,8 @@ func (d *Downloads) withSaved(m *chat.Message, use func(path string)) {
 	})
 }
 
-// handOver calls the desktop with a saved file or, if call is nil, has the toolkit open a place instead. After
-// a failure it says where the file is.
+// handOver passes the saved file's path to call or, if call is nil, opens the path instead as a file URL. On
+// failure it shows where the file is.
 func (d *Downloads) handOver(call func(context.Context, string) error, path, instead, failure string) {
 	done := func(err error) {
 		if err != nil {

@@ -7,8 +7,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// progress shows how far the files are sent. It has the focus meanwhile, because the toolkit pastes nothing into the
-// disabled caption.
+// progress is the progress bar shown while files are sent. It takes the focus and forwards shortcuts, because
+// Fyne does not deliver a paste to the disabled caption field.
 type progress struct {
 	widget.ProgressBar
 	caption *kit.CaptionEntry

@@ -22,7 +22,8 @@ import (
 
 const savedNoticeTime = 6 * time.Second
 
-// savedFiles has where files were saved since the window opened; "" while one is being saved.
+// savedFiles maps each file saved since the window opened to its path, or to "" while the save is in
+// progress.
 type savedFiles map[pictures.FileRef]string
 
 func (s savedFiles) has(f pictures.FileRef) bool {
@@ -30,7 +31,7 @@ func (s savedFiles) has(f pictures.FileRef) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-// saveFile saves a file among the downloads, unless it is saved already. The notice tells how that went.
+// saveFile saves a file in the Downloads folder, unless it is already saved, and shows the outcome in n.
 func (d *Downloads) saveFile(f pictures.FileRef, file *chat.File, n *kit.Notice, done func(error)) {
 	if d.saved.has(f) {
 		d.tellSaved(f, n)
@@ -52,8 +53,8 @@ func (d *Downloads) saveFile(f pictures.FileRef, file *chat.File, n *kit.Notice,
 	})
 }
 
-// SaveFiles saves the files of some messages one after the other, and says how many. Those that the node
-// has to fetch come last, since that can take long.
+// SaveFiles saves the attachments of messages one by one and shows the count. Files that the node must fetch
+// first are saved last, since fetching can be slow.
 func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 	var here, away []chat.Message
 	for _, m := range messages {
@@ -106,7 +107,7 @@ func warningIf(program bool) string {
 	return ""
 }
 
-// writeFile has write put the content of a file somewhere, and notes the path that it returns.
+// writeFile calls write in the background to store a file's content, and records the returned path.
 func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Writer) error) (string, error), n *kit.Notice, done func(error)) {
 	if d.saved == nil {
 		d.saved = savedFiles{}

@@ -22,11 +22,12 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// The room for a picture that is sent alone, in points.
+// The preview size of a single picture, in points.
 const previewWidth, previewHeight = 280, 190
 
-// SendSheet shows files before they are sent. Each becomes a message, the first with the caption, and pictures in a row
-// become albums. After a failure the sheet has what is left to do.
+// SendSheet is the dialog that previews and sends files. Each file becomes a message, the first with the
+// caption, and consecutive pictures are grouped into albums. After a failure the dialog keeps the unsent
+// files.
 type SendSheet struct {
 	*kit.Sheet
 	OnSent func() // called for each file
@@ -36,16 +37,16 @@ type SendSheet struct {
 	draft    chat.Draft
 	Files    []*Upload
 	Previews *pictures.Album[*Upload]
-	stop     func()    // ends the sending
-	inAlbum  int       // pictures that were sent with the album of draft
-	next     []*Upload // they came while these were sent, and wait for a sheet of their own
-	refused  error     // why others that came then cannot be sent
+	stop     func()    // cancels the sending
+	inAlbum  int       // number of pictures sent in draft.Album
+	next     []*Upload // files attached during sending, queued for the next dialog
+	refused  error     // error for files refused during sending
 
 	list     *fyne.Container
 	Caption  *kit.CaptionEntry
 	Metadata *kit.Toggle
 	Progress *progress        // shown while files are sent
-	waiting  *widget.RichText // counts next
+	waiting  *widget.RichText // shows len(next)
 	more     *kit.Button
 }
 
@@ -66,11 +67,11 @@ func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *S
 	return s
 }
 
-// add takes more files, and shows why others were refused.
+// add appends files, and shows the error for any refused files.
 func (s *SendSheet) add(files []*Upload, refused error) {
-	if s.Progress.Visible() { // they would be sent unseen
+	if s.Progress.Visible() { // queue the files, so that they are not sent without a preview
 		s.next = append(s.next, files...)
-		s.next, s.refused = s.next[:min(len(s.next), maxUploads+1)], cmp.Or(refused, s.refused) // the next sheet says that they are too many
+		s.next, s.refused = s.next[:min(len(s.next), maxUploads+1)], cmp.Or(refused, s.refused) // one over the limit, so that the next dialog warns
 		kit.SetParagraph(s.waiting, kit.Tr(phrase.FilesNext, locale.Args{"Count": len(s.next)}))
 		kit.SetVisible(s.waiting, len(s.next) > 0)
 		s.Fit()
@@ -85,13 +86,13 @@ func (s *SendSheet) add(files []*Upload, refused error) {
 	s.Notice.Fail(sheets.ReadError(refused))
 }
 
-// Remove takes a file out of the sheet.
+// Remove removes a file from the dialog.
 func (s *SendSheet) Remove(u *Upload) {
 	s.Files = slices.DeleteFunc(s.Files, func(other *Upload) bool { return other == u })
 	s.update()
 }
 
-// update shows the files that are left, and closes the sheet if there are none.
+// update redraws the remaining files, or closes the dialog if there are none.
 func (s *SendSheet) update() {
 	if len(s.Files) == 0 {
 		s.Hide()
@@ -124,7 +125,7 @@ func (s *SendSheet) update() {
 	}
 }
 
-// line shows a file. A picture that is alone is as large as in the conversation.
+// line returns the list row for a file. A single picture is shown as large as in the conversation.
 func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
 	const pad = 8
 	name, below := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
@@ -155,7 +156,7 @@ func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
 	return line
 }
 
-// chooseAlbum puts the first of files into the album of the picture before it, into a new one, or into none.
+// chooseAlbum sets draft.Album for files[0]: the current album, a new album, or none.
 func (s *SendSheet) chooseAlbum(files []*Upload) {
 	isPicture := func(i int) bool { return i < len(files) && present.IsPicture(&files[i].File) }
 	if isPicture(0) && s.draft.Album != "" && s.inAlbum < chat.MaxAlbum {
@@ -166,7 +167,7 @@ func (s *SendSheet) chooseAlbum(files []*Upload) {
 	}
 }
 
-// send sends all files. The sheet keeps its look until the node has them, or one fails.
+// send sends all files. The dialog keeps listing all of them until the node has accepted them or one fails.
 func (s *SendSheet) send() {
 	s.Caption.EndWord()
 	s.Notice.Hide()
@@ -176,8 +177,8 @@ func (s *SendSheet) send() {
 	s.addFrom(0, false)
 }
 
-// addFrom hands file i and those after it to the node, which checks them. No message is sent before the node has all
-// files, and none is sent if it finds something of which the sheet has not warned yet.
+// addFrom uploads the files from index i onward to the node, which checks them. Messages are sent only after
+// all files are uploaded, and only if the checks produced no warning that the user has not seen yet.
 func (s *SendSheet) addFrom(i int, newWarning bool) {
 	o := chat.FileOptions{KeepMetadata: s.Metadata.Checked}
 	for i < len(s.Files) && s.Files[i].added != "" && s.Files[i].addedWhole == o.KeepMetadata {
@@ -210,7 +211,8 @@ func (s *SendSheet) addFrom(i int, newWarning bool) {
 	})
 }
 
-// sendFrom sends the messages of file i and of those after it. After a failure, the sheet keeps the unsent files.
+// sendFrom sends a message for each file from index i onward. After a failure, the dialog keeps the unsent
+// files.
 func (s *SendSheet) sendFrom(i int) {
 	s.chooseAlbum(s.Files[i:])
 	d := s.draft
@@ -223,10 +225,10 @@ func (s *SendSheet) sendFrom(i int) {
 	}, func(err error) {
 		if err != nil {
 			if s.Files = s.Files[i:]; i > 0 {
-				s.Caption.SetText("") // it went with the first file
+				s.Caption.SetText("") // the caption was sent with the first file
 			}
 			for _, u := range s.Files {
-				u.added = "" // a node that restarts deletes the files that no message names
+				u.added = "" // upload again: a restarted node deletes unreferenced files
 			}
 			s.pause(err)
 			return
@@ -241,7 +243,7 @@ func (s *SendSheet) sendFrom(i int) {
 	})
 }
 
-// pause gives the sheet back to the person, with an error or a new warning.
+// pause re-enables the dialog to show an error or a new warning.
 func (s *SendSheet) pause(err error) {
 	s.Progress.Hide()
 	if s.update(); err != nil {
@@ -249,7 +251,8 @@ func (s *SendSheet) pause(err error) {
 	}
 }
 
-// uncleanedText says why a file keeps its place and camera.
+// uncleanedText returns the phrase that explains why location and camera metadata could not be removed from a
+// file.
 func uncleanedText(why chat.Uncleaned) string {
 	switch why {
 	case chat.UncleanedDamaged:

@@ -11,18 +11,18 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// SharedAtOnce limits a SharedPage.
-const SharedAtOnce = 24 // messages on one page
+// SharedAtOnce is the number of messages per page of a SharedPage.
+const SharedAtOnce = 24
 
 var sharedTabs = []struct {
 	has  chat.Content
 	name string
 }{{chat.HasPicture, phrase.SharedPictures}, {chat.HasDocument, phrase.SharedFiles}, {chat.HasLink, phrase.SharedLinks}}
 
-// SharedPage stands in the place of a room, and lists its pictures, files or links, the newest first.
+// SharedPage replaces the conversation with a paged list of its pictures, files or links, newest first.
 type SharedPage struct {
 	Search  func(q chat.SearchQuery, done func([]chat.Message, error))
-	OnTurn  func() // called when it goes to another page
+	OnTurn  func() // called when the page or tab changes
 	OnClose func()
 
 	Root         *fyne.Container
@@ -30,11 +30,11 @@ type SharedPage struct {
 	Shelf        *Shelf
 	Newer, Older *kit.Button
 
-	query   chat.SearchQuery // of the page shown
-	earlier []uint64         // Before of the pages with newer messages
-	next    uint64           // Before of the next page; 0: there is none
+	query   chat.SearchQuery // the query for the current page
+	earlier []uint64         // stack of query.Before cursors of the newer pages
+	next    uint64           // query.Before cursor of the next page; 0 if none
 	asking  bool             // a search is under way
-	again   bool             // and another one is to follow it
+	again   bool             // repeat the search when it finishes
 }
 
 // NewSharedPage returns a page that is hidden.
@@ -88,7 +88,7 @@ func (p *SharedPage) turn(before uint64) {
 	p.OnTurn()
 }
 
-// Renew reads the page again, since messages come and go, and files arrive.
+// Renew reloads the current page, to reflect new or deleted messages and downloaded files.
 func (p *SharedPage) Renew() {
 	if p.again = p.asking; p.asking || !p.Root.Visible() {
 		return

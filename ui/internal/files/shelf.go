@@ -19,18 +19,18 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// Sizes of a shelf.
+// Sizes and limits of a [Shelf].
 const (
-	shelfColumns         = 4  // of pictures
-	shelfLinks           = 10 // of one message
+	shelfColumns         = 4  // columns in the picture grid
+	shelfLinks           = 10 // maximum links listed per message
 	shelfPicture float32 = 164
 	shelfRow     float32 = 60
 	shelfGap     float32 = 6
-	shelfArrow   float32 = 34 // the corner of a cell that goes to its message
+	shelfArrow   float32 = 34 // size of the cell's "go to message" arrow
 )
 
-// Shelf shows pictures in a grid, or files or links in rows. A click or Enter opens one. Its arrow, or the
-// space bar, goes to its message.
+// Shelf shows pictures in a grid, or files or links in rows. A click or Enter opens an item. The item's arrow
+// or the space bar jumps to its message.
 type Shelf struct {
 	kit.Paint
 	OnFile           func(*chat.Message)
@@ -38,9 +38,9 @@ type Shelf struct {
 	OnMessage        func(id string)
 	OnNewer, OnOlder func()
 
-	scroll   *kit.Scroll // around the shelf
+	scroll   *kit.Scroll // the enclosing scroll container
 	Pictures *pictures.Album[pictures.FileRef]
-	has      chat.Content // "" until the items are known
+	has      chat.Content // kind of content shown; "" until loaded
 	Items    []shelfItem
 	marked   int
 	focused  bool
@@ -48,7 +48,7 @@ type Shelf struct {
 
 type shelfItem struct {
 	*chat.Message
-	link string // "": the item is the file
+	link string // "" if the item is the message's file
 }
 
 func newShelf() *Shelf {
@@ -59,7 +59,7 @@ func newShelf() *Shelf {
 	return f
 }
 
-// Clear empties the shelf.
+// Clear removes all items.
 func (f *Shelf) Clear() {
 	f.set("", nil)
 	f.scroll.ScrollToTop()
@@ -92,7 +92,7 @@ func (f *Shelf) columns() int {
 	return 1
 }
 
-// Cell returns the place and the size of item i.
+// Cell returns the position and size of item i.
 func (f *Shelf) Cell(i int) (fyne.Position, fyne.Size) {
 	n, height := f.columns(), shelfRow
 	if n > 1 {
@@ -143,7 +143,8 @@ func (f *Shelf) FocusLost() {
 	f.Refresh()
 }
 
-// TypedRune implements fyne.Focusable. The space is taken here and not as a key, or the composer would get it.
+// TypedRune implements fyne.Focusable. Space is handled here rather than in TypedKey, because its character
+// would otherwise reach the composer.
 func (f *Shelf) TypedRune(r rune) {
 	if r == ' ' {
 		f.open(f.marked, true)
@@ -186,7 +187,7 @@ func (f *Shelf) draw(whole fyne.Size) []fyne.CanvasObject {
 		t := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorMuted}.Text(kit.Tr(phrase.SharedNone))
 		s.Line(t, (whole.Width-t.MinSize().Width)/2, whole.Height/3)
 	}
-	for i, item := range slices.Backward(f.Items) { // the album first reads what it was asked for last
+	for i, item := range slices.Backward(f.Items) { // the thumbnail cache loads the latest request first
 		at, size := f.Cell(i)
 		ground := canvas.NewRectangle(theme.Color(kit.ColorBubble))
 		if ground.CornerRadius = 8; f.focused && i == f.marked {
@@ -240,7 +241,7 @@ func (item shelfItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
 	s.Word(byWhom(item.Message)+" · "+more, small, x, y+large.Height(), width)
 }
 
-// drawDeed draws the sign of what a click on a file does.
+// drawDeed draws the icon of the action that a click on the file performs.
 func drawDeed(s *kit.Sketch, f *chat.File, middle fyne.Position) {
 	sign := theme.NewPrimaryThemedResource(theme.Icon(FileDeeds[f.State].Sign))
 	s.Add(canvas.NewImageFromResource(sign), middle.X-SizeFileSign/2, middle.Y-SizeFileSign/2, SizeFileSign, SizeFileSign)

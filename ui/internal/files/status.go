@@ -13,17 +13,17 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// The file of a message stands above its text: a picture in its frame, any other as a card. Neither changes
-// its size while the file comes.
+// An attachment is drawn above its message's text: a picture in a frame, any other file as a card. Neither
+// changes size during the download.
 
 // Sizes of a file's card.
 const (
-	FileGap      float32 = 4  // above and below
-	SizeFileDisc float32 = 42 // with the sign of what a click does
+	FileGap      float32 = 4  // margin above and below
+	SizeFileDisc float32 = 42 // the disc behind the action icon
 	SizeFileSign float32 = 22
 )
 
-// FileDeeds has what can be done with a file in each state.
+// FileDeeds maps each file state to the icon and label of its click action.
 var FileDeeds = map[chat.FileState]struct {
 	Sign fyne.ThemeIconName
 	text string
@@ -34,7 +34,8 @@ var FileDeeds = map[chat.FileState]struct {
 	chat.FileHere:      {theme.IconNameFile, phrase.Open},
 }
 
-// FitFileName cuts a name to a width in bold letters. Its ending stays, since that says what opening the file does.
+// FitFileName truncates a file name to fit width in bold text. It keeps the extension, which determines what
+// opening the file does.
 func FitFileName(name string, width float32) string {
 	name = markup.VisibleLine(name)
 	stem := name[:len(name)-len(path.Ext(name))]

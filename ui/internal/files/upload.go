@@ -19,22 +19,22 @@ import (
 )
 
 const (
-	maxUploads    = 50 // files in one sheet
+	maxUploads    = 50 // files per send dialog
 	progressEvery = 100 * time.Millisecond
 )
 
 // Upload is a file that is about to be sent.
 type Upload struct {
 	chat.File
-	filmed    bool           // a camera may have made it
-	Uncleaned chat.Uncleaned // why its place and camera cannot be removed; the sheet warns of that
+	filmed    bool           // may contain camera metadata
+	Uncleaned chat.Uncleaned // why location and camera metadata cannot be removed; shown as a warning
 	open      func() (io.ReadCloser, error)
 
-	added      string // the node's name for the file, once the node has it
-	addedWhole bool   // it was added with its metadata
+	added      string // the node's name for the file, once uploaded
+	addedWhole bool   // uploaded with its metadata intact
 }
 
-// fileUpload looks at a file.
+// fileUpload checks that the file at path can be sent, and detects its media type.
 func fileUpload(path string) (*Upload, error) {
 	info, err := os.Stat(path)
 	if err == nil {
@@ -56,7 +56,7 @@ func fileUpload(path string) (*Upload, error) {
 	return u, err
 }
 
-// pastedUpload makes a file of a picture from the clipboard.
+// pastedUpload creates an Upload from a picture in the clipboard.
 func pastedUpload(data []byte, now time.Time) *Upload {
 	kind := picture.MediaType(data)
 	name := zone.Local(now).Format("2006-01-02 15.04.05") + ".png"
@@ -69,7 +69,7 @@ func pastedUpload(data []byte, now time.Time) *Upload {
 	}
 }
 
-// read returns the first bytes.
+// read returns the start of the file, up to the given number of bytes.
 func (u *Upload) read(most int64) ([]byte, error) {
 	file, err := u.open()
 	if err != nil {
@@ -87,8 +87,8 @@ func previewOf(_ context.Context, u *Upload) (image.Image, error) {
 	return picture.Decode(file, pictures.PixelsAPoint*previewWidth)
 }
 
-// add hands the file to the node, and tells how many bytes the node has. It returns the name for a chat.Draft, and
-// why the file's place and camera were not removed, if so.
+// add uploads the file to the node, calling tell with the progress. It returns the name to use in a
+// chat.Draft and the reason, if any, why location and camera metadata were not removed.
 func (u *Upload) add(ctx context.Context, node Node, o chat.FileOptions, tell func(bytes int64)) (string, chat.Uncleaned, error) {
 	file, err := u.open()
 	if err != nil {
@@ -100,7 +100,7 @@ func (u *Upload) add(ctx context.Context, node Node, o chat.FileOptions, tell fu
 	return name, *o.Uncleaned, errors.Join(err, ctx.Err())
 }
 
-// meter reads until ctx ends, and tells now and then how far it is.
+// meter is a reader that reports its progress periodically and fails once ctx ends.
 type meter struct {
 	ctx   context.Context
 	from  io.Reader

@@ -22,27 +22,27 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// maxPictureGap is how many messages are looked through for the next picture.
+// maxPictureGap is how many messages the viewer scans to find the next picture.
 const maxPictureGap = 20_000
 
-// maxViewedCaptionBytes leaves most of the window to the picture.
+// maxViewedCaptionBytes limits the caption in the viewer, so that the picture keeps most of the window.
 const maxViewedCaptionBytes = 300
 
-// viewer shows the pictures of a room, one at a time, over all of the window.
+// viewer is a full-window overlay that shows a room's pictures one at a time.
 type viewer struct {
 	from  *Downloads
 	room  string
 	Shown chat.Message
-	album []chat.Message       // the pictures that were sent together with it
-	stop  func()               // ends the reading of its picture
-	below func(*fyne.KeyEvent) // gets the keys once the viewer is gone
+	album []chat.Message       // the album that Shown belongs to
+	stop  func()               // cancels loading the current picture
+	below func(*fyne.KeyEvent) // the key handler to restore on close
 
-	Player pictures.Players // of a GIF
+	Player pictures.Players // animates GIFs
 
 	root           *fyne.Container
 	Zoom           *kit.Zoom
 	title          *kit.Card
-	status         *widget.RichText // in place of the picture
+	status         *widget.RichText // loading or error text, shown instead of the picture
 	caption        *widget.RichText
 	notice         *kit.Notice
 	previous, next *kit.Button
@@ -125,12 +125,12 @@ func (v *viewer) show(m *chat.Message) {
 	})
 }
 
-// place returns where the picture is in the album, or -1.
+// place returns the current picture's index in its album, or -1.
 func (v *viewer) place() int {
 	return slices.IndexFunc(v.album, func(m chat.Message) bool { return m.ID == v.Shown.ID })
 }
 
-// describe says who sent the picture and when, its place in its album, and its caption or that of the album.
+// describe shows the picture's sender, time, position in its album, and its own or the album's caption.
 func (v *viewer) describe() {
 	m, lang := &v.Shown, kit.Lang()
 	who, text, about := m.SenderID, m.Text, markup.VisibleLine(m.File.Name)+" · "+lang.FileSize(m.File.Size)
@@ -149,13 +149,13 @@ func (v *viewer) describe() {
 	}
 	kit.SetParagraph(v.caption, text)
 	kit.SetVisible(v.caption, text != "")
-	v.caption.Resize(fyne.NewSize(v.from.Win.Canvas().Size().Width-2*kit.PadEdge, 0)) // text wraps only where it has a width
+	v.caption.Resize(fyne.NewSize(v.from.Win.Canvas().Size().Width-2*kit.PadEdge, 0)) // the text needs a width before it can wrap
 	v.root.Refresh()
 }
 
-// findAlbum reads the album of the picture, unless that is known.
+// findAlbum loads the current picture's album, unless it is already loaded.
 func (v *viewer) findAlbum() {
-	const around = 6 * chat.MaxAlbum // others may have written between the pictures
+	const around = 6 * chat.MaxAlbum // other messages may be interleaved with the album
 	node, of := v.from.Node, v.Shown
 	if of.Album == "" || v.place() >= 0 {
 		return
@@ -173,15 +173,15 @@ func (v *viewer) findAlbum() {
 	})
 }
 
-// play moves a GIF once its first frame is shown, if somebody is looking.
+// play animates a GIF once its first frame is shown, if the window is in front.
 func (v *viewer) play() {
-	if v.Zoom.Sizes != nil && v.Shown.File.Type == "image/gif" { // it is here, whatever the message said
+	if v.Zoom.Sizes != nil && v.Shown.File.Type == "image/gif" { // the file is local by now, whatever Shown.File.State is
 		v.Player.Play(pictures.FileRef{Room: v.room, ID: v.Shown.ID})
 	}
 }
 
 func (v *viewer) showFrame(_ pictures.FileRef, frame *image.RGBA) {
-	v.Zoom.Sizes, v.Zoom.Image.Image = []*image.RGBA{frame}, nil // a frame may lie in the memory of an earlier one
+	v.Zoom.Sizes, v.Zoom.Image.Image = []*image.RGBA{frame}, nil // force a redraw: frames may reuse an earlier frame's buffer
 	v.Zoom.Refresh()
 }
 
@@ -224,7 +224,8 @@ func pictureBeside(ctx context.Context, node Node, room, position string, before
 	return nil, nil
 }
 
-// follow notes what has become of the message, if the window holds it. A picture that is deleted goes.
+// follow updates the message's position from the snapshot. It closes the viewer if the picture was deleted or
+// another room was opened.
 func (v *viewer) follow() {
 	if m := v.from.Shown.Message(v.Shown.ID); v.from.Shown.Room != v.room || m != nil && m.File == nil {
 		v.close()
@@ -275,7 +276,7 @@ func (v *viewer) close() {
 	c := v.from.Win.Canvas()
 	v.stop()
 	v.Player.Play()
-	v.Zoom.Set(nil) // the toolkit remembers widgets for a while
+	v.Zoom.Set(nil) // free the image, because Fyne caches widgets for a while
 	v.from.Viewer = nil
 	c.Overlays().Remove(v.root)
 	c.SetOnTypedKey(v.below)

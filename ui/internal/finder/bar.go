@@ -16,31 +16,31 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// lowWindow is the height below which the filters are folded away at first.
+// lowWindow is the window height below which the filters start collapsed.
 const lowWindow = 520
 
 var filterIcon = kit.PathIcon("filter", "M3 6h18v2H3zM6 11h12v2H6zM10 16h4v2h-4z")
 
-// Bar lies across the open room: the field, the count and the steps from hit to hit. Its list of hits is apart, in
-// Results, so that it covers no message.
+// Bar is the search bar of the open room: a field, the hit count and previous/next buttons. The list of hits
+// is a separate container, Results, so that it need not cover any message.
 type Bar struct {
 	*kit.Picker
-	OnResults func() // Results is wanted now, or not any more; may be nil
+	OnResults func() // called when Results is shown or hidden; may be nil
 
 	Results      *fyne.Container // visible while there is a query
-	ShowResults  *kit.Button     // for a window that has no space for Results beside the room
+	ShowResults  *kit.Button     // switches to Results in a narrow window
 	Count        *widget.RichText
 	Older, Newer *kit.Button
 
 	search *Search
 	hits   *present.Hits
-	title  *widget.RichText // of Results
+	title  *widget.RichText // heading of Results
 	row    *fyne.Container
-	at     int // the hit that the list has marked for the last step
+	at     int // the value of hits.At last highlighted in the list
 }
 
 func newBar(s *Search) *Bar {
-	const inSight = 4 // hits that a page key passes
+	const inSight = 4 // hits skipped by Page Up and Page Down
 	b := &Bar{Picker: kit.NewPicker(kit.Tr(phrase.SearchHint), inSight), search: s, at: -1}
 	b.hits = s.newHits(b.fill)
 	b.hits.Counts, b.hits.OnGo = true, func(m *chat.Message) { s.OnHit(m.ID) }
@@ -72,7 +72,7 @@ func newBar(s *Search) *Bar {
 	return b
 }
 
-// Open shows the bar, and puts the cursor into its field.
+// Open shows the bar and focuses its field.
 func (b *Bar) Open() {
 	c := b.search.Win.Canvas()
 	if !b.Root.Visible() {
@@ -83,12 +83,12 @@ func (b *Bar) Open() {
 }
 
 func (b *Bar) showFilters(on bool) {
-	kit.SetVisible(b.search.Filters.root, on || !b.search.Filters.Query.Empty()) // a filter in force stays in sight
+	kit.SetVisible(b.search.Filters.root, on || !b.search.Filters.Query.Empty()) // active filters stay visible
 	b.Root.Refresh()
 	b.OnSize()
 }
 
-// SetNarrow says whether the window shows either the room or Results.
+// SetNarrow sets whether the window is too narrow to show the room and Results together.
 func (b *Bar) SetNarrow(narrow bool) {
 	if b.ShowResults.Visible() != narrow {
 		kit.SetVisible(b.ShowResults, narrow)
@@ -99,7 +99,7 @@ func (b *Bar) SetNarrow(narrow bool) {
 // Step goes to the next older hit, or to the next newer one if by is -1.
 func (b *Bar) Step(by int) { b.hits.Step(by) }
 
-// StepByKey is Step for a key that goes back with Shift.
+// StepByKey goes to the next older hit, or to the next newer hit if Shift is held.
 func (b *Bar) StepByKey() {
 	if kit.CurrentModifiers()&kit.Shift != 0 {
 		b.Step(-1)
@@ -108,7 +108,8 @@ func (b *Bar) StepByKey() {
 	b.Step(1)
 }
 
-// key steps on F3 and on Enter, unless the arrow keys have marked another hit for Enter.
+// key goes to the next hit on F3 or Enter and reports whether it did. If the arrow keys have highlighted
+// another hit, Enter is left to pick that hit.
 func (b *Bar) key(e *fyne.KeyEvent) bool {
 	enter := e.Name == fyne.KeyReturn || e.Name == fyne.KeyEnter
 	steps := e.Name == fyne.KeyF3 || enter && (b.hits.Waiting || b.Chosen() == max(b.hits.At, 0))
@@ -128,7 +129,7 @@ func (b *Bar) typed(text string) {
 	b.hits.Find(q)
 }
 
-// fill shows the hits, their count, and where the person is among them.
+// fill updates the list of hits, their count and the current position.
 func (b *Bar) fill() {
 	const titleWidth = 210
 	s, h := b.search, b.hits
@@ -141,7 +142,7 @@ func (b *Bar) fill() {
 			b.OnResults()
 		}
 	}
-	if h.Waiting { // the last hits stay for that moment, so that nothing flickers
+	if h.Waiting { // keep the previous hits while loading, to avoid flicker
 		return
 	}
 	hits := s.shown.Names.Of(h.Listed())

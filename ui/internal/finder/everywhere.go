@@ -12,15 +12,16 @@ import (
 	"tertulia/ui/internal/rooms"
 )
 
-// everywhere is the work of the field above the rooms. It lists rooms, then people, then messages.
+// everywhere implements the global search field above the room list. It lists matching rooms, then people,
+// then messages.
 type everywhere struct {
 	*Search
 	hits *present.Hits
 
 	text     string
 	contacts []present.Contact // read when a search begins
-	reading  bool              // they are being read
-	picks    []func()          // one for each item
+	reading  bool              // contacts are loading
+	picks    []func()          // the action of each listed item
 }
 
 func newEverywhere(s *Search) *everywhere {
@@ -66,7 +67,7 @@ func (e *everywhere) fill() {
 			add(phrase.FoundPeople, rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
 		}
 	}
-	if !e.reading { // else the people would come in above a message that is about to be picked
+	if !e.reading { // wait for contacts, which would shift the messages under the pointer
 		for _, m := range e.shown.Names.Of(e.hits.Listed()) {
 			add(phrase.PageMessages, hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
 				e.mark(e.hits.Query.Text)
@@ -78,11 +79,11 @@ func (e *everywhere) fill() {
 	e.Everywhere.Update(items, e.text != "" && !e.hits.Waiting && !e.reading)
 }
 
-// titleOf says who wrote a message, and where.
+// titleOf returns the author and room of a message.
 func (e *everywhere) titleOf(m *chat.Message) string {
 	where := markup.VisibleLine(m.Room)
 	if room, ok := present.FindRoom(e.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
-		where = present.WithTag(where, kit.Tr(phrase.Archive)) // which often has the name of the room that it came from
+		where = present.WithTag(where, kit.Tr(phrase.Archive)) // an archive often has the same name as its original room
 	}
 	return strings.TrimPrefix(markup.VisibleLine(m.Author())+", "+where, ", ")
 }

@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// filters are the buttons below the search of a room: by person, by date and by content.
+// filters holds the buttons that filter the in-room search by person, date and content.
 type filters struct {
 	People   func() []chat.Person
 	AskDay   func(title string, use func(time.Time))
@@ -25,7 +25,7 @@ type filters struct {
 	root                  *fyne.Container
 	person, date, content *kit.Button
 	Query                 chat.SearchQuery // the chosen filters
-	name                  string           // of query.From
+	name                  string           // display name for Query.From
 }
 
 var contentNames = map[chat.Content]string{
@@ -50,7 +50,7 @@ func (f *filters) changed() {
 	f.OnChange()
 }
 
-// label has each button say what is chosen.
+// label sets each button's text to its current filter.
 func (f *filters) label() {
 	const widest = 100 // so that all three fit the narrowest window
 	set := func(b *kit.Button, on bool, chosen, name string) {
@@ -64,7 +64,7 @@ func (f *filters) label() {
 	f.root.Refresh()
 }
 
-// days names the chosen days in few letters, "" if there are none.
+// days returns a short label for the chosen date range, or "" if there is none.
 func (f *filters) days() string {
 	short := func(t time.Time) string { return t.Format("2 ") + string([]rune(kit.Tr(t.Month().String()))[:3]) }
 	since, until := f.Query.Since, f.Query.Until
@@ -132,7 +132,7 @@ func (f *filters) Contents() (items []*fyne.MenuItem) {
 	return items
 }
 
-// buildFilters says what the filters of the search in a room do.
+// buildFilters connects the callbacks of the in-room search filters.
 func (s *Search) buildFilters() {
 	s.Filters.People = s.shown.People
 	s.Filters.AskDay = func(title string, use func(time.Time)) { s.ChooseDay(title, s.Calls.Now(), use) }

@@ -12,8 +12,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// hitItem shows a message that was found by a text, in the words around the
-// first of it.
+// hitItem returns the list item for a search hit, with an excerpt around the first match of text.
 func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 	whole := present.PlainLine(kit.Lang(), cardview.TextOf(m, kit.Lang()))
 	if m.File != nil {

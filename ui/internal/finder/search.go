@@ -1,5 +1,5 @@
-// Package finder has the two fields that search, in the open room and in all rooms, and their filters.
-// It reports what was picked, and does not know how the window goes there.
+// Package finder implements the in-room search, its filters and the global search. It reports the picked
+// result through callbacks and leaves navigation to the window.
 package finder
 
 import (
@@ -17,32 +17,32 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Node is what the fields need of a node.
+// Node is the part of a node that searching uses.
 type Node interface {
 	present.MembersNode
 	Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error)
 }
 
-// Search has the two fields. One across the open room finds what was said there. One above the list of rooms finds
-// rooms and people by name, and what was said in any room.
+// Search owns the two search fields. The in-room field finds messages in the open room. The global field,
+// above the room list, finds rooms and people by name, and messages in any room.
 type Search struct {
 	*sheets.Host
 	node  Node
-	shown *present.Snapshot // the snapshot in the window
+	shown *present.Snapshot // the currently displayed snapshot
 
 	OnRoom    func(room string)     // a room was picked
-	OnPerson  func(id string)       // a person was picked who has no room yet
+	OnPerson  func(id string)       // a person without a direct chat was picked
 	OnMessage func(room, id string) // a message of any room was picked
 	OnHit     func(id string)       // the person went to a hit in the open room
-	OnWords   func(text string)     // the words to mark in the open room have changed; may be nil
+	OnWords   func(text string)     // the words to highlight in the open room have changed; may be nil
 
 	InRoom     *Bar        // searches the open room
-	Filters    *filters    // of that field
+	Filters    *filters    // filters for InRoom
 	Everywhere *kit.Picker // searches all rooms
 	all        *everywhere
 }
 
-// New makes the field for the open room, and gives its work to the field everywhere.
+// New creates the in-room search bar, and connects field as the global search.
 func New(h *sheets.Host, shown *present.Snapshot, node Node, field *kit.Picker) *Search {
 	s := &Search{Host: h, node: node, shown: shown, Filters: newFilters(), Everywhere: field}
 	s.InRoom, s.all = newBar(s), newEverywhere(s)
@@ -61,7 +61,8 @@ func (s *Search) newHits(changed func()) *present.Hits {
 	return &present.Hits{Calls: s.Calls, Search: s.node.Search, OnChange: changed, OnFail: s.Notice.Fail, At: -1}
 }
 
-// parse adds what is typed to a query. A filter that is half typed finds nothing.
+// parse adds the typed words and filters to q. If line cannot be parsed, as with a half-typed filter, it
+// returns an empty query.
 func (s *Search) parse(q chat.SearchQuery, line string) chat.SearchQuery {
 	err := search.Parse(&q, line, zone.Local(s.Calls.Now()))
 	if err == nil {
@@ -79,7 +80,7 @@ func (s *Search) mark(text string) {
 	}
 }
 
-// whyMore says why a search may not list all that the person looks for, or "".
+// whyMore returns a note on why the results may be incomplete, or "".
 func (s *Search) whyMore(h *present.Hits) string {
 	switch {
 	case h.Query.Text != "" && len(search.Words(h.Query.Text)) == 0:
@@ -92,14 +93,14 @@ func (s *Search) whyMore(h *present.Hits) string {
 	return ""
 }
 
-// searchesLoading reports whether a search is in one of these rooms whose messages are on their way.
+// searchesLoading reports whether the search covers a room whose history is still downloading.
 func searchesLoading(h *present.Hits, rooms []chat.Room) bool {
 	return !h.Query.Empty() && slices.ContainsFunc(rooms, func(r chat.Room) bool {
 		return r.State == chat.Joining && r.Progress.Want > 0 && (h.Query.Room == "" || h.Query.Room == r.ID)
 	})
 }
 
-// EndRoomSearch empties the field for the open room and hides it.
+// EndRoomSearch clears and hides the in-room search bar.
 func (s *Search) EndRoomSearch() {
 	s.Filters.clear()
 	s.InRoom.Clear()
@@ -107,13 +108,14 @@ func (s *Search) EndRoomSearch() {
 	s.InRoom.Root.Hide()
 }
 
-// SearchAgain repeats the searches, since messages have changed.
+// SearchAgain repeats both searches. Call it when messages have changed.
 func (s *Search) SearchAgain() {
 	s.InRoom.hits.Again()
 	s.all.hits.Again()
 }
 
-// RoomsChanged repeats a search once its messages have been loaded. before are the rooms of the last snapshot.
+// RoomsChanged repeats a search once the rooms that it covers have finished downloading. before holds the
+// rooms of the previous snapshot.
 func (s *Search) RoomsChanged(before []chat.Room) {
 	for _, h := range []*present.Hits{s.InRoom.hits, s.all.hits} {
 		if searchesLoading(h, before) && !searchesLoading(h, s.shown.View.Rooms) {

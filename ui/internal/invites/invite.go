@@ -1,5 +1,5 @@
-// Package invites has the sheets that make and revoke invites, and those that join by an invite or a room
-// nearby. It does not know members or messages.
+// Package invites provides the dialogs that create and revoke invites, and the dialogs that join a room by
+// invite or on the local network.
 package invites
 
 import (
@@ -41,12 +41,12 @@ func usesName(n int) string {
 	return kit.Lang().Number(uint64(n))
 }
 
-// ShowLink shows a link into a room, as text and as a picture for a camera. Other
-// limits make another link; those made before stay valid until they are revoked.
+// ShowLink shows an invite link for room, as text and as a QR code. Changing the limits creates a new link;
+// earlier links stay valid until they are revoked.
 func (d *Dialogs) ShowLink(room chat.Room) {
 	var (
 		s     *kit.Sheet
-		asked int // links asked for; an answer to an earlier one is forgotten
+		asked int // request counter, used to ignore stale replies
 		ask   func()
 	)
 	o := chat.InviteOptions{Room: room.ID, Expires: usualLife.Duration}
@@ -100,7 +100,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	trouble.OnSize, square.OnSize, open.fold.OnSize, open.OnFail = s.Fit, s.Fit, s.Fit, s.Fail
 	open.OnRevoke = func(i chat.Invite) {
 		if i.Link == link.Text {
-			ask() // for another in its place
+			ask() // replace the displayed link, which was revoked
 		}
 	}
 	s.OfferBack(func() { d.ShowInvite(room) })
@@ -108,7 +108,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	ask()
 }
 
-// inviteLimitsForm asks how long an invite is good for, and how often.
+// inviteLimitsForm returns the selectors for an invite's lifetime and number of uses.
 func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
 	lives := kit.Selection(inviteLives, usualLife, func(l life) string { return kit.Tr(l.name) }, func(l life) {
 		changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
@@ -119,7 +119,7 @@ func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.Canva
 	return kit.Column(4, kit.Setting(kit.Tr(phrase.InviteEnds), lives), kit.Setting(kit.Tr(phrase.InviteUses), uses))
 }
 
-// inviteList has the invites of a room that are open, in a fold.
+// inviteList is a collapsible list of a room's valid invites.
 type inviteList struct {
 	OnRevoke func(chat.Invite)
 	OnFail   func(error)
@@ -127,12 +127,12 @@ type inviteList struct {
 	fold    *kit.Fold
 	list    *fyne.Container
 	dialogs *Dialogs
-	room    string // id
+	room    string // room ID
 }
 
 func (d *Dialogs) newInviteList(room string) *inviteList {
 	l := &inviteList{list: kit.Column(4), dialogs: d, room: room}
-	l.fold = kit.NewFold(kit.Tr(phrase.Invites), kit.Padded(0, 0, 0, 10, l.list)) // at the right is the bar that scrolls
+	l.fold = kit.NewFold(kit.Tr(phrase.Invites), kit.Padded(0, 0, 0, 10, l.list)) // leave room for the scroll bar
 	return l
 }
 
@@ -167,7 +167,7 @@ func (l *inviteList) revoke(i chat.Invite) {
 	})
 }
 
-// inviteLimits says until when an invite is valid, and how many came by it.
+// inviteLimits describes when an invite expires and how many people have used it.
 func inviteLimits(i *chat.Invite, now time.Time) string {
 	joined := kit.Lang().Number(uint64(i.Used))
 	if i.Uses > 0 {
@@ -176,23 +176,23 @@ func inviteLimits(i *chat.Invite, now time.Time) string {
 	return kit.Lang().Expiry(i.Expires, now) + " · " + kit.Tr(phrase.InviteJoined, locale.Args{"Count": joined})
 }
 
-// Dialogs are the sheets that make invites and join by one.
+// Dialogs opens the dialogs for inviting and joining.
 type Dialogs struct {
 	*sheets.Host
-	// OnMailbox opens the sheet for a mailbox link that came in place of an invite. It may be nil.
+	// OnMailbox opens the dialog for a mailbox link that was entered instead of an invite. It may be nil.
 	OnMailbox func(link string) *kit.Sheet
 
 	Node Node
 
-	// OnPhones opens a room to phones. It is nil if the node cannot.
+	// OnPhones opens the dialog that lets phones join a room. It is nil if the node does not serve phones.
 	OnPhones func(chat.Room)
-	// OnPeople lets the person choose people to add, among those of other rooms. It may be nil.
+	// OnPeople opens the dialog that adds people known from other rooms. It may be nil.
 	OnPeople func(chat.Room)
-	// NearbyEvery returns how often to ask for the rooms nearby.
+	// NearbyEvery returns the polling interval for nearby rooms.
 	NearbyEvery func() time.Duration
 }
 
-// Node is what invites need of a node.
+// Node is the part of a node that this package uses.
 type Node interface {
 	Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	Invites(ctx context.Context, room string) ([]chat.Invite, error)

@@ -23,11 +23,10 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// NearbyEvery is how often rooms nearby are asked for while they are shown.
+// NearbyEvery is the polling interval for nearby rooms while their list is shown.
 const NearbyEvery = 3 * time.Second
 
-// AskJoin asks for an invite, which may be filled in already, and offers the
-// rooms nearby.
+// AskJoin opens the join dialog, which has an invite field prefilled with link and a list of nearby rooms.
 func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 	if d.OnMailbox != nil && sheets.IsMailboxLink(link) {
 		return d.OnMailbox(link)
@@ -77,8 +76,8 @@ func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 	return s
 }
 
-// WatchNearby tells show of the rooms on the same network that this node is not
-// in, at once and then every NearbyEvery until stop is called.
+// WatchNearby calls show with the rooms on the local network that this node has not joined, immediately and
+// then every NearbyEvery until stop is called.
 func (d *Dialogs) WatchNearby(show func([]chat.Nearby)) (stop func()) {
 	over := make(chan struct{})
 	d.Calls.Do(func(ctx context.Context) error {
@@ -106,15 +105,14 @@ func (d *Dialogs) WatchNearby(show func([]chat.Nearby)) (stop func()) {
 	return sync.OnceFunc(func() { close(over) })
 }
 
-// notIn leaves out the rooms that the list has already.
+// notIn filters out the rooms that are already in the room list.
 func (d *Dialogs) notIn(rooms []chat.Nearby) []chat.Nearby {
 	return slices.DeleteFunc(slices.Clone(rooms[:min(len(rooms), chat.MaxNearby)]), func(n chat.Nearby) bool {
 		return slices.ContainsFunc(d.Rooms(), func(r chat.Room) bool { return r.ID == n.RoomID && r.State != chat.Failed })
 	})
 }
 
-// Field is where an invite is pasted. It says what the invite is for, or
-// what is wrong with it, while it is typed.
+// Field is the input for an invite. As the user types, it shows the invite's room or a validation error.
 type Field struct {
 	OnValid   func(valid bool)  // called with every change; may be nil
 	OnMailbox func(link string) // gets a mailbox link that was pasted; may be nil
@@ -122,11 +120,11 @@ type Field struct {
 	root   fyne.CanvasObject
 	Entry  *kit.Entry
 	Remark *kit.Remark
-	Link   string // the valid invite in what was typed, "" = there is none
+	Link   string // the parsed invite; "" if the text has no valid invite
 	now    func() time.Time
 }
 
-// NewField returns an empty field. now tells whether an invite has expired.
+// NewField returns an empty field. now is the clock used to check expiry.
 func NewField(now func() time.Time) *Field {
 	f := &Field{Entry: kit.NewEntry(kit.Tr(phrase.InviteHint)), Remark: kit.NewRemark(), now: now}
 	f.Entry.OnChanged = f.check
@@ -150,7 +148,7 @@ func (f *Field) check(text string) {
 	}
 }
 
-// read finds the invite in text, and returns the remark about it.
+// read parses the invite in text into f.Link, and returns the message to show below the field.
 func (f *Field) read(text string) (words string, wrong bool) {
 	f.Link = ""
 	if strings.TrimSpace(text) == "" {
@@ -165,14 +163,15 @@ func (f *Field) read(text string) (words string, wrong bool) {
 	return kit.Tr(phrase.InviteGood, about) + " · " + kit.Lang().Expiry(link.Expires, f.now()), false
 }
 
-// Submit hands a valid invite over; of another it has said already what is wrong.
+// Submit calls use if the invite is valid. Otherwise it does nothing, since the field already shows the
+// error.
 func (f *Field) Submit(use func(link string)) {
 	if f.Link != "" {
 		use(f.Link)
 	}
 }
 
-// NearbyList offers rooms on the same network; it is gone while there are none.
+// NearbyList lists joinable rooms on the local network. It is hidden while there are none.
 type NearbyList struct {
 	OnJoin func(invite string)
 
@@ -181,11 +180,11 @@ type NearbyList struct {
 	box     *kit.Tall
 	Rooms   []chat.Nearby
 	Buttons []*kit.Button
-	most    int // rooms in sight at once
+	most    int // rooms visible without scrolling
 	busy    bool
 }
 
-// NewNearbyList returns a list that has at most so many rooms in sight.
+// NewNearbyList returns a list that shows up to the given number of rooms without scrolling.
 func NewNearbyList(most int) *NearbyList {
 	l := &NearbyList{list: kit.Column(4), box: &kit.Tall{}, most: most}
 	title := kit.Paragraph(kit.Tr(phrase.Nearby), theme.SizeNameCaptionText, theme.ColorNameForeground, true)
@@ -194,7 +193,7 @@ func NewNearbyList(most int) *NearbyList {
 	return l
 }
 
-// Set tells whether anything changed.
+// Set replaces the rooms and reports whether they changed.
 func (l *NearbyList) Set(rooms []chat.Nearby) bool {
 	if slices.Equal(l.Rooms, rooms) {
 		return false
@@ -222,7 +221,7 @@ func (l *NearbyList) Set(rooms []chat.Nearby) bool {
 	return true
 }
 
-// Work disables the list while an answer is awaited.
+// Work disables the join buttons while busy is true.
 func (l *NearbyList) Work(busy bool) {
 	l.busy = busy
 	for _, b := range l.Buttons {
@@ -237,7 +236,7 @@ func offeredBy(name string) string {
 	return kit.Tr(phrase.OfferedBy, locale.Args{"Name": markup.VisibleLine(name)})
 }
 
-// JoinRoom joins a room by an invite, and opens it. It says so if the person is in that room already.
+// JoinRoom joins and opens the room of an invite. It shows a notice if the user is already a member.
 func (d *Dialogs) JoinRoom(invite string, done func(error)) {
 	before := d.Rooms()
 	var joined chat.Room

@@ -19,7 +19,8 @@ func inviteTitle(room *chat.Room) string {
 	return kit.Tr(phrase.InviteTitle, locale.Args{"Room": markup.VisibleLine(room.Name)})
 }
 
-// ShowInvite offers the ways into a room, the easiest first. Nobody can join before one is chosen.
+// ShowInvite lists the methods of inviting people to room, easiest first. Merely opening the dialog grants
+// nobody access.
 func (d *Dialogs) ShowInvite(room chat.Room) {
 	ways := kit.Column(0)
 	s := kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), "", ways, nil)
@@ -41,7 +42,7 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 	s.Show()
 }
 
-// showNearby says whether computers on this network see a room, and offers to change that.
+// showNearby opens the dialog that controls whether room is advertised on the local network.
 func (d *Dialogs) showNearby(room chat.Room) {
 	about, offer := phrase.OfferAbout, phrase.OfferIf
 	if slices.Contains(room.Rules, chat.RuleAsk) {
@@ -50,7 +51,7 @@ func (d *Dialogs) showNearby(room chat.Room) {
 	var s *kit.Sheet
 	state := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	who := kit.Small(kit.Tr(about))
-	hide := kit.NewButton(kit.Tr(phrase.OfferStop), nil, nil) // apart from Action, so that a second click undoes nothing
+	hide := kit.NewButton(kit.Tr(phrase.OfferStop), nil, nil) // separate from Action, so that a double click does not toggle twice
 	shown := kit.Column(2, who, kit.Padded(0, 2, 8, 0, container.NewHBox(hide)))
 	draw := func() {
 		words, act := offer, phrase.OfferStart

@@ -9,16 +9,17 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Advice is what a bar suggests, and the button that leads there.
+// Advice is the content of an AdviceBar: a suggestion and a button that acts on it.
 type Advice struct {
 	Text, Action string
 	Do           func()
 	Heard        func() // called when the person closes the bar
 }
 
-// AdviceBar is a slim bar that takes its own space, and stays until it is closed.
+// AdviceBar is a slim bar with a suggestion. It takes up layout space rather than floating, and stays until
+// it is closed.
 type AdviceBar struct {
-	OnSize func() // called when the bar comes, goes or has other words
+	OnSize func() // called when the bar's visibility or text changes
 
 	Root          *fyne.Container
 	Text          *widget.RichText
@@ -52,7 +53,7 @@ func (b *AdviceBar) Set(a Advice) {
 	}
 }
 
-// middle gives wrapped text the whole width, and centres it in the height.
+// middle is a layout that gives wrapped text the full width and centres it vertically.
 type middle struct{}
 
 func (middle) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }

@@ -12,42 +12,43 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Area is a field for a message. It draws the text as the message will be drawn, in both directions of writing,
-// which the toolkit's field cannot. Its caret does not blink.
+// Area is a multi-line input for messages. Unlike Fyne's entry, it renders markup as in a sent message and
+// supports bidirectional text. Its caret does not blink.
 type Area struct {
 	Paint
-	Text        string // only to be read; SetText changes it
+	Text        string // read-only; use SetText
 	PlaceHolder string
-	Rows        int // lines that it wants to show
+	Rows        int // current height in lines
 
 	OnChanged func()                  // the text has changed
 	OnMoved   func()                  // the text, the caret or the selection may have changed
 	OnTooLong func()                  // text beyond the limit was dropped
-	OnGrow    func()                  // it wants another height
-	MoreItems func() []*fyne.MenuItem // for the top of its menu, where a submenu has room
+	OnGrow    func()                  // Rows has changed
+	MoreItems func() []*fyne.MenuItem // extra context menu items; they go first, so that a submenu fits
 	Modifiers func() fyne.KeyModifier
 
 	buffer            *textedit.Buffer
-	least, most       int // rows
+	least, most       int // bounds of Rows
 	focused, disabled bool
 	behind            bool    // see typeset.Caret
-	column            float32 // that Up and Down keep to; negative after any other move
-	top               int     // the first line in sight
+	column            float32 // the x that Up and Down preserve; negative after any other move
+	top               int     // the first visible line
 	pointer           areaPointer
-	swapped           swap // zero after any other edit or move
+	swapped           swap // the last emoticon replacement; zero after any other edit or move
 
 	ruler *typeset.Ruler
 	draft *typeset.Draft
 	setAs typesetting
 }
 
-// typesetting is all that the lines of an Area depend on.
+// typesetting is the cache key for an Area's line layout.
 type typesetting struct {
 	text       string
 	size, room float32
 }
 
-// Init prepares an area within the widget that embeds it. It grows from least to most rows, and then scrolls.
+// Init initializes an Area embedded in the widget self. Its height grows from least to most rows, after which
+// the text scrolls.
 func (a *Area) Init(self fyne.Widget, least, most, limitBytes int) {
 	nothing := func() {}
 	a.OnChanged, a.OnMoved, a.OnTooLong, a.OnGrow = nothing, nothing, nothing, nothing
@@ -57,7 +58,7 @@ func (a *Area) Init(self fyne.Widget, least, most, limitBytes int) {
 	a.ExtendBaseWidget(self)
 }
 
-// SetText replaces the text, with the caret behind it. It cannot be undone.
+// SetText replaces the text and moves the caret to its end. It cannot be undone.
 func (a *Area) SetText(text string) { a.edited(a.buffer.Reset(text)) }
 
 // Selection returns the ends of the selection in Text. Both are the caret if nothing is selected.
@@ -72,10 +73,10 @@ func (a *Area) SelectedText() string {
 // Select selects the text between two offsets.
 func (a *Area) Select(from, to int) { a.moveTo(from, typeset.Caret{At: to, Behind: true}) }
 
-// Replace writes text in the place of what is between two offsets.
+// Replace replaces the range between two byte offsets with text.
 func (a *Area) Replace(from, to int, text string) { a.write(from, to, text, textedit.Other) }
 
-// Insert writes text at the caret, in the place of what is selected.
+// Insert inserts text at the caret, replacing any selection.
 func (a *Area) Insert(text string) {
 	from, to := a.Selection()
 	a.Replace(from, to, text)
@@ -87,7 +88,7 @@ func (a *Area) write(from, to int, text string, how textedit.Gesture) {
 	}
 }
 
-// edited shows the buffer after a change, of which all or only a part has fitted.
+// edited updates the widget after a buffer change. whole is false if the length limit truncated the change.
 func (a *Area) edited(whole bool) {
 	was := a.Text
 	a.swapped = swap{}
@@ -109,7 +110,7 @@ func (a *Area) moveTo(anchor int, c typeset.Caret) {
 	a.OnMoved()
 }
 
-// show makes room for the lines, and brings the caret into sight.
+// show adjusts the height to the text and scrolls the caret into view.
 func (a *Area) show() {
 	if rows := min(max(len(a.lines().Lines), a.least), a.most); rows != a.Rows {
 		a.Rows = rows
@@ -124,9 +125,9 @@ func (a *Area) scrollTo(top int) {
 	a.Refresh()
 }
 
-// lines returns the text in lines for the present width.
+// lines returns the text wrapped to the current width.
 func (a *Area) lines() *typeset.Draft {
-	const unplaced = 1 << 12 // the width before the first layout
+	const unplaced = 1 << 12 // assumed width before the first layout
 	now := typesetting{a.Text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
 	if now.room <= 0 {
 		now.room = unplaced

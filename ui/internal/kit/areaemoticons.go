@@ -7,17 +7,17 @@ import (
 	"tertulia/chat/emoji"
 )
 
-// swap is an emoticon that has just become an emoji.
+// swap records the automatic replacement of an emoticon by an emoji, so that Backspace can undo it.
 type swap struct {
-	from  int    // where the emoji begins; the caret is behind it
-	typed string // what stood there
+	from  int    // offset of the emoji, which precedes the caret
+	typed string // the original text
 }
 
-// EndWord makes an emoji of an emoticon before the caret. It is for the moment before the text is sent.
+// EndWord replaces an emoticon before the caret with its emoji. Call it just before sending the text.
 func (a *Area) EndWord() { a.swapEmoticon("") }
 
-// swapEmoticon makes an emoji of an emoticon that only ending separates from the caret. The emoticon must be a word of
-// its own, so it is no part of an address, and must not be in code.
+// swapEmoticon replaces an emoticon with its emoji if the text before the caret is that emoticon followed by
+// ending. The emoticon must be a separate word, which excludes URLs, and must not be in code.
 func (a *Area) swapEmoticon(ending string) {
 	caret, to := a.Selection()
 	before, ended := strings.CutSuffix(a.Text[:caret], ending)
@@ -32,14 +32,14 @@ func (a *Area) swapEmoticon(ending string) {
 	}
 }
 
-// inCode reports whether code is open at the end of a text.
+// inCode reports whether text ends inside a code span or block.
 func inCode(text string) bool {
 	parts := strings.Split(text, "```")
 	last := parts[len(parts)-1]
 	return len(parts)%2 == 0 || strings.Count(last[strings.LastIndex(last, "\n")+1:], "`")%2 == 1
 }
 
-// swapBack brings back the emoticon that has just become an emoji, and reports whether there was one.
+// swapBack undoes the emoticon replacement that just happened, and reports whether there was one.
 func (a *Area) swapBack() bool {
 	was := a.swapped
 	if was.typed != "" {

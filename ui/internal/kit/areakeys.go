@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// TypedRune implements fyne.Focusable. Dead keys and input methods hand over their characters here too.
+// TypedRune implements fyne.Focusable. It also receives characters from dead keys and input methods.
 func (a *Area) TypedRune(r rune) {
 	from, to := a.Selection()
 	a.write(from, to, string(r), textedit.Typed)
@@ -27,7 +27,8 @@ func (a *Area) TypedKey(e *fyne.KeyEvent) {
 	a.press(e.Name, a.Modifiers()&Shift != 0, a.buffer.Previous, a.buffer.Next)
 }
 
-// press handles a key that moves or erases by the given steps. With extend, a move selects.
+// press handles a movement or deletion key. back and forth return the offset one step away. If extend is set,
+// movement extends the selection.
 func (a *Area) press(key fyne.KeyName, extend bool, back, forth func(at int) int) {
 	d, caret := a.lines(), a.buffer.Caret()
 	line, x := a.caret()
@@ -65,7 +66,7 @@ func (a *Area) press(key fyne.KeyName, extend bool, back, forth func(at int) int
 	}
 }
 
-// step moves the caret. Unless it extends the selection, that ends.
+// step moves the caret, extending the selection if extend is set and clearing it otherwise.
 func (a *Area) step(c typeset.Caret, extend bool) {
 	if extend {
 		a.moveTo(a.buffer.Anchor(), c)
@@ -74,7 +75,7 @@ func (a *Area) step(c typeset.Caret, extend bool) {
 	}
 }
 
-// hit returns the caret at x in a line. Above the first line the text begins, and below the last it ends.
+// hit returns the caret position at x in a line. A line out of range gives the start or end of the text.
 func (a *Area) hit(line int, x float32) typeset.Caret {
 	switch d := a.lines(); {
 	case line < 0:
@@ -132,7 +133,7 @@ func (a *Area) pressWith(key fyne.KeyName, modifier fyne.KeyModifier, shift bool
 	case modifier == byWord && (sideways || key == fyne.KeyBackspace || key == fyne.KeyDelete):
 		a.press(key, shift, a.buffer.PreviousWord, a.buffer.NextWord)
 	case modifier != Ctrl:
-	case sideways: // on macOS
+	case sideways: // Command+Left and Command+Right on macOS
 		line, _ := a.caret()
 		start, end := a.lines().Ends(line)
 		a.press(key, shift, func(int) int { return start.At }, func(int) int { return end.At })

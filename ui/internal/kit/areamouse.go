@@ -12,20 +12,20 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// areaPointer is what the mouse last did in an Area.
+// areaPointer is the mouse state of an Area.
 type areaPointer struct {
-	clicks   int // in a series: two select words, three paragraphs
+	clicks   int // consecutive clicks: two select a word, three a paragraph
 	when     time.Time
 	where    fyne.Position
 	from, to int  // what the last click selected
-	onBar    bool // it holds the scroll bar
+	onBar    bool // the scroll bar is being dragged
 	wheel    Notches
 }
 
 // Cursor implements desktop.Cursorable.
 func (a *Area) Cursor() desktop.Cursor { return desktop.TextCursor }
 
-// under returns the caret that is nearest to a place in the area.
+// under returns the caret position nearest to a point in the area.
 func (a *Area) under(at fyne.Position) typeset.Caret {
 	pad := theme.InnerPadding()
 	row := int(math.Floor(float64((at.Y - pad) / TextHeight(TextSizeBody))))
@@ -35,7 +35,7 @@ func (a *Area) under(at fyne.Position) typeset.Caret {
 	return a.lines().Hit(max(min(a.top+row, len(a.lines().Lines)-1), 0), at.X-pad)
 }
 
-// unit returns what the series of clicks selects at a caret.
+// unit returns the range that the current click count selects at c: a paragraph, a word or nothing.
 func (a *Area) unit(c typeset.Caret) (from, to int) {
 	switch {
 	case a.pointer.clicks == 3:
@@ -48,9 +48,10 @@ func (a *Area) unit(c typeset.Caret) (from, to int) {
 	return c.At, c.At
 }
 
-// MouseDown implements desktop.Mouseable. It counts clicks itself, because the toolkit would delay each.
+// MouseDown implements desktop.Mouseable. It detects double clicks itself, because Fyne's detection would
+// delay every single click.
 func (a *Area) MouseDown(e *desktop.MouseEvent) {
-	const near = 4 // points between the clicks of a series
+	const near = 4 // maximum distance between consecutive clicks, in points
 	p, driver := &a.pointer, fyne.CurrentApp().Driver()
 	if c := driver.CanvasForObject(a.Self); c != nil && !a.disabled {
 		c.Focus(a.Self.(fyne.Focusable))

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// OfferBack gives a sheet a first button that closes it, and then calls back to show the step before.
+// OfferBack adds a Back button that closes the dialog and then calls back to show the previous step.
 func (s *Sheet) OfferBack(back func()) {
 	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(NewButton(Tr(phrase.Back), theme.NavigateBackIcon(), func() {
 		s.Hide()

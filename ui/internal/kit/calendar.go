@@ -19,7 +19,7 @@ type Calendar struct {
 	Root   *fyne.Container
 	title  *widget.RichText
 	Days   *fyne.Container
-	month  time.Time // its first day
+	month  time.Time // first day of the displayed month
 	marked time.Time
 	today  time.Time
 	Choose func(time.Time)
@@ -41,7 +41,7 @@ func NewCalendar(marked, today time.Time, choose func(time.Time)) *Calendar {
 
 // turn shows another month; the days after today cannot be chosen.
 func (c *Calendar) turn(month time.Time) {
-	const weeks, week = 6, 7 // the height is that of the longest month
+	const weeks, week = 6, 7 // always six weeks, for a constant height
 	c.month = month
 	SetParagraph(c.title, Tr(month.Month().String())+" "+strconv.Itoa(month.Year()))
 	c.Days.Objects = nil

@@ -6,7 +6,8 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// maxCaptionBytes is more than a message may have, so that a text that is too long is refused and not cut.
+// maxCaptionBytes exceeds the message size limit, so that an overlong caption is rejected rather than
+// truncated.
 const maxCaptionBytes = 128 << 10
 
 // CaptionEntry is where a caption is written. Enter sends, Shift+Enter breaks the line.
@@ -15,7 +16,7 @@ type CaptionEntry struct {
 	OnPaste func(from fyne.Clipboard, field func(fyne.Shortcut))
 }
 
-// NewCaptionEntry returns a field with a text, and the cursor behind it.
+// NewCaptionEntry returns a field that contains text, with the cursor at its end.
 func NewCaptionEntry(text string) *CaptionEntry {
 	e := &CaptionEntry{}
 	e.Init(e, 2, 2, maxCaptionBytes)

@@ -11,12 +11,12 @@ import (
 	"tertulia/internal/text/fold"
 )
 
-// CardsAtOnce is how many cards a CardList shows at first, and how many more after each click.
+// CardsAtOnce is how many cards a CardList shows initially, and how many each click on "show more" adds.
 const CardsAtOnce = 40
 
-// CardList is a column of people's cards. A long one shows its beginning, and a field to find somebody by name.
+// CardList is a column of Cards, one per person. A long list is truncated and gets a search field.
 type CardList struct {
-	OnSize func() // called when the person has changed what is shown
+	OnSize func() // called after the user filters or expands the list
 
 	Root   *fyne.Container
 	find   *Entry
@@ -24,7 +24,7 @@ type CardList struct {
 	more   *Button
 	all    []CardWords
 	open   func(i int)
-	limit  int // of cards in the column
+	limit  int // maximum number of cards shown
 }
 
 // NewCardList returns an empty list.

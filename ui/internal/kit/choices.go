@@ -10,19 +10,18 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Choices is a list of things to choose one of, by a click, by Enter or by the
-// space bar. What is drawn of a thing that was chosen is up to its cell. While the list
-// has the focus, a ring marks what Enter chooses, as it does a button.
+// Choices is a list whose items are activated by click, Enter or Space. It keeps no selection; each cell
+// draws its own selected state. While the list is focused, a focus ring marks the current item.
 type Choices struct {
 	widget.List
 	OnChoose func(i int)
-	Begin    func() int // where the mark is when the list gets the focus; nil = where it was
+	Begin    func() int // the item to highlight on gaining focus; nil keeps the last
 
 	Focused bool
 	Marked  int
 }
 
-// NewChoices returns a list. Its functions are those of a widget.List.
+// NewChoices returns a list. The arguments are as for widget.NewList.
 func NewChoices(length func() int, cell func() fyne.CanvasObject, fill func(i int, cell fyne.CanvasObject)) *Choices {
 	l := &Choices{}
 	l.Length, l.HideSeparators = length, true

@@ -5,7 +5,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 )
 
-// EdgeWidth is how wide an Edge is for the pointer.
+// EdgeWidth is the width of an Edge's draggable area.
 const EdgeWidth float32 = 8
 
 // Edge is an invisible handle over the line between two panes. It is dragged sideways.
@@ -15,7 +15,7 @@ type Edge struct {
 	onEnd  func()
 }
 
-// NewEdge returns an edge. drag gets the pointer's distance from the left of the window, and end follows the last drag.
+// NewEdge returns an edge that calls drag with the pointer's x in the window, and end when the drag finishes.
 func NewEdge(drag func(x float32), end func()) *Edge {
 	e := &Edge{onDrag: drag, onEnd: end}
 	e.Place = func(fyne.Size) []fyne.CanvasObject { return nil }

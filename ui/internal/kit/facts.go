@@ -9,8 +9,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// DrawFacts draws words and, below, the facts; jump is called with the message
-// that is clicked.
+// DrawFacts draws a paragraph of text followed by a table of labelled facts. Clicking a fact that links to a
+// message calls jump with its ID.
 func DrawFacts(s *Sketch, words string, facts []markup.Fact, jump func(id string)) {
 	const gap, right = 6, 14
 	width := s.Width - right
@@ -18,7 +18,7 @@ func DrawFacts(s *Sketch, words string, facts []markup.Fact, jump func(id string
 		s.Prose(words, Ink{Size: TextSizeBody, Color: theme.ColorNameForeground}, 0, width)
 		s.Y += 14
 	}
-	below := s.Y // of the last label
+	below := s.Y // bottom of the last label
 	for _, f := range facts {
 		if f.Label != "" || f == (markup.Fact{}) {
 			s.Y = max(s.Y, below)

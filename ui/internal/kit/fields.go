@@ -16,10 +16,10 @@ import (
 	"tertulia/ui/internal/textedit"
 )
 
-// The fields and buttons of sheets. The toolkit gives a key only to the focused widget. These widgets pass unused
-// keys on to the window, so that Enter and Escape work wherever the cursor is.
+// This file has the fields and buttons used in dialogs. Fyne delivers a key only to the focused widget, so
+// these widgets forward unused keys to the window. That makes Enter and Escape work wherever the focus is.
 
-// PassOn hands a key to the window of a widget.
+// PassOn forwards a key event to the window that contains from.
 func PassOn(from fyne.CanvasObject, e *fyne.KeyEvent) {
 	c := fyne.CurrentApp().Driver().CanvasForObject(from)
 	if c == nil {
@@ -30,10 +30,10 @@ func PassOn(from fyne.CanvasObject, e *fyne.KeyEvent) {
 	}
 }
 
-// Entry is a line to type in.
+// Entry is a single-line text field.
 type Entry struct{ widget.Entry }
 
-// NewEntry returns an empty line that shows a hint.
+// NewEntry returns an empty field with hint as its placeholder.
 func NewEntry(hint string) *Entry {
 	e := &Entry{}
 	e.ExtendBaseWidget(e)
@@ -47,7 +47,7 @@ func (e *Entry) FocusGained() {
 	followFocus(e, labelHeight())
 }
 
-// Hint returns the placeholder of one of the toolkit's lines. A space keeps it clear of the caret.
+// Hint formats text as the placeholder of a Fyne entry, with a leading space to keep it clear of the caret.
 func Hint(text string) string {
 	if text == "" {
 		return ""
@@ -69,8 +69,8 @@ func (e *Entry) TypedKey(k *fyne.KeyEvent) {
 	TypeKey(&e.Entry, k)
 }
 
-// TypeKey hands a key to one of the toolkit's fields, which steps and erases by code points. It repeats the key
-// until a whole character is passed.
+// TypeKey sends a key to a Fyne entry. Fyne moves and deletes by code point, so TypeKey repeats the key to
+// cover a whole grapheme cluster.
 func TypeKey(e *widget.Entry, k *fyne.KeyEvent) {
 	erases := k.Name == fyne.KeyBackspace || k.Name == fyne.KeyDelete
 	moves := k.Name == fyne.KeyLeft || k.Name == fyne.KeyRight
@@ -91,22 +91,21 @@ func TypeKey(e *widget.Entry, k *fyne.KeyEvent) {
 	}
 }
 
-// Remark is a line below a field that explains its text, or says what is wrong with it. An empty remark takes no
-// space.
+// Remark is a line of help or error text below a field. An empty remark takes no space.
 type Remark struct {
-	OnSize func() // called when it comes, goes or has other words; may be nil
+	OnSize func() // called when the text changes; may be nil
 
 	Text *widget.RichText
 }
 
-// NewRemark returns a remark without words.
+// NewRemark returns an empty remark.
 func NewRemark() *Remark {
 	r := &Remark{Text: Small("")}
 	r.Text.Hide()
 	return r
 }
 
-// Say sets the words, in the colour of errors if wrong is set.
+// Say sets the text, in the error colour if wrong is set.
 func (r *Remark) Say(words string, wrong bool) {
 	segment := r.Text.Segments[0].(*widget.TextSegment)
 	if segment.Text == words {
@@ -123,20 +122,20 @@ func (r *Remark) Say(words string, wrong bool) {
 	}
 }
 
-// Focus puts the cursor into e.
+// Focus gives e the keyboard focus.
 func Focus(e *Entry) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(e); c != nil {
 		c.Focus(e)
 	}
 }
 
-// Button is pressed by Enter as well as by the space bar, and then keeps the focus,
-// which a ring shows: the toolkit's shade is not seen on every ground.
+// Button is a button that Enter as well as Space activates, without losing the focus. It draws a focus ring,
+// because Fyne's focus tint is not visible on every background.
 type Button struct {
 	widget.Button
 	ring  *canvas.Rectangle
-	Label string // under the pointer a tip says it
-	Tip   *Tip   // where it is said
+	Label string // tooltip text
+	Tip   *Tip   // the tooltip that displays Label
 }
 
 // NewButton returns a button. icon may be nil.
@@ -147,7 +146,7 @@ func NewButton(text string, icon fyne.Resource, tap func()) *Button {
 	return b
 }
 
-// NewIconButton is a button of a picture alone, without a ground.
+// NewIconButton returns an icon-only button without a background.
 func NewIconButton(label string, icon fyne.Resource, tap func()) *Button {
 	b := NewButton("", quiet(icon), tap)
 	b.Label = label
@@ -190,7 +189,7 @@ func (b *Button) mark(focused bool) {
 
 const ringInset = 2
 
-// ringed draws a button and, when it has the focus, a ring in it.
+// ringed is a button renderer that adds the focus ring.
 type ringed struct {
 	fyne.WidgetRenderer
 	button *Button
@@ -217,11 +216,11 @@ func (b *Button) TypedRune(r rune) {
 // TypedKey implements fyne.Focusable.
 func (b *Button) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
-	case fyne.KeySpace: // its character follows, and would go to whatever gets the focus
+	case fyne.KeySpace: // handled in TypedRune, or the character would reach the next focused widget
 	case fyne.KeyReturn, fyne.KeyEnter:
 		if !b.Disabled() {
 			b.untip()
-			b.OnTapped() // Tapped takes the focus away, and with it the place among the fields
+			b.OnTapped() // not Tapped, which drops the focus and so the tab position
 		}
 	case fyne.KeyEscape:
 		PassOn(b, k)
@@ -262,7 +261,7 @@ func (b *Button) untip() {
 	}
 }
 
-// Toggle is something that is on or off.
+// Toggle is a checkbox.
 type Toggle struct{ widget.Check }
 
 // NewToggle returns a check box.
@@ -288,7 +287,7 @@ func (t *Toggle) FocusGained() {
 	followFocus(t, 0)
 }
 
-// Dropdown offers texts to choose one of.
+// Dropdown is a drop-down list of options.
 type Dropdown struct{ widget.Select }
 
 func newDropdown(options []string, chosen int) *Dropdown {
@@ -319,7 +318,7 @@ func (d *Dropdown) FocusGained() {
 	followFocus(d, 0)
 }
 
-// Fold is a part of a form that few people need: a click opens it.
+// Fold is a collapsible section of a form, for rarely needed parts.
 type Fold struct {
 	OnSize func() // called when it was opened or closed
 
@@ -349,24 +348,25 @@ func (f *Fold) turn() {
 	f.OnSize()
 }
 
-// CardWords are what a card says.
+// CardWords is the content of a Card.
 type CardWords struct {
-	Icon     fyne.ThemeIconName // in place of the face, "" = none
-	Who      string             // what the face's colour derives from
+	Icon     fyne.ThemeIconName // replaces the avatar; "" = none
+	Who      string             // the ID that determines the avatar
 	Title    string
-	Verified bool   // there is a mark after the title
-	Note     string // muted, after that
+	Verified bool   // show the verified mark after the title
+	Note     string // muted text after the title
 	Below    string
-	Dot      fyne.ThemeColorName // at the face, "" = none
+	Dot      fyne.ThemeColorName // colour of the presence dot; "" = none
 }
 
-// Card is a face, a line of words beside it and a smaller one below.
+// Card is a list row with an avatar, a title and a smaller second line. It is unrelated to the meeting cards
+// of package cards.
 type Card struct {
 	Paint
 	CardWords
 }
 
-// NewCard returns a card that says words.
+// NewCard returns a card with the given content.
 func NewCard(words CardWords) *Card {
 	c := &Card{CardWords: words}
 	c.Min = fyne.NewSize(160, cardHeight())
@@ -375,7 +375,7 @@ func NewCard(words CardWords) *Card {
 	return c
 }
 
-// Set changes the words.
+// Set changes the card's content.
 func (c *Card) Set(words CardWords) {
 	if c.CardWords != words {
 		c.CardWords = words
@@ -419,12 +419,12 @@ func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// CardButton is a card that can be pressed, also by Enter and the space bar.
+// CardButton is a Card that is activated by click, Enter or Space.
 type CardButton struct {
 	Card
 	OnTap func()
 
-	lit bool // the pointer is on it, or the focus
+	lit bool // hovered or focused
 }
 
 // NewCardButton returns a card that calls tap when it is pressed.
@@ -448,7 +448,7 @@ func NewCardButton(words CardWords, tap func()) *CardButton {
 	return b
 }
 
-// Set changes the words and the action.
+// Set changes the content and the action.
 func (b *CardButton) Set(words CardWords, tap func()) {
 	b.OnTap = tap
 	b.Card.Set(words)
@@ -493,7 +493,7 @@ func (b *CardButton) TypedRune(r rune) {
 // TypedKey implements fyne.Focusable.
 func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
-	case fyne.KeySpace: // its character follows, and would go to whatever gets the focus
+	case fyne.KeySpace: // handled in TypedRune, or the character would reach the next focused widget
 	case fyne.KeyReturn, fyne.KeyEnter:
 		b.OnTap()
 	default:
@@ -501,12 +501,12 @@ func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
 	}
 }
 
-// Face is an avatar: a profile picture, or a disc with the first letter of a name.
+// Face draws an avatar: a profile picture, or a disc with the initials of name.
 func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
 	return faceIn(AvatarColor(who), who, name, x, y, size)
 }
 
-// RoomFace is Face in a colour that does not depend on the open room.
+// RoomFace is like [Face], but its colour does not depend on the open room.
 func RoomFace(who, name string, x, y, size float32) []fyne.CanvasObject {
 	return faceIn(AvatarColors[monogram.Color(who)], who, name, x, y, size)
 }
@@ -528,8 +528,7 @@ func faceIn(ground color.Color, who, name string, x, y, size float32) []fyne.Can
 	}
 }
 
-// Presence is a dot at the lower right corner of a face, in a ring of the ground
-// it lies on.
+// Presence draws a status dot at the lower right corner of an avatar, outlined in the background colour.
 func Presence(dot, ground fyne.ThemeColorName, right, bottom float32) []fyne.CanvasObject {
 	const ring, core = 14, 9
 	x, y := right-ring+2, bottom-ring+2
@@ -539,7 +538,8 @@ func Presence(dot, ground fyne.ThemeColorName, right, bottom float32) []fyne.Can
 	}
 }
 
-// PortraitOf returns the picture of a face as a disc, or nil. Like the theme, it is the same for every widget.
+// PortraitOf returns the round profile picture for an ID, or nil. Like the theme, it is global to all
+// widgets.
 var PortraitOf = func(who string, size float32) *canvas.Image { return nil }
 
 // NewMenuButton returns a button that opens a menu below itself.
@@ -553,25 +553,26 @@ func NewMenuButton(items func() []*fyne.MenuItem) *Button {
 	return b
 }
 
-// Asking is an entry under its label, with a button at its end, unless that is nil,
-// and a remark below.
+// Asking lays out a form field: the label, the entry e with an optional button at its end, and the remark
+// below.
 func Asking(label string, e, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
 	return Column(-4, Labelled(label, container.NewBorder(nil, nil, nil, end, e)), r.Text)
 }
 
-// Labelled is an entry under its label.
+// Labelled lays out an entry below its label.
 func Labelled(label string, entry fyne.CanvasObject) fyne.CanvasObject {
 	t := Paragraph(label, theme.SizeNameCaptionText, theme.ColorNameForeground, true)
 	return Column(-6, t, entry)
 }
 
-// Setting is a control beside its label.
+// Setting lays out a control beside its label.
 func Setting(label string, control fyne.CanvasObject) fyne.CanvasObject {
 	name := container.NewVBox(Paragraph(label, theme.SizeNameText, theme.ColorNameForeground, false))
 	return container.NewBorder(nil, nil, container.New(FixedWidth(sizeSetting), name), nil, control)
 }
 
-// Selection is a list of values to choose one of.
+// Selection returns a dropdown of the values in all, with now selected. It calls chosen when the selection
+// changes.
 func Selection[T comparable](all []T, now T, name func(T) string, chosen func(T)) *Dropdown {
 	names := make([]string, len(all))
 	for i, v := range all {

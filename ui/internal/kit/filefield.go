@@ -17,8 +17,6 @@ import (
 	"tertulia/internal/locale/zone"
 )
 
-// Files are chosen by the clip beside the composer, dropped on the window, or pasted. All three lead to a SendSheet.
-
 // AskFile lets a person choose a file.
 func AskFile(win fyne.Window, chosen func(path string)) {
 	d := dialog.NewFileOpen(func(file fyne.URIReadCloser, err error) {
@@ -40,7 +38,7 @@ func AskFolder(win fyne.Window, chosen func(path string)) {
 }
 
 func showChooser(c fyne.Canvas, d *dialog.FileDialog) {
-	below := c.OnTypedKey() // a sheet there must not get Enter
+	below := c.OnTypedKey() // restored later; a dialog underneath must not receive Enter
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		if e.Name == fyne.KeyEscape {
 			d.Hide()
@@ -61,8 +59,8 @@ type FileField struct {
 	Remark *Remark
 }
 
-// NewFileField makes a field in which Enter calls next. With a name it is for a new file, and
-// its button chooses the folder; else the button chooses a file.
+// NewFileField returns a field in which Enter calls next. If name is given, the field names a new file and
+// its button chooses the folder. Otherwise the button chooses an existing file.
 func NewFileField(win fyne.Window, name string, next func()) *FileField {
 	f := &FileField{Entry: NewEntry(""), Remark: NewRemark()}
 	f.Entry.SetText(name)
@@ -76,7 +74,7 @@ func NewFileField(win fyne.Window, name string, next func()) *FileField {
 	return f
 }
 
-// FromHome returns the whole path of a name that is relative to the home directory.
+// FromHome resolves a relative name, or one that starts with "~", against the home directory.
 func FromHome(name string) string {
 	if home, err := os.UserHomeDir(); err == nil && name != "" && !filepath.IsAbs(name) {
 		return filepath.Join(home, strings.TrimPrefix(name, "~"))
@@ -96,7 +94,7 @@ func ToHome(path string) string {
 	return path
 }
 
-// FreeName is a name with a day in the home directory that no file has yet.
+// FreeName returns an unused file name in the home directory, made of what, the date and the extension.
 func FreeName(what string, day time.Time, extension string) string {
 	stem := filepath.Join("~", what+" "+zone.Local(day).Format(time.DateOnly))
 	name := stem + extension
@@ -108,7 +106,7 @@ func FreeName(what string, day time.Time, extension string) string {
 	}
 }
 
-// FileIcon returns the icon for a file, by the ending of its name.
+// FileIcon returns the icon for a file, based on its extension.
 func FileIcon(name string) fyne.ThemeIconName {
 	if strings.HasPrefix(mime.TypeByExtension(path.Ext(name)), "image/") {
 		return theme.IconNameMediaPhoto
@@ -132,12 +130,13 @@ func (f *FileField) chooseFile(win fyne.Window, next func()) {
 	})
 }
 
-// Path is the file as entered, without the quotes that Windows copies. Without a folder it is in the home directory.
+// Path returns the entered path, without the quotes that Windows adds to copied paths. A relative path is
+// resolved against the home directory.
 func (f *FileField) Path() string {
 	return FromHome(strings.Trim(strings.TrimSpace(f.Entry.Text), `"`))
 }
 
-// Refuse says what is wrong with the name, and puts the cursor into the field.
+// Refuse shows an error below the field and focuses it.
 func (f *FileField) Refuse(words string) {
 	f.Remark.Say(words, true)
 	Focus(f.Entry)

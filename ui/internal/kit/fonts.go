@@ -13,8 +13,8 @@ import (
 	"tertulia/assets"
 )
 
-// The fonts of text. They hold Latin, Greek, Cyrillic, Hebrew, Arabic, Thai and
-// symbols; the toolkit's own lack the last four.
+// The text fonts. They cover Latin, Greek, Cyrillic, Hebrew, Arabic, Thai and symbols; Fyne's fonts lack the
+// last four.
 var (
 	fontText = fyne.NewStaticResource("text.ttf", assets.TextFont)
 	fontBold = fyne.NewStaticResource("text-bold.ttf", assets.BoldFont)
@@ -42,15 +42,15 @@ func (t appTheme) Font(style fyne.TextStyle) fyne.Resource {
 	return fontText
 }
 
-// The toolkit draws a text only between the ascender and the descender of the theme's font. Some scripts have dots
-// and vowels beyond both, so they get a copy of that font with a higher line. A style can ask the theme for a copy
-// only by its width of a tab, which nothing else uses.
+// Fyne clips text to the ascender and descender of the theme's font. Some scripts have marks beyond both, so
+// they use a copy of that font with a larger line height. A TextStyle has no field to select a font, so these
+// values are stored in its otherwise unused TabWidth.
 const (
 	deepStyle = iota + 1 // for the toolkit's widgets, which place their lines themselves
 	tallStyle            // for PutText
 )
 
-// extraRoom is what a style adds to the line, in hundredths of the size of the letters.
+// extraRoom is the line height that each style adds, in percent of the font size.
 var extraRoom = map[int]struct{ above, below int }{deepStyle: {0, 25}, tallStyle: {50, 90}}
 
 var tallScripts = []*unicode.RangeTable{
@@ -59,11 +59,11 @@ var tallScripts = []*unicode.RangeTable{
 }
 
 func needsRoom(text string) bool {
-	const first = 0x600 // of these scripts
+	const first = 0x600 // lowest code point in tallScripts
 	return strings.ContainsFunc(text, func(r rune) bool { return r >= first && unicode.In(r, tallScripts...) })
 }
 
-// StyleFor returns the style in which one of the toolkit's widgets keeps the dots below a text.
+// StyleFor adjusts style so that a Fyne widget does not clip marks below the letters of text.
 func StyleFor(text string, style fyne.TextStyle) fyne.TextStyle {
 	if style.TabWidth = 0; needsRoom(text) {
 		style.TabWidth = deepStyle
@@ -71,11 +71,14 @@ func StyleFor(text string, style fyne.TextStyle) fyne.TextStyle {
 	return style
 }
 
-// PutText is Put for a text. It keeps what stands above and below the letters, and moves no base line.
+// PutText is like Put for a text. It makes room for marks above and below the letters without moving the
+// baseline.
 func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
-	// The base line lies below the highest font that the text uses. These marks have no shape, and use the theme's.
+	// The tallest font used in a text determines its baseline. These invisible direction marks force the use
+	// of the theme's font.
 	const strut = "\u200e\u200f\u200e"
-	// The font of code is lower than its fallbacks, so one character from those would push the whole text down.
+	// The monospace font is shorter than its fallback fonts, so a single fallback character would push the
+	// whole text down.
 	mayFallBack := t.TextStyle.Monospace && strings.ContainsFunc(t.Text, func(r rune) bool { return r > unicode.MaxLatin1 })
 	if t.TextStyle.TabWidth = 0; mayFallBack || needsRoom(t.Text) {
 		measure := fyne.CurrentApp().Driver().RenderedTextSize
@@ -93,9 +96,9 @@ func PutText(t *canvas.Text, x, y, w, h float32) fyne.CanvasObject {
 	return t
 }
 
-// enlarged returns a copy of an OpenType font with a higher line.
+// enlarged returns a copy of an OpenType font with a larger line height.
 func enlarged(font fyne.Resource, above, below int) fyne.Resource {
-	const header, record, unitsPerEm = 12, 16, 18 // bytes, in the directory of tables and in the table head
+	const header, record, unitsPerEm = 12, 16, 18 // byte sizes in the table directory, and an offset in the "head" table
 	data, order, tables := slices.Clone(font.Content()), binary.BigEndian, map[string][]byte{}
 	for table := range slices.Chunk(data[header:][:record*int(order.Uint16(data[4:]))], record) {
 		tables[string(table[:4])] = data[order.Uint32(table[8:]):]

@@ -5,15 +5,15 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Hover holds what the pointer has called up, such as a tip. It is not drawn below a menu or a sheet: if a key opens
-// these, the toolkit does not report that the pointer has left.
+// Hover is a layer for content shown on hover, such as a tooltip. It is hidden while a menu or dialog is
+// open, because Fyne sends no MouseOut when one is opened by keyboard.
 type Hover struct {
 	widget.BaseWidget
 	content fyne.CanvasObject
 	covered func() bool
 }
 
-// NewHover returns a layer with content, which finds its own place.
+// NewHover returns a layer that holds content. The content must position itself.
 func NewHover(content fyne.CanvasObject, covered func() bool) *Hover {
 	h := &Hover{content: content, covered: covered}
 	h.ExtendBaseWidget(h)

@@ -8,7 +8,7 @@ import (
 // NotesIcon is a bookmark.
 var NotesIcon = PathIcon("notes", `M7 3h10a2 2 0 0 1 2 2v16l-7-4l-7 4v-16a2 2 0 0 1 2-2z`)
 
-// quiet returns an icon in grey if it has the colour of the text. Any other stays as it is.
+// quiet returns a grey copy of a text-coloured icon, and any other icon unchanged.
 func quiet(icon fyne.Resource) fyne.Resource {
 	themed, ok := icon.(*theme.ThemedResource)
 	if !ok || themed.ThemeColorName() != theme.ColorNameForeground {
@@ -19,7 +19,7 @@ func quiet(icon fyne.Resource) fyne.Resource {
 	return &grey
 }
 
-// PathIcon returns an icon in the colour of the text. path is an outline as SVG writes it, in a square of 24.
+// PathIcon returns a text-coloured icon from SVG path data in a 24×24 view box.
 func PathIcon(name, path string) *theme.ThemedResource {
 	return theme.NewThemedResource(fyne.NewStaticResource(name+".svg",
 		[]byte(`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+path+`"/></svg>`)))

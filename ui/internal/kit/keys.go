@@ -13,8 +13,7 @@ func CurrentModifiers() fyne.KeyModifier {
 	return 0
 }
 
-// Clipboard is a clipboard of our own: pasting is the only way to put text in the
-// place of what is selected.
+// Clipboard is an in-memory fyne.Clipboard. It lets code replace a field's selection by simulating a paste.
 type Clipboard struct{ Text string }
 
 // The modifier keys. Ctrl is the Command key on macOS.

@@ -8,7 +8,7 @@ import (
 	"tertulia/assets"
 )
 
-// SizeMark is the width and height of a small picture beside a name.
+// SizeMark is the width and height of a small icon beside a name.
 const SizeMark float32 = 14
 
 var (
@@ -16,10 +16,10 @@ var (
 	iconVerified = fyne.NewStaticResource("verified.svg", assets.VerifiedSVG)
 )
 
-// MuteMark marks a room that is muted.
+// MuteMark returns the icon for a muted room.
 func MuteMark() *canvas.Image { return markOf(iconMuted, ColorMuted) }
 
-// VerifiedMark marks a person whose code was compared.
+// VerifiedMark returns the icon for a person whose identity was verified by comparing codes.
 func VerifiedMark() *canvas.Image { return markOf(iconVerified, theme.ColorNamePrimary) }
 
 func markOf(icon fyne.Resource, c fyne.ThemeColorName) *canvas.Image {

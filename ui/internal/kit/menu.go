@@ -17,12 +17,12 @@ func Item(label string, icon fyne.Resource, do func()) *fyne.MenuItem {
 	return &fyne.MenuItem{Label: label, Icon: icon, Action: do}
 }
 
-// DangerItem returns an item that deletes or ends something. PopMenu draws it in red.
+// DangerItem returns a menu item for a destructive action. PopMenu draws it in red.
 func DangerItem(label string, icon fyne.Resource, do func()) *fyne.MenuItem {
 	return Item(label, theme.NewErrorThemedResource(icon), do)
 }
 
-// PopMenu shows a menu at a place, or as near to it as leaves air at the edges.
+// PopMenu shows a menu at the given position, shifted if needed to keep a margin to the window's edges.
 func PopMenu(c fyne.Canvas, at fyne.Position, items ...*fyne.MenuItem) {
 	PopMenuBelow(c, at, nil, items...)
 }
@@ -30,7 +30,7 @@ func PopMenu(c fyne.Canvas, at fyne.Position, items ...*fyne.MenuItem) {
 // PopMenuBelow is PopMenu with an object above the items. head may be nil.
 func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items ...*fyne.MenuItem) *widget.PopUpMenu {
 	const air = 8
-	if head != nil { // the head takes the place of the first line
+	if head != nil { // head will replace the first separator
 		items = append([]*fyne.MenuItem{fyne.NewMenuItemSeparator(), fyne.NewMenuItemSeparator()}, items...)
 	}
 	checks := slices.ContainsFunc(items, func(i *fyne.MenuItem) bool { return i.Checked })
@@ -43,7 +43,8 @@ func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items
 		menu.Hide()
 		Uncover(c)
 	}
-	// The toolkit draws the slice that the menu was made with, and its keys walk through Items.
+	// Fyne draws the original slice but uses menu.Items for keyboard navigation, so the drawn items can be
+	// wrapped separately.
 	drawn := menu.Items
 	menu.Items = slices.Clone(drawn)
 	for i, item := range items {
@@ -62,8 +63,9 @@ func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items
 	return menu
 }
 
-// splitItem returns what the toolkit draws of an item, and the words that lie over that: a red label, and the keys.
-// The toolkit has one colour for all labels, and draws keys too pale to read. checks says that the menu has ticks.
+// splitItem splits a menu item into the part that Fyne draws and an overlay with any red label and shortcut
+// hint. Fyne has only one label colour and draws shortcuts too pale to read. checks is true if the menu has a
+// check mark column.
 func splitItem(item *fyne.MenuItem, checks bool) (*fyne.MenuItem, fyne.CanvasObject) {
 	plain, pad := *item, theme.InnerPadding()
 	plain.Icon = quiet(item.Icon)

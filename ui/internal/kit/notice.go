@@ -15,13 +15,13 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Notice says what happened and what to do about it, on a rounded ground. Only a failure has a warm colour. The
-// notice of the window floats, and moves nothing.
+// Notice is a rounded banner with a message and a hint on what to do. Only failures use a warning colour. The
+// window's notice floats over the content and does not affect the layout.
 type Notice struct {
-	OnSize func() // called when the notice comes, goes or changes height; may be nil
-	// Over is what the notice of the window floats over while that is in view.
+	OnSize func() // called when the visibility or height changes; may be nil
+	// Over is the object that the window's notice floats over, while that object is visible.
 	Over fyne.CanvasObject
-	// Advice is where the window says what stays for long.
+	// Advice is the window's bar for long-lived suggestions.
 	Advice *AdviceBar
 
 	Root    *fyne.Container
@@ -29,12 +29,12 @@ type Notice struct {
 	ground  *Tappable
 	dismiss *Button
 	fill    fyne.ThemeColorName
-	wide    float32 // the width of the words on one line
+	wide    float32 // width of the unwrapped text
 }
 
 const (
-	newsTime               = 5 * time.Second // for which good news is shown
-	refusalTime            = 8 * time.Second // for which FailBriefly shows an error
+	newsTime               = 5 * time.Second // how long [Notice.Tell] shows a message
+	refusalTime            = 8 * time.Second // how long FailBriefly shows an error
 	maxNoticeWidth float32 = 560
 )
 
@@ -43,7 +43,7 @@ func NewNotice() *Notice {
 	n := &Notice{Text: widget.NewRichText(), fill: ColorDay}
 	n.Text.Wrapping = fyne.TextWrapWord
 	n.dismiss = NewIconButton(Tr(phrase.Close), theme.CancelIcon(), n.Dismiss)
-	n.ground = &Tappable{OnTap: n.Dismiss} // or the click would reach what the notice covers
+	n.ground = &Tappable{OnTap: n.Dismiss} // also keeps clicks from reaching the content below
 	n.ground.Place = func(size fyne.Size) []fyne.CanvasObject {
 		r := &canvas.Rectangle{FillColor: theme.Color(n.fill), CornerRadius: 12}
 		if n.Over != nil {
@@ -58,7 +58,7 @@ func NewNotice() *Notice {
 	return n
 }
 
-// noticeLayout stacks the parts of a notice, and lets Whole place it.
+// noticeLayout stacks the parts of a notice, and lets [Whole] position the notice.
 type noticeLayout struct {
 	stack  fyne.Layout
 	notice *Notice
@@ -67,31 +67,30 @@ type noticeLayout struct {
 func (l noticeLayout) Layout(o []fyne.CanvasObject, size fyne.Size) { l.stack.Layout(o, size) }
 func (l noticeLayout) MinSize(o []fyne.CanvasObject) fyne.Size      { return l.stack.MinSize(o) }
 
-// float puts the notice at the foot of Over, or else of a window of a size.
+// float positions the notice at the bottom of Over if that is visible, and otherwise at the bottom of area.
 func (l noticeLayout) float(area fyne.Size) {
 	const gap = 10
 	n, corner := l.notice, fyne.Position{}
 	if n.Over != nil {
-		if corner = fyne.CurrentApp().Driver().AbsolutePositionForObject(n.Over); !corner.IsZero() { // it is in view
+		if corner = fyne.CurrentApp().Driver().AbsolutePositionForObject(n.Over); !corner.IsZero() { // Over is visible
 			area = n.Over.Size()
 		}
 	}
 	width := min(n.wide+n.dismiss.MinSize().Width+4*theme.InnerPadding()+4, maxNoticeWidth, area.Width-2*gap)
-	n.Root.Resize(fyne.NewSize(width, n.Root.MinSize().Height)) // wrapped text is as high as its width makes it
+	n.Root.Resize(fyne.NewSize(width, n.Root.MinSize().Height)) // set the width first, since the height depends on it
 	height := n.Root.MinSize().Height
 	y := area.Height - height - gap
 	Put(n.Root, corner.X+(area.Width-width)/2, max(corner.Y+y, 0), width, height)
 }
 
-// Follow is to be called when Over has moved or has another size.
+// Follow repositions the notice. Call it after Over has moved or been resized.
 func (n *Notice) Follow() {
 	if n.Root.Visible() {
 		n.sized()
 	}
 }
 
-// Fail says in the person's language what could not be done, if there is an error; the log
-// has the rest.
+// Fail shows a localized explanation of err and logs the full error. It does nothing if err is nil.
 func (n *Notice) Fail(err error) {
 	if err == nil {
 		return
@@ -100,13 +99,14 @@ func (n *Notice) Fail(err error) {
 	n.Warn(Lang().Explain(err))
 }
 
-// FailBriefly is Fail for an error that goes by itself. later runs a function on the toolkit's goroutine after a time.
+// FailBriefly is like Fail, but hides the notice after a timeout. later must run a function on the toolkit's
+// goroutine after a delay.
 func (n *Notice) FailBriefly(err error, later func(time.Duration, func())) {
 	n.Fail(err)
 	later(refusalTime, n.expiry())
 }
 
-// Say shows a message in bold letters, and a hint after it, until they are closed or others take their place.
+// Say shows a bold message followed by a hint, until the notice is closed or replaced.
 func (n *Notice) Say(message, hint string) {
 	if n.Over != nil {
 		n.show(message, hint, ColorToast, ColorToastText)
@@ -115,17 +115,18 @@ func (n *Notice) Say(message, hint string) {
 	}
 }
 
-// Warn is Say for something that went wrong.
+// Warn is like [Notice.Say], but uses the warning colours.
 func (n *Notice) Warn(message, hint string) { n.show(message, hint, ColorNotice, ColorNoticeText) }
 
-// Tell is Say for good news, which goes by itself. post runs a function on the toolkit's goroutine.
+// Tell is like [Notice.Say], but hides the notice after a timeout. Use it to report success. post must run a
+// function on the toolkit's goroutine.
 func (n *Notice) Tell(message, hint string, post func(func())) {
 	n.Say(message, hint)
 	expire := n.expiry()
 	time.AfterFunc(newsTime, func() { post(expire) })
 }
 
-// expiry returns a function that hides what is said now, and nothing that is said later.
+// expiry returns a function that hides the notice only if it still shows the current message.
 func (n *Notice) expiry() func() {
 	said := n.Text.Segments[0]
 	return func() {
@@ -150,10 +151,10 @@ func (n *Notice) show(message, hint string, fill, ink fyne.ThemeColorName) {
 	n.sized()
 }
 
-// Dismiss is the person's click.
+// Dismiss hides the notice at the user's request.
 func (n *Notice) Dismiss() { n.Hide() }
 
-// Hide takes the notice away.
+// Hide hides the notice.
 func (n *Notice) Hide() {
 	if n.Root.Visible() {
 		n.Root.Hide()

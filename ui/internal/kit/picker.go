@@ -14,56 +14,56 @@ import (
 	"tertulia/internal/text/fold"
 )
 
-// PickItem is one thing to choose: a room, a person, or a message that was found.
+// PickItem is an item of a Picker, such as a room, a person or a search hit.
 type PickItem struct {
-	Key   string // tells the items of Ticks apart
+	Key   string // identifies the item in a [Ticks]
 	Title string
 	When  string
 	By    string // the author of the text, and a colon; may be ""
 	Text  string
 	Query string // the words that were searched for
-	Who   string // what the mark's colour derives from
+	Who   string // the ID that determines the colour of the dot or avatar
 
-	Heading string // stands above the first item of a kind
+	Heading string // section heading drawn above this item
 
-	Icon             fyne.ThemeIconName // in place of the mark, "" = none
-	Face             bool               // a face stands in place of the mark
-	Tickable, Ticked bool               // a tickable item has an icon or a face, and a circle for the tick
+	Icon             fyne.ThemeIconName // replaces the coloured dot; "" = none
+	Face             bool               // draw an avatar instead of the dot
+	Tickable, Ticked bool               // a tickable item has a checkbox, and an icon or avatar
 }
 
-// Picker is a field and, below it, what matches what is typed there. Up, Down
-// and Enter choose without leaving the field.
+// Picker is a search field with a list of matches below it. Up, Down and Enter operate the list while the
+// field keeps the focus.
 type Picker struct {
-	OnType     func(text string) // without space around it
+	OnType     func(text string) // receives the trimmed text
 	OnPick     func(i int)
 	OnClose    func()
 	OnShortcut func(fyne.Shortcut) bool  // gets every shortcut first, and reports whether it took it; may be nil
-	OnSize     func()                    // called when it wants another height; may be nil
+	OnSize     func()                    // called when the height may have changed; may be nil
 	OnDown     func()                    // called for Down while there is nothing to choose; may be nil
 	OnKey      func(*fyne.KeyEvent) bool // gets every key first, and reports whether it took it; may be nil
-	OnMore     func()                    // called when one of the last items comes into sight; may be nil
+	OnMore     func()                    // called when the list nears its end; may be nil
 	Later      func(func())              // runs a function after the current event; needed with OnMore
 
-	Root   *fyne.Container // of the parts below, which the user of the picker arranges
+	Root   *fyne.Container // set by the caller, who arranges the parts below
 	Entry  *PickerEntry
 	Shut   *Button
 	List   *Choices
-	Box    *fyne.Container // around list
+	Box    *fyne.Container // contains List
 	None   *widget.RichText
-	Limit  string // why there may be more than items; none says it
+	Limit  string // why Items may be incomplete; shown in None
 	Items  []PickItem
 	chosen int
-	bare   bool // the chosen item is not marked, because Enter does not pick it
-	Most   int  // items in sight at once
+	bare   bool // no item is highlighted, because Enter picks none
+	Most   int  // items visible without scrolling
 	stale  bool // the matches are not known yet
-	more   bool // a call of OnMore is due
-	eager  bool // Enter was pressed meanwhile: the first that comes is picked
+	more   bool // a call of OnMore is scheduled
+	eager  bool // Enter was pressed while stale; pick once results arrive
 }
 
 // PickHeight is the height of an item of a Picker.
 const PickHeight float32 = 50
 
-// NewPicker returns a picker that has at most so many items in sight.
+// NewPicker returns a picker that shows up to the given number of items without scrolling.
 func NewPicker(hint string, most int) *Picker {
 	p := &Picker{Most: most}
 	p.Entry = &PickerEntry{Picker: p}
@@ -93,7 +93,8 @@ func NewPicker(hint string, most int) *Picker {
 	return p
 }
 
-// reached asks for more items if item i is one of the last. The list is being laid out, so that waits.
+// reached schedules OnMore if item i is near the end. The call is deferred because reached runs during
+// layout.
 func (p *Picker) reached(i int) {
 	const ahead = 10 // items
 	if p.OnMore == nil || p.more || i < len(p.Items)-ahead {
@@ -106,19 +107,20 @@ func (p *Picker) reached(i int) {
 	})
 }
 
-// Set shows other things to choose; asked says that nothing means nothing found.
+// Set replaces the items and scrolls to the top. asked means that a search has finished, so an empty list
+// shows "nothing found".
 func (p *Picker) Set(items []PickItem, asked bool) {
 	p.Rewind()
 	p.Update(items, asked)
 }
 
-// Rewind marks the first item, and scrolls to it.
+// Rewind highlights the first item and scrolls to it.
 func (p *Picker) Rewind() {
 	p.chosen = 0
 	p.List.ScrollToTop()
 }
 
-// Update is Set for a list that has grown or changed: the mark and the view stay.
+// Update is like Set, but keeps the highlight and the scroll position.
 func (p *Picker) Update(items []PickItem, asked bool) {
 	p.makeRoomForHeadings(items)
 	p.Items, p.chosen = items, max(min(p.chosen, len(items)-1), 0)
@@ -140,7 +142,7 @@ func (p *Picker) Update(items []PickItem, asked bool) {
 // makeRoomForHeadings changes the height of the rows that get a heading, or lose it.
 func (p *Picker) makeRoomForHeadings(items []PickItem) {
 	was := p.Items
-	p.Items = items // the list draws them at each new height
+	p.Items = items // SetItemHeight redraws from p.Items
 	headed := func(in []PickItem, i int) bool { return i < len(in) && in[i].Heading != "" }
 	for i := range max(len(was), len(items)) {
 		if headed(items, i) {
@@ -159,10 +161,10 @@ func (p *Picker) Clear() {
 	p.Set(nil, false)
 }
 
-// Chosen returns the index of the marked item.
+// Chosen returns the index of the highlighted item.
 func (p *Picker) Chosen() int { return p.chosen }
 
-// Choose marks an item, and scrolls to it.
+// Choose highlights an item and scrolls to it.
 func (p *Picker) Choose(i int) {
 	if i < 0 || i >= len(p.Items) || i == p.chosen {
 		return
@@ -174,7 +176,7 @@ func (p *Picker) Choose(i int) {
 	p.List.ScrollTo(i)
 }
 
-// pick chooses what is marked, once it is known.
+// pick calls OnPick for the highlighted item, or defers that until the results arrive.
 func (p *Picker) pick() {
 	p.eager = p.stale
 	if !p.stale && p.chosen < len(p.Items) {
@@ -182,7 +184,7 @@ func (p *Picker) pick() {
 	}
 }
 
-// Tall gives its content a height.
+// Tall is a layout with a fixed minimum height.
 type Tall struct{ Height float32 }
 
 // Layout implements fyne.Layout.
@@ -236,7 +238,7 @@ func (e *PickerEntry) TypedShortcut(s fyne.Shortcut) {
 	}
 }
 
-// ChosenGround is what a chosen cell of so much is drawn on.
+// ChosenGround returns the background for a highlighted cell of the given size.
 func ChosenGround(size fyne.Size) fyne.CanvasObject {
 	back := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
 	back.CornerRadius = 8
@@ -305,7 +307,7 @@ func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// Matches says whether every word of text is in name, regardless of case and accents.
+// Matches reports whether name contains every word of text, ignoring case and accents.
 func Matches(name, text string) bool {
 	name = fold.String(name)
 	for word := range strings.FieldsSeq(fold.String(text)) {

@@ -10,9 +10,8 @@ import (
 	"rsc.io/qr"
 )
 
-// QrPicture is a text as a QR code: black on white in every theme, each module
-// a whole number of the screen's pixels, and the quiet zone around that readers
-// need.
+// QrPicture draws a QR code. It is black on white in every theme, aligns modules to whole screen pixels, and
+// includes the quiet zone that scanners need.
 type QrPicture struct {
 	Raster *canvas.Raster
 	code   *qr.Code
@@ -30,11 +29,11 @@ func NewQRPicture() *QrPicture {
 	return p
 }
 
-// Set shows a link, or nothing for ""; false when it is too long for a code.
-// Links mean the same in capitals, and those take a third less room.
+// Set shows a case-insensitive link, or nothing for "". It reports false if the link is too long. The link is
+// encoded in upper case, which takes a third less space.
 func (p *QrPicture) Set(link string) bool { return p.SetExact(strings.ToUpper(link)) }
 
-// SetExact is Set for a web address, whose capitals matter.
+// SetExact is like Set, but preserves case, as web URLs require.
 func (p *QrPicture) SetExact(link string) bool {
 	p.code = nil
 	var err error

@@ -10,16 +10,16 @@ import (
 // Round is a round button that floats over the messages, with a count on its upper edge.
 type Round struct {
 	Tappable
-	Label string // a tip says it, under the pointer and with the focus
+	Label string // tooltip shown on hover and focus
 	Count string // "" = no badge
 
-	icon             fyne.Resource // nil for the sign @
+	icon             fyne.Resource // nil draws "@"
 	hovered, focused bool
 }
 
-const sizeRound = 42 // points across
+const sizeRound = 42 // diameter in points
 
-// NewRound returns a button that is hidden. Without an icon it shows the sign of a mention.
+// NewRound returns a hidden button. If icon is nil, the button shows "@".
 func NewRound(icon fyne.Resource, tap func()) *Round {
 	b := &Round{icon: icon}
 	b.OnTap = func() {
@@ -33,7 +33,7 @@ func NewRound(icon fyne.Resource, tap func()) *Round {
 	return b
 }
 
-// Set changes the label and the count, and reports whether one of them is new.
+// Set sets the label and the count, and reports whether either changed.
 func (b *Round) Set(label, count string) bool {
 	changed := b.Label != label || b.Count != count
 	b.Label, b.Count = label, count
@@ -66,7 +66,7 @@ func (b *Round) draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// tell draws the button anew, and shows or hides its tip.
+// tell redraws the button and shows or hides its tooltip.
 func (b *Round) tell(on bool) {
 	b.Refresh()
 	driver := fyne.CurrentApp().Driver()
@@ -114,8 +114,8 @@ func (b *Round) FocusLost() {
 	b.tell(false)
 }
 
-// TypedRune implements fyne.Focusable. The space bar presses by its character, not by its key: the character comes
-// last, and would go to whatever got the focus.
+// TypedRune implements fyne.Focusable. Space is handled here rather than in TypedKey, because the character
+// event follows the key event and would reach the next focused widget.
 func (b *Round) TypedRune(r rune) {
 	if r == ' ' {
 		b.OnTap()

@@ -22,7 +22,7 @@ func NewSecretField(label string, next func()) *SecretField {
 // Focus puts the cursor into the field.
 func (f *SecretField) Focus() { Focus(f.Entry) }
 
-// Refuse says what is wrong with what was entered, and has it entered again.
+// Refuse shows an error, then clears and focuses the field for another attempt.
 func (f *SecretField) Refuse(words string) {
 	f.Entry.SetText("")
 	f.Remark.Say(words, true)

@@ -11,66 +11,65 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Sheet is a small window within the window: a title, a body and buttons. It shows its own errors. Enter presses
-// Action, and Escape closes the topmost sheet. A sheet is not drawn while another one lies on it.
+// Sheet is a modal dialog inside the window, with a title, a body, buttons and its own error notice. Enter
+// presses Action, and Escape closes the topmost dialog. A dialog is not drawn while another one covers it.
 type Sheet struct {
 	width  float32
-	OnHide func() // called when the sheet is gone; may be nil
+	OnHide func() // called after the dialog closes; may be nil
 
 	Title   *widget.RichText
 	Notice  *Notice
 	Popup   *Popup
 	Content *fyne.Container
 	body    fyne.CanvasObject
-	scroll  *Scroll        // around the body
-	First   fyne.Focusable // where the cursor is when the sheet opens
-	Action  *Button        // nil in a sheet that only shows something
+	scroll  *Scroll        // contains the body
+	First   fyne.Focusable // gets the focus when the dialog opens
+	Action  *Button        // nil in a purely informational dialog
 	Dismiss *Button
 	Buttons *fyne.Container
 	Canvas  fyne.Canvas
-	below   func(*fyne.KeyEvent) // gets the focus when the sheet closes
+	below   func(*fyne.KeyEvent) // the key handler to restore on close
 }
 
-// Popup is the frame of a sheet.
+// Popup is the pop-up widget that contains a Sheet.
 type Popup struct {
 	*widget.PopUp
-	layer   fyne.CanvasObject // among the overlays of the window
+	layer   fyne.CanvasObject // the popup's entry in the window's overlay stack
 	covered bool
 	sheet   *Sheet
 }
 
-// popupIn has the open sheets by their layers. It belongs to the toolkit's goroutine.
+// popupIn maps overlay layers to their open dialogs. Only the toolkit's goroutine may access it.
 var popupIn = map[fyne.CanvasObject]*Popup{}
 
-// Visible reports whether the sheet is open, also below another one.
+// Visible reports whether the dialog is open, even if another one covers it.
 func (p *Popup) Visible() bool { return p.covered || p.PopUp.Visible() }
 
-// OnTop reports whether nothing lies on the sheet.
+// OnTop reports whether the dialog is the topmost overlay.
 func (p *Popup) OnTop() bool { return p.layer != nil && p.sheet.Canvas.Overlays().Top() == p.layer }
 
-// coverTop stops or resumes drawing the topmost overlay of c, if that is a sheet.
+// coverTop stops or resumes drawing the topmost overlay of c, if that is a dialog.
 func coverTop(c fyne.Canvas, covered bool) {
 	p := popupIn[c.Overlays().Top()]
 	if p == nil {
 		return
 	}
 	if p.covered = covered; covered {
-		p.BaseWidget.Hide() // it keeps its layer, and its focus
+		p.BaseWidget.Hide() // keeps the overlay layer and the focus
 	} else {
 		p.BaseWidget.Show()
 		p.sheet.keepFocus()
 	}
 }
 
-// barWidth is how far the scroll bar of a sheet stands in its margin, clear of the body.
+// barWidth is how far a dialog's scroll area extends into the margin, so that the scroll bar clears the body.
 const barWidth = 12
 
-// NewSheet makes a sheet whose Dismiss button closes it. act, unless it is "",
-// names a second button, which calls submit. A body that is higher than the window
-// scrolls.
+// NewSheet creates a dialog whose Dismiss button closes it. If act is not empty, it labels a second button
+// that calls submit. A body taller than the window scrolls.
 func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObject, submit func()) *Sheet {
-	body = Padded(0, 0, 2, 2+barWidth, body) // the focus of a field is drawn around it
-	const around = 44                        // the sheet's own edges, and air
+	body = Padded(0, 0, 2, 2+barWidth, body) // leave room for focus outlines
+	const around = 44                        // the dialog's padding plus a margin
 	width := max(SizeForm, min(forText(SizeForm), win.Canvas().Size().Width-around))
 	s := &Sheet{width: width, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
 	s.Dismiss = NewButton(dismiss, nil, s.Hide)
@@ -90,25 +89,25 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 	return s
 }
 
-// Widen gives the sheet a width of its own.
+// Widen overrides the dialog's default width.
 func (s *Sheet) Widen(width float32) {
 	s.width, s.Content.Layout = width, FixedWidth(width)
 }
 
-// Pin puts something below the body that does not scroll with it.
+// Pin adds o below the body, outside the scrolling area.
 func (s *Sheet) Pin(o fyne.CanvasObject) {
 	parts := s.Content.Objects[0].(*fyne.Container)
 	parts.Objects = slices.Insert(parts.Objects, slices.Index(parts.Objects, fyne.CanvasObject(s.Notice.Root)), o)
 }
 
-// PinBeside puts a caption into the line of the buttons, for a window that is too low for Pin.
+// PinBeside puts a caption field into the button row, for windows too short for Pin.
 func (s *Sheet) PinBeside(e *CaptionEntry) {
 	e.least, e.most, e.Rows = 1, 1, 1
 	buttons := container.NewHBox(s.Buttons.Objects...)
 	s.Buttons.Layout, s.Buttons.Objects = layout.NewBorderLayout(nil, nil, nil, buttons), []fyne.CanvasObject{e, buttons}
 }
 
-// Show opens the sheet. It gets the window's keys until it is closed.
+// Show opens the dialog, which receives the window's key events until it is closed.
 func (s *Sheet) Show() {
 	s.Fit()
 	coverTop(s.Canvas, true)
@@ -117,18 +116,18 @@ func (s *Sheet) Show() {
 	s.below = s.Canvas.OnTypedKey()
 	s.Canvas.SetOnTypedKey(s.typed)
 	s.Canvas.Focus(s.First)
-	popupIn[s.Popup.layer] = s.Popup // only now, so that a button with the first focus scrolls nothing
+	popupIn[s.Popup.layer] = s.Popup // register last, so that initially focusing a button does not scroll
 	s.reveal(s.First)
 }
 
-// reveal scrolls down to a line of the body that has the cursor, if a low window hides it.
+// reveal scrolls the focused widget into view if it is an Entry.
 func (s *Sheet) reveal(focused fyne.Focusable) {
 	if line, ok := focused.(*Entry); ok {
 		s.Reveal(line, 0, line.Size().Height)
 	}
 }
 
-// sheetOf returns the sheet on top if its body has an object, or nil.
+// sheetOf returns the topmost dialog if its body contains o, and nil otherwise.
 func sheetOf(o fyne.CanvasObject) *Sheet {
 	c := fyne.CurrentApp().Driver().CanvasForObject(o)
 	if c == nil {
@@ -141,17 +140,18 @@ func sheetOf(o fyne.CanvasObject) *Sheet {
 	return p.sheet
 }
 
-// followFocus scrolls a sheet to a control that has got the focus, and to so many points above it.
+// followFocus scrolls a newly focused control of a dialog into view, along with the given number of points
+// above it.
 func followFocus(o fyne.CanvasObject, above float32) {
 	if s := sheetOf(o); s != nil {
 		s.Reveal(o, -above, above+o.Size().Height)
 	}
 }
 
-// labelHeight is the space of a label above its field.
+// labelHeight returns the height of a label above its field.
 func labelHeight() float32 { return TextHeight(TextSizeSmall) + theme.InnerPadding() }
 
-// Reveal scrolls as far as it takes to show a stretch of an object in the body.
+// Reveal scrolls the body just enough to show the given vertical range of o.
 func (s *Sheet) Reveal(o fyne.CanvasObject, top, height float32) {
 	driver := fyne.CurrentApp().Driver()
 	top += driver.AbsolutePositionForObject(o).Y - driver.AbsolutePositionForObject(s.body).Y
@@ -160,12 +160,12 @@ func (s *Sheet) Reveal(o fyne.CanvasObject, top, height float32) {
 	}
 }
 
-// Fit gives the sheet the height that its body wants now, or what the window has. The body stays scrolled as it is.
+// Fit resizes the dialog to its body, up to the window's height. It preserves the scroll position.
 func (s *Sheet) Fit() {
-	const least, air = 100, 16 // of the body, and around the sheet
+	const least, air = 100, 16 // minimum body height; margin around the dialog
 	at := s.scroll.Offset
 	s.Content.Resize(fyne.NewSize(s.width, 0))
-	s.body.Resize(fyne.NewSize(s.width+barWidth, 0)) // text wraps only where it has a width
+	s.body.Resize(fyne.NewSize(s.width+barWidth, 0)) // the text needs a width before it can wrap
 	high := s.body.MinSize().Height
 	s.scroll.SetMinSize(fyne.NewSize(s.width, 0))
 	rest := s.Popup.MinSize().Height - s.scroll.MinSize().Height
@@ -174,7 +174,7 @@ func (s *Sheet) Fit() {
 	s.Popup.Resize(size)
 	s.body.Resize(fyne.NewSize(s.width+barWidth, high))
 	s.scroll.ScrollToOffset(at)
-	if s.Popup.Visible() { // else it is put in the middle when it comes
+	if s.Popup.Visible() { // a hidden dialog is centred when it is shown
 		s.Popup.Move(fyne.NewPos((s.Canvas.Size().Width-size.Width)/2, (s.Canvas.Size().Height-size.Height)/2))
 	}
 	if s.Canvas.Focused() != nil {
@@ -182,7 +182,7 @@ func (s *Sheet) Fit() {
 	}
 }
 
-// keepFocus gives Dismiss the focus if the sheet is on top, and nothing that it shows has the focus.
+// keepFocus focuses Dismiss if the dialog is on top and none of its visible widgets has the focus.
 func (s *Sheet) keepFocus() {
 	if popupIn[s.Canvas.Overlays().Top()] != s.Popup {
 		return
@@ -193,18 +193,18 @@ func (s *Sheet) keepFocus() {
 	}
 }
 
-// walkVisible visits all that is drawn of an object, and reports whether a visit returned true.
+// walkVisible visits the visible objects under o, and reports whether a visit returned true.
 //
 //go:linkname walkVisible fyne.io/fyne/v2/internal/driver.WalkVisibleObjectTree
 func walkVisible(o fyne.CanvasObject, before func(fyne.CanvasObject, fyne.Position, fyne.Position, fyne.Size) bool, after func(fyne.CanvasObject, fyne.Position, fyne.CanvasObject)) bool
 
-// scrolls reports whether the body is higher than its place.
+// scrolls reports whether the body is taller than its scroll area.
 func (s *Sheet) scrolls() bool { return s.body.MinSize().Height > s.scroll.MinSize().Height+1 }
 
-// typed gets the keys that nothing in the sheet has a use for.
+// typed handles the keys that no widget in the dialog consumed.
 func (s *Sheet) typed(e *fyne.KeyEvent) {
 	if !s.Popup.Visible() {
-		s.below(e) // one further up was closed later than this one
+		s.below(e) // stale handler, restored because dialogs closed out of order
 		return
 	}
 	switch e.Name {
@@ -219,7 +219,7 @@ func (s *Sheet) typed(e *fyne.KeyEvent) {
 	}
 }
 
-// scrollBy moves the body if key is an arrow up or down, a page key, Home or End.
+// scrollBy scrolls the body if key is Up, Down, Page Up, Page Down, Home or End.
 func (s *Sheet) scrollBy(key fyne.KeyName) {
 	const line = 40
 	view, all := s.scroll.Size().Height, s.body.Size().Height
@@ -232,7 +232,7 @@ func (s *Sheet) scrollBy(key fyne.KeyName) {
 	}
 }
 
-// scrollSheet lets a key that a widget has no use for scroll the sheet on top, if there is one.
+// scrollSheet uses a key that a widget did not consume to scroll the topmost dialog, if any.
 func scrollSheet(from fyne.CanvasObject, k *fyne.KeyEvent) {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(from); c != nil && popupIn[c.Overlays().Top()] != nil {
 		popupIn[c.Overlays().Top()].sheet.scrollBy(k.Name)
@@ -244,7 +244,8 @@ func isCtrlEnter(s fyne.Shortcut) bool {
 	return ok && (key.Key() == fyne.KeyReturn || key.Key() == fyne.KeyEnter)
 }
 
-// CtrlEnter does what Action does from a field that has its own use for Enter. It reports whether that was the shortcut.
+// CtrlEnter presses Action if shortcut is Ctrl+Enter, and reports whether it was. It serves fields that
+// consume plain Enter.
 func (s *Sheet) CtrlEnter(shortcut fyne.Shortcut) bool {
 	ok := isCtrlEnter(shortcut)
 	if ok {
@@ -253,7 +254,7 @@ func (s *Sheet) CtrlEnter(shortcut fyne.Shortcut) bool {
 	return ok
 }
 
-// Hide closes the sheet, if it is open.
+// Hide closes the dialog if it is open.
 func (s *Sheet) Hide() {
 	if !s.Popup.Visible() {
 		return
@@ -269,7 +270,7 @@ func (s *Sheet) Hide() {
 	}
 }
 
-// Offer shows Action or hides it. The other button then takes its place.
+// Offer shows or hides the Action button and lays out the button row again.
 func (s *Sheet) Offer(act bool) {
 	SetVisible(s.Action, act)
 	Relayout(s.Buttons)
@@ -278,7 +279,8 @@ func (s *Sheet) Offer(act bool) {
 	}
 }
 
-// Begin says that Action may do what it is for: it is not under way yet.
+// Begin marks the dialog's action as running by disabling Action. It reports false if Action was already
+// disabled.
 func (s *Sheet) Begin() bool {
 	if s.Action.Disabled() {
 		return false
@@ -287,7 +289,7 @@ func (s *Sheet) Begin() bool {
 	return true
 }
 
-// Done handles the result of the sheet's action: it shows the error, or closes the sheet.
+// Done handles the result of the dialog's action: it shows the error, or closes the dialog on success.
 func (s *Sheet) Done(err error) {
 	s.Action.Enable()
 	if err != nil {
@@ -297,5 +299,5 @@ func (s *Sheet) Done(err error) {
 	s.Hide()
 }
 
-// Fail shows err in the sheet, unless it is nil.
+// Fail shows err in the dialog, unless err is nil.
 func (s *Sheet) Fail(err error) { s.Notice.Fail(err) }

@@ -11,23 +11,22 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Sketch is a page of a known width that is drawn from top to bottom. It is as
-// high as y when all is drawn, which the toolkit's wrapping text can tell only
-// after it was laid out.
+// Sketch collects canvas objects that are laid out from top to bottom at a known width. After drawing, Y is
+// the total height. Fyne's wrapping text, in contrast, reports its height only after a layout pass.
 type Sketch struct {
 	Width   float32
 	Y       float32
 	Objects []fyne.CanvasObject
 }
 
-// Ink is how text is drawn.
+// Ink is a text style: size, colour and weight.
 type Ink struct {
 	Size  float32
 	Color fyne.ThemeColorName
 	Bold  bool
 }
 
-// Text returns s as a line in this ink.
+// Text returns s as a canvas text in this style.
 func (k Ink) Text(s string) *canvas.Text {
 	t := SetText(NewText(k.Size), s, theme.Color(k.Color))
 	t.TextStyle.Bold = k.Bold
@@ -37,10 +36,10 @@ func (k Ink) Text(s string) *canvas.Text {
 // Height returns the height of a line.
 func (k Ink) Height() float32 { return TextHeight(k.Size) }
 
-// TextHeight returns the height of a line of letters of a size.
+// TextHeight returns the line height for a font size.
 func TextHeight(size float32) float32 { return fyne.MeasureText("M", size, fyne.TextStyle{}).Height }
 
-// Add puts an object at a place.
+// Add appends an object with the given position and size.
 func (s *Sketch) Add(o fyne.CanvasObject, x, y, w, h float32) {
 	if t, ok := o.(*canvas.Text); ok {
 		s.Objects = append(s.Objects, PutText(t, x, y, w, h))
@@ -49,26 +48,25 @@ func (s *Sketch) Add(o fyne.CanvasObject, x, y, w, h float32) {
 	s.Objects = append(s.Objects, Put(o, x, y, w, h))
 }
 
-// Word draws one line at x, cut where it is wider than width, and returns how
-// wide it is.
+// Word draws one line of text, truncated to width, and returns its width.
 func (s *Sketch) Word(text string, k Ink, x, y, width float32) float32 {
 	return s.Line(k.Text(typeset.FitLine(text, width, k.Size, k.Bold)), x, y)
 }
 
-// Line puts a text at a place, and returns its width.
+// Line adds t at the given position and returns its width.
 func (s *Sketch) Line(t *canvas.Text, x, y float32) float32 {
 	m := t.MinSize()
 	s.Add(t, x, y, m.Width, m.Height)
 	return m.Width
 }
 
-// Ending draws one line that ends at right, and returns how wide it is.
+// Ending draws one line of text, right-aligned at right, and returns its width.
 func (s *Sketch) Ending(text string, k Ink, right, y float32) float32 {
 	t := k.Text(text)
 	return s.Line(t, right-t.MinSize().Width, y)
 }
 
-// Said draws an author and one line of a message. The words that a query finds stand out.
+// Said draws an author and a one-line excerpt of a message, highlighting the words that match query.
 func (s *Sketch) Said(who, text, query string, k Ink, x, y, width float32) {
 	var line string
 	if query == "" {
@@ -85,7 +83,7 @@ func (s *Sketch) Said(who, text, query string, k Ink, x, y, width float32) {
 	}
 }
 
-// Prose draws wrapped text below all that is there.
+// Prose draws wrapped text at Y and advances Y past it.
 func (s *Sketch) Prose(text string, k Ink, x, width float32) {
 	s.Y += s.proseAt(text, k, x, s.Y, width)
 }
@@ -104,7 +102,7 @@ func (s *Sketch) proseAt(text string, k Ink, x, y, width float32) float32 {
 	return float32(len(lines)) * k.Height()
 }
 
-// Card draws a ground behind what draw adds within it, as wide as width.
+// Card calls draw and puts a rounded, padded background of the given width behind its output.
 func (s *Sketch) Card(name fyne.ThemeColorName, x, width float32, draw func(x, width float32)) {
 	const pad = 14
 	ground := canvas.NewRectangle(theme.Color(name))
@@ -117,7 +115,7 @@ func (s *Sketch) Card(name fyne.ThemeColorName, x, width float32, draw func(x, w
 	Put(ground, x, top, width, s.Y-top)
 }
 
-// Dot is a filled circle for somebody who is online, and a ring otherwise.
+// Dot returns a filled circle or a ring, as used for online and offline.
 func Dot(c color.Color, filled bool) *canvas.Circle {
 	circle := canvas.NewCircle(color.Transparent)
 	circle.StrokeColor, circle.StrokeWidth = c, 2
@@ -127,7 +125,7 @@ func Dot(c color.Color, filled bool) *canvas.Circle {
 	return circle
 }
 
-// Board shows a sketch, and is as high as it.
+// Board is a widget that displays a Sketch and takes its height from it.
 type Board struct {
 	Paint
 	draw func(s *Sketch)
@@ -141,7 +139,7 @@ func NewBoard(draw func(s *Sketch)) *Board {
 	return b
 }
 
-// Sketch draws for a width; the board then wants the height that this needs.
+// Sketch draws the content at the given width and sets the board's minimum height to match.
 func (b *Board) Sketch(width float32) *Sketch {
 	s := &Sketch{Width: width}
 	b.draw(s)
@@ -149,7 +147,7 @@ func (b *Board) Sketch(width float32) *Sketch {
 	return s
 }
 
-// Badge draws a number or a sign on a pill, up to right, and returns how wide it is.
+// Badge draws short text on a pill, right-aligned at right, and returns its width.
 func (s *Sketch) Badge(text string, muted bool, right, y float32) float32 {
 	back, k := ColorBadge, Ink{TextSizeTiny, theme.ColorNameForegroundOnPrimary, true}
 	if muted {
@@ -165,7 +163,7 @@ func (s *Sketch) Badge(text string, muted bool, right, y float32) float32 {
 	return wide
 }
 
-// Emoji draws one with its middle at a place.
+// Emoji draws an emoji centred on (x, y).
 func (s *Sketch) Emoji(text string, size, x, y float32) {
 	t := Ink{Size: size, Color: ColorText}.Text(text)
 	s.Line(t, x-t.MinSize().Width/2, y-t.MinSize().Height/2)
@@ -177,8 +175,8 @@ func (s *Sketch) Centred(text string, k Ink, x, y, width float32) {
 	s.Line(t, x-t.MinSize().Width/2, y)
 }
 
-// SizeCheck is the size of the circle that Check draws.
-const SizeCheck = 20 // points across
+// SizeCheck is the diameter, in points, of the circle that Check draws.
+const SizeCheck = 20
 
 // Check draws a circle, with a tick if it is on.
 func (s *Sketch) Check(at fyne.Position, on bool) {

@@ -11,18 +11,18 @@ import (
 	"tertulia/internal/view/monogram"
 )
 
-// Colours of ours beyond those the toolkit names.
+// Colour names in addition to Fyne's.
 const (
 	ColorSidebar    fyne.ThemeColorName = "tertuliaSidebar"
 	ColorBubble     fyne.ThemeColorName = "tertuliaBubble"
 	ColorBubbleMine fyne.ThemeColorName = "tertuliaBubbleMine"
-	// The tentative tail: between the bubble and the ground it lies on.
+	// Bubbles of tentative messages, shaded between a normal bubble and the background.
 	ColorBubbleTail     fyne.ThemeColorName = "tertuliaBubbleTail"
 	ColorBubbleMineTail fyne.ThemeColorName = "tertuliaBubbleMineTail"
 	ColorText           fyne.ThemeColorName = "tertuliaText"
 	ColorTentative      fyne.ThemeColorName = "tertuliaTentative"
 	ColorMuted          fyne.ThemeColorName = "tertuliaMuted"
-	ColorClock          fyne.ThemeColorName = "tertuliaClock" // on a bubble
+	ColorClock          fyne.ThemeColorName = "tertuliaClock" // the time on a bubble
 	ColorDay            fyne.ThemeColorName = "tertuliaDay"
 	ColorDayText        fyne.ThemeColorName = "tertuliaDayText"
 	ColorNotice         fyne.ThemeColorName = "tertuliaNotice"
@@ -33,7 +33,7 @@ const (
 	ColorOnline         fyne.ThemeColorName = "tertuliaOnline"
 	ColorOffline        fyne.ThemeColorName = "tertuliaOffline"
 	ColorShade          fyne.ThemeColorName = "tertuliaShade"
-	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // of the leader
+	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // marks the leader
 	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
 	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
 	ColorCodeKeyword    fyne.ThemeColorName = "tertuliaCodeKeyword"
@@ -41,16 +41,16 @@ const (
 	ColorCodeNumber     fyne.ThemeColorName = "tertuliaCodeNumber"
 )
 
-// Sizes of text in the toolkit's device-independent pixels. SetTextSize alone
-// changes them, on the toolkit's goroutine, before the window is built anew.
+// Text sizes in device-independent pixels. Only SetTextSize changes them, on the toolkit's goroutine, before
+// the window is rebuilt.
 var (
 	TextSizeBody    float32 = 14
 	TextSizeSmall   float32 = 12
 	TextSizeTiny    float32 = 11
 	TextSizeHeading float32 = 17
 
-	sizeLabel   float32 = 140 // of a fact
-	sizeSetting float32 = 150 // of a setting's label
+	sizeLabel   float32 = 140 // width of a fact's label
+	sizeSetting float32 = 150 // width of a setting's label
 )
 
 // SetTextSize makes all text "small", "large" or "largest". Any other name is the normal size.
@@ -67,12 +67,13 @@ func SetTextSize(s string) {
 	sizeLabel, sizeSetting = forText(140), forText(150)
 }
 
-// forText returns a width that holds as many letters as width does at the normal size of text, or more.
+// forText scales a width designed for the normal text size to the current text size. It never shrinks the
+// width.
 func forText(width float32) float32 { return max(width, width*TextSizeBody/14) }
 
-// Other sizes in the same pixels.
+// Other sizes, in device-independent pixels.
 const (
-	MinWidth       float32 = 460 // of the window: a sheet fits
+	MinWidth       float32 = 460 // minimum window width; fits a dialog
 	MinHeight      float32 = 360
 	SizeSwatch     float32 = 30
 	SizeAvatar     float32 = 36
@@ -92,7 +93,7 @@ const (
 
 type palette map[fyne.ThemeColorName]color.NRGBA
 
-// shade is a colour as it is in a light window and in a dark one.
+// shade is a colour's value in the light and the dark theme.
 type shade struct{ light, dark color.NRGBA }
 
 var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
@@ -161,17 +162,17 @@ var AvatarColors = [monogram.Colors]color.NRGBA{
 	rgb(0xa85c00), rgb(0xc8358f), rgb(0x35841f), rgb(0x666b73),
 }
 
-// OnAvatar is the colour of the letter on a face.
+// OnAvatar is the colour of the initials on an avatar.
 var OnAvatar = rgb(0xffffff)
 
-// Seating has the colours of the people of the open room. It changes on the toolkit's goroutine.
+// Seating assigns colours to the people in the open room. It is changed only on the toolkit's goroutine.
 var Seating monogram.Seating
 
 // AvatarColor returns the colour of a person in the open room.
 func AvatarColor(id string) color.NRGBA { return AvatarColors[Seating.Color(id)] }
 
-// accents tint what can be pressed, and the own messages, in light and dark.
-// The palettes have those of teal.
+// accents are the alternative colours for controls and the user's own messages. The default, teal, is in the
+// base palettes.
 var accents = map[string]shade{
 	"blue":   {rgb(0x2563a8), rgb(0x6faaeb)},
 	"violet": {rgb(0x6b4aa8), rgb(0xab92ea)},
@@ -179,7 +180,7 @@ var accents = map[string]shade{
 	"amber":  {rgb(0x855608), rgb(0xd8a548)},
 }
 
-// tinted is a palette with another accent in the place of teal.
+// tinted returns a copy of p with accent instead of teal.
 func tinted(p palette, accent, ink color.NRGBA, strong, faint float64) palette {
 	out := maps.Clone(p)
 	out[theme.ColorNamePrimary] = accent
@@ -194,7 +195,7 @@ func tinted(p palette, accent, ink color.NRGBA, strong, faint float64) palette {
 	return out
 }
 
-// mix is a share of a over b.
+// mix blends two colours; share is the fraction of a.
 func mix(a, b color.NRGBA, share float64) color.NRGBA {
 	of := func(a, b uint8) uint8 { return uint8(float64(a)*share + float64(b)*(1-share) + 0.5) }
 	return color.NRGBA{R: of(a.R, b.R), G: of(a.G, b.G), B: of(a.B, b.B), A: 255}
@@ -209,8 +210,8 @@ type appTheme struct {
 	light, dark palette
 }
 
-// DesktopLook is "light" or "dark" where the desktop was asked, and "" where the toolkit's answer counts. It changes on
-// the toolkit's goroutine.
+// DesktopLook is the desktop's colour scheme, "light" or "dark", or "" to use Fyne's detection. It is changed
+// only on the toolkit's goroutine.
 var DesktopLook string
 
 // NewTheme returns the theme with a look, "light" or "dark", an accent colour and a language.
@@ -268,13 +269,12 @@ func (t appTheme) Size(name fyne.ThemeSizeName) float32 {
 	case theme.SizeNameSeparatorThickness:
 		return 1
 	case theme.SizeNameModalBlurRadius:
-		return 0 // where a processor draws, a blur behind a sheet takes longer than all else
+		return 0 // with software rendering, blurring behind a dialog dominates the drawing time
 	}
 	return t.Theme.Size(name)
 }
 
-// AuthorColor is the avatar's colour, made lighter where it stands as text on
-// a dark ground.
+// AuthorColor returns the text colour for an author's name: the avatar colour, lightened in the dark theme.
 func AuthorColor(id string) color.NRGBA {
 	c := AvatarColor(id)
 	if !Dark() {
@@ -284,7 +284,7 @@ func AuthorColor(id string) color.NRGBA {
 	return color.NRGBA{R: lift(c.R), G: lift(c.G), B: lift(c.B), A: 255}
 }
 
-// Dark tells whether the window is dark now.
+// Dark reports whether the dark theme is in effect.
 func Dark() bool {
 	red, _, _, _ := theme.Color(ColorBubble).RGBA()
 	return red < 0x8000
@@ -306,5 +306,5 @@ func Lang() locale.Language {
 	return locale.English
 }
 
-// Tr returns a text of package phrase in the language of the application.
+// Tr translates a constant of package phrase into the application's language.
 func Tr(text string, blanks ...locale.Args) string { return Lang().Tr(text, blanks...) }

@@ -11,18 +11,18 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Ticks is a picker in which several items are ticked. What is typed narrows the list, by the items' titles.
-// After a tick no item is marked, and Enter goes to the sheet, until the person types or uses the arrows.
-// Its height does not change with what is typed or ticked.
+// Ticks is a Picker for selecting several items. Typing filters the items by title. After an item is checked,
+// the highlight disappears and Enter submits the dialog, until the user types or presses an arrow key. The
+// height stays constant.
 type Ticks struct {
 	*Picker
 	OnTick func()
 
-	Ticked []PickItem // in the order of ticking
+	Ticked []PickItem // in the order checked
 	all    []PickItem
-	space  Tall   // for the list
-	last   string // the key of the item that was ticked or unticked last
-	hint   string // of the field while nothing is ticked
+	space  Tall   // reserves the list's height
+	last   string // key of the last toggled item
+	hint   string // the field's normal placeholder
 }
 
 // NewTicks returns a picker without items.
@@ -38,7 +38,8 @@ func NewTicks(hint string, most int) *Ticks {
 	return t
 }
 
-// rest takes the mark away if that is wanted and something is ticked, and otherwise shows it. The field says so.
+// rest hides the highlight if wanted is true and an item is checked, and shows it otherwise. While it is
+// hidden, the placeholder explains what Enter does.
 func (t *Ticks) rest(wanted bool) {
 	bare := wanted && len(t.Ticked) > 0
 	if bare == t.bare {
@@ -52,7 +53,7 @@ func (t *Ticks) rest(wanted bool) {
 	t.List.RefreshItem(t.chosen)
 }
 
-// key takes the keys that do something else while no item is marked.
+// key handles Enter and the navigation keys while no item is highlighted.
 func (t *Ticks) key(k *fyne.KeyEvent) bool {
 	if !t.bare {
 		return false
@@ -63,19 +64,19 @@ func (t *Ticks) key(k *fyne.KeyEvent) bool {
 		return true
 	case fyne.KeyUp, fyne.KeyDown, fyne.KeyPageUp, fyne.KeyPageDown:
 		t.rest(false)
-		return t.chosen >= len(t.Items) || t.Items[t.chosen].Key != t.last // after a search the mark begins at the top
+		return t.chosen >= len(t.Items) || t.Items[t.chosen].Key != t.last // after a search, only reveal the highlight on the first item
 	}
 	return false
 }
 
-// Offer sets the items. Their keys differ.
+// Offer sets the items, whose keys must be unique.
 func (t *Ticks) Offer(all []PickItem) {
 	t.all = all
 	t.space.Height = float32(max(min(len(all), t.Most), 1)) * (PickHeight + theme.Padding())
 	t.Update(t.matching(t.Entry.Text), true)
 }
 
-// FitInto shows fewer items at once, until the body of a sheet need not scroll. OnSize must fit the sheet.
+// FitInto reduces the number of visible items until the body of s no longer scrolls. OnSize must call s.Fit.
 func (t *Ticks) FitInto(s *Sheet) {
 	for t.Most > 1 && s.scrolls() {
 		t.Most--
@@ -84,7 +85,7 @@ func (t *Ticks) FitInto(s *Sheet) {
 	s.scroll.Refresh()
 }
 
-// SmallLine is a small text that keeps to one line, so that other words move nothing.
+// SmallLine returns small text truncated to one line, so that changing it does not affect the layout.
 func SmallLine(text string) *widget.RichText {
 	line := Small(text)
 	line.Wrapping, line.Truncation = fyne.TextWrapOff, fyne.TextTruncateEllipsis

@@ -7,17 +7,17 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Way is a wide button that leads to a further step. A sentence below its title says what that is for.
+// Way is a wide button, with a title and a description, that leads to the next step.
 type Way struct {
 	widget.BaseWidget
 	Title  *widget.RichText
 	About  *widget.RichText
-	Button *Button // behind the words
+	Button *Button // drawn behind the text
 
 	root fyne.CanvasObject
 }
 
-// NewWay returns a way with an icon.
+// NewWay returns a [Way] with the given icon, title and description.
 func NewWay(icon fyne.Resource, title, about string, tap func()) *Way {
 	w := &Way{Title: Paragraph(title, theme.SizeNameText, theme.ColorNameForeground, true), About: Small(about), Button: NewButton("", nil, tap)}
 	w.Button.Importance = widget.LowImportance
