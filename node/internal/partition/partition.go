@@ -1,5 +1,5 @@
-// Package partition notices that parts of a room have talked separately and were merged. It is told the time, and knows neither
-// disk nor network.
+// Package partition detects merges: moments when messages written on the other side of a network partition
+// arrive in a room's history. It does no I/O, and callers pass in the time.
 package partition
 
 import (
@@ -14,27 +14,31 @@ import (
 	"tertulia/ordering"
 )
 
-// Waits by which a separation is known.
+// Thresholds for detecting a partition.
 const (
-	apartLeast  = 5 * time.Second // an entry that belongs before a line of this age was written apart
-	apartSilent = time.Second     // a member that is silent for so long was away, though its connection held
-	MergeQuiet  = time.Second     // a merge is reported after so long without a further entry
-	apartRecent = time.Minute     // connected again for so long, a member is no longer taken to have been away
-	mostSamples = 32              // samples of the newest line that are kept within apartLeast
+	// An entry that sorts before a line held for this long indicates a partition.
+	apartLeast = 5 * time.Second
+	// A member that is silent for this long counts as away, even if it stayed connected.
+	apartSilent = time.Second
+	// A merge ends after this long without another entry.
+	MergeQuiet = time.Second
+	// After a member has been connected for this long, its late entries indicate no partition.
+	apartRecent = time.Minute
+	// mostSamples limits the length of Tracker.recent.
+	mostSamples = 32
 )
 
-// Tracker are the places of a room where parts that had talked separately came
-// together. An entry shows one when it belongs below a line that was here for long:
-// nobody who had seen that line wrote it, and it did not come in its time. The
-// room's goroutine owns it; it is told the time.
+// Tracker detects and records a room's merges. A merge begins when an entry arrives that sorts before a line
+// that has been held for some time: its author cannot have seen that line, and the entry was delayed. Only
+// the room's goroutine may use a Tracker.
 type Tracker struct {
-	top    uint64   // highest ts of a line held
-	old    uint64   // of a line held for apartLeast or longer
-	recent []sample // since, ascending
+	top    uint64   // highest logical timestamp of any line
+	old    uint64   // highest timestamp of a line held for at least apartLeast
+	recent []sample // samples of top that are newer than old, oldest first
 	Open   *Merge
-	Away   map[ordering.DeviceKey]time.Time // when a member was connected last
-	back   map[ordering.DeviceKey]time.Time // since when it is connected
-	silent map[ordering.DeviceKey]time.Time // since when a connected member is not heard
+	Away   map[ordering.DeviceKey]time.Time // when each member was last connected
+	back   map[ordering.DeviceKey]time.Time // when each connected member reconnected
+	silent map[ordering.DeviceKey]time.Time // when each unresponsive member fell silent
 	Merges []chat.Merge
 }
 
@@ -43,33 +47,33 @@ type sample struct {
 	top uint64
 }
 
-// Merge is a merge under way.
+// Merge collects the entries that arrive after a partition heals.
 type Merge struct {
 	From, to, Last time.Time
-	first          ordering.Key // of the messages added
+	first          ordering.Key // lowest sort key among the merged messages
 	count          int
 	By             map[ordering.DeviceKey]bool
 }
 
-// NewTracker returns the tracker of a room in which nothing was said yet.
+// NewTracker returns a Tracker for an empty room.
 func NewTracker() Tracker {
 	return Tracker{Away: make(map[ordering.DeviceKey]time.Time), back: make(map[ordering.DeviceKey]time.Time), silent: make(map[ordering.DeviceKey]time.Time)}
 }
 
-// Has notes a line that is on disk from an earlier life.
+// Has records the timestamp of a stored line without checking for a merge.
 func (s *Tracker) Has(e *ordering.Entry) {
 	if e.Kind.IsLine() {
 		s.top = max(s.top, e.TS)
 	}
 }
 
-// Restored ends what has added: all of it was shown long ago.
+// Restored marks all lines passed to Has as old. Call it after loading the room from disk.
 func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 
 // Forget resets the tracker, because all entries will be fetched again.
 func (s *Tracker) Forget() { s.top, s.old, s.recent, s.Open = 0, 0, nil, nil }
 
-// Heard notes whether a connected member is heard.
+// Heard records whether a connected member is responsive.
 func (s *Tracker) Heard(now time.Time, d ordering.DeviceKey, yes bool) {
 	if _, silent := s.silent[d]; yes {
 		s.resumed(now, d)
@@ -79,15 +83,15 @@ func (s *Tracker) Heard(now time.Time, d ordering.DeviceKey, yes bool) {
 	}
 }
 
-// resumed notes that something came from a member. Its entries may come before the end of its silence is told.
+// resumed records traffic from d, and counts a long enough silence as an absence. Entries may arrive before
+// the failure detector reports that the silence has ended.
 func (s *Tracker) resumed(now time.Time, d ordering.DeviceKey) {
 	if since, silent := s.silent[d]; silent && now.Sub(since) >= apartSilent {
 		s.Away[d], s.back[d] = since, now
 	}
 }
 
-// Gone and came note that a member is not connected any more, or again. Its connection ends some time
-// after it was heard last.
+// Gone records that a member has disconnected. If it fell silent first, the absence counts from then.
 func (s *Tracker) Gone(now time.Time, d ordering.DeviceKey) {
 	if since, silent := s.silent[d]; silent {
 		now = since
@@ -97,7 +101,7 @@ func (s *Tracker) Gone(now time.Time, d ordering.DeviceKey) {
 	delete(s.silent, d)
 }
 
-// Seen returns when the members that are not heard now were last.
+// Seen returns the last-seen time of each member that is disconnected or silent.
 func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
 	seen := maps.Clone(s.Away)
 	maps.DeleteFunc(seen, func(d ordering.DeviceKey, _ time.Time) bool { return !s.back[d].IsZero() })
@@ -108,8 +112,7 @@ func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
 // Came notes that a member has connected.
 func (s *Tracker) Came(now time.Time, d ordering.DeviceKey) { s.back[d] = now }
 
-// Learn takes entries that are durable now; bulk says that others' were brought by
-// a fetch.
+// Learn checks newly persisted entries for a merge. bulk means that the remote entries came from a fetch.
 func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*ordering.Entry, bulk bool) {
 	i := 0
 	for i < len(s.recent) && now.Sub(s.recent[i].at) >= apartLeast {
@@ -132,7 +135,7 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 		}
 	}
 	if bulk || s.Open != nil {
-		return // what comes in bulk was not here before
+		return // do not sample, or the rest of the fetch would look late
 	}
 	last := uint64(0)
 	if n := len(s.recent); n > 0 {
@@ -140,28 +143,27 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 	}
 	if s.top > max(last, s.old) {
 		if len(s.recent) > 0 && (len(s.recent) == mostSamples || now.Sub(s.recent[len(s.recent)-1].at) < apartLeast/mostSamples) {
-			s.recent[len(s.recent)-1] = sample{now, s.top} // a little younger than it is
+			s.recent[len(s.recent)-1] = sample{now, s.top} // overwrite the last sample, slightly understating its age
 			return
 		}
 		s.recent = append(s.recent, sample{now, s.top})
 	}
 }
 
-// steady reports whether a device has been connected for long: what it says late it
-// did not say apart.
+// steady reports whether d has been connected for at least apartRecent, so that its late entries are not due
+// to a partition.
 func (s *Tracker) steady(now time.Time, d ordering.DeviceKey) bool {
 	back, connected := s.back[d]
 	return connected && now.Sub(back) >= apartRecent
 }
 
-// partedFrom returns since when an entry's author was away or, where that is not
-// known, when it wrote.
+// partedFrom returns when e's author became unreachable or, if that is unknown, when e was written.
 func (s *Tracker) partedFrom(now time.Time, e *ordering.Entry) time.Time {
 	t, known := s.Away[e.Origin.Device]
 	if !known || s.steady(now, e.Origin.Device) {
 		t = entrytext.WrittenAt(e.WallMS)
 	}
-	if t.After(now) || t.UnixMilli() <= 0 { // by another clock, or the entry has no time
+	if t.After(now) || t.UnixMilli() <= 0 { // clock skew, or the entry has no time
 		return now
 	}
 	return t
@@ -181,7 +183,7 @@ func (s *Merge) add(now time.Time, e *ordering.Entry, from time.Time) {
 	}
 }
 
-// Due is when a merge under way is over, zero when there is none.
+// Due returns when the open merge ends unless more entries arrive, or zero if no merge is open.
 func (s *Tracker) Due() time.Time {
 	if s.Open == nil {
 		return time.Time{}
@@ -189,7 +191,7 @@ func (s *Tracker) Due() time.Time {
 	return s.Open.Last.Add(MergeQuiet)
 }
 
-// Close ends the merge under way, nil when nothing was said in it.
+// Close ends the open merge and returns it, or nil if it contains no messages.
 func (s *Tracker) Close() *Merge {
 	done := s.Open
 	s.Open, s.recent, s.old = nil, nil, s.top
@@ -199,7 +201,7 @@ func (s *Tracker) Close() *Merge {
 	return done
 }
 
-// Keep notes a merge that people are told of.
+// Keep appends a closed merge to the list shown to users, which holds the last chat.MaxMerges.
 func (s *Tracker) Keep(done *Merge) {
 	s.Merges = append(slices.Clone(s.Merges), chat.Merge{From: done.From, To: done.to, Before: done.first.EntryID.String(), Count: done.count})
 	s.Merges = s.Merges[max(0, len(s.Merges)-chat.MaxMerges):]
@@ -211,7 +213,7 @@ type saved struct {
 	Away   map[string]int64 // by device key in hex: Unix time in milliseconds
 }
 
-// Encode returns what is kept on the disk: the merges, and who is away.
+// Encode serializes the state to persist: the merges and when members were last connected.
 func (s *Tracker) Encode() []byte {
 	kept := saved{Merges: s.Merges, Away: make(map[string]int64)}
 	for d, t := range s.Away {
@@ -224,11 +226,11 @@ func (s *Tracker) Encode() []byte {
 	return b
 }
 
-// Decode takes what Encode has returned.
+// Decode restores the state from the output of Encode.
 func (s *Tracker) Decode(b []byte) {
 	var kept saved
 	if json.Unmarshal(b, &kept) != nil {
-		return // as if there were none
+		return // treat unreadable state as empty
 	}
 	s.Merges = kept.Merges
 	for key, ms := range kept.Away {

@@ -1,4 +1,5 @@
-// Package parttest gives the tests of a node's parts a disk and rooms that run, without a node or a network.
+// Package parttest provides storage and running rooms for testing a node's components without a full node or
+// a network.
 package parttest
 
 import (
@@ -23,7 +24,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// Ground is what the parts stand on. Its person is called Ana.
+// Ground is a test fixture with the dependencies of a node's components. Its user is named Ana.
 type Ground struct {
 	*replica.Env
 	Rooms *registry.Registry
@@ -32,7 +33,7 @@ type Ground struct {
 	t testing.TB
 }
 
-// alone is what a room sees of a node that has no peers and no direct conversations.
+// alone stubs a room's dependencies for a node with no peers and no direct conversations.
 type alone struct{ *registry.Registry }
 
 func (alone) MembersChanged()                                    {}
@@ -41,7 +42,7 @@ func (alone) Trusts(_, _ ordering.PersonKey) bool                { return false 
 func (alone) Expects(*replica.Room, ordering.DeviceKey) bool     { return false }
 func (alone) DropIfReplaced(context.Context, *replica.Room) bool { return false }
 
-// New opens a data directory that lasts as long as the test.
+// New returns a fixture with a temporary data directory, which is closed when the test ends.
 func New(t testing.TB) *Ground {
 	t.Helper()
 	dir, rooms := filepath.Join(t.TempDir(), "data"), &registry.Registry{}
@@ -64,7 +65,7 @@ func New(t testing.TB) *Ground {
 	return &Ground{Env: env, Rooms: rooms, Cache: cache, t: t}
 }
 
-// Found makes a room that begins with g, and runs it.
+// Found creates a room from genesis and runs it.
 func (g *Ground) Found(genesis ordering.Genesis) *replica.Room {
 	g.t.Helper()
 	genesis.Mode, genesis.NodeName = ordering.Lamport, g.Host.NodeID
@@ -78,11 +79,11 @@ func (g *Ground) Found(genesis ordering.Genesis) *replica.Room {
 	Check(g.t, r.Open(g.t.Context()))
 	g.Rooms.Register(r)
 	r.Start()
-	g.Host.Go(func(ctx context.Context) { _ = r.Run(ctx) }) // it only ends with nil
+	g.Host.Go(func(ctx context.Context) { _ = r.Run(ctx) }) // Run always returns nil
 	return r
 }
 
-// Say has Ana say an entry of a kind, and returns its id when it is final.
+// Say posts an entry as Ana, waits until it is final and returns its id.
 func (g *Ground) Say(r *replica.Room, kind ordering.Kind, p ordering.Payload) ordering.EntryID {
 	g.t.Helper()
 	ana, _ := g.People.Profile()
@@ -98,7 +99,7 @@ func (g *Ground) Say(r *replica.Room, kind ordering.Kind, p ordering.Payload) or
 	return row.ID
 }
 
-// Check ends a test after an error.
+// Check fails the test immediately if err is not nil.
 func Check(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
@@ -106,7 +107,7 @@ func Check(t testing.TB, err error) {
 	}
 }
 
-// Must returns a function that returns v, or ends a test after an error.
+// Must returns a function that fails the test if err is not nil, and otherwise returns v.
 func Must[T any](v T, err error) func(testing.TB) T {
 	return func(t testing.TB) T {
 		t.Helper()

@@ -15,22 +15,23 @@ import (
 	"tertulia/storage"
 )
 
-// acquaintances are what the person of this node knows of others. Nobody else is told.
+// acquaintances tracks the people seen in any room, which of them are verified, and whose names look alike.
+// Other members cannot see this data.
 type acquaintances struct {
 	store *storage.Store
 
-	mu       sync.RWMutex // guards what follows
+	mu       sync.RWMutex // guards the fields below
 	verified map[ordering.PersonKey]bool
 	people   map[ordering.PersonKey]acquaintance
-	alike    map[string][]ordering.PersonKey // those whose names look alike, by lookalike.Outline
+	alike    map[string][]ordering.PersonKey // people grouped by the lookalike.Outline of their name
 }
 
-// acquaintance is somebody who writes in a room, or did.
+// acquaintance is a current or former author in some room.
 type acquaintance struct {
-	outline string             // of the newest name
-	room    ordering.RoomID    // where this node met the person first
-	own     bool               // the person writes on this device itself
-	taken   ordering.PersonKey // whose name it is, as of storage.Namesake
+	outline string             // lookalike.Outline of the latest name
+	room    ordering.RoomID    // room in which the person was first seen
+	own     bool               // this device holds the person's key
+	taken   ordering.PersonKey // the earlier person with this name (see storage.Namesake)
 }
 
 func newAcquaintances(store *storage.Store) acquaintances {
@@ -40,7 +41,7 @@ func newAcquaintances(store *storage.Store) acquaintances {
 	}
 }
 
-// Remember notes who writes in a room, and whether on the device itself.
+// Remember records a room's authors. self is the local device, used to recognize local people.
 func (as *acquaintances) Remember(room ordering.RoomID, self ordering.DeviceKey, authors []storage.Author) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
@@ -62,19 +63,21 @@ func (as *acquaintances) Remember(room ordering.RoomID, self ordering.DeviceKey,
 	}
 }
 
-// NamesakeOf returns whose name a person takes: that of somebody whom this node knew before, by
-// another key. A person of this node comes first, but only if the other came later.
-// Those who were met first in the room together came with the person. Somebody may take back a
-// name that was taken from them.
+// NamesakeOf returns the previously known person whom person could impersonate by using name, or the zero
+// key. It prefers a local person, then a verified one. Reclaiming one's own name from an imitator does not
+// count.
+//
+// together is the room being joined, if any. Its authors all arrive at once and were there first, so they
+// imitate neither each other nor a local person.
 func (as *acquaintances) NamesakeOf(person ordering.PersonKey, name string, together ordering.RoomID) (of ordering.PersonKey) {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
 	outline := lookalike.Outline(name)
-	if outline == "" { // nothing but signs, which differ
+	if outline == "" { // names made only of symbols are not compared
 		return of
 	}
 	if p, met := as.people[person]; met && p.outline == outline {
-		return p.taken // in another room, or at another device
+		return p.taken // already checked in another room or on another device
 	}
 	for _, other := range as.alike[outline] {
 		switch o := as.people[other]; {
@@ -90,8 +93,8 @@ func (as *acquaintances) NamesakeOf(person ordering.PersonKey, name string, toge
 	return of
 }
 
-// Namesake says whether this node knows somebody by a name, or one that looks like it. Whoever asks to
-// join under it may be another person.
+// Namesake reports whether a known or verified person has this name or a lookalike. It is used to warn that a
+// newcomer with the name may be somebody else.
 func (as *acquaintances) Namesake(name string) (known chat.Namesake) {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
@@ -108,7 +111,7 @@ func (as *acquaintances) Namesake(name string) (known chat.Namesake) {
 	return known
 }
 
-// WarningOf says what people are to know of the name that an author has, or had once.
+// WarningOf returns the impersonation warning for an author's current or former name, or "".
 func (as *acquaintances) WarningOf(ctx context.Context, a storage.Author) chat.Namesake {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
@@ -123,7 +126,7 @@ func (as *acquaintances) WarningOf(ctx context.Context, a storage.Author) chat.N
 	return chat.NamesakeKnown
 }
 
-// DoubtOf says what people are to know of the name that a person has now, in whichever room.
+// DoubtOf returns the impersonation warning for a person's current name, regardless of room, or "".
 func (as *acquaintances) DoubtOf(ctx context.Context, p ordering.PersonKey) chat.Namesake {
 	as.mu.RLock()
 	taken := as.people[p].taken
@@ -142,8 +145,8 @@ func (as *acquaintances) loadAcquaintances(ctx context.Context) error {
 	return err
 }
 
-// IsVerified reports whether the codes of a person and the one here were compared, to those who
-// may know.
+// IsVerified reports whether the user has compared verification codes with person. It returns false for
+// callers without access to the owner's private data.
 func (as *acquaintances) IsVerified(ctx context.Context, person ordering.PersonKey) bool {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
@@ -156,7 +159,7 @@ func (as *acquaintances) AllVerified() []ordering.PersonKey {
 	return slices.Collect(maps.Keys(as.verified))
 }
 
-// Verify marks a person as verified, or takes the mark back.
+// Verify sets or clears a person's verified mark and persists it.
 func (as *acquaintances) Verify(ctx context.Context, person ordering.PersonKey, verified bool) error {
 	var mark []byte
 	if verified {

@@ -15,7 +15,7 @@ import (
 	"tertulia/storage"
 )
 
-// blocks are the people from whom the person here does not want to hear. Nobody else is told.
+// blocks is the user's list of blocked people. Other members cannot see it.
 type blocks struct {
 	store *storage.Store
 
@@ -46,12 +46,12 @@ func (b *blocks) All() map[ordering.PersonKey]string {
 	return maps.Clone(b.names)
 }
 
-// Hides is has for a call: guests read everybody.
+// Hides reports whether p's messages are hidden from the caller. Blocks do not apply to guests.
 func (b *blocks) Hides(ctx context.Context, p ordering.PersonKey) bool {
 	return b.Has(p) && host.MayKnow(ctx)
 }
 
-// List returns those who are blocked, by name, to a call that may know.
+// List returns the blocked people sorted by name, or nil if the caller may not see the owner's private data.
 func (b *blocks) List(ctx context.Context) (people []chat.Person) {
 	if !host.MayKnow(ctx) {
 		return nil
@@ -67,7 +67,8 @@ func (b *blocks) List(ctx context.Context) (people []chat.Person) {
 	return people
 }
 
-// Called returns those who are blocked and have an id or else a name. They may be in no room any more.
+// Called returns the blocked person whose id is ref, or else all whose name is ref. They need not be in any
+// room.
 func (b *blocks) Called(ref string) (keys []ordering.PersonKey) {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
@@ -82,7 +83,7 @@ func (b *blocks) Called(ref string) (keys []ordering.PersonKey) {
 	return keys
 }
 
-// Set blocks a person, who is listed under a name. Without a name it ends that.
+// Set blocks p and lists them under name. An empty name unblocks p.
 func (b *blocks) Set(ctx context.Context, p ordering.PersonKey, name string) error {
 	var kept []byte
 	if name != "" {

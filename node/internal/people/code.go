@@ -12,17 +12,16 @@ import (
 	"tertulia/ordering"
 )
 
-// What it costs to try a pair of keys: about a tenth of a second, in which 64 MiB are busy.
+// Parameters of the verification code. Computing one code with Argon2 takes about 0.1 s and 64 MiB.
 const (
 	codePasses = 3
 	codeMemory = 64 << 10 // KiB
-	codeGroups = 6        // of 5 digits, together 99 bits
+	codeGroups = 6        // groups of 5 digits, 99 bits in total
 )
 
-// CodeOf returns the code that two people compare. Somebody who wants to pass for one of them
-// needs a key with which the other sees the same code: that takes 2^99 tries. If he stands
-// between the two, and may choose a key for each side, 2^50 tries will do. Therefore each try
-// is slow.
+// CodeOf returns the verification code that two people compare. To impersonate one of them, an attacker needs
+// a key that gives the same code, which takes 2^99 tries. A man in the middle who chooses a key for each side
+// needs only 2^50 tries, so the hash is deliberately slow.
 func CodeOf(a, b ordering.PersonKey) string {
 	if bytes.Compare(a[:], b[:]) > 0 {
 		a, b = b, a

@@ -12,14 +12,14 @@ import (
 	"tertulia/storage"
 )
 
-// Linked has the other devices of this node's person, and what the person has chosen on any of them.
+// Linked stores the device book: the user's linked devices and the settings synchronized between them.
 type Linked struct {
 	store *storage.Store
 	self  ordering.DeviceKey
-	kept  atomic.Pointer[devicebook.Book] // as on the disk
+	kept  atomic.Pointer[devicebook.Book] // copy of the persisted book
 }
 
-// Keep replaces the book. Its callers take turns.
+// Keep replaces the book and persists it. Callers must serialize their calls.
 func (l *Linked) Keep(ctx context.Context, b devicebook.Book) error {
 	text, err := json.Marshal(b)
 	if err == nil {
@@ -41,7 +41,7 @@ func (l *Linked) load(ctx context.Context) error {
 	return err
 }
 
-// Book returns the book, which nobody may change.
+// Book returns the current book. The caller must not modify it.
 func (l *Linked) Book() devicebook.Book { return *l.kept.Load() }
 
 // Has reports whether d is another device of the person.
@@ -55,19 +55,19 @@ func (l *Linked) LeftElsewhere(room ordering.RoomID) bool {
 	return e.Pending && e.Value == ""
 }
 
-// How the devices of a person stay alike. Each notes in its book what the person chooses there, tells the
-// others, and does what the person chose elsewhere.
+// A person's devices synchronize settings through the book. Each device records local choices in it, sends it
+// to the others, and applies the choices made elsewhere.
 
-// The choices: a key of the book is one of these, a slash, and the id that it is about.
+// Kinds of synchronized settings. A key in the book has the form kind/id.
 const (
-	ChoiceName     = "name"     // of the person
-	ChoiceRoom     = "room"     // chosen while the person is in it
+	ChoiceName     = "name"     // the person's name
+	ChoiceRoom     = "room"     // Chosen while the person is in the room
 	ChoiceNotify   = "notify"   // a room's chat.Notify
-	ChoiceVerified = "verified" // chosen while a person is verified
+	ChoiceVerified = "verified" // Chosen while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
-	ChoiceMailbox  = "mailbox"  // how the person uses it, and its link
+	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
 
-	Chosen = "yes" // else ""
+	Chosen = "yes" // the value for true; false is ""
 )
 
 // ChoiceOf returns the key of a choice in the book of linked devices.

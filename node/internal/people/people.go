@@ -1,5 +1,5 @@
-// Package people knows persons outside of any one room: those who write here with their keys and linked devices, and those
-// whom they have met, verified or blocked. It does not know the rooms.
+// Package people manages identities across rooms: the local users with their keys and linked devices, and the
+// people whom they have seen, verified or blocked. It does not depend on the room packages.
 package people
 
 import (
@@ -15,17 +15,17 @@ import (
 	"tertulia/ordering"
 )
 
-// People is what a node knows of persons outside of any one room.
+// People holds a node's data about people that is not specific to one room.
 type People struct {
 	Persons
 	acquaintances
 	Blocks blocks
 	Linked Linked
 
-	nodeID string // the name of somebody who chose none
+	nodeID string // default name for a user who has chosen none
 }
 
-// Load reads them from the disk.
+// Load reads the node's People from disk.
 func Load(ctx context.Context, h *host.Host) (*People, error) {
 	p := &People{
 		Persons:       Persons{store: h.Store, Clients: make(map[string]ed25519.PrivateKey), own: make(map[ordering.PersonKey]ed25519.PrivateKey)},
@@ -34,12 +34,13 @@ func Load(ctx context.Context, h *host.Host) (*People, error) {
 	return p, errors.Join(p.loadPersons(ctx), p.loadAcquaintances(ctx), p.Blocks.load(ctx), p.Linked.load(ctx))
 }
 
-// Author returns the name to write under.
+// Author returns the validated name that the caller posts under. An empty username defaults to the guest's
+// name, the chosen name or the node id, in that order.
 func (p *People) Author(ctx context.Context, username string) (string, error) {
 	if g := chat.GuestOf(ctx); g != nil && username == "" {
 		username = g.Username
 	}
-	if g := host.PhoneOf(ctx); g != nil { // never the name of the host
+	if g := host.PhoneOf(ctx); g != nil { // a phone user must never post as the host
 		return naming.Clean("Your name", g.Username)
 	}
 	if username == "" {
@@ -48,8 +49,8 @@ func (p *People) Author(ctx context.Context, username string) (string, error) {
 	return naming.Clean("Your name", username)
 }
 
-// Person returns under which name somebody decides, or compares codes. Where nobody chose a name for the
-// window, that is the only person who writes here.
+// Person returns the name to use for admin actions and verification codes. It is like Author, but if no name
+// was chosen it defaults to the node's only local person.
 func (p *People) Person(ctx context.Context, username string) (string, error) {
 	if username == "" && p.Chosen() == "" && chat.GuestOf(ctx) == nil {
 		username = p.Only()
@@ -57,8 +58,8 @@ func (p *People) Person(ctx context.Context, username string) (string, error) {
 	return p.Author(ctx, username)
 }
 
-// Reader returns the name of the person before the window that makes a call: of this node's,
-// or of one elsewhere. It is "" while nobody has said who it is.
+// Reader returns the calling user's name: the guest's for a remote call, or else the node's chosen name. It
+// returns "" if no name is set.
 func (p *People) Reader(ctx context.Context) string {
 	if g := chat.GuestOf(ctx); g != nil {
 		return g.Username
@@ -66,7 +67,7 @@ func (p *People) Reader(ctx context.Context) string {
 	return p.Chosen()
 }
 
-// PersonOf returns a person as others see it.
+// PersonOf returns the public form of a person: a short id and a sanitized name.
 func PersonOf(key ordering.PersonKey, name string) chat.Person {
 	id := hex.EncodeToString(key[:8])
 	return chat.Person{Name: naming.Shown(name, id), ID: id}

@@ -15,28 +15,28 @@ import (
 	"tertulia/storage"
 )
 
-// maxClients is how many usernames one profile has.
+// maxClients is the maximum number of usernames on one node.
 const maxClients = 1024
 
-// Persons are the people of this profile. Each name that somebody wrote under here has a key.
+// Persons holds the signing keys of the node's local users, one for each username.
 type Persons struct {
 	store    *storage.Store
-	naming   sync.Mutex                                // held while a key is made, across its commit
-	Mu       sync.Mutex                                // guards what follows
+	naming   sync.Mutex                                // serializes key changes, including their commit
+	Mu       sync.Mutex                                // guards the fields below
 	Clients  map[string]ed25519.PrivateKey             // by username
-	own      map[ordering.PersonKey]ed25519.PrivateKey // the same
-	username string                                    // of the window's person; "": none was chosen
+	own      map[ordering.PersonKey]ed25519.PrivateKey // by public key
+	username string                                    // name of the node's own person; "" if none was chosen
 }
 
-// Profile is the person of this node's window.
+// Profile is the name and key pair of a local person.
 type Profile struct {
 	Name   string
 	Key    ed25519.PrivateKey
 	Person ordering.PersonKey
 }
 
-// GuestKey returns the key with which a guest acts: its own or, if it has none, that of its
-// name here. So a person who comes by several nodes is the same at all of them.
+// GuestKey returns a guest's signing key: the key derived from seed or, if seed is zero, this node's key for
+// name. A guest with a seed has the same identity on every node.
 func (p *Persons) GuestKey(ctx context.Context, name string, seed [ed25519.SeedSize]byte) (ed25519.PrivateKey, error) {
 	if seed == [ed25519.SeedSize]byte{} {
 		return p.keyFor(ctx, name, NewClientKey)
@@ -47,7 +47,7 @@ func (p *Persons) GuestKey(ctx context.Context, name string, seed [ed25519.SeedS
 	}
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
-	if len(p.own) < 2*maxClients { // else only the ticks of its messages are missing
+	if len(p.own) < 2*maxClients { // beyond the limit, the guest only loses delivery ticks
 		p.own[PersonKey(key)] = key
 	}
 	return key, nil
@@ -72,7 +72,8 @@ func (p *Persons) add(username string, key ed25519.PrivateKey) {
 	p.Clients[username], p.own[PersonKey(key)] = key, key
 }
 
-// ClientKey returns the key with which a call signs under a name. A guest has its own.
+// ClientKey returns the caller's signing key for username, creating it on first use. A guest signs with its
+// own key, and only the owner may use other names.
 func (p *Persons) ClientKey(ctx context.Context, username string) (ed25519.PrivateKey, error) {
 	switch g := chat.GuestOf(ctx); {
 	case g == nil:
@@ -87,7 +88,7 @@ func (p *Persons) ClientKey(ctx context.Context, username string) (ed25519.Priva
 	return p.keyFor(ctx, username, NewClientKey)
 }
 
-// UsedKey returns the key of a name, if somebody has used the name here.
+// UsedKey returns the existing key for username. Unlike ClientKey, it never creates one.
 func (p *Persons) UsedKey(ctx context.Context, username string) (ed25519.PrivateKey, bool) {
 	if g := chat.GuestOf(ctx); g != nil && (g.Username == username || g.Kind == chat.GrantPhone) {
 		return g.Key, g.Username == username && g.Key != nil
@@ -98,7 +99,7 @@ func (p *Persons) UsedKey(ctx context.Context, username string) (ed25519.Private
 	return key, ok
 }
 
-// keyFor returns the key of a name of this profile. At its first use, create makes it.
+// keyFor returns the key for a local username. On first use, it calls create and persists the result.
 func (p *Persons) keyFor(ctx context.Context, username string, create func() ed25519.PrivateKey) (ed25519.PrivateKey, error) {
 	p.naming.Lock()
 	defer p.naming.Unlock()
@@ -123,15 +124,15 @@ func (p *Persons) keyFor(ctx context.Context, username string, create func() ed2
 	return k, nil
 }
 
-// NewClientKey draws the key of a new person.
+// NewClientKey generates a random key for a new person.
 func NewClientKey() ed25519.PrivateKey {
 	seed := make([]byte, ed25519.SeedSize)
 	rand.Read(seed)
 	return ed25519.NewKeyFromSeed(seed)
 }
 
-// Rename gives this profile's person another name. The key goes with it, unless
-// somebody writes under the new name here already: then the profile is that person's.
+// Rename renames the node's own person, who keeps the same key. If another local user already has the new
+// name, that user becomes the node's own person instead.
 func (p *Persons) Rename(ctx context.Context, name string) error {
 	p.naming.Lock()
 	defer p.naming.Unlock()
@@ -164,7 +165,7 @@ func (p *Persons) Rename(ctx context.Context, name string) error {
 	return nil
 }
 
-// Adopt makes this profile that of a person who has a key already.
+// Adopt makes an existing identity, given by name and key, the node's own person.
 func (p *Persons) Adopt(ctx context.Context, name string, key ed25519.PrivateKey) error {
 	p.naming.Lock()
 	defer p.naming.Unlock()
@@ -178,7 +179,7 @@ func (p *Persons) Adopt(ctx context.Context, name string, key ed25519.PrivateKey
 	return nil
 }
 
-// Profile returns the window's person, if one was chosen and has a key.
+// Profile returns the node's own person, if a name was chosen and has a key.
 func (p *Persons) Profile() (own Profile, ok bool) {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
@@ -190,14 +191,14 @@ func (p *Persons) Profile() (own Profile, ok bool) {
 	return own, true
 }
 
-// Chosen returns the name of the window's person, "" while none was chosen.
+// Chosen returns the name of the node's own person, or "" if none was chosen.
 func (p *Persons) Chosen() string {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
 	return p.username
 }
 
-// Only returns the name of the only person of this profile; "" if there are several, or none.
+// Only returns the local username if there is exactly one, or else "".
 func (p *Persons) Only() (name string) {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
@@ -208,14 +209,14 @@ func (p *Persons) Only() (name string) {
 	return name
 }
 
-// Names returns those under which people have written here.
+// Names returns all local usernames, sorted.
 func (p *Persons) Names() []string {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
 	return slices.Sorted(maps.Keys(p.Clients))
 }
 
-// KeyOf returns the key of a person of this profile.
+// KeyOf returns the private key of a local person.
 func (p *Persons) KeyOf(person ordering.PersonKey) (ed25519.PrivateKey, bool) {
 	p.Mu.Lock()
 	defer p.Mu.Unlock()
@@ -229,7 +230,7 @@ func PersonKey(key ed25519.PrivateKey) (p ordering.PersonKey) {
 	return p
 }
 
-// ProfileOf returns a person of this node.
+// ProfileOf returns the profile of the local person with the given public key.
 func (p *Persons) ProfileOf(person ordering.PersonKey) (Profile, bool) {
 	if own, ok := p.Profile(); ok && own.Person == person {
 		return own, true

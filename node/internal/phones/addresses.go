@@ -23,36 +23,38 @@ import (
 
 // Limits of addresses.
 const (
-	MaxAddresses = ordering.MaxAddresses // of a node
-	roomSecret   = 16                    // characters of the secret of a room's address
-	ticketLasts  = 10 * time.Minute      // in which a browser may come by a local address
+	MaxAddresses = ordering.MaxAddresses // per node
+	roomSecret   = 16                    // length of a room address's secret, in characters
+	ticketLasts  = 10 * time.Minute      // time for a browser to open a local address
 	maxTickets   = 16
-	listenAgain  = 5 * time.Second // while another program has the port
+	listenAgain  = 5 * time.Second // retry interval while the port is in use
 )
 
-// address is a chat.PhoneAddress. The settings keep its exported fields.
+// address is the internal form of a chat.PhoneAddress, a secret URL of the web page. Its exported fields are
+// persisted as a setting.
 type address struct {
 	ID      string
 	Secret  string
-	Room    ordering.RoomID // zero with Mine
+	Room    ordering.RoomID // zero if Mine is set
 	Mine    bool
 	Local   bool
 	Made    time.Time
 	Expires time.Time // zero: never
 
-	Projector bool `json:",omitempty"` // other members are not told of it
+	Projector bool `json:",omitempty"` // if set, the address is not announced to other members
 
 	visitors map[ordering.PersonKey]*visitor
-	tickets  []time.Time // of a local address: until when one browser may come, for each that may
+	// tickets has the expiry times of a local address's tickets. Each admits one browser.
+	tickets []time.Time
 }
 
-// visitor is somebody who came by an address. The settings keep Came.
+// visitor is a person who has opened an address. Only Came is persisted.
 type visitor struct {
 	Came time.Time
 
-	kept   bool // on the disk: the person was let in
-	visits int  // that are open, or wait
-	online int  // that are open, and not away
+	kept   bool // the person was admitted, and this record is persisted
+	visits int  // sessions that are open or await admission
+	online int  // open sessions that are not marked away
 }
 
 func (a *address) expired(now time.Time) bool { return !a.Expires.IsZero() && !now.Before(a.Expires) }
@@ -95,7 +97,7 @@ func (s *Service) loadAddresses(ctx context.Context) error {
 
 var errGuest = chat.Errorf(chat.CodeForbidden, "Only the person who runs this node can do that.")
 
-// Open is chat.Phones.OpenPhones.
+// Open implements chat.Phones.OpenPhones.
 func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
 	want, err := s.draft(ctx, o)
 	if err != nil {
@@ -119,7 +121,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 		err = s.place.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
 	}
 	if err != nil {
-		s.tidy(ctx) // releases what was bound in vain
+		s.tidy(ctx) // release ports bound for the failed address
 		return chat.PhoneAddress{}, err
 	}
 	bases := s.place.bases()
@@ -131,7 +133,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	return s.shown(a, bases), nil
 }
 
-// draft returns a new address for what a caller asks, if that is allowed.
+// draft checks the options and the caller's rights, and returns a new address that is not stored yet.
 func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, error) {
 	switch {
 	case !host.MayKnow(ctx):
@@ -166,7 +168,7 @@ func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, err
 	return a, nil
 }
 
-// add listens for a new address and keeps it. changing is held.
+// add starts listening for a new address and persists it. The caller must hold s.changing.
 func (s *Service) add(ctx context.Context, a *address) error {
 	if len(s.addresses) >= MaxAddresses {
 		return chat.Errorf(chat.CodeBusy, "This node has %d addresses for phones already.", MaxAddresses).WithHint("Revoke those that nobody needs.")
@@ -187,7 +189,7 @@ func (s *Service) add(ctx context.Context, a *address) error {
 	return err
 }
 
-// Revoke is chat.Phones.RevokePhones.
+// Revoke implements chat.Phones.RevokePhones.
 func (s *Service) Revoke(ctx context.Context, id string) error {
 	if !host.MayKnow(ctx) {
 		return errGuest
@@ -208,7 +210,7 @@ func (s *Service) Revoke(ctx context.Context, id string) error {
 	return nil
 }
 
-// erase takes an address and its visitors off the disk.
+// erase deletes an address and its visitors from disk.
 func (s *Service) erase(ctx context.Context, a *address) error {
 	gone := map[string][]byte{host.SettingAddress + a.ID: nil}
 	s.mu.Lock()
@@ -219,7 +221,7 @@ func (s *Service) erase(ctx context.Context, a *address) error {
 	return s.host.Store.Commit(context.WithoutCancel(ctx), &storage.Write{Put: gone})
 }
 
-// forget ends an address and its visits. changing is held.
+// forget removes an address from memory and ends its sessions. The caller must hold s.changing.
 func (s *Service) forget(a *address) {
 	s.mu.Lock()
 	s.addresses = slices.DeleteFunc(slices.Clone(s.addresses), func(other *address) bool { return other == a })
@@ -228,8 +230,8 @@ func (s *Service) forget(a *address) {
 	s.host.Notify(chat.Changes{Node: true})
 }
 
-// tidy drops the addresses that have ended, and listens for the others. It returns when to do so again, or zero.
-// changing is held.
+// tidy drops the addresses that have ended and binds the ports for the rest. It returns when it must run
+// next, or zero. The caller must hold s.changing.
 func (s *Service) tidy(ctx context.Context) (next time.Time) {
 	now := time.Now()
 	for _, a := range s.addresses {
@@ -237,7 +239,7 @@ func (s *Service) tidy(ctx context.Context) (next time.Time) {
 			next = earlier(next, a.Expires)
 			continue
 		}
-		if err := s.erase(ctx, a); err != nil { // the next start finds that it has ended
+		if err := s.erase(ctx, a); err != nil { // retried after the next start
 			s.host.Log.Warn("could not erase an address for phones", "err", err)
 		}
 		s.forget(a)
@@ -252,7 +254,8 @@ func (s *Service) tidy(ctx context.Context) (next time.Time) {
 	return next
 }
 
-// hasEnded reports whether an address will never open again. A room that is fetched anew keeps its addresses.
+// hasEnded reports whether an address is permanently invalid. A room that is being refetched keeps its
+// addresses.
 func (s *Service) hasEnded(a *address, now time.Time) bool {
 	if a.Mine || a.expired(now) {
 		return a.expired(now)
@@ -265,7 +268,7 @@ func (s *Service) hasEnded(a *address, now time.Time) bool {
 	return v.Removed || v.Room.State != chat.Joining && (!v.Inside() || !v.Room.MayInvite())
 }
 
-// Addresses is chat.Phones.PhoneAddresses.
+// Addresses implements chat.Phones.PhoneAddresses.
 func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err error) {
 	if !host.MayKnow(ctx) {
 		return nil, errGuest
@@ -287,7 +290,7 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 
 func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.EncodeToString(name[:])) }
 
-// shown returns an address as people see it. mu is held.
+// shown converts a to its public form, with a URL for each of bases. The caller must hold s.mu.
 func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: s.folder, Full: a.usedUp()}
 	if a.Local {
@@ -329,7 +332,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	return c
 }
 
-// browser returns the node's person in one browser.
+// browser describes one of the owner's browsers as a Person, with the browser's id and the owner's name.
 func (s *Service) browser(key ordering.PersonKey) chat.Person {
 	p := people.PersonOf(key, "")
 	p.Name = s.people.Chosen()

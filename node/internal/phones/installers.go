@@ -11,13 +11,13 @@ import (
 	"tertulia/node/internal/host"
 )
 
-// maxInstallers is how many files are offered.
+// maxInstallers is the maximum number of installer files offered for download.
 const maxInstallers = 64
 
-// endings are those of the packages that install Tertulia.
+// endings are the file extensions of Tertulia's installers.
 var endings = []string{".deb", ".rpm", ".exe", ".dmg", ".zip", ".tar.gz"}
 
-// OfferInstallers is chat.Phones.OfferInstallers.
+// OfferInstallers implements chat.Phones.OfferInstallers.
 func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []string, err error) {
 	if chat.GuestOf(ctx) != nil {
 		return nil, errGuest
@@ -51,7 +51,7 @@ func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []s
 	return names, nil
 }
 
-// Installers returns those that are in the offered folder now, by name.
+// Installers returns the installers currently in the offered folder, sorted by name.
 func (s *Service) Installers() []chat.Installer {
 	s.mu.Lock()
 	folder := s.folder
@@ -59,7 +59,7 @@ func (s *Service) Installers() []chat.Installer {
 	if folder == "" {
 		return nil
 	}
-	found, _ := installersIn(folder) // a folder that is gone has none
+	found, _ := installersIn(folder) // treat an unreadable folder as empty
 	return found
 }
 
@@ -76,8 +76,8 @@ func installersIn(folder string) (found []chat.Installer, err error) {
 	return found, err
 }
 
-// isPackage reports whether a file is named as a package of the program is. Exports and backups, which people may
-// also have named after the program, are none.
+// isPackage reports whether name looks like a Tertulia installer. An archive must also name an operating
+// system, which excludes exports and backups named after the program.
 func isPackage(name string) bool {
 	name = strings.ToLower(name)
 	has := func(word string) bool { return strings.Contains(name, word) }

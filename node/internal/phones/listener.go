@@ -9,20 +9,21 @@ import (
 	"time"
 )
 
-// Waits of a Listener.
+// Delays used by Listener.
 const (
-	farewell    = time.Second            // in which pages are told that their address has ended
-	acceptAgain = 100 * time.Millisecond // after an error, as when the program has too many open files
+	farewell    = time.Second            // grace period to notify pages that their address has ended
+	acceptAgain = 100 * time.Millisecond // retry delay after an error such as too many open files
 )
 
-// Listener has the connections of pages. It lives as long as the node, while the ports behind it come and go.
+// Listener is a net.Listener for the web page that accepts from a changing set of ports. It lives as long as
+// the node.
 type Listener struct {
 	arrived chan net.Conn
 	closed  chan struct{}
 	once    sync.Once
 	tasks   sync.WaitGroup
 
-	mu      sync.Mutex // guards what follows
+	mu      sync.Mutex // guards the fields below
 	ports   map[string]port
 	conns   map[*conn]bool
 	stopped bool
@@ -34,7 +35,7 @@ type port struct {
 	released chan struct{}
 }
 
-// conn is a connection that was accepted.
+// conn is an accepted connection, which its Listener tracks until it is closed.
 type conn struct {
 	*net.TCPConn
 	of *Listener
@@ -78,7 +79,8 @@ func (l *Listener) Addr() net.Addr {
 	return l.ports[slices.Min(slices.Collect(maps.Keys(l.ports)))].Addr()
 }
 
-// listenOn binds exactly these addresses. When none is left, the connections end soon after.
+// listenOn binds addrs and releases all other ports. If addrs is empty, open connections are closed after a
+// grace period.
 func (l *Listener) listenOn(addrs []string) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -93,7 +95,8 @@ func (l *Listener) listenOn(addrs []string) error {
 			}
 		})
 	}
-	for addr, p := range l.ports { // first, since the loopback interface and all interfaces exclude each other
+	// Release first: a port cannot be bound on loopback and on all interfaces at once.
+	for addr, p := range l.ports {
 		if !slices.Contains(addrs, addr) {
 			p.Close()
 			close(p.released)
@@ -115,7 +118,7 @@ func (l *Listener) listenOn(addrs []string) error {
 	return nil
 }
 
-// accept hands on the connections of a port until it is released.
+// accept passes p's connections to Accept until p is released.
 func (l *Listener) accept(p port) {
 	for {
 		tcp, err := p.Accept()
@@ -140,12 +143,12 @@ func (l *Listener) accept(p port) {
 	}
 }
 
-// stop releases the ports for good, and ends Accept.
+// stop permanently releases all ports and unblocks Accept.
 func (l *Listener) stop() {
 	l.mu.Lock()
 	l.stopped = true
 	l.mu.Unlock()
-	_ = l.listenOn(nil) // only binding fails
+	_ = l.listenOn(nil) // cannot fail, as nothing is bound
 	l.Close()
 	l.tasks.Wait()
 }

@@ -19,28 +19,29 @@ import (
 	"tertulia/storage"
 )
 
-// Each member says in one signed notice what it serves, who is present or waits there, and what it has answered as an administrator.
-// Members pass the newest of each on, and judge its rights whenever they use it (docs/protocol.md#phones).
+// Each member publishes one signed notice per room. It lists the addresses that the member serves, the phone
+// users who are present or waiting there, and its answers as an administrator. Members relay the newest
+// notice of each device, and check the author's rights each time they use it (docs/protocol.md#phones).
 
-// The pace of notices in a room.
+// Rate limit for sending a room's notices.
 const (
-	tellEvery = 50 * time.Millisecond // between two tellings
-	tellByte  = time.Microsecond      // more for each byte of the last one
+	tellEvery = 50 * time.Millisecond // minimum delay between batches
+	tellByte  = time.Microsecond      // extra delay per byte of the previous batch
 )
 
-// notice is one that was verified.
+// notice is a verified notice with its decoded content.
 type notice struct {
 	*ordering.Notice
 	ordering.Serving
 }
 
-// listener is a member that is connected.
+// listener tracks which notices a connected member already has.
 type listener struct {
 	session uint64
-	has     map[ordering.DeviceKey]uint64 // the versions of notices
+	has     map[ordering.DeviceKey]uint64 // notice version by author
 }
 
-// census changes when a room has other members.
+// census is a cheap fingerprint of a room's membership, for detecting changes.
 type census struct {
 	ever, now int
 	inside    bool
@@ -48,7 +49,8 @@ type census struct {
 
 func censusOf(v *roomview.View) census { return census{len(v.Members), len(v.Member), v.Inside()} }
 
-// hashIn returns what members are told of a secret. It names the room, so that nobody can lead the pages of one room into another.
+// hashIn returns the hash under which an address's secret is announced to members. It includes the room id,
+// so that nobody can redirect one room's pages to another room.
 func hashIn(room ordering.RoomID, secret string) ordering.Hash {
 	return sha256.Sum256(slices.Concat([]byte("tertulia address v1\x00"), room[:], []byte(secret)))
 }
@@ -62,12 +64,12 @@ func endOf(a ordering.Address) (end time.Time) {
 
 func isOpen(a ordering.Address, now time.Time) bool { return a.ExpiresMS == 0 || now.Before(endOf(a)) }
 
-// serves reports whether the device of a notice has a valid address, and the right to it.
+// serves reports whether the notice's author has an unexpired address and the right to invite.
 func (n *notice) serves(v *roomview.View, now time.Time) bool {
 	return v.MayInviteAt(n.Device) && slices.ContainsFunc(n.Addresses, func(a ordering.Address) bool { return isOpen(a, now) })
 }
 
-// opensElsewhere reports whether a secret is that of a valid address of another member.
+// opensElsewhere reports whether secret belongs to a valid address of another member.
 func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) bool {
 	hash := hashIn(rm.id, secret)
 	for d, n := range rm.notices {
@@ -89,7 +91,7 @@ func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 	return &notice{m, says}, ""
 }
 
-// Hear takes a notice from a peer. It is called on that peer's goroutine.
+// Hear handles a notice received from a peer. It is called on that peer's goroutine.
 func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
 	r := s.rooms.Room(id)
 	if r == nil || !r.View().Eligible(from) || r.View().Private() {
@@ -112,17 +114,19 @@ func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.
 	if old != nil && old.Version >= m.Version {
 		return
 	}
-	// One of this device is from before its start. If it is out of date, the next one gets a higher version.
+	// A notice by this device predates its restart. Store it too, so that a replacement gets a higher
+	// version.
 	rm.notices[m.Device] = n
 	if old == nil || old.HasPresent != n.HasPresent || !slices.Equal(old.Present, n.Present) {
 		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
 	}
 	if m.Device != s.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
-		s.unkept[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // it came in such a frame
+		s.unkept[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
 	}
 }
 
-// wants notes what a peer has, and reports whether its notice is news.
+// wants records that the peer has m, and reports whether m is acceptable and newer than the stored notice.
+// Version 0 asks for all notices to be resent.
 func (s *Service) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.Notice) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -131,7 +135,7 @@ func (s *Service) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.N
 	case m.Version == 0:
 		delete(rm.listeners, from)
 		return false
-	case !v.Inside() || !v.Member[from] || !v.Member[m.Device]: // the history may still be on its way
+	case !v.Inside() || !v.Member[from] || !v.Member[m.Device]: // the admission may not have arrived yet
 		rm.missed[from] = censusOf(v)
 		return false
 	}
@@ -148,7 +152,7 @@ func noticeKey(room ordering.RoomID, d ordering.DeviceKey) string {
 func (s *Service) loadNotices(ctx context.Context) error {
 	kept, err := s.host.Store.Settings(ctx, host.SettingNotice)
 	for _, b := range kept {
-		frame, _ := wire.Decode(b) // one that cannot be read is told again
+		frame, _ := wire.Decode(b) // skip an unreadable notice; peers resend it
 		if f, ok := frame.(*wire.Room); ok {
 			if m, ok := f.Msg.(*ordering.Notice); ok {
 				if n, _ := read(f.Room, m); n != nil {
@@ -160,7 +164,8 @@ func (s *Service) loadNotices(ctx context.Context) error {
 	return err
 }
 
-// keepNotices writes the addresses of other members, so that they outlast a start while these are away.
+// keepNotices persists the changed notices of other members, so that their addresses still work if this node
+// restarts while they are offline.
 func (s *Service) keepNotices(ctx context.Context) {
 	s.mu.Lock()
 	if len(s.unkept) == 0 {
@@ -175,7 +180,7 @@ func (s *Service) keepNotices(ctx context.Context) {
 	}
 }
 
-// dropNotices forgets those of devices that match. mu is held.
+// dropNotices deletes the notices of the matching devices. The caller must hold s.mu.
 func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 	for d := range rm.notices {
 		if match(d) {
@@ -185,7 +190,8 @@ func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 	}
 }
 
-// sign brings this device's notice up to date. A device that never had anything to say has none. mu is held.
+// sign signs a new notice for this device if the content has changed. A device that never had an address or
+// answer has no notice. The caller must hold s.mu.
 func (s *Service) sign(rm *room, now time.Time) {
 	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported}
 	for _, a := range rm.answers {
@@ -207,7 +213,8 @@ func (s *Service) sign(rm *room, now time.Time) {
 	rm.notices[s.host.Device] = &notice{ordering.SignNotice(s.host.Key, rm.id, version, data), says}
 }
 
-// tell sends the connected members what they lack. It returns when to try again, or zero. mu is held.
+// tell sends each connected member the notices it lacks. If rate limited, it returns when to retry, and
+// otherwise zero. The caller must hold s.mu.
 func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
 	for d, then := range rm.missed {
 		if then != censusOf(v) {
@@ -245,13 +252,14 @@ func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
 	return time.Time{}
 }
 
-// server is another member that serves a room now.
+// server is another member that currently serves the room's web page.
 type server struct {
 	device ordering.DeviceKey
 	page   ordering.Page
 }
 
-// servers returns the other members that serve the room now, and when the next of their addresses ends.
+// servers returns the other online members that serve the room's page, and the next time that another
+// member's address expires.
 func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next time.Time) {
 	for d, n := range rm.notices {
 		if d == v.Origin.Device || !n.serves(v, now) {
@@ -270,7 +278,7 @@ func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next ti
 	return list, next
 }
 
-// Servers returns the other members that serve a room now.
+// Servers returns the other online members that serve a room's web page.
 func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServer) {
 	r, err := s.rooms.Find(ctx, ref)
 	if err != nil {

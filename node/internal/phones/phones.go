@@ -1,5 +1,11 @@
-// Package phones opens rooms to people on phones: it keeps the addresses, listens while one is valid, lets people in, and
-// tells the other members what it serves. It knows neither HTTP nor the page.
+// Package phones lets people take part in rooms from a phone's browser. HTTP and the page itself are in
+// internal/web.
+//
+// [Service] stores the addresses, which are secret URLs, and binds a port only while one is valid. It admits
+// the people who open an address, after an administrator's approval if the room requires it. It also
+// exchanges signed notices with the other members about addresses, presence and join requests.
+//
+// Service is safe for concurrent use. Its Run method handles expiry and changes in rooms.
 package phones
 
 import (
@@ -19,14 +25,14 @@ import (
 
 // Config says where the page is served.
 type Config struct {
-	Listen string // host:port; "" is all interfaces, and no port or 0 is the one that the node keeps
-	URL    string // under which phones reach the page, behind a proxy or with a certificate
+	Listen string // host:port; an empty host is all interfaces, port 0 or none is the saved port
+	URL    string // public URL of the page, for use with a proxy or certificate
 	TLS    bool   // the scheme is https
 }
 
-// Service is the node's side of the page.
+// Service manages the addresses and sessions of the node's web page.
 type Service struct {
-	Key      *ecdh.PrivateKey // stable for the device
+	Key      *ecdh.PrivateKey // derived from the device key, so it survives restarts
 	Listener *Listener
 
 	host    *host.Host
@@ -34,22 +40,22 @@ type Service struct {
 	rooms   *registry.Registry
 	setName func(context.Context, string) error
 	place   place
-	keyName [10]byte      // with which codes begin
-	wake    chan struct{} // one place
-	joining chan struct{} // a place for each person whose line is being written
+	keyName [10]byte      // truncated hash of the public key; precedes the secret in URLs
+	wake    chan struct{} // signals Run; buffer of one
+	joining chan struct{} // semaphore for concurrent writes of "joined" lines
 
-	// changing is held while addresses come or go, across the commit. It comes before mu.
+	// changing serializes adding and removing addresses, including the commit. Lock it before mu.
 	changing sync.Mutex
 
-	mu        sync.Mutex                 // guards what follows, and all that it points to
+	mu        sync.Mutex                 // guards the fields below and everything they point to
 	addresses []*address                 // oldest first
-	visits    map[string]map[*visit]bool // by their secret
+	visits    map[string]map[*visit]bool // by address secret
 	served    map[ordering.RoomID]*room
-	unkept    map[string][]byte // notices that are still to be written, as settings
-	folder    string            // of the installers
+	unkept    map[string][]byte // notices waiting to be persisted, by setting key
+	folder    string            // folder with the offered installers
 }
 
-// Load reads what is on the disk. setName names the node's person.
+// Load restores the Service from disk. setName is a callback that sets the name of the node's own person.
 func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.Registry, cfg Config, setName func(context.Context, string) error) (*Service, error) {
 	derive := hmac.New(sha256.New, h.Key.Seed())
 	derive.Write([]byte("tertulia page key v1\x00"))
@@ -69,7 +75,7 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	return s, errors.Join(err, s.place.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
 }
 
-// Run follows the rooms and the clock until ctx ends.
+// Run reacts to room changes and expiry times until ctx is done.
 func (s *Service) Run(ctx context.Context) error {
 	defer s.keepNotices(ctx)
 	defer s.Listener.stop()
@@ -97,7 +103,7 @@ func (s *Service) Run(ctx context.Context) error {
 	}
 }
 
-// Wake has Run look at everything again. It does not wait.
+// Wake signals Run to recheck all state. It never blocks.
 func (s *Service) Wake() {
 	select {
 	case s.wake <- struct{}{}:
@@ -105,7 +111,7 @@ func (s *Service) Wake() {
 	}
 }
 
-// earlier returns the first of two times, of which zero is never.
+// earlier returns the earlier of two times, treating zero as never.
 func earlier(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

@@ -18,7 +18,7 @@ import (
 	"tertulia/storage"
 )
 
-// The page's port is drawn from these. They lie below those that systems give to connections.
+// The page's port is chosen at random from this range, which is below the ephemeral ports.
 const (
 	lowestPort  = 20_000
 	highestPort = 32_767
@@ -27,15 +27,15 @@ const (
 
 const loopback = "127.0.0.1"
 
-// place is where the page is served.
+// place is the scheme, host and port on which the page is served.
 type place struct {
 	scheme string
-	public string // the URL that the owner has named, without a slash at its end, or ""
-	host   string // the one to listen on; "" for all interfaces
-	fixed  bool   // the owner has named the port
+	public string // configured public URL without a trailing slash, or ""
+	host   string // host to listen on; "" for all interfaces
+	fixed  bool   // the port was configured explicitly
 	port   atomic.Uint32
 
-	failing bool // the port is taken, and the log says so; guarded by Service.changing
+	failing bool // binding failed and was logged; guarded by Service.changing
 }
 
 func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) error {
@@ -59,7 +59,7 @@ func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) erro
 		if err != nil {
 			return err
 		}
-		port, _ = strconv.ParseUint(string(kept), 10, 16) // 0: there is none yet
+		port, _ = strconv.ParseUint(string(kept), 10, 16) // 0 if no port is saved yet
 	}
 	p.port.Store(uint32(port))
 	return nil
@@ -72,7 +72,7 @@ func schemeOf(tls bool) string {
 	return "http"
 }
 
-// isBase reports whether a page can be served under a URL.
+// isBase reports whether text is a valid base URL for the page.
 func isBase(text string) bool {
 	u, err := url.Parse(text)
 	return err == nil && len(text) <= ordering.MaxPageURL && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != "" && u.User == nil &&
@@ -85,7 +85,7 @@ func (p *place) at(host string) string {
 	return net.JoinHostPort(host, strconv.Itoa(int(p.port.Load())))
 }
 
-// toBind returns where to listen for some addresses.
+// toBind returns the host:port pairs needed to serve addresses.
 func (p *place) toBind(addresses []*address) []string {
 	local, far := false, false
 	for _, a := range addresses {
@@ -101,7 +101,7 @@ func (p *place) toBind(addresses []*address) []string {
 	return addrs
 }
 
-// named returns the URL of the page if it does not follow from the computer's networks, else "".
+// named returns the page's URL if a URL or host was configured, or else "".
 func (p *place) named() string {
 	if p.public == "" && p.host != "" {
 		return p.urlAt(p.host)
@@ -111,7 +111,7 @@ func (p *place) named() string {
 
 func (p *place) urlAt(host string) string { return p.scheme + "://" + p.at(host) }
 
-// bases returns the URLs under which phones reach the page now, the best first.
+// bases returns the base URLs at which phones can currently reach the page, best first.
 func (p *place) bases() (urls []string) {
 	if named := p.named(); named != "" {
 		return []string{named}
@@ -122,7 +122,8 @@ func (p *place) bases() (urls []string) {
 	return urls
 }
 
-// listen binds what some addresses need. While nobody knows the port, another one may take its place.
+// listen binds the ports for addresses and persists a new port number. unknown means that no existing address
+// uses the port, so other random ports may be tried if binding fails.
 func (p *place) listen(ctx context.Context, store *storage.Store, l *Listener, addresses []*address, unknown bool) error {
 	kept := p.port.Load()
 	p.port.Store(cmp.Or(kept, drawPort()))

@@ -11,7 +11,7 @@ import (
 	"tertulia/storage"
 )
 
-// MarkRead makes the receipt of a person on a phone who has read up to a place, as far as that is final.
+// MarkRead records a phone user's read receipt for the final messages up to the position place.
 func MarkRead(ctx context.Context, r *replica.Room, g *chat.Guest, place []byte) error {
 	if g.Key == nil {
 		return nil
@@ -21,5 +21,5 @@ func MarkRead(ctx context.Context, r *replica.Room, g *chat.Guest, place []byte)
 	if upTo <= v.Read[roomview.ReaderKey{Device: r.Host.Device, Person: people.PersonKey(g.Key)}] {
 		return nil
 	}
-	return r.TakeReceipt(ctx, ordering.SignReceipt(r.Host.Key, g.Key, r.ID, g.Username, upTo)) // signed here, so that the room need not
+	return r.TakeReceipt(ctx, ordering.SignReceipt(r.Host.Key, g.Key, r.ID, g.Username, upTo)) // sign here to keep the work off the room's goroutine
 }

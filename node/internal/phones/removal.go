@@ -14,7 +14,8 @@ import (
 	"tertulia/ordering"
 )
 
-// Remove removes a person on a phone, and reports whether who means one. members are those that it may mean, too.
+// Remove removes the phone user identified by who, and reports whether who refers to a phone user. members
+// are the room members that also match who, for detecting ambiguity.
 func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, members []chat.Member) (meant bool, err error) {
 	v := r.View()
 	p, err := phoneCalled(v, who, members)
@@ -41,8 +42,9 @@ func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, membe
 	return true, say(ctx, r, entry)
 }
 
-// phoneCalled returns the one person on a phone that a name or an id means, or nil. Nobody can take an id as
-// a name, and a person with a tag does not keep others from naming a member.
+// phoneCalled returns the phone user with the id or name who, or nil. Ids take precedence, so nobody can
+// shadow an id with a name. A phone user whose name is shown with a tag does not shadow a member of that
+// name.
 func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview.Phone, error) {
 	if slices.ContainsFunc(members, func(m chat.Member) bool {
 		return m.PeerID == who || slices.ContainsFunc(m.People, func(p chat.Person) bool { return p.Owner && p.HasKey(who) })
@@ -76,7 +78,7 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 	return nil, nil //nolint:nilnil // nobody on a phone is meant
 }
 
-// endRemoved ends the visits of people who were removed from a room. mu is held.
+// endRemoved ends the sessions of people who were removed from the room. The caller must hold s.mu.
 func (s *Service) endRemoved(v *roomview.View) {
 	for _, visits := range s.visits {
 		for x := range visits {

@@ -16,42 +16,44 @@ import (
 	"tertulia/ordering"
 )
 
-// In a room with the rule Ask, a new person waits at the member that serves the page, until the notice of an
-// administrator has an answer. Requests and answers are in memory only: a page asks again.
+// In a room with the rule Ask, a new phone user waits at the member that serves the page until an
+// administrator's notice contains an answer. Requests and answers are not persisted, because the page repeats
+// its request.
 
 // Limits of requests.
 const (
-	requestLingers = 2 * time.Minute      // after its last page has gone, as when a screen is locked
-	answerLasts    = replica.RequestLasts // and so does a request that was refused
-	maxNewcomers   = 2048                 // of all members, that an administrator is shown
+	// requestLingers is how long a request outlives its last page, for example while the screen is locked.
+	requestLingers = 2 * time.Minute
+	answerLasts    = replica.RequestLasts // lifetime of an answer and of a refused request
+	maxNewcomers   = 2048                 // requests shown to an administrator, across all members
 )
 
-// request is a person who waits here.
+// request is a phone user's pending join request at this node.
 type request struct {
 	name    string
-	outline string // of the name
+	outline string // lookalike key of name
 	since   time.Time
-	pages   int       // that wait
-	left    time.Time // when the last one went
+	pages   int       // open pages waiting for the answer
+	left    time.Time // when a page last stopped waiting
 
 	in      bool
-	waiting chat.Waiting  // zero until the request was looked at
-	changed chan struct{} // closed when one of these two changes
+	waiting chat.Waiting  // zero until decide has processed the request
+	changed chan struct{} // closed when in or waiting changes
 }
 
-// answer is one that this device has given.
+// answer is this device's decision on a join request.
 type answer struct {
 	ordering.Answer
 	at time.Time
 }
 
-// newcomer is a person who waits at any member.
+// newcomer is a phone user who awaits admission at any member.
 type newcomer struct {
 	chat.Newcomer
 	person ordering.PersonKey
 }
 
-// verdict is what the answers of all administrators come to. One who accepts is enough.
+// verdict is the combined answer of all administrators. One acceptance overrides any refusals.
 type verdict struct {
 	accepted bool
 	by       ordering.DeviceKey
@@ -61,7 +63,8 @@ func mustAsk(v *roomview.View, person ordering.PersonKey) bool {
 	return slices.Contains(v.Rules, chat.RuleAsk) && v.Phones.Find(person) == nil
 }
 
-// await returns when a person may come in.
+// await blocks until person is admitted or the context is done. It reports status changes to the callback
+// waiting, which may be nil.
 func (s *Service) await(ended context.Context, r *replica.Room, person ordering.PersonKey, name string, waiting func(chat.Waiting)) error {
 	if !mustAsk(r.View(), person) {
 		return nil
@@ -96,7 +99,7 @@ func (s *Service) await(ended context.Context, r *replica.Room, person ordering.
 	}
 }
 
-// ask notes that one more page of a person waits.
+// ask creates or updates a person's join request and counts one more waiting page.
 func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string) (*room, *request, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -116,7 +119,8 @@ func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string
 	return rm, q, nil
 }
 
-// waitsAs reports whether somebody else than a person waits here under a name with an outline.
+// waitsAs reports whether somebody other than person is waiting at this node under a name whose lookalike key
+// is outline.
 func (rm *room) waitsAs(outline string, person ordering.PersonKey) bool {
 	for p, q := range rm.requests {
 		if q.outline == outline && p != person && q.pages > 0 && q.waiting.Reason != chat.WaitDeclined {
@@ -126,7 +130,7 @@ func (rm *room) waitsAs(outline string, person ordering.PersonKey) bool {
 	return false
 }
 
-// askers returns those who wait here, the first one first.
+// askers returns the people who await admission at this node, oldest request first.
 func (rm *room) askers() (list []ordering.Asker) {
 	for p, q := range rm.requests {
 		list = append(list, ordering.Asker{Person: p, Name: q.name})
@@ -137,7 +141,7 @@ func (rm *room) askers() (list []ordering.Asker) {
 	return list
 }
 
-// verdicts returns the answers of the present administrators.
+// verdicts combines the answers of the current administrators, per person.
 func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
 	all := make(map[ordering.PersonKey]verdict)
 	take := func(by ordering.DeviceKey, a ordering.Answer) {
@@ -161,8 +165,8 @@ func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
 	return all
 }
 
-// decide tells those who wait here how it stands, and drops requests and answers that are over. It returns when the next
-// one is, and whether a request has changed.
+// decide applies verdicts to the local requests, wakes their pages, and drops finished or expired requests
+// and answers. It returns the next expiry time and whether any request changed.
 func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (next time.Time, changed bool) {
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerLasts)) })
 	if len(rm.answers) > 0 {
@@ -192,7 +196,8 @@ func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict
 	return next, changed
 }
 
-// newcomersOf returns those whom an administrator here is asked about. Those who were asked about before keep their order.
+// newcomersOf returns the phone users' join requests to show to a local administrator, and queues an event
+// for each new one. Requests listed before keep their order.
 func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (list []newcomer) {
 	if !v.Room.Admin || !slices.Contains(v.Rules, chat.RuleAsk) {
 		return nil
@@ -218,7 +223,7 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 			list, listed[a.Person] = append(list, newcomer{c, a.Person}), true
 		}
 	}
-	place := make(map[ordering.PersonKey]int, len(rm.newcomers)) // below 0, and 0 for those who are new
+	place := make(map[ordering.PersonKey]int, len(rm.newcomers)) // negative if listed before, so new requests (0) sort last
 	for i, c := range rm.newcomers {
 		place[c.person] = i - len(rm.newcomers)
 	}
@@ -231,8 +236,8 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 	return list
 }
 
-// Answer lets a person on a phone in, or refuses that. It reports whether who means one: by the id, or by a name
-// that no device has among the newcomers.
+// Answer accepts or refuses a phone user's join request. It reports whether who, an id or a name, matches
+// such a request. A name shared with another newcomer is an error.
 func (s *Service) Answer(r *replica.Room, who string, accept bool) (meant bool, err error) {
 	defer s.settle()
 	s.mu.Lock()

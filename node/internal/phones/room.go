@@ -11,17 +11,17 @@ import (
 	"tertulia/ordering"
 )
 
-// room is what this node has of one room's phones, beside what the room's history says.
+// room is the state of one room's phone users that is not part of the room's history.
 type room struct {
 	id      ordering.RoomID
-	here    map[ordering.PersonKey]int // visits that count as present
-	removed int                        // people who were removed when the visits were last looked at
+	here    map[ordering.PersonKey]int // number of active sessions per person
+	removed int                        // count of removed people when sessions were last checked
 
 	notices   map[ordering.DeviceKey]*notice
 	listeners map[ordering.DeviceKey]*listener
-	missed    map[ordering.DeviceKey]census // peers that brought a notice which could not be judged then
-	quiet     time.Time                     // until then, nothing is told
-	shown     []server                      // as people were told
+	missed    map[ordering.DeviceKey]census // peers to ask for their notices again once membership changes
+	quiet     time.Time                     // no notices are sent before this time
+	shown     []server                      // servers as last reported to front ends
 
 	reported    []ordering.PersonPrefix // who is present according to this device's notice, sorted
 	reportAfter time.Time               // until then, reported does not change
@@ -30,10 +30,10 @@ type room struct {
 	requests  map[ordering.PersonKey]*request
 	answers   []answer // oldest first
 	newcomers []newcomer
-	untold    []chat.Event // of newcomers
+	untold    []chat.Event // newcomer events not yet emitted
 }
 
-// roomOf returns the state of a room. mu is held.
+// roomOf returns a room's state, creating it if needed. The caller must hold s.mu.
 func (s *Service) roomOf(id ordering.RoomID) *room {
 	if s.served[id] == nil {
 		s.served[id] = &room{
@@ -44,8 +44,8 @@ func (s *Service) roomOf(id ordering.RoomID) *room {
 	return s.served[id]
 }
 
-// settle draws the consequences of what the addresses, the notices and the rooms are now. It returns when to do so
-// again, or zero.
+// settle reconciles sessions, requests and notices with the current addresses and rooms. It returns when it
+// must run next, or zero.
 func (s *Service) settle() (next time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -70,7 +70,7 @@ func (s *Service) settle() (next time.Time) {
 	return next
 }
 
-// settleRoom is settle for a room that this device is in. mu is held.
+// settleRoom does the work of [Service.settle] for one joined room. The caller must hold s.mu.
 func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Time {
 	if rm.removed != v.Phones.Removed {
 		rm.removed = v.Phones.Removed
@@ -93,7 +93,8 @@ func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Tim
 	return earlier(next, s.tell(rm, v, now))
 }
 
-// Complete adds to a room what its view does not know of phones.
+// Complete adds the phone data that the room's view lacks to c: the number of users present and, for
+// administrators, the join requests.
 func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -102,11 +103,11 @@ func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room
 		return
 	}
 	c.PhonesHere = len(rm.here)
-	c.Phones = max(c.Phones, c.PhonesHere) // somebody may have come through a member that has left
+	c.Phones = max(c.Phones, c.PhonesHere) // a user may have joined through a member that has since left
 	if !c.Admin || host.PhoneOf(ctx) != nil {
 		return
 	}
-	c.Newcomers, c.Refused = slices.Clip(c.Newcomers), slices.Clip(c.Refused) // the view has them, too
+	c.Newcomers, c.Refused = slices.Clip(c.Newcomers), slices.Clip(c.Refused) // append must not write to the view's slices
 	for _, x := range rm.newcomers {
 		if x.RefusedBy == "" {
 			c.Newcomers = append(c.Newcomers, x.Newcomer)

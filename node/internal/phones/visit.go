@@ -23,24 +23,25 @@ import (
 	"tertulia/storage"
 )
 
-// maxJoining is how many people's lines are on their way at once, so that the room has time for its members.
+// maxJoining limits the "joined" lines being written at once, so that a crowd of phones does not starve the
+// room's members.
 const maxJoining = 256
 
-// The errors that end a visit, or keep it from beginning.
+// Errors that end or reject a session.
 var (
 	errExpired = chat.Errorf(chat.CodeExpired, "This address is not valid any more.").WithHint("Ask for a new code.")
 	errFull    = chat.Errorf(chat.CodeBusy, "This room has as many people on phones as it can have.")
 )
 
-// visit is a page that is in, or on its way.
+// visit is the session of one open page, admitted or awaiting admission.
 type visit struct {
 	secret  string
-	address *address // under which the person is listed
+	address *address // the local address that lists this person
 	visitor *visitor // nil for a projector
 	person  ordering.PersonKey
 	end     context.CancelCauseFunc
-	online  bool // it counts as present
-	left    bool // it has ended, and never counts again
+	online  bool // the session counts as present
+	left    bool // the session has ended and cannot go online again
 }
 
 // presence implements chat.Presence for a visit.
@@ -56,8 +57,8 @@ func (p presence) SetAway(away bool) {
 	p.service.setOnline(p.visit, !away)
 }
 
-// opens returns the address that a secret opens, or nil. For the secret of another member's address, that is the
-// newest one of this node for the same room. mu is held.
+// opens returns the valid address with this secret, or nil. For the secret of another member's address, it
+// returns this node's newest address for the same room. The caller must hold s.mu.
 func (s *Service) opens(secret string, now time.Time) *address {
 	for _, a := range s.addresses {
 		if subtle.ConstantTimeCompare([]byte(a.Secret), []byte(secret)) == 1 && !s.hasEnded(a, now) {
@@ -72,7 +73,7 @@ func (s *Service) opens(secret string, now time.Time) *address {
 	return nil
 }
 
-// Door tells a page what its secret opens.
+// Door describes what secret gives access to. local must be true if the request comes from this machine.
 func (s *Service) Door(secret string, local bool) (chat.Door, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -92,8 +93,8 @@ func (s *Service) doorOf(a *address) chat.Door {
 	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Name: name}
 }
 
-// Visit lets a page in. It returns when the room has the person's line, and calls waiting until then, if an
-// administrator has to answer first.
+// Visit starts a page's session. It returns once the person has joined the room. If an administrator must
+// approve first, Visit blocks and reports the status to the callback waiting.
 func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
 	if in, ok := s.project(ctx, pass.Secret); ok {
 		return in, nil
@@ -120,7 +121,8 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		err = s.enter(ended, x)
 	}
 	if err != nil {
-		if _, over := s.Door(pass.Secret, pass.Local); over != nil { // the room's own error would be about the host
+		// Prefer the address's error, because the room's error is worded for the host.
+		if _, over := s.Door(pass.Secret, pass.Local); over != nil {
 			err = over
 		}
 		end(err)
@@ -135,7 +137,7 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	return in, nil
 }
 
-// project begins the visit of a projector, if that is what a secret opens.
+// project starts a projector session if secret belongs to a projector address, and reports whether it does.
 func (s *Service) project(ctx context.Context, secret string) (chat.Visit, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -150,7 +152,7 @@ func (s *Service) project(ctx context.Context, secret string) (chat.Visit, bool)
 	return chat.Visit{Door: s.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
 }
 
-// note keeps a visit, so that it ends with its address. mu is held.
+// note registers a session, so that it ends when its address does. The caller must hold s.mu.
 func (s *Service) note(x *visit) {
 	if s.visits[x.secret] == nil {
 		s.visits[x.secret] = make(map[*visit]bool)
@@ -158,8 +160,8 @@ func (s *Service) note(x *visit) {
 	s.visits[x.secret][x] = true
 }
 
-// arrive gives a visit its place. It returns the room and the person's name there; for the node's own person,
-// nil and the name that is still to be chosen.
+// arrive validates pass and registers x with its address. It returns the room and the person's name in it.
+// For the owner's own address it returns a nil room and, if the owner has no name yet, the name to set.
 func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -182,7 +184,8 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	x.address, x.visitor = a, a.visitors[x.person]
 	a.tickets = slices.DeleteFunc(a.tickets, now.After)
 	places := chat.MaxPhonePeople
-	if r != nil && a.Secret != pass.Secret && r.View().Phones.Find(x.person) != nil { // the people of several addresses may go on here
+	// Raise the limit: users of other members' addresses may fail over to this one.
+	if r != nil && a.Secret != pass.Secret && r.View().Phones.Find(x.person) != nil {
 		places = storage.MaxSettings
 	}
 	switch {
@@ -195,7 +198,8 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 		x.visitor = &visitor{Came: now}
 		a.visitors[x.person] = x.visitor
 	}
-	if len(a.tickets) > 0 { // also a known browser takes one: the address is visible in the list of processes
+	// A known browser uses up a ticket too, because the URL is visible in the process list.
+	if len(a.tickets) > 0 {
 		a.tickets = a.tickets[1:]
 	}
 	x.visitor.visits++
@@ -203,7 +207,8 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	return r, name, nil
 }
 
-// nameIn returns the name under which a person may come into a room. mu is held.
+// nameIn checks that person may enter the room under the name wanted, and returns the name to use. The caller
+// must hold s.mu.
 func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted string) (string, error) {
 	_, own := s.people.KeyOf(person)
 	switch known := v.Phones.Find(person); {
@@ -223,13 +228,14 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 		return name, err
 	}
 	outline := naming.Outline(name)
-	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) { // those who come at the same moment get a tag
+	// Simultaneous joins can pass this check; their names then get a tag.
+	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) {
 		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
 	}
 	return name, nil
 }
 
-// present writes that a person has joined or has another name, unless the room knows.
+// present writes a phone user's "joined" or "renamed" line, unless the room is up to date.
 func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
 	person := people.PersonKey(key)
 	if known := r.View().Phones.Find(person); known != nil && known.Name == name {
@@ -241,12 +247,12 @@ func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.Priv
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	// The first id is the same at all members, so the line is shown once. The second is for a line that an earlier
-	// version has stored, which knew no phones.
+	// The first client id is the same on all members, so the line is shown only once. The second is needed if
+	// an older version without phone support already stored a line under the first.
 	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + s.host.Origin().Tag()} {
 		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasPlace(s.host.Device) {
 			err := say(ctx, r, r.Person(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
-			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // else another page of the person was first
+			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first
 				return err
 			}
 		}
@@ -260,24 +266,24 @@ func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.Priv
 	return nil
 }
 
-// say returns when an entry is durable, and the room's view tells of it.
+// say writes entry and waits until it is durable and visible in the room's view.
 func say(ctx context.Context, r *replica.Room, entry *replica.Saying) error {
 	said := r.SayAndWait(ctx, entry)
-	_, err := replica.Inspect(ctx, r, func(*core.Core) bool { return true }) // a view is published before the next call is taken
+	_, err := replica.Inspect(ctx, r, func(*core.Core) bool { return true }) // barrier: the room publishes its view before the next call
 	return cmp.Or(said, err)
 }
 
-// enter keeps a visitor on the disk, and counts the visit as open.
+// enter persists the visitor and marks the session as online.
 func (s *Service) enter(ended context.Context, x *visit) error {
 	s.mu.Lock()
 	kept := x.visitor.kept
 	text, err := json.Marshal(x.visitor)
 	s.mu.Unlock()
 	if key := x.address.visitorKey(x.person); !kept && err == nil {
-		err = s.host.Store.Put(context.WithoutCancel(ended), key, text) // those who come together share one commit
+		err = s.host.Store.Put(context.WithoutCancel(ended), key, text) // s.mu is released, so concurrent visitors share a commit
 		s.mu.Lock()
 		gone := !slices.Contains(s.addresses, x.address)
-		if err == nil && x.address.visitors[x.person] == nil { // the page has left meanwhile
+		if err == nil && x.address.visitors[x.person] == nil { // the page closed during the write
 			x.address.visitors[x.person] = x.visitor
 		}
 		x.visitor.kept = x.visitor.kept || err == nil
@@ -294,7 +300,7 @@ func (s *Service) enter(ended context.Context, x *visit) error {
 	return err
 }
 
-// leave forgets a visit that has ended.
+// leave unregisters a session that has ended.
 func (s *Service) leave(x *visit) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -311,7 +317,8 @@ func (s *Service) leave(x *visit) {
 	x.left = true
 }
 
-// setOnline counts a visit as present or not, and notifies readers of a change. mu is held.
+// setOnline sets whether a session counts as present, and notifies readers of a change. The caller must hold
+// s.mu.
 func (s *Service) setOnline(x *visit, online bool) {
 	if x.left || x.online == online {
 		return
@@ -333,7 +340,7 @@ func (s *Service) setOnline(x *visit, online bool) {
 	s.host.Notify(changed)
 }
 
-// endVisits ends those whose secret opens nothing any more. mu is held.
+// endVisits ends the sessions whose secret is no longer valid. The caller must hold s.mu.
 func (s *Service) endVisits(now time.Time) {
 	for secret, visits := range s.visits {
 		if s.opens(secret, now) != nil {

@@ -18,16 +18,16 @@ import (
 	"tertulia/storage"
 )
 
-// An archive is a room that was imported. It has lines on the disk and a view like any room, but
-// no core and no goroutine. No member ever hears of it.
+// maxArchives limits the archives of a node. An archive is an imported, read-only room. It has stored lines
+// and a view, but no core or goroutine, and is never shared with peers.
 
 const maxArchives = 256
 
-// stateImporting is an archive that is not complete yet. If the import is interrupted, the archive
-// is deleted.
+// stateImporting is the room state of an incomplete archive. If the import is interrupted, the archive is
+// deleted.
 const stateImporting = "importing"
 
-// Archives makes and deletes the rooms that are imported.
+// Archives exports rooms, and imports and deletes archives.
 type Archives struct {
 	host  *host.Host
 	rooms *registry.Registry
@@ -41,12 +41,12 @@ type Archives struct {
 	importing sync.Mutex // held while an archive is made or removed
 }
 
-// NewArchives returns the archives among rooms. erase deletes all that the disk has of a room.
+// NewArchives returns an Archives for the given registry. erase must delete all stored data of a room.
 func NewArchives(e *replica.Env, rooms *registry.Registry, cache *filecache.Cache, erase func(context.Context, ordering.RoomID) error) *Archives {
 	return &Archives{host: e.Host, rooms: rooms, env: e, cache: cache, erase: erase}
 }
 
-// Open reads what the disk has of an archive, without its lines.
+// Open loads an archive's authors, receipts and settings, but not its lines.
 func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room, error) {
 	authors, err := e.Host.Store.Authors(ctx, meta.ID)
 	if err != nil {
@@ -82,10 +82,10 @@ func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room
 	return replica.NewArchive(e, v), nil
 }
 
-// IsHidden reports whether a room of the disk is an archive that nobody sees.
+// IsHidden reports whether a stored room in this state is hidden because it is being imported or deleted.
 func IsHidden(state string) bool { return state == stateImporting || state == storage.StateDropped }
 
-// DropArchive takes an archive from the list, and deletes it.
+// DropArchive removes an archive from the room list and deletes it.
 func (as *Archives) DropArchive(ctx context.Context, r *replica.Room) error {
 	if !as.importing.TryLock() {
 		return errImporting
@@ -96,7 +96,7 @@ func (as *Archives) DropArchive(ctx context.Context, r *replica.Room) error {
 	}
 	as.rooms.ForgetArchive(r.ID)
 	as.host.Notify(chat.Changes{All: true})
-	return as.host.Store.Put(ctx, host.SettingRoom+r.ID.String(), nil) // the same file would give the same id
+	return as.host.Store.Put(ctx, host.SettingRoom+r.ID.String(), nil) // importing the file again would reuse the id and its settings
 }
 
 // discard deletes an archive in the background.
@@ -118,7 +118,7 @@ func (as *Archives) eraseLater(id ordering.RoomID) {
 	})
 }
 
-// DiscardHidden deletes what the last run has left of archives and deleted rooms.
+// DiscardHidden deletes the incomplete archives and partly deleted rooms left over from before the restart.
 func (as *Archives) DiscardHidden(ctx context.Context) error {
 	metas, err := as.host.Store.Rooms(ctx)
 	for _, m := range metas {

@@ -14,23 +14,23 @@ import (
 	"tertulia/storage"
 )
 
-// One commit has at most ImportedAtOnce lines, and ends with the line that passes bytesAtOnce.
+// An import commits after ImportedAtOnce lines or bytesAtOnce bytes, whichever comes first.
 const (
 	ImportedAtOnce = 1000
-	bytesAtOnce    = 1 << 20 // of their records
+	bytesAtOnce    = 1 << 20 // total size of the lines' records
 )
 
-// draft writes the lines of an archive into a room that nobody sees.
+// draft builds an archive in a hidden temporary room.
 type draft struct {
 	store *storage.Store
 	meta  storage.Room
-	room  ordering.RoomID // that the entries name
+	room  ordering.RoomID // room id written into the entries
 	index uint64          // of the last line
-	order ordering.Hash   // at that index
+	order ordering.Hash   // order hash at index
 
-	write   storage.Write // of the lines since the last commit
+	write   storage.Write // lines added since the last commit
 	bytes   int
-	authors map[storage.Author]bool // in write
+	authors map[storage.Author]bool // authors already added to write
 }
 
 func newDraft(s *storage.Store, room ordering.RoomID) *draft {
@@ -39,8 +39,8 @@ func newDraft(s *storage.Store, room ordering.RoomID) *draft {
 	return d
 }
 
-// add adds a line of a file. The entry that stands for a signed line has the id, the times and the person of the
-// original, and no links.
+// add appends a line from the imported file. A signed line is stored as a substitute entry with the
+// original's id, times and author, but no links to other entries.
 func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) error {
 	s := l.Entry
 	if s == nil {
@@ -52,7 +52,7 @@ func (d *draft) add(ctx context.Context, l *SavedLine, file *ordering.File) erro
 		line.Sender, line.Readable = naming.Shown(l.Sender, s.Origin.Tag()), true
 	}
 	e := ordering.Entry{Origin: s.Origin, Seq: s.Seq, TS: s.TS, WallMS: s.WallMS, Kind: s.Kind, Client: s.Client}
-	if s.Kind == ordering.LineDecision { // it says what kind of line this is
+	if s.Kind == ordering.LineDecision { // the body determines the type of the line
 		e.Body = s.Body
 	}
 	return d.put(ctx, &l.Line, e, line)
@@ -67,7 +67,7 @@ func (d *draft) copy(ctx context.Context, from *oldArchive, l *oldLine) error {
 	if err != nil {
 		return err
 	}
-	if e.Client != nil && e.Kind.IsMove(e.Client.ID) { // a row does not say which move it is
+	if e.Client != nil && e.Kind.IsMove(e.Client.ID) { // the row does not store the card move, so parse it again
 		l.row.Line.Move = entrytext.LineOf(e, &ordering.Payload{Text: l.row.Line.Text}).Move
 	}
 	return d.put(ctx, &l.Line, *e, &l.row.Line)
@@ -101,7 +101,7 @@ func (d *draft) put(ctx context.Context, l *archive.Line, entry ordering.Entry, 
 	return nil
 }
 
-// name notes the name of a node, or of a person.
+// name adds a node's or person's name to the next commit, unless it is already there.
 func (d *draft) name(a storage.Author) {
 	if !d.authors[a] {
 		d.authors[a], d.write.Authors = true, append(d.write.Authors, a)

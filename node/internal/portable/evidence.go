@@ -10,27 +10,27 @@ import (
 	"tertulia/ordering"
 )
 
-// What shows that an export was not changed: each line belongs to an entry that its author's
-// device has signed, the person has signed the name and the text, the order hash covers all
-// lines up to there, and a digest covers the rest.
+// This file verifies that an export is unmodified. The author's device signed each line's entry, and the
+// person signed the name and text. The order hash covers the sequence of lines, and a digest covers the
+// remaining fields.
 
-// evidence checks the records of a room, from the first one on.
+// evidence verifies the records of an export. They must be passed in order, starting with the first.
 type evidence struct {
 	room   ordering.RoomID
 	index  uint64        // of the last record
-	tail   bool          // it was not final when it was exported
-	order  ordering.Hash // the order hash of the last final one
+	tail   bool          // the records that were tentative at export have begun
+	order  ordering.Hash // order hash of the last final record
 	chains map[string]*signedChain
 }
 
-// signedChain is what an author signed, by ordering.OriginTag.
+// signedChain is the verified part of one origin's chain.
 type signedChain struct {
 	end     ordering.Ref      // the last entry
 	forked  bool              // there are several branches
-	entries []*ordering.Entry // behind the author's last line
+	entries []*ordering.Entry // entries after the origin's last checked line
 }
 
-// checkLine checks the next line of a file, as check does, and its digest.
+// checkLine is like check, but also verifies the line's digest.
 func (ev *evidence) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Payload, error) {
 	e, p, err := ev.check(&l.Record)
 	if err != nil {
@@ -42,8 +42,8 @@ func (ev *evidence) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Paylo
 	return e, p, nil
 }
 
-// check returns the entry of the next record, and its payload if it has one. The error is a
-// *chat.Error that says what was changed.
+// check verifies the next record and returns its entry and its payload, if any. An error is a *chat.Error
+// that describes the modification.
 func (ev *evidence) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
 	ev.tail = ev.tail || r.Index == 0
 	if ev.index++; !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
@@ -82,7 +82,7 @@ func changed(r *archive.Record, what string) error {
 	return chat.Errorf(chat.CodeInvalid, "Message %d (%s) was changed: %s.", r.Index, quote(r), what)
 }
 
-// quote names a message to a person.
+// quote describes a record for an error message.
 func quote(r *archive.Record) string {
 	if r.Type != archive.Chat {
 		return r.Type
@@ -90,8 +90,8 @@ func quote(r *archive.Record) string {
 	return r.Sender + ": “" + entrytext.Beginning(r.Message) + "”"
 }
 
-// take verifies the signatures of a run, and that its author wrote nothing between the run before
-// and this one. It keeps the entries until their lines come.
+// take reports whether the encoded run b is validly signed and continues its author's chain without a gap. It
+// keeps the entries until their lines are checked.
 func (ev *evidence) take(b []byte) bool {
 	run, err := ordering.DecodeRun(b)
 	if err != nil {
@@ -114,8 +114,7 @@ func (ev *evidence) take(b []byte) bool {
 	return entrytext.RoomOf(run.First()) == ev.room && c.follows(run)
 }
 
-// follows reports whether a run continues the chain, or another branch of it, and moves the end
-// of the chain.
+// follows reports whether run continues the chain or the chain has forked, and advances c.end.
 func (c *signedChain) follows(run ordering.Run) bool {
 	first := run.First()
 	c.forked = c.forked || first.Seq <= c.end.Seq
@@ -145,7 +144,7 @@ func (ev *evidence) entry(r *archive.Record) (found *ordering.Entry) {
 	return found
 }
 
-// checkWords checks what a person reads in a record against what was signed.
+// checkWords checks a record's type, sender, text and other visible fields against the signed entry.
 func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error) {
 	if r.Type != typeOf(e) {
 		return nil, changed(r, "its type is not the one that was signed")
@@ -157,7 +156,8 @@ func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error)
 		return nil, nil
 	}
 	if r.Unreadable {
-		if r.Message+r.ReplyTo != "" { // the name is not signed alone; the digest has it
+		// The name has no signature of its own; only the digest covers it.
+		if r.Message+r.ReplyTo != "" {
 			return nil, changed(r, "its text was not signed")
 		}
 		return nil, nil

@@ -1,5 +1,5 @@
-// Package portable exports a room with its signatures, checks such a file or a data directory, and imports a file as an
-// archive. It knows no network.
+// Package portable exports a room with its signatures, verifies such an export or a data directory, and
+// imports a file as a read-only archive. It does not use the network.
 package portable
 
 import (
@@ -20,8 +20,8 @@ import (
 // runsAhead is how many bytes of an author's runs are read at once for an export.
 const runsAhead = 64 << 10
 
-// Export calls each for every final message of a room, in its order, with an object as
-// package archive describes it, until each returns an error.
+// Export calls each with every final message of a room, in order, as a JSON object in the format of package
+// archive. If tentative is set, the tentative messages follow. It stops at the first error.
 func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each func(object []byte) error) error {
 	r, err := as.rooms.Find(ctx, ref)
 	if err != nil {
@@ -42,7 +42,8 @@ func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each
 	x := NewExporter(as.host.Store, v.Meta, r.Keyring(), v.NameOf)
 	x.withholds = func(row *storage.Row) bool { return as.Misstates != nil && as.Misstates(ctx, r, row) }
 	lines := x.lines(ctx, v.Order.FinalIndex)
-	if tentative && v.Meta.State != string(chat.Joining) { // a preview is shown then, without what it depends on
+	// While joining, the tentative lines are a preview whose dependencies are missing.
+	if tentative && v.Meta.State != string(chat.Joining) {
 		lines = x.withTail(ctx, lines)
 	}
 	for line, err := range lines {
@@ -60,12 +61,12 @@ func (as *Archives) Export(ctx context.Context, ref string, tentative bool, each
 	return nil
 }
 
-// Exporter makes records of the final messages of a room.
+// Exporter converts a room's messages to archive records.
 type Exporter struct {
 	store  *storage.Store
 	room   storage.Room
 	ring   *roomkey.Ring
-	name   func(ordering.Origin) string // node ids
+	name   func(ordering.Origin) string // returns an origin's node id
 	chains map[ordering.Origin]*exportedChain
 
 	withholds func(*storage.Row) bool // reports whether a line is exported without its text; may be nil
@@ -76,11 +77,11 @@ func NewExporter(s *storage.Store, room storage.Room, ring *roomkey.Ring, name f
 	return &Exporter{store: s, room: room, ring: ring, name: name, chains: make(map[ordering.Origin]*exportedChain)}
 }
 
-// Line is a line of the history and the record of it.
+// Line pairs a stored history line with its export record.
 type Line struct {
 	archive.Record
 	row  storage.Row
-	said *storage.Line // how the signed entry reads
+	said *storage.Line // the line as derived from the signed entry
 }
 
 // lines yields the final lines up to an index.
@@ -130,8 +131,8 @@ func (x *Exporter) withTail(ctx context.Context, finals iter.Seq2[Line, error]) 
 	}
 }
 
-// rest yields the runs that lines has left out: of authors without a line, and those after the
-// last line of the others.
+// rest yields the runs that [Exporter.lines] has not exported: those after each author's last line, and all
+// runs of authors without a line.
 func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
 	return func(yield func(ordering.Run, error) bool) {
 		origins, err := x.store.Origins(ctx, x.room.ID)
@@ -156,7 +157,8 @@ func (x *Exporter) rest(ctx context.Context) iter.Seq2[ordering.Run, error] {
 	}
 }
 
-// Line returns the record of a row, with the runs that its author wrote since the last one.
+// Line returns the export record for row. It includes the author's runs up to that row that were not exported
+// before.
 func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	c := x.chains[row.ID.Origin]
 	if c == nil {
@@ -180,7 +182,7 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 	}
 	var p *ordering.Payload
 	if e.Kind.Encrypted() {
-		p, _ = x.ring.Read(e) // nil if its key is not here
+		p, _ = x.ring.Read(e) // nil if the room key is missing
 		forgotten := p != nil && (p.Text != "" || p.File != nil) && (row.Line.Empty() || row.Dismissed || x.withholds != nil && x.withholds(&row))
 		if p == nil || e.Client == nil || forgotten {
 			line.Unreadable, line.Sender, line.said = true, row.Line.Sender, &row.Line
@@ -216,14 +218,14 @@ func typeOf(e *ordering.Entry) string {
 	return string(entrytext.KindOf(e.Kind, d.Deed))
 }
 
-// exportedChain is what an author wrote, as far as it was exported.
+// exportedChain tracks the export's progress through one origin's chain.
 type exportedChain struct {
-	ahead []ordering.Run    // that were read and not exported
+	ahead []ordering.Run    // runs read from disk but not yet exported
 	read  uint64            // the seq up to which runs were read
-	told  []*ordering.Entry // that were exported and not taken
+	told  []*ordering.Entry // entries of exported runs that take has not consumed
 }
 
-// upTo returns the encoded runs that were not exported yet, up to that with the entry of a row.
+// upTo returns the encoded runs not yet exported, up to and including the run that contains row's entry.
 func (c *exportedChain) upTo(ctx context.Context, x *Exporter, row storage.Row) (runs [][]byte, err error) {
 	for !slices.ContainsFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == row.Hash }) {
 		if len(c.ahead) == 0 {
@@ -241,7 +243,7 @@ func (c *exportedChain) upTo(ctx context.Context, x *Exporter, row storage.Row) 
 
 // readOn reads the next runs of the author of a row.
 func (c *exportedChain) readOn(ctx context.Context, x *Exporter, row storage.Row) error {
-	// Where the author forked, the chain may go on in a run that was passed.
+	// After a fork, the entry may be in a run before c.read, so also request it by hash.
 	named := ordering.Want{Origin: row.ID.Origin, After: row.ID.Seq - 1, Tip: ordering.TipOf(row.ID.Seq, row.Hash)}
 	for _, want := range []ordering.Want{{Origin: row.ID.Origin, After: c.read}, named} {
 		for run, err := range x.store.Runs(ctx, x.room.ID, []ordering.Want{want}, runsAhead) {
@@ -258,7 +260,7 @@ func (c *exportedChain) readOn(ctx context.Context, x *Exporter, row storage.Row
 	return errors.New("node: export: the run of entry " + row.ID.String() + " is not here")
 }
 
-// take returns an exported entry, and forgets it and those before it.
+// take returns the exported entry with this hash, and discards it and all earlier entries.
 func (c *exportedChain) take(hash ordering.Hash) *ordering.Entry {
 	i := slices.IndexFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == hash })
 	e := c.told[i]
@@ -266,7 +268,7 @@ func (c *exportedChain) take(hash ordering.Hash) *ordering.Entry {
 	return e
 }
 
-// withoutSecrets returns a run without the bodies that are encrypted. Its signature still holds.
+// withoutSecrets returns run with its encrypted bodies and key grants erased. The signature remains valid.
 func withoutSecrets(run ordering.Run) ordering.Run {
 	entries := slices.Clone(run.Entries)
 	for i, e := range entries {
@@ -277,7 +279,7 @@ func withoutSecrets(run ordering.Run) ordering.Run {
 	return ordering.Run{Entries: entries, Sig: run.Sig}
 }
 
-// records yields the objects of an archive.
+// records yields the original JSON records stored for an archive.
 func records(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.Seq2[[]byte, error] {
 	return func(yield func([]byte, error) bool) {
 		for after := uint64(0); ; {

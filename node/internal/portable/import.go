@@ -20,8 +20,8 @@ import (
 
 var errImporting = chat.Errorf(chat.CodeBusy, "The node is importing another file.").WithHint("Wait until that is done, then try again.")
 
-// ImportFile makes an archive of the history in a file, or adds to it. It returns how many messages were new.
-// After an error, the archives are as they were.
+// ImportFile imports a history file as a new archive, or merges it into an earlier import of the same
+// conversation. It returns the archive and the number of new messages. On error, the archives are unchanged.
 func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader) (*replica.Room, uint64, error) {
 	if !as.importing.TryLock() {
 		return nil, 0, errImporting
@@ -36,19 +36,19 @@ func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader)
 	return r, i.added, nil
 }
 
-// importer merges the lines of a file with those of the archive that an earlier import has made.
-// It writes nothing while the file says what that archive has. From the first difference on it writes
-// a draft, which takes the archive's place when it is whole. It holds a bounded number of lines.
+// importer merges a file with the archive from an earlier import. It writes nothing as long as the two match.
+// From the first difference on it builds a draft, which replaces the archive when complete. Its memory use is
+// bounded.
 type importer struct {
 	*Archives
 	in   *importstream.Reader
 	name string
 
-	id      ordering.RoomID // of the archive, if it is a new one
-	olds    []*oldArchive   // those that the file may be another export of
+	id      ordering.RoomID // id to use if the archive is new
+	olds    []*oldArchive   // existing archives that may be the same conversation
 	count   uint64          // lines of the result so far
-	added   uint64          // those of them that are new
-	draft   *draft          // nil while the result is the beginning of olds[0]
+	added   uint64          // how many of those lines are new
+	draft   *draft          // nil while the result is a prefix of olds[0]
 	loose   []files.ID      // files that were added since the last commit
 	reading reading
 }
@@ -81,7 +81,8 @@ func (i *importer) run(ctx context.Context) (*replica.Room, error) {
 	return i.finish(ctx)
 }
 
-// begin finds the archives of earlier imports by the first line. It returns what takes each line.
+// begin uses the file's first line to find earlier imports of the conversation. It returns the function that
+// processes each line.
 func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Context, *SavedLine) error, error) {
 	key, take := "", i.follow
 	switch {
@@ -104,7 +105,8 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 		if err != nil {
 			return nil, err
 		}
-		// A file of WhatsApp or of the earlier programs does not say which conversation it is.
+		// Files from WhatsApp and from the predecessor programs have no unique conversation id, so compare
+		// the first lines.
 		if byKey || l != nil && !old.signed && l.Conversation == first.Conversation && isAgain(&l.Record, &first.Record) {
 			i.olds = append(i.olds, old)
 		}
@@ -112,8 +114,9 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 	return take, nil
 }
 
-// isAgain reports whether a line of a file is one that an archive has. The id of another program's
-// message is the same in every time zone, and with its file or without.
+// isAgain reports whether the imported record l is the same message as the archived record was. Other
+// programs' messages are compared by id, which depends neither on the time zone nor on whether the attachment
+// was exported.
 func isAgain(was, l *archive.Record) bool {
 	if l.Conversation == "" {
 		return SameLine(was, l)
@@ -121,7 +124,7 @@ func isAgain(was, l *archive.Record) bool {
 	return was.ID == l.ID && (was.File == l.File || was.File == "" || l.File == "")
 }
 
-// follow takes a line of a history that only grows at its end.
+// follow imports the next line of an append-only history.
 func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 	defer func() { i.reading.saw(l, i.count) }()
 	var same, ended []*oldArchive
@@ -147,14 +150,14 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 		return i.match(ctx, l)
 	}
 	err := i.add(ctx, l)
-	if i.olds = ended; ended == nil { // it is another conversation that begins alike
+	if i.olds = ended; ended == nil { // a different conversation with the same beginning
 		i.added = i.count
 	}
 	return err
 }
 
-// merge takes a line of another program's conversation, whose exports may each lack some messages.
-// A new message stands behind all known ones that are not later.
+// merge imports the next line of another program's conversation, where each export may lack some messages. A
+// new message goes after all archived messages with the same or an earlier time.
 func (i *importer) merge(ctx context.Context, l *SavedLine) error {
 	if i.olds == nil {
 		return i.add(ctx, l)
@@ -183,8 +186,8 @@ func (i *importer) merge(ctx context.Context, l *SavedLine) error {
 	return i.match(ctx, l)
 }
 
-// keepWhile puts the next lines of the old archive into the result. It returns the first that it
-// leaves, nil at the end.
+// keepWhile copies lines from the old archive to the result while wanted returns true. It returns the first
+// line not copied, or nil at the end.
 func (i *importer) keepWhile(ctx context.Context, wanted func(*oldLine) bool) (*oldLine, error) {
 	for {
 		was, err := i.olds[0].peek(ctx)
@@ -205,7 +208,8 @@ func (i *importer) keep(ctx context.Context, was *oldLine) error {
 	return i.draft.copy(ctx, i.olds[0], was)
 }
 
-// match takes a line that is the next one of the old archive. That stays, unless the file has more of it.
+// match handles an imported line that equals the old archive's next line. The old line is kept, unless the
+// new one supplies a missing attachment or has become final.
 func (i *importer) match(ctx context.Context, l *SavedLine) error {
 	was := i.olds[0].pop()
 	had := was.row.Line.File
@@ -222,7 +226,7 @@ func (i *importer) add(ctx context.Context, l *SavedLine) error {
 	return i.write(ctx, l)
 }
 
-// write puts a line of the file into the result, with its file.
+// write appends an imported line and its attachment to the result.
 func (i *importer) write(ctx context.Context, l *SavedLine) error {
 	if err := i.beginDraft(ctx); err != nil {
 		return err
@@ -241,7 +245,7 @@ func (i *importer) write(ctx context.Context, l *SavedLine) error {
 	return nil
 }
 
-// keepFile stores the file that comes with a line, and returns nil if there is none.
+// keepFile stores a line's attachment. It returns nil if there is none.
 func (i *importer) keepFile(ctx context.Context, l *SavedLine) (f *ordering.File, err error) {
 	content := i.in.File()
 	switch {
@@ -260,7 +264,7 @@ func (i *importer) keepFile(ctx context.Context, l *SavedLine) (f *ordering.File
 	return f, err
 }
 
-// beginDraft makes the draft, if there is none, with the lines of the result so far.
+// beginDraft creates the draft if needed, and copies the lines matched so far into it.
 func (i *importer) beginDraft(ctx context.Context) error {
 	if i.draft != nil {
 		return nil
@@ -281,13 +285,13 @@ func (i *importer) beginDraft(ctx context.Context) error {
 	return nil
 }
 
-// finish makes the result an archive that people see.
+// finish turns the result into a visible archive.
 func (i *importer) finish(ctx context.Context) (*replica.Room, error) {
 	meta, err := i.complete(ctx)
 	if err != nil {
 		return nil, err
 	}
-	ctx = context.WithoutCancel(ctx) // the list must follow the disk
+	ctx = context.WithoutCancel(ctx) // the room list must stay consistent with the disk
 	if i.draft != nil {
 		replaced, err := i.host.Store.Replace(ctx, i.draft.meta.ID, meta)
 		if err != nil {
@@ -306,7 +310,7 @@ func (i *importer) finish(ctx context.Context) (*replica.Room, error) {
 	return r, errors.Join(err, failed)
 }
 
-// complete commits the rest of the draft, and returns the archive that it is to become.
+// complete commits the rest of the draft and returns the metadata of the resulting archive.
 func (i *importer) complete(ctx context.Context) (meta storage.Room, err error) {
 	if i.olds == nil {
 		if meta, err = i.newArchive(); err != nil {
@@ -337,7 +341,7 @@ func (i *importer) newArchive() (storage.Room, error) {
 	return storage.Room{ID: id, Name: shown(i.name, id.String()[:12]), State: string(chat.Archived), Mode: ordering.Lamport}, nil
 }
 
-// giveUp deletes the draft and its files. The next start does what fails here.
+// giveUp deletes the draft and its attachments. If that fails, the next start cleans up.
 func (i *importer) giveUp() {
 	if i.draft == nil {
 		return

@@ -9,7 +9,7 @@ import (
 	"tertulia/storage"
 )
 
-// oldAtOnce is the most lines of an old archive that are read at once. The first reads are shorter.
+// oldAtOnce is the maximum batch size, in lines, for reading an old archive. The first batches are smaller.
 const oldAtOnce = 128
 
 // oldArchive reads the archive of an earlier import, line by line.
@@ -17,10 +17,10 @@ type oldArchive struct {
 	*replica.Room
 	store *storage.Store
 
-	signed  bool // it came from an export of a room
-	misread bool // so far, it shows as a message what is none, as version 0.2.0 did
+	signed  bool // imported from a signed Tertulia export
+	misread bool // a non-message was found stored as a message, as 0.2.0 did
 
-	read  uint64 // lines
+	read  uint64 // number of lines read
 	ended bool
 	ahead []oldLine
 }
@@ -44,7 +44,7 @@ func (a *oldArchive) peek(ctx context.Context) (*oldLine, error) {
 	return &a.ahead[0], nil
 }
 
-// pop passes the line that peek has returned.
+// pop consumes and returns the line that peek returned.
 func (a *oldArchive) pop() *oldLine {
 	l := &a.ahead[0]
 	a.ahead = a.ahead[1:]

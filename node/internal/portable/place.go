@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering"
 )
 
-// SetPlace keeps where an archive stands in the list.
+// SetPlace stores an archive's settings, which determine its position in the room list.
 func (as *Archives) SetPlace(ctx context.Context, id ordering.RoomID, s chat.RoomSettings) error {
 	if !as.importing.TryLock() {
 		return errImporting
@@ -34,7 +34,7 @@ func (as *Archives) SetPlace(ctx context.Context, id ordering.RoomID, s chat.Roo
 	return nil
 }
 
-// placeOf reads what SetPlace has kept. What cannot be decoded counts as nothing.
+// placeOf loads the settings stored by [Archives.SetPlace]. Undecodable settings yield the zero value.
 func placeOf(ctx context.Context, h *host.Host, id ordering.RoomID) (s chat.RoomSettings, err error) {
 	b, err := h.Store.Get(ctx, host.SettingRoom+id.String())
 	if json.Unmarshal(b, &s) != nil {

@@ -17,16 +17,16 @@ import (
 	"tertulia/storage"
 )
 
-// SavedLine is a line of a history that was checked.
+// SavedLine is a checked line of an exported or stored history.
 type SavedLine struct {
 	archive.Line
-	Entry   *ordering.Entry // what its author signed; nil in files of the earlier programs
+	Entry   *ordering.Entry // the signed entry; nil in files from other programs
 	payload *ordering.Payload
 }
 
 const year10000 = 253_402_300_800 // in seconds since 1970
 
-// SameLine reports whether two histories have the same message in one place.
+// SameLine reports whether two records at the same position of two histories are the same message.
 func SameLine(a, b *archive.Record) bool {
 	if a.OrderHash != "" && b.OrderHash != "" {
 		return a.OrderHash == b.OrderHash
@@ -34,7 +34,7 @@ func SameLine(a, b *archive.Record) bool {
 	return a.ID == b.ID && a.Sender == b.Sender && a.Message == b.Message && a.Timestamp == b.Timestamp
 }
 
-// isSigned reports whether the first record of a file is that of a room's export.
+// isSigned reports, from a file's first record, whether the file is a signed Tertulia export.
 func isSigned(first *archive.Record) bool {
 	return len(first.Runs) > 0 || first.Digest != "" || first.OrderHash != ""
 }
@@ -52,7 +52,7 @@ func FileLines(path string) iter.Seq2[archive.Line, error] {
 	}
 }
 
-// ArchivedLines yields the lines of an archive, as they stood in the file.
+// ArchivedLines yields an archive's lines as they appeared in the imported file.
 func ArchivedLines(ctx context.Context, s *storage.Store, room ordering.RoomID) iter.Seq2[archive.Line, error] {
 	return func(yield func(archive.Line, error) bool) {
 		for object, err := range records(ctx, s, room) {
@@ -67,8 +67,8 @@ func ArchivedLines(ctx context.Context, s *storage.Store, room ordering.RoomID) 
 	}
 }
 
-// Check checks the lines of a file. Those of the earlier programs get an index, and have nothing
-// else that could be checked.
+// Check verifies and numbers the lines of a file. In unsigned files from other programs, only the timestamps
+// are checked.
 func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 	return func(yield func(SavedLine, error) bool) {
 		var ev evidence
@@ -94,8 +94,8 @@ func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 	}
 }
 
-// StoredLines checks all that a directory has of a room, and yields its final lines. damage is the
-// error of ListOf.
+// StoredLines verifies all stored entries of a room and yields its final lines. list and damage are the
+// results of ListOf.
 func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list *linear.List, damage error) iter.Seq2[SavedLine, error] {
 	return func(yield func(SavedLine, error) bool) {
 		keys, err := s.Keys(ctx, room.ID)
@@ -136,7 +136,7 @@ func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list 
 	}
 }
 
-// ListOf returns the final list of a room, which fits to what is stored of it.
+// ListOf rebuilds a room's final list from disk. It fails if the stored state is inconsistent.
 func ListOf(ctx context.Context, s *storage.Store, room ordering.RoomID) (*linear.List, error) {
 	saved, err := replica.SavedOrder(ctx, s, room)
 	if err != nil || saved.Mark == nil {

@@ -18,13 +18,13 @@ import (
 	"tertulia/storage"
 )
 
-// The records of other programs, which nobody has signed.
+// This file converts the unsigned records of other chat programs.
 
-// form is what an unsigned record is in an archive.
+// form is the type of line that an unsigned record becomes in an archive.
 type form int
 
 const (
-	noLine  form = iota // a read confirmation, or something else between two nodes
+	noLine  form = iota // not shown: a read confirmation or other protocol traffic
 	message             // a person wrote it
 	notice              // the program wrote it
 	joined              // the sender joined
@@ -49,7 +49,8 @@ func formOf(r *archive.Record) form {
 	return message
 }
 
-// unsigned returns the entry that stands for a record, and how it reads. file is nil unless it is here.
+// unsigned returns a synthetic entry and its history line for an unsigned record. file is the stored
+// attachment, or nil.
 func unsigned(r *archive.Record, index uint64, file *ordering.File) (ordering.Entry, *storage.Line) {
 	stamp := &ordering.Stamp{Key: personOf(r.Sender), ID: r.ID, Hash: sha256.Sum256([]byte(r.Message))}
 	if r.SenderID != "" {
@@ -80,10 +81,11 @@ func unsigned(r *archive.Record, index uint64, file *ordering.File) (ordering.En
 	}, line
 }
 
-// personOf returns the key that stands for a person of whom only a name or an id is known.
+// personOf derives a placeholder key from an imported person's name or id.
 func personOf(name string) ordering.PersonKey { return sha256.Sum256([]byte(name)) }
 
-// textOf returns the text of a message. It names a file that the export lacked.
+// textOf returns a message's text, prefixed with the attachment's name if the export did not include the
+// attachment.
 func textOf(r *archive.Record, file *ordering.File) string {
 	if file != nil {
 		return r.Message
@@ -96,7 +98,8 @@ func textOf(r *archive.Record, file *ordering.File) string {
 	return cmp.Or(r.Message, "…") // a line without a text counts as erased
 }
 
-// shown returns a name of another program within the limits of ours, or instead if nothing is left of it.
+// shown cleans and truncates an imported name to fit our limits. It returns the fallback instead if nothing
+// remains.
 func shown(name, instead string) string {
 	if clean := naming.Shown(name, ""); clean != "" || name == "" {
 		return cmp.Or(clean, instead)
@@ -113,12 +116,12 @@ func shown(name, instead string) string {
 	return naming.Shown(string(signs), instead)
 }
 
-// confirmable is how many lines back a read confirmation finds its message, at least.
+// confirmable is the minimum number of recent lines that are remembered for matching read confirmations.
 const confirmable = 4096
 
-// reading finds how far people have read, by the read confirmations of the earlier programs.
+// reading derives read positions from the read confirmations in files of the predecessor programs.
 type reading struct {
-	newer, older map[string]uint64 // indexes of the last lines, by msg_id
+	newer, older map[string]uint64 // two generations of recent line indexes, by msg_id
 	upTo         map[string]uint64 // by the name of the reader
 }
 
@@ -133,7 +136,7 @@ func (b *reading) saw(l *SavedLine, index uint64) {
 	b.newer[l.ID] = index
 }
 
-// note takes a record that is no line.
+// note advances a reader's position if l is a read confirmation.
 func (b *reading) note(l *archive.Line) {
 	var confirmed struct {
 		Reader string `json:"reader"`

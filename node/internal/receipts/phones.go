@@ -10,20 +10,20 @@ import (
 	"tertulia/ordering"
 )
 
-// People on phones have places and messages of their own, so that they never crowd out or delay the others. Earlier
-// versions skip these messages.
+// Phone users have separate quotas and protocol messages, so that they never displace or delay members. Older
+// versions ignore these messages.
 
-// Limits of what is told of people on phones.
+// Limits on phone users' receipts and typing indicators.
 const (
-	maxPhoneReaders = roomview.MaxPhones // receipts that a room keeps; and as many that do not count yet
-	maxPhoneTypists = 16                 // of one device
-	phoneBatches    = 5                  // messages with receipts in one telling, to one member of a small room
+	maxPhoneReaders = roomview.MaxPhones // accepted receipts per room; also limits held-back ones
+	maxPhoneTypists = 16                 // per device
+	phoneBatches    = 5                  // receipt messages per round and peer in a small room
 )
 
 func (p *Book) isPhone(key roomview.ReaderKey) bool { return p.IsPhone != nil && p.IsPhone(key) }
 
-// Messages returns what a peer is to be told next, as News does, with the receipts of phones after the others.
-// peers is how many are told.
+// Messages returns the next receipt messages for the peer d: the result of [Book.News], followed by phone
+// users' receipts. peers is the number of connected peers. more reports that receipts remain unsent.
 func (p *Book) Messages(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, peers int, hidden func(*ordering.Receipt) bool) (all []*ordering.Ephemeral, more bool) {
 	list, more := p.News(d, hears, self, hidden)
 	if len(list) > 0 {
@@ -49,7 +49,7 @@ func (p *Book) Messages(d ordering.DeviceKey, hears []ordering.DeviceKey, self o
 	return all, more
 }
 
-// phonesAfter returns the receipts of phones that were taken after a version, in that order.
+// phonesAfter returns the phone users' receipts recorded after version, oldest first.
 func (p *Book) phonesAfter(version uint64) []receipt {
 	if p.byVersion == nil && p.phones > 0 {
 		for _, r := range p.Receipts {
@@ -63,14 +63,14 @@ func (p *Book) phonesAfter(version uint64) []receipt {
 	return p.byVersion[i:]
 }
 
-// HearPhone notes that a member says of a person on a phone that they are writing.
+// HearPhone records a phone user's typing indicator from the member d, if d serves that user.
 func (p *Book) HearPhone(now time.Time, d ordering.DeviceKey, who *roomview.Phone) {
 	if who != nil && (who.At(d) || !who.Removed() && p.Owner[who.Person] == d) {
 		p.phoneWrites(now, d, ordering.Typing{Person: who.Person, Name: who.Name})
 	}
 }
 
-// phoneWrites notes that a person on a phone is writing, and reports whether there was a place.
+// phoneWrites records that a phone user is typing. It returns false if d has reached maxPhoneTypists.
 func (p *Book) phoneWrites(now time.Time, d ordering.DeviceKey, t ordering.Typing) bool {
 	key, others := roomview.ReaderKey{Device: d, Person: t.Person}, 0
 	for k, x := range p.Typing {
@@ -84,8 +84,8 @@ func (p *Book) phoneWrites(now time.Time, d ordering.DeviceKey, t ordering.Typin
 	return others < maxPhoneTypists
 }
 
-// WritesHere notes that somebody is writing at this device, and returns what to tell the members; nil if
-// they were told a moment ago. seen says that phones may look.
+// WritesHere records that a local user is typing and returns the message to send to members, or nil if rate
+// limited. seen means that the room has phone users, who must see the indicator too.
 func (p *Book) WritesHere(now time.Time, self ordering.DeviceKey, t ordering.Typing, seen bool) *ordering.Ephemeral {
 	if key := (roomview.ReaderKey{Device: self, Person: t.Person}); p.isPhone(key) {
 		if p.Typing[key].until.Sub(now) > typingLasts-TypingEvery || !p.phoneWrites(now, self, t) {
@@ -103,15 +103,15 @@ func (p *Book) WritesHere(now time.Time, self ordering.DeviceKey, t ordering.Typ
 	return &ordering.Ephemeral{Typing: &t}
 }
 
-// shown is what the readers of the last view were made from, beside the names.
+// shown is the cache key for the last view's reader lists: all their inputs except names.
 type shown struct {
 	first  *roomview.Reader
 	own    ordering.PersonKey
 	hidden bool
 }
 
-// Show fills in who has read and who is writing: for the node's own person, and for phones. sameNames says that
-// people are called as in old, the view before.
+// Show fills in v's readers and typists, both for the node's own person and for phone users. sameNames means
+// that no name has changed since the previous view, old.
 func (p *Book) Show(v, old *roomview.View, sameNames bool, own ordering.PersonKey, blocked func(ordering.PersonKey) bool) {
 	phones := len(v.Phones.List) > 0
 	from := shown{own: own, hidden: v.Room.Settings.HideRead}
@@ -146,5 +146,5 @@ func (p *Book) writing(show func(ordering.PersonKey, string) chat.Person, match 
 		}
 	}
 	slices.SortFunc(list, func(a, b chat.Person) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
-	return slices.Compact(list) // somebody may have gone on at another member
+	return slices.Compact(list) // a person who switched members may be listed twice
 }

@@ -1,4 +1,5 @@
-// Package receipts keeps how far people have read in a room, and who is writing. It is told the time, and knows neither disk nor network.
+// Package receipts tracks a room's read receipts and typing indicators. It does no I/O, and callers pass in
+// the time.
 package receipts
 
 import (
@@ -14,52 +15,50 @@ import (
 	"tertulia/ordering"
 )
 
-// How far people have read and who is writing: told beside the log, out of
-// courtesy. A receipt is signed by the person and the device, so members pass on
-// what others told them; who is writing is told first hand alone.
+// Receipts and typing indicators are sent best effort, outside the log. A receipt is signed by the person and
+// the device, so members can relay it. Typing indicators are never relayed.
 
-// Limits of what is told of people.
+// Limits and intervals for receipts and typing indicators.
 const (
-	maxReaders       = 1024            // persons whose receipts a room keeps
-	maxReadersDevice = 16              // of these, of one device
-	maxEarly         = 256             // receipts that do not count yet, maxReadersDevice of one device
-	ReceiptsEvery    = time.Second     // between two tellings, in a room
-	TypingEvery      = 3 * time.Second // between two tellings that somebody writes
-	typingLasts      = 6 * time.Second // after the last one
+	maxReaders       = 1024            // receipts per room
+	maxReadersDevice = 16              // receipts per device
+	maxEarly         = 256             // held-back receipts; at most maxReadersDevice per device
+	ReceiptsEvery    = time.Second     // minimum interval between a room's rounds of receipts
+	TypingEvery      = 3 * time.Second // minimum interval between typing indicators
+	typingLasts      = 6 * time.Second // lifetime of a typing indicator
 )
 
-// receipt is one that is known, and when that was so.
+// receipt is a recorded receipt with the data needed to relay it.
 type receipt struct {
 	ordering.Receipt
-	version uint64             // rises with every receipt taken
-	from    ordering.DeviceKey // who brought it
+	version uint64             // Book.Version when the receipt was recorded
+	from    ordering.DeviceKey // the peer that delivered it
 	phone   bool
 }
 
-// Book is what a room knows of people beside the log. The room's goroutine owns
-// it; it is told the time.
+// Book holds one room's receipts and typing indicators. Only the room's goroutine may use it.
 type Book struct {
 	Receipts map[roomview.ReaderKey]receipt
 	Owner    map[ordering.PersonKey]ordering.DeviceKey
-	Early    map[roomview.ReaderKey]receipt // that do not count yet, by what is known here
+	Early    map[roomview.ReaderKey]receipt // receipts held back until the local state can validate them
 	Version  uint64
 	Unkept   []ordering.Receipt            // not on disk yet
-	Told     map[ordering.DeviceKey]uint64 // version up to which a peer was told
-	Due      time.Time                     // of the next telling; zero: nothing to tell
-	Last     time.Time                     // of the last one
+	Told     map[ordering.DeviceKey]uint64 // highest version sent to each peer
+	Due      time.Time                     // when to send next; zero if nothing is pending
+	Last     time.Time                     // when receipts were last sent
 
-	Typing map[roomview.ReaderKey]typist // one of each device, under the zero person; and those on its phones
-	Typed  time.Time                     // when others were told last that somebody writes here
+	Typing map[roomview.ReaderKey]typist // one per device, keyed by the zero person, plus one per phone user
+	Typed  time.Time                     // when a local typing indicator was last sent
 
-	IsPhone     func(roomview.ReaderKey) bool // nil: nobody is
-	phones      int                           // among Receipts
-	earlyPhones int                           // among Early
-	byVersion   []receipt                     // those of phones; nil: out of date
-	toldPhones  map[ordering.DeviceKey]uint64 // as Told
+	IsPhone     func(roomview.ReaderKey) bool // identifies phone users; nil means there are none
+	phones      int                           // number of phone receipts in Receipts
+	earlyPhones int                           // number of phone receipts in Early
+	byVersion   []receipt                     // sorted cache of phone receipts; nil if stale
+	toldPhones  map[ordering.DeviceKey]uint64 // like Told, for phone receipts
 	shown       shown
 }
 
-// typist is who writes at a device.
+// typist is a typing indicator with its expiry time.
 type typist struct {
 	ordering.Typing
 	until time.Time
@@ -74,8 +73,7 @@ func NewBook() Book {
 	}
 }
 
-// Take notes a receipt that was verified, if it says more than was known and its
-// device has not too many.
+// Take records a verified receipt if it advances the read position and is within the quotas.
 func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) {
 	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
 	old, known := p.Receipts[key]
@@ -95,7 +93,7 @@ func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) 
 	p.Plan(now)
 }
 
-// Receive takes a receipt that was verified, or holds it until it counts.
+// Receive records a verified receipt if counts accepts it, and otherwise holds it back.
 func (p *Book) Receive(now time.Time, from ordering.DeviceKey, r ordering.Receipt, counts func(ordering.Receipt) bool) {
 	if counts(r) {
 		p.Take(now, from, r)
@@ -104,7 +102,7 @@ func (p *Book) Receive(now time.Time, from ordering.DeviceKey, r ordering.Receip
 	}
 }
 
-// hold keeps a receipt until it counts: the member that brought it does not bring it again.
+// hold keeps a receipt that is not valid yet, because the sender will not repeat it.
 func (p *Book) hold(from ordering.DeviceKey, r ordering.Receipt) {
 	key := roomview.ReaderKey{Device: r.Device, Person: r.Person}
 	old, known := p.Early[key]
@@ -121,7 +119,7 @@ func (p *Book) hold(from ordering.DeviceKey, r ordering.Receipt) {
 	p.Early[key] = receipt{Receipt: r, from: from, phone: phone}
 }
 
-// Admit takes what was held and counts now.
+// Admit records the held-back receipts that counts now accepts.
 func (p *Book) Admit(now time.Time, counts func(ordering.Receipt) bool) {
 	for key, r := range p.Early {
 		if counts(r.Receipt) {
@@ -140,7 +138,7 @@ func (p *Book) hasPlace(d ordering.DeviceKey, phone bool) bool {
 	return countOf(p.Receipts, d) < maxReadersDevice && len(p.Receipts)-p.phones < maxReaders
 }
 
-// countOf returns how many receipts are of a device, without its phones.
+// countOf returns the number of receipts of the device d, excluding its phone users.
 func countOf(receipts map[roomview.ReaderKey]receipt, d ordering.DeviceKey) (n int) {
 	for k, r := range receipts {
 		if k.Device == d && !r.phone {
@@ -150,7 +148,7 @@ func countOf(receipts map[roomview.ReaderKey]receipt, d ordering.DeviceKey) (n i
 	return n
 }
 
-// Plan has the next telling come in its time.
+// Plan schedules the next round of sending, at least ReceiptsEvery after the last.
 func (p *Book) Plan(now time.Time) {
 	if p.Due.IsZero() {
 		p.Due = now
@@ -160,28 +158,29 @@ func (p *Book) Plan(now time.Time) {
 	}
 }
 
-// Again has everybody told anew of all receipts: what was hidden may be told now.
+// Again schedules resending the receipts to all peers, because some may no longer be hidden.
 func (p *Book) Again(now time.Time) {
 	clear(p.Told)
 	p.Plan(now)
 }
 
-// Forget notes that a peer is gone: nobody is writing there, and it is told of all receipts when it is back.
+// Forget drops a disconnected peer's typing indicators and send state, so that it gets all receipts when it
+// reconnects.
 func (p *Book) Forget(d ordering.DeviceKey) {
 	delete(p.Told, d)
 	delete(p.toldPhones, d)
 	maps.DeleteFunc(p.Typing, func(k roomview.ReaderKey, _ typist) bool { return k.Device == d })
 }
 
-// Writes notes that a person of a device is writing.
+// Writes records that a person on the device d is typing.
 func (p *Book) Writes(now time.Time, d ordering.DeviceKey, t ordering.Typing) {
 	if owner, known := p.Owner[t.Person]; known && owner != d {
-		return // another device's person
+		return // the person belongs to another device
 	}
 	p.Typing[roomview.ReaderKey{Device: d}] = typist{Typing: t, until: now.Add(typingLasts)}
 }
 
-// Wrote notes that a person's words have come.
+// Wrote clears a person's typing indicator when their message arrives.
 func (p *Book) Wrote(d ordering.DeviceKey, key ordering.PersonKey) {
 	if own := (roomview.ReaderKey{Device: d}); p.Typing[own].Person == key {
 		delete(p.Typing, own)
@@ -189,12 +188,12 @@ func (p *Book) Wrote(d ordering.DeviceKey, key ordering.PersonKey) {
 	delete(p.Typing, roomview.ReaderKey{Device: d, Person: key})
 }
 
-// Expire forgets who has stopped writing.
+// Expire drops expired typing indicators.
 func (p *Book) Expire(now time.Time) {
 	maps.DeleteFunc(p.Typing, func(_ roomview.ReaderKey, t typist) bool { return !now.Before(t.until) })
 }
 
-// Deadline is when people is next of use.
+// Deadline returns when receipts are next due or a typing indicator expires, or zero for never.
 func (p *Book) Deadline() time.Time {
 	next := p.Due
 	for _, t := range p.Typing {
@@ -205,9 +204,9 @@ func (p *Book) Deadline() time.Time {
 	return next
 }
 
-// News returns what a peer is to be told next, at most ordering.MaxReceipts, and
-// whether there is more. What it brought itself, and what it hears from the device
-// it is of, is left out, and so are phones and what hidden says.
+// News returns up to ordering.MaxReceipts unsent receipts for the peer d, and whether more remain. It omits
+// receipts that came from d, that d gets directly from the devices in hears, that belong to phone users, or
+// that hidden selects.
 func (p *Book) News(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, hidden func(*ordering.Receipt) bool) (list []ordering.Receipt, more bool) {
 	if p.Told[d] == p.Version {
 		return nil, false
@@ -237,12 +236,13 @@ func (r *receipt) isNewsTo(d ordering.DeviceKey, hears []ordering.DeviceKey, sel
 	return r.from != d && r.Device != d && (r.Device == self || !slices.Contains(hears, r.Device))
 }
 
-// Readers lists how far persons have read, by name: the one under which they write, where that is known.
+// Readers returns each person's read position, sorted by name. It prefers the name in as to the name in the
+// receipt.
 func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 	var list []roomview.Reader
 	for k, r := range p.Receipts {
 		name := r.Name
-		if !r.phone { // the view knows the name of a phone
+		if !r.phone { // the view supplies phone users' names
 			if written, known := as.NameOf(k.Device, k.Person); known {
 				name = written
 			}
@@ -252,10 +252,10 @@ func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 	slices.SortFunc(list, func(a, b roomview.Reader) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:]), cmp.Compare(b.UpTo, a.UpTo))
 	})
-	return slices.CompactFunc(list, func(a, b roomview.Reader) bool { return a.Key == b.Key }) // the furthest stays
+	return slices.CompactFunc(list, func(a, b roomview.Reader) bool { return a.Key == b.Key }) // keep each person's highest position
 }
 
-// Writing lists who writes just now, by name, as show makes persons of them.
+// Writing returns the people who are typing, converted by show and sorted by name.
 func (p *Book) Writing(show func(ordering.PersonKey, string) chat.Person) []chat.Person {
 	return p.writing(show, func(ordering.DeviceKey, typist) bool { return true })
 }

@@ -11,7 +11,8 @@ import (
 	"tertulia/storage"
 )
 
-// ShowPeopleAnew is called when the person here has decided something about another.
+// ShowPeopleAnew refreshes names in all rooms and makes readers reload them. Call it after the user verifies
+// or blocks somebody.
 func (g *Registry) ShowPeopleAnew(ctx context.Context) error {
 	changed := chat.Changes{Node: true, Rooms: make(map[string]string)}
 	for _, r := range g.Readable(ctx) {
@@ -19,7 +20,7 @@ func (g *Registry) ShowPeopleAnew(ctx context.Context) error {
 		if !r.Running() {
 			continue
 		}
-		if err := r.Refresh(ctx); err != nil { // the person keeps the plain name
+		if err := r.Refresh(ctx); err != nil { // verification affects who is shown without a tag
 			return err
 		}
 	}
@@ -27,14 +28,15 @@ func (g *Registry) ShowPeopleAnew(ctx context.Context) error {
 	return nil
 }
 
-// SetDisk notes whether the disk takes writes; nil means that it does.
+// SetDisk records the disk's write error, or nil if the disk is writable again, and notifies rooms, peers and
+// front ends.
 func (g *Registry) SetDisk(err error) {
 	defer g.Host.Notify(chat.Changes{Node: true})
 	defer g.TellHealth()
 	g.Host.SetError(err)
 }
 
-// TellHealth tells peers and rooms whether this node can lead.
+// TellHealth reports to peers and rooms whether this node is fit to lead.
 func (g *Registry) TellHealth() {
 	g.Host.Net.SetHealth(g.Host.DiskOK(), g.Host.Draining.Load())
 	for _, r := range g.All() {
@@ -42,8 +44,8 @@ func (g *Registry) TellHealth() {
 	}
 }
 
-// LeaveOriginal has a copied directory go on as a new instance before it says anything:
-// the original may have written more, and two writers never share a chain.
+// LeaveOriginal gives a copied data directory a new instance id. It must run before any entry is written,
+// because the original may have written more and two writers must never share a chain.
 func (g *Registry) LeaveOriginal(ctx context.Context) error {
 	instance := &g.Host.Opened.Instance
 	rand.Read(instance[:])
@@ -69,9 +71,9 @@ func (g *Registry) LeaveOriginal(ctx context.Context) error {
 	return nil
 }
 
-// KeepAlone puts the instance of each room in which this replica is the only
-// voter: nobody else could ever seat another, so such a room goes on as it is until
-// somebody remembers more of it.
+// KeepAlone adds settings to put that pin the current instance id of each room in which this replica is the
+// only voter. Nobody could make a new instance a voter there, so the room keeps the old id until a member
+// reveals a rollback.
 func (g *Registry) KeepAlone(put map[string][]byte) {
 	for _, r := range g.All() {
 		v := r.View()
@@ -81,7 +83,7 @@ func (g *Registry) KeepAlone(put map[string][]byte) {
 	}
 }
 
-// RenewOthers has all rooms but one go on under the directory's instance.
+// RenewOthers switches every room except but to the data directory's instance id.
 func (g *Registry) RenewOthers(but *replica.Room) {
 	for _, r := range g.All() {
 		if r != but {

@@ -21,9 +21,9 @@ type Contact struct {
 	Room *replica.Room
 }
 
-// TitleOf returns what people call a device, by the first room that knows who
-// writes there or, without one, by the first that knows the device. Rooms that both devices are still in
-// come first, because a change of name reaches no others.
+// TitleOf returns a device's display name, from the first room where the device has an author or else the
+// first room that lists it. Rooms that both devices are still in take priority, because renames reach only
+// those.
 func (g *Registry) TitleOf(d ordering.DeviceKey) string {
 	var former, title string
 	for _, r := range g.All() {
@@ -39,7 +39,7 @@ func (g *Registry) TitleOf(d ordering.DeviceKey) string {
 	return cmp.Or(former, title, g.NameOf(d))
 }
 
-// ContactCalled finds a person as personCalled does: in one room, or in all if ref is "".
+// ContactCalled finds a person by name or id in the room ref, or in all rooms if ref is "".
 func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found Contact, err error) {
 	if ref != "" {
 		if found.Room, err = g.FindOpen(ctx, ref); err == nil {
@@ -47,10 +47,10 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 		}
 		return found, err
 	}
-	var silent error // of a room in which person names a member, but no writer
+	var silent error // set if person names a member that has never written
 	for _, r := range g.Readable(ctx) {
 		key, name, err := r.View().PersonCalled(person)
-		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person { // also one who has not written there
+		if v := r.View(); v.Pair.Kind == chat.Direct && v.Room.With.ID == person { // match the partner even if they have not written yet
 			key, name, err = v.Pair.Other, v.Room.With.Name, nil
 		}
 		switch c := (Contact{key, name, r}); {
@@ -60,7 +60,7 @@ func (g *Registry) ContactCalled(ctx context.Context, ref, person string) (found
 			}
 		case err != nil:
 			return found, err
-		case people.PersonOf(key, name).ID == person: // nobody can take the id of another as a name
+		case people.PersonOf(key, name).ID == person: // an id match wins, so that a name cannot shadow an id
 			return c, nil
 		case isPersonID(person):
 		case found.Room == nil:
@@ -94,8 +94,8 @@ func (g *Registry) OwnsDevice(p ordering.PersonKey) bool {
 	return false
 }
 
-// HomesOf returns the members of all rooms at which a person is at home, with the name used there. The
-// person's own signature says so.
+// HomesOf returns the member devices, across all rooms, that hold p's key, with the name used on each. p's
+// own signature is the proof.
 func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 	homes := make(map[ordering.DeviceKey]string)
 	for _, r := range g.All() {
@@ -108,7 +108,7 @@ func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 	}
 	for _, r := range g.All() {
 		for _, m := range r.View().Members {
-			if m.Unlinked { // a thief may have it, and be in other rooms
+			if m.Unlinked { // it may be stolen, and still be a member of other rooms
 				delete(homes, m.Device)
 			}
 		}
@@ -116,7 +116,8 @@ func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 	return homes
 }
 
-// Outsiders names the devices that were ever let into a private room, and that neither person has signed for.
+// Outsiders returns the names of devices ever admitted to a private room that neither participant has claimed
+// by signature.
 func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 	if !v.Private() || v.Room.State != chat.Joined {
 		return nil
@@ -133,15 +134,15 @@ func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 	return titles
 }
 
-// ReconcileAll has every room look again at whom it shares with.
+// ReconcileAll signals every room to refresh its set of peers.
 func (g *Registry) ReconcileAll() {
 	for _, r := range g.All() {
 		r.Reconcile()
 	}
 }
 
-// NameOf returns a device's name as far as it is known. What a stranger calls
-// itself does not pass for a member's name.
+// NameOf returns a device's node id for display. A non-member's self-reported name gets a tag if it could be
+// mistaken for a member's.
 func (g *Registry) NameOf(d ordering.DeviceKey) string {
 	said := g.Host.Connections.NameOf(d)
 	name := said

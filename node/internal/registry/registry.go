@@ -1,5 +1,5 @@
-// Package registry has the rooms and archives of a node, finds them by name, and answers what takes a look at all of them.
-// It reads their views, and does not know how a room runs.
+// Package registry lists a node's rooms and archives, looks them up by name or id, and answers queries that
+// span all rooms. It reads their published views and does not run them.
 package registry
 
 import (
@@ -18,16 +18,16 @@ import (
 	"tertulia/ordering"
 )
 
-// shortestPrefix is how many characters of a room id may stand for it.
+// shortestPrefix is the minimum length of an abbreviated room id.
 const shortestPrefix = 6
 
-// Registry has the rooms, in the order they were made.
+// Registry holds a node's rooms in creation order.
 type Registry struct {
 	Host     *host.Host
-	Entering sync.Mutex // held while a room is made or joined, one at a time
+	Entering sync.Mutex // serializes creating and joining rooms
 
-	list     atomic.Pointer[[]*replica.Room] // a new list for each room that comes
-	imported atomic.Pointer[[]*replica.Room] // likewise, the archives
+	list     atomic.Pointer[[]*replica.Room] // the rooms; copy on write
+	imported atomic.Pointer[[]*replica.Room] // the archives; copy on write
 }
 
 // Readable returns the rooms that people can read: those that this device has not left, and the
@@ -37,12 +37,12 @@ func (g *Registry) Readable(ctx context.Context) []*replica.Room {
 	return slices.DeleteFunc(slices.Concat(g.All(), g.Archives()), hidden)
 }
 
-// IsPrivate reports whether the room with an id is kept from guests.
+// IsPrivate reports whether the room with this id is hidden from guests.
 func (g *Registry) IsPrivate(id string) bool {
 	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool { return r.View().KeptFromGuests() && r.ID.String() == id })
 }
 
-// All returns the rooms, also those that were left. Nobody may change the list.
+// All returns all rooms, including those that were left. The caller must not modify the slice.
 func (g *Registry) All() []*replica.Room {
 	if list := g.list.Load(); list != nil {
 		return *list
@@ -50,13 +50,13 @@ func (g *Registry) All() []*replica.Room {
 	return nil
 }
 
-// Register adds a room. Its callers take turns.
+// Register adds a room. Calls to Register and Unregister must be serialized.
 func (g *Registry) Register(r *replica.Room) {
 	list := append(slices.Clone(g.All()), r)
 	g.list.Store(&list)
 }
 
-// Unregister removes a room. Its callers take turns with those of Register.
+// Unregister removes a room. Calls to Register and Unregister must be serialized.
 func (g *Registry) Unregister(r *replica.Room) {
 	list := slices.DeleteFunc(slices.Clone(g.All()), func(other *replica.Room) bool { return other == r })
 	g.list.Store(&list)
@@ -72,7 +72,7 @@ func (g *Registry) Room(id ordering.RoomID) *replica.Room {
 	return nil
 }
 
-// Find returns the room with a name, an id or a unique prefix of one.
+// Find returns the readable room whose name, id or unique id prefix is ref.
 func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) {
 	r, err := FindAmong(g.Readable(ctx), ref)
 	if err != nil {
@@ -81,7 +81,7 @@ func (g *Registry) Find(ctx context.Context, ref string) (*replica.Room, error) 
 	return r, nil
 }
 
-// FindAmong returns the one of some rooms that has a name, an id or a unique prefix of one.
+// FindAmong is like [Registry.Find] but searches only the given rooms.
 func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 	var named, prefixed []*replica.Room
 	for _, r := range rooms {
@@ -114,11 +114,11 @@ func FindAmong(rooms []*replica.Room, ref string) (*replica.Room, error) {
 		WithHint("Name the room by the beginning of its id, with 6 characters or more.")
 }
 
-// MaxRooms is how many rooms a node keeps.
+// MaxRooms is the maximum number of rooms on a node.
 const MaxRooms = 256
 
-// FindOpen returns the room that ref names, as find does, unless it is an archive: nothing can be
-// written or changed there. It refuses phones, which change nothing of a room.
+// FindOpen is like Find, for operations that change a room. It rejects archives, which are read-only, and
+// calls from phone users.
 func (g *Registry) FindOpen(ctx context.Context, ref string) (*replica.Room, error) {
 	if host.PhoneOf(ctx) != nil {
 		return nil, host.ErrPhone
@@ -126,7 +126,7 @@ func (g *Registry) FindOpen(ctx context.Context, ref string) (*replica.Room, err
 	return g.FindToWrite(ctx, ref)
 }
 
-// FindToWrite is FindOpen for what phones may do, too.
+// FindToWrite is like FindOpen, but also allows phone users who have not been removed.
 func (g *Registry) FindToWrite(ctx context.Context, ref string) (*replica.Room, error) {
 	r, err := g.Find(ctx, ref)
 	if err == nil && r.IsArchive() {
@@ -148,8 +148,8 @@ func (g *Registry) Archives() []*replica.Room {
 	return nil
 }
 
-// PutArchive adds an archive, or puts it in the place of its older state. The callers of this
-// and ForgetArchive take turns.
+// PutArchive adds an archive or replaces the one with the same id. Calls to PutArchive and ForgetArchive must
+// be serialized.
 func (g *Registry) PutArchive(r *replica.Room) {
 	list := slices.Clone(g.Archives())
 	if i := slices.IndexFunc(list, func(o *replica.Room) bool { return o.ID == r.ID }); i >= 0 {
@@ -166,7 +166,8 @@ func (g *Registry) ForgetArchive(id ordering.RoomID) {
 	g.imported.Store(&list)
 }
 
-// mergedError says where a conversation goes on, if ref begins the id of a room that was given up.
+// mergedError returns an error that points to the surviving conversation if ref is an id prefix of a room
+// that was merged into another. Otherwise it returns nil.
 func (g *Registry) mergedError(ctx context.Context, ref string) error {
 	for _, r := range g.All() {
 		if v := r.View(); v.Merged() && host.MayKnow(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.Room.ID, ref) {

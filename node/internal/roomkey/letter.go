@@ -14,10 +14,10 @@ import (
 
 const nonceSize = 24
 
-// ErrLetter says that a letter is not from the device that it should be from, or was changed.
+// ErrLetter means that an encrypted letter is not from the expected device or was modified.
 var ErrLetter = errors.New("node: a letter does not open")
 
-// SealLetter returns a text that only two devices can have written, and can read.
+// SealLetter encrypts and authenticates text from one device to another, using NaCl box.
 func SealLetter(text []byte, from ed25519.PrivateKey, to ordering.DeviceKey) ([]byte, error) {
 	public, err := publicX(to)
 	if err != nil {
@@ -28,7 +28,7 @@ func SealLetter(text []byte, from ed25519.PrivateKey, to ordering.DeviceKey) ([]
 	return box.Seal(nonce[:], text, &nonce, public, privateX(from)), nil
 }
 
-// OpenLetter returns the text of a letter. The error is ErrLetter.
+// OpenLetter decrypts the output of [SealLetter]. It returns ErrLetter on failure.
 func OpenLetter(sealed []byte, from ordering.DeviceKey, to ed25519.PrivateKey) ([]byte, error) {
 	if public, err := publicX(from); err == nil && len(sealed) >= nonceSize {
 		if text, ok := box.Open(nil, sealed[nonceSize:], (*[nonceSize]byte)(sealed), public, privateX(to)); ok {
