@@ -13,16 +13,16 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// Limits of answers, in lines.
+// Maximum numbers of items in calls and their responses.
 const (
 	maxHits     = 50
 	maxMembers  = 200
 	maxMentions = 8
 	maxEmoji    = 64
-	maxKeys     = 200 // messages in view
+	maxKeys     = 200 // visible messages that a page may report
 )
 
-// serveCalls serves the calls of a page in their order, until the channel fails or the visit ends.
+// serveCalls handles the page's calls one at a time until the channel fails or the session ends.
 func (v *visit) serveCalls() error {
 	for {
 		var c call
@@ -46,7 +46,8 @@ func (v *visit) serveCalls() error {
 	}
 }
 
-// serveCall serves what every page may ask for. The node keeps a phone's calls within its room.
+// serveCall handles the calls that are available to every page. The node itself restricts a phone guest to
+// its room.
 func (v *visit) serveCall(c *call, a *answer) error {
 	shown := v.shown.Load()
 	switch c.Call {
@@ -97,7 +98,7 @@ func (v *visit) serveCall(c *call, a *answer) error {
 	return nil
 }
 
-// spend takes a message of so many bytes from the person's allowance.
+// spend charges one message of the given size to the person's rate limits.
 func (v *visit) spend(bytes int) error {
 	switch {
 	case !v.may.messages.Allow():
@@ -108,7 +109,7 @@ func (v *visit) spend(bytes int) error {
 	return nil
 }
 
-// say hands a draft to the node, with a file that it has taken or "".
+// say sends a draft to the node. file is the result of AddFile, or "".
 func (v *visit) say(d *draft, file string) error {
 	kind := chat.Kind(d.Kind)
 	if d.Card != nil {
@@ -124,7 +125,8 @@ func (v *visit) say(d *draft, file string) error {
 	return err
 }
 
-// look takes what the page shows. What it says of a list that has jumped since is of no use.
+// look records which messages the page displays. It ignores the scroll state if the session has requested a
+// jump since.
 func (v *visit) look(shown *present.Snapshot, c *call) {
 	if c.Room == shown.Room && c.Jump == shown.Jumps && !v.session.HasJumped(shown) {
 		followed := ""

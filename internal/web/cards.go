@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// size returns how many bytes of a draft the person has written.
+// size returns the number of bytes of user-supplied text in d.
 func (d *draft) size() int {
 	n := len(d.Text)
 	if d.Move != nil {
@@ -24,7 +24,7 @@ func (d *draft) size() int {
 	return n
 }
 
-// wholeCard returns a card with the names of all its people.
+// wholeCard fetches a card, including the names of all participants.
 func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, error) {
 	cards, err := v.marks.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
 	if err != nil {
@@ -36,7 +36,7 @@ func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, err
 	return &cards[0], nil
 }
 
-// noteOpenCards adds to the question before each removal what it means for an open vote or list of speakers.
+// noteOpenCards extends each member's removal confirmation with the effect on open votes and speaker lists.
 func (v *visit) noteOpenCards(room string, members []view.Member) {
 	notes := cardview.RemovalNotes(v.ctx, v.marks, room, v.screen.Lang)
 	for i := range members {
@@ -80,7 +80,7 @@ func (v *visit) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) err
 	return err
 }
 
-// capped holds at most maxWritten bytes.
+// capped is a buffer that returns the error full instead of growing beyond maxWritten bytes.
 type capped struct {
 	data bytes.Buffer
 	full error

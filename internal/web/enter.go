@@ -18,14 +18,15 @@ import (
 	"tertulia/internal/web/sealed"
 )
 
-// Limits of what a page says.
+// Limits on messages from a page.
 const (
-	maxCallBytes  = 8 * chat.MaxTextBytes // JSON may take six bytes for one
-	maxHelloBytes = 3 * chat.MaxTextBytes // of a stranger; that of an upload has a caption
+	maxCallBytes  = 8 * chat.MaxTextBytes // JSON escaping can expand one byte to six
+	maxHelloBytes = 3 * chat.MaxTextBytes // before authentication; must fit an upload's caption
 	helloWait     = 20 * time.Second
 )
 
-// serveChannel serves a page or one of its files. If that ends for a reason, the page is told.
+// serveChannel serves a new channel, which carries either a page's session or one file transfer. If it fails,
+// the error is sent to the page.
 func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	var h hello
 	soon, cancel := context.WithTimeout(ctx, helloWait)
@@ -42,11 +43,11 @@ func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 		err = s.enter(ctx, c, &h, lang)
 	}
 	if err != nil && ctx.Err() == nil {
-		_ = c.Send(frame{Ended: s.explain(lang, err)}) // the channel ends anyway
+		_ = c.Send(frame{Ended: s.explain(lang, err)}) // the channel is closing anyway
 	}
 }
 
-// enter lets a person in, and serves the page.
+// enter authenticates and admits the person, and then serves their page.
 func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang locale.Language) error {
 	pass := chat.Pass{Secret: h.Secret, Local: s.isLocal(c)}
 	d, err := s.node.Door(ctx, pass.Secret, pass.Local)
@@ -73,7 +74,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
 	}
 	defer may.pages.give()
-	if err := may.messages.Wait(ctx); err != nil { // each entry may write a new name into the room
+	if err := may.messages.Wait(ctx); err != nil { // rate-limited, because each login can post a name to the room
 		return err
 	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
@@ -81,7 +82,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		if f.Declined = w.Reason == chat.WaitDeclined; f.Declined {
 			f.Waiting = lang.Tr(phrase.WebDeclined)
 		}
-		_ = c.Send(f) // if it fails, ctx ends
+		_ = c.Send(f) // a broken connection cancels ctx
 	})
 	if err != nil {
 		return err
@@ -95,7 +96,7 @@ func (s *server) isLocal(c *sealed.Conn) bool {
 	return err == nil && from.IsLoopback() && !s.Proxied
 }
 
-// explain puts an error into a language.
+// explain converts err to a localized error for the page.
 func (s *server) explain(lang locale.Language, err error) *refusal {
 	if r, ok := errors.AsType[*refusal](err); ok {
 		return r

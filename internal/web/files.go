@@ -15,7 +15,7 @@ import (
 	"tertulia/internal/web/sealed"
 )
 
-// transfer serves the channel of one file. It ends with the visit.
+// transfer serves a channel that uploads or downloads one file. It is cancelled when the page's session ends.
 func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
 	if !v.may.transfers.take() {
 		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebManyFiles)}
@@ -37,7 +37,7 @@ func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) erro
 	switch {
 	case err == nil:
 		return c.Send(frame{Done: true})
-	case ctx.Err() != nil: // the page tries again when it is in again
+	case ctx.Err() != nil: // the page retries after reconnecting
 		return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.TryAgain)}
 	}
 	return err
@@ -62,7 +62,7 @@ func (v *visit) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
 }
 
 func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error {
-	if d.As == "portrait" { // the node has checked it
+	if d.As == "portrait" { // already validated by the node, so not re-encoded
 		person, _, _ := strings.Cut(d.ID, ".")
 		jpeg, err := v.node.Portrait(ctx, person)
 		if err != nil {
@@ -97,7 +97,7 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 	return sendPicture(c, p)
 }
 
-// sendBlur sends the preview of a picture that the node may not have.
+// sendBlur sends a picture's blurred preview, which is available before the node has downloaded the picture.
 func (v *visit) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
 	f, err := v.fileOf(ctx, d)
 	if err != nil {
@@ -125,7 +125,7 @@ func (v *visit) fileOf(ctx context.Context, d *download) (*chat.File, error) {
 	return page.Messages[0].File, nil
 }
 
-// fetch returns the file of a message once the node has it.
+// fetch waits until the node has downloaded a message's attachment, starting the download if needed.
 func (v *visit) fetch(ctx context.Context, d *download) (*chat.File, error) {
 	changes := v.node.Changes(ctx)
 	for asked := false; ; asked = true {

@@ -11,10 +11,11 @@ import (
 	"tertulia/chat"
 )
 
-// installerWait is how long a download may take.
+// installerWait is the timeout for downloading an installer.
 const installerWait = time.Hour
 
-// Installers are no secret, and a laptop cannot scan a code. So they need none, and are not sealed.
+// Installers are served without an access code and outside the encrypted channel, because they are not secret
+// and a laptop cannot scan a QR code.
 
 func (s *server) listInstallers(w http.ResponseWriter, _ *http.Request) {
 	list := []map[string]string{}
@@ -22,7 +23,7 @@ func (s *server) listInstallers(w http.ResponseWriter, _ *http.Request) {
 		list = append(list, map[string]string{"name": i.Name, "size": chat.SizeText(i.Size)})
 	}
 	setInert(w, "application/json")
-	_ = json.NewEncoder(w).Encode(list) // the page has gone
+	_ = json.NewEncoder(w).Encode(list) // fails only if the client has disconnected
 }
 
 func (s *server) sendInstaller(w http.ResponseWriter, r *http.Request) {
@@ -41,11 +42,11 @@ func (s *server) sendInstaller(w http.ResponseWriter, r *http.Request) {
 	defer f.Close()
 	setInert(w, "application/octet-stream")
 	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": all[i].Name}))
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(installerWait)) // the server's own writer has deadlines
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(installerWait)) // net/http's ResponseWriter supports deadlines
 	http.ServeContent(w, r, "", time.Time{}, f)
 }
 
-// setInert keeps a browser from running an answer.
+// setInert sets headers that prevent a browser from executing or caching the response.
 func setInert(w http.ResponseWriter, mediaType string) {
 	w.Header().Set("Content-Type", mediaType)
 	w.Header().Set("X-Content-Type-Options", "nosniff")

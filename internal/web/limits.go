@@ -9,8 +9,8 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// Limits for all pages of a node. A page has one channel, and one more for each file on its way. A class behind
-// one router is one host.
+// Limits across all pages of a node. A page uses one channel, plus one per file transfer. The per-host limits
+// must allow for a whole class behind one router.
 const (
 	maxChannels        = 5000
 	maxHostChannels    = 1024
@@ -18,22 +18,22 @@ const (
 	maxHostConnections = 2 * maxHostChannels
 )
 
-// Limits for one person.
+// Per-person limits.
 const (
-	maxPages      = 8 // that are open
-	maxTransfers  = 8 // files on their way
-	messagesEach  = 3 // a second, reactions and corrections included
+	maxPages      = 8 // open pages
+	maxTransfers  = 8 // concurrent file transfers
+	messagesEach  = 3 // messages per second, including reactions and edits
 	messagesBurst = 30
-	callsEach     = 20 // a second; more must wait
+	callsEach     = 20 // calls per second; excess calls are delayed
 	callsBurst    = 60
-	costlyCall    = 10          // calls that a search counts as
-	bytesAnHour   = 256_000_000 // of texts and files
+	costlyCall    = 10          // an expensive call, such as a search, counts as this many
+	bytesAnHour   = 256_000_000 // bytes of text and files sent per hour
 	maxUpload     = 64_000_000  // bytes
-	maxWritten    = 32_000_000  // bytes of minutes, which the node holds in memory
-	maxDownload   = 256_000_000 // bytes: a page holds a file in memory
+	maxWritten    = 32_000_000  // bytes of exported minutes, which the node buffers in memory
+	maxDownload   = 256_000_000 // bytes; the page holds the whole file in memory
 )
 
-// connections closes those that are too many.
+// connections counts open TCP connections, and closes new ones that exceed the limits.
 type connections struct {
 	maxHost int
 	open    *sync.WaitGroup
@@ -43,7 +43,7 @@ type connections struct {
 	byHost map[string]int
 }
 
-// count is the ConnState of a server.
+// count is the [http.Server.ConnState] hook.
 func (cs *connections) count(c net.Conn, state http.ConnState) {
 	if state != http.StateNew && state != http.StateClosed {
 		return
@@ -69,13 +69,13 @@ func (cs *connections) count(c net.Conn, state http.ConnState) {
 	}
 }
 
-// allowance is what one person may still do, on all their pages.
+// allowance holds one person's rate limits and quotas, shared by all their pages.
 type allowance struct {
 	messages, calls, bytes *rate.Limiter
 	pages, transfers       places
 }
 
-// places counts what is open.
+// places is a non-blocking counting semaphore.
 type places chan struct{}
 
 func (p places) take() bool {
@@ -89,11 +89,12 @@ func (p places) take() bool {
 
 func (p places) give() { <-p }
 
-// people has the allowances by a person's key. A reload does not renew one.
+// people stores each person's limits under the hash of their key, so that reloading the page does not reset
+// them.
 type people struct {
 	mu    sync.Mutex
 	known map[[32]byte]*allowance
-	kept  int // by the last sweep
+	kept  int // size of known after the last sweep of idle entries
 }
 
 func (ps *people) of(seed [32]byte) *allowance {

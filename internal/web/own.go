@@ -15,7 +15,7 @@ import (
 	"tertulia/node/invite"
 )
 
-// serveOwn serves the calls that only the node's own person has.
+// serveOwn handles the calls that only the node's owner may make.
 func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
 	if !v.Mine {
@@ -68,7 +68,8 @@ func (v *visit) inviteLink(room, shown string) (string, error) {
 	return "", cmp.Or(err, v.codeEnded())
 }
 
-// phoneAddress opens a room to phones. With an id it only looks that address up, so a stopped code stays stopped.
+// phoneAddress opens a room to phones and returns the address. If id is set, it only looks up that address,
+// so a revoked code is not reopened.
 func (v *visit) phoneAddress(room, id string) (chat.PhoneAddress, error) {
 	if id == "" {
 		return v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: room})
@@ -113,7 +114,7 @@ func (v *visit) openPhones(c *call, a *answer) error {
 	return nil
 }
 
-// stopPhones ends all addresses by which phones join a room.
+// stopPhones revokes all addresses through which phones can join a room.
 func (v *visit) stopPhones(room string) error {
 	addresses, err := v.node.PhoneAddresses(v.ctx)
 	for _, address := range addresses {
@@ -145,7 +146,8 @@ func (v *visit) admit(c *call) error {
 	return v.node.RefuseNewcomer(v.ctx, c.Room, c.Key)
 }
 
-// squaresOf returns the lines of a QR code, or nil for a text that is empty or too long.
+// squaresOf encodes text as a QR code, one string of '0' and '1' per row. It returns nil if text is empty or
+// too long.
 func squaresOf(text string) (lines []string) {
 	code, err := qr.Encode(text, qr.L)
 	if err != nil || text == "" {

@@ -19,13 +19,14 @@ const (
 	thumbnailSide = 640  // pixels
 	pictureSide   = 2048 // pixels
 	jpegQuality   = 82
-	maxFilmBytes  = 4 << 20 // of a GIF that moves on a page
+	maxFilmBytes  = 4 << 20 // larger animated GIFs are sent as still images
 	keptPictures  = 1024
 	keptBytes     = 32 << 20
 )
 
-// drawn is a picture that this node has encoded itself, so it has nothing but pixels, or a checked GIF that moves. It
-// has no data if the file cannot be drawn. That is cached too, because finding it out may take as long as drawing.
+// drawn is a picture that is safe to send to a page: either re-encoded by this node, so that it contains only
+// pixels, or a validated animated GIF. data is nil if decoding failed. Failures are cached too, because they
+// can take as long as a successful decode.
 type drawn struct {
 	mediaType string
 	data      []byte
@@ -37,22 +38,22 @@ type pictureKey struct {
 	large bool
 }
 
-// pictures draws each picture once for all pages, and one at a time.
+// pictures is an LRU cache of re-encoded pictures, shared by all pages. It processes one picture at a time.
 type pictures struct {
 	drawing sync.Mutex
 
-	mu    sync.Mutex // guards what follows
+	mu    sync.Mutex // guards the fields below
 	kept  *simplelru.LRU[pictureKey, drawn]
 	bytes int
 }
 
 func newPictures() *pictures {
 	ps := &pictures{}
-	ps.kept, _ = simplelru.NewLRU(keptPictures, func(_ pictureKey, p drawn) { ps.bytes -= len(p.data) }) // the size is above zero
+	ps.kept, _ = simplelru.NewLRU(keptPictures, func(_ pictureKey, p drawn) { ps.bytes -= len(p.data) }) // fails only for a non-positive size
 	return ps
 }
 
-// get returns the picture in a file, which read writes.
+// get returns the thumbnail or large version of f. On a cache miss, it calls read to obtain the original.
 func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (drawn, error) {
 	key := pictureKey{f.ID, large}
 	if !present.IsPicture(f) {

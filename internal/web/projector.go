@@ -16,10 +16,11 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// wallCards is among how many of the newest cards a projector looks for the last result.
+// wallCards is the number of recent cards that are searched for the latest result to project.
 const wallCards = 20
 
-// project serves a projector. It has no session and no ticket: it is sent its wall whenever that reads otherwise.
+// project serves a read-only projector page. It has no session or ticket, and is sent a new [view.Wall]
+// whenever the content changes.
 func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, lang locale.Language, zone *time.Location) error {
 	may := s.people.of(sha256.Sum256([]byte("projector " + pass.Secret)))
 	if !may.pages.take() {
@@ -60,7 +61,8 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 	return context.Cause(ctx)
 }
 
-// wallAfter brings a wall up to date. Only the code to join is read with the rights of the node's person.
+// wallAfter returns wall updated for the given changes. Only the join address is read with the owner's
+// rights; the rest is read as the projector's guest.
 func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wall view.Wall, results *view.Results, changed chat.Changes, r cardview.Reader) (view.Wall, error) {
 	if changed.All || changed.Node {
 		addresses, err := s.node.PhoneAddresses(ctx)
@@ -84,7 +86,7 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wal
 	return wall, err
 }
 
-// refuseCalls answers each call of a projector with a refusal, until the channel fails.
+// refuseCalls rejects every call from a projector until the channel fails.
 func refuseCalls(ctx context.Context, conn *sealed.Conn, may *allowance, lang locale.Language) (err error) {
 	for err == nil {
 		var c call

@@ -6,9 +6,11 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// What a page and a node say to each other. page/src/protocol.ts has the same, with the meaning of each field.
+// This file defines the JSON messages between a page and the node. page/src/protocol.ts mirrors them and
+// documents each field.
 
-// hello is the first message of a page: a Hello, or with a ticket a Transfer.
+// hello is the first message on a channel. It corresponds to Hello in protocol.ts, or to Transfer if Ticket
+// is set.
 type hello struct {
 	Secret, Lang, Zone string
 	Offset             int
@@ -68,7 +70,7 @@ type frame struct {
 	Done     bool          `json:"done,omitempty"`
 }
 
-// missed names the card of a refused move.
+// missed identifies the card on which a move was rejected.
 type missed struct {
 	Room string `json:"room"`
 	Card string `json:"card"`

@@ -19,20 +19,21 @@ import (
 
 // Limits of a page's session.
 const (
-	pageMessages = 40 // that it reads at once
-	maxPosts     = 8  // from the session, that wait for the page
+	pageMessages = 40 // messages loaded per request
+	maxPosts     = 8  // session callbacks queued for the page
 )
 
 // awayAfter is the silence after which a person is shown as away. A page sends a frame at least every 5 s. Its
 // channel stays open for longer, so that a pause in the Wi-Fi does not abort its transfers.
 const awayAfter = 8 * time.Second
 
-// visit is a page that is in. One goroutine runs its session, one serves its calls, one watches for silence, and one
-// draws. If the page is slow, only the last waits, and newer snapshots replace the one that is next.
+// visit is the server side of one admitted page. It uses four goroutines: one runs the [present.Session], one
+// handles calls, one watches for silence, and one sends view updates. A slow page blocks only the last, and
+// newer snapshots replace the pending one.
 type visit struct {
 	*server
 	chat.Visit
-	ctx     context.Context // says to the node who calls; ends with the visit
+	ctx     context.Context // carries the caller's identity; cancelled by end
 	end     context.CancelCauseFunc
 	conn    *sealed.Conn
 	may     *allowance
@@ -44,10 +45,10 @@ type visit struct {
 	posts   chan func()
 	shown   atomic.Pointer[present.Snapshot]
 
-	watching atomic.Bool // the page wants one frame when its list of members may be stale
+	watching atomic.Bool // notify the page once when its member list may be stale
 
-	read   string // the mark that the page got last
-	looks  int    // of the snapshot at which the other servers were read
+	read   string // last read mark sent to the page
+	looks  int    // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
 }
 
@@ -62,8 +63,8 @@ func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang lo
 	return v
 }
 
-// serve returns why the visit has ended. Without fastBeats the page is of an earlier version, whose heartbeats are
-// too rare to tell by them that it is away.
+// serve serves the page and returns the error that ended the session. fastBeats is false for older pages,
+// whose heartbeats are too infrequent to detect absence.
 func (v *visit) serve(e *enter, fastBeats bool) error {
 	defer v.end(nil)
 	v.openSession(e)
@@ -97,7 +98,8 @@ func (v *visit) openSession(e *enter) {
 		v.reader, v.marks, e.Room = phone, phone.Own, v.RoomID
 	}
 	s := present.Open(v.reader, nil, v.screen.Lang, v.post)
-	s.Now, s.OnSnapshot, s.OnFailure = v.screen.Now, v.draw, func(error) {} // the session logs it, and reads again with the next change
+	// Failures need no handling: the session logs them and retries on the next change.
+	s.Now, s.OnSnapshot, s.OnFailure = v.screen.Now, v.draw, func(error) {}
 	s.OnNotify = func(n present.Notification) {
 		select {
 		case v.posts <- func() { v.send(frame{Notify: &notification{Room: n.Room, Title: n.Title, Text: n.Text}}) }:
@@ -130,14 +132,15 @@ func (v *visit) send(f frame) {
 	}
 }
 
-// draw sends what is new in a snapshot.
+// draw sends the page the differences between s and the previous snapshot.
 func (v *visit) draw(s *present.Snapshot) {
 	if old := v.shown.Swap(s); old.Looks != s.Looks && v.watching.Swap(false) {
 		v.send(frame{Stale: true})
 	}
 	u := v.screen.Update(s)
 	mark, read := v.marks.Mark()
-	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position // it is of the next snapshot
+	// A mark beyond the last message belongs to the next snapshot.
+	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position
 	if read != v.read && mark.Position != "" && !ahead {
 		if u == nil {
 			u = &view.Update{}
@@ -153,7 +156,8 @@ func (v *visit) draw(s *present.Snapshot) {
 	}
 }
 
-// tellOthers tells where the page can go on, at first and whenever that has changed.
+// tellOthers sends the page the list of servers that it can fail over to, initially and whenever the list
+// changes.
 func (v *visit) tellOthers() {
 	servers := v.node.PageServers(v.ctx, v.RoomID)
 	if v.looks > 0 && slices.Equal(servers, v.others) {

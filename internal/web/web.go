@@ -1,6 +1,9 @@
-// Package web serves a node's conversations as a page, to phones and other browsers. Each open page has a sealed
-// channel and a session of package present; the page only draws what that session shows. The node decides who
-// may come in, and when the port is open.
+// Package web serves a node's rooms as a web page for phones and other browsers.
+//
+// Each open page has an encrypted channel (package sealed) and its own [present.Session] on the node. Package
+// view converts the session's snapshots to incremental updates, and the page only renders them. File
+// transfers use separate channels, authorized by the session's ticket. Rate limits apply per person. The node
+// decides who is admitted and when the port is open.
 package web
 
 import (
@@ -37,15 +40,15 @@ type Node interface {
 // Config says how the page is served.
 type Config struct {
 	TLS     *tls.Config // nil: plain HTTP
-	Proxied bool        // all pages come from the address of a proxy, which says nothing of them
+	Proxied bool        // behind a proxy, so remote addresses do not identify clients
 	Log     *slog.Logger
 }
 
-// Limits of HTTP.
+// HTTP server limits.
 const (
 	maxHeaderBytes = 16 << 10
 	headerWait     = 10 * time.Second
-	idleWait       = 45 * time.Second // longer than between two heartbeats of a page
+	idleWait       = 45 * time.Second // must exceed a page's heartbeat interval
 )
 
 type server struct {
@@ -54,8 +57,8 @@ type server struct {
 	audiences reader.Audiences
 	people    people
 	pictures  *pictures
-	visits    sync.Map       // of *visit, by ticket
-	channels  sync.WaitGroup // counts connections, so it outlasts their channels
+	visits    sync.Map       // active page sessions, by ticket
+	channels  sync.WaitGroup // counts open connections, which outlive their channels
 }
 
 // Serve serves the page until ctx ends, and then returns nil.
@@ -79,7 +82,7 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	l := n.PageListener()
 	if cfg.TLS != nil {
 		only := cfg.TLS.Clone()
-		only.NextProtos = []string{"http/1.1"} // limits count connections
+		only.NextProtos = []string{"http/1.1"} // no HTTP/2, because the limits count connections
 		l = tls.NewListener(l, only)
 	}
 	defer context.AfterFunc(ctx, func() { srv.Close() })()

@@ -1,5 +1,7 @@
-// Package card has the rules of polls, lists and minutes (docs/protocol.md#cards). A card is a
-// pure function of its moves in the order of the room. The package knows no disk, network or clock.
+// Package card implements the rules of cards: polls, lists of speakers or questions, and minutes
+// (docs/protocol.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
+// function of its moves in room order. A [Board] applies the moves, and can roll back those that are not
+// final. The package uses no disk, network or clock.
 package card
 
 import (
@@ -9,34 +11,37 @@ import (
 	"tertulia/ordering"
 )
 
-// rules is the state of one type of card. It changes only through its journal.
+// rules is the type-specific state of a card. It must be modified only with set and put, so that moves can be
+// undone.
 type rules interface {
-	// play makes a move, or says why it has no effect. Then it changes nothing.
+	// play applies a move. If the move is invalid, play changes nothing and returns the reason.
 	play(m *Played) error
-	// show fills in what the type adds to a card.
+	// show fills in the type-specific fields of c.
 	show(c *chat.Card, to *Reader)
 }
 
-// Type describes a type of card. The rules of a released type never change, nor do its words in minutes.
+// Type describes a type of card. Once a type is released, its rules and its wording in minutes must never
+// change.
 type Type struct {
-	Moves   map[chat.Action]Fields // all but chat.DoClose. No two types share an action
-	Unnamed bool                   // it heeds Opening.HideNames
-	// Since is the first version of minutes that has such cards; 0: none. A version never gains a type.
+	Moves   map[chat.Action]Fields // all actions except chat.DoClose; unique across types
+	Unnamed bool                   // the type supports Opening.HideNames
+	// Since is the first version of the minutes format that includes this type, or 0 if none does. Types must
+	// not be added to an existing version.
 	Since int
-	// Record returns what minutes say of a list. called names people.
+	// Record returns the section of the minutes for a list card. called formats people's names.
 	Record func(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line)
 
-	sign  string                                  // begins its messages
-	open  func(*Opening, *journal) (rules, error) // makes its rules, if it accepts the opening
-	table func(c *chat.Card, say Say) [][]string  // its CSV, with the head
+	sign  string                                  // emoji at the start of the card's messages
+	open  func(*Opening, *journal) (rules, error) // validates the opening and creates the state
+	table func(c *chat.Card, say Say) [][]string  // returns the CSV rows, including the header
 }
 
-// Fields says what a move has beside its action. Fields have their names in JSON.
+// Fields describes the arguments of an action, by their JSON names.
 type Fields struct {
-	Needs, Takes string // a field that it must have, and one that it may
+	Needs, Takes string // the required field, and the optional field
 
 	counted bool // see Move.Counter
-	anybody bool // the chair makes it as all others do, which also holds if it is counted
+	anybody bool // the chair has no special rights for it; implied by counted
 }
 
 // Line is an item of a list in minutes.
@@ -45,30 +50,33 @@ type Line struct {
 	Notes        []string
 }
 
-// Types has all types. The file of each adds it, and nothing changes it later.
+// Types is the registry of card types. Each type registers itself in an init function, and the map is
+// read-only afterwards.
 var Types = map[chat.CardType]Type{}
 
-// Played is a move as the room has it.
+// Played is a move together with its author, time and position in the room.
 type Played struct {
 	Move
-	By    Voter
-	Time  time.Time
-	Admin bool   // its device was an administrator in its causal past; needed if Move.OfChair
-	Home  bool   // its device is the one that wrote the card
-	Index uint64 // its final place; 0 while it, or a move before it, may still change
+	By   Voter
+	Time time.Time
+	// Admin is true if the sending device was an administrator in the move's causal past. It must be set if
+	// [Move.OfChair] is true.
+	Admin bool
+	Home  bool   // sent from the device that created the card
+	Index uint64 // final index; 0 while this or an earlier move may still change
 
 	chair bool
 }
 
-// Reader is for whom a card is shown.
+// Reader identifies the person for whom a card is shown.
 type Reader struct {
 	Key    ordering.PersonKey
 	Admin  bool
-	Names  bool                    // name all people
-	Person func(Voter) chat.Person // nil: by name and id
+	Names  bool                    // list all names, however many there are
+	Person func(Voter) chat.Person // resolves a voter; nil means Voter.Person
 }
 
-// Board is one card with the moves made so far.
+// Board is the state of one card after the moves applied so far.
 type Board struct {
 	id      string
 	author  ordering.PersonKey
@@ -80,18 +88,19 @@ type Board struct {
 	late           map[ordering.PersonKey]bool
 }
 
-// topic is something about which a person may change their mind.
+// topic is the key under which a person's later move replaces their earlier one.
 type topic struct {
 	person ordering.PersonKey
 	item   string
 }
 
-// New returns the board of a message, on which no move was made.
+// New returns an empty Board for the message id.
 func New(id string, author ordering.PersonKey) *Board {
 	return &Board{id: id, author: author, counters: map[topic]int64{}, late: map[ordering.PersonKey]bool{}}
 }
 
-// Play makes the next move in the order, or says why it has no effect. Final moves come first, and Rewind keeps them.
+// Play applies the next move in room order, or returns the reason why it has no effect. Final moves must be
+// applied before tentative ones, and cannot be undone by Rewind.
 func (b *Board) Play(m Played) error {
 	err := b.play(&m)
 	if m.Index > 0 {
@@ -100,13 +109,13 @@ func (b *Board) Play(m Played) error {
 	return err
 }
 
-// Try says whether a move would have an effect, and leaves the board as it is.
+// Try returns the error that Play would return, without changing b.
 func (b *Board) Try(m Played) error {
 	defer b.journal.undoTo(len(b.journal))
 	return b.play(&m)
 }
 
-// Rewind takes back the moves that are not final.
+// Rewind undoes all moves that are not final.
 func (b *Board) Rewind() { b.journal.undoTo(0) }
 
 func (b *Board) play(m *Played) error {
@@ -152,7 +161,7 @@ func (b *Board) open(m *Played) error {
 	return err
 }
 
-// Counter returns the counter for a person's next move, which was made at a time.
+// Counter returns the [Move.Counter] to use for the person's next move m, made at the given time.
 func (b *Board) Counter(by ordering.PersonKey, m *Move, at time.Time) int64 {
 	if !m.counted() {
 		return 0
@@ -160,7 +169,7 @@ func (b *Board) Counter(by ordering.PersonKey, m *Move, at time.Time) int64 {
 	return max(at.UnixMilli(), b.counters[topic{by, m.Item}]+1)
 }
 
-// Opening returns what was fixed when the card opened; nil if the message is no card.
+// Opening returns the card's fixed parameters, or nil if no move has opened the card.
 func (b *Board) Opening() *Opening {
 	if b.opened == nil {
 		return nil
@@ -171,7 +180,7 @@ func (b *Board) Opening() *Opening {
 // Close returns the move that closed the card, or nil.
 func (b *Board) Close() *Played { return b.closed }
 
-// Until returns when the card is to be closed, or zero.
+// Until returns the card's scheduled closing time, or the zero time.
 func (b *Board) Until() time.Time {
 	if o := b.Opening(); o != nil && o.UntilMS > 0 {
 		return time.UnixMilli(o.UntilMS)
@@ -179,7 +188,7 @@ func (b *Board) Until() time.Time {
 	return time.Time{}
 }
 
-// Show returns the card as somebody reads it, if the message is one.
+// Show returns the card as the given reader sees it. It returns false if no move has opened the card.
 func (b *Board) Show(to Reader) (chat.Card, bool) {
 	o := b.Opening()
 	if o == nil {
@@ -205,7 +214,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 	return c, true
 }
 
-// Why a move has no effect.
+// Errors for moves that have no effect.
 var (
 	ErrNoCard = chat.Errorf(chat.CodeNotFound, "This message is no poll, list or minutes.").WithHint("`tertulia cards` lists them.")
 	ErrLate   = chat.Errorf(chat.CodeExpired, "The poll takes no more votes. Your last vote came too late, and does not count.")

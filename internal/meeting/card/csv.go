@@ -10,9 +10,9 @@ import (
 	"tertulia/chat"
 )
 
-// CSV writes the results of a card as one table for a spreadsheet, in the given language. It names the people that
-// the card names: see chat.CardQuery.Names. In Portuguese, the comma is the decimal mark, so spreadsheets expect
-// semicolons between cells.
+// CSV writes a card's results as a table in the given language. It includes only the names that c contains;
+// see [chat.CardQuery.Names]. Portuguese output is separated by semicolons, which spreadsheets expect where
+// the comma is the decimal mark.
 func CSV(w io.Writer, c *chat.Card, language string) error {
 	out, separators := csv.NewWriter(w), ";\t\r\n"
 	if wordsOf(language) == &portuguese {
@@ -53,8 +53,9 @@ func namesCell(people []chat.Person) string {
 	return strings.Join(names, ", ")
 }
 
-// plainCell puts an apostrophe wherever a formula could begin. A spreadsheet of another locale may split the text
-// at any of the separators, so a formula could begin after those, too.
+// plainCell prevents formula injection by inserting an apostrophe wherever a formula could begin. That
+// includes the position after any of the separators, where a spreadsheet with another locale might split the
+// cell.
 func plainCell(text, separators string) string {
 	var cell strings.Builder
 	begins := true

@@ -1,6 +1,7 @@
 package card
 
-// journal has what takes back each change, the last one last. So a move that is not final costs no copy of the card.
+// journal is a stack of undo functions, one per change. It allows tentative moves to be rolled back without
+// copying the card.
 type journal []func()
 
 func (j *journal) undoTo(length int) {
@@ -10,7 +11,8 @@ func (j *journal) undoTo(length int) {
 	*j = (*j)[:length]
 }
 
-// set changes a variable. The elements of a slice in it may only be appended to.
+// set assigns value to *to and records the undo. The saved copy is shallow, so slices may be appended to but
+// not modified in place.
 func set[T any](j *journal, to *T, value T) {
 	was := *to
 	*j = append(*j, func() { *to = was })

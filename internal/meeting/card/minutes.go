@@ -15,16 +15,16 @@ func init() {
 // maxZone is the largest offset of a time zone, in seconds.
 const maxZone = 24 * 60 * 60
 
-// Stretch is the part of the final order that minutes stand for. Its hashes are in hex.
+// Stretch identifies the range of the final order that minutes cover. Its hashes are in hex.
 type Stretch struct {
-	Version int    `json:"version"` // of the rules and words of package minutes
-	Room    string `json:"room"`    // its name when the minutes were drawn up
+	Version int    `json:"version"` // version of the format in package minutes
+	Room    string `json:"room"`    // room name when the minutes were created
 	First   uint64 `json:"first"`
 	Last    uint64 `json:"last"`
 	Before  string `json:"before"` // the order hash before First
 	Order   string `json:"order"`  // the order hash at Last
 	Zone    int    `json:"zone"`   // seconds east of UTC
-	Digest  string `json:"digest"` // of what the minutes say
+	Digest  string `json:"digest"` // hash of the minutes' content
 }
 
 // Signature returns the move that signs the minutes.
@@ -35,7 +35,7 @@ func (s *Stretch) SignedBy(m *Move) bool {
 	return m.Do == chat.DoSign && m.Digest == s.Digest && m.Order == s.Order
 }
 
-// minutes keeps the first signature of each person.
+// minutes is the state of a minutes card. It records each person's first signature.
 type minutes struct {
 	journal *journal
 	stretch *Stretch
@@ -76,7 +76,7 @@ func (ms *minutes) show(c *chat.Card, to *Reader) {
 func minutesTable(c *chat.Card, say Say) [][]string {
 	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Key", "Chave"), say("Time (UTC)", "Hora (UTC)")}}
 	for _, s := range c.Items {
-		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // bare digits would become a number
+		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // "#" keeps spreadsheets from parsing the id as a number
 	}
 	return rows
 }

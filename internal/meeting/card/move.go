@@ -13,24 +13,26 @@ import (
 	"tertulia/ordering"
 )
 
-// doOpen makes a message a card. Only its author can.
+// doOpen is the action that turns a message into a card. Only the message's author may use it.
 const doOpen chat.Action = "open"
 
-// Move is the text of a move's entry, as JSON. The person signs it, with the id of the card.
+// Move is an action on a card, stored as JSON in the text of an entry. The person's signature covers the move
+// and the card's id.
 type Move struct {
 	Do chat.Action `json:"do"`
-	// Counter orders what one person says about one thing, whichever nodes it came by. A lower one has no effect.
+	// Counter orders one person's moves on the same item, even if they were sent through different nodes. A
+	// move with a lower counter than an earlier one has no effect.
 	Counter int64    `json:"n,omitempty"`
 	Choices []int    `json:"choices,omitempty"`
 	Item    string   `json:"item,omitempty"`
 	Text    string   `json:"text,omitempty"`
 	Seconds int      `json:"seconds,omitempty"`
 	Card    *Opening `json:"card,omitempty"`
-	Digest  string   `json:"digest,omitempty"` // of a signature, as in Stretch
+	Digest  string   `json:"digest,omitempty"` // for signing minutes; see [Stretch]
 	Order   string   `json:"order,omitempty"`
 }
 
-// Opening is a chat.CardSpec as the room keeps it.
+// Opening is the stored form of a [chat.CardSpec].
 type Opening struct {
 	Type       chat.CardType `json:"type"`
 	Title      string        `json:"title"`
@@ -47,19 +49,20 @@ type Opening struct {
 	Stretch    *Stretch      `json:"stretch,omitempty"`
 }
 
-// Voter is a person who makes moves, or may.
+// Voter is a person who has made a move or is eligible to vote.
 type Voter struct {
 	Key  ordering.PersonKey
 	Name string
 }
 
-// Limits of numbers in a move. JSON has only times of four-digit years, and a counter must have a next one.
+// Limits of the fields of a move. maxMS keeps times within the four-digit years that JSON encoding supports,
+// and keeps counters from overflowing.
 const (
 	maxMS       = 253402214400000
 	maxLanguage = 35 // bytes
 )
 
-// MoveOf returns a person's move, without its counter.
+// MoveOf converts a [chat.Move] to its stored form, leaving Counter unset.
 func MoveOf(m *chat.Move) Move {
 	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
@@ -68,7 +71,7 @@ func MoveOf(m *chat.Move) Move {
 	return move
 }
 
-// OpeningOf returns the opening of a card, without its voters.
+// OpeningOf converts s to its stored form, leaving Voters unset.
 func OpeningOf(s *chat.CardSpec) *Opening {
 	o := &Opening{
 		Type: s.Type, Title: strings.TrimSpace(s.Title), Language: s.Language, HideNames: s.HideNames,
@@ -83,7 +86,7 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 	return o
 }
 
-// Move returns the move that opens the card, or says what is wrong with it.
+// Move validates o and returns the move that opens the card.
 func (o *Opening) Move() (Move, error) {
 	m := Move{Do: doOpen, Card: o}
 	if _, err := o.rules(new(journal)); err != nil {
@@ -128,11 +131,11 @@ func (m *Move) Encode() string {
 	var text strings.Builder
 	e := json.NewEncoder(&text)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(m) // it has nothing that JSON lacks
+	_ = e.Encode(m) // all fields can be encoded
 	return strings.TrimSuffix(text.String(), "\n")
 }
 
-// Decode reads the text of an entry. A malformed text gives a move without effect.
+// Decode parses the text of a move's entry. For malformed text it returns the zero Move, which has no effect.
 func Decode(text string) (m Move) {
 	if json.Unmarshal([]byte(text), &m) != nil || m.Counter < 0 || m.Counter > maxMS {
 		return Move{}
@@ -143,7 +146,8 @@ func Decode(text string) (m Move) {
 	return m
 }
 
-// Opens returns the type of card that the move opens if it is its author's, and else "".
+// Opens returns the type of card that m opens, or "" if m is not a valid opening. It does not check the
+// author.
 func (m *Move) Opens() chat.CardType {
 	if m.Do != doOpen || m.Card == nil {
 		return ""
@@ -154,7 +158,8 @@ func (m *Move) Opens() chat.CardType {
 	return m.Card.Type
 }
 
-// Frames reports whether the move may open or close a card. These alone tell which cards are open.
+// Frames reports whether m is an open or close action. Those moves are enough to determine which cards are
+// open.
 func (m *Move) Frames() bool { return m.Do == doOpen || m.Do == chat.DoClose }
 
 // OfChair reports whether the effect of the move may depend on Played.Admin.
@@ -176,7 +181,7 @@ func (m *Move) fields() Fields {
 // ID returns the person's chat.Person.ID.
 func (v Voter) ID() string { return hex.EncodeToString(v.Key[:8]) }
 
-// Person returns the voter by name and id.
+// Person converts v to a [chat.Person] with only a name and an id.
 func (v Voter) Person() chat.Person { return chat.Person{Name: v.Name, ID: v.ID()} }
 
 // MarshalText writes the key in base64, a space and the name.

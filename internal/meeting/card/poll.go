@@ -15,16 +15,16 @@ func init() {
 	}
 }
 
-// poll counts the last vote of each person.
+// poll is the state of a poll card. Only each person's latest vote counts.
 type poll struct {
 	*Opening
 	journal *journal
-	listed  map[ordering.PersonKey]bool // nil unless it is a decision
+	listed  map[ordering.PersonKey]bool // eligible voters; nil unless the poll is a decision
 
-	counts  []int // by option
+	counts  []int // votes per option
 	ballots map[ordering.PersonKey]ballot
 	voters  []ordering.PersonKey // in the order of their first votes
-	voted   int                  // ballots that are not empty
+	voted   int                  // number of non-empty ballots
 }
 
 // ballot is the vote of one person.
@@ -55,7 +55,7 @@ func newPoll(o *Opening, j *journal) (rules, error) {
 	return p, p.checkChoices(o.Answer)
 }
 
-// decide makes the poll a decision.
+// decide validates and initializes p as a decision, which is a for/against vote with a fixed list of voters.
 func (p *poll) decide() error {
 	p.counts, p.listed = make([]int, chat.VoteAbstain), map[ordering.PersonKey]bool{}
 	for _, v := range p.Voters {
@@ -204,7 +204,7 @@ func pollTable(c *chat.Card, say Say) [][]string {
 	return rows
 }
 
-// addTerms adds to each row of a decision when it was opened, and what it needs to be carried.
+// addTerms appends columns with a decision's number of voters, quorum, required majority and opening time.
 func addTerms(rows [][]string, c *chat.Card, say Say) {
 	majority := map[chat.Majority]string{
 		chat.MajoritySimple:    say("more for than against", "mais votos a favor do que contra"),

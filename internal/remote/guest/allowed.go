@@ -7,8 +7,8 @@ import (
 	"tertulia/chat"
 )
 
-// allowed has the methods that are open to every guest. Each tells the node who calls, so
-// that the node signs with the guest's key and hides its private rooms.
+// allowed implements the methods that every guest may call. Each adds the guest to the context, so that the
+// node signs with the guest's key and hides its own private rooms.
 type allowed struct {
 	node  chat.Node
 	guest *chat.Guest
@@ -16,7 +16,7 @@ type allowed struct {
 
 func (a allowed) as(ctx context.Context) context.Context { return chat.WithGuest(ctx, a.guest) }
 
-// View has the guest's name in place of that of the node's person.
+// View returns the node's view, with the guest's username in place of the owner's.
 func (a allowed) View(ctx context.Context) (chat.View, error) {
 	view, err := a.node.View(a.as(ctx))
 	view.Username = a.guest.Username

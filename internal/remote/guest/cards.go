@@ -7,13 +7,14 @@ import (
 	"tertulia/chat"
 )
 
-// cards has the calls of [chat.Cards], which are open to every guest. As in allowed, the node is told who calls.
+// cards implements [chat.Cards], which every guest may call. Like allowed, it adds the guest to the context.
 type cards struct {
 	node  chat.Cards
 	guest *chat.Guest
 }
 
-// LimitCards returns the cards of n as g may read them. A nil g is a client on this machine, and gets n.
+// LimitCards wraps n so that cards are read as the guest g. A nil g means a local client, and n is returned
+// unchanged.
 func LimitCards(n chat.Cards, g *chat.Guest) chat.Cards {
 	if g == nil {
 		return n
@@ -21,7 +22,7 @@ func LimitCards(n chat.Cards, g *chat.Guest) chat.Cards {
 	return cards{n, g}
 }
 
-// Cards reads as the guest's person. Only an owner's link may name another.
+// Cards queries under the guest's username. Only a guest with an owner link may specify another.
 func (c cards) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
 	if !c.guest.Owner || q.Username == "" {
 		q.Username = c.guest.Username

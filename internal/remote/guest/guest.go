@@ -1,6 +1,6 @@
-// Package guest decides what a client on another machine may do with a node. A front end
-// calls [Limit] and uses only the node that it returns; if it shows messages, it also calls
-// [MarkOwn]. The package knows no transport, and not how a guest was recognized.
+// Package guest restricts what a client on another machine may do with a node. A front end calls [Limit] and
+// uses only the returned node. If it displays messages, it also calls [MarkOwn]. Transport and authentication
+// are handled elsewhere.
 package guest
 
 import (
@@ -10,34 +10,35 @@ import (
 	"tertulia/chat"
 )
 
-// ErrRefused is the error of every method that is not open to a guest.
+// ErrRefused is returned by every method that a guest may not call.
 var ErrRefused error = chat.Errorf(chat.CodeForbidden, "This attach link is for reading and writing alone.").
 	WithHint("Do it on the node's own computer, or use a link made with: tertulia attach-link --owner")
 
-// limited embeds no node. So a new method of [chat.Node] does not compile until it is
-// added to allowed or to refused.
+// limited is the node of an ordinary guest. It deliberately does not embed [chat.Node], so a new method fails
+// to compile until it is added to allowed or refused.
 type limited struct {
 	allowed
 	refused
 }
 
-// owner has the methods of allowed, and the others as the node has them.
+// owner is the node of a guest with an owner link. Methods that allowed does not implement go directly to the
+// node.
 type owner struct {
 	allowed
 	unlimited
 }
 
-// unlimited puts the node one level deeper than allowed, whose methods therefore win.
+// unlimited adds a level of embedding, so that the methods of allowed take precedence in owner.
 type unlimited struct{ chat.Node }
 
-// Limit returns n as g may use it. A nil g is a client on this machine, and gets n. With an
-// owner's link all methods are open; those that other guests lack act as g only if their
-// context comes from [chat.WithGuest].
+// Limit returns n restricted to the methods that g may call. A nil g means a local client, and n is returned
+// unchanged. A guest with an owner link may call all methods, but the owner-only methods act as g only if
+// their context comes from [chat.WithGuest].
 //
-// Limit leaves Mine as the node has set it: true for all people who write there. The API promises
-// that meaning, and an owner's link may write under several names. So a front end that shows
-// messages to one guest must call [MarkOwn] for those of Page, Pins and Search, and for Last in
-// the rooms of View and Room. Else the guest sees the host's messages as its own.
+// Limit does not change Message.Mine, which is true for everyone who posts through the node. The API
+// guarantees that meaning, and an owner link may post under several names. A front end that shows messages to
+// one guest must therefore call [MarkOwn] on the results of Page, Pins and Search, and on Room.Last from View
+// and Room. Otherwise the guest sees the host's messages as their own.
 func Limit(n chat.Node, g *chat.Guest) chat.Node {
 	switch {
 	case g == nil:
@@ -58,8 +59,8 @@ func May(g *chat.Guest, method string) bool {
 	return open || ofCards
 }
 
-// MarkOwn corrects Mine in m and its reactions for the guest whose SenderID is person. A node
-// sets Mine for all people who write there.
+// MarkOwn narrows Mine in m and its reactions to the guest whose SenderID is person. The node sets Mine for
+// everyone who posts through it.
 func MarkOwn(m *chat.Message, person string) {
 	m.Mine = m.Mine && m.SenderID == person
 	for i := range m.Reactions {

@@ -7,8 +7,8 @@ import (
 	"tertulia/chat"
 )
 
-// refused has the methods that only an owner's link opens. It has no node to call. An invite
-// would outlive the link, so guests neither make nor see any.
+// refused implements the methods that require an owner link by returning ErrRefused. These include creating
+// and listing invites, because an invite would outlive the guest's link.
 type refused struct{}
 
 func (refused) CreateRoom(context.Context, string, chat.Order) (chat.Room, error) {

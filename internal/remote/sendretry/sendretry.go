@@ -1,6 +1,6 @@
-// Package sendretry has the rules by which every front end hands drafts to a node that may be
-// away: how many go into a call, when a call is repeated, how to learn whether one is final, and
-// how one looks meanwhile. It keeps no drafts, and knows neither a transport nor a screen.
+// Package sendretry contains the logic that all front ends share for sending drafts to a node that may be
+// unreachable: batching, retry with backoff, checking whether a message is final, and placeholder messages.
+// It stores no drafts and is independent of transport and UI.
 package sendretry
 
 import (
@@ -13,10 +13,11 @@ import (
 
 const (
 	maxBatch      = 500       // messages in one call
-	maxBatchBytes = 256 << 10 // of text in one call
+	maxBatchBytes = 256 << 10 // bytes of text in one call
 )
 
-// Batch returns the first drafts, as many as one call takes: at least one, and all to one room.
+// Batch returns the longest prefix of drafts that fits in one call and goes to a single room. It always
+// includes the first draft.
 func Batch(drafts []chat.Draft) []chat.Draft {
 	size := 0
 	for i, d := range drafts {
@@ -27,7 +28,7 @@ func Batch(drafts []chat.Draft) []chat.Draft {
 	return drafts
 }
 
-// sizeOf returns the bytes of the texts in d.
+// sizeOf returns the total size of the texts in d, in bytes.
 func sizeOf(d chat.Draft) int {
 	size := len(d.Text)
 	if d.Move != nil {
@@ -41,15 +42,15 @@ func sizeOf(d chat.Draft) int {
 	return size
 }
 
-// Retry calls try, and calls it again while it asks for that and ctx lasts. The pause between
-// two calls doubles from first to longest.
+// Retry calls try until it returns false or ctx is done. The delay between calls starts at first and doubles
+// up to longest.
 func Retry(ctx context.Context, first, longest time.Duration, try func() (again bool)) {
 	for pause := first; try() && Wait(ctx, pause); {
 		pause = min(2*pause, longest)
 	}
 }
 
-// Wait returns after d, or when ctx ends. It reports whether ctx still lasts.
+// Wait sleeps for d or until ctx is done. It returns false if ctx is done.
 func Wait(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-time.After(d):
@@ -64,21 +65,23 @@ type Reader interface {
 	Info(ctx context.Context, room, id string) (chat.Info, error)
 }
 
-// Around reads the message that n has made of d under id, and its neighbours: at most limit in all.
-// A repeat may have become final long ago, and then no stream brings it.
+// Around fetches the message id that resulted from sending d, and its neighbours, up to limit messages in
+// total. This is needed because a resent draft may have become final long ago, in which case no stream
+// delivers it.
 func Around(ctx context.Context, n Reader, d chat.Draft, id string, limit int) ([]chat.Message, error) {
 	page, err := n.Page(ctx, chat.PageQuery{Room: d.Room, Around: id, Limit: limit})
 	if !d.Kind.Changes() && chat.CodeOf(err) != chat.CodeNotFound {
 		return page.Messages, err
 	}
-	info, err := n.Info(ctx, d.Room, id) // pages have no changes, and nothing hidden
+	info, err := n.Info(ctx, d.Room, id) // pages omit hidden messages, and changes such as edits
 	if err != nil {
 		return nil, err
 	}
 	return []chat.Message{info.Message}, nil
 }
 
-// Tentative returns a text as its author sees it until a node tells of it. It has no ID yet.
+// Tentative returns the placeholder that the author sees for a text draft until the node reports the message.
+// It has no ID.
 func Tentative(d chat.Draft) chat.Message {
 	return chat.Message{
 		Kind: chat.KindText, State: chat.Tentative, Mine: true, ClientID: d.ClientID,

@@ -6,8 +6,8 @@ import (
 	"tertulia/chat"
 )
 
-// UnreadIn counts what is unread in rooms that are neither muted nor archived. A room that is only marked as unread
-// counts as one.
+// UnreadIn returns the number of unread messages in rooms that are neither muted nor archived. A room that
+// was manually marked as unread counts as at least one.
 func UnreadIn(rooms []chat.Room) (n int) {
 	for i := range rooms {
 		switch r := &rooms[i]; {
@@ -21,16 +21,18 @@ func UnreadIn(rooms []chat.Room) (n int) {
 	return n
 }
 
-// maxOwed is how many mentions of a room are remembered.
+// maxOwed is the maximum number of tracked mentions per room.
 const maxOwed = 100
 
-// owed has, by room, the mentions of which the node's read mark tells the wrong thing. A mention is news until it has
-// been in view, whereas the mark covers all that is above it.
+// owed tracks, by room, the mentions for which the node's read mark is misleading. A mention should stay
+// unread until it has actually been visible, whereas the mark covers every message above it.
 type owed map[string][]mention
 
 type mention struct {
-	id   string
-	seen bool // though the mark is above it; else the mark has passed it unseen
+	id string
+	// seen is true once the mention has been visible, even if the read mark has not reached it. It is false
+	// if the mark passed the mention unseen.
+	seen bool
 }
 
 func (o owed) index(room, id string) int {
@@ -41,7 +43,7 @@ func (o owed) add(room string, m mention) {
 	o[room] = append(o[room][max(len(o[room])+1-maxOwed, 0):], m)
 }
 
-// see notes the messages that are in view, and reports whether one of them was an unseen mention.
+// see marks the mentions among the visible message ids as seen, and reports whether any was unseen before.
 func (o owed) see(r chat.Room, ids []string) (noticed bool) {
 	for _, id := range ids {
 		if i := o.index(r.ID, id); i >= 0 {
@@ -54,7 +56,7 @@ func (o owed) see(r chat.Room, ids []string) (noticed bool) {
 	return noticed
 }
 
-// keep remembers the unseen mentions of a room that its mark has just passed.
+// keep records the unseen mentions that the room's read mark has just passed.
 func (o owed) keep(r chat.Room, passed func(id string) bool) {
 	for _, id := range r.Mentions {
 		if o.index(r.ID, id) < 0 && passed(id) {
@@ -63,7 +65,7 @@ func (o owed) keep(r chat.Room, passed func(id string) bool) {
 	}
 }
 
-// passed returns the mentions that the marks have passed unseen, by room.
+// passed returns, by room, the unseen mentions that the read mark has passed.
 func (o owed) passed() (all map[string][]string) {
 	for room := range o {
 		if ids := o.unseen(room); ids != nil {
@@ -85,7 +87,7 @@ func (o owed) unseen(room string) (ids []string) {
 	return ids
 }
 
-// addTo returns a view whose rooms have the mentions that the person has not seen.
+// addTo returns a copy of v in which each room's Mentions lists the mentions that the user has not seen.
 func (o owed) addTo(v chat.View) chat.View {
 	if len(o) == 0 {
 		return v

@@ -11,32 +11,34 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// voteGrace is how long a vote may be on its way before its card says so. Most arrive sooner, and move nothing.
+// voteGrace is how long a vote may stay undelivered before its card shows a warning. Most votes arrive
+// sooner, so the layout does not shift.
 const voteGrace = 2 * time.Second
 
-// maxTitleRunes is how much of a card's title a refusal repeats.
+// maxTitleRunes limits the length of a card title quoted in an error.
 const maxTitleRunes = 60
 
-// informer is a node that tells who has a line.
+// informer is a node that can report which members have received a message.
 type informer interface {
 	Info(ctx context.Context, room, id string) (chat.Info, error)
 }
 
-// votes has the reader's last vote on each card, until another member has it.
+// votes tracks the reader's latest vote on each card until it has been delivered.
 type votes struct {
-	byCard sync.Map // of *vote
+	byCard sync.Map // card ID → *vote
 }
 
 type vote struct {
 	room, id string
 	overdue  atomic.Bool
 
-	plain, marked *cardview.View // the card as it was read last, and with the warning
+	plain, marked *cardview.View // latest view of the card, and a cached copy with the warning
 }
 
 func isVote(d *chat.Draft) bool { return d.Move != nil && d.Move.Do == chat.DoVote }
 
-// add notes a vote that the node has taken. wake has the cards read again.
+// add starts tracking a vote that the node has accepted. It calls wake to refresh the cards, now and after
+// voteGrace.
 func (vs *votes) add(d *chat.Draft, id string, wake func()) {
 	v := &vote{room: d.Room, id: id}
 	vs.byCard.Store(d.ReplyTo, v)
@@ -47,7 +49,7 @@ func (vs *votes) add(d *chat.Draft, id string, wake func()) {
 	})
 }
 
-// mark returns the cards of a room with a warning on each where no other member has the reader's vote.
+// mark returns cards with warning added to each card on which the reader's vote is still undelivered.
 func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards map[string]*cardview.View, warning string) map[string]*cardview.View {
 	vs.byCard.Range(func(key, value any) bool {
 		v, card := value.(*vote), cards[key.(string)]
@@ -58,7 +60,7 @@ func (vs *votes) mark(ctx context.Context, node informer, room *chat.Room, cards
 		switch {
 		case card.Final, chat.CodeOf(err) == chat.CodeNotFound, err == nil && (info.Message.Received != 1 || info.Message.Mailed):
 			vs.byCard.CompareAndDelete(key, v)
-		case err == nil && card.Warning == "" && hasAudience(room) && room.PhonesHere == 0: // phones here see the vote
+		case err == nil && card.Warning == "" && hasAudience(room) && room.PhonesHere == 0: // phones served by this node already see the vote
 			if v.plain != card {
 				marked := *card
 				v.plain, v.marked, marked.Warning = card, &marked, warning

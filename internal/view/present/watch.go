@@ -8,16 +8,16 @@ import (
 	"tertulia/chat"
 )
 
-// How often a network that is looked at is read anew.
+// Polling intervals for the network status.
 const (
-	watchPause = 500 * time.Millisecond // at least so long between two readings
-	watchEvery = 5 * time.Second        // without any change: round trips and clocks go on
+	watchPause = 500 * time.Millisecond // minimum time between polls
+	watchEvery = 5 * time.Second        // poll even without changes, to update RTTs and clocks
 )
 
-// watch reads a room's network while somebody looks at it.
+// watch controls the polling of a room's network status while it is displayed.
 type watch struct {
-	room  atomic.Pointer[string] // id of the room that is looked at, "" = none
-	again chan struct{}          // one slot: read it anew
+	room  atomic.Pointer[string] // id of the watched room, or ""
+	again chan struct{}          // buffered; requests another poll
 }
 
 func newWatch() *watch {
@@ -26,13 +26,13 @@ func newWatch() *watch {
 	return w
 }
 
-// look begins to watch a room, "" ends it.
+// look starts watching a room, or stops if room is "".
 func (w *watch) look(room string) {
 	w.room.Store(&room)
 	w.poke()
 }
 
-// poke asks for another reading, if anybody looks.
+// poke requests another poll if a room is being watched. It never blocks.
 func (w *watch) poke() {
 	if *w.room.Load() == "" {
 		return
@@ -43,11 +43,11 @@ func (w *watch) poke() {
 	}
 }
 
-// readNetwork answers pokes, at most one in each watchPause, until ctx ends.
+// readNetwork polls the watched room's network status, at most once per watchPause, until ctx is done.
 func (s *Session) readNetwork(ctx context.Context) {
 	pause := time.NewTimer(0)
 	defer pause.Stop()
-	every := time.NewTimer(watchEvery) // runs on only while somebody looks
+	every := time.NewTimer(watchEvery) // re-armed only while a room is watched
 	defer every.Stop()
 	for {
 		select {
@@ -76,7 +76,7 @@ func (s *Session) readNetwork(ctx context.Context) {
 	}
 }
 
-// NetworkStatus is what the node says of a room's network.
+// NetworkStatus is the result of polling a room's network status.
 type NetworkStatus struct {
 	Room    string
 	Status  chat.Status

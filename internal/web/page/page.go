@@ -1,5 +1,5 @@
-// Package page has the page for phones: its source in src, its bundle, and the handler that serves it.
-// `make generate` makes the bundle, and `npm run check` checks the source.
+// Package page embeds and serves the web page for phones. The TypeScript source is in src. `make generate`
+// builds the bundle, and `npm run check` checks the source.
 package page
 
 import (
@@ -22,15 +22,17 @@ import (
 //go:embed bundle static
 var embedded embed.FS
 
-// prefix begins the path of every version of the page.
+// prefix is the URL path prefix of all versions of the page.
 const prefix = "/p/"
 
-// policy lets the page load only its own files, and reach only the sealed channels of other nodes.
+// policy is the Content-Security-Policy. The page may load only its own files, and may contact other hosts
+// only on the paths of the encrypted channel.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; " +
 	"connect-src 'self' http://*:*/tertulia/v1/ https://*:*/tertulia/v1/; manifest-src 'self'; worker-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types worker"
 
-// types are fixed here, because those of package mime depend on the system.
+// types maps file extensions to MIME types. It is hard-coded because package mime's results depend on the
+// system.
 var types = map[string]string{
 	".html": "text/html; charset=utf-8",
 	".js":   "text/javascript; charset=utf-8",
@@ -46,12 +48,12 @@ type file struct {
 	zipped func() []byte
 }
 
-// site returns the files by name. It does its work when the page is first needed.
+// site returns the page's files by name. They are prepared on first use.
 var site = sync.OnceValue(func() map[string]file {
 	files := map[string]file{}
 	names, _ := fs.Glob(embedded, "*/*") // the pattern is valid
 	for _, name := range names {
-		data, _ := embedded.ReadFile(name) // it was just listed
+		data, _ := embedded.ReadFile(name) // Glob has just found the file
 		if path.Ext(name) == ".html" {
 			data = withWords(data)
 		}
@@ -77,10 +79,10 @@ var version = sync.OnceValue(func() string {
 	return hex.EncodeToString(hash.Sum(nil)[:6])
 })
 
-// Path returns where the page is. It changes with the page's code, so browsers may keep the page for good.
+// Path returns the URL path of the page. It contains a content hash, so browsers can cache the page forever.
 func Path() string { return prefix + version() + "/" }
 
-// Handler serves the page. The root, and the page of any other version, lead to [Path].
+// Handler serves the page. It redirects the root and the paths of other versions to [Path].
 func Handler() http.Handler { return http.HandlerFunc(serve) }
 
 func serve(w http.ResponseWriter, r *http.Request) {
@@ -123,5 +125,5 @@ func send(w http.ResponseWriter, r *http.Request, name string, f file) {
 		data = f.zipped()
 	}
 	h.Set("Content-Length", strconv.Itoa(len(data)))
-	_, _ = w.Write(data) // a browser that has gone needs no answer
+	_, _ = w.Write(data) // fails only if the browser has disconnected
 }

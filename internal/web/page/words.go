@@ -14,7 +14,7 @@ import (
 
 var blank = regexp.MustCompile(`\{\{\.(\w+)\}\}`)
 
-// list is what the page needs of a cardview.List.
+// list holds the fields of a [cardview.List] that the page uses.
 type list struct {
 	Type    chat.CardType `json:"type"`
 	Name    string        `json:"name"`
@@ -22,7 +22,8 @@ type list struct {
 	Unnamed string        `json:"unnamed,omitempty"`
 }
 
-// withWords puts the labels and the lists of all languages into the HTML. A blank such as {{.Name}} becomes {Name}.
+// withWords inserts the labels and card list types of all languages into the HTML. A placeholder such as
+// {{.Name}} becomes {Name}.
 func withWords(page []byte) []byte {
 	all := map[locale.Language]map[string]string{}
 	lists := map[locale.Language][]list{}
@@ -46,7 +47,7 @@ func withWords(page []byte) []byte {
 	return []byte(strings.NewReplacer("WORDS", string(data), "LISTS", string(listed), "NOSCRIPT", strings.Join(noScript, " ")).Replace(string(page)))
 }
 
-// words are the labels, by the names that the function t in src/words.ts takes.
+// words maps the keys of the function t in src/words.ts to phrases.
 var words = map[string]string{
 	"Accept":            phrase.Accept,
 	"AppName":           phrase.AppName,

@@ -10,35 +10,36 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// Limits of an audience.
+// Limits of a room's shared cache.
 const (
-	maxAnswers = 64                     // pages kept until the next change
-	pauseEach  = 100 * time.Microsecond // between two changes that are told, for each reader: then more of them come as one
-	lookPause  = 20 * time.Millisecond  // between two looks at changes that wait
+	maxAnswers = 64                     // cached query results
+	pauseEach  = 100 * time.Microsecond // pause after a broadcast, per reader, so that changes coalesce
+	lookPause  = 20 * time.Millisecond  // pause between checks while changes are being deferred
 )
 
-// Audiences has the audience of each room that somebody reads on a phone.
+// Audiences holds a shared query cache for each room that is open on at least one phone.
 type Audiences struct {
 	Node Node
 
-	mu     sync.Mutex // guards byRoom and the readers of each
+	mu     sync.Mutex // guards byRoom and the readers field of its values
 	byRoom map[string]*audience
 }
 
-// audience reads a room once for all its phones. Its answers are shared: nobody may change them.
+// audience caches the node's query results for one room, so that all phones share a single read. Callers must
+// not modify the results.
 type audience struct {
 	present.Node
 	all     *Audiences
 	room    string
-	ctx     context.Context // of a phone without a person; it ends with the last reader
+	ctx     context.Context // anonymous phone guest; cancelled when the last reader leaves
 	end     context.CancelFunc
 	readers map[chan chat.Changes]bool
 
-	ofRoom atomic.Pointer[answers] // since the last change
-	ofNode atomic.Pointer[answers] // since the last change of members
+	ofRoom atomic.Pointer[answers] // results that any change invalidates
+	ofNode atomic.Pointer[answers] // results that only node or membership changes invalidate
 }
 
-// join adds a reader until ctx ends. The channel tells it of changes.
+// join subscribes a reader to a room until ctx is done. It returns the room's cache and a channel of changes.
 func (as *Audiences) join(ctx context.Context, room string) (*audience, <-chan chat.Changes) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
@@ -67,13 +68,13 @@ func (as *Audiences) join(ctx context.Context, room string) (*audience, <-chan c
 	return a, changes
 }
 
-// follow tells the readers of changes. Votes come in bursts, so it gathers those that may wait.
+// follow forwards changes to the readers. Votes come in bursts, so it batches changes that are not urgent.
 func (a *audience) follow(changes <-chan chat.Changes) {
 	var (
 		held  chat.Changes
 		told  outline
-		quiet time.Time        // until then, changes may wait
-		due   <-chan time.Time // while some do
+		quiet time.Time        // non-urgent changes are deferred until this time
+		due   <-chan time.Time // non-nil while changes are deferred
 	)
 	for {
 		select {
@@ -101,7 +102,8 @@ func (a *audience) follow(changes <-chan chat.Changes) {
 	}
 }
 
-// tell forgets the answers that a change outdates, and then tells the readers. It returns how long to pause.
+// tell invalidates the cached results that c affects, and then notifies the readers. It returns how long to
+// pause before the next broadcast.
 func (a *audience) tell(c chat.Changes) time.Duration {
 	if c.Node || c.All {
 		a.ofNode.Store(new(answers))
@@ -115,13 +117,13 @@ func (a *audience) tell(c chat.Changes) time.Duration {
 	return time.Duration(len(a.readers)) * pauseEach
 }
 
-// answers has what the node said, by question.
+// answers caches the node's results by query.
 type answers struct {
 	mu    sync.Mutex
 	known map[any]any
 }
 
-// once asks the node a question, unless somebody has. Those who come meanwhile wait for the same answer.
+// once returns the cached result for question, calling ask on a miss. Concurrent callers share one call.
 func once[T any](in *atomic.Pointer[answers], question any, ask func() (T, error)) (T, error) {
 	as := in.Load()
 	as.mu.Lock()

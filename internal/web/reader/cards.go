@@ -10,7 +10,8 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// movePause is how long changes are gathered while a card is open, unless a message comes or a card closes.
+// movePause is how long changes are batched while a card is open. A new message or a closed card ends the
+// batch early.
 const movePause = 250 * time.Millisecond
 
 // Node is what a reader needs of a node.
@@ -19,7 +20,7 @@ type Node interface {
 	cardview.Node
 }
 
-// Cards implements cardview.Node. The answer is that for the person of ctx, so no audience shares it.
+// Cards implements cardview.Node. The result depends on the person in ctx, so it bypasses the shared cache.
 func (o *Own) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
 	cards, err := o.cards.Cards(ctx, q)
 	for i := range cards {
@@ -28,22 +29,24 @@ func (o *Own) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) 
 	return cards, err
 }
 
-// Watch tells of the changes of a room until ctx ends, at the pace of its phones.
+// Watch returns a channel that reports a room's changes until ctx is done, batched in the same way as for
+// phones.
 func (as *Audiences) Watch(ctx context.Context, room string) <-chan chat.Changes {
 	_, changes := as.join(ctx, room)
 	return changes
 }
 
-// outline is what readers hear of at once. The zero value is that of a room where no card is under way.
+// outline is the part of a room's state whose changes must reach readers immediately. It is zero if all cards
+// are final.
 type outline struct {
-	last         string   // the newest message
-	open, closed []string // the cards that are not final
+	last         string   // ID of the newest message
+	open, closed []string // IDs of the cards that are not final
 }
 
-// outlineAfter reads the outline that follows another.
+// outlineAfter reads the current state, rechecking the cards listed in the previous state was.
 func (a *audience) outlineAfter(was outline) (now outline) {
 	ids := slices.Concat(was.open, was.closed)
-	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]}) // without them, nothing is held back
+	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]}) // on error, no changes are deferred
 	for i := range cards {
 		if c := &cards[i]; !c.Closed {
 			now.open = append(now.open, c.ID)
@@ -60,7 +63,7 @@ func (a *audience) outlineAfter(was outline) (now outline) {
 	return now
 }
 
-// mayWait reports whether the changes between two outlines can be told later.
+// mayWait reports whether the changes between was and o can be deferred.
 func (o outline) mayWait(was outline) bool {
 	return len(o.open) > 0 && o.last == was.last && slices.Equal(o.open, was.open) && slices.Equal(o.closed, was.closed)
 }

@@ -9,11 +9,11 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// newestMessages is how many messages all phones of a room share, to count what is unread. Only a phone that
-// is further behind reads for itself.
+// newestMessages is the size of the shared page from which all phones of a room count unread messages. Only a
+// phone that is further behind makes its own queries.
 const newestMessages = 100
 
-// Phone is the node as a person on a phone sees it.
+// Phone implements present.Node for a guest on a phone.
 type Phone struct {
 	*Own
 	audience *audience
@@ -22,8 +22,8 @@ type Phone struct {
 	unread   unread
 }
 
-// NewPhone returns the node for a person who has read a room up to a mark, until ctx ends. Without a mark that
-// is known here, the history is no news.
+// NewPhone returns a Phone for a person who has read room up to the mark read. It is valid until ctx is done.
+// If the mark is missing or unknown, all existing messages count as read.
 func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, changes := as.join(ctx, room)
 	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name, unread: unread{of: who}}
@@ -35,7 +35,7 @@ func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person,
 	return p
 }
 
-// resume takes a mark that the page has kept, and reports whether it names a place in the room.
+// resume restores a read mark that the page has stored, and reports whether it is valid for this room.
 func (p *Phone) resume(ctx context.Context, read Mark) bool {
 	if read.Room != p.audience.room || read.Position == "" {
 		return false
@@ -46,7 +46,8 @@ func (p *Phone) resume(ctx context.Context, read Mark) bool {
 	}
 	found, err := p.audience.Page(ctx, q)
 	if err != nil {
-		return read.ID != "" && p.resume(ctx, Mark{Room: read.Room, Position: read.Position}) // another node had it
+		// The message may exist only on another node, so fall back to its position.
+		return read.ID != "" && p.resume(ctx, Mark{Room: read.Room, Position: read.Position})
 	}
 	if read.ID != "" && len(found.Messages) > 0 {
 		read.Position = found.Messages[0].Position
@@ -69,7 +70,7 @@ func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.changes 
 // Names implements present.Namer.
 func (p *Phone) Names(ctx context.Context) present.NameBook { return p.audience.names(ctx) }
 
-// MarkRead implements present.Node. The mark never goes back.
+// MarkRead implements present.Node. The mark never moves backwards.
 func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 	newest, err := p.newest(ctx)
 	mark, _ := p.Mark()
@@ -86,7 +87,7 @@ func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 	return err
 }
 
-// readIn returns how many of the newest messages a mark covers.
+// readIn returns how many messages of newest are read according to mark.
 func readIn(newest []chat.Message, mark Mark) int {
 	for i := len(newest) - 1; i >= 0; i-- {
 		if mark.ID == newest[i].ID {
@@ -119,11 +120,11 @@ func (p *Phone) Room(ctx context.Context, id string) (chat.Room, error) {
 	return r, err
 }
 
-// complete fills in what of a room depends on the person.
+// complete fills in the per-person fields of r, such as the unread count.
 func (p *Phone) complete(ctx context.Context, r *chat.Room) {
-	r.Settings = chat.RoomSettings{} // they are the host's
+	r.Settings = chat.RoomSettings{} // the stored settings belong to the host
 	r.Typing = slices.DeleteFunc(slices.Clone(r.Typing), func(o chat.Person) bool { return o.ID == p.person })
-	newest, _ := p.newest(ctx) // the session reads a page, too, and tells of an error
+	newest, _ := p.newest(ctx) // the session's own query reports any error
 	mark, _ := p.Mark()
 	p.unread.people = p.Names(ctx)
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {

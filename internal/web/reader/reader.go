@@ -1,6 +1,7 @@
-// Package reader is a node as the session of one page sees it: in the page's time zone, and with read marks that
-// count only once the page has drawn them. A person on a phone also has own messages and an own unread count,
-// which the node does not keep. The package knows no transport.
+// Package reader adapts a node for the session of one web page. It converts times to the page's time zone,
+// and defers read marks until the page confirms that it has displayed the messages. For a guest on a phone,
+// it also determines which messages are theirs and which are unread, because the node does not track that.
+// The package is independent of the transport.
 package reader
 
 import (
@@ -16,35 +17,35 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// Own is the node as its own person sees it on a page.
+// Own implements present.Node for the node owner's page. [Phone] extends it for guests.
 type Own struct {
 	present.Node
 	cards  cardview.Node
 	zone   *time.Location
-	person string // id of a person on a phone, else ""
+	person string // id of the phone guest; "" for the owner
 
-	mu    sync.Mutex // guards what follows
+	mu    sync.Mutex // guards the fields below
 	mark  Mark
-	marks int // how many there were
+	marks int // number of times mark was set
 }
 
 // Mark says how far a person has read.
 type Mark struct {
 	Room, Position string
-	ID             string // of the message, if it is known: the position of a tentative one changes
+	ID             string // message ID, if known; a tentative message's Position can change
 }
 
-// ParseMark reads what [Own.Mark] returns. The page keeps it, so it may be anything.
+// ParseMark parses the string form from [Own.Mark]. The page stores that string, so it is untrusted.
 func ParseMark(text string) Mark {
 	f := append(strings.SplitN(text, " ", 4), "", "")
 	return Mark{Room: f[0], Position: f[1], ID: f[2]}
 }
 
-// NewOwn returns the node for a page in a time zone.
+// NewOwn wraps n for a page in the given time zone.
 func NewOwn(n Node, zone *time.Location) *Own { return &Own{Node: n, cards: n, zone: zone} }
 
-// MarkRead implements present.Node. It does not tell the node: a phone that has lost the network reads nothing,
-// though its session goes on for a while.
+// MarkRead implements present.Node. It only records the mark locally, because a session outlives a lost
+// connection for a while and must not mark messages that the phone never displayed.
 func (o *Own) MarkRead(_ context.Context, room, position string) error {
 	o.setMark(Mark{Room: room, Position: position})
 	return nil
@@ -57,14 +58,14 @@ func (o *Own) setMark(m Mark) {
 	o.marks++
 }
 
-// Mark returns the last mark, also as a text that differs for each.
+// Mark returns the latest read mark and its string form, which is different after every update.
 func (o *Own) Mark() (Mark, string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.mark, o.mark.Room + " " + o.mark.Position + " " + o.mark.ID + " " + strconv.Itoa(o.marks)
 }
 
-// LeaveRoom implements present.Node. It takes seconds, and goes on if the page is closed meanwhile.
+// LeaveRoom implements present.Node. Leaving can take seconds, so it continues even if the page is closed.
 func (o *Own) LeaveRoom(ctx context.Context, room string) error {
 	return o.Node.LeaveRoom(context.WithoutCancel(ctx), room)
 }
@@ -110,12 +111,12 @@ func (o *Own) adoptRoom(r *chat.Room) {
 	r.Last = &o.adopt([]chat.Message{*r.Last})[0]
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // the node hears of it in a moment
+	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // read here, though the node's mark is not updated yet
 		r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 0, "", false, nil
 	}
 }
 
-// adopt returns a copy of messages as this reader sees them.
+// adopt returns a copy of messages with times in the reader's zone and, for a guest, with Mine corrected.
 func (o *Own) adopt(messages []chat.Message) []chat.Message {
 	messages = slices.Clone(messages)
 	for i := range messages {

@@ -8,27 +8,28 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// maxMentions is how many unread mentions are named.
+// maxMentions is the maximum number of unread mentions that are reported.
 const maxMentions = 32
 
-// unread counts the messages that a person on a phone has not read. It looks at each final one once.
+// unread counts a phone guest's unread messages. It is incremental: each final message is scanned only once.
 type unread struct {
 	of      chat.Person
-	people  present.NameBook // of the room
-	finals  []news           // after the mark, up to scanned
-	scanned string           // a position
+	people  present.NameBook // names in the room, for detecting mentions
+	finals  []news           // unread final messages up to scanned
+	scanned string           // position of the last scanned final message
 }
 
 // news is an unread message.
 type news struct {
 	id, position string
-	mentions     bool // it names or answers the person
+	mentions     bool // mentions or replies to the person
 }
 
-// count returns how many messages after a mark are news, the first of them, and those that are meant for the
-// person. read returns messages that are older than newest.
+// count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
+// mention or reply to the person. It calls read to load messages older than the page newest.
 func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
-	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 { // it has become final since
+	// The marked message was tentative and may have become final, so look up its current position.
+	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 {
 		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
 			mark.Position = found[0].Position
 		}
@@ -64,7 +65,8 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 	return min(len(all), chat.MaxUnread), first, mentions
 }
 
-// scan notes the final messages that are news, from an index on, and returns the tentative ones.
+// scan finds the unread messages in messages[from:]. It adds the final ones to u.finals and returns the
+// tentative ones.
 func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
 	for i := from; i < len(messages); i++ {
 		m := &messages[i]

@@ -14,10 +14,10 @@ import (
 	"github.com/flynn/noise"
 )
 
-// What the first byte of a frame's plaintext says of the rest. An empty plaintext is a heartbeat.
+// Frame types, stored in the first byte of the plaintext. An empty plaintext is a heartbeat.
 const (
-	PieceLast = 0 // the end of a JSON message
-	PieceMore = 1 // a part of one
+	PieceLast = 0 // last piece of a JSON message
+	PieceMore = 1 // earlier piece of a JSON message
 	PieceFile = 2 // bytes of a file
 )
 
@@ -30,21 +30,21 @@ const (
 
 var errMalformed = errors.New("sealed: malformed")
 
-// Conn is the node's end of a channel. One goroutine reads, and any may write. It has no queue in either
-// direction: a slow side makes the other wait.
+// Conn is the node's end of an encrypted channel. Only one goroutine may read, but any may write. Neither
+// direction is buffered, so a slow side blocks the other.
 type Conn struct {
-	Request *http.Request // that opened it
+	Request *http.Request // the request that opened the channel
 
 	ctx     context.Context
 	heard   chan struct{} // buffered; signals that a frame has arrived since the last receive
 	trailer *time.Timer   // fires trailerDelay after the last message
-	pieces  chan []byte   // plaintexts, but no heartbeats
-	file    []byte        // the rest of the last PieceFile
+	pieces  chan []byte   // decrypted frames, excluding heartbeats
+	file    []byte        // unread remainder of the last PieceFile frame
 	silent  atomic.Int32
-	reading sync.Mutex // guards in, and the order of pieces
+	reading sync.Mutex // guards the field in, and keeps pieces in order
 	in      *noise.CipherState
 
-	writing sync.Mutex // guards what follows
+	writing sync.Mutex // guards the fields below
 	out     *noise.CipherState
 	w       io.Writer
 	control *http.ResponseController
@@ -79,11 +79,11 @@ func (c *Conn) WatchSilence(ctx context.Context, limit time.Duration, report fun
 	}
 }
 
-// beat sends heartbeats until the channel ends or the page has fallen silent. All channels beat at the same
-// moment, so that an idle node wakes once for all.
+// beat sends heartbeats until the channel closes or the page times out. Heartbeats of all channels are
+// aligned, so that an idle node wakes only once per interval.
 //
-// An extra heartbeat follows each burst of messages, because some versions of WebKit withhold a chunk of a streamed
-// response until the next chunk arrives (WebKit bug 322545).
+// An extra heartbeat follows each burst of messages, because some versions of WebKit withhold a chunk of a
+// streamed response until the next chunk arrives (WebKit bug 322545).
 func (c *Conn) beat() {
 	untilBeat := func() time.Duration { return heartbeat - time.Duration(time.Now().UnixNano())%heartbeat }
 	next := time.NewTimer(untilBeat())
@@ -103,7 +103,8 @@ func (c *Conn) beat() {
 	}
 }
 
-// receive takes the next frame of a request's body. It returns io.EOF if there is none.
+// receive decrypts the next frame of a request body and passes it to the reader. It returns io.EOF at the end
+// of the body.
 func (c *Conn) receive(body io.Reader) error {
 	var length [lengthBytes]byte
 	if _, err := io.ReadFull(body, length[:]); err != nil {
@@ -143,7 +144,8 @@ func (c *Conn) next(ctx context.Context) ([]byte, error) {
 	}
 }
 
-// Receive reads the next message, of at most limit bytes, into v. ctx must end when the channel does.
+// Receive decodes the next JSON message, of at most limit bytes, into v. ctx must be cancelled when the
+// channel closes.
 func (c *Conn) Receive(ctx context.Context, limit int, v any) error {
 	var message []byte
 	for {
@@ -177,7 +179,7 @@ func (c *Conn) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// Send writes v as a message.
+// Send sends v as a JSON message.
 func (c *Conn) Send(v any) error {
 	message, err := json.Marshal(v)
 	if err != nil {
@@ -218,7 +220,8 @@ func (c *Conn) send(frame []byte) error {
 	return c.seal(frame)
 }
 
-// seal encrypts what follows the place of the length, and sends the frame. writing is held.
+// seal encrypts the bytes after the length prefix in place and sends the frame. The caller must hold
+// c.writing.
 func (c *Conn) seal(frame []byte) error {
 	frame, err := c.out.Encrypt(frame[:lengthBytes], nil, frame[lengthBytes:])
 	if err != nil {
@@ -230,7 +233,7 @@ func (c *Conn) seal(frame []byte) error {
 // flush fills in the length of a frame, and sends it.
 func (c *Conn) flush(frame []byte) error {
 	binary.BigEndian.PutUint16(frame, uint16(len(frame)-lengthBytes))
-	_ = c.control.SetWriteDeadline(time.Now().Add(patience)) // the server's own writer has deadlines
+	_ = c.control.SetWriteDeadline(time.Now().Add(patience)) // net/http's ResponseWriter supports deadlines
 	if _, err := c.w.Write(frame); err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
-// Package sealed carries messages between a page and a node over plain HTTP, so that a listener reads nothing.
-// A channel is one streamed answer down, and one POST after the other up: WebSockets to a bare address hang on
-// some phones. docs/protocol.md#page has the format. The package knows no chat.
+// Package sealed provides a Noise-encrypted message channel between a web page and a node over plain HTTP,
+// which protects against eavesdropping. The node sends on one streamed response, and the page sends
+// sequential POST requests, because WebSockets to a bare IP address hang on some phones.
+// docs/protocol.md#page specifies the format. The package contains no chat logic.
 package sealed
 
 import (
@@ -17,33 +18,33 @@ import (
 	"github.com/flynn/noise"
 )
 
-// The routes of a Server, and what both sides mix into the handshake.
+// The routes of a Server, and the prologue of the Noise handshake.
 const (
 	OpenPath = "/tertulia/v1/open"
 	SayPath  = "/tertulia/v1/say"
 	Prologue = "tertulia page v1"
 )
 
-// Suite is that of Noise_NX_25519_ChaChaPoly_SHA256.
+// Suite is the cipher suite of Noise_NX_25519_ChaChaPoly_SHA256.
 var Suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.HashSHA256)
 
-// Limits of time.
+// Intervals and timeouts.
 const (
-	heartbeat = 1500 * time.Millisecond // a page gives up a silent node after about two of them
-	patience  = 30 * time.Second        // for one frame to be written or read
-	silence   = time.Minute             // after which the channel of a silent page is closed
+	heartbeat = 1500 * time.Millisecond // a page disconnects after missing about two heartbeats
+	patience  = 30 * time.Second        // timeout for reading or writing one frame
+	silence   = time.Minute             // the channel is closed if the page sends nothing for this long
 
-	trailerDelay = 50 * time.Millisecond // between the last message of a burst and the extra heartbeat
+	trailerDelay = 50 * time.Millisecond // delay of the extra heartbeat after a burst of messages
 )
 
 type channelID [16]byte
 
-// Server opens channels. Set its exported fields before the first request.
+// Server accepts channels. Set its exported fields before the first request.
 type Server struct {
 	Key     *ecdh.PrivateKey
-	Serve   func(context.Context, *Conn) // the channel ends when it returns
-	Max     int                          // channels
-	MaxHost int                          // channels from one address
+	Serve   func(context.Context, *Conn) // handles one channel, which is closed when Serve returns
+	Max     int                          // maximum number of channels
+	MaxHost int                          // maximum number of channels per remote address
 
 	mu     sync.Mutex
 	open   map[channelID]*Conn
@@ -55,20 +56,23 @@ func (s *Server) Handle(mux *http.ServeMux) {
 	s.open, s.byHost = make(map[channelID]*Conn), make(map[string]int)
 	for path, serve := range map[string]http.HandlerFunc{OpenPath: s.stream, SayPath: s.say} {
 		mux.HandleFunc("POST "+path, func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Access-Control-Allow-Origin", "*") // the page of another member goes on here; no cookie counts
+			// Pages served by other members fail over to this node. Allowing any origin is safe because no
+			// cookies are used.
+			w.Header().Set("Access-Control-Allow-Origin", "*")
 			serve(w, r)
 		})
 	}
 }
 
-// stream answers the first message of the handshake, and then has all that the node says.
+// stream handles OpenPath. It completes the handshake, and then streams the node's frames in the response
+// body.
 func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 	ctx, end := context.WithCancel(r.Context())
 	defer end()
 	c := newConn(ctx, w, r)
 	var id channelID
 	rand.Read(id[:])
-	_ = c.control.SetReadDeadline(time.Now().Add(patience)) // the server's own writer has deadlines
+	_ = c.control.SetReadDeadline(time.Now().Add(patience)) // net/http's ResponseWriter supports deadlines
 	reply, err := s.handshake(c, r.Body, id)
 	if err != nil {
 		http.Error(w, "This is no handshake.", http.StatusBadRequest)
@@ -98,7 +102,7 @@ func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 	serving.Wait()
 }
 
-// handshake gives c its keys, and returns the second message.
+// handshake reads the page's handshake message, sets c's keys and returns the reply.
 func (s *Server) handshake(c *Conn, body io.Reader, id channelID) ([]byte, error) {
 	first, err := io.ReadAll(io.LimitReader(body, int64(Suite.DHLen())+1))
 	if err != nil || len(first) != Suite.DHLen() {
@@ -119,7 +123,8 @@ func (s *Server) handshake(c *Conn, body io.Reader, id channelID) ([]byte, error
 	return reply, err
 }
 
-// say takes frames from a page. A listener knows the channel's id, so a wrong frame does not end the channel.
+// say handles SayPath, on which a page sends frames. An invalid frame does not close the channel, because an
+// eavesdropper can see the channel id.
 func (s *Server) say(w http.ResponseWriter, r *http.Request) {
 	control := http.NewResponseController(w)
 	_ = control.SetReadDeadline(time.Now().Add(patience))

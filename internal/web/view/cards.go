@@ -10,12 +10,14 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// Docked has the cards that stay within reach, the newest first.
+// Docked lists the cards that are pinned in the bar above the conversation.
 type Docked struct {
-	List []any `json:"list,omitempty"` // each a *cardview.View, or the id of one that a row or the last list has
+	// Each element is a *cardview.View, or just its id if the page already has the view in a row or in the
+	// previous list.
+	List []any `json:"list,omitempty"`
 }
 
-// dockedOf returns the docked cards of s for a page that has those of was, and the rows of s.
+// dockedOf encodes the docked cards of s for a page that already has the views in was and the rows of s.
 func dockedOf(s *present.Snapshot, was []*cardview.View) *Docked {
 	var d Docked
 	for _, v := range s.Cards.Docked {
@@ -28,7 +30,7 @@ func dockedOf(s *present.Snapshot, was []*cardview.View) *Docked {
 	return &d
 }
 
-// Voters returns those who can be put on the list of a decision, by name.
+// Voters returns the people who can be chosen as voters of a decision, sorted by name.
 func Voters(members []chat.Member) (list []Item) {
 	listed := map[string]bool{}
 	for i := range members {

@@ -8,7 +8,7 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// File is the file of a row.
+// File is the attachment of a row.
 type File struct {
 	Name    string  `json:"name"`
 	Status  string  `json:"status"`
@@ -19,7 +19,7 @@ type File struct {
 	Height  float32 `json:"height,omitempty"`
 }
 
-// Album is the pictures of a row that were sent together.
+// Album is a group of pictures that were sent together and share one row.
 type Album struct {
 	Width  float32 `json:"width"`
 	Height float32 `json:"height"`

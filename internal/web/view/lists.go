@@ -12,7 +12,7 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// How much of a text a hit shows, in bytes.
+// Size of a search hit's excerpt in bytes: the context before the match, and the total.
 const (
 	hitBefore = 40
 	hitBytes  = 200
@@ -40,7 +40,7 @@ type Member struct {
 	RemoveAbout string `json:"removeAbout,omitempty"`
 }
 
-// Hit returns what is shown of a message that q has found.
+// Hit formats m as a result of the search q, with the matches highlighted.
 func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message) Hit {
 	r := present.RowOf(sc.Lang, m)
 	h := Hit{Room: m.RoomID, Key: m.ID, Title: present.WithTag(r.Name, r.Tag), Face: FaceOf(s, r.Who, r.Name), Clock: sc.Lang.Moment(m.Time, sc.Now())}
@@ -61,13 +61,14 @@ func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message)
 	return h
 }
 
-// Members returns those members and people on phones whose names begin as typed. me is the id of a reader on a phone.
+// Members returns the members and phone users whose names match the word prefixes in typed. me is the
+// reader's id if the reader is a phone guest.
 func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed string) (list []Member) {
 	beginnings := search.Words(typed)
 	room, _ := s.OpenedRoom()
 	members = slices.Clone(members)
 	for i := range members {
-		if m := &members[i]; m.Self && !sc.Mine { // it is the host
+		if m := &members[i]; m.Self && !sc.Mine { // to a guest, the local node is just another member
 			m.Self, m.State = false, chat.PeerConnected
 		}
 	}
@@ -89,7 +90,7 @@ func (sc *Screen) Members(s *present.Snapshot, members []chat.Member, me, typed 
 	return list
 }
 
-// mayRemove reports whether the member that is Self may remove somebody.
+// mayRemove reports whether the local node may remove the member or phone user c.
 func mayRemove(members []chat.Member, c *present.Card) bool {
 	return slices.ContainsFunc(members, func(m chat.Member) bool {
 		if c.Phone {
@@ -99,7 +100,7 @@ func mayRemove(members []chat.Member, c *present.Card) bool {
 	})
 }
 
-// Mentions returns up to limit names that complete "@" and what was typed.
+// Mentions returns up to limit names that complete the partial @-mention typed.
 func Mentions(s *present.Snapshot, typed string, limit int) (names []string) {
 	beginnings := search.Words(typed)
 	for _, p := range s.People() {

@@ -13,10 +13,11 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// foldBytes is how much of a long message is sent before the reader asks for all.
+// foldBytes is the length to which a long message is truncated until the reader expands it.
 const foldBytes = 3000
 
-// ClientIDPrefix comes before the client ids of pages, so that a page cannot use those that mean something to a node.
+// ClientIDPrefix is prepended to client ids from pages, so that a page cannot use ids that are special to the
+// node.
 const ClientIDPrefix = "page/"
 
 // Row is a line of the message list.
@@ -52,7 +53,7 @@ type Row struct {
 	MayDelete bool           `json:"mayDelete,omitempty"`
 }
 
-// Quote is what a row shows of the message that it answers.
+// Quote is the excerpt of the original message that a reply shows.
 type Quote struct {
 	Key   string `json:"key"`
 	Name  string `json:"name,omitempty"`
@@ -60,7 +61,7 @@ type Quote struct {
 	Color int    `json:"color"`
 }
 
-// Reaction is a present.Reaction.
+// Reaction is the JSON form of a [present.Reaction].
 type Reaction struct {
 	Emoji string `json:"emoji"`
 	Count string `json:"count"`
@@ -77,7 +78,7 @@ type Passage struct {
 	Block  bool   `json:"block,omitempty"`
 }
 
-// Span is a stretch of text in one manner.
+// Span is a piece of text with uniform formatting.
 type Span struct {
 	Text    string `json:"text"`
 	Bold    bool   `json:"bold,omitempty"`
@@ -97,10 +98,10 @@ var kinds = map[present.RowKind]string{
 	present.RowUnread: "unread", present.RowMerge: "merge", present.RowNamesake: "namesake",
 }
 
-// rowsOf returns the rows of s for a page that has those of was.
+// rowsOf encodes the rows of s as a diff against was, the rows that the page already has.
 func (sc *Screen) rowsOf(s *present.Snapshot, was []present.Row) []any {
 	list := []any{}
-	var kept *[2]int // the last of list, if it stands for rows of was
+	var kept *[2]int // last element of list, if it is a [start, count] range of was
 	for i := range s.Rows {
 		r := &s.Rows[i]
 		if kept != nil && kept[0]+kept[1] < len(was) && was[kept[0]+kept[1]] == *r {
@@ -123,7 +124,7 @@ func (sc *Screen) rowsOf(s *present.Snapshot, was []present.Row) []any {
 	return list
 }
 
-// Whole returns the row of a message without a cut, or nil if s does not have it.
+// Whole returns the untruncated row of a message, or nil if the message is not in s.
 func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
 	if i := slices.IndexFunc(s.Rows, func(r present.Row) bool { return r.Key == id }); i >= 0 {
 		return sc.rowOf(s, &s.Rows[i], chat.MaxTextBytes)
@@ -133,7 +134,7 @@ func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
 
 func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text, Card: r.Card}
-	if r.Kind == present.RowNamesake { // a page has no codes to compare
+	if r.Kind == present.RowNamesake { // the page cannot compare verification codes
 		row.Text = sc.Lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
 	}
 	m := s.Message(r.Key)
@@ -210,7 +211,7 @@ func spanOf(s markup.Span) Span {
 	return span
 }
 
-// InView returns the messages that the rows with these keys stand for.
+// InView returns the IDs of the messages in the rows with the given keys.
 func InView(s *present.Snapshot, keys []string) (ids []string) {
 	for i := range s.Rows {
 		if r := &s.Rows[i]; slices.Contains(keys, r.Key) {
@@ -220,7 +221,7 @@ func InView(s *present.Snapshot, keys []string) (ids []string) {
 	return ids
 }
 
-// keyOf returns the key of the row that stands for a message, or the message's own if there is none.
+// keyOf returns the key of the row that contains the message id, or id if there is no such row.
 func keyOf(s *present.Snapshot, id string) string {
 	for i := range s.Rows {
 		if s.Rows[i].Has(id) {

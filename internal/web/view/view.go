@@ -1,5 +1,5 @@
-// Package view turns the snapshots of a session into what a page draws, and sends only what has changed.
-// Its types are those of ../page/src/protocol.ts, which says what each field means.
+// Package view converts session snapshots to incremental JSON updates for the web page. Its types mirror
+// those in ../page/src/protocol.ts, which documents each field.
 package view
 
 import (
@@ -17,20 +17,20 @@ import (
 )
 
 const (
-	maxNewcomers = 3 // of those who wait, shown at once
+	maxNewcomers = 3 // join requests shown at a time
 )
 
-// Update has what reads otherwise than in the update before.
+// Update contains the parts of the view that changed since the previous update.
 type Update struct {
 	Head   *Head   `json:"head,omitempty"`
 	Rooms  *Rooms  `json:"rooms,omitempty"`
-	Rows   []any   `json:"rows,omitzero"` // each a *Row, or the place and the number of rows in the last list
+	Rows   []any   `json:"rows,omitzero"` // each a *Row, or a [start, count] range of the previous rows
 	Docked *Docked `json:"docked,omitempty"`
 	Aim    *Aim    `json:"aim,omitempty"`
 	Read   string  `json:"read,omitempty"`
 }
 
-// Aim says where the list is to go.
+// Aim is the position to which the message list should scroll.
 type Aim struct {
 	Jump int    `json:"jump"`
 	Kind string `json:"kind"`
@@ -41,7 +41,7 @@ var aims = map[present.AimKind]string{
 	present.AimMessage: "message", present.AimUnread: "unread", present.AimTop: "top", present.AimPlace: "place", present.AimEnd: "end",
 }
 
-// Head is all that is shown of the open room but its rows.
+// Head holds everything that is displayed about the open room except its rows.
 type Head struct {
 	Room       string `json:"room,omitempty"`
 	Title      string `json:"title,omitempty"`
@@ -67,7 +67,7 @@ type Head struct {
 	Newcomers  []Item `json:"newcomers,omitempty"`
 }
 
-// Item is a line that leads somewhere.
+// Item is a selectable list entry.
 type Item struct {
 	Key  string `json:"key"`
 	Text string `json:"text"`
@@ -78,7 +78,7 @@ type Rooms struct {
 	List []Room `json:"list,omitempty"`
 }
 
-// Room is a line of that list.
+// Room is an entry in the list of conversations.
 type Room struct {
 	ID        string `json:"id"`
 	Title     string `json:"title"`
@@ -94,33 +94,34 @@ type Room struct {
 	Marked    bool   `json:"marked,omitempty"`
 }
 
-// Face stands for a person or a room.
+// Face is the avatar of a person or a room.
 type Face struct {
 	Color    int    `json:"color"`
 	Letter   string `json:"letter,omitempty"`
 	Portrait string `json:"portrait,omitempty"` // the person's id, a dot and the version
 }
 
-// Screen knows what one page shows. One goroutine calls Update; any may call the other methods.
+// Screen tracks what one page currently displays. Update must be called from a single goroutine; the other
+// methods are safe for concurrent use.
 type Screen struct {
 	Lang  locale.Language
 	Now   func() time.Time
-	Mine  bool   // the page is that of the node's own person
-	Guest string // else the id of its person
+	Mine  bool   // the page belongs to the node's owner
+	Guest string // the guest's person id, unless Mine is set
 
 	shown *present.Snapshot
 	head  Head
 	rooms []Room
-	admin bool // of the open room
+	admin bool // the reader is an admin of the open room
 }
 
-// Update returns what the page needs to show s, or nil if it shows that already.
+// Update returns the changes that bring the page up to date with s, or nil if there are none.
 func (sc *Screen) Update(s *present.Snapshot) *Update {
 	var u Update
 	was := sc.shown
 	room, _ := s.OpenedRoom()
 	if head := sc.headOf(s, &room); was == nil || !reflect.DeepEqual(head, sc.head) {
-		anew := head.Room != sc.head.Room || head.Closed != sc.head.Closed // rows say what one may do
+		anew := head.Room != sc.head.Room || head.Closed != sc.head.Closed // resend all rows, because they include permissions
 		if sc.head, u.Head = head, &head; anew {
 			was = nil
 		}
@@ -189,7 +190,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	return h
 }
 
-// digitsOf writes a person's id as minutes do.
+// digitsOf formats a person id in groups of four digits, as in meeting minutes.
 func digitsOf(id string) string {
 	return string(bytes.Join(slices.Collect(slices.Chunk([]byte(id), 4)), []byte(" ")))
 }
@@ -221,14 +222,14 @@ func (sc *Screen) unread(r *chat.Room) string {
 	return sc.Lang.Unread(r.Unread)
 }
 
-// roomFace has the usual colour, whichever room is open.
+// roomFace returns a room's avatar. It uses the default colour, which does not depend on the open room.
 func roomFace(s *present.Snapshot, r *chat.Room) Face {
 	f := FaceOf(s, present.RoomFace(r), r.Name)
 	f.Color = monogram.Color(present.RoomFace(r))
 	return f
 }
 
-// FaceOf returns the face of a person in the open room.
+// FaceOf returns the avatar of a person in the open room.
 func FaceOf(s *present.Snapshot, id, name string) Face {
 	f := Face{Color: s.Seating().Color(id), Letter: monogram.Letter(name)}
 	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {

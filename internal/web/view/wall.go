@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	wallLines  = 4           // how many items of a list a wall shows
-	resultTime = time.Minute // how long a result stands before the polls that are still open
+	wallLines  = 4           // items of a list shown on the projector
+	resultTime = time.Minute // how long a new result takes precedence over open polls
 )
 
-// Wall is all that a projector shows.
+// Wall is the content of the projector screen.
 type Wall struct {
 	Room    string           `json:"room"`
 	Address string           `json:"address,omitempty"`
@@ -25,19 +25,21 @@ type Wall struct {
 	Lists   []*cardview.View `json:"lists,omitempty"`
 }
 
-// Results knows which poll has just closed. A card does not say when it did, so that is when the wall sees it.
+// Results tracks which poll has just closed. Cards do not record their closing time, so it uses the time at
+// which it first sees the close.
 type Results struct {
-	Until time.Time // when the wall has to choose again; zero: never
+	Until time.Time // when the current result expires; zero if there is none
 
-	closed map[string]bool // of each poll that was seen last; nil before the first look
+	closed map[string]bool // state of each poll at the last check; nil before the first
 	id     string
 }
 
-// fresh returns the poll that has closed within resultTime, unless another has opened since.
+// fresh returns the poll that closed within the last resultTime. It returns nil if there is none, or if
+// another poll has opened since.
 func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 	was := rs.closed
 	rs.closed = map[string]bool{}
-	// A poll that no administrator opened does not end the time of an administrator's result.
+	// An unofficial poll must not displace the fresh result of an administrator's poll.
 	guarded := now.Before(rs.Until) && slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && !c.Unofficial })
 	for i := range cards {
 		c := &cards[i]
@@ -61,8 +63,9 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 	return nil
 }
 
-// SetCards chooses among cards, which are oldest first: the newest open one of each type, or else the poll that
-// closed last. A fresh result goes before an open poll. Decisions that no administrator opened are only listed.
+// SetCards selects what to project from cards, which are sorted oldest first. It picks the newest open card
+// of each type, or the last closed poll if no poll is open. A fresh result takes precedence over an open
+// poll. Decisions that no administrator opened appear only in a summary list.
 func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) {
 	others := othersOf(cards, r)
 	cards = slices.DeleteFunc(slices.Clone(cards), func(c chat.Card) bool { return isOther(&c) })
@@ -91,8 +94,8 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 	}
 }
 
-// yields reports whether c must leave its place on the wall to other, which may be nil. Anybody can open a card, so
-// an unofficial one does not replace an administrator's that is still open, unless nobody can close that one.
+// yields reports whether other, which may be nil, takes precedence over c on the projector. Anyone can open a
+// card, so an unofficial card does not replace an administrator's open card unless that card is abandoned.
 func yields(c, other *chat.Card) bool {
 	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed && !other.Abandoned
 }
@@ -115,12 +118,13 @@ func othersOf(cards []chat.Card, r cardview.Reader) *cardview.View {
 	return v
 }
 
-// closedLater compares a closed card with an older one. A close that is not final has no place yet.
+// closedLater reports whether the closed card c was closed after the card older. A close that is not final
+// has no index yet, and counts as the latest.
 func closedLater(c, older *chat.Card) bool {
 	return older.Closed && (c.Index == 0 || older.Index > 0 && c.Index > older.Index)
 }
 
-// onWall draws the first lines of a card, without the names of voters and without controls.
+// onWall returns the projector's view of c, with at most lines items and without voter names or controls.
 func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	if c == nil {
 		return nil

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// Card returns a card as a row or the bar above the conversation has it, or nil.
+// Card returns the card with the given id from the rows or the docked bar, or nil.
 func (p *Page) Card(id string) *cardview.View {
 	for i := range p.Rows {
 		if c := p.Rows[i].Card; c != nil && c.ID == id {
@@ -24,7 +24,7 @@ func (p *Page) Card(id string) *cardview.View {
 	return nil
 }
 
-// Move returns the call that makes a move on a card of the open room. Each has a client id of its own.
+// Move returns the call that makes a move on a card of the open room, with a fresh client id.
 func (p *Page) Move(card string, m chat.Move) Object {
 	return Object{"call": "send", "draft": Object{"clientId": rand.Text(), "room": p.Head.Room, "kind": chat.KindMove, "replyTo": card, "move": m}}
 }
@@ -34,7 +34,8 @@ func (p *Page) Vote(card string, choices ...int) Object {
 	return p.Move(card, chat.Move{Do: chat.DoVote, Choices: choices})
 }
 
-// setDocked follows setRows.
+// setDocked applies an update of the docked cards. It must run after setRows, because list may refer to cards
+// in rows.
 func (p *Page) setDocked(list []json.RawMessage) error {
 	docked := make([]*cardview.View, len(list))
 	for i, raw := range list {

@@ -1,5 +1,5 @@
-// Package webtest plays a page without a browser, for tests and benchmarks. It shares no code with the node's
-// end of the channel.
+// Package webtest simulates the web page without a browser, for tests and benchmarks. It shares no code with
+// the node's end of the channel.
 package webtest
 
 import (
@@ -20,10 +20,10 @@ import (
 	"github.com/flynn/noise"
 )
 
-// Object is a message to the node.
+// Object is a JSON message to the node.
 type Object = map[string]any
 
-// Channel is the page's end of a sealed channel. One goroutine reads, and any may write.
+// Channel is the page's end of an encrypted channel. Only one goroutine may read, but any may write.
 type Channel struct {
 	Close context.CancelFunc
 
@@ -38,7 +38,8 @@ type Channel struct {
 	id  []byte
 }
 
-// Dial opens a channel to the node with a key, as a code begins with it.
+// Dial opens a channel to the node at origin, and checks that the node's key has the fingerprint key (see
+// [KeyOf]).
 func Dial(ctx context.Context, client *http.Client, origin, key string) (_ *Channel, err error) {
 	c := &Channel{client: client, origin: origin}
 	c.ctx, c.Close = context.WithCancel(ctx)
@@ -76,13 +77,13 @@ func Dial(ctx context.Context, client *http.Client, origin, key string) (_ *Chan
 	return c, nil
 }
 
-// KeyOf returns how a code names a public key.
+// KeyOf returns the fingerprint of a public key, as it appears at the start of an access code.
 func KeyOf(public []byte) string {
 	hash := sha256.Sum256(public)
 	return strings.ToLower(base32.StdEncoding.EncodeToString(hash[:10]))
 }
 
-// ID returns the id of the channel, which a listener can see.
+// ID returns the channel id, which is visible to eavesdroppers.
 func (c *Channel) ID() []byte { return c.id }
 
 func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
@@ -111,7 +112,7 @@ func (c *Channel) frame() ([]byte, error) {
 	return frame, err
 }
 
-// Read returns the next JSON message. The bytes of a file that come before it are added to file.
+// Read returns the next JSON message. Any file data that precedes it is appended to file.
 func (c *Channel) Read(file *[]byte) (message []byte, err error) {
 	for {
 		frame, err := c.frame()
@@ -132,7 +133,8 @@ func (c *Channel) Read(file *[]byte) (message []byte, err error) {
 	}
 }
 
-// Say sends in one request: bytes as those of a file, nil as a heartbeat, and anything else as JSON.
+// Say sends messages in one request. A []byte is sent as file data, nil as a heartbeat, and anything else as
+// JSON.
 func (c *Channel) Say(messages ...any) error {
 	var pieces [][]byte
 	for _, m := range messages {
@@ -142,7 +144,7 @@ func (c *Channel) Say(messages ...any) error {
 			pieces = append(pieces, nil)
 			continue
 		} else if !isFile {
-			b, _ = json.Marshal(m) // tests hand in plain values
+			b, _ = json.Marshal(m) // tests pass only values that can be marshalled
 			kind = 1
 		}
 		for piece := range slices.Chunk(b, 60_000) {

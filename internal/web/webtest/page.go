@@ -14,21 +14,21 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// Person says who opens an address. The key derives from Key, or else from Name.
+// Person is the simulated user of a page. Their key is derived from Key, or from Name if Key is empty.
 type Person struct {
 	Name, Key  string
 	Lang, Zone string
 	Read, At   string
 	FastBeats  bool         // the caller sends heartbeats as often as a browser
-	Client     *http.Client // nil: the default one
+	Client     *http.Client // nil means http.DefaultClient
 }
 
-// Refusal is an error that the node tells a page.
+// Refusal is an error that the node sends to a page.
 type Refusal struct{ Code, Text, Hint string }
 
 func (r *Refusal) Error() string { return r.Code + ": " + r.Text }
 
-// Answer is that to a call.
+// Answer is the response to a call.
 type Answer struct {
 	ID                int
 	Error             *Refusal
@@ -42,7 +42,7 @@ type Answer struct {
 	Words, QR         []string
 }
 
-// Page has what the node has told a page so far. One goroutine uses it.
+// Page accumulates the state that the node has sent to a page. It is not safe for concurrent use.
 type Page struct {
 	*Channel
 	Door struct {
@@ -55,10 +55,10 @@ type Page struct {
 	Notify  struct{ Title, Text string }
 	Answer  Answer
 	File    struct{ Name, Type string }
-	Bytes   []byte // of the file
+	Bytes   []byte // contents of File
 	Done    bool
 	Ended   *Refusal
-	Refused *Refusal // of a move that the node had taken
+	Refused *Refusal // later rejection of a move that was accepted at first
 	Wall    view.Wall
 
 	Head   view.Head
@@ -66,13 +66,13 @@ type Page struct {
 	Rows   []view.Row
 	Docked []*cardview.View
 	Aim    view.Aim
-	Mark   string // View.read
+	Mark   string // latest value of view.Update.Read
 
 	key   string
 	calls int
 }
 
-// Open opens an address as a person. It does not wait until the person is in.
+// Open connects to address as the given person. It does not wait for admission.
 func Open(ctx context.Context, address string, who Person) (*Page, error) {
 	origin, code, _ := strings.Cut(address, "/#")
 	p := &Page{key: code[:chat.PhoneCodeKey]}
@@ -81,14 +81,15 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 		return nil, err
 	}
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
-	_ = p.Say( // after a refusal the channel is gone, and Next tells why
+	_ = p.Say( // fails if the node rejects us; Next returns the reason
 		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats},
 		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At},
 	)
 	return p, nil
 }
 
-// Next takes the next message of the node. If that ends the channel, the error is a *Refusal.
+// Next reads and applies the next message from the node. If the message closes the channel, the error is a
+// *Refusal.
 func (p *Page) Next() error {
 	message, err := p.Read(&p.Bytes)
 	if err != nil {
@@ -155,7 +156,7 @@ func (p *Page) setRows(list []json.RawMessage) (err error) {
 	return err
 }
 
-// Until takes messages until something holds.
+// Until calls Next until holds returns true.
 func (p *Page) Until(holds func() bool) error {
 	for !holds() {
 		if err := p.Next(); err != nil {
@@ -165,7 +166,7 @@ func (p *Page) Until(holds func() bool) error {
 	return nil
 }
 
-// Row returns the last row with a text, or nil.
+// Row returns the last row with the given text, or nil.
 func (p *Page) Row(text string) *view.Row {
 	for i := range slices.Backward(p.Rows) {
 		if p.Rows[i].Text == text {
@@ -194,12 +195,13 @@ func (p *Page) Draft(text string) Object {
 	return Object{"clientId": text[:min(len(text), 40)], "room": p.Head.Room, "kind": "text", "text": text}
 }
 
-// Look returns the call by which a page says that it is seen, at the end of the open room.
+// Look returns the call that reports the page as visible and scrolled to the end of the open room.
 func (p *Page) Look() Object {
 	return Object{"call": "look", "room": p.Head.Room, "jump": p.Aim.Jump, "seen": true, "following": true}
 }
 
-// Transfer asks for a download or an upload on a channel of its own, which it returns when that is done.
+// Transfer runs a download or upload on a new channel, and returns that channel's state when the transfer
+// ends.
 func (p *Page) Transfer(what Object, upload []byte) (*Page, error) {
 	c, err := Dial(p.ctx, p.client, p.origin, p.key)
 	if err != nil {
@@ -208,6 +210,6 @@ func (p *Page) Transfer(what Object, upload []byte) (*Page, error) {
 	defer c.Close()
 	what["ticket"] = p.Entered.Ticket
 	t := &Page{Channel: c}
-	_ = t.Say(what, upload) // after a refusal the channel is gone, and Next tells why
+	_ = t.Say(what, upload) // fails if the node rejects us; Next returns the reason
 	return t, t.Until(func() bool { return t.Done })
 }
