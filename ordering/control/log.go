@@ -1,9 +1,14 @@
-// Package control has the control log of a room (docs/protocol.md#control-log), which
-// go.etcd.io/raft replicates. A Log is one replica of it. It does no I/O: the caller stores
-// what a Ready says, sends its messages, calls Advance, and brings messages and ticks.
+// Package control implements a room's control log (docs/protocol.md#control-log) on top of go.etcd.io/raft.
+// The log's records open epochs, order batches of entries and change the set of voters.
 //
-// The API has no type of raft. Origins stand for raft's ids, messages are bytes in an
-// encoding of this package, and records are plain values.
+// A [Log] is one replica. It does no I/O and is not safe for concurrent use. The caller passes in messages
+// and ticks, then takes a [Ready], persists its changes, sends its messages and calls Advance.
+//
+// Voters and learners are said to have a seat. The other members are observers: they are outside the Raft
+// group and receive committed records through [Log.Feed].
+//
+// The API exposes no Raft types. Origins replace Raft ids, messages are opaque bytes, and records are plain
+// values.
 package control
 
 import (
@@ -18,15 +23,16 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Config has the parameters of a Log. Room, Self and State are needed. Without Creator and Key,
-// replicas cannot show each other seats that are new to them (P9).
+// Config has the parameters of a Log. Room, Self and State are required. Creator and Key are needed to prove
+// seats to replicas whose log is behind (P9).
 type Config struct {
 	Room    ordering.RoomID
 	Self    ordering.Origin
 	Creator ordering.Origin
-	// IsFounder reports whether another device than that of Creator may recover the log (P11); nil: none may.
+	// IsFounder reports whether a device other than the creator's may recover the log after quorum loss
+	// (P11). If it is nil, none may.
 	IsFounder func(ordering.DeviceKey) bool
-	Key       ed25519.PrivateKey // of Self.Device
+	Key       ed25519.PrivateKey // private key of Self.Device
 	Mutant    mutant.Mutant
 
 	// State returns the state of the final list for a snapshot, and the index of the last
@@ -36,11 +42,11 @@ type Config struct {
 
 // Settings of raft. A tick is 100 ms.
 const (
-	electionTicks    = 10 // after so many without a majority, a leader steps down (B11)
+	electionTicks    = 10 // ticks without a quorum before a leader steps down (B11)
 	heartbeatTicks   = 1
-	maxMessageBytes  = 64 << 10 // of records in one message; a larger record goes alone
-	maxApplyBytes    = 1 << 20  // of records in one Ready
-	maxInflight      = 64       // messages on their way to one replica
+	maxMessageBytes  = 64 << 10 // record data per message; a larger record is sent alone
+	maxApplyBytes    = 1 << 20  // committed record data per Ready
+	maxInflight      = 64       // unacknowledged messages per replica
 	maxInflightBytes = 1 << 20
 	maxUncommitted   = 4 << 20 // bytes of records that are not committed
 )
@@ -56,31 +62,31 @@ type Log struct {
 
 	// Indices in the log.
 	applied     uint64 // the last record that a Ready has returned as committed
-	confApplied uint64 // the newest change of seats among those
-	confLast    uint64 // the newest change of seats in the store
+	confApplied uint64 // the last configuration change up to applied
+	confLast    uint64 // the last configuration change in the store
 	lin         uint64 // the last record that the final list has applied
 	durable     uint64 // the last record on disk
 
 	conf      Conf
-	proof     string // of this replica's seat
+	proof     string // encoded certificate chain for the local seat
 	shown     map[ordering.DeviceKey]shown
-	proposing bool   // a change of seats was proposed since the last Ready
+	proposing bool   // a configuration change was proposed since the last Ready
 	proposed  uint64 // records proposed since the last Ready
 	hard      Hard   // as of the last Ready
 
-	current  *raft.Ready // returned by Ready, before Advance
-	pending  Save        // by Compact, for the next Ready
+	current  *raft.Ready // the outstanding Ready; nil after Advance
+	pending  Save        // changes queued for the next Ready, such as a compaction
 	backlog  []Committed
 	held     *Snapshot
 	heldFrom source
 	answers  map[ordering.Origin]answer
-	ticks    uint64 // as a leader
+	ticks    uint64 // ticks received while leader
 	ledTerm  uint64 // the term of the last tick
 	ledSince uint64 // the first tick of that term
 	diverged bool
-	recovery Warrant // where the log began anew elsewhere (P11); this one may not be there yet
+	recovery Warrant // newest recovery reported by a peer; may not be in our log (P11)
 	replaced bool    // see Replaced
-	ended    bool    // by Installed
+	ended    bool    // set by Installed; the Log is closed
 }
 
 // source says who supplied a snapshot. A snapshot from a later source replaces one from an earlier source, even if
@@ -103,18 +109,18 @@ type Envelope struct {
 type Committed struct {
 	Index, Term uint64
 	Command     ordering.Command // nil for an empty record or a change of seats
-	Conf        bool             // a change of seats, which is applied already
+	Conf        bool             // a configuration change, which Log has already applied
 }
 
-// Ready says what the caller has to do, in this order: store Save durably, send Messages and
-// give Committed to the final list, and call Advance.
+// Ready is a batch of work for the caller, who must first persist Save, then send Messages and apply
+// Committed to the final list, and finally call Advance.
 type Ready struct {
 	Save      Save
 	Messages  []Envelope
 	Committed []Committed
 }
 
-// Open returns a Log that goes on where saved ends. The error means that the disk is corrupt.
+// Open restores a Log from its saved state. An error means that the state is corrupt.
 func Open(cfg Config, saved Saved) (*Log, error) {
 	if err := saved.check(cfg); err != nil {
 		return nil, err
@@ -159,7 +165,7 @@ func (c Config) raft(self uint64, s *store, applied uint64) *raft.Config {
 	}
 }
 
-// committed returns a record, which was checked when it was received.
+// committed decodes a record. The record was validated on receipt, so errors are ignored.
 func committed(e *raftpb.Entry) Committed {
 	c := Committed{Index: e.GetIndex(), Term: e.GetTerm(), Conf: e.GetType() == raftpb.EntryConfChangeV2}
 	if !c.Conf && len(e.GetData()) > 0 {
@@ -168,7 +174,8 @@ func committed(e *raftpb.Entry) Committed {
 	return c
 }
 
-// noteLead is called after each call of raft, since a leader may have appended records.
+// noteLead records that Raft may have appended records that l.tail lacks, which happens on a leader. Call it
+// after each call into Raft.
 func (l *Log) noteLead() {
 	if l.node.BasicStatus().RaftState == raft.StateLeader {
 		l.tail.more = true
@@ -194,7 +201,7 @@ func (l *Log) next() Ready {
 	r := Ready{Save: l.pending}
 	l.pending = Save{}
 	if to := r.Save.CompactTo; to > 0 && to < math.MaxInt64 {
-		l.store.compact(to + 1) // the disk keeps one record more, for its term
+		l.store.compact(to + 1) // the disk keeps one extra record to preserve its term
 	}
 	if !raft.IsEmptyHardState(rd.HardState) {
 		old := l.hard
@@ -274,8 +281,8 @@ func (l *Log) apply(entries []*raftpb.Entry, r *Ready) {
 	l.noteLead()
 }
 
-// Advance says that the Save of the last Ready is durable and its Messages are sent.
-// After that, there may be another Ready.
+// Advance reports that the last Ready has been persisted and its messages sent. Another Ready may then be
+// available.
 func (l *Log) Advance() {
 	if l.current == nil || l.ended {
 		return
@@ -293,8 +300,8 @@ func (l *Log) Advance() {
 // opened (P12), in their order.
 func (l *Log) Backlog() []Committed { return l.backlog }
 
-// LinApplied says that the final list has applied the records up to index. Its mark must be
-// stored with the next Save at the latest. Compaction keeps all later records.
+// LinApplied records that the final list has applied the records up to index. Compaction keeps all later
+// records. The caller must persist the list's position no later than the next Save.
 func (l *Log) LinApplied(index uint64) { l.lin = max(l.lin, min(index, l.applied)) }
 
 // Compact makes a snapshot and drops the records below keepFrom that the final list has
@@ -309,7 +316,7 @@ func (l *Log) Compact(keepFrom uint64) {
 	if l.cfg.Mutant == mutant.CompactUnapplied {
 		limit = l.applied
 	}
-	// One record more stays, for its term.
+	// The disk keeps one extra record to preserve its term.
 	to := min(keepFrom-1, limit)
 	if to <= l.store.index {
 		return
@@ -320,6 +327,6 @@ func (l *Log) Compact(keepFrom uint64) {
 // Size returns the number of records in the log and the bytes of their data.
 func (l *Log) Size() (records, bytes int) { return len(l.store.entries), l.store.bytes }
 
-// Diverged reports whether another replica was found to have a different committed record. This
-// means that one of the two was set back, or lies.
+// Diverged reports whether a peer was found to have a conflicting committed record, which means that one of
+// the two replicas was rolled back or is malicious.
 func (l *Log) Diverged() bool { return l.diverged }

@@ -27,19 +27,18 @@ type Record struct {
 	Data        []byte
 }
 
-// Hard is what a replica promised: it must be durable before anything is said
-// that rests on it (P7).
+// Hard is Raft's hard state. It must be persisted before any message that depends on it is sent (P7).
 type Hard struct {
 	Term   uint64
-	Vote   uint64 // a seat's id; 0 for nobody
+	Vote   uint64 // Raft id voted for, or 0
 	Commit uint64
 }
 
-// Snapshot stands for the records up to Index.
+// Snapshot replaces the records up to Index.
 type Snapshot struct {
 	Index, Term uint64
-	Conf        []byte // the seats as of Index
-	State       []byte // the linearizer's as of Index, opaque here
+	Conf        []byte // encoded Conf as of Index
+	State       []byte // opaque state of the final list as of Index
 }
 
 // Saved is the state on disk. It is zero if the replica has nothing of the log yet.
@@ -47,40 +46,41 @@ type Saved struct {
 	Hard        Hard
 	Snapshot    Snapshot
 	Log         []Record // consecutive; the first may be at or below Snapshot.Index
-	RaftApplied uint64   // the last record whose change of seats is applied (P12)
-	Conf        []byte   // as of RaftApplied
+	RaftApplied uint64   // last record applied to the Raft configuration (P12)
+	Conf        []byte   // encoded Conf as of RaftApplied
 	LinApplied  uint64   // the last record that the final list has applied
 }
 
-// Save is a change of Saved. A field that is zero changes nothing. CompactTo comes first.
+// Save is an incremental update to Saved. Zero fields change nothing. CompactTo is applied first.
 type Save struct {
 	Hard        *Hard
-	Promises    bool // Hard has another term or vote than the one before
+	Promises    bool // the term or vote in Hard has changed
 	Snapshot    *Snapshot
-	CompactTo   uint64   // drop the records up to here
-	Append      []Record // they replace the records from Append[0].Index on
+	CompactTo   uint64   // drop the records up to this index
+	Append      []Record // replaces the records from Append[0].Index onward
 	RaftApplied uint64
 	Conf        []byte
 }
 
-// Install replaces the control log by a snapshot, and brings the final list up to it (P8).
+// Install is the disk update that replaces the control log with a snapshot and extends the final list to
+// match (P8).
 type Install struct {
 	Saved   Saved
 	Mark    []byte
 	First   uint64 // index of Order[0]
 	Order   []ordering.Listed
 	Entries []ordering.Hash // the hash of each entry
-	Hashes  []ordering.Hash // the order hash at each
-	Emitted []ordering.Ref  // entries up to there that are not in the list took no index
+	Hashes  []ordering.Hash // the order hash after each entry
+	Emitted []ordering.Ref  // last final entry of each chain; entries not listed have no index
 }
 
-// Empty reports whether it changes nothing.
+// Empty reports whether d changes nothing.
 func (d Save) Empty() bool {
 	return d.Hard == nil && d.Snapshot == nil && d.CompactTo == 0 && len(d.Append) == 0 && d.RaftApplied == 0 && d.Conf == nil
 }
 
-// Follows reports whether the change follows from what is durable already: others can tell the commit
-// index again.
+// Follows reports whether d needs no sync, because it only advances the commit and applied indexes, which can
+// be recovered from peers.
 func (d Save) Follows() bool {
 	return !d.Promises && d.Snapshot == nil && d.CompactTo == 0 && len(d.Append) == 0 && d.Conf == nil
 }
@@ -133,7 +133,7 @@ func (s *Saved) Apply(d Save) {
 	}
 }
 
-// Clone returns a copy with records of its own.
+// Clone returns a copy of s that does not share the Log slice.
 func (s Saved) Clone() Saved {
 	s.Log = slices.Clone(s.Log)
 	return s
@@ -144,8 +144,8 @@ func (s Saved) Replace() Save {
 	return Save{Hard: &s.Hard, Snapshot: &s.Snapshot, CompactTo: math.MaxInt64, Append: s.Log, RaftApplied: s.RaftApplied, Conf: s.Conf}
 }
 
-// Found returns the log of a new room. It is a snapshot with index 1 and term 1, in which
-// only the creator votes, and with the given state of the final list.
+// Found returns the initial log of a new room: a snapshot at index 1 and term 1, with the creator as the only
+// voter and the given final list state.
 func Found(_ ordering.RoomID, creator ordering.Origin, state []byte) Saved {
 	conf := encodeConf(Conf{Voters: []ordering.Origin{creator}})
 	return Saved{
@@ -205,8 +205,8 @@ func (s Saved) check(cfg Config) error {
 	return nil
 }
 
-// base returns the place before the first record that can be read. This is the first
-// record of Log, of which only the term is needed, or the snapshot.
+// base returns the index and term just before the first readable record. They come from the snapshot, or from
+// Log[0] if that record is kept only for its term.
 func (s Saved) base() (index, term uint64) {
 	if len(s.Log) > 0 && s.Log[0].Index <= s.Snapshot.Index {
 		return s.Log[0].Index, s.Log[0].Term
@@ -265,7 +265,7 @@ func encodeSnapshot(s Snapshot) []byte {
 
 var errSnapshot = errors.New("control: not a snapshot")
 
-// decodeSnapshot reads what encodeSnapshot returns. It does not keep the bytes.
+// decodeSnapshot decodes the output of encodeSnapshot. The result does not alias b.
 func decodeSnapshot(b []byte) (Snapshot, error) {
 	d := ordering.Decoder{B: b}
 	s := Snapshot{Index: d.U64(), Term: d.U64(), Conf: slices.Clone(d.Bytes(len(b))), State: slices.Clone(d.Bytes(len(b)))}

@@ -12,15 +12,17 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// recoverTerms is how far a recovery raises the term. The lost voters may still be alive somewhere and
-// use the terms below: no two leaders may have the same.
+// recoverTerms is how far a recovery raises the term. The lost voters may still be holding elections
+// elsewhere, and the gap keeps two leaders from sharing a term.
 const recoverTerms = 1 << 16
 
-// Recover makes this replica the only voter, without asking the others (P11). Only a founder
-// may do so. Heard is the highest term that others have, and next an Epoch to open at once, or nil.
+// Recover forces this replica to become the only voter after the quorum is lost (P11). Only the creator or a
+// device accepted by Config.IsFounder may do so. heard is the highest term reported by peers, and next is an
+// Epoch to open immediately, or nil.
 //
-// The next Ready has the records of this. Recover returns false if it is not possible now: a Ready is
-// under way, or committed records are not applied yet. The first call may only find out that there are some.
+// The resulting records appear in the next Ready. Recover returns false if it cannot proceed yet, because a
+// Ready is outstanding or committed records are unapplied. The first call may itself commit more records and
+// so need a retry.
 func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	st := l.node.BasicStatus()
 	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || !l.mayRecover(l.cfg.Self.Device) {
@@ -47,7 +49,8 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	return true
 }
 
-// ownTerms returns how much further this device raises the term, so that two which recover at once use different ones.
+// ownTerms returns a device-specific term offset, so that two devices that recover concurrently are unlikely
+// to pick the same term.
 func (l *Log) ownTerms() uint64 {
 	if d := l.cfg.Self.Device; d != l.cfg.Creator.Device {
 		return uint64(binary.BigEndian.Uint16(d[:]))
@@ -59,8 +62,9 @@ func (l *Log) mayRecover(d ordering.DeviceKey) bool {
 	return d == l.cfg.Creator.Device || l.cfg.IsFounder != nil && l.cfg.IsFounder(d)
 }
 
-// settled returns the last record that may have been committed here. That a batch of runs was committed may be
-// forgotten with the power, and nobody is left who knows. An epoch or a change of seats is never forgotten.
+// settled returns the index of the last record that may have been committed locally. Committing a batch is
+// not synced, so a power cut can lose that fact, and no quorum is left to restore it. Commits of epochs and
+// configuration changes are always synced.
 func (l *Log) settled() uint64 {
 	end := l.node.BasicStatus().GetCommit()
 	for end < l.store.last() {
@@ -73,7 +77,7 @@ func (l *Log) settled() uint64 {
 	return end
 }
 
-// begin has Raft go on from a state, as after a restart.
+// begin restarts the Raft node with the hard state h.
 func (l *Log) begin(h Hard) {
 	l.hard = h
 	l.pending.Hard, l.pending.Promises = new(h), true
@@ -81,12 +85,12 @@ func (l *Log) begin(h Hard) {
 	l.store.conf = l.conf.state(l.cfg)
 	node, err := raft.NewRawNode(l.cfg.raft(l.self, l.store, l.applied))
 	if err != nil {
-		panic("control: recover: " + err.Error()) // the store is that of a replica that restarts
+		panic("control: recover: " + err.Error()) // cannot happen: the store is as valid as after a restart
 	}
 	l.node, l.durable = node, l.store.last()
 }
 
-// takeover returns the changes of seats after which this replica votes alone.
+// takeover returns the configuration changes that make this replica the only voter.
 func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	self, conf, at := l.cfg.Self, l.conf, l.applied
 	change := func(ch Change) bool {
@@ -113,8 +117,8 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	return records, change(alone) && (!conf.Joint() || change(Change{}))
 }
 
-// beganAnew returns the newest warrant by which a founder gave itself a seat: the log began
-// anew there (P11). Its index is zero if it never did.
+// beganAnew returns the certificate of the latest recovery: the newest one that a device entitled to recover
+// issued to itself (P11). Its Index is zero if there was no recovery.
 func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
 	for _, w := range warrants {
 		if w.selfGiven() && l.mayRecover(w.Seat.Device) && l.beats(w, newest) {
@@ -124,7 +128,7 @@ func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
 	return newest
 }
 
-// beats reports whether one recovery wins against another: that at the later record does, then that of the higher origin.
+// beats reports whether recovery a supersedes recovery b. The higher log index wins, then the higher origin.
 func (l *Log) beats(a, b Warrant) bool {
 	if l.cfg.Mutant == mutant.BothRecover {
 		return a.Index > b.Index
@@ -132,12 +136,14 @@ func (l *Log) beats(a, b Warrant) bool {
 	return cmp.Or(cmp.Compare(a.Index, b.Index), a.Seat.Compare(b.Seat)) > 0
 }
 
-// beaten reports whether a seat goes back to a recovery that has lost against the one in this log.
+// beaten reports whether a certificate chain's root is a recovery that was superseded by the recovery in the
+// local log.
 func (l *Log) beaten(root Warrant) bool {
 	return root.selfGiven() && !slices.Contains(l.conf.Warrants, root) && l.beats(l.beganAnew(l.conf.Warrants), root)
 }
 
-// learnRecovery takes note if another replica's log began anew and this one does not have that.
+// learnRecovery records a recovery found in a peer's certificate chain, if it is valid and newer than any
+// known locally. A local leader then steps down.
 func (l *Log) learnRecovery(proof []Warrant) {
 	w := l.beganAnew(proof)
 	if !l.beats(w, l.beganAnew(l.conf.Warrants)) || !l.beats(w, l.recovery) || !w.valid(l.cfg.Room) {
@@ -149,9 +155,10 @@ func (l *Log) learnRecovery(proof []Warrant) {
 	}
 }
 
-// Outdated reports whether the seats here are those from before a recovery: nobody votes by them.
+// Outdated reports whether the local configuration predates a known recovery. An outdated replica neither
+// votes nor campaigns.
 func (l *Log) Outdated() bool { return l.beats(l.recovery, l.beganAnew(l.conf.Warrants)) }
 
-// Replaced reports whether a founder has begun the log anew (P11) before records that are committed
-// here. This replica has to begin anew, too.
+// Replaced reports whether a recovery elsewhere has overwritten records that are committed locally (P11). If
+// so, this replica must start over as a new instance.
 func (l *Log) Replaced() bool { return l.replaced || l.Outdated() && l.recovery.Index <= l.applied }

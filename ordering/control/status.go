@@ -31,24 +31,24 @@ type Status struct {
 	Term         uint64
 	Leader       ordering.Origin // zero if unknown
 	Vote         uint64          // a raft id; 0 if it has not voted
-	Voted        bool            // for another
+	Voted        bool            // voted for another replica in this term
 	Commit       uint64
-	LastIndex    uint64 // of the records that a Ready has returned
+	LastIndex    uint64 // index of the last record returned by a Ready
 	LastTerm     uint64
 	RaftApplied  uint64
-	Leading      bool // it leads and has applied a record of its own term (P6)
+	Leading      bool // is leader and has applied a record from its own term (P6)
 	Conf         Conf
 	ConfPending  bool            // a change of seats is not applied yet, or Conf is joint
-	Transferring ordering.Origin // the voter to which it hands over; zero if none
-	Progress     []Progress      // of the others, ascending; only a leader has it
+	Transferring ordering.Origin // target of the current leadership transfer, or zero
+	Progress     []Progress      // the other replicas, sorted by origin; set only on a leader
 }
 
-// Progress is what a leader knows of the log of another replica.
+// Progress is the leader's view of another replica's log.
 type Progress struct {
 	Origin          ordering.Origin
 	Match, Next     uint64
 	Learner         bool
-	Active          bool // it has answered within the last electionTicks
+	Active          bool // the replica responded within the last electionTicks
 	SnapshotPending bool
 }
 
@@ -86,8 +86,8 @@ func (l *Log) Status() Status {
 	return s
 }
 
-// Promised returns what the newest Ready promises to other replicas: its term, the vote in it, and the
-// last record, if that is of this term. While the term lasts, the log keeps such a record.
+// Promised returns the term and vote as of the latest Ready, and the index of the last record if it is from
+// that term. Such a record cannot be truncated during the term, so peers may rely on all three values.
 func (l *Log) Promised() (term, vote, match uint64) {
 	if last := l.store.last(); last > 0 {
 		if t, ok := l.store.termOf(last); ok && t == l.hard.Term {

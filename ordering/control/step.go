@@ -16,12 +16,12 @@ var errMessage = errors.New("control: not a message")
 // maxTermStep is how far the term of a message may be above that of this replica.
 const maxTermStep = 1 << 20
 
-// Step handles a message of another Log. The caller has verified the device that sent it.
-// Data is not kept. The error is a *ordering.Refusal. No message makes Step panic.
+// Step handles a message from another replica. The caller must have authenticated the sender. Step does not
+// retain data and never panics on bad input. A non-nil error is an *ordering.Refusal.
 //
-// The sender's raft id follows from the device and from the instance in the message. From
-// an origin without a seat in the Conf, Step accepts only records, snapshots, heartbeats
-// and requests for votes: the seats may have changed while this replica was away.
+// The sender's Raft id is derived from its device and the instance in the message. From a sender outside the
+// Conf, Step accepts only records, snapshots, heartbeats and vote requests, which are needed if the
+// configuration changed while this replica was offline.
 func (l *Log) Step(from ordering.DeviceKey, data []byte) error {
 	if l.ended {
 		return nil
@@ -45,7 +45,7 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 		return ordering.Malformed
 	}
 	if m.GetTo() != l.self && !(m.fed && m.GetTo() == 0) {
-		return "" // for another instance of this device
+		return "" // addressed to another instance of this device
 	}
 	st := l.node.BasicStatus()
 	if m.GetTerm() == 0 || m.GetTerm() > st.GetTerm()+maxTermStep {
@@ -59,7 +59,7 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 		case raftpb.MsgTimeoutNow:
 			return ordering.NotMember
 		default:
-			return "" // an answer to a feed, or of a replica that has lost its seat
+			return "" // a reply from an observer or a removed replica
 		}
 	}
 	//exhaustive:ignore
@@ -78,9 +78,9 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 		}
 	case raftpb.MsgAppResp:
 		if st.RaftState != raft.StateLeader && m.GetIndex() > l.tail.last() {
-			return "" // the answer to a feed; the other one has more than this replica
+			return "" // a reply to Feed from a peer that is ahead of us
 		}
-		// In an earlier term, this log may have been longer.
+		// Check the index only from the current term on: our log may have been longer in an earlier term.
 		if m.GetTerm() >= st.GetTerm() && m.GetIndex() > l.tail.last() || m.GetReject() && m.GetRejectHint() > m.GetIndex() {
 			return ordering.Malformed
 		}
@@ -88,17 +88,17 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 		if m.GetTerm() > st.GetTerm() || st.Lead != raft.None && st.Lead != m.GetFrom() {
 			return ordering.NotAllowed
 		}
-	default: // about a vote: raft accepts any
+	default: // vote responses need no validation
 	}
 	l.noteAnswer(m)
 	l.raftStep(m.Message)
 	return ""
 }
 
-// answer has the highest term in which a replica has answered, and the tick of its last answer there.
+// answer is the term and local tick of a replica's latest response.
 type answer struct{ term, tick uint64 }
 
-// noteAnswer notes when a replica has answered.
+// noteAnswer records the time of a replica's response, for the quorum check.
 func (l *Log) noteAnswer(m *message) {
 	//exhaustive:ignore
 	switch m.GetType() {
@@ -109,14 +109,13 @@ func (l *Log) noteAnswer(m *message) {
 	}
 }
 
-// raftStep gives raft a message that was checked. Raft's errors are about messages that
-// come too late, and do not matter.
+// raftStep passes a validated message to Raft. Errors only indicate stale messages and are ignored.
 func (l *Log) raftStep(m *raftpb.Message) {
 	_ = l.node.Step(m)
 	l.noteLead()
 }
 
-// stepApp handles records.
+// stepApp handles a MsgApp, sent either by the leader or by a peer's Feed.
 func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	if m.fed {
 		if st.RaftState == raft.StateLeader {
@@ -137,7 +136,7 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 		}
 	}
 	if l.tail.more && m.GetIndex() > l.tail.last() {
-		return "" // treat it as lost: until the next Ready, it is not known which records raft has
+		return "" // drop it: Raft's last index is unknown until the next Ready
 	}
 	leads := st.RaftState == raft.StateLeader && m.GetTerm() == st.GetTerm()
 	term, here := l.tail.termOf(l.store, m.GetIndex())
@@ -152,8 +151,8 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	return ""
 }
 
-// restoreLeader makes raft follow the leader from before a feed, if it is in this term.
-// Raft takes the member that feeds this replica for the leader (P5).
+// restoreLeader undoes a side effect of a Feed message: Raft mistakes its sender for the leader (P5). It
+// restores the previous leader, or clears the leader if the term changed.
 func (l *Log) restoreLeader(before raft.BasicStatus) {
 	now := l.node.BasicStatus()
 	switch {
@@ -165,8 +164,8 @@ func (l *Log) restoreLeader(before raft.BasicStatus) {
 	}
 }
 
-// differ is called when another replica has a different committed record: the log began anew before it
-// (P11), or something is wrong.
+// differ handles a peer's conflicting committed record. After a recovery (P11) this means that the local log
+// was replaced; otherwise the logs have diverged.
 func (l *Log) differ() ordering.Reason {
 	if l.Outdated() {
 		l.replaced = true
@@ -176,8 +175,8 @@ func (l *Log) differ() ordering.Reason {
 	return ordering.Fork
 }
 
-// contradicts reports whether the records of a message differ from committed ones here.
-// This cannot happen to a correct replica (P-2).
+// contradicts reports whether m conflicts with locally committed records. This cannot happen between correct
+// replicas (P-2).
 func (l *Log) contradicts(m *message, commit uint64) bool {
 	if t, ok := l.tail.termOf(l.store, m.GetIndex()); ok && m.GetIndex() <= commit && t != m.GetLogTerm() {
 		return true
@@ -203,8 +202,8 @@ func (l *Log) contradicts(m *message, commit uint64) bool {
 	return false
 }
 
-// trim drops the records of a feed that are committed here. Raft refuses a message that
-// begins below its commit index.
+// trim removes already committed records from a Feed message, because Raft rejects a message that starts
+// below its commit index.
 func (l *Log) trim(m *message, commit uint64) {
 	last := m.GetIndex() + uint64(len(m.GetEntries()))
 	if m.GetIndex() >= commit || last <= commit {
@@ -218,7 +217,7 @@ func (l *Log) trim(m *message, commit uint64) {
 	m.Index, m.LogTerm = new(commit), new(term)
 }
 
-// answerSnap acknowledges a snapshot to the leader, because the log has its records.
+// answerSnap acknowledges a leader's snapshot whose records are already in the local log.
 func (l *Log) answerSnap(m *message) {
 	if !m.fed {
 		l.raftStep(&raftpb.Message{

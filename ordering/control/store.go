@@ -9,12 +9,12 @@ import (
 	"tertulia/ordering"
 )
 
-// store has the records for raft, as a raft.Storage. It has those that a Ready has
-// returned, even if they are not on disk yet.
+// store is an in-memory raft.Storage. It holds every record that a Ready has returned, even if it is not yet
+// on disk.
 type store struct {
-	index, term uint64 // of the record before entries[0]
+	index, term uint64 // position of the record before entries[0]
 	entries     []*raftpb.Entry
-	bytes       int // of the data in entries
+	bytes       int // total size of the entries' data
 	hard        *raftpb.HardState
 	conf        *raftpb.ConfState
 	make        func() (Snapshot, bool) // makes a snapshot of the present state
@@ -83,8 +83,8 @@ func (s *store) compact(i uint64) {
 	s.index, s.term = i, term
 }
 
-// Erase takes the bodies of final entries out of the records that other replicas may still be sent. It is called
-// between two Readys. The caller does the same on the disk.
+// Erase removes the bodies of deleted entries from the in-memory records, which may still be sent to peers.
+// Call it between two Readys, and erase the copies on disk as well.
 func (l *Log) Erase(released ordering.Released) {
 	s := l.store
 	for i, e := range s.entries {
@@ -153,10 +153,9 @@ func (s *store) Snapshot() (*raftpb.Snapshot, error) {
 	}, nil
 }
 
-// tail has the terms of the records that raft has received since the last Ready, and
-// which are not in the store yet. Raft does not show them. It does not have the records
-// that this replica has appended as a leader, so raft may have more records than tail,
-// but never fewer.
+// tail tracks the terms of the records that Raft has received since the last Ready, which are neither in the
+// store nor exposed by Raft. It omits records appended locally as leader, so Raft's log may be longer than
+// tail but never shorter.
 type tail struct {
 	from  uint64 // index of terms[0]; the store has the records below
 	terms []uint64
@@ -177,7 +176,7 @@ func (t *tail) termOf(s *store, i uint64) (uint64, bool) {
 	return t.terms[i-t.from], true
 }
 
-// append adds entries as raft does after it has accepted them.
+// append mirrors how Raft appends accepted entries, truncating at the first conflict.
 func (t *tail) append(s *store, entries []*raftpb.Entry) {
 	for i, e := range entries {
 		if term, ok := t.termOf(s, e.GetIndex()); ok && term == e.GetTerm() {
@@ -197,8 +196,8 @@ func (t *tail) append(s *store, entries []*raftpb.Entry) {
 	}
 }
 
-// silent is a raft.Logger that writes nothing, since Status has everything. Raft calls
-// the methods that panic only after a mistake of this package.
+// silent is a raft.Logger that discards its output; use Status for diagnostics. Raft calls the panicking
+// methods only if this package has a bug.
 type silent struct{}
 
 func (silent) Debug(...any)            {}

@@ -8,17 +8,18 @@ import (
 	"tertulia/ordering"
 )
 
-// Warrant says that a leader gave an origin a seat (P9). The leader's device has signed it.
+// Warrant is a certificate, signed by the leader By, stating that it added the origin Seat to the Raft
+// configuration (P9).
 type Warrant struct {
 	Seat, By ordering.Origin
-	Index    uint64 // of the record that gave the seat
+	Index    uint64 // index of the record that added Seat
 	Sig      [ed25519.SignatureSize]byte
 }
 
-// Limits of warrants.
+// Limits on voter certificates.
 const (
-	maxWarrants = 256 // that a Conf keeps, the newest ones
-	maxProof    = 64  // from the seat of one origin back to the creator
+	maxWarrants = 256 // certificates in a Conf; the newest are kept
+	maxProof    = 64  // length of a certificate chain back to the creator
 )
 
 const warrantDomain = "tertulia seat warrant v1\x00"
@@ -35,7 +36,7 @@ func (w *Warrant) valid(room ordering.RoomID) bool {
 	return ed25519.Verify(w.By.Device[:], w.message(room), w.Sig[:])
 }
 
-// sign adds a warrant for each new learner to a change that is the next record.
+// sign adds a certificate for each new learner in c, which must be the next record proposed.
 func (l *Log) sign(c *Change) {
 	if l.cfg.Key == nil {
 		return
@@ -45,18 +46,18 @@ func (l *Log) sign(c *Change) {
 	}
 }
 
-// warrant signs that this replica gives an origin a seat with the record at index.
+// warrant returns a signed certificate stating that the record at index gives o a seat.
 func (l *Log) warrant(o ordering.Origin, index uint64) Warrant {
 	w := Warrant{Seat: o, By: l.cfg.Self, Index: index}
 	copy(w.Sig[:], ed25519.Sign(l.cfg.Key, w.message(l.cfg.Room)))
 	return w
 }
 
-// selfGiven reports whether an origin gave itself the seat (P11).
+// selfGiven reports whether the certificate is self-signed, which marks a recovery (P11).
 func (w *Warrant) selfGiven() bool { return w.Seat == w.By }
 
-// chain returns the warrants that show the seat of an origin: its own, that of the leader that
-// signed it, and so on. Each is older than the one before it, so the chain ends.
+// chain returns the certificate chain for o's seat: o's certificate, then its signer's, and so on. The
+// indexes strictly decrease, so the loop terminates.
 func chain(all []Warrant, o ordering.Origin) (links []Warrant) {
 	for before := uint64(maxIndex); ; {
 		newest := Warrant{}
@@ -76,10 +77,11 @@ func chain(all []Warrant, o ordering.Origin) (links []Warrant) {
 	}
 }
 
-// withWarrants returns the Conf with the warrants of a change, without those that no seat needs.
+// withWarrants returns c with the given certificates added, and with those that no seat's chain needs
+// removed.
 func (c Conf) withWarrants(added []Warrant) Conf {
 	all := slices.Concat(c.Warrants, added)
-	c.Warrants = slices.DeleteFunc(slices.Clone(all), func(w Warrant) bool { return !w.selfGiven() }) // see beganAnew
+	c.Warrants = slices.DeleteFunc(slices.Clone(all), func(w Warrant) bool { return !w.selfGiven() }) // always keep recoveries; see [Log.beganAnew]
 	for _, o := range slices.Concat(c.Voters, c.Outgoing, c.Learners) {
 		for _, w := range chain(all, o) {
 			if !slices.Contains(c.Warrants, w) {
@@ -111,10 +113,11 @@ func decodeWarrants(d *ordering.Decoder, most int) (list []Warrant) {
 	return list
 }
 
-// Proof returns what shows other replicas the seat of this one; "" if nothing does.
+// Proof returns the encoded certificate chain that proves this replica's seat to peers, or "" if there is
+// none.
 func (l *Log) Proof() string { return l.proof }
 
-// prove makes the proof anew after a change of seats.
+// prove rebuilds l.proof after a configuration change.
 func (l *Log) prove() {
 	links := chain(l.conf.Warrants, l.cfg.Self)
 	if l.proof = ""; l.conf.Seats(l.cfg.Self) && len(links) > 0 && len(links) <= maxProof {
@@ -124,8 +127,8 @@ func (l *Log) prove() {
 	}
 }
 
-// Learn takes the proof of an origin. It counts until this log itself has the record that gave the
-// seat.
+// Learn verifies and records o's certificate chain, as returned by Proof. The chain is trusted only until the
+// local log reaches the record that granted the seat.
 func (l *Log) Learn(o ordering.Origin, proof string) {
 	if proof == "" || l.shown[o.Device].proof == proof || len(l.shown) >= ordering.MaxMembers {
 		return
@@ -149,7 +152,7 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfGiven() && l.mayRecover(seat.Device)) {
 		return
 	}
-	for _, w := range slices.Backward(links) { // from the root, so that a forged proof costs one check
+	for _, w := range slices.Backward(links) { // start at the root, so a forged chain costs one signature check
 		if !w.valid(l.cfg.Room) {
 			return
 		}
@@ -157,14 +160,15 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 	l.shown[o.Device] = shown{links[0].Index, proof, links[len(links)-1]}
 }
 
-// shown is a seat that this log does not have yet.
+// shown is a seat that a peer has proved by certificate but that is not yet in the local log.
 type shown struct {
 	index uint64
 	proof string
-	root  Warrant // the oldest of the proof
+	root  Warrant // oldest certificate in the chain
 }
 
-// MayHaveSeat reports whether a device has a seat: by this log or, if that is behind, by a proof.
+// MayHaveSeat reports whether a device is a voter or learner, according to the local log or to a certificate
+// that is newer than the log.
 func (l *Log) MayHaveSeat(d ordering.DeviceKey) bool {
 	for _, o := range l.seats.seated {
 		if o.Device == d {

@@ -8,9 +8,9 @@ import (
 	"tertulia/ordering"
 )
 
-// A message between two Logs has a version, a kind, the sender's instance, the receiver's
-// raft id, the term, and more fields that depend on the kind. Raft has other kinds and
-// fields, too, which cannot be sent.
+// A message between two Logs consists of a version, a kind, the sender's instance, the receiver's Raft id,
+// the term, and the kind-specific fields listed below. Raft's other message types and fields cannot be
+// encoded.
 const wireVersion = 1
 
 type wireKind uint8
@@ -24,8 +24,8 @@ const (
 	wirePreVoteResp   wireKind = 6  // reject
 	wireSnap          wireKind = 7  // a snapshot
 	wireHeartbeat     wireKind = 8  // commit
-	wireHeartbeatResp wireKind = 9  // nothing
-	wireTimeoutNow    wireKind = 10 // nothing
+	wireHeartbeatResp wireKind = 9  // no fields
+	wireTimeoutNow    wireKind = 10 // no fields
 	wireFeed          wireKind = 11 // as wireApp, with only committed records, from any seat holder (P5)
 	wireFeedSnap      wireKind = 12 // as wireSnap, from any seat holder
 )
@@ -40,7 +40,7 @@ var raftTypes = map[wireKind]raftpb.MessageType{
 
 func (k wireKind) fed() bool { return k == wireFeed || k == wireFeedSnap }
 
-// kindOf returns the kind of a message; false if it is not sent.
+// kindOf returns the wire kind of m, or false if such messages are never sent.
 func kindOf(m *raftpb.Message, fed bool) (wireKind, bool) {
 	for k, t := range raftTypes {
 		if t == m.GetType() && k.fed() == fed {
@@ -63,11 +63,11 @@ const transfer = "CampaignTransfer"
 type message struct {
 	*raftpb.Message
 	from ordering.Origin
-	fed  bool      // the sender need not be the leader
-	snap *Snapshot // of a MsgSnap, which raft never sees
+	fed  bool      // sent by Feed, so not necessarily by the leader
+	snap *Snapshot // content of a MsgSnap, which is never passed to Raft
 }
 
-// encodeMessage returns the encoding of a message; nil if it is not sent.
+// encodeMessage encodes m, or returns nil if such messages are never sent.
 func encodeMessage(self ordering.Origin, m *raftpb.Message, fed bool) []byte {
 	kind, sent := kindOf(m, fed)
 	if !sent {
@@ -166,8 +166,8 @@ func decodeMessage(cfg Config, device ordering.DeviceKey, data []byte) (*message
 	return m, nil
 }
 
-// decodeEntries reads the records of a message. They follow one another and the record
-// before them, so they are sent without an index.
+// decodeEntries decodes a message's records. Their indexes are not sent, because they count up from
+// m.Index+1.
 func decodeEntries(cfg Config, d *ordering.Decoder, m *message) error {
 	n, term := d.U32(), m.GetLogTerm()
 	if d.Err != nil || n > maxAppEntries || int(n) > len(d.B)/entryHead {

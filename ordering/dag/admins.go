@@ -8,26 +8,25 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// This file has the rules about administrators (H6).
+// This file implements the rules for administrators (H6).
 //
-// An administrator has an office: the fact that makes it one. That is the genesis for the
-// creator, and a decision to appoint for everybody else. The place of the office says who is
-// the elder. Whether an administrator has the right to a decision follows from the causal past of
-// the decision. Two that do not know of each other may still contradict each other. Then the one
-// by the elder counts, and the other never had an effect.
+// An administrator's office is the fact that granted the role: the genesis for the creator, and an Appoint
+// decision for everyone else. The earlier the office, the more senior the administrator. Whether a decision
+// is authorized depends only on its causal past, so concurrent decisions can conflict. The senior
+// administrator's decision then wins, and the other is treated as if it had never been made.
 
-// maxDecisions is how many decisions of a device count.
+// maxDecisions limits the decisions per device; further ones have no effect.
 const maxDecisions = 1024
 
-// founding is the index of the genesis, the office of the creator. It is the eldest.
+// founding is the index of the genesis fact, which makes the creator the most senior administrator.
 const founding = 0
 
-// takes reports whether a fact takes away the rights of a device.
+// takes reports whether f ends d's administrator rights.
 func (f *fact) takes(d ordering.DeviceKey) bool {
 	return f.device == d && (f.removes() || f.deed == ordering.Withdraw || f.kind == ordering.KindLeave)
 }
 
-// officeOf returns the office of a device; false if it is no administrator.
+// officeOf returns the index of the fact that made d an administrator, or false if d is not one.
 func (m *membership) officeOf(set *facts, d ordering.DeviceKey) (office int, ok bool) {
 	if !m.isMember(set, d) {
 		return 0, false
@@ -58,7 +57,7 @@ func (m *membership) isAdmin(set *facts, d ordering.DeviceKey) bool {
 	return is
 }
 
-// admins returns the administrators, the eldest first.
+// admins returns the administrators, most senior first.
 func (m *membership) admins(set *facts) (list []ordering.DeviceKey) {
 	office := make(map[ordering.DeviceKey]int)
 	for _, f := range m.where(set, func(f *fact) bool { return f.kind == ordering.KindGenesis || f.deed == ordering.Appoint }) {
@@ -74,16 +73,16 @@ func (m *membership) admins(set *facts) (list []ordering.DeviceKey) {
 	})
 }
 
-// elder reports whether an office is older than another one.
+// elder reports whether the appointment at index a precedes the one at index b.
 func (m *membership) elder(a, b int) bool { return a != b && earlier(&m.list[a], &m.list[b]) }
 
-// mayDecide reports whether an administrator has the right to a decision, with seen in its causal
-// past, and sets its office.
+// mayDecide reports whether the author of decision f was authorized to make it, given its causal past seen.
+// It also records the author's appointment in f.
 func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
-	if f.agreed { // it always counts, as leaving does
+	if f.agreed { // removal by consent needs no admin rights, just like leaving
 		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
 	}
-	if m.pair && f.ofMailboxes() { // either person may, and it always counts
+	if m.pair && f.ofMailboxes() { // in a direct conversation, either person may manage mailboxes
 		may = m.isMember(seen, f.author)
 	} else {
 		f.office, may = m.officeOf(seen, f.author)
@@ -92,7 +91,8 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 		return false
 	}
 	made := 0
-	for range m.where(seen, func(g *fact) bool { return g.deed != 0 && g.author == f.author && g.ofMailboxes() == f.ofMailboxes() }) { // earlier versions count only those that they know
+	// Count mailbox decisions separately, because older versions do not count them.
+	for range m.where(seen, func(g *fact) bool { return g.deed != 0 && g.author == f.author && g.ofMailboxes() == f.ofMailboxes() }) {
 		made++
 	}
 	if made >= maxDecisions {
@@ -102,7 +102,7 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	switch f.deed {
 	case ordering.Appoint:
 		return !isAdmin && m.isMember(seen, f.device)
-	case ordering.Withdraw: // also its own right
+	case ordering.Withdraw: // administrators may also resign
 		return isAdmin && other != founding && (f.device == f.author || m.elder(f.office, other))
 	case ordering.Expel:
 		return m.isMember(seen, f.device) && f.device != f.author && (!isAdmin || m.elder(f.office, other))
@@ -116,9 +116,9 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	return true
 }
 
-// judgeAdmit looks at an Admit, with seen in its causal past. An earlier version may have written
-// it against a decision that it does not know. If only an administrator may write the Admit, it is a
-// decision itself.
+// judgeAdmit re-checks an Admit against the decisions in its causal past seen, which an author running an
+// older version would have ignored, and marks it ineffective if they forbid it. An Admit that requires
+// administrator rights is treated as a decision.
 func (m *membership) judgeAdmit(seen *facts, f *fact) {
 	if m.undecided(seen) == seen {
 		return
@@ -129,15 +129,14 @@ func (m *membership) judgeAdmit(seen *facts, f *fact) {
 	}
 }
 
-// counts reports whether a fact has an effect. The decision of an administrator has none if the
-// appointment of its author has none, or if it was made without knowledge of another one that is
-// by an elder and contradicts it:
+// counts reports whether fact i is in effect. A decision is not in effect if its author's appointment is not,
+// or if a concurrent decision by a more senior administrator:
 //
-//   - that takes away the right of the author, as leaving does;
-//   - that makes the device an administrator, when this one takes away its rights; or
-//   - that gives the room the rule, mailbox or settling device that this one takes away, or the reverse.
+//   - ends the author's rights (as does the author's leaving);
+//   - appoints the device whose rights this decision ends; or
+//   - sets the same rule, mailbox or designated voter the opposite way.
 //
-// All this depends only on decisions by elders, so it ends.
+// The recursion terminates because it only visits decisions by more senior administrators.
 func (m *membership) counts(set *facts, i int) bool {
 	f := &m.list[i]
 	if f.office == founding || set.old {
@@ -166,7 +165,7 @@ func (m *membership) counts(set *facts, i int) bool {
 	return counts
 }
 
-// undecided returns a set without the decisions of administrators, as earlier versions see it.
+// undecided returns set without administrator decisions, which is how older versions see it.
 func (m *membership) undecided(set *facts) *facts {
 	if set == nil || set.old || len(m.decided) == 0 {
 		return set
@@ -185,8 +184,8 @@ func (m *membership) undecided(set *facts) *facts {
 	return set.undecided
 }
 
-// Overruled returns the decisions whose authors had the right to them, and that have no effect all the
-// same, because an elder administrator had decided otherwise.
+// Overruled returns the decisions that were authorized but lost to a conflicting decision by a more senior
+// administrator.
 func (g *Graph) Overruled() (list []ordering.EntryID) {
 	for i, f := range g.members.where(g.members.all, func(f *fact) bool { return f.deed != 0 }) {
 		if !g.members.counts(g.members.all, i) {
@@ -196,8 +195,8 @@ func (g *Graph) Overruled() (list []ordering.EntryID) {
 	return list
 }
 
-// Decided reports whether an accepted entry is the decision of an administrator that had the
-// right to it. That may also be an Admit which readmits a removed device.
+// Decided reports whether an accepted entry is an authorized administrator decision, including an Admit that
+// readmits a removed device.
 func (g *Graph) Decided(r ordering.Ref) bool {
 	return slices.ContainsFunc(g.members.list, func(f fact) bool {
 		if f.hash != r.Hash {
@@ -218,8 +217,9 @@ func (g *Graph) HadOffice(r ordering.Ref) bool {
 	return is
 }
 
-// ByAdministrator reports whether the author of an accepted entry was an administrator in its causal past. The answer
-// is no if it has lost that right at a lower ts without knowing: it may only pretend not to know.
+// ByAdministrator reports whether the author of an accepted entry was an administrator in the entry's causal
+// past. Unlike HadOffice, it returns false if a concurrent entry with no higher timestamp ended those rights,
+// because the author may have ignored that entry on purpose.
 func (g *Graph) ByAdministrator(r ordering.Ref) bool {
 	m, author := &g.members, r.Origin.Device
 	v, held := g.find(r)

@@ -1,9 +1,11 @@
-// Package dag has the graph of a room: the chains of all origins, and the links between
-// them. It accepts runs or refuses them (L2), parks runs until their causal past is here,
-// and says what to ask for.
+// Package dag maintains a room's entry graph: the hash chains of all origins and the links between them.
 //
-// Equal sets of entries give equal graphs, whatever the order of their arrival. The graph
-// has hashes and clocks, but no bodies: about 50 bytes for each entry.
+// A [Graph] validates each incoming run against its causal past, the entries that it transitively depends on
+// (L2). A run with missing dependencies is parked, that is, buffered until they arrive, and the graph reports
+// what to fetch. The graph also derives the members, invites and administrators from the entries.
+//
+// The same set of entries yields the same graph in any arrival order. Only hashes and timestamps are kept,
+// not bodies: about 50 bytes per entry.
 package dag
 
 import (
@@ -17,17 +19,17 @@ type Accepted struct {
 	Run  ordering.Verified
 	Skip int
 	From ordering.DeviceKey // the member that sent it
-	// Branch is the first entry of the run's branch, if the origin has forked and this is
-	// not the branch that was held first. Otherwise it is zero.
+	// Branch is the hash of the first entry of the run's fork branch. It is zero if the run is on the main
+	// branch, the one that was stored first.
 	Branch ordering.Hash
 }
 
 // Entries returns the entries that are new.
 func (a Accepted) Entries() []*ordering.Entry { return a.Run.Run().Entries[a.Skip:] }
 
-// Accept accepts, parks or refuses a run. It returns the runs that were accepted: this one,
-// and others that waited for it, in causal order. The error is a *ordering.Refusal and is only
-// about this run. A parked run gives neither.
+// Accept accepts, parks or rejects a run. It returns the newly accepted runs in causal order: v and any
+// parked runs that v unblocked. The error is an *ordering.Refusal and concerns only v. If v is parked to
+// await its dependencies, both results are nil.
 func (g *Graph) Accept(from ordering.DeviceKey, v ordering.Verified) ([]Accepted, error) {
 	return g.accept(&parked{run: v, from: from})
 }
@@ -41,7 +43,8 @@ func (g *Graph) accept(p *parked) ([]Accepted, error) {
 	return g.acceptReleased(accepted), nil
 }
 
-// acceptReleased appends the parked runs that were released, and those that have waited for the accepted ones.
+// acceptReleased retries the parked runs that have become unblocked, transitively, and appends those that
+// pass to accepted.
 func (g *Graph) acceptReleased(accepted []Accepted) []Accepted {
 	for i := 0; ; {
 		for ; i < len(accepted); i++ {
@@ -64,14 +67,14 @@ func (g *Graph) acceptReleased(accepted []Accepted) []Accepted {
 	}
 }
 
-// AcceptFinal is Accept for a run that the final order names. Every replica accepts it, even
-// if its author was removed (H6).
+// AcceptFinal is like Accept for a run that is part of the final order. Such a run is accepted even if its
+// author was removed (H6).
 func (g *Graph) AcceptFinal(from ordering.DeviceKey, v ordering.Verified) ([]Accepted, error) {
 	g.unpark(v.Run().Last().Hash())
 	return g.accept(&parked{run: v, from: from, needed: true})
 }
 
-// AcceptNamed accepts the parked runs that lead to entries that the final order names, even if their
+// AcceptNamed accepts the parked runs needed for refs, which the final order references, even if their
 // authors were removed (H6).
 func (g *Graph) AcceptNamed(refs []ordering.Ref) []Accepted {
 	g.markNeeded(refs)
@@ -122,21 +125,22 @@ func (g *Graph) acceptOne(p *parked) ([]Accepted, *ordering.Refusal) {
 		root = g.rootOf(e)
 	}
 	for _, e := range run.Entries[skip:] {
-		g.unpark(e.Hash()) // a shorter run with the same entries
+		g.unpark(e.Hash()) // drop any parked shorter run that ends at this entry
 		g.add(e, root)
 	}
 	return []Accepted{{Run: v, Skip: skip, From: from, Branch: root}}, nil
 }
 
-// Limits of chains. A device begins a new one when its disk was lost or set back.
+// Limits on the number of chains. A device starts a new chain when its disk is lost or rolled back.
 const (
-	keptChains = ordering.MaxMembers     // places that are kept for devices with less than fewChains
-	fewChains  = 4                       // so that a device can go on after its disk was set back
-	manyChains = 64                      // of one device; more only while half of all places are free
-	halfChains = ordering.MaxOrigins / 2 // of the room
+	keptChains = ordering.MaxMembers     // slots reserved for devices with fewer than fewChains
+	fewChains  = 4                       // enough for a device to recover from disk rollbacks
+	manyChains = 64                      // per device; more only while the room is below halfChains
+	halfChains = ordering.MaxOrigins / 2 // half of the room's limit
 )
 
-// hasPlaceFor reports whether the room takes another chain. No device can keep others from writing.
+// hasPlaceFor reports whether o may start a new chain. The tiered limits keep one device from using up all
+// slots.
 func (g *Graph) hasPlaceFor(o ordering.Origin) bool {
 	own := 0
 	for p := range g.chains {
@@ -154,11 +158,11 @@ func (g *Graph) hasPlaceFor(o ordering.Origin) bool {
 	}
 }
 
-// checkShape checks a run without its causal past.
+// checkShape performs the checks that do not need the run's dependencies.
 func (g *Graph) checkShape(run ordering.Run) *ordering.Refusal {
 	for _, e := range run.Entries {
 		switch {
-		case e.Stripped(): // a member that passes it on could remove the texts
+		case e.Stripped(): // otherwise a forwarding member could censor message bodies
 			return ordering.Refuse(ordering.NoBody, e.ID())
 		case e.Kind == ordering.KindGenesis:
 			if ordering.RoomID(e.Hash()) != g.room || e.Room != (ordering.RoomID{}) || e.Seq != 1 || e.TS != 1 || len(e.Deps) > 0 || len(run.Entries) > 1 {
@@ -196,7 +200,7 @@ func (g *Graph) missingPast(run ordering.Run, skip int) []ordering.Ref {
 
 // checkPast checks the ts of each entry, and the rights of its author, in its causal past.
 func (g *Graph) checkPast(run ordering.Run, skip int) *ordering.Refusal {
-	for _, e := range run.Entries[:skip] { // the disk takes their releases
+	for _, e := range run.Entries[:skip] { // duplicates are checked too, because storage applies their erasure
 		if e.Erased && !g.MayLackBody(e) {
 			return ordering.Refuse(ordering.NoBody, e.ID())
 		}

@@ -8,20 +8,21 @@ import (
 	"tertulia/ordering"
 )
 
-// Of a forked origin (docs/protocol.md#forks), Graph.chains has the branch that was held
-// first, and Graph.beside has the entries of all others.
+// An origin has forked if it wrote two different entries with the same seq (docs/protocol.md#forks). The
+// branch that was stored first is the main branch and is in [Graph.chains]. The others are side branches, in
+// [Graph.beside].
 
 // MaxWants is the most entries that Wants returns.
 const MaxWants = 64
 
-// Limits on entries on other branches. Those on which another member depends, or that the
-// final order names, are accepted beyond them.
+// Limits on the entries in fork side branches. They do not apply to entries that another member depends on or
+// that the final order references.
 const (
 	maxBesideOfOrigin = 256
-	maxBeside         = 4096 // of a room
+	maxBeside         = 4096 // per room
 )
 
-// branched is an entry on another branch than the one that was held first.
+// branched is an entry on a side branch of a forked chain.
 type branched struct {
 	vertex
 	ref  ordering.Ref
@@ -29,13 +30,13 @@ type branched struct {
 	root ordering.Hash // the first entry of its branch
 }
 
-// fork is what the graph knows of a forked origin.
+// fork is the state of a forked origin.
 type fork struct {
-	entries int  // on other branches
-	full    bool // more were refused
+	entries int  // number of entries on side branches
+	full    bool // entries were rejected because of the limits
 }
 
-// HoldsRef reports whether the graph has this very entry, on any branch.
+// HoldsRef reports whether the graph has the entry with r's ID and hash, on any branch.
 func (g *Graph) HoldsRef(r ordering.Ref) bool {
 	_, ok := g.find(r)
 	return ok
@@ -66,8 +67,8 @@ func (g *Graph) continues(e *ordering.Entry) bool {
 	return e.Seq == uint64(len(c))+1 && (len(c) == 0 || c[len(c)-1].hash == e.Prev)
 }
 
-// rootOf returns the first entry of the other branch that e continues, or e itself if it
-// begins one.
+// rootOf returns the hash of the first entry of e's side branch, which is e's own hash if e starts the
+// branch.
 func (g *Graph) rootOf(e *ordering.Entry) ordering.Hash {
 	if b, ok := g.beside[e.Prev]; ok {
 		return b.root
@@ -84,7 +85,7 @@ func (g *Graph) forkOf(o ordering.Origin) *fork {
 	return f
 }
 
-// tooManyBeside reports whether n more entries on other branches of an origin are too many.
+// tooManyBeside reports whether n more side-branch entries by o would exceed a limit.
 func (g *Graph) tooManyBeside(o ordering.Origin, n int) bool {
 	of := 0
 	if f := g.forks[o]; f != nil {
@@ -113,7 +114,7 @@ func (g *Graph) neededLater(run ordering.Run) bool {
 	return false
 }
 
-// Forked reports whether the graph has two entries of the origin for one place.
+// Forked reports whether the graph has two different entries by o with the same seq.
 func (g *Graph) Forked(o ordering.Origin) bool {
 	f := g.forks[o]
 	return f != nil && f.entries > 0
@@ -124,8 +125,8 @@ func (g *Graph) Forks() []ordering.Origin {
 	return slices.DeleteFunc(slices.SortedFunc(maps.Keys(g.forks), ordering.Origin.Compare), func(o ordering.Origin) bool { return !g.Forked(o) })
 }
 
-// Sync returns the vector with which replicas compare their graphs. Of a forked origin, it has
-// the end of the longest branch. The caller must not change it.
+// Sync returns the vector that replicas exchange to compare their graphs. For a forked origin it uses the
+// longest branch. The caller must not modify it.
 func (g *Graph) Sync() ordering.Vector {
 	if len(g.beside) == 0 {
 		return g.have
@@ -154,7 +155,7 @@ func (g *Graph) At(tip ordering.Ref, seq uint64) (ordering.Hash, bool) {
 	}
 }
 
-// Resolve returns the entry that another replica means by a tip.
+// Resolve expands a tip of o's chain, which has only a hash prefix, to a full reference to a stored entry.
 func (g *Graph) Resolve(o ordering.Origin, t ordering.Tip) (ordering.Ref, bool) {
 	id := ordering.EntryID{Origin: o, Seq: t.Seq}
 	if h, ok := g.HashOf(id); ok && ordering.TipOf(t.Seq, h) == t {
@@ -171,8 +172,8 @@ func (g *Graph) Resolve(o ordering.Origin, t ordering.Tip) (ordering.Ref, bool) 
 	return ordering.Ref{}, false
 }
 
-// LastShared returns the last entry that two branches of one origin share. A and b are entries on
-// them. The seq is 0 if they share none.
+// LastShared returns the last common ancestor of a and b, two entries by the same origin. Its Seq is 0 if
+// there is none.
 func (g *Graph) LastShared(a, b ordering.Ref) ordering.Ref {
 	for seq := min(a.Seq, b.Seq); seq > 0; seq-- {
 		x, _ := g.At(a, seq)
@@ -183,8 +184,8 @@ func (g *Graph) LastShared(a, b ordering.Ref) ordering.Ref {
 	return ordering.Ref{EntryID: ordering.EntryID{Origin: a.Origin}}
 }
 
-// Wants returns up to MaxWants entries for which parked runs wait, and for whose place the
-// graph has another entry. A fetch of a chain would not bring them.
+// Wants returns up to MaxWants missing dependencies of parked runs that lie on unknown fork branches. The
+// graph has other entries with the same seq, so an ordinary fetch would not return them.
 func (g *Graph) Wants() []ordering.Ref {
 	var refs []ordering.Ref
 	sync, here := g.Sync(), make(map[ordering.Hash]bool)

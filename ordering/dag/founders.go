@@ -7,13 +7,15 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// IsFounder reports whether a device may have begun the control log anew (P11): that of the creator, and each
-// one that has removed such a device with its consent or has taken the votes back (M5). Once true, it stays so.
+// IsFounder reports whether d is trusted to have recovered the control log after quorum loss (P11). That
+// covers the creator's device, any device that removed a founder with its consent, and any that revoked a
+// designated voter (M5). Once true, it stays true.
 func (g *Graph) IsFounder(d ordering.DeviceKey) bool {
 	return slices.Contains(g.members.founders(), d) || g.members.tookBack(d)
 }
 
-// Founder returns the one device that may do so now: the first such member, else that of the creator.
+// Founder returns the device that currently has the creator's right to recover the control log: the first
+// founder that is still a member, or else the creator's device.
 func (g *Graph) Founder() ordering.DeviceKey {
 	founders := g.members.founders()
 	for _, m := range g.Known() {

@@ -11,20 +11,20 @@ import (
 // Graph is the graph of one room. Use New.
 type Graph struct {
 	room    ordering.RoomID
-	chains  map[ordering.Origin][]vertex // of a forked origin: the branch that was held first
-	beside  map[ordering.Hash]branched   // entries on other branches
+	chains  map[ordering.Origin][]vertex // main branch of each origin: the one stored first
+	beside  map[ordering.Hash]branched   // entries on the side branches of forks
 	forks   map[ordering.Origin]*fork
-	heads   map[ordering.Hash]head // entries to which no other links
+	heads   map[ordering.Hash]head // entries that no other entry depends on
 	clock   uint64                 // the highest ts
 	have    ordering.Vector        // the ends of chains
 	members membership
 
-	parked   map[ordering.Hash]*parked   // by the last entry of the run
-	waiting  map[ordering.Hash][]*parked // by the entries that they wait for
-	released []*parked                   // not parked any more, to be accepted before Accept returns
-	reviewed int                         // how many facts there were when all parked runs were last judged
-	load     load                        // of all parked runs
-	loadOf   map[ordering.DeviceKey]load // of the runs that a member has sent
+	parked   map[ordering.Hash]*parked   // keyed by the hash of the run's last entry
+	waiting  map[ordering.Hash][]*parked // parked runs, keyed by missing dependency
+	released []*parked                   // unblocked runs to retry before Accept returns
+	reviewed int                         // number of membership facts at the last reviewParked
+	load     load                        // size of all parked runs
+	loadOf   map[ordering.DeviceKey]load // size of the parked runs per sender
 	refused  map[ordering.Reason]uint64
 }
 
@@ -34,7 +34,7 @@ type vertex struct {
 	past *facts // membership entries in its causal past, and the entry itself
 }
 
-// head is an entry to which no other links.
+// head is an entry that no other entry depends on.
 type head struct {
 	ordering.Ref
 	ts uint64
@@ -61,8 +61,8 @@ func New(room ordering.RoomID, m mutant.Mutant) *Graph {
 // Room returns the room's id.
 func (g *Graph) Room() ordering.RoomID { return g.room }
 
-// Have returns the end of each chain; of a forked one, the branch that was held first. The
-// caller must not change it.
+// Have returns the last seq of each chain. For a forked chain it uses the branch that was stored first. The
+// caller must not modify the result.
 func (g *Graph) Have() ordering.Vector { return g.have }
 
 // Clock returns the highest ts in the graph.
@@ -76,11 +76,11 @@ func (g *Graph) ClockOf(o ordering.Origin) uint64 {
 	return 0
 }
 
-// Holds reports whether the graph has an entry at this place.
+// Holds reports whether the graph has an entry with this id.
 func (g *Graph) Holds(id ordering.EntryID) bool { return id.Seq <= g.have[id.Origin] }
 
-// HashOf returns the hash of the entry at this place; of a forked origin, on the branch that
-// was held first.
+// HashOf returns the hash of the entry with this id. For a forked origin it uses the branch that was stored
+// first.
 func (g *Graph) HashOf(id ordering.EntryID) (ordering.Hash, bool) {
 	if id.Seq == 0 || !g.Holds(id) {
 		return ordering.Hash{}, false
@@ -91,7 +91,7 @@ func (g *Graph) HashOf(id ordering.EntryID) (ordering.Hash, bool) {
 // Refused returns the number of refusals by reason.
 func (g *Graph) Refused() map[ordering.Reason]uint64 { return g.refused }
 
-// Next returns the next entry of an origin (L1), with its place, links and ts.
+// Next returns a template for o's next entry, with its seq, links and timestamp filled in (L1).
 func (g *Graph) Next(o ordering.Origin) ordering.Entry {
 	chain := g.chains[o]
 	e := ordering.Entry{Room: g.room, Origin: o, Seq: uint64(len(chain)) + 1, TS: g.clock + 1}
@@ -108,7 +108,7 @@ func (g *Graph) Next(o ordering.Origin) ordering.Entry {
 		return cmp.Or(ordering.Key{TS: b.ts, EntryID: b.EntryID}.Compare(ordering.Key{TS: a.ts, EntryID: a.EntryID}), compareHashes(a.Hash, b.Hash))
 	})
 	for _, h := range heads {
-		linked := slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == h.Origin }) // to another branch
+		linked := slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == h.Origin }) // already links to another branch of this origin
 		if !linked && len(e.Deps) < ordering.MaxDeps {
 			e.Deps = append(e.Deps, h.Ref)
 		}
@@ -120,8 +120,9 @@ func (g *Graph) Next(o ordering.Origin) ordering.Entry {
 	return e
 }
 
-// linkAdmit has an entry link to the Admit of its author, if no other link leads there. Otherwise a
-// member could hide that Admit behind MaxDeps entries of its own, and the author could write nothing.
+// linkAdmit adds a link from e to its author's Admit entry, unless an existing link reaches it. Otherwise a
+// member could crowd out the Admit with MaxDeps entries of its own, and all of the author's entries would be
+// rejected.
 func (g *Graph) linkAdmit(e *ordering.Entry) {
 	admits, _ := g.members.admits(g.members.all, e.Origin.Device)
 	leads := func(r ordering.Ref) bool {
@@ -132,11 +133,11 @@ func (g *Graph) linkAdmit(e *ordering.Entry) {
 		return
 	}
 	f := &g.members.list[admits[0]]
-	e.Deps = slices.DeleteFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == f.at.Origin }) // another branch
+	e.Deps = slices.DeleteFunc(e.Deps, func(d ordering.Ref) bool { return d.Origin == f.at.Origin }) // only one link per origin is allowed
 	e.Deps = append(e.Deps[:min(len(e.Deps), ordering.MaxDeps-1)], ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash})
 }
 
-// add adds an entry to its chain or, with a root, to another branch.
+// add appends e to its main branch or, if root is nonzero, to the side branch that starts at root.
 func (g *Graph) add(e *ordering.Entry, root ordering.Hash) {
 	var past *facts
 	if e.Seq > 1 {
@@ -161,9 +162,8 @@ func (g *Graph) add(e *ordering.Entry, root ordering.Hash) {
 	g.clock = max(g.clock, e.TS)
 }
 
-// Restore adds an entry from this replica's disk without checks, and returns its branch (see
-// Accepted). Call it in the order of acceptance. Beside says that the entry is on another
-// branch than the one that was held first.
+// Restore adds an entry loaded from disk without validating it, and returns its branch (see [Accepted]). Call
+// it in the original order of acceptance. beside marks an entry on a side branch of a fork.
 func (g *Graph) Restore(e *ordering.Entry, beside bool) ordering.Hash {
 	root := ordering.Hash{}
 	if beside || !g.continues(e) {

@@ -7,10 +7,10 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// checkInvite returns why a member may not admit a device by an invite; "" if it may.
+// checkInvite returns why the member "by" may not admit device d with the invite key, or "" if it may.
 //
-// Only an administrator readmits a removed device, by an invite that an administrator made after
-// the removal. By some rules of a room, only an administrator admits anybody.
+// Only an administrator may readmit a removed device, and only with an invite that an administrator created
+// after the removal. The Ask and Class rules restrict all admissions to administrators.
 func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d ordering.DeviceKey, nowMS int64) InviteProblem {
 	at := m.find(set, key)
 	if at < 0 {
@@ -51,23 +51,23 @@ func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d order
 // present returns how many of the devices that were ever admitted are members.
 func (m *membership) present(set *facts, admitted map[ordering.DeviceKey]bool) (n int) {
 	for d := range admitted {
-		if admits, _ := m.admits(set, d); len(admits) > 0 { // isMember would keep so many results for each set
+		if admits, _ := m.admits(set, d); len(admits) > 0 { // avoid isMember, which would cache every device in every set
 			n++
 		}
 	}
 	return n
 }
 
-// maxGuests is how many members a device answers for: those that came in by its invites, or were
-// admitted by it, and those that came in through them. The creator answers for any number.
+// maxGuests limits how many current members one device may have brought in, directly or transitively, by
+// inviting or admitting them. The creator is exempt.
 const maxGuests = 64
 
-// bringsTooMany reports whether a device that is to be admitted would be one guest too many. So no
-// member can fill the room. Devices that administrators removed still count, as in versions that
-// do not know of that.
+// bringsTooMany reports whether admitting d would put a member over maxGuests, the limit that keeps one
+// member from filling the room. Devices removed by an administrator's decision still count, to agree with
+// older versions, which ignore decisions.
 func (m *membership) bringsTooMany(set *facts, key ordering.InviteKey, by, d ordering.DeviceKey) bool {
 	set = m.undecided(set)
-	makers, admits := make(map[ordering.InviteKey]*fact), make(map[ordering.DeviceKey]*fact) // the first ones, as everywhere
+	makers, admits := make(map[ordering.InviteKey]*fact), make(map[ordering.DeviceKey]*fact) // the earliest fact wins, as elsewhere
 	for _, f := range m.where(set, func(*fact) bool { return true }) {
 		if (f.kind == ordering.KindInvite || f.kind == ordering.KindGenesis) && earlier(f, makers[f.invite.Key]) {
 			makers[f.invite.Key] = f
@@ -87,7 +87,7 @@ func (m *membership) bringsTooMany(set *facts, key ordering.InviteKey, by, d ord
 	}
 	guests := make(map[ordering.DeviceKey]int)
 	for g := range admits {
-		if in, _ := m.admits(set, g); len(in) == 0 { // as in present
+		if in, _ := m.admits(set, g); len(in) == 0 { // avoid filling isMember's cache
 			continue
 		}
 		for f, steps := admits[g], 0; f != nil && steps < maxGuests; steps++ {
@@ -109,9 +109,8 @@ func (m *membership) bringsTooMany(set *facts, key ordering.InviteKey, by, d ord
 	return false
 }
 
-// find returns the fact that made an invite, or -1. If two members made invites with one key
-// at the same time, the first in the tentative order counts. The zero key is never valid, since
-// anybody can sign with it.
+// find returns the index of the fact that created an invite, or -1. Of concurrent invites with the same key,
+// the one that sorts first wins. The zero key is never valid, because anybody can sign with it.
 func (m *membership) find(set *facts, key ordering.InviteKey) int {
 	made := -1
 	if key == (ordering.InviteKey{}) {
@@ -127,8 +126,8 @@ func (m *membership) find(set *facts, key ordering.InviteKey) int {
 	return made
 }
 
-// ended reports whether an invite was ended by an administrator, by its maker, by a removal (H6), or
-// because the room became a class (H5). While it is one, only the invites of administrators are open.
+// ended reports whether the invite at index made was invalidated: by revocation, by a member's removal (H6)
+// or by the Class rule (H5). Under that rule only administrators' invites are valid.
 func (m *membership) ended(set *facts, made int) bool {
 	invite := &m.list[made]
 	if m.hasRule(set, ordering.Class) && !m.isAdmin(set, invite.author) {
@@ -136,7 +135,8 @@ func (m *membership) ended(set *facts, made int) bool {
 	}
 	for i, f := range m.where(set, func(f *fact) bool { return f.ends }) {
 		ends := f.past.has(made) && !(f.deed == ordering.Restrict && m.isAdmin(f.past, invite.author))
-		if f.agreed && !m.isAdmin(f.past, f.author) { // else any member could end all invites
+		// Limit the effect of unlinking a device, or any member could invalidate all invites.
+		if f.agreed && !m.isAdmin(f.past, f.author) {
 			ends = ends && (m.cameBy(f.past, f.device, invite) || m.cameBy(f.past, f.author, invite))
 		}
 		byRemovedDevice := f.device == invite.author && !invite.past.has(i)
@@ -147,7 +147,7 @@ func (m *membership) ended(set *facts, made int) bool {
 	return m.revoked(set, invite.invite.Key)
 }
 
-// cameBy reports whether a device was admitted by an invite.
+// cameBy reports whether d was admitted with the given invite.
 func (m *membership) cameBy(set *facts, d ordering.DeviceKey, invite *fact) bool {
 	for _, f := range m.of(set, d) {
 		if f.kind == ordering.KindAdmit && f.invite.Key == invite.invite.Key {
@@ -157,7 +157,7 @@ func (m *membership) cameBy(set *facts, d ordering.DeviceKey, invite *fact) bool
 	return false
 }
 
-// revoked reports whether an invite was ended by itself.
+// revoked reports whether an invite was explicitly revoked.
 func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
 	for i := range m.where(set, func(f *fact) bool {
 		return (f.kind == ordering.KindRevoke || f.deed == ordering.EndInvite) && f.invite.Key == key

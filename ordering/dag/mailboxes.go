@@ -7,7 +7,8 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Mailbox is a device that keeps the room without being a member (M1), or did so.
+// Mailbox is a current or former mailbox: a device that stores and forwards the room's entries without being
+// a member (M1).
 type Mailbox struct {
 	Device ordering.DeviceKey
 	Name   string
@@ -15,7 +16,8 @@ type Mailbox struct {
 	Former bool
 }
 
-// keepers are the mailboxes and the settling devices by a set of facts, in the order of their newest decisions.
+// keepers lists the mailboxes and designated voters that follow from a set of facts, ordered by the latest
+// decision about each.
 type keepers struct {
 	mailboxes []Mailbox
 	settlers  []ordering.DeviceKey
@@ -24,8 +26,8 @@ type keepers struct {
 // Mailboxes returns all devices that were ever mailboxes, unless they are members. The caller must not change the list.
 func (g *Graph) Mailboxes() []Mailbox { return g.members.keepers(g.members.all).mailboxes }
 
-// Settlers returns the devices with which the votes lie (M3); none if they lie with the members. The caller must
-// not change the list.
+// Settlers returns the designated voters, to which administrators have restricted voting (M3). It is empty if
+// there is no such restriction. The caller must not modify the list.
 func (g *Graph) Settlers() []ordering.DeviceKey { return g.members.keepers(g.members.all).settlers }
 
 // IsMailbox reports whether a device is a mailbox now.
@@ -34,7 +36,7 @@ func (g *Graph) IsMailbox(d ordering.DeviceKey) bool { return g.members.keepers(
 // Keeps reports whether a device is a member or a mailbox.
 func (g *Graph) Keeps(d ordering.DeviceKey) bool { return g.IsMember(d) || g.IsMailbox(d) }
 
-// MayRecover reports whether a device may go on without voters that are lost (P11, M5).
+// MayRecover reports whether d may recover the control log without the lost voters (P11, M5).
 func (g *Graph) MayRecover(d ordering.DeviceKey, lost []ordering.Origin) bool {
 	m := &g.members
 	other := func(v ordering.Origin) bool {
@@ -44,7 +46,7 @@ func (g *Graph) MayRecover(d ordering.DeviceKey, lost []ordering.Origin) bool {
 	return d == g.Founder() || m.tookBack(d) && (g.IsAdmin(d) || m.pair && g.IsMember(d)) && !slices.ContainsFunc(lost, other)
 }
 
-// TakenBack reports whether anybody has ever ended the role of a settling device (M5).
+// TakenBack reports whether a designated voter has ever had that role revoked (M5).
 func (g *Graph) TakenBack() bool {
 	return slices.ContainsFunc(g.members.list, func(f fact) bool { return f.takesBack })
 }
@@ -55,7 +57,7 @@ func (k *keepers) has(d ordering.DeviceKey) bool {
 
 func (f *fact) ofMailboxes() bool { return f.deed == ordering.Mailbox || f.deed == ordering.Settle }
 
-// endsRole reports whether a fact ends that its device settles, if it does.
+// endsRole reports whether f would end f.device's role as a designated voter.
 func (f *fact) endsRole() bool {
 	return f.ofMailboxes() && !f.on || f.removes() || f.kind == ordering.KindLeave
 }
@@ -68,7 +70,7 @@ func (m *membership) tookBack(d ordering.DeviceKey) bool {
 	return m.mutant != mutant.NoTakingBack && slices.ContainsFunc(m.list, func(f fact) bool { return f.takesBack && f.author == d })
 }
 
-// newest returns the newest decision with a deed about a device that counts, or nil.
+// newest returns the latest effective decision of the given kind about d, or nil.
 func (m *membership) newest(set *facts, deed ordering.Deed, d ordering.DeviceKey) (newest *fact) {
 	for i, f := range m.of(set, d) {
 		if f.deed == deed && m.counts(set, i) && (newest == nil || earlier(newest, f)) {
@@ -78,8 +80,8 @@ func (m *membership) newest(set *facts, deed ordering.Deed, d ordering.DeviceKey
 	return newest
 }
 
-// mayChangeKeepers reports whether a decision about a mailbox or a settling device is possible, with seen in its
-// causal past. A mailbox may be added again, with other addresses.
+// mayChangeKeepers reports whether a decision about a mailbox or designated voter is valid given its causal
+// past seen. An existing mailbox may be added again to update its addresses.
 func (m *membership) mayChangeKeepers(seen *facts, f *fact) bool {
 	k := m.keepers(seen)
 	if f.deed == ordering.Settle {
@@ -119,7 +121,8 @@ func (m *membership) keepers(set *facts) *keepers {
 	return k
 }
 
-// wentSince reports whether a mailbox has become a member after a decision about it, and has gone. It is no mailbox then.
+// wentSince reports whether a mailbox became a member and then left or was removed, outside the decision's
+// causal past. Such a device is no longer a mailbox.
 func (m *membership) wentSince(set *facts, decision *fact) bool {
 	for i, f := range m.of(set, decision.device) {
 		if (f.removes() || f.kind == ordering.KindLeave) && m.counts(set, i) && !decision.past.has(i) {
@@ -129,7 +132,8 @@ func (m *membership) wentSince(set *facts, decision *fact) bool {
 	return false
 }
 
-// roleEnded reports whether a device has gone since it was made to settle. It does not settle when it returns.
+// roleEnded reports whether a device left or was removed after being designated a voter. Rejoining does not
+// restore the role.
 func (m *membership) roleEnded(set *facts, settle *fact) bool {
 	for i, f := range m.of(set, settle.device) {
 		if f.deed != ordering.Settle && f.endsRole() && m.counts(set, i) && !settle.past.has(i) {

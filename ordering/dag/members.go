@@ -9,18 +9,18 @@ import (
 // Member is a device that is a member, or was one.
 type Member struct {
 	Device  ordering.DeviceKey
-	Name    string // its node id
+	Name    string // the device's node id
 	Creator bool
-	Admin   int  // 1 for the eldest administrator, 2 for the next; 0 for other members
-	Former  bool // it has left or was removed
-	Removed bool // only an administrator can readmit it
-	// Unlinked: it was Removed by another device of its person.
+	Admin   int  // administrator seniority, from 1 (most senior); otherwise 0
+	Former  bool // the device left or was removed
+	Removed bool // the device was removed; only an administrator can readmit it
+	// Unlinked is set if the device was removed by another device of the same person.
 	Unlinked bool
-	// LetIn is the administrator that let it in, by the rule Ask; zero if the room had no such rule.
+	// LetIn is the administrator that approved the device under the Ask rule, or zero if the rule was off.
 	LetIn ordering.DeviceKey
 }
 
-// IsMember reports whether the device is a member, by all entries of the graph.
+// IsMember reports whether the device is currently a member.
 func (g *Graph) IsMember(d ordering.DeviceKey) bool { return g.members.isMember(g.members.all, d) }
 
 // Members returns the members, in the tentative order of their Admit entries.
@@ -28,7 +28,7 @@ func (g *Graph) Members() []Member {
 	return slices.DeleteFunc(slices.Clone(g.members.known()), func(m Member) bool { return m.Former })
 }
 
-// IsAdmin reports whether the device is an administrator, by all entries of the graph.
+// IsAdmin reports whether the device is currently an administrator.
 func (g *Graph) IsAdmin(d ordering.DeviceKey) bool { return g.members.isAdmin(g.members.all, d) }
 
 // MemberCount returns the number of members.
@@ -42,8 +42,8 @@ func (g *Graph) MemberCount() int {
 	return n
 }
 
-// Known returns all devices that were ever admitted, in the same order. The caller must not
-// change the list.
+// Known returns all devices that were ever admitted, ordered as in Members. The caller must not modify the
+// list.
 func (g *Graph) Known() []Member { return g.members.known() }
 
 // Creator returns the author of the genesis entry; zero if the graph is empty.
@@ -52,9 +52,9 @@ func (g *Graph) Creator() ordering.Origin { return g.members.creator }
 // MembersVersion returns a number that changes whenever Members or Known may change.
 func (g *Graph) MembersVersion() int { return len(g.members.list) }
 
-// Admissions returns the Admit entries that introduce a member
-// (docs/protocol.md#introductions), at most limit: its own is the last, before it stands that
-// of the member who admitted it, and so on. The creator has none. For a mailbox, the last is the decision that added it.
+// Admissions returns a chain of up to limit Admit entries that proves d's membership
+// (docs/protocol.md#introductions). The last entry admits d, the one before admits that entry's author, and
+// so on. The chain is empty for the creator. For a mailbox it ends with the decision that added the mailbox.
 func (g *Graph) Admissions(d ordering.DeviceKey, limit int) []ordering.Ref {
 	if f := g.members.newest(g.members.all, ordering.Mailbox, d); f != nil && g.IsMailbox(d) {
 		return append(g.members.admissions(f.author, limit-1), f.ref())
@@ -86,33 +86,34 @@ func (g *Graph) Removal(d ordering.DeviceKey) (at ordering.Ref, removed bool) {
 	return g.members.list[list[len(list)-1]].ref(), true
 }
 
-// Invite is an invite that was not ended and is not used up. Its time may be over.
+// Invite is an invite that is neither revoked nor used up. It may have expired.
 type Invite struct {
 	ordering.Invite
 	By   ordering.DeviceKey
 	Used uint32
 }
 
-// Invites returns the invites that were not ended and are not used up, also those whose time
-// is over, in the tentative order of their entries.
+// Invites returns the invites that are neither revoked nor used up, including expired ones, in the tentative
+// order of their entries.
 func (g *Graph) Invites() []Invite { return g.members.openInvites() }
 
 // InviteProblem says why a member may not admit a device by an invite.
 type InviteProblem string
 
-// The problems. They are also sent to joiners.
+// The invite problems. These values are also sent to joining devices.
 const (
 	UnknownInvite InviteProblem = "unknown-invite"
 	Revoked       InviteProblem = "revoked"
 	Expired       InviteProblem = "expired"
 	UsedUp        InviteProblem = "used-up"
-	Removed       InviteProblem = "removed"       // the device was removed, and the creator has not made the invite after that
-	NeedsCreator  InviteProblem = "needs-creator" // an administrator can admit the device by this invite, and nobody else
+	Removed       InviteProblem = "removed"       // the device was removed and needs a newer administrator's invite
+	NeedsCreator  InviteProblem = "needs-creator" // only an administrator may perform this admission
 	Full          InviteProblem = "full"
 	TooOften      InviteProblem = "too-often" // the device has left and returned MaxReturns times
 )
 
-// CheckInvite returns why a member may not admit a device by an invite now; "" if it may.
+// CheckInvite returns why the member "by" may not admit device d with the invite key at time nowMS, or "" if
+// it may.
 func (g *Graph) CheckInvite(key ordering.InviteKey, by, d ordering.DeviceKey, nowMS int64) InviteProblem {
 	if p := g.members.checkInvite(g.members.all, key, by, d, nowMS); p != "" {
 		return p

@@ -13,47 +13,47 @@ import (
 // Limits on membership entries, which are checked in the causal past of an entry (H6).
 const (
 	MaxInvitesOfDevice = 1024
-	MaxReturns         = 16 // of a device that has left
+	MaxReturns         = 16 // times that a device may rejoin after leaving
 )
 
-// membership decides who is a member and who is an administrator (H6). Each membership entry and
-// each decision of an administrator is a fact. The rights of an author follow from the facts in
-// the causal past of its entry, so all replicas decide alike. See admins.go for administrators.
+// membership tracks who is a member and who is an administrator (H6; see also admins.go). Each membership
+// entry and administrator decision is recorded as a fact. An author's rights depend only on the facts in its
+// entry's causal past, so all replicas reach the same result.
 //
-// Most entries have the same facts in their past, so equal sets are stored once. It costs
-// nothing to compare or join them.
+// Most entries share the same set of facts. Sets are therefore interned, which reduces most comparisons and
+// unions to a pointer check.
 type membership struct {
 	mutant  mutant.Mutant
 	list    []fact
-	about   map[ordering.DeviceKey][]int // the facts of list about each device
-	sets    map[string]*facts            // by their bits
-	decided []uint64                     // the bits of all decisions
+	about   map[ordering.DeviceKey][]int // indexes into list, by affected device
+	sets    map[string]*facts            // interned sets, keyed by their bits
+	decided []uint64                     // bitset of the facts that are decisions
 	all     *facts                       // all facts of the graph
 	creator ordering.Origin
-	old     bool // the room is from version 1 of entries
-	pair    bool // it is a room of two
+	old     bool // the genesis entry has version 1
+	pair    bool // the room is a direct conversation
 }
 
-// fact is a membership entry.
+// fact is a decoded membership entry or administrator decision.
 type fact struct {
 	at     ordering.Key
-	hash   ordering.Hash // two branches may have the same key
+	hash   ordering.Hash // distinguishes fork branches that have the same key
 	kind   ordering.Kind
 	author ordering.DeviceKey
-	device ordering.DeviceKey // the one that is admitted, removed or leaves
-	invite ordering.Invite    // of KindAdmit and KindRevoke, only the key
-	deed   ordering.Deed      // of LineDecision
-	rule   ordering.Rule      // of the deed Restrict
-	on     bool               // of the deeds Restrict, Mailbox and Settle
-	addrs  []string           // of the deed Mailbox
-	ends   bool               // it ends invites
+	device ordering.DeviceKey // the affected device
+	invite ordering.Invite    // for KindAdmit and KindRevoke, only Key is set
+	deed   ordering.Deed      // for LineDecision
+	rule   ordering.Rule      // for Restrict
+	on     bool               // for Restrict, Mailbox and Settle
+	addrs  []string           // for Mailbox
+	ends   bool               // invalidates earlier invites
 	name   string
 	past   *facts
-	office int  // of a decision: the fact that makes its author an administrator
-	agreed bool // of the deed Expel: the device has given its consent to the author
-	idle   bool // of KindAdmit: a decision in its causal past forbids it, so it has no effect
+	office int  // for decisions: index of the fact that made the author an admin
+	agreed bool // for Expel: device consented to removal by author
+	idle   bool // for KindAdmit: forbidden by an earlier decision, so ineffective
 
-	takesBack bool // it ends that its device settles the order (M5)
+	takesBack bool // revokes device's role as a designated voter (M5)
 }
 
 func (f *fact) ref() ordering.Ref { return ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash} }
@@ -61,16 +61,16 @@ func (f *fact) ref() ordering.Ref { return ordering.Ref{EntryID: f.at.EntryID, H
 // removes reports whether a fact removes its device.
 func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.deed == ordering.Expel }
 
-// facts is a set of indices of membership.list. Only its caches ever change.
+// facts is a bitset of indexes into membership.list. It is immutable apart from its caches.
 type facts struct {
 	bits      []uint64
-	member    map[ordering.DeviceKey]bool // results of isMember
-	counts    map[int]bool                // results of counts
-	rules     map[ordering.Rule]bool      // results of hasRule
-	known     []Member                    // the result of known
-	keepers   *keepers                    // the result of keepers
-	undecided *facts                      // the result of undecided
-	old       bool                        // undecided has returned it
+	member    map[ordering.DeviceKey]bool // caches [membership.isMember]
+	counts    map[int]bool                // caches [membership.counts]
+	rules     map[ordering.Rule]bool      // caches [membership.hasRule]
+	known     []Member                    // caches [membership.known]
+	keepers   *keepers                    // caches [membership.keepers]
+	undecided *facts                      // caches [membership.undecided]
+	old       bool                        // this set is a result of [membership.undecided]
 }
 
 func (f *facts) has(i int) bool {
@@ -85,7 +85,8 @@ func newMembership(m mutant.Mutant) membership {
 	return membership{mutant: m, about: make(map[ordering.DeviceKey][]int), sets: make(map[string]*facts)}
 }
 
-// changesRights reports whether an entry of this kind is a fact, apart from decisions.
+// changesRights reports whether entries of kind k affect members or invites. Decisions are handled
+// separately.
 func changesRights(k ordering.Kind) bool {
 	switch k {
 	case ordering.KindGenesis, ordering.KindAdmit, ordering.KindInvite, ordering.KindRevoke, ordering.KindLeave, ordering.KindRemove:
@@ -95,11 +96,10 @@ func changesRights(k ordering.Kind) bool {
 	return false
 }
 
-// check returns why the author of e may not write it, with seen in its causal past; "" if it
-// may.
+// check returns why e's author may not write e given its causal past seen, or "" if it may.
 //
-// Earlier versions do not know the decisions of administrators, and their entries may depend on
-// whatever they accept. So it is enough if the author has the right with or without these.
+// Older versions ignore administrator decisions and may build on any entry that they accept. An entry is
+// therefore valid if it is authorized either with or without the decisions.
 func (m *membership) check(seen *facts, e *ordering.Entry) ordering.Reason {
 	before := m.undecided(seen)
 	reason := m.checkBy(before, e)
@@ -127,7 +127,7 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 	allowed := !e.Kind.OfCreator() || author == m.creator.Device
 	switch e.Kind {
 	case ordering.KindAdmit:
-		// Only the member that admits checks the time, by its own clock.
+		// Skip the expiry check: only the admitting member performs it, using its own clock.
 		allowed = m.checkInvite(seen, f.invite.Key, author, f.device, 0) == "" &&
 			(e.Version == 1 && m.old || !m.bringsTooMany(seen, f.invite.Key, author, f.device)) // earlier versions had no such limit
 	case ordering.KindRemove:
@@ -151,8 +151,7 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 	return ""
 }
 
-// read returns a membership entry as a fact. It reports whether the body is valid, of
-// every kind that is in plain text.
+// read decodes e into a fact. For every unencrypted kind, it also reports whether the body is well-formed.
 func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	f := fact{at: e.Key(), hash: e.Hash(), kind: e.Kind, author: e.Origin.Device, device: e.Origin.Device, past: seen}
 	var err error
@@ -200,7 +199,8 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	return f, err == nil
 }
 
-// record adds e if it is a fact, and returns the facts in its causal past, with itself.
+// record adds e to the list if it is a fact. It returns seen, the facts in e's causal past, plus the new fact
+// if any.
 func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
 	decides := e.Kind == ordering.LineDecision && m.mutant != mutant.IgnoreDecisions
 	if !changesRights(e.Kind) && !decides {
@@ -211,7 +211,7 @@ func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
 		return seen
 	}
 	if e.Kind == ordering.KindGenesis {
-		g, _ := ordering.DecodeGenesis(e.Body) // check has read it
+		g, _ := ordering.DecodeGenesis(e.Body) // already validated by check
 		m.creator, m.old, m.pair = e.Origin, e.Version == 1, g.Pair != ordering.Pair{}
 	}
 	if e.Kind == ordering.KindAdmit {
@@ -280,8 +280,8 @@ func (m *membership) of(set *facts, d ordering.DeviceKey) func(func(int, *fact) 
 	}
 }
 
-// isMember reports whether a device is a member by the facts of a set: it was admitted, and has
-// not left or been removed since. A removal wins over an Admit that does not know of it.
+// isMember reports whether, according to set, d was admitted and has not left or been removed since. A
+// removal wins over a concurrent Admit.
 func (m *membership) isMember(set *facts, d ordering.DeviceKey) bool {
 	if set == nil {
 		return false
@@ -291,7 +291,7 @@ func (m *membership) isMember(set *facts, d ordering.DeviceKey) bool {
 		return is
 	}
 	admits, known := m.admits(set, d)
-	if known { // the number of strangers has no limit
+	if known { // caching unknown devices would take unbounded memory
 		if set.member == nil {
 			set.member = make(map[ordering.DeviceKey]bool)
 		}
@@ -318,8 +318,8 @@ func (m *membership) admits(set *facts, d ordering.DeviceKey) (admits []int, kno
 	return admits, known
 }
 
-// admissions returns the Admit entries from the creator's first one to that of d (see
-// Graph.Admissions). Each step goes back in the causal past, so it ends.
+// admissions returns the chain of Admit entries that leads from the creator to d (see [Graph.Admissions]).
+// Each step moves into the causal past, so the loop terminates.
 func (m *membership) admissions(d ordering.DeviceKey, limit int) (path []ordering.Ref) {
 	for set := m.all; len(path) < limit; {
 		admits, _ := m.admits(set, d)
@@ -345,7 +345,7 @@ func (m *membership) known() []Member {
 	if m.all.known != nil {
 		return m.all.known
 	}
-	byDevice := make(map[ordering.DeviceKey]*fact) // the first Admit; of a member, the first that still counts
+	byDevice := make(map[ordering.DeviceKey]*fact) // earliest Admit; for a member, the earliest still in effect
 	for i, f := range m.where(m.all, admitting) {
 		admits, _ := m.admits(m.all, f.device)
 		if (len(admits) == 0 || slices.Contains(admits, i)) && earlier(f, byDevice[f.device]) {

@@ -7,20 +7,22 @@ import (
 	"tertulia/ordering"
 )
 
-// An outline has the part of some entries that a graph needs: of a message, its hash, ts and links. A long
-// room is restored from outlines many times faster than from its entries.
+// An outline is a compact encoding of a sequence of entries that keeps only what the graph needs: for a
+// message, the hash, timestamp and links. A long history loads many times faster from outlines than from full
+// entries.
 //
-// Entries that may change who can do what stay whole. So does the end of each chain from its last line on,
-// so every head of the graph is a whole entry.
+// Entries that may affect permissions are stored in full. So is the end of each chain, starting at its last
+// history line, so that every head of the graph is a full entry.
 
 // The first byte of an entry in an outline.
 const (
-	formLong  = iota // earlier versions wrote it: numbers have 8 bytes
-	formWhole        // its encoding follows
-	formShort        // plus the number of its links; the ts is given by the bits that differ from the last one
+	formLong  = iota // legacy form, with 8-byte numbers
+	formWhole        // the entry's full encoding follows
+	formShort        // link count is added to this; ts is XORed with the previous ts
 )
 
-// Outline returns the outline of entries that were accepted one after the other. No origin may have forked.
+// Outline returns a compact encoding of consecutively accepted entries, for use with [Graph.RestoreOutline].
+// No origin may have forked.
 func Outline(entries []*ordering.Entry) []byte {
 	lastLine := make(map[ordering.Origin]uint64)
 	for _, e := range entries {
@@ -30,7 +32,7 @@ func Outline(entries []*ordering.Entry) []byte {
 	}
 	var w ordering.Encoder
 	numbers := make(map[ordering.Origin]int)
-	origin := func(o ordering.Origin) { // its number, and the first time the origin itself
+	origin := func(o ordering.Origin) { // writes o's index, followed by o itself on first use
 		n, named := numbers[o]
 		if !named {
 			n = len(numbers)
@@ -70,15 +72,15 @@ func OutlineHashes(outline []byte) (hashes []ordering.Hash, _ error) {
 	return hashes, r.Err
 }
 
-// Reserve takes the memory for chains of these lengths at once. It changes nothing else.
+// Reserve preallocates memory for chains of the given lengths.
 func (g *Graph) Reserve(lengths ordering.Vector) {
 	for o, chain := range g.chains {
 		g.chains[o] = slices.Grow(chain, max(0, int(lengths[o])-len(chain)))
 	}
 }
 
-// RestoreOutline is Restore for the entries of an outline. It hands the whole ones to restore, which must
-// call Restore.
+// RestoreOutline adds the entries of an outline to the graph. Entries that the outline stores in full are
+// passed to the restore callback, which must call Restore.
 func (g *Graph) RestoreOutline(outline []byte, restore func(*ordering.Entry)) error {
 	r := outlineReader{Decoder: ordering.Decoder{B: outline}, graph: g}
 	for r.next() {
@@ -97,9 +99,9 @@ func (g *Graph) RestoreOutline(outline []byte, restore func(*ordering.Entry)) er
 type outlineReader struct {
 	ordering.Decoder
 	graph   *Graph
-	origins []ordering.Origin // by their numbers
+	origins []ordering.Origin // indexed in order of first appearance
 
-	// The entry that was read last. Of a whole one, only whole and hash are set.
+	// The current entry. If it is stored in full, only whole and hash are set.
 	whole  *ordering.Entry
 	hash   ordering.Hash
 	author ordering.Origin

@@ -19,7 +19,7 @@ const (
 // load is a number of parked runs and their bytes.
 type load struct{ runs, bytes int }
 
-// parked is a run that waits for its causal past, or whose author was removed.
+// parked is a run that is buffered because it has missing dependencies or its author was removed.
 type parked struct {
 	run     ordering.Verified
 	from    ordering.DeviceKey
@@ -32,8 +32,8 @@ func (p *parked) last() ordering.Ref { return p.run.Run().Last().Ref() }
 // Parked returns the number of parked runs.
 func (g *Graph) Parked() int { return g.load.runs }
 
-// Missing returns what a parked run waits for: each chain up to a seq. The member that sent the
-// run has these entries. For any other run, the result is empty.
+// Missing returns the missing dependencies of a parked run, as the highest needed seq of each chain. The
+// run's sender has these entries. The result is empty if v is not parked.
 func (g *Graph) Missing(v ordering.Verified) ordering.Vector {
 	want := make(ordering.Vector)
 	for _, r := range g.Awaits(v) {
@@ -51,8 +51,8 @@ func (g *Graph) Awaits(v ordering.Verified) []ordering.Ref {
 	return slices.DeleteFunc(slices.Clone(p.missing), g.HoldsRef)
 }
 
-// ResolveParked returns the entry of an origin that a tip names, if it is parked because its author
-// is no member.
+// ResolveParked looks up a tip of o's chain among the runs that are parked because their author is not a
+// member.
 func (g *Graph) ResolveParked(o ordering.Origin, t ordering.Tip) (ordering.Ref, bool) {
 	if t.Seq == 0 || g.load.runs == 0 {
 		return ordering.Ref{}, false
@@ -67,9 +67,9 @@ func (g *Graph) ResolveParked(o ordering.Origin, t ordering.Tip) (ordering.Ref, 
 	return ordering.Ref{}, false
 }
 
-// Reach returns up to where this replica need not ask for entries of each origin. This is
-// Sync, except for removed authors, whose runs may be parked for good, and for origins with
-// more entries on other branches than are kept. The caller must not change it.
+// Reach returns, for each origin, the seq up to which nothing needs to be fetched. It equals Sync, except
+// that it also covers parked runs by removed authors, which may never be accepted, and all entries of origins
+// that exceeded the fork limit. The caller must not modify it.
 func (g *Graph) Reach() ordering.Vector {
 	if g.load.runs == 0 && len(g.forks) == 0 {
 		return g.have
@@ -88,7 +88,8 @@ func (g *Graph) Reach() ordering.Vector {
 	return reach
 }
 
-// park keeps a run until its causal past is here, or until another member depends on it.
+// park buffers a run until its dependencies arrive or, if its author was removed, until another member
+// depends on it.
 func (g *Graph) park(from ordering.DeviceKey, v ordering.Verified, missing []ordering.Ref, needed bool) *ordering.Refusal {
 	run := v.Run()
 	id, size := run.Last().ID(), run.Size()
@@ -112,7 +113,7 @@ func (g *Graph) park(from ordering.DeviceKey, v ordering.Verified, missing []ord
 	return nil
 }
 
-// releaseWaiting releases the runs that have waited only for the entries of a.
+// releaseWaiting unparks the runs whose last missing dependencies are in a.
 func (g *Graph) releaseWaiting(a Accepted) {
 	for _, e := range a.Entries() {
 		for _, p := range slices.Clone(g.waiting[e.Hash()]) {
@@ -123,7 +124,7 @@ func (g *Graph) releaseWaiting(a Accepted) {
 	}
 }
 
-// release has a parked run judged again before Accept returns.
+// release unparks p and queues it for another attempt before Accept returns.
 func (g *Graph) release(p *parked) {
 	g.unpark(p.last().Hash)
 	g.released = append(g.released, p)
@@ -196,8 +197,8 @@ func (g *Graph) heldBack() map[ordering.Origin][]*parked {
 	return back
 }
 
-// reviewParked goes through all parked runs after a change of the members. It releases the
-// runs of new members, and everything that they depend on.
+// reviewParked re-examines all parked runs after a membership change. It releases the runs of new members and
+// their dependencies.
 func (g *Graph) reviewParked() {
 	var refs []ordering.Ref
 	for _, last := range g.parkedRefs() {
@@ -231,7 +232,7 @@ func (g *Graph) unpark(last ordering.Hash) {
 	}
 }
 
-// count adds a run to the loads, or takes it away if sign is -1.
+// count adds p to the total and per-sender parked sizes, or subtracts it if sign is -1.
 func (g *Graph) count(p *parked, sign int) {
 	size := sign * p.run.Run().Size()
 	g.load.runs += sign

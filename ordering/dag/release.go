@@ -7,15 +7,16 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// MayLackBody reports whether every replica accepts an entry of the graph with the release that e has.
+// MayLackBody reports whether e is in the graph and has an erasure signature ([ordering.Release]) that every
+// replica will accept.
 func (g *Graph) MayLackBody(e *ordering.Entry) bool {
 	v, held := g.find(e.Ref())
 	return held && g.members.mayLackBody(v.past, e)
 }
 
-// mayLackBody reports whether the person has released an entry, or an administrator in its causal past. The
-// author's own decisions are left out, since past lacks those of the same run: else the answer would depend on
-// how the author has cut its runs.
+// mayLackBody reports whether e's erasure was signed by the person who wrote it or by an administrator in its
+// causal past. Decisions by e's author are ignored: past omits those in the same run, so the result would
+// otherwise depend on run boundaries.
 func (m *membership) mayLackBody(past *facts, e *ordering.Entry) bool {
 	if past == nil || !e.HasRelease() {
 		return false

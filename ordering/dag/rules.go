@@ -2,8 +2,7 @@ package dag
 
 import "tertulia/ordering"
 
-// HasRule reports whether the room has a rule, by all entries of the graph. A room that has no
-// administrator any more has none.
+// HasRule reports whether r is currently in force. No rule applies in a room without administrators.
 func (g *Graph) HasRule(r ordering.Rule) bool { return g.members.hasRule(g.members.all, r) }
 
 // RuleLapsed reports whether the room would have a rule if it still had an administrator.
@@ -12,7 +11,7 @@ func (g *Graph) RuleLapsed(r ordering.Rule) bool {
 	return m.all != nil && m.turnedOn(m.all, r) && len(m.admins(m.all)) == 0
 }
 
-// turnedOn reports whether the newest decision about a rule that counts turns it on.
+// turnedOn reports whether the latest effective decision about r enables it.
 func (m *membership) turnedOn(set *facts, r ordering.Rule) bool {
 	var newest *fact
 	for i, f := range m.where(set, func(f *fact) bool { return f.deed == ordering.Restrict && f.rule == r }) {

@@ -6,9 +6,9 @@ import (
 	"tertulia/ordering"
 )
 
-// Strays returns the members that came in although administrators had decided otherwise, because
-// the member that admitted them did not know of that: a removal had ended the invite, or the room
-// had a rule by which only administrators admit newcomers. One of them may be a removed person with another device.
+// Strays returns the members whose admission raced with a change that would have prevented it: a removal that
+// invalidated the invite, or a rule that restricts admission to administrators. Such a member could be a
+// removed person using a new device.
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	m := &g.members
 	for _, d := range m.known() {
@@ -19,8 +19,8 @@ func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	return list
 }
 
-// slipped reports whether a member that is no administrator wrote an Admit, and neither that nor the
-// decision to have such a rule knows of the other.
+// slipped reports whether a non-administrator wrote the Admit concurrently with a decision that restricts
+// admission to administrators.
 func (m *membership) slipped(admit int) bool {
 	f := &m.list[admit]
 	for i, r := range m.where(m.all, func(f *fact) bool { return f.deed == ordering.Restrict && f.on }) {
@@ -31,7 +31,7 @@ func (m *membership) slipped(admit int) bool {
 	return false
 }
 
-// strayed reports whether a removal ended the invite of an Admit, and neither knows of the other.
+// strayed reports whether the Admit was written concurrently with a removal that invalidated its invite.
 func (m *membership) strayed(admit int) bool {
 	f := &m.list[admit]
 	made := m.find(f.past, f.invite.Key)

@@ -1,9 +1,9 @@
-// Package linear has the final list of a room, which follows from the records of the
-// control log and, in Lamport epochs, from the stable entries (L7, P2, P4). Equal input
-// gives equal lists on all replicas. A list only grows at its end.
+// Package linear computes a room's final list, the append-only total order of its entries (L7, P2, P4). The
+// input is the records of the control log and, in Lamport epochs, the fully acknowledged entries. The same
+// input yields the same list on every replica. To emit an entry is to give it its permanent position.
 //
-// A List has its state, not its entries. The caller stores the entries that became final
-// together with Mark, and passes both to Resume after a restart.
+// A [List] holds only the state needed to extend the order, not the entries. The caller persists newly final
+// entries together with [List.Mark], and passes both to [Resume] after a restart.
 package linear
 
 import (
@@ -17,40 +17,40 @@ import (
 
 // Limits of a list.
 const (
-	Window     = 65_536              // the newest indexes in which a repeat is recognised (L7)
-	maxLost    = 1024                // entries on lost branches that the list knows by hash
-	hashWindow = 4096                // the newest indexes whose order hashes are kept
-	maxDevices = ordering.MaxOrigins // admitted or removed; an Admit beyond has no effect
+	Window     = 65_536              // number of recent entries checked for duplicates (L7)
+	maxLost    = 1024                // entries on losing fork branches that are tracked by hash
+	hashWindow = 4096                // number of recent order hashes kept
+	maxDevices = ordering.MaxOrigins // admitted plus removed devices; further Admits have no effect
 )
 
-// Fate is the fate of an entry in the final order (L7).
+// Fate is the outcome for an entry when the final order reaches it (L7).
 type Fate uint8
 
 // The fates. Only a shown entry has an index.
 const (
 	Shown  Fate = 1 // a line of the history
-	Silent Fate = 2 // it concerns members or keys, or is empty
-	Repeat Fate = 3 // the list has the same message already
+	Silent Fate = 2 // a membership, key or empty entry
+	Repeat Fate = 3 // a duplicate of a message already in the list
 	Void   Fate = 4 // its author is removed or not admitted yet
-	Lost   Fate = 5 // passed over, because the list has another branch of its chain; not emitted
+	Lost   Fate = 5 // skipped, because another branch of its forked chain is final
 )
 
-// Final is an entry with its place in the final order.
+// Final is an entry's position and outcome in the final order.
 type Final struct {
 	ID        ordering.EntryID
-	Hash      ordering.Hash // of the entry
+	Hash      ordering.Hash // the entry's hash
 	Fate      Fate
 	Index     uint64        // from 1; 0 unless Shown
-	OrderHash ordering.Hash // at Index; zero unless Shown
-	Stamp     Digest        // of the client; zero unless Shown
+	OrderHash ordering.Hash // hash of the order up to Index; zero unless Shown
+	Stamp     Digest        // digest of the client's stamp; zero unless Shown
 	ordering.Source
-	Of ordering.EntryID // of a Repeat: the shown entry
+	Of ordering.EntryID // for a Repeat: the original entry
 }
 
 // Applied is the effect of a record.
 type Applied struct {
 	Finals  []Final
-	Skipped bool // the batch is of another epoch, or an entry in it was skipped (P2)
+	Skipped bool // the batch is for another epoch, or an entry was skipped (P2)
 	Opened  bool // the record has opened an epoch
 }
 
@@ -65,8 +65,8 @@ type Epoch struct {
 type Config struct {
 	Room   ordering.RoomID
 	Mutant mutant.Mutant
-	// Decided reports whether an entry is the decision of an administrator other than the creator
-	// that had the right to it (H6). Nil: there are none.
+	// Decided reports whether an entry is an authorized decision by an administrator other than the creator
+	// (H6). If it is nil, no entry is.
 	Decided func(ordering.Ref) bool
 }
 
@@ -76,37 +76,38 @@ func (c *Config) decided(e *ordering.Entry) bool { return c.Decided != nil && c.
 type List struct {
 	cfg      Config
 	applied  uint64 // the index of the last record
-	lastTerm uint64 // of the last batch; for mutant.RestartIndex
+	lastTerm uint64 // term of the last batch; only for mutant.RestartIndex
 	epoch    Epoch
 	wanted   ordering.Mode // the mode that an administrator asked for last; 0 if none
 
-	index   uint64        // the last one
-	order   ordering.Hash // the order hash there
-	sources ordering.Hash // the source hash there
+	index   uint64        // index of the last shown entry
+	order   ordering.Hash // running hash of the entries up to index
+	sources ordering.Hash // running hash of their sources
 	hashes  hashes
 	chains  map[ordering.Origin]*chain
-	emitted ordering.Vector // the seqs of chains
+	emitted ordering.Vector // last final seq of each chain
 	window  window
 	members members
 
-	// Lost entries behind the emitted part of their chain. If an origin has too many of
-	// them, the list passes over everything that does not continue its emitted branch.
+	// lost holds the entries on losing fork branches whose seq is beyond the final part of their chain. An
+	// origin with too many moves to overflow, after which all its entries that do not extend the final branch
+	// are skipped.
 	lost     map[ordering.Hash]ordering.EntryID
 	overflow map[ordering.Origin]bool
 
-	closed highest // of closed epochs
-	open   highest // of the open epoch
+	closed highest // highest keys shown in closed epochs
+	open   highest // highest keys shown in the open epoch
 
-	ahead      *ordering.Checkpoint // the next one that the list has not reached
+	ahead      *ordering.Checkpoint // next checkpoint to verify when the list reaches it
 	frozen     bool
 	divergedAt uint64
 }
 
-// chain is the emitted part of a chain.
+// chain identifies an origin's last final entry.
 type chain struct {
 	origin ordering.Origin
 	seq    uint64
-	hash   ordering.Hash // of the last entry
+	hash   ordering.Hash // hash of the entry at seq
 }
 
 // New returns the empty list of a new room. It is in epoch 0, whose view is the creator.
@@ -141,18 +142,18 @@ func (l *List) Index() uint64 { return l.index }
 // OrderHash returns the order hash at Index.
 func (l *List) OrderHash() ordering.Hash { return l.order }
 
-// SourceHash returns the source hash at Index (P8).
+// SourceHash returns the running hash of each entry's [ordering.Source] up to Index (P8).
 func (l *List) SourceHash() ordering.Hash { return l.sources }
 
-// Emitted returns the end of the emitted part of each chain. The caller must not change
-// it. It changes with the list.
+// Emitted returns the last final seq of each chain. The list keeps updating the vector, and the caller must
+// not modify it.
 func (l *List) Emitted() ordering.Vector { return l.emitted }
 
 // Applied returns the index of the last record that was applied.
 func (l *List) Applied() uint64 { return l.applied }
 
-// Diverged reports whether this list was found to differ from that of another replica,
-// and at which index. It is frozen then.
+// Diverged reports whether the list was found to differ from another replica's, and at which index. A
+// diverged list is frozen and no longer grows.
 func (l *List) Diverged() (at uint64, yes bool) { return l.divergedAt, l.frozen }
 
 // HashAt returns the order hash at an index. It is kept for 0, for the newest hashWindow
@@ -164,8 +165,8 @@ func (l *List) HashAt(i uint64) (ordering.Hash, bool) {
 	return l.hashes.at(i)
 }
 
-// Compare compares the order hash of another replica with that of this list, if it is
-// kept. If they differ, the list freezes.
+// Compare checks another replica's order hash at index i against the local one, if that is still available. A
+// mismatch freezes the list.
 func (l *List) Compare(i uint64, h ordering.Hash) {
 	own, kept := l.HashAt(i)
 	if !kept || own == h || l.frozen || l.cfg.Mutant == mutant.IgnoreCheckpoint {
@@ -198,8 +199,7 @@ func (l *List) Apply(index, term uint64, c ordering.Command) Applied {
 	return a
 }
 
-// openEpoch opens the next epoch. Of two records for the same old epoch, only the first
-// has an effect (L9).
+// openEpoch opens the next epoch. If two records close the same epoch, only the first has an effect (L9).
 func (l *List) openEpoch(c *ordering.Epoch) bool {
 	if c.Base != l.epoch.N && l.cfg.Mutant != mutant.AnyBase {
 		return false
@@ -222,8 +222,8 @@ func (l *List) WantedMode() ordering.Mode {
 	return l.wanted
 }
 
-// Finalize emits entries in the open Lamport epoch. Each must come after its causal past.
-// Entries that were emitted before are ignored.
+// Finalize appends entries to the order in the open Lamport epoch. Each entry must come after its
+// dependencies. Entries that are already final are ignored.
 func (l *List) Finalize(entries []*ordering.Entry) []Final {
 	if l.frozen || l.epoch.Mode != ordering.Lamport {
 		return nil
@@ -297,11 +297,11 @@ type state uint8
 const (
 	emittable state = iota
 	alreadyEmitted
-	pastMissing  // a part of its causal past is not emitted yet
-	onLostBranch // it is never emitted
+	pastMissing  // some dependencies are not final yet
+	onLostBranch // on a losing fork branch, so never emitted
 )
 
-// check returns the state of an entry, with the emitted part of its chain.
+// check returns whether e can be emitted next. c is the final part of e's chain.
 func (l *List) check(e *ordering.Entry, c *chain, again bool) state {
 	m := l.cfg.Mutant
 	_, prevLost := l.lost[e.Prev]
@@ -331,21 +331,20 @@ func (l *List) check(e *ordering.Entry, c *chain, again bool) state {
 	return emittable
 }
 
-// Settled reports whether entries that depend on r need not wait for it: its place is
-// emitted, perhaps with another branch, or it is lost.
+// Settled reports whether r no longer blocks the entries that depend on it, because its seq is final
+// (possibly on another branch) or it was skipped as part of a losing fork branch.
 func (l *List) Settled(r ordering.Ref) bool {
 	_, lost := l.lost[r.Hash]
 	return lost || l.overflow[r.Origin] || l.emitted[r.Origin] >= r.Seq
 }
 
-// Passed reports whether an entry is emitted or lost, so that the list will not change it
-// any more.
+// Passed reports whether the list is done with e: it is either final or on a losing fork branch.
 func (l *List) Passed(e *ordering.Entry) bool {
 	_, lost := l.lost[e.Hash()]
 	return lost || e.Seq <= l.emitted[e.Origin] || l.overflow[e.Origin] && l.check(e, l.chain(e.Origin), false) == onLostBranch
 }
 
-// passOver returns an entry as lost.
+// passOver records that e is on a losing fork branch and returns it with fate Lost.
 func (l *List) passOver(e *ordering.Entry, by ordering.Source) Final {
 	if l.lost[e.Hash()] = e.ID(); len(l.lost) > maxLost {
 		l.overflow[e.Origin] = true
@@ -356,7 +355,8 @@ func (l *List) passOver(e *ordering.Entry, by ordering.Source) Final {
 	return Final{ID: e.ID(), Hash: e.Hash(), Fate: Lost, Source: by}
 }
 
-// chain returns the emitted part of a chain. An empty one is not in l.chains yet.
+// chain returns the final part of o's chain. If there is none, it returns an empty chain without adding it to
+// l.chains.
 func (l *List) chain(o ordering.Origin) *chain {
 	if c, ok := l.chains[o]; ok {
 		return c
@@ -380,7 +380,8 @@ func (l *List) emit(e *ordering.Entry, c *chain, by ordering.Source) Final {
 	if !void {
 		l.wanted = cmp.Or(l.modeIn(e), l.wanted)
 	}
-	// The author of a void Admit did not know of its removal, so the graph lets the device in, too.
+	// An Admit takes effect even if its author was removed. The removal was concurrent, so the graph admits
+	// the device too.
 	if !void || e.Kind == ordering.KindAdmit && l.cfg.Mutant != mutant.VoidAdmits {
 		l.members.apply(e, l.cfg)
 	}
@@ -423,7 +424,8 @@ func (l *List) modeIn(e *ordering.Entry) ordering.Mode {
 	return 0
 }
 
-// late reports whether an entry is marked late (L8).
+// late reports whether e is marked late because it sorts before another author's message that is already
+// final (L8).
 func (l *List) late(e *ordering.Entry) bool {
 	if e.Key().Compare(l.closed.ofOthers(e.Origin)) < 0 {
 		return true
@@ -432,8 +434,8 @@ func (l *List) late(e *ordering.Entry) bool {
 	return absent && e.Key().Compare(l.open.ofOthers(e.Origin)) < 0
 }
 
-// highest has the highest key of all shown entries, and the highest one of any other
-// origin. Both may be zero.
+// highest tracks the highest key among shown entries, and the highest key from a different origin than that
+// one. Either may be zero.
 type highest [2]ordering.Key
 
 func (h *highest) add(k ordering.Key) {

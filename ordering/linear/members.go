@@ -5,14 +5,14 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// members has the members at the present place of the final order (H6). They decide which
-// entries are void. The graph judges an entry by its causal past instead. Only the creator's own
-// removals make entries void, since earlier versions know no others.
+// members is the membership at the current end of the final order (H6). Entries by non-members are void and
+// get no index. (The graph, by contrast, uses the membership in each entry's causal past.) Only the creator's
+// removals count here, because older versions recognize no others.
 type members struct {
 	creator  ordering.DeviceKey
-	admitted map[ordering.DeviceKey]bool // and not removed
-	removed  map[ordering.DeviceKey]bool // and not readmitted
-	encoded  []byte                      // the result of encode; nil after a change
+	admitted map[ordering.DeviceKey]bool // admitted and not removed since
+	removed  map[ordering.DeviceKey]bool // removed and not readmitted since
+	encoded  []byte                      // cached result of encode; nil after a change
 }
 
 func newMembers() members {
@@ -22,8 +22,8 @@ func newMembers() members {
 // full reports whether there is no room for another device.
 func (m *members) full() bool { return len(m.admitted)+len(m.removed) >= maxDevices }
 
-// apply applies an entry that is not void, or an Admit. The graph has checked its body. A Leave has no
-// effect here, since leaving makes no entry void.
+// apply updates the membership for e, which is either not void or an Admit. The graph has validated its body.
+// A Leave is ignored, because leaving does not void entries.
 func (m *members) apply(e *ordering.Entry, cfg Config) {
 	switch e.Kind {
 	case ordering.KindAdmit:
@@ -45,9 +45,8 @@ func (m *members) apply(e *ordering.Entry, cfg Config) {
 	}
 }
 
-// readmits reports whether an Admit readmits a removed device. The creator's own Admit behind its
-// removal knows of it, and the graph says so of another administrator's. One of another member has
-// no effect.
+// readmits reports whether an Admit may readmit a removed device. That requires an administrator who has seen
+// the removal: the creator, who wrote it, or another administrator as confirmed by the graph.
 func (m *members) readmits(admit *ordering.Entry, cfg Config) bool {
 	may := admit.Origin.Device == m.creator || cfg.decided(admit)
 	return (may || cfg.Mutant == mutant.StaleAdmission) && cfg.Mutant != mutant.NoReturn

@@ -24,13 +24,13 @@ const (
 	maxMark   = 1<<10 + ordering.HashSize + ordering.MaxView*ordering.OriginSize + maxDevices*ordering.DeviceSize + 4 + maxLost*(ordering.HashSize+ordering.OriginSize+8) + ordering.MaxOrigins*ordering.OriginSize
 	maxState  = maxMark + 2 + ordering.MaxOrigins*(ordering.OriginSize+8+ordering.HashSize)
 	stateForm = 2
-	forkForm  = 3 // with lost entries
+	forkForm  = 3 // format version that also lists losing fork branches
 )
 
 // State is the state of a list in a snapshot (P8), without the entries.
 type State struct {
 	Mark       []byte
-	Emitted    []ordering.Ref // ascending
+	Emitted    []ordering.Ref // last final entry of each chain, sorted by origin
 	Applied    uint64
 	Epoch      Epoch
 	Index      uint64
@@ -47,8 +47,8 @@ func (s State) Vector() ordering.Vector {
 	return v
 }
 
-// Mark returns the state of the list that does not follow from its entries. The caller
-// stores it with each commit. It has some hundred bytes, and 32 more for each device.
+// Mark encodes the list state that cannot be derived from the stored entries. The caller persists it with
+// each commit. It takes a few hundred bytes plus 32 per device.
 func (l *List) Mark() []byte {
 	e := ordering.Encoder{B: make([]byte, 0, 1024+len(l.members.encoded))}
 	form := uint8(stateForm)
@@ -101,8 +101,8 @@ func (l *List) Mark() []byte {
 	return e.B
 }
 
-// State returns the state of the list for a snapshot: the Mark, and the last emitted
-// entry of each chain. Do not send that of a frozen list.
+// State encodes the list for a snapshot: the Mark and the last final entry of each chain. The state of a
+// frozen list must not be sent to peers.
 func (l *List) State() []byte {
 	mark := l.Mark()
 	e := ordering.Encoder{B: slices.Grow(mark, 2+len(l.chains)*(ordering.OriginSize+8+ordering.HashSize))}
@@ -167,7 +167,7 @@ func readMark(d *ordering.Decoder) *List {
 	return l
 }
 
-// readLost reads what a Mark has about forks.
+// readLost decodes the part of a Mark that describes losing fork branches.
 func (l *List) readLost(d *ordering.Decoder) {
 	var last ordering.Hash
 	for i := range d.Count(0, maxLost) {
@@ -188,8 +188,8 @@ func (l *List) readLost(d *ordering.Decoder) {
 	d.Check(len(l.lost)+len(l.overflow) > 0)
 }
 
-// ParseState reads what State returns, and keeps its bytes. It cannot check that Mark and
-// chains belong together; a majority of the voters has agreed on them.
+// ParseState decodes the output of [List.State]. The result aliases b. It cannot verify that the Mark matches
+// the chains, and relies on a majority of the voters having agreed on them.
 func ParseState(b []byte) (State, error) {
 	if len(b) > maxState {
 		return State{}, errState

@@ -9,8 +9,8 @@ import (
 // DigestSize is the size of a Digest in bytes.
 const DigestSize = 16
 
-// Digest is a digest of the client's key, its id and the hash of the plaintext. It is
-// zero without a stamp.
+// Digest identifies a message for deduplication. It is a hash of the client's key, the client's message id
+// and the plaintext's hash, or zero if the entry has no stamp.
 type Digest [DigestSize]byte
 
 // DigestOf returns the digest of a stamp; zero for nil.
@@ -27,9 +27,9 @@ func DigestOf(s *ordering.Stamp) (d Digest) {
 	return d
 }
 
-// window has the stamps of the newest Window indexes (L7).
+// window detects duplicate messages among the last Window entries of the list (L7).
 type window struct {
-	shown []shown // consecutive
+	shown []shown // in index order, without gaps
 	at    map[Digest]uint64
 }
 
@@ -70,7 +70,7 @@ func (w *window) find(d Digest) (ordering.EntryID, bool) {
 // hashWindow indexes.
 type hashes struct {
 	kept   map[uint64]ordering.Hash
-	newest []ordering.Checkpoint // consecutive
+	newest []ordering.Checkpoint // in index order, without gaps
 }
 
 func newHashes() hashes { return hashes{kept: make(map[uint64]ordering.Hash)} }

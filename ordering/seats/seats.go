@@ -1,8 +1,8 @@
-// Package seats plans who votes in the control log of a room
-// (docs/protocol.md#seats): the creator alone, then 3, then 5 voters.
+// Package seats plans the Raft configuration of a room's control log (docs/protocol.md#seats). A seat is a
+// position as voter or learner. A room starts with the creator as its only voter, and grows to 3 and then 5
+// voters.
 //
-// It plans only the next step, from the present state. So nobody has to remember a
-// plan.
+// The planner is stateless: [Next] derives a single step from the current state.
 package seats
 
 import (
@@ -15,15 +15,15 @@ import (
 
 const maxVoters = 5
 
-// Candidate is what the leader knows of one instance of a device, voter or not.
+// Candidate is the leader's information about one instance of a device, which need not be a voter.
 type Candidate struct {
 	Origin             ordering.Origin
 	Rank               election.Rank
-	Up                 bool          // connected, not suspected, and its disk takes writes
+	Up                 bool          // connected, not suspected, and with a writable disk
 	StableFor, DownFor time.Duration // how long it has been up, or down
-	CaughtUp           bool          // a voter or learner: it has the whole log and graph (P8)
-	Draining           bool          // it is about to stop
-	Barred             bool          // it may have no seat: its device was removed, or the room is a class
+	CaughtUp           bool          // for voters and learners: has the whole log and graph (P8)
+	Draining           bool          // shutting down
+	Barred             bool          // may not have a seat: removed, or a non-administrator in a class
 }
 
 // Change is one change of seats. It promotes learners, and removes voters and
@@ -36,28 +36,27 @@ type Plan struct {
 	Transfer ordering.Origin
 }
 
-// Waits has the times after which seats change.
+// Waits holds the delays before seats change.
 type Waits struct {
-	Stable  time.Duration // up, before a member becomes a learner: 10 s
-	Replace time.Duration // down, before a voter is replaced: 10 min
-	Drop    time.Duration // down, before a learner is removed: 10 s
+	Stable  time.Duration // uptime before a member becomes a learner: 10 s
+	Replace time.Duration // downtime before a voter is replaced: 10 min
+	Drop    time.Duration // downtime before a learner is removed: 10 s
 }
 
-// Next returns the next step for the leader self; false if there is nothing to do.
-// Call it only while no change of seats is pending and the configuration is not joint.
-// A voter without a Candidate counts as down since just now.
+// Next returns the next step for the leader self, or false if there is nothing to do. Call it only while no
+// seat change is pending and the configuration is not joint. A voter missing from candidates is treated as
+// having just gone down.
 //
-// Some rules go beyond the protocol document:
+// These rules apply in addition to the protocol document:
 //
-//   - A device has at most one seat, for its newest instance that is up.
-//   - Members of the highest rank learn first. When all learners that are needed are
-//     caught up, one change promotes them and removes the voters that they replace.
-//   - If a voter has to go and nobody can replace it, another one goes with it, so that
-//     3 or 1 remain. But a room with 3 members never gets fewer than 3 voters.
-//   - A leader that is about to stop or to lose its seat first transfers the leadership.
-//     If no voter can have it, another member gets a seat for that, and the new leader
-//     removes the others.
-//   - Two healthy voters are a state in between. They become 3, or the leader alone.
+//   - A device has at most one seat, held by its newest running instance.
+//   - The highest-ranking members become learners first. Once all required learners are caught up, a single
+//     change promotes them and removes the voters that they replace.
+//   - If a voter must be removed and has no replacement, a second voter is removed too, leaving 3 or 1. A
+//     room with 3 members never drops below 3 voters.
+//   - A leader that is shutting down or losing its seat transfers leadership first. If no voter can take
+//     over, another member is promoted for that purpose, and the new leader removes the others.
+//   - Having two healthy voters is transitional: the set grows to 3 or shrinks to the leader.
 func Next(voters, learners []ordering.Origin, self ordering.Origin, candidates []Candidate, w Waits) (Plan, bool) {
 	t := &table{self: self, candidates: seatable(candidates, voters, learners), waits: w}
 	for _, o := range voters {
@@ -72,7 +71,7 @@ func Next(voters, learners []ordering.Origin, self ordering.Origin, candidates [
 type table struct {
 	self             ordering.Origin
 	voters, learners []Candidate
-	candidates       []Candidate // of each device: the newest instance, and those with a seat
+	candidates       []Candidate // each device's newest instance, plus instances with a seat
 	waits            Waits
 }
 
@@ -95,8 +94,8 @@ func seatable(candidates []Candidate, voters, learners []ordering.Origin) []Cand
 	return kept
 }
 
-// supersedes reports whether d is a newer instance of the same device. Of two that
-// are up, the newer one came up later: a device runs only one at a time.
+// supersedes reports whether d is a newer instance of c's device. A device runs one instance at a time, so if
+// both appear to be up, the one that started later is newer.
 func supersedes(d, c Candidate) bool {
 	if d.Origin.Device != c.Origin.Device || d.Origin == c.Origin || !d.Up {
 		return false
@@ -119,15 +118,15 @@ func (t *table) superseded(c Candidate) bool {
 	return slices.ContainsFunc(t.candidates, func(d Candidate) bool { return supersedes(d, c) })
 }
 
-// mustGo reports whether a voter or learner loses its seat in any case.
+// mustGo reports whether c must lose its seat regardless of its health.
 func (t *table) mustGo(c Candidate) bool { return c.Barred || t.superseded(c) }
 
 // replaceable reports whether a voter has been down for so long that any spare replaces
 // it.
 func (t *table) replaceable(c Candidate) bool { return !c.Up && c.DownFor >= t.waits.Replace }
 
-// spares returns the candidates that can get a vote, best first: the learners, since they
-// have the log, then others that have been up for the given time.
+// spares returns the candidates for promotion to voter, best first: learners, which already have the log,
+// then members that have been up for at least stable.
 func (t *table) spares(stable time.Duration) []Candidate {
 	var learning, others []Candidate
 	for _, c := range t.candidates {
@@ -152,7 +151,7 @@ func (t *table) next() (Plan, bool) {
 		}
 	}
 
-	// The leader keeps its seat while it leads. These are the others:
+	// Classify the voters other than the leader, which always keeps its seat.
 	var stay, down []Candidate
 	for _, v := range t.voters {
 		switch {
@@ -168,19 +167,19 @@ func (t *table) next() (Plan, bool) {
 	}
 	spares := t.spares(t.waits.Stable)
 
-	// A voter that is down may keep its seat, but the room gets more seats only for
-	// members that are up.
+	// A voter that is down may keep its seat, but only members that are up count towards growing the voter
+	// set.
 	grown := odd(1 + len(stay) + len(spares))
 	kept := odd(min(1+len(stay)+len(down)+len(spares), len(t.voters)|1))
 	size := max(grown, kept)
-	if size == 1 && t.mustGo(t.find(t.self)) { // all votes would lie with one that may have none
+	if size == 1 && t.mustGo(t.find(t.self)) { // the only remaining voter would be one that must be removed
 		return t.seatHeir()
 	}
 	if size < 3 && len(t.voters) >= 3 && t.members() >= 3 {
 		return Plan{}, false
 	}
 
-	slices.SortStableFunc(stay, func(a, b Candidate) int { // the first to lose a seat comes last
+	slices.SortStableFunc(stay, func(a, b Candidate) int { // voters to remove first sort last
 		if a.Up != b.Up {
 			if a.Up {
 				return -1
@@ -212,10 +211,10 @@ func (t *table) heir() (ordering.Origin, bool) {
 	return ordering.Origin{}, false
 }
 
-// seatHeir returns the next step until a member votes that can take over the leadership. If others
-// vote, one of them makes room.
+// seatHeir returns the next step towards promoting a member that can take over leadership. If there are
+// voters besides the leader, it replaces one of them.
 func (t *table) seatHeir() (Plan, bool) {
-	spares := t.spares(0) // there is no time to wait until one is stable
+	spares := t.spares(0) // no time to wait for a member to prove stable
 	if len(spares) == 0 {
 		return t.seat(nil, nil)
 	}
@@ -228,8 +227,7 @@ func (t *table) seatHeir() (Plan, bool) {
 	return t.seat(spares[:1], remove)
 }
 
-// seat returns the next step until the candidates in add vote and the voters in remove
-// do not.
+// seat returns the next step towards promoting the candidates in add and removing the voters in remove.
 func (t *table) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
 	var learn, drop, promote []ordering.Origin
 	ready := true

@@ -8,15 +8,15 @@ import (
 )
 
 const (
-	offerAfter = time.Second            // after a run was added, and between two offers of it (P3)
-	offerPace  = 100 * time.Millisecond // between two offers of any runs
-	maxOffer   = 64 << 10               // bytes offered at once; a larger run goes alone
+	offerAfter = time.Second            // delay before a run is resent to the leader, and between resends (P3)
+	offerPace  = 100 * time.Millisecond // minimum interval between rounds of resending
+	maxOffer   = 64 << 10               // bytes resent per round; a larger run is sent alone
 )
 
-// offers is what a follower remembers of the runs that it offers to the leader.
+// offers is a follower's schedule for resending runs to the leader.
 type offers struct {
-	pending   []*queued // by offerAt; also removed ones
-	nextOffer time.Time // no offer before
+	pending   []*queued // sorted by offerAt; may include removed runs
+	nextOffer time.Time // earliest time of the next resend
 }
 
 // Overdue returns the runs to push to the leader now, because they have not become final
