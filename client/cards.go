@@ -16,20 +16,20 @@ import (
 
 var _ chat.Cards = (*Client)(nil)
 
-// Cards returns polls, lists of speakers, questions and minutes of a room, oldest first. A node from before
-// cards answers with chat.CodeLater.
+// Cards returns a room's cards (polls, speaker lists, questions and minutes), oldest first. It fails with
+// chat.CodeLater if the node is too old to support cards.
 func (c *Client) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
 	resp, err := call(ctx, c.cards.Cards, &pb.CardsRequest{Room: q.Room, Username: q.Username, Ids: q.IDs, Open: q.Open, Newest: int64(q.Newest), Names: q.Names})
 	return schema.ChatCards(resp.GetCards()), orNoCards(err)
 }
 
-// Minutes writes what a card of chat.CardMinutes stands for.
+// Minutes writes to w the meeting minutes of the card id, which has type chat.CardMinutes.
 func (c *Client) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
 	return orNoCards(download(ctx, c.cards.Minutes, &pb.MinutesRequest{Room: room, Id: id, Form: string(form)}, writeTo[*pb.MinutesResponse](w)))
 }
 
-// orNoCards explains the answer of an older node, which does not know the service. It refuses the service
-// to a guest, which a node with cards never does.
+// orNoCards returns schema.ErrNoCards if err shows that the node is too old for cards, and err otherwise.
+// Such a node reports the service as unimplemented, or refuses it to a guest, which newer nodes never do.
 func orNoCards(err error) error {
 	told, _ := errors.AsType[*chat.Error](err)
 	if connect.CodeOf(err) == connect.CodeUnimplemented || told != nil && told.Message == schema.Detail(guest.ErrRefused).GetMessage() {
@@ -38,7 +38,8 @@ func orNoCards(err error) error {
 	return err
 }
 
-// explainCards corrects the refusals of an older node, which takes a card for an empty message.
+// explainCards replaces misleading errors in outcomes with schema.ErrNoCards. An older node rejects a card as
+// an empty message.
 func (c *Client) explainCards(ctx context.Context, drafts []chat.Draft, outcomes []chat.Outcome) {
 	older := sync.OnceValue(func() bool {
 		_, err := c.Cards(ctx, chat.CardQuery{Room: drafts[0].Room})

@@ -1,5 +1,8 @@
-// Package client reaches a node over its service: the same calls as on the node
-// itself, over any connection.
+// Package client is the Go client of a node's API. A [Client] offers the same methods as the node itself.
+//
+// [Local] connects to the node of a data directory, [New] uses any dial function, and [NewRemote] fails over
+// between several nodes. [Client.Attach] opens a [Stream] of a room's messages, whose [Cursor] lets a later
+// stream resume without gaps or duplicates, even on another node.
 package client
 
 import (
@@ -15,33 +18,33 @@ import (
 )
 
 const (
-	maxResponseBytes = 160 << 20 // one response: chat.MaxPage messages of chat.MaxTextBytes, and what is around them
+	// maxResponseBytes fits chat.MaxPage messages of chat.MaxTextBytes each, plus overhead.
+	maxResponseBytes = 160 << 20
 )
 
-// patience is how long a connection may be silent before a ping is sent, and how long the
-// answer may take. A node on this computer dies with its connection, so that is only a
-// second net.
+// patience holds the HTTP/2 keepalive timeouts: the idle time before a ping, and the time allowed for its
+// reply. For a local node they are only a fallback, because the connection closes when the node dies.
 type patience struct{ silence, answer time.Duration }
 
 var localPatience = patience{15 * time.Second, 15 * time.Second}
 
-// uncompressed asks for answers without compression. On one computer, compressing takes longer than sending.
+// uncompressed disables response compression, which on a local connection takes longer than sending the data.
 var uncompressed = connect.WithAcceptCompression("gzip", nil, nil)
 
-// Client is a node at the other end of a connection. It is safe for concurrent
-// use. A call returns a *chat.Error when the node refuses or does not answer, and
-// dials again when the connection is broken.
+// Client calls a node over a connection, and redials if the connection breaks. It is safe for concurrent use.
+// Its methods return a *chat.Error if the node rejects a call or is unreachable.
 type Client struct {
-	service      tertuliav1connect.ChatServiceClient
-	files        tertuliav1connect.ChatServiceClient // the same without compression: most files are compressed
+	service tertuliav1connect.ChatServiceClient
+	// files is service without compression, because most files are already compressed.
+	files        tertuliav1connect.ChatServiceClient
 	phones       tertuliav1connect.PhoneServiceClient
 	cards        tertuliav1connect.CardServiceClient
 	mailboxes    tertuliav1connect.MailboxServiceClient
 	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
 	transport    *http.Transport
 	unsent       unsent
-	mover        *mover  // nil for a client of one node
-	writer       *Client // sends messages; nil: this one does
+	mover        *mover  // nil unless created by NewRemote
+	writer       *Client // separate client for sending messages, or nil
 	end          func()  // called by Close, if set
 }
 
@@ -50,7 +53,7 @@ func New(dial func(ctx context.Context) (net.Conn, error)) *Client {
 	return newClient(dial, "", localPatience)
 }
 
-// newClient sends token, unless it is empty, with every call.
+// newClient returns a client that sends token, if not empty, with every call.
 func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p patience, options ...connect.ClientOption) *Client {
 	var protocols http.Protocols
 	protocols.SetUnencryptedHTTP2(true)
@@ -63,7 +66,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 	if token != "" {
 		round = bearer{token, transport}
 	}
-	const base = "http://localhost" // only a form: dial decides where calls go
+	const base = "http://localhost" // placeholder; dial chooses the real destination
 	calls, limit := &http.Client{Transport: round}, connect.WithReadMaxBytes(maxResponseBytes)
 	service := func(o ...connect.ClientOption) tertuliav1connect.ChatServiceClient {
 		return tertuliav1connect.NewChatServiceClient(calls, base, append(o, limit)...)
@@ -96,8 +99,8 @@ func call[Req, Resp any](ctx context.Context, method func(context.Context, *conn
 	return resp.Msg, nil
 }
 
-// failure returns the error of a call: that of ctx if the caller ended it, else
-// a *chat.Error.
+// failure converts the error of a failed call. It returns ctx.Err() if ctx is done, and a *chat.Error
+// otherwise.
 func failure(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return ctx.Err()

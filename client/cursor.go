@@ -9,31 +9,30 @@ import (
 	"tertulia/chat"
 )
 
-// maxTentative is how many messages that are not final yet a Cursor remembers. Others
-// may come as tentative a second time, from another node.
+// maxTentative is how many tentative messages a Cursor tracks. Any beyond that may be delivered as tentative
+// again after a switch to another node.
 const maxTentative = 100_000
 
-// Cursor is how far a client has read a room. The zero Cursor has read nothing. One
-// Stream after the other may use it, also on different nodes.
+// Cursor records how far a client has read a room. The zero Cursor has read nothing. Successive Streams may
+// share a Cursor, even if they are on different nodes.
 type Cursor struct {
 	begun bool
-	index uint64 // final messages up to here were read, or are not wanted
+	index uint64 // index of the last final message read or skipped
 	hash  string // the order hash at index, "" if that message was not read
 
-	// The messages that were read as tentative and are not final yet: another node may
-	// send them again. A message that was handed in twice has two ids and one key.
+	// Messages that were read as tentative and are not final yet, tracked because another node may send them
+	// again. A message that was submitted twice has two ids but one key.
 	tentative map[string]clientKey
 	repeats   map[clientKey][]string
 
-	// How far the tentative messages of one node were read. See api.delivery.
+	// Progress through the tentative messages, valid only on the node peerID. See api/stream.go.
 	peerID   string
 	arrival  uint64
 	position string
 	walked   bool
 }
 
-// clientKey is a digest of the person, the client id and the text of a message.
-// Repeats of a message have the same.
+// clientKey is a digest of a message's sender, client id and text. Duplicates of a message share a key.
 type clientKey [16]byte
 
 func keyOf(m chat.Message) clientKey {
@@ -42,17 +41,17 @@ func keyOf(m chat.Message) clientKey {
 		h.Write(binary.BigEndian.AppendUint64(nil, uint64(len(s))))
 		h.Write([]byte(s))
 	}
-	if m.ClientID == "" { // it cannot be repeated
+	if m.ClientID == "" { // such a message has no duplicates
 		h.Write([]byte(m.ID))
 	}
 	return clientKey(h.Sum(nil)[:16])
 }
 
-// Index returns the index of the newest final message that was read, or the one
-// before the first that is wanted.
+// Index returns the index of the last final message read. Before any is read, it returns the index just
+// before the stream's starting point.
 func (c *Cursor) Index() uint64 { return c.index }
 
-// request returns c as the service takes it, nil if it is new.
+// request converts c to its protobuf form, or returns nil if c has never been used.
 func (c *Cursor) request() *pb.Cursor {
 	if !c.begun {
 		return nil
@@ -60,7 +59,7 @@ func (c *Cursor) request() *pb.Cursor {
 	return &pb.Cursor{Arrival: c.arrival, Position: []byte(c.position), Walked: c.walked, PeerId: c.peerID, Index: c.index, Verify: c.hash != ""}
 }
 
-// attach notes where a stream of the node peerID begins.
+// attach records the starting point of a new stream from the node peerID.
 func (c *Cursor) attach(peerID string, arrival, index uint64) {
 	if c.peerID != peerID {
 		c.peerID, c.position, c.walked = peerID, "", false
@@ -89,8 +88,8 @@ func (c *Cursor) isNew(m chat.Message) (bool, error) {
 	return m.Index > c.index, nil
 }
 
-// read notes that m was read. Tentative messages with an arrival up to mark came in
-// predicted order, the later ones in order of arrival.
+// read advances the cursor past m. The node sends tentative messages with arrival numbers up to mark in
+// predicted order, and later ones in order of arrival.
 func (c *Cursor) read(m chat.Message, mark uint64) {
 	if m.State == chat.Final {
 		for _, id := range c.replacedBy(m) {
@@ -111,12 +110,12 @@ func (c *Cursor) read(m chat.Message, mark uint64) {
 	}
 }
 
-// replacedBy returns the ids of the tentative messages that are over once m is final:
-// m itself and its repeats.
+// replacedBy returns the ids of the tentative messages that the final message m supersedes: m itself and its
+// duplicates.
 func (c *Cursor) replacedBy(m chat.Message) []string {
 	ids := slices.Clone(c.repeats[keyOf(m)])
 	if _, ok := c.tentative[m.ID]; ok && !slices.Contains(ids, m.ID) {
-		ids = append(ids, m.ID) // its text could not be read then, so its key was another
+		ids = append(ids, m.ID) // m was unreadable while tentative, so its key differed
 	}
 	return ids
 }

@@ -8,19 +8,19 @@ import (
 	"tertulia/chat"
 )
 
-// Devices lists the devices of the node's person.
+// Devices lists the user's linked devices.
 func (c *Client) Devices(ctx context.Context) ([]chat.Device, error) {
 	resp, err := call(ctx, c.service.Devices, &pb.DevicesRequest{})
 	return schema.ChatDevices(resp.GetDevices()), err
 }
 
-// LinkCode returns a code by which one new device becomes the person's.
+// LinkCode returns a single-use code for linking a new device to username.
 func (c *Client) LinkCode(ctx context.Context, username string) (string, error) {
 	resp, err := call(ctx, c.service.LinkCode, &pb.LinkCodeRequest{Username: username})
 	return resp.GetCode(), err
 }
 
-// LinkDevice makes the node a device of the person who made a code.
+// LinkDevice links the node, as a further device, to the person who created code.
 func (c *Client) LinkDevice(ctx context.Context, code string) error {
 	_, err := call(ctx, c.service.LinkDevice, &pb.LinkDeviceRequest{Code: code})
 	return err

@@ -23,8 +23,8 @@ func (c *Client) Export(ctx context.Context, room string, tentative bool, each f
 	})
 }
 
-// Import makes an archive of the history in a file, and returns how many messages were new. The
-// room gets the name given if the file has none.
+// Import reads an exported history into an archived room, and returns the room and the number of new
+// messages. name is used if the file has no room name.
 func (c *Client) Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error) {
 	resp, err := upload(ctx, c.service.Import, file, func(part []byte) *pb.ImportRequest { return &pb.ImportRequest{Name: name, File: part} })
 	if err != nil {
@@ -33,7 +33,7 @@ func (c *Client) Import(ctx context.Context, name string, file io.Reader) (room 
 	return schema.ChatRoom(resp.GetRoom()), resp.GetAdded(), nil
 }
 
-// AddFile gives the node a file. A chat.Draft names it by what this returns.
+// AddFile uploads a file to the node and returns a handle for the File field of a chat.Draft.
 func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error) {
 	if err := userfile.MaySendFrom(name, file); err != nil {
 		return "", err
@@ -47,19 +47,19 @@ func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o cha
 	return resp.GetFile(), err
 }
 
-// FetchFile has the node fetch the file of a message. It does not wait.
+// FetchFile asks the node to download a message's file, and returns without waiting.
 func (c *Client) FetchFile(ctx context.Context, room, id string) error {
 	_, err := call(ctx, c.service.FetchFile, &pb.FetchFileRequest{Room: room, Id: id})
 	return err
 }
 
-// CancelFile ends a fetch. The file then waits until somebody asks for it again.
+// CancelFile cancels the download of a message's file until it is requested again.
 func (c *Client) CancelFile(ctx context.Context, room, id string) error {
 	_, err := call(ctx, c.service.CancelFile, &pb.CancelFileRequest{Room: room, Id: id})
 	return err
 }
 
-// ReadFile writes the file of a message, once the node has it.
+// ReadFile writes a message's file to w, waiting until the node has downloaded it.
 func (c *Client) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
 	return download(ctx, c.files.ReadFile, &pb.ReadFileRequest{Room: room, Id: id}, writeTo[*pb.ReadFileResponse](w))
 }

@@ -8,8 +8,8 @@ import (
 	"tertulia/chat"
 )
 
-// Grant lets one person use the node from outside. secret is what that person needs: an
-// attach link, or a token.
+// Grant gives one person remote access to the node. secret is the credential to pass on: an attach link or a
+// token.
 func (c *Client) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error) {
 	resp, err := call(ctx, c.service.Grant, &pb.GrantRequest{
 		Kind: string(o.Kind), Username: o.Username, Room: o.Room, Owner: o.Owner, ExpiresMs: o.Expires.Milliseconds(),
@@ -23,7 +23,7 @@ func (c *Client) Grants(ctx context.Context, kind chat.GrantKind) ([]chat.Grant,
 	return schema.ChatGrants(resp.GetGrants()), err
 }
 
-// RevokeGrant ends a grant, and with it the connections that it opened.
+// RevokeGrant revokes a grant and closes the connections that use it.
 func (c *Client) RevokeGrant(ctx context.Context, id string) error {
 	_, err := call(ctx, c.service.RevokeGrant, &pb.RevokeGrantRequest{Id: id})
 	return err

@@ -13,9 +13,9 @@ import (
 // HistoryQuery asks for final messages of a room.
 type HistoryQuery struct {
 	Room      string
-	From      uint64 // index of the first one; 0 = the oldest
-	Limit     uint64 // how many; 0 = all
-	Tentative bool   // then come the tentative messages, in predicted order
+	From      uint64 // index of the first message; 0 = the oldest
+	Limit     uint64 // maximum number of final messages; 0 = all
+	Tentative bool   // append the tentative messages, in predicted order
 }
 
 // History calls each for every message of q, oldest first, until it returns an error.
@@ -29,7 +29,7 @@ func (c *Client) History(ctx context.Context, q HistoryQuery, each func(chat.Mes
 	for err == nil {
 		page := next
 		more := len(page.GetNextPageToken()) > 0
-		if more { // the node reads the next page while each gets this one
+		if more { // prefetch the next page while this one is handled
 			req.PageToken = page.GetNextPageToken()
 			ahead.Go(func() { next, err = call(ctx, c.service.History, req) })
 		}

@@ -19,7 +19,7 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-const maxAddrBytes = 4096 // of the file DIR/api
+const maxAddrBytes = 4096 // size limit of the file DIR/api
 
 // Local returns the client of the node that runs on the data directory dir. If none
 // runs there, the error has chat.CodeUnreachable.
@@ -58,7 +58,8 @@ func Local(dir string) (*Client, error) {
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeForbidden, "The node's token cannot be read.").WithCause(err).WithHint("Its file is %s.", tokenFile)
 	}
-	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) { // UTF-16; nodes of every version take other bytes as they are
+	// Decode only UTF-16. Nodes of every version use any other token file as is.
+	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) {
 		token = []byte(text)
 	}
 	return newClient(dial, strings.TrimSpace(string(token)), localPatience, uncompressed), nil
@@ -91,7 +92,7 @@ func readAddress(dir string) (address, tokenFile string, err error) {
 	return address, tokenFile, nil
 }
 
-// ShellWord writes an argument of a command that people may copy, with quotes where it needs them.
+// ShellWord quotes s, if necessary, for use in a shell command that the user may copy.
 func ShellWord(s string) string {
 	plain := func(r rune) bool {
 		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("/._-+:@%,=", r)
@@ -105,7 +106,7 @@ func ShellWord(s string) string {
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 }
 
-// noNode explains why the node of dir does not answer.
+// noNode returns a user-facing error for a failure to reach the node of dir.
 func noNode(dir string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
 		return chat.Errorf(chat.CodeForbidden, "The node on %s belongs to another user.", dir).WithCause(cause).

@@ -69,7 +69,8 @@ func (c *Client) DropKeptRoom(ctx context.Context, room string) error {
 	return orNoMailboxes(err)
 }
 
-// orNoMailboxes explains the answer of an older node, which does not know the services.
+// orNoMailboxes returns schema.ErrNoMailboxes if the node is too old to implement the call, and err
+// otherwise.
 func orNoMailboxes(err error) error {
 	if connect.CodeOf(err) == connect.CodeUnimplemented {
 		return schema.ErrNoMailboxes

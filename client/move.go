@@ -12,20 +12,20 @@ import (
 	"tertulia/chat"
 )
 
-const nextNodeAfter = 300 * time.Millisecond // without an answer, the next node is asked too
+const nextNodeAfter = 300 * time.Millisecond // delay before the next node is dialled in parallel
 
-// remotePatience notices a node that froze, or a broken network, within 3 s.
+// remotePatience detects a frozen node or a broken network within 3 s.
 var remotePatience = patience{1500 * time.Millisecond, 1500 * time.Millisecond}
 
-// ErrOver says that a client cannot go on, however often it tries.
+// ErrOver marks a permanent failure of the client, which retrying cannot fix.
 var ErrOver = errors.New("client: going on is not possible")
 
-// Remote is one of several nodes on other machines that serve the same rooms.
+// Remote dials one of several nodes on other machines that serve the same rooms.
 type Remote func(ctx context.Context) (net.Conn, error)
 
-// NewRemote returns a client that uses one of several nodes, and the next one when that
-// does not answer any more. A Remote returns a *chat.Error, with chat.CodeForbidden if the
-// node will never let this client in. Close calls end.
+// NewRemote returns a client that uses one node at a time, and fails over to the next when that node stops
+// responding. A Remote must fail with a *chat.Error, using chat.CodeForbidden if its node will never admit
+// this client. Close calls end.
 func NewRemote(nodes []Remote, end func()) *Client {
 	ctx, cancel := context.WithCancel(context.Background())
 	m := &mover{nodes: nodes, turn: make(chan struct{}, 1), current: -1, open: make(map[*movingConn]bool)}
@@ -42,44 +42,45 @@ func NewRemote(nodes []Remote, end func()) *Client {
 	return c
 }
 
-// Move makes a remote client go on with the next of its nodes.
+// Move makes a remote client fail over to its next node.
 func (c *Client) Move() {
 	if c.mover != nil {
 		c.mover.leave()
 	}
 }
 
-// mover connects with one node at a time.
+// mover implements failover. It keeps all of a client's connections on one node at a time.
 type mover struct {
 	nodes  []Remote
 	unsent *unsent
-	moved  func()         // called when another node is used
-	tasks  sync.WaitGroup // what moved starts
-	turn   chan struct{}  // has a token while somebody dials
+	moved  func()         // called after a failover or reconnect
+	tasks  sync.WaitGroup // goroutines started by moved
+	turn   chan struct{}  // semaphore that allows one dial at a time
 
 	mu      sync.Mutex
-	current int                  // the node that was used last; -1 = none
-	open    map[*movingConn]bool // connections to it
+	current int                  // index of the node used last; -1 = none
+	open    map[*movingConn]bool // open connections to the current node
 }
 
-// dial connects with the current node while there is a connection to it. Without one that
-// node is lost, and the next ones come first.
+// dial connects to the current node if another connection to it is still open. Otherwise that node is
+// presumed down, and the others are tried first.
 func (m *mover) dial(ctx context.Context) (net.Conn, error) {
 	c, err := m.connect(ctx)
 	if err != nil {
-		return nil, err // without a typed nil
+		return nil, err // avoids a typed nil in the interface
 	}
 	return c, nil
 }
 
-// dialToWrite is dial for the messages of the client's person. The node first gets those
-// that are not final, so that they keep their order. Nobody who reads waits for that.
+// dialToWrite dials the connection used for sending messages. It first resubmits the messages that are not
+// final yet, so that new ones cannot overtake them. Reads use another connection and are not delayed.
 func (m *mover) dialToWrite(ctx context.Context) (net.Conn, error) {
 	conn, err := m.connect(ctx)
 	if err != nil {
 		return nil, err
 	}
-	c := newClient(m.nodes[conn.node], "", remotePatience) // HTTP/2 cannot give its connection away
+	// Resubmit over a separate connection, because an HTTP/2 transport cannot hand its connection over.
+	c := newClient(m.nodes[conn.node], "", remotePatience)
 	defer c.Close()
 	if err := m.unsent.handTo(ctx, c); err != nil {
 		conn.Close()
@@ -107,15 +108,15 @@ func (m *mover) connect(ctx context.Context) (*movingConn, error) {
 	return m.race(ctx, current+1)
 }
 
-// attempt is what came of asking a node.
+// attempt is the result of dialling one node.
 type attempt struct {
 	node int
 	conn net.Conn
 	err  error
 }
 
-// race asks the nodes one after the other, from first on, and does not wait long for the
-// answer of one before it asks the next. It returns the first connection.
+// race dials the nodes in order, starting at index first, and returns the first connection established. It
+// starts another dial every nextNodeAfter, and whenever one fails.
 func (m *mover) race(ctx context.Context, first int) (*movingConn, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	results := make(chan attempt)
@@ -158,7 +159,8 @@ func (m *mover) race(ctx context.Context, first int) (*movingConn, error) {
 	}
 }
 
-// worst returns the error that says most about why no node can be used.
+// worst picks the error to report when all dials failed. If every node denied access, the error wraps
+// ErrOver.
 func worst(failures []error) error {
 	for _, err := range failures {
 		if chat.CodeOf(err) != chat.CodeForbidden {
@@ -169,7 +171,7 @@ func worst(failures []error) error {
 	return told.WithCause(ErrOver)
 }
 
-// enter notes a connection to a node. Those to another node are closed.
+// enter registers c and makes node the current node, closing any connections to the previous one.
 func (m *mover) enter(node int, c net.Conn) *movingConn {
 	m.mu.Lock()
 	moves := node != m.current || len(m.open) == 0
@@ -195,7 +197,7 @@ func (m *mover) leave() {
 	}
 }
 
-// movingConn is a connection that the mover knows while it is open.
+// movingConn is a connection that unregisters from its [mover] when closed.
 type movingConn struct {
 	net.Conn
 	mover *mover

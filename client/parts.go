@@ -8,9 +8,9 @@ import (
 	"connectrpc.com/connect"
 )
 
-const uploadBytes = 256 << 10 // of a file in one request
+const uploadBytes = 256 << 10 // chunk size of an upload
 
-// upload sends a file in parts. The node reads all but the part from the first request.
+// upload streams a file in chunks. The node takes all fields other than the chunk from the first request.
 func upload[Req, Resp any](ctx context.Context, method func(context.Context) *connect.ClientStreamForClient[Req, Resp], file io.Reader, request func(part []byte) *Req) (*Resp, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel() // else the node waits for the rest of a file that cannot be read
@@ -23,7 +23,7 @@ func upload[Req, Resp any](ctx context.Context, method func(context.Context) *co
 			return nil, err
 		}
 		if stream.Send(request(part[:n])) != nil {
-			break // the node says why
+			break // CloseAndReceive returns the node's error
 		}
 	}
 	resp, err := stream.CloseAndReceive()
@@ -33,7 +33,7 @@ func upload[Req, Resp any](ctx context.Context, method func(context.Context) *co
 	return resp.Msg, nil
 }
 
-// download hands each part of an answer to take, until that returns an error.
+// download calls take for each message of a streamed response, stopping at the first error.
 func download[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, take func(*Resp) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

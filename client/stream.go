@@ -11,42 +11,42 @@ import (
 	"tertulia/chat"
 )
 
-// Attach says where a Stream begins.
+// Attach holds the options of [Client.Attach].
 type Attach struct {
 	Room    string
-	Replay  bool    // final messages come first
-	From    uint64  // with Replay: index of the first one
-	Readers bool    // also say how far each person has read, after CaughtUp
-	Resume  *Cursor // go on where an earlier stream of the room ended, on this or another node; nil = begin anew
+	Replay  bool   // start with existing final messages
+	From    uint64 // with Replay, the index of the first message
+	Readers bool   // also report read positions, after CaughtUp
+	// Resume, if not nil, continues where an earlier stream of the room ended, on this or another node.
+	Resume *Cursor
 }
 
-// Attached is what a node says when a stream begins.
+// Attached describes the node and the room at the start of a stream.
 type Attached struct {
 	NodeID, PeerID string
 	Room, RoomID   string
 	FinalIndex     uint64
 }
 
-// Stream reads the messages of a room as they come. Over all streams of one Cursor, a
-// message comes as tentative at most once and as final exactly once, and final messages
-// come in the order of their indexes, without a gap. A Stream is for one goroutine.
+// Stream reads a room's messages as they arrive. Across all streams that share a Cursor, each message is
+// delivered at most once as tentative and exactly once as final. Final messages are delivered in index order,
+// without gaps. A Stream is not safe for concurrent use.
 //
-// After Next returned true there is one of three things: a Message, a Reader, or
-// CaughtUp.
+// Each successful call to Next yields one of Message, Reader or CaughtUp.
 type Stream struct {
 	Attached Attached
 	Message  chat.Message
 	Known    bool         // Message is final, and came as tentative before
 	Reader   *chat.Reader // how far a person has read
-	CaughtUp bool         // all messages from before the stream have come; what follows is new
-	Cursor   *Cursor      // does not count Message as read yet
+	CaughtUp bool         // the backlog is complete; later messages are new
+	Cursor   *Cursor      // advances past Message on the next call to Next
 
 	unsent  *unsent
 	ctx     context.Context
 	cancel  context.CancelFunc
 	stream  *connect.ServerStreamForClient[pb.MessagesResponse]
 	mark    uint64
-	pending bool // Message does not count as read yet
+	pending bool // Cursor has not advanced past Message yet
 	failure error
 }
 
@@ -90,8 +90,8 @@ func (c *Client) Attach(ctx context.Context, a Attach) (*Stream, error) {
 	return s, nil
 }
 
-// Next waits for the next thing, and counts the last message as read. It returns
-// false when the stream has ended; Err then says why.
+// Next advances the cursor past the previous message and waits for the next event. It returns false when the
+// stream has ended; Err then returns the reason.
 func (s *Stream) Next() bool {
 	if s.pending {
 		s.Cursor.read(s.Message, s.mark)
@@ -133,7 +133,7 @@ func (s *Stream) Next() bool {
 
 var errCut = errors.New("client: the stream ended without an error")
 
-// broken says why nothing more can be received.
+// broken returns the error that ended the stream, which is never nil.
 func (s *Stream) broken() error {
 	err := s.stream.Err()
 	if err == nil {
@@ -142,8 +142,7 @@ func (s *Stream) broken() error {
 	return failure(s.ctx, err)
 }
 
-// Tentative returns how many messages came as tentative and are not final, Message
-// included.
+// Tentative returns how many of the messages delivered so far, including Message, are still tentative.
 func (s *Stream) Tentative() int {
 	n := len(s.Cursor.tentative)
 	switch {
@@ -156,11 +155,11 @@ func (s *Stream) Tentative() int {
 	return n
 }
 
-// Err says why Next returned false.
+// Err returns the error that made Next return false.
 func (s *Stream) Err() error { return s.failure }
 
 // Close ends the stream.
 func (s *Stream) Close() {
-	s.cancel() // else the other Close waits until the node ends the stream
+	s.cancel() // otherwise stream.Close waits for the node to end the stream
 	s.stream.Close()
 }

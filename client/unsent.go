@@ -11,10 +11,9 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// unsent are the messages of a person that are not known to be final. If a node dies for
-// good after it has taken one, only the client has it. So a client hands all of them to
-// each node that it moves to, in their order and before anything else. The room drops
-// repeats. The zero unsent keeps nothing.
+// unsent tracks the user's messages that are not known to be final. If a node dies permanently after
+// accepting such a message, only the client has it. After each failover, the client therefore resubmits them
+// in order, before any new message, and the room drops duplicates. The zero value tracks nothing.
 type unsent struct {
 	mu      sync.Mutex
 	journal *journal.Journal
@@ -27,8 +26,8 @@ func (u *unsent) kept() (*journal.Journal, string) {
 	return u.journal, u.person
 }
 
-// Keep makes a remote client keep what its person sends until it is final, first of all
-// what the journal has already. The journal is closed after the client.
+// Keep makes a remote client store person's messages in j until they are final, and resubmits those already
+// in j. The caller must close j after the client.
 func (c *Client) Keep(j *journal.Journal, person string) {
 	c.unsent.mu.Lock()
 	c.unsent.journal, c.unsent.person = j, person
@@ -36,14 +35,17 @@ func (c *Client) Keep(j *journal.Journal, person string) {
 	c.mover.moved()
 }
 
-// handOver has the node take what is unsent, even if its person says nothing more.
+// handOver resubmits the journal's messages, retrying after temporary errors, so that they are delivered even
+// if the user sends nothing more.
 func (c *Client) handOver(ctx context.Context) {
 	sendretry.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.handIn(ctx)) })
 }
 
-// handIn sends what is unsent, and forgets what is final already: no stream may bring it.
+// handIn resubmits the journal's messages and removes those that are already final, because a stream might
+// never report them.
 func (c *Client) handIn(ctx context.Context) error {
-	const near = 200 // messages that are read around one; most of the others are among them
+	// Reading this many messages around one draft usually finds most of the other drafts too.
+	const near = 200
 	j, _ := c.unsent.kept()
 	if j == nil {
 		return nil
@@ -53,7 +55,7 @@ func (c *Client) handIn(ctx context.Context) error {
 		if seen[d.Room+d.ClientID] {
 			continue
 		}
-		o := c.SendAll(ctx, []chat.Draft{d})[0] // says under which id the node has it
+		o := c.SendAll(ctx, []chat.Draft{d})[0] // also yields the message's id on this node
 		if chat.Temporary(o.Err) {
 			return o.Err
 		}
@@ -72,14 +74,14 @@ func (c *Client) handIn(ctx context.Context) error {
 	return nil
 }
 
-// Keeps reports whether messages that were not sent are kept, and go out when a client like this one
-// reaches the node again.
+// Keeps reports whether unsent messages are stored in a journal, to be sent when this or a later client
+// reconnects.
 func (c *Client) Keeps() bool {
 	j, _ := c.unsent.kept()
 	return j != nil
 }
 
-// Hold keeps messages that will be sent later. Without Keep it does nothing.
+// Hold adds drafts to the journal without sending them. It does nothing unless Keep was called.
 func (c *Client) Hold(drafts ...chat.Draft) error {
 	if j, _ := c.unsent.kept(); j != nil {
 		return j.Add(drafts...)
@@ -87,7 +89,7 @@ func (c *Client) Hold(drafts ...chat.Draft) error {
 	return nil
 }
 
-// came takes a message that the node has told of.
+// came removes m from the journal if it is one of the user's messages and is final.
 func (u *unsent) came(m chat.Message) {
 	j, person := u.kept()
 	if j == nil || m.State != chat.Final || m.SenderID != person || !m.Kind.Written() {
@@ -100,17 +102,18 @@ func (u *unsent) came(m chat.Message) {
 			done = kept[i]
 		}
 	}
-	_ = j.Done(done) // a message that stays in the journal is handed in again, and dropped as a repeat
+	// If this fails, the message is resubmitted later and dropped as a duplicate.
+	_ = j.Done(done)
 }
 
-// judge says whose m is, which may be nil.
+// judge marks whether m belongs to this client's user. m may be nil.
 func (u *unsent) judge(m *chat.Message) {
 	if _, person := u.kept(); m != nil && person != "" {
 		guest.MarkOwn(m, person)
 	}
 }
 
-// handTo gives all messages to a node. It fails if the node may take them later.
+// handTo resubmits all of the journal's messages to node. It returns only temporary errors.
 func (u *unsent) handTo(ctx context.Context, node *Client) error {
 	j, _ := u.kept()
 	if j == nil {

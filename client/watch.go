@@ -14,14 +14,14 @@ import (
 )
 
 const (
-	eventQueue = 256                    // events that wait for a slow reader; then the oldest is dropped
-	minRedial  = 100 * time.Millisecond // pause before a broken stream is opened again; doubles
-	maxRedial  = 2 * time.Second        // longest such pause
+	eventQueue = 256                    // buffered events; the oldest is dropped on overflow
+	minRedial  = 100 * time.Millisecond // initial backoff for reopening a stream; doubles
+	maxRedial  = 2 * time.Second        // maximum backoff
 )
 
-// Changes returns a channel with one place, for what changed at the node since the
-// reader took something from there. Anything may have when the connection breaks or is
-// back. The channel is closed when ctx ends.
+// Changes returns a buffered channel that reports what changed on the node since the last receive. When the
+// connection breaks or is restored, it reports that everything may have changed. The channel is closed when
+// ctx ends.
 func (c *Client) Changes(ctx context.Context) <-chan chat.Changes {
 	changes := make(chan chat.Changes, 1)
 	go func() {
@@ -32,8 +32,8 @@ func (c *Client) Changes(ctx context.Context) <-chan chat.Changes {
 	return changes
 }
 
-// Events returns what happens at the node. A reader that is too slow loses the oldest
-// events. The channel is closed when ctx ends.
+// Events returns a channel of the node's events. A slow reader loses the oldest events. The channel is closed
+// when ctx ends.
 func (c *Client) Events(ctx context.Context) <-chan chat.Event {
 	events := make(chan chat.Event, eventQueue)
 	go func() {

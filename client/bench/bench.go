@@ -1,7 +1,6 @@
-// Package bench measures a room under load. It starts nodes of this program on this
-// computer, has clients write to them over the service, and notes when each message
-// arrives at each client. A message counts when it is final at every client, not when a
-// call returns.
+// Package bench measures a room under load. It starts nodes as local processes, sends messages through the
+// API, and records when each message reaches each client. A message counts as delivered when it is final at
+// every client, not when the call returns.
 package bench
 
 import (
@@ -16,26 +15,27 @@ import (
 const (
 	MaxNodes    = 9
 	MaxClients  = 100
-	MaxMessages = 100_000 // of all clients in one run
+	MaxMessages = 100_000 // total for all clients in one run
 	MaxInterval = 10 * time.Second
 )
 
-// MinNodesToKill is how many nodes go on when the leader of that many has died.
+// MinNodesToKill is the smallest number of nodes that can keep working after the leader is killed.
 const MinNodesToKill = 3
 
 // Config says what to measure. There is one run for each combination of Orders,
 // Intervals and Clients.
 type Config struct {
-	Program    string // the file of this program, which the nodes run
-	Nodes      int
-	Orders     []chat.Order
-	Intervals  []time.Duration // from one message of a client to the next
-	Clients    []int           // how many write at the same time
-	Messages   int             // of each client
-	KillLeader bool            // one more run of each order, with the most clients: the leader dies
+	Program   string // path of the executable that the nodes run
+	Nodes     int
+	Orders    []chat.Order
+	Intervals []time.Duration // time between a client's messages
+	Clients   []int           // numbers of concurrent writers
+	Messages  int             // per client
+	// KillLeader adds one run per order, with the most clients, during which the leader is killed.
+	KillLeader bool
 }
 
-// Run measures, and calls each with every result as soon as it is there.
+// Run runs the benchmark and calls each with every result as soon as it is available.
 func Run(ctx context.Context, cfg Config, each func(Result) error) error {
 	for _, order := range cfg.Orders {
 		if err := cfg.measure(ctx, order, each); err != nil {
@@ -45,7 +45,7 @@ func Run(ctx context.Context, cfg Config, each func(Result) error) error {
 	return nil
 }
 
-// measure makes all runs of one order, in one room.
+// measure performs all runs for one ordering mode, in a single room.
 func (cfg Config) measure(ctx context.Context, order chat.Order, each func(Result) error) error {
 	g, ctx, err := gather(ctx, cfg.Program, cfg.Nodes, order)
 	defer g.end()

@@ -13,7 +13,7 @@ import (
 //go:embed chart.css
 var chartStyle string
 
-// Places in the picture, in pixels.
+// Chart layout, in pixels.
 const (
 	chartWidth  = 880
 	chartMargin = 24
@@ -23,13 +23,13 @@ const (
 	stripHeight = 70
 )
 
-// binWidth is the time that one bar stands for.
+// binWidth is the time span of one histogram bar.
 const binWidth = 50 * time.Millisecond
 
 // picture is an SVG drawing that grows downwards.
 type picture struct {
 	strings.Builder
-	y float64 // everything above is drawn
+	y float64 // top of the area that is still empty
 }
 
 // Chart draws results as an SVG picture. about says what was measured, and where.
@@ -63,7 +63,7 @@ func (p *picture) text(x, y float64, class, text string) {
 	p.add(`<text class="%s" x="%.1f" y="%.1f">%s</text>`, class, x, y, html.EscapeString(text))
 }
 
-// card draws the ground of a part that has a height, and its head.
+// card draws the background and heading of a panel of the given height.
 func (p *picture) card(height float64, head, explanation string) {
 	p.add(`<rect class="card" x="%d" y="%.1f" width="%d" height="%.1f" rx="12"/>`, chartMargin, p.y, chartWidth-2*chartMargin, height)
 	p.text(chartMargin+20, p.y+32, "head", head)
@@ -109,7 +109,7 @@ func (p *picture) latencies(results []Result) {
 	p.y += plot + 136 + 16
 }
 
-// load says what the clients did.
+// load returns a label for the run's workload, such as "2 clients, no pause".
 func (r Result) load() string {
 	who := "1 client"
 	if r.Clients > 1 {
@@ -121,7 +121,7 @@ func (r Result) load() string {
 	return who + ", every " + spaced(r.Interval)
 }
 
-// spaced returns a time of less than a minute as people write it: 50 ms, 1.2 s.
+// spaced formats a duration under a minute with a space before the unit: 50 ms, 1.2 s.
 func spaced(d time.Duration) string {
 	if d == 0 {
 		return "0"
@@ -143,7 +143,7 @@ func (p *picture) span(class string, s scale, y float64, times []time.Duration) 
 // scale is a logarithmic axis.
 type scale struct{ least, most time.Duration }
 
-// scaleOf returns the axis on which all times of the results lie.
+// scaleOf returns an axis that spans the lowest median to the highest latency in results.
 func scaleOf(results []Result) scale {
 	s := scale{least: time.Hour}
 	for _, r := range results {
@@ -154,7 +154,7 @@ func scaleOf(results []Result) scale {
 			}
 		}
 	}
-	s.most = max(s.most, 2*s.least) // when they are all the same
+	s.most = max(s.most, 2*s.least) // avoids an empty range if all values are equal
 	return s
 }
 
@@ -174,7 +174,8 @@ func (s scale) ticks() (ticks []time.Duration) {
 	return ticks
 }
 
-// deaths draws a strip for each leader that died: when messages became final at others.
+// deaths draws, for each run that killed the leader, a histogram of when messages became final on a surviving
+// node.
 func (p *picture) deaths(results []Result) {
 	const begin = -time.Second
 	end := time.Duration(0)
@@ -221,7 +222,7 @@ func (p *picture) deaths(results []Result) {
 	p.y += height + chartMargin
 }
 
-// event marks a moment on a strip.
+// event draws a labelled marker on a histogram.
 func (p *picture) event(x, y float64, what string) {
 	p.add(`<path class="event" d="M%.1f %.1fv%d"/>`, x, y-4, stripHeight+4)
 	p.text(x, y-8, "small middle", what)

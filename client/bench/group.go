@@ -15,11 +15,11 @@ import (
 )
 
 const (
-	agreeLimit = 60 * time.Second      // for all nodes to stand equal in the room
-	look       = 50 * time.Millisecond // between two looks at how they stand
+	agreeLimit = 60 * time.Second      // timeout for all nodes to converge
+	look       = 50 * time.Millisecond // interval between status polls
 )
 
-// group is some nodes in one room.
+// group is a cluster of node processes that share one room.
 type group struct {
 	program string
 	dir     string
@@ -28,8 +28,8 @@ type group struct {
 	fail    context.CancelCauseFunc
 }
 
-// gather starts nodes that are in one room. The context it returns ends when a node ends
-// by itself. The caller must end the group, also after an error.
+// gather starts the nodes and joins them in one room. The returned context is cancelled if a node exits
+// unexpectedly. The caller must call end, even after an error.
 func gather(ctx context.Context, program string, nodes int, order chat.Order) (*group, context.Context, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	g := &group{program: program, order: order, fail: fail}
@@ -63,7 +63,7 @@ func gather(ctx context.Context, program string, nodes int, order chat.Order) (*
 
 func (g *group) passphrase() string { return filepath.Join(g.dir, "passphrase") }
 
-// end ends all nodes and removes what they wrote.
+// end kills all nodes and deletes their data.
 func (g *group) end() {
 	for _, n := range g.nodes {
 		n.kill()
@@ -75,7 +75,7 @@ func (g *group) end() {
 	os.RemoveAll(g.dir)
 }
 
-// await waits until so holds of the room at all nodes.
+// await polls the room's status on all nodes until the predicate so returns true, for at most agreeLimit.
 func (g *group) await(ctx context.Context, failure string, so func([]chat.RoomStatus) bool) error {
 	deadline := time.After(agreeLimit)
 	again := time.NewTicker(look)
@@ -95,7 +95,7 @@ func (g *group) await(ctx context.Context, failure string, so func([]chat.RoomSt
 	}
 }
 
-// rooms returns how the room stands at each node.
+// rooms returns the room's status on each node.
 func (g *group) rooms(ctx context.Context) ([]chat.RoomStatus, error) {
 	var rooms []chat.RoomStatus
 	for _, n := range g.nodes {
@@ -111,8 +111,8 @@ func (g *group) rooms(ctx context.Context) ([]chat.RoomStatus, error) {
 	return rooms, nil
 }
 
-// isReady reports whether all nodes take part in the order and nothing will change about
-// who leads: as many vote as may, and the highest of them leads.
+// isReady reports whether all nodes are in the view and leadership is stable: the voter set is full and the
+// highest-ranked voter leads.
 func (g *group) isReady(rooms []chat.RoomStatus) bool {
 	voters := 1
 	if len(g.nodes) >= 5 {

@@ -17,7 +17,7 @@ import (
 
 const (
 	startLimit = 60 * time.Second // for a node to start
-	settled    = "1s"             // how long a member is up before it votes, and before it leads
+	settled    = "1s"             // uptime required before a member may vote or lead
 )
 
 // node is a process on a data directory of its own.
@@ -26,8 +26,8 @@ type node struct {
 	dir    string
 	client *client.Client
 	cmd    *exec.Cmd
-	killed chan struct{} // closed when the process is to end
-	ended  chan struct{} // closed when it has
+	killed chan struct{} // closed when the process is killed on purpose
+	ended  chan struct{} // closed when the process has exited
 }
 
 // start starts the process of a node and returns the invite that it prints, if it does.
@@ -58,7 +58,7 @@ func (g *group) start(ctx context.Context, n *node, more ...string) (invite stri
 	go func() {
 		defer close(n.ended)
 		lines := bufio.NewReader(out)
-		line, _ := lines.ReadString('\n') // a node that ended is told below
+		line, _ := lines.ReadString('\n') // an early exit is reported below
 		ready <- line
 		io.Copy(io.Discard, lines) //nolint:errcheck // it ends with the process
 		n.cmd.Wait()               //nolint:errcheck // it was killed, or its log says more

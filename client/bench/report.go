@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Row is a Result as programs read it: a JSON object, or a line of a CSV file.
+// Row is the machine-readable form of a Result, for JSON and CSV.
 type Row struct {
 	Ordering  string  `json:"ordering"`
 	Nodes     int     `json:"nodes"`
@@ -34,7 +34,7 @@ type Row struct {
 	Gap       float64 `json:"gap_ms"`
 }
 
-// Row returns r as programs read it.
+// Row returns r in machine-readable form.
 func (r Result) Row() Row {
 	row := Row{
 		Ordering:  string(r.Order),
@@ -86,7 +86,7 @@ func WriteCSV(w io.Writer, results []Result) error {
 	return lines.Error()
 }
 
-// Head is the head of the table that Result.String gives the lines of.
+// Head is the header of the table whose rows Result.String formats.
 const Head = `                              on node's disk   at other nodes   final everywhere
 order   clients  every  msg/s   p50  p99 worst   p50  p99 worst   p50  p99 worst`
 

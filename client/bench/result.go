@@ -7,41 +7,41 @@ import (
 	"tertulia/chat"
 )
 
-// Result is what one run showed.
+// Result holds the measurements of one run.
 type Result struct {
 	Order    chat.Order
 	Nodes    int
-	Clients  int           // that wrote
-	Interval time.Duration // from one message of a client to the next
+	Clients  int           // number of writers
+	Interval time.Duration // time between a client's messages
 
-	Messages  int    // that a node had on its disk
-	Lost      int    // of these, not final at every client
-	Repeated  int    // final more than once at a client
-	Misplaced int    // in another order at a client than elsewhere, or than they were written
-	OrderHash string // of all nodes in the end; "" if they had none in common
+	Messages  int    // messages that a node persisted
+	Lost      int    // persisted messages that did not become final at every client
+	Repeated  int    // messages delivered to a client as final more than once
+	Misplaced int    // messages ordered differently between clients, or from how they were sent
+	OrderHash string // the nodes' last order hash; "" if they did not converge
 
 	Took time.Duration // from the first message until the last one was final everywhere
-	// How long the messages took, each list sorted. The clients of a node that died do
-	// not count.
-	Sent  []time.Duration // until the node of the client had the message on its disk
+	// Message latencies, each list sorted. Clients of a killed node are excluded.
+	Sent  []time.Duration // until the sender's node persisted the message
 	Shown []time.Duration // until all clients of the other nodes could read it
 	Final []time.Duration // until it was final at all clients
 
-	Death *Death // nil: nobody died
+	Death *Death // nil if no node was killed
 }
 
-// Death is what the clients of the others saw of a leader's death.
+// Death describes the outage that clients of the surviving nodes saw when the leader was killed. Points in
+// time are relative to the kill.
 type Death struct {
 	Node string
 	Gap  time.Duration // the time without a new final message, at the client that waited longest
-	From time.Duration // when that began, counted from the death; it may be negative
+	From time.Duration // start of the gap; may be negative
 	Back time.Duration // when the node was up again
-	// Finals has when messages became final at that client.
+	// Finals lists when messages became final at the client with the longest gap.
 	Finals []time.Duration
 }
 
-// deathEcho is the longest time from a death to the gap that it causes: messages that were
-// under way still become final.
+// deathEcho is how long after a kill the resulting gap may begin. Until then, messages in flight can still
+// become final.
 const deathEcho = 500 * time.Millisecond
 
 // Sound reports whether every message is final once, and in the same order everywhere.
@@ -49,7 +49,7 @@ func (r Result) Sound() bool {
 	return r.Lost+r.Repeated+r.Misplaced == 0 && r.OrderHash != ""
 }
 
-// duty says what the member did that died.
+// duty describes the killed node's role, for the report.
 func (r Result) duty() string {
 	if r.Order == chat.Lamport {
 		return "moved the epochs"
@@ -60,13 +60,12 @@ func (r Result) duty() string {
 // PerSecond returns how many messages became final in a second.
 func (r Result) PerSecond() float64 {
 	if r.Took <= 0 {
-		return 0 // none did
+		return 0 // no message became final
 	}
 	return float64(r.Messages-r.Lost) / r.Took.Seconds()
 }
 
-// Percentile returns the time within which so many hundredths of a sorted list lie, 0 if
-// the list is empty.
+// Percentile returns the given percentile of a sorted list, or 0 if the list is empty.
 func Percentile(times []time.Duration, hundredths int) time.Duration {
 	if len(times) == 0 {
 		return 0
@@ -74,14 +73,14 @@ func Percentile(times []time.Duration, hundredths int) time.Duration {
 	return times[max(0, (len(times)*hundredths+99)/100-1)]
 }
 
-// judge compares what the users wrote with what each of them read. If somebody died, d
-// says who and when.
+// judge computes a Result by comparing what the users sent with what each received. d is nil unless a node
+// was killed.
 func judge(users []*user, d *death) Result {
 	var r Result
 	var begin, end time.Time
 	for _, u := range users {
 		r.Misplaced += differences(users[0].order, u.order)
-		before := uint64(0) // index of the message before
+		before := uint64(0) // index of this user's previous message
 		for _, m := range u.said {
 			r.Messages++
 			f := fateOf(m, u, users, d)
@@ -118,7 +117,7 @@ func judge(users []*user, d *death) Result {
 	return r
 }
 
-// differences counts the places at which two lists differ. The longer one may go on.
+// differences counts the positions at which a and b differ, up to the length of the shorter.
 func differences(a, b []string) (count int) {
 	for i := range min(len(a), len(b)) {
 		if a[i] != b[i] {
@@ -128,7 +127,7 @@ func differences(a, b []string) (count int) {
 	return count
 }
 
-// fate is what became of a message at all clients together.
+// fate summarises the delivery of one message across all clients.
 type fate struct {
 	lost, repeated bool
 	index          uint64
@@ -165,7 +164,7 @@ func latest(a, b time.Time) time.Time {
 // of reports whether the node of u died.
 func (d *death) of(u *user) bool { return d != nil && d.node == u.node }
 
-// seenBy returns what the users of the other nodes saw of d.
+// seenBy measures the outage as seen by the users of the surviving nodes.
 func (d *death) seenBy(users []*user) *Death {
 	seen := &Death{Node: d.node.name, Back: d.back.Sub(d.at)}
 	for _, u := range users {

@@ -13,27 +13,27 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// The time of a run in which the leader dies.
+// Timing of a run that kills the leader.
 const (
-	steadyTime = 1 * time.Second // before it dies, and after it is back
-	deadTime   = 2 * time.Second // until it is started again
+	steadyTime = 1 * time.Second // before the kill, and after the restart
+	deadTime   = 2 * time.Second // from the kill to the restart
 )
 
 // load is what the clients do in one run.
 type load struct {
 	clients  int
 	interval time.Duration
-	messages int  // of each client
-	kill     bool // instead, they write while the leader dies and until it is back
+	messages int  // per client
+	kill     bool // kill the leader, and write until it is back, ignoring messages
 }
 
-// death is the end of a node during a run.
+// death records when a node was killed and restarted.
 type death struct {
 	node     *node
 	at, back time.Time
 }
 
-// run has clients write, and returns when everybody has everything as final.
+// run applies the load l and returns once every message is final at every client.
 func (g *group) run(ctx context.Context, number int, l load) (Result, error) {
 	users, err := g.users(ctx, l.clients)
 	if err != nil {
@@ -62,8 +62,8 @@ func (g *group) run(ctx context.Context, number int, l load) (Result, error) {
 	return r, err
 }
 
-// users returns the clients of a run. At least one reads at each node, although it may
-// not write.
+// users creates the clients of a run: the writers, plus read-only clients so that every node has at least
+// one.
 func (g *group) users(ctx context.Context, writers int) (users []*user, err error) {
 	for i := range max(writers, len(g.nodes)) {
 		u := &user{name: fmt.Sprintf("client %d", i+1), node: g.nodes[i%len(g.nodes)], read: make(map[string]*arrival)}
@@ -75,7 +75,7 @@ func (g *group) users(ctx context.Context, writers int) (users []*user, err erro
 	return users, g.await(ctx, "The nodes did not agree", isSettled)
 }
 
-// write has the writers write what l says. If somebody is to die, that happens meanwhile.
+// write runs the writers with the load l, killing the leader meanwhile if l.kill is set.
 func (g *group) write(ctx context.Context, run int, l load, writers []*user) (d *death, err error) {
 	all, ctx := errgroup.WithContext(ctx)
 	enough := make(chan struct{})
@@ -94,8 +94,8 @@ func (g *group) write(ctx context.Context, run int, l load, writers []*user) (d 
 	return d, err
 }
 
-// killLeader kills the leader after a while, and starts it again later. A room in the
-// order lamport has a member that moves it from epoch to epoch: then that one dies.
+// killLeader kills the leader after steadyTime and restarts it after deadTime. In Lamport mode, the leader is
+// the node that advances the epochs.
 func (g *group) killLeader(ctx context.Context) (*death, error) {
 	if !sendretry.Wait(ctx, steadyTime) {
 		return nil, ctx.Err()
@@ -121,8 +121,8 @@ func (g *group) killLeader(ctx context.Context) (*death, error) {
 	return d, ctx.Err()
 }
 
-// agree waits until everything is final, and every client has read it. It returns the
-// order hash of all nodes, or "" if they have none in common by then.
+// agree waits until all messages are final and every client has read them. It returns the nodes' common order
+// hash, or "" on timeout.
 func (g *group) agree(ctx context.Context, users []*user) (hash string, err error) {
 	err = g.await(ctx, "", func(rooms []chat.RoomStatus) bool {
 		if !isSettled(rooms) || slices.ContainsFunc(users, func(u *user) bool { return u.index.Load() < rooms[0].FinalIndex }) {

@@ -13,7 +13,7 @@ import (
 
 const (
 	retryPause = 20 * time.Millisecond // before a client tries its node again
-	sendLimit  = 60 * time.Second      // for a node to take a message
+	sendLimit  = 60 * time.Second      // timeout for a node to accept a message
 )
 
 // user is a client of one node. It reads everything, and may write.
@@ -23,16 +23,16 @@ type user struct {
 	cursor client.Cursor
 	stream *client.Stream
 
-	said  []said              // what it wrote
-	read  map[string]*arrival // what it read, by text
-	order []string            // ids of what it read as final, in that order
-	index atomic.Uint64       // of the newest of these
+	said  []said              // messages sent
+	read  map[string]*arrival // messages received, by text
+	order []string            // ids of the final messages received, in order
+	index atomic.Uint64       // index of the last final message received
 }
 
-// said is a message that a node has on its disk.
+// said records a message that a node has accepted and persisted.
 type said struct {
 	text string
-	at   time.Time     // when the client began to hand it in
+	at   time.Time     // time of the first attempt to send
 	took time.Duration // until the node had it on its disk
 }
 
@@ -41,16 +41,16 @@ type arrival struct {
 	shown time.Time // as tentative or final, whichever came first
 	final time.Time // zero: never
 	index uint64
-	times int // as final
+	times int // number of deliveries as final
 }
 
-// attach opens the stream of the room, or goes on where it broke.
+// attach opens the room's stream, resuming from the cursor.
 func (u *user) attach(ctx context.Context) (err error) {
 	u.stream, err = u.node.client.Attach(ctx, client.Attach{Room: chat.DefaultRoom, Resume: &u.cursor})
 	return err
 }
 
-// listen notes what comes in the stream until ctx ends. It goes on when the node was away.
+// listen records the stream's messages until ctx ends. It reconnects after temporary errors.
 func (u *user) listen(ctx context.Context) error {
 	for {
 		for u.stream.Next() {
@@ -83,8 +83,8 @@ func (u *user) note(m chat.Message, now time.Time) {
 	}
 }
 
-// write hands in messages until there are enough. It begins one after each interval, or
-// as soon as the last one is sent if that takes longer.
+// write sends l.messages messages, stopping early if enough is closed. It starts one per interval, or right
+// after the previous one if sending takes longer.
 func (u *user) write(ctx context.Context, run int, l load, enough <-chan struct{}) error {
 	next := time.Now()
 	for i := range l.messages {
@@ -109,8 +109,8 @@ func (u *user) write(ctx context.Context, run int, l load, enough <-chan struct{
 	return nil
 }
 
-// send hands in a message until the node has it on its disk. The text is the client id
-// too, so the node takes it once, however often it is handed in.
+// send retries a message until the node has persisted it. The text doubles as the client id, which makes
+// retries idempotent.
 func (u *user) send(ctx context.Context, text string) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, sendLimit, chat.Errorf(chat.CodeBusy, "Node %s did not take a message within %s.", u.node.name, sendLimit))
 	defer cancel()

@@ -1,9 +1,9 @@
-// Package journal keeps a client's messages on its disk until they are final, so that they
-// can be handed to another node, and survive the client.
+// Package journal stores a client's outgoing messages on disk until they are final, so that they survive a
+// crash and can be resubmitted to another node.
 //
-// A journal is a file with a line of JSON for each message and for each end of one. Only
-// one process uses it, and holds its lock. The next client of the same person takes over
-// what others have left.
+// A journal file has one JSON line for each message added and one for each message completed. A single
+// process uses the file and holds its lock. The person's next client adopts the files of clients that have
+// exited.
 package journal
 
 import (
@@ -26,7 +26,7 @@ import (
 // Limits of a journal.
 const (
 	MaxDrafts    = 10_000   // messages that are not final
-	maxFileBytes = 16 << 20 // more are written anew, without what is final
+	maxFileBytes = 16 << 20 // a larger file is compacted
 	maxLineBytes = 1 << 20  // a message of chat.MaxTextBytes fits, however it is escaped
 )
 
@@ -35,7 +35,7 @@ type Journal struct {
 	dir, person string
 
 	mu     sync.Mutex
-	drafts []chat.Draft // in the order in which they came
+	drafts []chat.Draft // in the order added
 	file   *os.File     // nil until there is something to keep
 	size   int64        // bytes written to file
 	synced bool
@@ -44,11 +44,11 @@ type Journal struct {
 // record is a line of the file.
 type record struct {
 	chat.Draft
-	Done bool // the message needs no keeping any more
+	Done bool // tombstone: the message was removed
 }
 
-// Open returns a journal in dir for the person with an id, with the messages that earlier
-// clients of that person have left there.
+// Open returns a journal in dir for the person with the given id. It adopts the messages left there by that
+// person's earlier clients.
 func Open(dir, person string) (*Journal, error) {
 	j := &Journal{dir: dir, person: person}
 	paths, err := filepath.Glob(filepath.Join(dir, person+".*.unsent"))
@@ -68,7 +68,7 @@ func Open(dir, person string) (*Journal, error) {
 			return nil, fmt.Errorf("journal: %w", err)
 		}
 		if filelock.Lock(f) != nil {
-			f.Close() // its client runs
+			f.Close() // locked by a running client
 			continue
 		}
 		left = append(left, f)
@@ -87,14 +87,14 @@ func Open(dir, person string) (*Journal, error) {
 
 // remove deletes an open file whose lock this process has.
 func remove(f *os.File) {
-	if os.Remove(f.Name()) != nil { // Windows removes only what is closed
+	if os.Remove(f.Name()) != nil { // Windows cannot remove an open file
 		f.Close()
 		os.Remove(f.Name())
 	}
 	f.Close()
 }
 
-// read takes what a file has. Its last line may be cut short.
+// read replays the records of f into j. It tolerates a truncated last line.
 func (j *Journal) read(f *os.File) error {
 	lines := bufio.NewScanner(f)
 	lines.Buffer(nil, maxLineBytes)
@@ -123,7 +123,7 @@ func (j *Journal) drop(d chat.Draft) (found bool) {
 	return i >= 0
 }
 
-// rewrite begins a new file, with the messages that are kept. Without any there is none.
+// rewrite compacts the journal into a new file. It creates no file if no messages are pending.
 func (j *Journal) rewrite() error {
 	old := j.file
 	j.file, j.size = nil, 0
@@ -142,8 +142,8 @@ func (j *Journal) rewrite() error {
 	return nil
 }
 
-// create makes the file and takes its lock. Another client may take over a file, and
-// remove it, before it is locked.
+// create creates and locks a new file. It retries if another client adopts and removes the file before it is
+// locked.
 func (j *Journal) create() error {
 	if err := os.MkdirAll(j.dir, 0o700); err != nil {
 		return err
@@ -192,8 +192,8 @@ func (j *Journal) sync() error {
 	return err
 }
 
-// Add keeps messages that it does not have yet. Then they survive the process; Sync makes
-// them survive the system, too.
+// Add appends the drafts that are not in the journal yet. They then survive a process crash; call Sync to
+// make them survive a system crash too.
 func (j *Journal) Add(drafts ...chat.Draft) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -232,8 +232,8 @@ func (j *Journal) Sync() error {
 	return j.sync()
 }
 
-// Done forgets the message with the room, the client id and the text of d. After an error
-// the file has it still, which is harmless: a message that is handed in twice is said once.
+// Done removes the message with the room, client id and text of d. After an error the message may remain in
+// the file, which is harmless because the room drops duplicates.
 func (j *Journal) Done(d chat.Draft) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -249,14 +249,14 @@ func (j *Journal) Done(d chat.Draft) error {
 	return j.write([]record{{Draft: d, Done: true}})
 }
 
-// Drafts returns the messages that are kept, in the order in which they came.
+// Drafts returns the pending messages in the order they were added.
 func (j *Journal) Drafts() []chat.Draft {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	return slices.Clone(j.drafts)
 }
 
-// Close releases the file. The next client of the person takes over what it has.
+// Close releases the file. The person's next client adopts any pending messages.
 func (j *Journal) Close() error {
 	j.mu.Lock()
 	defer j.mu.Unlock()

@@ -8,8 +8,8 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// goBeside finishes a line while later lines go on. work must not touch the state of s; the function that it
-// returns shows the outcome, and is for run.
+// goBeside runs work in the background, so that later input lines are not held up. work must not touch the
+// session's state. It returns a function that prints the outcome, which is called on the run goroutine.
 func (s *session) goBeside(in input, work func() (show func(), err error)) {
 	s.beside = append(s.beside, &in)
 	s.spawn(func() {
@@ -21,7 +21,7 @@ func (s *session) goBeside(in input, work func() (show func(), err error)) {
 	})
 }
 
-// get has a file saved, beside all else.
+// get saves a message's file in the background.
 func (s *session) get(in input) {
 	room := s.listener.room
 	s.goBeside(in, func() (show func(), err error) { return s.transfers.get(in, room) })
@@ -39,8 +39,9 @@ func (s *session) done(in input, show func(), err error) {
 	}
 }
 
-// commandSent takes the node's answer for a message that a command made. With UntilFinal, the command is not done
-// before that message is final. The message may be in another room, so the stream of this room cannot tell.
+// commandSent handles the node's acknowledgement of a message sent by a command. With UntilFinal, the command
+// stays pending until the message is final. That requires polling, because the message may be in another room
+// than the one being streamed.
 func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
 	s.noteWritten(d.Room)
 	if !s.cfg.UntilFinal {
@@ -49,7 +50,7 @@ func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
 	in.transfer, d.ClientID = nil, sent.ClientID
 	s.goBeside(in, func() (show func(), err error) {
 		sendretry.Retry(s.ctx, minPause, roomPoll, func() bool {
-			id, _ := s.finalID(d, sent.ID) // after an error it asks again
+			id, _ := s.finalID(d, sent.ID) // errors are retried
 			return id == ""
 		})
 		return func() {}, nil

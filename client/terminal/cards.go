@@ -18,8 +18,10 @@ import (
 )
 
 const (
-	cardPause    = 50 * time.Millisecond // between two reads of cards, so that one covers many votes
-	overduePause = 7 * time.Second       // after its closing time, by when a card is closed unless the close has to wait
+	cardPause = 50 * time.Millisecond // minimum time between card reads, to batch votes
+	// overduePause is how long after its closing time a card is read again. By then it is closed, unless the
+	// close is delayed.
+	overduePause = 7 * time.Second
 )
 
 // cardReader prints the cards of the present room when they appear or change.
@@ -31,7 +33,7 @@ type cardReader struct {
 	cfg          Config
 	refuse       func(input, error)
 
-	votes   map[string]input // the last one that was sent on each card
+	votes   map[string]input // last vote sent, by card id
 	reading bool
 	readAt  time.Time
 }
@@ -40,7 +42,7 @@ func (r *cardReader) enter(room chat.Room) {
 	r.Watch, r.votes = cards.NewWatch(room, r.print.cardName), make(map[string]input)
 }
 
-// sent takes a line that the node has under an id.
+// sent records that the node accepted the input line under the message id.
 func (r *cardReader) sent(in input, id string) {
 	r.Sent(&chat.Draft{Card: in.card, Move: in.move, ReplyTo: in.replyTo}, id)
 	if in.move != nil && in.move.Do == chat.DoVote && len(r.votes) < maxRemembered {
@@ -87,7 +89,8 @@ func (r *cardReader) show(all []cards.News) {
 		} else if !r.cfg.Quiet {
 			r.print.statusLines(news.Words)
 		}
-		if watch := r.Watch; !news.Until.IsZero() { // no line of the room says that a close is delayed
+		// No message announces a delayed close, so schedule another read.
+		if watch := r.Watch; !news.Until.IsZero() {
 			r.after(max(time.Until(news.Until), 0)+overduePause, func() { watch.Stale(news.Line.ID) })
 		}
 		if vote, sent := r.votes[news.Line.ID]; news.Late && sent {
@@ -98,7 +101,7 @@ func (r *cardReader) show(all []cards.News) {
 	}
 }
 
-// settled reports whether all is printed that the lines have done to cards.
+// settled reports whether all card changes caused by the input have been printed.
 func (r *cardReader) settled() bool {
 	defer r.read()
 	return r.Settle() && !r.reading
@@ -110,7 +113,8 @@ func (p *Printer) statusLines(lines []string) {
 	}
 }
 
-// cardName returns what commands call a card: a person names its message by number, and a program by id.
+// cardName returns the reference to a card that commands accept: "#number" on an interactive terminal,
+// otherwise "#id".
 func (p *Printer) cardName(id string) string {
 	if p.pane != nil {
 		id = strconv.Itoa(p.pane.numberOf(id))
@@ -118,7 +122,8 @@ func (p *Printer) cardName(id string) string {
 	return "#" + id
 }
 
-// resolveCard puts the id of a card in the place of its number. Its message may never have been on the screen.
+// resolveCard replaces a card number in the argument with the card's id. The card's message need not have
+// been on the screen.
 func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 	number, rest := c.Split(in.argument)
 	if p == nil || number == "" {
@@ -132,7 +137,8 @@ func (in *input) resolveCard(c *cards.Command, p *pane) *chat.Error {
 	return nil
 }
 
-// cardCommand is session.command for the commands of cards. What one of them sends is the next line.
+// cardCommand runs a card command; see [session.command]. Any resulting message goes to the front of the send
+// queue.
 func (s *session) cardCommand(c *cards.Command, in input, room chat.Room) (show func(), err error) {
 	asked, err := c.Ask(s.ctx, s.node, chat.CardQuery{Room: room.ID, Username: s.cfg.Username}, in.argument)
 	return func() {
@@ -161,7 +167,8 @@ func inputOfCard(d *chat.Draft, clientID string) input {
 	return input{kind: d.Kind, replyTo: d.ReplyTo, card: d.Card, move: d.Move, clientID: clientID}
 }
 
-// parseCard reads a JSON line that opens a card or makes a move, and reports whether it is one.
+// parseCard parses a JSON line that creates a card or makes a move on one, such as a vote. It returns false
+// for other lines.
 func parseCard(line string, said *jsonline.Said) (input, bool) {
 	d, problem := jsonline.OfCard([]byte(line), time.Now())
 	if problem != nil || d == nil {

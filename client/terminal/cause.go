@@ -9,8 +9,8 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// CauseWords says in one line why a room does not get on, and what to do. warnings are those of a chat.View. It is ""
-// if they name no cause.
+// CauseWords returns one line that explains why a room is stalled and what to do, based on the warnings of a
+// chat.View. It returns "" if no warning applies.
 func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
 		return w.Kind == chat.WarnNoNetwork || w.RoomID == room.ID || w.RoomID == "" && room.State == chat.Joined
@@ -22,20 +22,21 @@ func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	return message + " " + hint
 }
 
-// stuck finds out why no other member gets the messages that a person types.
+// stuck explains to the user why their messages reach no other member.
 type stuck struct {
 	*loop
 	node  *client.Client
 	print *Printer
 
-	room   string // its id
-	newest *item  // that was typed in this room and sent to the node
-	asking bool   // the node will be asked
-	again  bool   // something has changed since then
-	told   string // the cause that was said, until a message arrives
+	room   string // room id
+	newest *item  // last message typed in this room and sent to the node
+	asking bool   // a query to the node is scheduled or running
+	again  bool   // something changed meanwhile, so query again
+	told   string // cause last printed; cleared once a message is delivered
 }
 
-// explainLater says why the newest own message waits, if it still does after stallAfter. It is called after each change.
+// explainLater prints why the user's last message is undelivered, if it still is after stallAfter. It is
+// called after every change.
 func (k *stuck) explainLater() {
 	if k.newest == nil || k.newest.progress != ownStored {
 		k.unstuck()
@@ -65,7 +66,7 @@ func (k *stuck) explainLater() {
 	})
 }
 
-// unstuck takes back the cause that was said.
+// unstuck clears the reported cause and, if delivery has resumed, prints a notice.
 func (k *stuck) unstuck() {
 	if k.told != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
 		k.print.status("Your messages arrive again.")
@@ -73,7 +74,8 @@ func (k *stuck) unstuck() {
 	k.told = ""
 }
 
-// askCause returns why nobody gets the messages of a room, "" if the node does not know or does not answer.
+// askCause asks the node why a room's messages are undelivered. It returns "" if the cause is unknown or the
+// call fails.
 func (k *stuck) askCause(id string) string {
 	ctx, cancel := context.WithTimeout(k.ctx, stallAfter)
 	defer cancel()

@@ -19,7 +19,7 @@ const (
 
 type helpLine struct{ usage, what string }
 
-// commandHelp has all commands, those of cards before the last two.
+// commandHelp lists all commands, with the card commands inserted before /help and /quit.
 var commandHelp = func() []helpLine {
 	all := slices.Clone(messageHelp)
 	for _, c := range cards.Commands {
@@ -59,17 +59,17 @@ var messageHelp = []helpLine{
 	{"/quit", "leave when everything is sent"},
 }
 
-// commands carries out the commands that send no message and move no file.
+// commands runs the slash commands that neither send a message nor transfer a file.
 type commands struct {
 	ctx      context.Context
 	node     *client.Client
 	print    *Printer
 	username string
-	enter    func(chat.Room) // goes on in another room
+	enter    func(chat.Room) // switches to another room
 }
 
-// do asks the node what a command needs, on any goroutine. The function that it returns
-// shows the answer, and is for run.
+// do runs a command against the node, and may be called on any goroutine. The returned function prints the
+// result and must be called on the run goroutine.
 func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 	switch in.command {
 	case "/help":
@@ -110,7 +110,7 @@ func (c *commands) do(in input, room chat.Room) (show func(), err error) {
 	return nil, noCommand(in)
 }
 
-// answerNewcomer tells somebody who asks to join the room whether that is so.
+// answerNewcomer accepts or refuses a request to join the room.
 func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err error) {
 	if in.argument == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the name of somebody who asks.", in.command)
@@ -121,7 +121,7 @@ func (c *commands) answerNewcomer(in input, room chat.Room) (show func(), err er
 	return func() { c.print.replyDone("refuse", room, in.argument+" was refused") }, c.node.RefuseNewcomer(c.ctx, room.ID, in.argument)
 }
 
-// read tells the room that the person has read up to a message, named by its id or its index.
+// read sends a read receipt for all messages up to the one with the given id or index.
 func (c *commands) read(id string, room chat.Room) (show func(), err error) {
 	if id == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/read needs the id of a message or, at a terminal, its number.").WithHint("chat --json shows the id.")

@@ -19,23 +19,24 @@ import (
 
 const (
 	recentLines = 20                     // messages shown at the start
-	tickLines   = 100                    // newest messages whose ticks are kept up to date
-	tickPause   = 200 * time.Millisecond // between two looks at them
-	newsPause   = 5 * time.Second        // between two looks at what is new in other rooms
-	slowWait    = 500 * time.Millisecond // at the end, before a person is told why it takes longer
+	tickLines   = 100                    // newest messages whose delivery ticks are kept up to date
+	tickPause   = 200 * time.Millisecond // minimum time between tick refreshes
+	newsPause   = 5 * time.Second        // minimum time between checks for unread messages in other rooms
+	slowWait    = 500 * time.Millisecond // on exit, the delay before explaining the wait
 )
 
-// Console is a terminal at which a person sits.
+// Console controls an interactive terminal.
 type Console struct {
-	// Raw makes the terminal send every key at once. restore undoes that.
+	// Raw puts the terminal into raw mode. restore undoes that.
 	Raw func() (restore func(), err error)
 	// Size returns the present size.
 	Size func() (columns, rows int)
-	// Resized has a signal after each change of the size.
+	// Resized receives a signal whenever the terminal is resized.
 	Resized <-chan os.Signal
 }
 
-// console keeps the screen of a person up to date: ticks, read marks, and news of other rooms.
+// console keeps an interactive session up to date: delivery ticks, read receipts, and unread counts of other
+// rooms.
 type console struct {
 	*loop
 	node     *client.Client
@@ -44,20 +45,20 @@ type console struct {
 	username string
 
 	room   chat.Room
-	shown  bool // its earlier messages are on the screen
+	shown  bool // the room's recent messages are on the screen
 	stuck  stuck
-	readTo uint64   // index up to which the others know that the person has read
-	rooms  []string // their names, for Tab
+	readTo uint64   // index of the last read receipt sent
+	rooms  []string // room names, for tab completion
 
-	refreshing bool // the node is being asked how far messages have come
-	stale      bool // something has changed since it was asked
+	refreshing bool // a tick refresh is in progress
+	stale      bool // something changed after that refresh began
 
-	newsDue bool           // the node will be asked for the other rooms
-	newsAt  time.Time      // when it was asked last
-	unread  map[string]int // by room id, as the person was told
+	newsDue bool           // a check of the other rooms is scheduled
+	newsAt  time.Time      // time of the last such check
+	unread  map[string]int // unread counts at the last check, by room id
 }
 
-// enter clears the screen for another room.
+// enter resets the console for another room.
 func (c *console) enter(room chat.Room) {
 	c.pane.clear()
 	c.room, c.shown, c.readTo = room, false, 0
@@ -65,7 +66,7 @@ func (c *console) enter(room chat.Room) {
 	c.pane.room, c.pane.screen.prompt = room.ID, prompt(room)
 }
 
-// changed asks the node for what its changes may have touched.
+// changed refreshes the parts of the screen that the changes may affect.
 func (c *console) changed(changes chat.Changes) {
 	if _, here := changes.Rooms[c.room.ID]; here || changes.All {
 		c.refreshTicks()
@@ -84,8 +85,8 @@ func (c *console) sent(clientID string, o chat.Outcome) {
 	c.stuck.explainLater()
 }
 
-// confirmRead tells the room that the person has read what is on the screen: somebody
-// who types looks at it.
+// confirmRead sends a read receipt for the messages on the screen, on the assumption that a user who is
+// typing has seen them.
 func (c *console) confirmRead() {
 	read := c.pane.last(func(i *item) bool { return i.State == chat.Final && i.progress == notOwn })
 	if read == nil || read.Index <= c.readTo || c.room.Settings.HideRead {
@@ -98,7 +99,7 @@ func (c *console) confirmRead() {
 	})
 }
 
-// recent is what a person sees first of a room.
+// recent holds the data shown on entering a room.
 type recent struct {
 	messages []chat.Message
 	unread   int // in the whole room
@@ -139,12 +140,12 @@ func (c *console) readRecent(ctx context.Context, room chat.Room) (r recent, err
 func (c *console) showRecent(r recent) {
 	c.pane.people, c.rooms = r.people, r.rooms
 	if c.shown {
-		return // connected again: the stream brings what is new
+		return // after a reconnect, the stream delivers what is new
 	}
 	if more := r.unread - len(r.messages); more > 0 {
 		c.print.status(fmt.Sprintf("%d more unread messages: /history %d", more, min(r.unread, chat.MaxPage)))
 	}
-	early := slices.Clone(c.pane.items) // typed before the messages of the room were here
+	early := slices.Clone(c.pane.items) // typed before the recent messages were loaded
 	for _, m := range r.messages {
 		c.pane.update(m, false)
 	}
@@ -154,8 +155,8 @@ func (c *console) showRecent(r recent) {
 	c.pane.refresh(r.messages, r.readers)
 }
 
-// warn says why messages reach nobody, or never become final. It does not mention
-// members that are away.
+// warn prints, on entering a room, why messages cannot be delivered or become final, and who is asking to
+// join. It does not mention members that are merely away.
 func (c *console) warn() {
 	grave := []chat.WaitReason{chat.WaitAlone, chat.WaitNobody, chat.WaitDiffers, chat.WaitRemoved, chat.WaitRequest, chat.WaitConsent, chat.WaitOver, chat.WaitBlocked}
 	if slices.Contains(grave, c.room.Waiting.Reason) && !hasPhones(&c.room) {
@@ -169,7 +170,8 @@ func (c *console) warn() {
 	}
 }
 
-// tellNewcomer tells the person of somebody who asks to join a room, and who removed them before.
+// tellNewcomer prints a request to join a room. remover names whoever removed the requester earlier, if
+// anyone did.
 func (c *console) tellNewcomer(room, id, name, remover string) {
 	message := quoted(name) + " would like to join " + room + "." + removedBefore(remover) + " "
 	if id != c.room.ID {
@@ -178,8 +180,8 @@ func (c *console) tellNewcomer(room, id, name, remover string) {
 	c.print.status(message + "/accept NAME or /refuse NAME")
 }
 
-// eventCame tells the person that this device was removed from the room, or runs twice, and that
-// somebody wants to join.
+// eventCame prints the node events that need attention: join requests, direct conversation requests, a second
+// running copy of this device, and removal from the room.
 func (c *console) eventCame(e chat.Event) {
 	if e.Type == chat.EventNewcomer {
 		c.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
@@ -196,8 +198,8 @@ func (c *console) eventCame(e chat.Event) {
 	}
 }
 
-// refreshTicks asks the node how far the person's messages have come, and draws the
-// ticks. It makes one request at a time.
+// refreshTicks fetches the delivery status of the user's messages and redraws their ticks. It makes one
+// request at a time.
 func (c *console) refreshTicks() {
 	c.stale = true
 	if c.refreshing || !c.pane.unsettled() {
@@ -206,8 +208,8 @@ func (c *console) refreshTicks() {
 	c.refreshing, c.stale = true, false
 	room := c.room.ID
 	c.spawn(func() {
-		sendretry.Wait(c.ctx, tickPause)                                            // one request for all changes of this time
-		page, _ := c.node.Page(c.ctx, chat.PageQuery{Room: room, Limit: tickLines}) // after an error the next change asks again
+		sendretry.Wait(c.ctx, tickPause)                                            // coalesce changes into one request
+		page, _ := c.node.Page(c.ctx, chat.PageQuery{Room: room, Limit: tickLines}) // on error, the next change retries
 		readers, _ := c.node.Readers(c.ctx, room)
 		c.post(c.ctx, func() {
 			c.refreshing = false
@@ -220,7 +222,8 @@ func (c *console) refreshTicks() {
 	})
 }
 
-// scheduleNews looks at the other rooms soon, once the present one is shown.
+// scheduleNews schedules a check for unread messages in other rooms. It does nothing until the current room
+// is shown.
 func (c *console) scheduleNews() {
 	if !c.shown || c.newsDue {
 		return
@@ -236,7 +239,7 @@ func (c *console) scheduleNews() {
 	})
 }
 
-// showNews says how many messages other rooms have that the person was not told of.
+// showNews prints how many unread messages each other room has gained since the last check.
 func (c *console) showNews(rooms []chat.Room) {
 	var news []string
 	for _, r := range rooms {
@@ -250,7 +253,7 @@ func (c *console) showNews(rooms []chat.Room) {
 	}
 }
 
-// complete returns what a word may become: a command, a room, or somebody's name.
+// complete returns the tab completions of word: commands, rooms, emoji or people's names.
 func (c *console) complete(before, word string) []string {
 	var all []string
 	switch {
@@ -284,7 +287,7 @@ func (c *console) complete(before, word string) []string {
 	return found
 }
 
-// prompt says in which room the person writes.
+// prompt returns the input prompt, which shows the room's name.
 func prompt(room chat.Room) string {
 	const longest = 20 // characters of a name
 	name := lineedit.Characters(room.Name)

@@ -5,23 +5,28 @@ import (
 	"time"
 )
 
-// After the end of In, a conversation lasts for Config.Wait. That time does not run while a file or the history moves.
+// After In ends, the session continues for up to Config.Wait. The deadline is extended while a file transfer
+// or the history replay makes progress.
 
 const (
-	transferSilence = 30 * time.Second // a file that has begun to move may pause so long: a slow link brings a piece in that time
-	slowDisk        = 5 << 20          // bytes a second at which a node cleans and syncs a file, before it answers
-	deadlinePoll    = time.Second      // between two looks at a deadline that a transfer has put off
+	// transferSilence is how long a started transfer may stay idle. Even a slow link delivers a piece in that
+	// time.
+	transferSilence = 30 * time.Second
+	// slowDisk is the assumed rate, in bytes per second, at which a node strips a file's metadata and syncs
+	// it before responding.
+	slowDisk     = 5 << 20
+	deadlinePoll = time.Second // interval between checks of an extended deadline
 )
 
-// transfer notes that the bytes of a file move. It is safe for concurrent use.
+// transfer tracks whether a file transfer is making progress. It is safe for concurrent use.
 type transfer struct {
-	due atomic.Pointer[time.Time] // it counts as stalled from then on; nil until it moves
+	due atomic.Pointer[time.Time] // when the transfer counts as stalled; nil until it starts
 }
 
-// expect says that the transfer is alive for at least d.
+// expect sets the transfer's stall deadline to d from now.
 func (t *transfer) expect(d time.Duration) { t.due.Store(new(time.Now().Add(d))) }
 
-// patience returns how much longer the transfer may be silent. t may be nil.
+// patience returns the time left until the transfer counts as stalled. t may be nil.
 func (t *transfer) patience() time.Duration {
 	if t == nil || t.due.Load() == nil {
 		return 0
@@ -29,10 +34,10 @@ func (t *transfer) patience() time.Duration {
 	return time.Until(*t.due.Load())
 }
 
-// meter is a writer that keeps a transfer alive.
+// meter is an io.Writer that extends a transfer's deadline on every write.
 type meter struct {
 	*transfer
-	silence time.Duration // that may follow a write
+	silence time.Duration // idle time allowed after a write
 	bytes   int64
 }
 
@@ -45,7 +50,7 @@ func (m *meter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// expire ends the conversation if its time is over, and else looks again later.
+// expire ends the session if its deadline has passed, and otherwise schedules another check.
 func (s *session) expire() {
 	rest := s.cfg.Wait - time.Since(s.waitFrom)
 	if len(s.sending) > 0 {

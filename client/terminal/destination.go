@@ -8,12 +8,13 @@ import (
 	"tertulia/chat"
 )
 
-// moves reports whether the line leads to another room, or was probably meant to.
+// moves reports whether the line is a command to switch rooms, or probably a mistyped one.
 func (in input) moves() bool {
 	return slices.Contains(roomCommands, in.meant) || (in.meant == "/rooms" || in.command == "/") && in.argument != ""
 }
 
-// changeRoom goes where a line leads. An error tells a person who will read the next line.
+// changeRoom switches to the room that the command names. On an interactive terminal, an error also reminds
+// the user which room they are still writing in.
 func (c *commands) changeRoom(in input, from chat.Room) (show func(), err error) {
 	next, err := c.destination(in, from)
 	if err == nil && next.State != chat.Joined && next.State != chat.Archived {
@@ -46,13 +47,13 @@ func (c *commands) destination(in input, from chat.Room) (next chat.Room, err er
 	return c.roomCalled(in.argument)
 }
 
-// roomCalled finds a room by its name or id. Case counts only where names differ by nothing else.
+// roomCalled finds a room by name or id, falling back to a case-insensitive match.
 func (c *commands) roomCalled(ref string) (chat.Room, error) {
 	room, err := c.node.Room(c.ctx, ref)
 	if chat.CodeOf(err) != chat.CodeNotFound {
 		return room, err
 	}
-	rooms, _ := c.node.Rooms(c.ctx) // without them the first error stands
+	rooms, _ := c.node.Rooms(c.ctx) // on error, the first error is returned
 	rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !strings.EqualFold(r.Name, ref) })
 	switch {
 	case len(rooms) == 0:

@@ -7,14 +7,15 @@ import (
 	"tertulia/internal/locale/words"
 )
 
-// RequestWords says that somebody asks for the direct conversation with the id room, and how to answer.
+// RequestWords returns a notice that name requests a direct conversation, with instructions for answering.
+// room is the conversation's id.
 func RequestWords(room, name string) string { return words.Request(room, name) }
 
 func outsiderWords(names []string) string {
 	return "CAREFUL: somebody else was let into this conversation, and can read it: " + words.List(names) + "."
 }
 
-// privateWords says of a room that is no group what it is.
+// privateWords returns the room list's label for a direct conversation or for notes.
 func privateWords(r *chat.Room) string {
 	switch {
 	case r.Kind == chat.Notes:
@@ -34,5 +35,5 @@ func PersonLines(people []chat.Person) []PersonLine {
 	return lines
 }
 
-// PersonWords names a person, with the id that commands take.
+// PersonWords formats a person's name, followed by the id that commands accept.
 func PersonWords(p chat.Person) string { return fmt.Sprintf("%-18s %s", Escape(p.Called()), p.ID) }

@@ -6,8 +6,8 @@ import (
 	"unicode/utf8"
 )
 
-// Escape returns s for one line of a terminal. Characters that could move the cursor,
-// change colours, begin a new line or turn the direction of text become visible escapes.
+// Escape makes s safe to print on one terminal line. Characters that could move the cursor, change colours,
+// start a new line or change the text direction become visible escapes.
 func Escape(s string) string {
 	if !strings.ContainsFunc(s, unsafeRune) && utf8.ValidString(s) {
 		return s
@@ -29,8 +29,8 @@ func Escape(s string) string {
 	return b.String()
 }
 
-// escapeName also escapes colons: one ends the name in a message line, so a name could
-// else contain a false message.
+// escapeName is like Escape, but also escapes colons. A colon separates the sender from the text, so a name
+// with a colon could fake a message.
 func escapeName(s string) string { return strings.ReplaceAll(Escape(s), ":", `\x3a`) }
 
 func escapeRune(r rune) string {

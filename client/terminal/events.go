@@ -37,7 +37,7 @@ func (p *Printer) detached(reason string) {
 	p.status("not connected: " + reason)
 }
 
-// sent, replaced and read are for programs. People see ticks instead.
+// sent, replaced and read print only in JSON mode. Interactive users see delivery ticks instead.
 
 func (p *Printer) sent(s chat.Sent) {
 	if p.JSON {
@@ -82,8 +82,8 @@ func (p *Printer) problem(err error, clientID string) {
 	}
 }
 
-// Words returns what people are told of err: the message and the hint of the
-// *chat.Error in it, without its cause.
+// Words returns the user-facing message and hint of the *chat.Error in err, without its cause. For other
+// errors, the message is err.Error().
 func Words(err error) (message, hint string) {
 	if told, ok := errors.AsType[*chat.Error](err); ok {
 		return told.Message, told.Hint

@@ -23,15 +23,15 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// fileLine says where the file of a message is now.
+// fileLine is the JSON event that reports the download progress of a message's file.
 type fileLine struct {
-	Event  string `json:"event"` // file
+	Event  string `json:"event"` // always "file"
 	ID     string `json:"id"`    // of the message
 	State  string `json:"state"` // a chat.FileState
 	Done   int64  `json:"done"`
 	Size   int64  `json:"size"`
-	Path   string `json:"path,omitempty"`   // with here
-	Reason string `json:"reason,omitempty"` // with failed: a chat.FileFailure; with loading: no-source
+	Path   string `json:"path,omitempty"`   // set in state "here"
+	Reason string `json:"reason,omitempty"` // a chat.FileFailure in state "failed"; "no-source" if "loading" stalls
 }
 
 // transfers moves files between this computer and the node.
@@ -39,11 +39,11 @@ type transfers struct {
 	*loop
 	node     *client.Client
 	print    *Printer
-	silence  time.Duration // for which a file that has begun to move may pause
-	watching bool          // watchUploads is at work, or nobody wants it
+	silence  time.Duration // how long a started transfer may stay idle
+	watching bool          // watchUploads is running, or is disabled
 }
 
-// send sends d with a file of this computer. show hands the node's answer to done.
+// send uploads a local file and sends it with d. The returned function prints the result and calls done.
 func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, chat.Sent)) (show func(), err error) {
 	if in.argument == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "%s needs the file to send.", in.command)
@@ -60,8 +60,10 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	content := bufio.NewReader(io.TeeReader(file, t.meter(in)))
 	var uncleaned chat.Uncleaned
 	o := chat.FileOptions{KeepMetadata: in.command == "/original", Uncleaned: new(chat.Uncleaned)}
-	head, _ := content.Peek(picture.HeadBytes)       // an error comes again when it is read
-	if picture.KeepsPlace(head) && !o.KeepMetadata { // a person need not wait for the upload, and an older node does not say it
+	head, _ := content.Peek(picture.HeadBytes) // any error recurs on Read
+	// Detect formats with unremovable metadata here. That saves waiting for the upload, and older nodes do
+	// not report them.
+	if picture.KeepsPlace(head) && !o.KeepMetadata {
 		uncleaned = chat.UncleanedFormat
 	}
 	if uncleaned != "" && !t.print.JSON {
@@ -90,7 +92,7 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	}, err
 }
 
-// notCleaned tells a person why a photo or film is not sent.
+// notCleaned returns the error for a photo or video that was not sent because its metadata cannot be removed.
 func notCleaned(path string, why chat.Uncleaned) error {
 	what := "it"
 	switch why {
@@ -105,7 +107,7 @@ func notCleaned(path string, why chat.Uncleaned) error {
 		WithHint("/original PATH sends it as it is.")
 }
 
-// path returns the file that a text in the line names.
+// path converts a path as written in the input line to a file system path.
 func (in input) path(text string) string {
 	if in.exact {
 		return userfile.FromHome(text)
@@ -120,7 +122,7 @@ func unreadable(path string, err error) error {
 	return &chat.Error{Code: chat.CodeNotFound, Message: fmt.Sprintf("The file %s cannot be read.", path), Err: err}
 }
 
-// get saves the file of a message, however long the node is away.
+// get saves a message's file, retrying for as long as the node is unreachable.
 func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 	begun := sync.OnceFunc(func() {
 		if t.print.pane != nil {
@@ -137,8 +139,8 @@ func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 	return show, err
 }
 
-// saveFile waits for the file of a message, and writes it under a new name. It calls begun once nothing
-// speaks against that.
+// saveFile waits for a message's file and saves it, never overwriting an existing file. It calls begun once
+// the arguments are validated.
 func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(), err error) {
 	id, path, _ := strings.Cut(in.argument, " ")
 	if id == "" {
@@ -188,7 +190,7 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	return func() { t.print.saved(id, f, path) }, nil
 }
 
-// vacant returns an error if there is a file at path. message is how the /get has named its message.
+// vacant returns an error if path exists. message is the number or id given to /get, for the hint.
 func vacant(path, message string) error {
 	if _, err := os.Lstat(path); err == nil {
 		return chat.Errorf(chat.CodeConflict, "There is a file %s already.", path).WithHint("Save it under another name: /get %s NAME", message)
@@ -196,10 +198,10 @@ func vacant(path, message string) error {
 	return nil
 }
 
-// placing is held while a file gets its name: two files that are saved at once may have the same one.
+// placing serialises the renames in place, because concurrent downloads may have the same target name.
 var placing sync.Mutex
 
-// place renames a file, unless another one has got the name meanwhile.
+// place renames a file, unless the target exists.
 func place(from, to, message string) error {
 	placing.Lock()
 	defer placing.Unlock()
@@ -209,11 +211,12 @@ func place(from, to, message string) error {
 	return os.Rename(from, to)
 }
 
-// fileSilence is how long nothing of a file arrives before that is told.
+// fileSilence is how long a download may stall before that is reported.
 const fileSilence = 3 * time.Second
 
-// followFile tells a program how far a file is, and everybody when no member sends it, until stop is called. Saving it
-// tells that it is here. A member that sends it keeps the transfer alive, as does each growth beyond here bytes.
+// followFile monitors a download until stop is called. It prints progress in JSON mode and stalls in every
+// mode; completion is reported when the file is saved. It extends m's deadline while a member is sending or
+// the file grows beyond here bytes.
 func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func()) {
 	var told fileLine
 	silence := time.NewTimer(fileSilence)
@@ -241,7 +244,9 @@ func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func
 			t.post(t.ctx, func() { t.print.stalled(line, f) })
 		}
 	}
-	_ = t.node.FetchFile(t.ctx, room, id) // so that an earlier failure is not told; reading the file has the same errors
+	// Restart the fetch, so that an earlier failure is not reported. ReadFile returns any error that this
+	// call could.
+	_ = t.node.FetchFile(t.ctx, room, id)
 	ctx, cancel := context.WithCancel(t.ctx)
 	var following sync.WaitGroup
 	following.Go(func() {

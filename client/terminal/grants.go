@@ -13,11 +13,11 @@ import (
 type GrantLine struct {
 	ID       string `json:"id"`
 	Username string `json:"username"`
-	Room     string `json:"room,omitempty"` // of a webhook
+	Room     string `json:"room,omitempty"` // set for a webhook
 	Owner    bool   `json:"owner"`
 	Expires  string `json:"expires,omitempty"` // absent: never
-	Used     string `json:"used,omitempty"`    // about when; absent: never
-	Link     string `json:"link,omitempty"`    // only when it is made
+	Used     string `json:"used,omitempty"`    // approximate time of last use; absent if unused
+	Link     string `json:"link,omitempty"`    // set only on creation
 }
 
 // GrantLines returns grants as JSON values.
@@ -46,7 +46,7 @@ func GrantWords(g chat.Grant) string {
 
 const minuteLayout = "2 January 2006 at 15:04"
 
-// endWords says when a grant or an invite ends; the zero time is never.
+// endWords formats the expiry of a grant or invite. The zero time means never.
 func endWords(t time.Time) string {
 	if t.IsZero() {
 		return "never ends"

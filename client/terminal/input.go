@@ -20,8 +20,8 @@ import (
 // however it is escaped.
 const maxLineBytes = 1 << 20
 
-// input is one line of stdin: a message, a command, or a problem, with the beginning of
-// the line as its text.
+// input is one parsed line of stdin: a message, a command or an error. For an error, text holds the start of
+// the line.
 type input struct {
 	kind     chat.Kind // as chat.Draft.Kind
 	text     string
@@ -29,18 +29,18 @@ type input struct {
 	clientID string
 	written  time.Time
 	command  string // with its slash
-	meant    string // the command that command is or resembles, if it was typed
+	meant    string // the known command that matches or resembles command
 	argument string
 	problem  *chat.Error
-	transfer *transfer      // of a command that moves a file
-	exact    bool           // the path in argument is from JSON, and so has no quotes
-	number   string         // by which a person has named the message of a /get
-	card     *chat.CardSpec // that it opens
+	transfer *transfer      // set if the command transfers a file
+	exact    bool           // the path in argument came from JSON; do not unquote it
+	number   string         // the message number typed for /get
+	card     *chat.CardSpec // card to create
 	move     *chat.Move
-	album    string // of a file
+	album    string // album that the file belongs to
 }
 
-// quits reports whether the line ends the conversation.
+// quits reports whether the line ends the session.
 func (in input) quits() bool { return in.command == "/quit" || in.command == "/exit" }
 
 // parse reads one line, without the \n at its end. ok is false if it is blank.
@@ -64,9 +64,9 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			jsonline.Said
 			File string `json:"file"` // a path
 			Get  string `json:"get"`  // the id of a message, whose file is written to the path To
-			Hide string `json:"hide"` // or that is deleted on the node alone
+			Hide string `json:"hide"` // the id of a message to delete on this node only
 
-			Cancel       string `json:"cancel"` // the id of a message, whose file is fetched no more
+			Cancel       string `json:"cancel"` // the id of a message whose download to cancel
 			KeepMetadata bool   `json:"keep_metadata"`
 		}
 		if err := json.Unmarshal([]byte(line), &said); err != nil {
@@ -143,7 +143,7 @@ func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- inp
 	}
 }
 
-// notText returns the problem of a line that is not Unicode.
+// notText returns the error input for a line that is not valid Unicode.
 func notText(line string, why *chat.Error) input {
 	return input{text: quote(line), problem: chat.Errorf(chat.CodeInvalid, "%s The line was not sent.", why.Message).WithHint("%s", why.Hint)}
 }

@@ -8,20 +8,20 @@ import (
 	"tertulia/internal/locale/words"
 )
 
-// Rooms, members and invites as JSON (…Line) and on one line for people (…Words), for
-// this package and for other commands.
+// This file formats rooms, members and invites, as JSON (the …Line types) and as readable text (the …Words
+// functions). Other commands use it too.
 
 // MemberLine is a member as JSON.
 type MemberLine struct {
 	NodeID      string       `json:"node_id"`
-	Name        string       `json:"name"` // what people call it
+	Name        string       `json:"name"` // display name
 	PeerID      string       `json:"peer_id"`
 	Fingerprint string       `json:"fingerprint"`
 	Creator     bool         `json:"creator"`
 	Admin       bool         `json:"administrator"`
 	Self        bool         `json:"self"`
 	State       string       `json:"state"`
-	People      []PersonLine `json:"people"` // all who write there
+	People      []PersonLine `json:"people"` // everyone who writes through this device
 	LetInBy     string       `json:"let_in_by,omitempty"`
 	LinkedTo    string       `json:"linked_to,omitempty"` // as in chat.Member
 	Settles     bool         `json:"settles,omitempty"`
@@ -32,12 +32,12 @@ type PersonLine struct {
 	Name     string `json:"name"`
 	ID       string `json:"sender_id"`
 	Bot      bool   `json:"bot"`
-	Owner    bool   `json:"owner"`              // of the device
-	Verified bool   `json:"verified"`           // codes were compared
+	Owner    bool   `json:"owner"`              // owns the device
+	Verified bool   `json:"verified"`           // verification codes were compared
 	Namesake string `json:"namesake,omitempty"` // see chat.Namesake
 	Tag      string `json:"sender_tag,omitempty"`
 	Blocked  bool   `json:"blocked,omitempty"`
-	Phone    bool   `json:"phone,omitempty"` // writes on a page that the device serves
+	Phone    bool   `json:"phone,omitempty"` // uses the web page that the device serves
 
 	// With Phone, these say whether the page is connected to any member. Neither is set if that is not known.
 	Online bool `json:"online,omitempty"`
@@ -53,8 +53,8 @@ func MemberLines(ms []chat.Member) []MemberLine {
 	return lines
 }
 
-// MemberWords describes a member: its owners, whether it is here, the node id that other
-// commands take, and who else writes there. Each person on a phone gets a line below.
+// MemberWords describes a member device: its owners, whether it is online, the node id that other commands
+// accept, and its other users. Each phone user gets an extra line.
 func MemberWords(m chat.Member) string {
 	text := fmt.Sprintf("%-18s %-7s %s  %s", Escape(m.Title), StateWords(m.State), m.Fingerprint, Escape(m.Name))
 	if names := verifiedAt(m); len(names) > 0 {
@@ -75,7 +75,7 @@ func MemberWords(m chat.Member) string {
 		}
 	}
 	if len(m.People) == 0 {
-		claimed, _, _ := strings.Cut(m.Title, " (") // without the addition
+		claimed, _, _ := strings.Cut(m.Title, " (") // drop the parenthesised suffix
 		text += doubtWords(claimed, m.Namesake())
 	}
 	if m.Settles {
@@ -117,8 +117,10 @@ type NewcomerLine struct {
 	InvitedBy string `json:"invited_by"`
 	Namesake  string `json:"namesake,omitempty"` // see chat.Namesake
 	RemovedBy string `json:"removed_by,omitempty"`
-	RefusedBy string `json:"refused_by,omitempty"` // then it does not ask any more, and can still be accepted
-	Phone     bool   `json:"phone,omitempty"`      // see chat.Newcomer
+	// RefusedBy is set if the request was refused. The newcomer has stopped asking, but can still be
+	// accepted.
+	RefusedBy string `json:"refused_by,omitempty"`
+	Phone     bool   `json:"phone,omitempty"` // see chat.Newcomer
 }
 
 // NewcomerLines returns newcomers as JSON values.
@@ -150,7 +152,7 @@ func NewcomerWords(n chat.Newcomer) string {
 	return text
 }
 
-// doubtWords says what is to be known of a name.
+// doubtWords returns a warning if name is also that of the user or of a known person, and "" otherwise.
 func doubtWords(name string, n chat.Namesake) string {
 	switch n {
 	case chat.NamesakeOwn:
@@ -161,7 +163,7 @@ func doubtWords(name string, n chat.Namesake) string {
 	return ""
 }
 
-// verifiedAt names those who write at a member and were verified.
+// verifiedAt returns the names of the verified people on device m.
 func verifiedAt(m chat.Member) (names []string) {
 	for _, p := range m.People {
 		if p.Verified {
@@ -171,7 +173,7 @@ func verifiedAt(m chat.Member) (names []string) {
 	return names
 }
 
-// guestsOf names those who write at a member that is not theirs, with a mark for programs and phones.
+// guestsOf returns the names of those who use device m without owning it, labelling bots and phone users.
 func guestsOf(m chat.Member, withPhones bool) (names []string) {
 	for _, p := range m.People {
 		switch {
@@ -189,12 +191,13 @@ func guestsOf(m chat.Member, withPhones bool) (names []string) {
 	return names
 }
 
-// StateWords says whether another computer can be reached.
+// StateWords returns the label for a peer's state, usually "here" or "away".
 func StateWords(s chat.PeerState) string {
 	switch s {
 	case chat.PeerConnected:
 		return "here"
-	case chat.PeerSuspected, chat.PeerLeft, chat.PeerJoined: // a node that was killed may have forgotten whom it has met
+	// PeerJoined counts as away too, because a killed node may have lost its record of earlier connections.
+	case chat.PeerSuspected, chat.PeerLeft, chat.PeerJoined:
 		return "away"
 	case chat.PeerForked:
 	}
@@ -215,12 +218,12 @@ type RoomLine struct {
 	FinalIndex uint64 `json:"final_index"`
 	Waiting    string `json:"waiting,omitempty"`
 
-	Rules []chat.Rule `json:"rules,omitempty"` // ask, class
+	Rules []chat.Rule `json:"rules,omitempty"` // "ask" or "class"
 
-	Phones     int `json:"phones,omitempty"`      // people on phones, at all members
-	PhonesHere int `json:"phones_here,omitempty"` // of these, those whose page is open at this node
+	Phones     int `json:"phones,omitempty"`      // phone users across all members
+	PhonesHere int `json:"phones_here,omitempty"` // phone users connected to this node
 
-	Kind      chat.RoomKind `json:"kind,omitempty"`      // direct, notes
+	Kind      chat.RoomKind `json:"kind,omitempty"`      // "direct" or "notes"
 	WithID    string        `json:"with_id,omitempty"`   // the sender_id of the other person
 	Request   bool          `json:"request,omitempty"`   // it waits for `rooms accept` or `rooms refuse`
 	Outsiders []string      `json:"outsiders,omitempty"` // see chat.Room

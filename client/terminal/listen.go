@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-const maxReaders = 10_000 // entries of listener.readers
+const maxReaders = 10_000 // size limit of listener.readers
 
 // listener follows one room at a time, and prints what happens there.
 type listener struct {
@@ -17,19 +17,19 @@ type listener struct {
 	node       *client.Client
 	print      *Printer
 	cfg        Config
-	console    *console // nil unless a person types
-	stall      *stall   // nil unless a person reads without a console
+	console    *console // nil unless the session is interactive
+	stall      *stall   // set only for non-interactive text output to a terminal
 	onMessage  func(chat.Message)
 	onCaughtUp func()
 
 	room      chat.Room
-	successor *chat.Room                // has taken its place, and is not entered yet
+	successor *chat.Room                // room that has replaced room, until it is entered
 	leave     func()                    // stops listening
-	fatal     error                     // why it cannot go on
-	attached  bool                      // the node answers
-	caughtUp  bool                      // everything from before is printed
+	fatal     error                     // error that ends the session
+	attached  bool                      // the stream is connected
+	caughtUp  bool                      // the backlog has been printed
 	cursors   map[string]*client.Cursor // by room id
-	readers   map[readerKey]uint64      // the index up to which each person has read, as far as it was printed
+	readers   map[readerKey]uint64      // last read index printed for each person
 }
 
 type readerKey struct{ roomID, person string }
@@ -82,7 +82,7 @@ func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) 
 		case errors.Is(err, client.ErrOver), !everAttached && !chat.Temporary(err):
 			lost = func() { l.fatal = err } // trying again will not help
 		case !chat.Temporary(err):
-			l.node.Move() // another node may have the room
+			l.node.Move() // fail over; another node may have the room
 		}
 		if !l.post(ctx, lost) {
 			return
@@ -95,7 +95,7 @@ func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) 
 // first joins the room.
 func (l *listener) listenOnce(ctx context.Context, room chat.Room, a client.Attach, join bool) (attached bool, err error) {
 	if join {
-		// With a full disk nobody can join, but everybody can read.
+		// A full disk prevents joining but not reading, so ignore that error.
 		if err := l.node.JoinUser(ctx, room.ID, l.cfg.Username); err != nil && chat.CodeOf(err) != chat.CodeDisk {
 			return false, err
 		}
@@ -123,7 +123,7 @@ func (l *listener) listenOnce(ctx context.Context, room chat.Room, a client.Atta
 	return true, stream.Err()
 }
 
-// event returns the function with which run handles the stream's newest event.
+// event returns a function that handles the stream's current event on the run goroutine.
 func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 	switch {
 	case stream.CaughtUp:
@@ -174,13 +174,14 @@ func (l *listener) nowCaughtUp() {
 	}
 }
 
-// messageCame takes a message from the stream. If known, it came as tentative before and
-// is final now. tentative is how many messages are not final. about is for Printer.live.
+// messageCame handles a message from the stream. known means that m is final and was delivered as tentative
+// before. tentative is the number of messages not yet final. about is the message that m replies to or
+// changes, or nil.
 func (l *listener) messageCame(m chat.Message, about *chat.Message, known bool, tentative int) {
 	switch {
 	case l.console != nil:
 		if !l.caughtUp && !l.cfg.Replay {
-			break // showRecent had it
+			break // showRecent displays the backlog
 		}
 		l.console.pane.update(m, known)
 		if l.caughtUp && !known && l.room.Settings.Notify != chat.NotifyNone && l.console.pane.toMe(m) {
@@ -189,7 +190,7 @@ func (l *listener) messageCame(m chat.Message, about *chat.Message, known bool, 
 	case l.cfg.Quiet:
 	case l.cfg.JSON:
 		l.print.Message(m)
-	case !known && !silent(&m): // people read a message once; programs want to know that it is final
+	case !known && !silent(&m): // unlike JSON, text output shows each message only once
 		l.print.live(m, about)
 	}
 	l.onMessage(m)

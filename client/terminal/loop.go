@@ -8,19 +8,19 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// loop lets other goroutines hand work to the one that owns the state of a conversation.
+// loop lets other goroutines post work to the run goroutine, which owns the session's state.
 type loop struct {
-	ctx     context.Context // ends with the conversation
+	ctx     context.Context // cancelled when the session ends
 	wg      sync.WaitGroup
 	posted  chan func()
-	restore func() // gives the terminal back; nil if it was not taken
+	restore func() // leaves raw mode; nil if the terminal is not in raw mode
 }
 
 // spawn runs f on a goroutine that Run waits for.
 func (l *loop) spawn(f func()) { l.wg.Go(func() { l.restoring(f) }) }
 
-// restoring runs f. A panic on a goroutine ends the process without the deferred calls
-// of Run, so it gives the terminal back first.
+// restoring runs f and restores the terminal if f panics. A panic on another goroutine would skip Run's
+// deferred calls.
 func (l *loop) restoring(f func()) {
 	done := false
 	defer func() {
@@ -32,8 +32,8 @@ func (l *loop) restoring(f func()) {
 	done = true
 }
 
-// post makes run call f, and reports whether it will. It will not once ctx has ended: an
-// error that only the end of ctx has caused must not be printed.
+// post passes f to the run goroutine and reports whether it will be called. Once ctx is done, f is dropped,
+// so that errors caused by the cancellation are not printed.
 func (l *loop) post(ctx context.Context, f func()) bool {
 	if ctx.Err() != nil {
 		return false
@@ -46,7 +46,7 @@ func (l *loop) post(ctx context.Context, f func()) bool {
 	}
 }
 
-// after makes run call f after d.
+// after calls f on the run goroutine after the delay d.
 func (l *loop) after(d time.Duration, f func()) {
 	l.spawn(func() {
 		sendretry.Wait(l.ctx, d)
@@ -54,7 +54,7 @@ func (l *loop) after(d time.Duration, f func()) {
 	})
 }
 
-// each makes run call f with every value of a channel.
+// each calls f on the run goroutine for every value received from values.
 func each[T any](l *loop, values <-chan T, f func(T)) {
 	l.spawn(func() {
 		for {

@@ -32,7 +32,7 @@ func (p *Printer) Message(m chat.Message) {
 	p.line(m, frame{tail: tailOf(&m), query: p.Query})
 }
 
-// silent reports whether a line is only for programs.
+// silent reports whether m is omitted from text output. It still appears in JSON.
 func silent(m *chat.Message) bool {
 	if m.Implied || m.Blocked && m.Kind.Changes() && m.Kind != chat.KindDeleted {
 		return true
@@ -47,8 +47,8 @@ func tailOf(m *chat.Message) string {
 	return " …"
 }
 
-// live writes a message that has just come, where lines have no numbers. About is the message that it answers or
-// changes, or nil.
+// live prints a newly arrived message when messages are not numbered on screen. about is the message that m
+// replies to or changes, or nil.
 func (p *Printer) live(m chat.Message, about *chat.Message) {
 	var f frame
 	if m.Mine {
@@ -57,7 +57,7 @@ func (p *Printer) live(m chat.Message, about *chat.Message) {
 	if about != nil {
 		f.about = escapeName(about.Author()) + "’s message of " + zone.Local(about.Time).Format("15:04")
 		if about.Text != "" && m.Kind != chat.KindEdited {
-			f.about += " “" + Escape(strings.ReplaceAll(excerpt(cardview.TextOf(about, locale.English)), "”", `"`)) + "”" // a text cannot end its quote
+			f.about += " “" + Escape(strings.ReplaceAll(excerpt(cardview.TextOf(about, locale.English)), "”", `"`)) + "”" // keep the text from closing the quotation
 		}
 		f.to = ", to " + f.about
 	}
@@ -72,7 +72,7 @@ func (p *Printer) line(m chat.Message, f frame) {
 	p.warnOfName(m)
 }
 
-// Found writes messages that a search has found. Lines between them tell the room and the day.
+// Found prints search results, with a heading whenever the room or day changes.
 func (p *Printer) Found(messages []chat.Message) {
 	place := ""
 	for _, m := range messages {
@@ -84,7 +84,7 @@ func (p *Printer) Found(messages []chat.Message) {
 	}
 }
 
-// warnOfName says below a message that its author has the name of another.
+// warnOfName prints a warning if m's author has the same name as the user or a known person.
 func (p *Printer) warnOfName(m chat.Message) {
 	known, before := "whom you know", ""
 	switch m.Namesake {
@@ -101,16 +101,16 @@ func (p *Printer) warnOfName(m chat.Message) {
 		before, m.Sender, m.Sender, known, m.RoomID, m.SenderID))
 }
 
-// botMark stands after the name of a program.
+// botMark is appended to a bot's name.
 const botMark = " [bot]"
 
-// frame is what stands around the text of a message.
+// frame holds the decorations around a message's text.
 type frame struct {
 	lead        string // between the time and the name
 	to          string // after the name
-	about       string // names the message that it changes
+	about       string // describes the message being changed or replied to
 	tail        string // at the end
-	query       string // what it finds in the text is underlined
+	query       string // search query whose matches are underlined
 	own         bool
 	highlighted bool
 }
@@ -118,7 +118,8 @@ type frame struct {
 // maxReactors is how many people are named beside an emoji. More are counted.
 const maxReactors = 4
 
-// textOf returns what a message says, and what became of it.
+// textOf returns a message's display text, with its file, its reactions, and markers such as "(edited)" or
+// "(deleted)".
 func textOf(m *chat.Message) string {
 	switch {
 	case m.Unreadable:

@@ -10,30 +10,31 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// objectPause limits the wait for the next line of an object, so that a program gets an answer to a stray {.
+// objectPause is the timeout for the next line of a multi-line JSON object, so that a stray { gets an error
+// instead of blocking.
 const objectPause = time.Second
 
 var (
 	jsonString = regexp.MustCompile(`"(\\.|[^"\\])*("|$)`)
-	objectRest = regexp.MustCompile(`^\s*("[^"]*"\s*:|,\s*"|".*[,}]\s*$|[]}][]},\s]*$)`) // a field, a last value, or an end
+	objectRest = regexp.MustCompile(`^\s*("[^"]*"\s*:|,\s*"|".*[,}]\s*$|[]}][]},\s]*$)`) // a field, a last value or closing brackets
 	opening    = regexp.MustCompile(`^[{[][ \t]*$`)
-	array      = regexp.MustCompile(`^\[\s*\{\s*"`) // of objects
+	array      = regexp.MustCompile(`^\[\s*\{\s*"`) // start of an array of objects
 	indented   = regexp.MustCompile(`^([\s"]|$)`)
 )
 
-// objects turns lines into inputs. It joins the lines of a JSON object whose first line is only a {, and
-// those of an array, which parse refuses.
-// Another object that is left open is refused at once, and so are the lines that look like its rest.
+// objects turns lines into inputs. It joins the lines of a pretty-printed JSON value that starts with { or [
+// alone on a line; parse then rejects arrays. Any other unterminated object is rejected at once, as are
+// following lines that look like part of it.
 type objects struct {
 	jsonMode bool
 	send     func(input)
 
 	depth  int    // braces and brackets that are open
 	pretty bool   // the open object began with a { or [ alone
-	held   []byte // its lines; nil once it is refused
+	held   []byte // buffered lines of the open object; nil once it is rejected
 }
 
-// next returns the next line of text. It refuses the open object if the line is late.
+// next returns the next line of text. It rejects the open object if no line arrives within objectPause.
 func (o *objects) next(text *charset.Lines) (string, error) {
 	if o.held != nil {
 		refused := make(chan struct{})
@@ -78,7 +79,7 @@ func (o *objects) add(line string, problem *input) {
 	}
 }
 
-// flush sends the lines that are held. They are refused unless they are a whole object.
+// flush parses the buffered lines and sends the result, which is an error unless they form a complete object.
 func (o *objects) flush() {
 	o.parse(strings.TrimSuffix(string(o.held), "\n"))
 	o.held = nil

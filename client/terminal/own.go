@@ -9,15 +9,15 @@ import (
 	"tertulia/chat"
 )
 
-const maxRemembered = 1000 // own messages, unless keepAll; also rooms whose cursor is kept
+const maxRemembered = 1000 // limit on tracked own messages (unless keepAll), and on room cursors
 
-// ownLines follows a person's own messages until they are sent and final.
+// ownLines tracks the user's messages until they are both sent and final.
 type ownLines struct {
-	name     string // of the person
-	personID string // SenderID of the person, "" until one of the messages came back
-	keepAll  bool   // else only the newest maxRemembered
+	name     string // the user's name
+	personID string // the user's SenderID; "" until the stream echoes a message
+	keepAll  bool   // if false, keep only the newest maxRemembered
 	lines    map[ownKey]*ownLine
-	count    uint64 // of all lines so far
+	count    uint64 // messages added so far
 	// replaced is called when a message is final under another id than the node gave it.
 	replaced func(id, by, clientID string)
 }
@@ -25,19 +25,19 @@ type ownLines struct {
 type ownKey struct{ roomID, clientID string }
 
 type ownLine struct {
-	number  uint64 // the first one has 1
+	number  uint64 // sequence number, from 1
 	room    chat.Room
-	input                     // its text cut short
+	input                     // with the text truncated
 	digest  [sha256.Size]byte // of the whole text
 	sentID  string            // the id that the node gave it; "" = not sent yet
 	finalID string            // the id under which it is final; "" = not final yet
 }
 
-// add follows a message that goes to the node.
+// add starts tracking a message that is about to be sent.
 func (o *ownLines) add(in input, room chat.Room) {
 	key := ownKey{room.ID, in.clientID}
 	if o.lines[key] != nil {
-		return // the first one of a client id counts
+		return // only the first message with a client id is tracked
 	}
 	o.count++
 	l := &ownLine{number: o.count, room: room, input: in, digest: sha256.Sum256([]byte(in.text))}
@@ -63,8 +63,8 @@ func (o *ownLines) refused(in input, room chat.Room) {
 	}
 }
 
-// sent notes the id that the node gave a message and, if a repeat of it is final
-// already, the id of that.
+// sent records the id that the node assigned to a message. finalID is the id of a duplicate that is already
+// final, or "".
 func (o *ownLines) sent(in input, room chat.Room, id, finalID string) {
 	if l := o.find(in, room); l != nil {
 		l.sentID, l.finalID = id, cmp.Or(l.finalID, finalID)
@@ -72,8 +72,7 @@ func (o *ownLines) sent(in input, room chat.Room, id, finalID string) {
 	}
 }
 
-// came takes a message from the room. It reports whether the message is one of these
-// lines, or a repeat of one.
+// came handles a message from the stream, and reports whether it is a tracked message or a duplicate of one.
 func (o *ownLines) came(m chat.Message) bool {
 	l := o.lines[ownKey{m.RoomID, m.ClientID}]
 	if l == nil || !m.Kind.Written() {
@@ -85,7 +84,7 @@ func (o *ownLines) came(m chat.Message) bool {
 		return false // another person has used the same client id
 	}
 	if m.ID != l.sentID && m.AsDrafted() && l.card == nil && sha256.Sum256([]byte(m.Text)) != l.digest {
-		return false // so has this person, at another node
+		return false // the user sent another text with this client id on another node
 	}
 	if m.State == chat.Final {
 		l.finalID = m.ID
@@ -94,7 +93,7 @@ func (o *ownLines) came(m chat.Message) bool {
 	return true
 }
 
-// settle forgets a line that is sent and final.
+// settle stops tracking l if it is both sent and final.
 func (o *ownLines) settle(l *ownLine) {
 	if l.sentID == "" || l.finalID == "" {
 		return
@@ -105,7 +104,7 @@ func (o *ownLines) settle(l *ownLine) {
 	delete(o.lines, ownKey{l.room.ID, l.clientID})
 }
 
-// inOrder returns the lines that are followed, oldest first.
+// inOrder returns the tracked messages, oldest first.
 func (o *ownLines) inOrder() []*ownLine {
 	return slices.SortedFunc(maps.Values(o.lines), func(a, b *ownLine) int { return cmp.Compare(a.number, b.number) })
 }

@@ -14,36 +14,36 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// lastNumber is the highest number of a message; the next one has 1 again.
+// lastNumber is the highest on-screen message number. Numbering then wraps to 1.
 const lastNumber = 999
 
-// progress is how far a message of the person has come.
+// progress is the delivery status of one of the user's messages.
 type progress int
 
 const (
 	notOwn      progress = iota // another person wrote it
-	ownStored                   // only this node has it, or not even that
+	ownStored                   // not yet sent, or stored only on this node
 	ownReceived                 // another member has it, or a mailbox
 	ownRead                     // somebody has read it
 	ownRefused                  // it was not sent
 )
 
-// ticks are the marks behind a message.
+// ticks are the delivery marks printed after a message.
 var ticks = map[progress]string{ownStored: " …", ownReceived: " ✓", ownRead: " ✓✓", ownRefused: " ✗"}
 
-// pane has the messages on the screen of a person.
+// pane holds the messages shown on an interactive terminal.
 type pane struct {
 	screen *screen
 	print  *Printer
-	name   string                      // of the person
+	name   string                      // the user's name
 	people []string                    // names of the people who were in the room when it was opened
 	items  []*item                     // in the order of the screen, at most lastNumber
-	number int                         // the last one given
-	ids    [lastNumber + 1]chat.Source // by number, also of messages in rooms that were left
-	room   string                      // its id: those of messages are unique only within a room
+	number int                         // last message number assigned
+	ids    [lastNumber + 1]chat.Source // by on-screen number, including messages of earlier rooms
+	room   string                      // room id; message ids are unique only within a room
 	day    string                      // of the newest message
 
-	welcomed bool // the screen says which room this is
+	welcomed bool // the room's banner has been printed
 }
 
 // item is a message on the screen.
@@ -53,7 +53,7 @@ type item struct {
 	answers  int // number of the message that it answers; 0 = not on the screen
 	progress progress
 	toMe     bool   // see pane.toMe
-	query    string // that found it
+	query    string // search query to highlight
 	block    *block
 }
 
@@ -88,8 +88,7 @@ func (p *pane) lower(i *item) {
 	p.screen.lower(i.block)
 }
 
-// toMe reports whether another person's message names the person here, or answers one
-// of theirs.
+// toMe reports whether another person's message mentions the user or replies to one of the user's messages.
 func (p *pane) toMe(m chat.Message) bool {
 	if !m.Kind.Said() || m.Blocked || m.Mine && m.Sender == p.name {
 		return false
@@ -112,7 +111,7 @@ func (p *pane) names(yield func(string) bool) {
 	}
 }
 
-// numberOf returns the number that a message has, else a new one.
+// numberOf returns a message's on-screen number, assigning one if needed.
 func (p *pane) numberOf(id string) int {
 	if id != "" {
 		if number := slices.Index(p.ids[:], chat.Source{Room: p.room, ID: id}); number > 0 {
@@ -128,7 +127,7 @@ func (p *pane) assign(number int, id string) { p.ids[number] = chat.Source{Room:
 
 const dayLayout = "Monday, 2 January 2006"
 
-// newDay prints the date of t when the message before has another.
+// newDay prints the date of t if it differs from that of the previous message.
 func (p *pane) newDay(t time.Time) {
 	if t.IsZero() {
 		return
@@ -142,8 +141,8 @@ func (p *pane) newDay(t time.Time) {
 	}
 }
 
-// update takes a message from the room. It adds the message, unless that is on the
-// screen or, as known says, came before.
+// update applies a message from the stream to its item on the screen. If there is no such item, it adds one,
+// unless known shows that the message was delivered before.
 func (p *pane) update(m chat.Message, known bool) {
 	if silent(&m) {
 		return
@@ -169,7 +168,8 @@ func (p *pane) update(m chat.Message, known bool) {
 	p.assign(i.number, m.ID)
 }
 
-// change shows what has become of a message. If that is out of sight, a line says it.
+// change applies an edit, deletion, reaction or pin to its target message. If the target is off screen, it
+// prints a status line.
 func (p *pane) change(m chat.Message, known bool) {
 	i := p.withID(m.ReplyTo)
 	if i != nil {
@@ -177,7 +177,7 @@ func (p *pane) change(m chat.Message, known bool) {
 		p.screen.update(i.block)
 	}
 	for _, result := range p.items {
-		if m.Kind == chat.KindDeleted && result.Result != nil && result.ReplyTo == m.ReplyTo { // it is deleted with its card
+		if m.Kind == chat.KindDeleted && result.Result != nil && result.ReplyTo == m.ReplyTo { // deleting a card also deletes its posted result
 			result.Take(&m)
 			p.screen.update(result.block)
 		}
@@ -196,7 +196,7 @@ func (p *pane) change(m chat.Message, known bool) {
 	p.print.status(words)
 }
 
-// reacted reports whether the person has put an emoji under a message.
+// reacted reports whether the user has already reacted to message id with the typed emoji.
 func (p *pane) reacted(id, typed string) bool {
 	i := p.withID(id)
 	return i != nil && slices.ContainsFunc(i.Reactions, func(r chat.Reaction) bool {
@@ -262,7 +262,7 @@ func (p *pane) setProgress(i *item, now progress) {
 	}
 }
 
-// unsettled reports whether there are ticks on the screen that can still change.
+// unsettled reports whether any delivery ticks on the screen can still change.
 func (p *pane) unsettled() bool {
 	i := p.last(func(i *item) bool { return i.progress == ownStored || i.progress == ownReceived })
 	return i != nil && p.screen.find(i.block) >= 0
@@ -282,8 +282,8 @@ func (p *pane) progressOf(m chat.Message, readers []chat.Reader) progress {
 	return ownStored
 }
 
-// idOf returns the id of the message with a number; without one, that of the newest
-// final message.
+// idOf returns the id of the message with the given on-screen number, or of the newest final message if
+// number is empty.
 func (p *pane) idOf(number string) (string, *chat.Error) {
 	n, err := strconv.Atoi(number)
 	i := p.last(func(i *item) bool { return err == nil && i.number == n || number == "" && i.State == chat.Final })

@@ -9,7 +9,8 @@ import (
 
 // The commands for direct conversations, notes and blocking.
 
-// withPerson calls f with the id of the room, and with "", for any room, if the person is not found there.
+// withPerson calls f with the current room's id. If the person is not found there, it calls f with "" to
+// search all rooms.
 func withPerson(in input, room chat.Room, f func(where string) error) error {
 	if in.argument == "" {
 		return chat.Errorf(chat.CodeInvalid, "%s needs the name of a person.", in.command).WithHint("/who lists the members.")
@@ -31,7 +32,7 @@ func (c *commands) block(in input, room chat.Room) (show func(), err error) {
 	return func() { c.print.replyDone(in.command[1:], room, in.argument+words) }, err
 }
 
-// answer says yes or no to somebody who asks for a direct conversation, or to join the room.
+// answer handles /accept and /refuse, for both direct conversation requests and join requests.
 func (c *commands) answer(in input, room chat.Room) (show func(), err error) {
 	rooms, err := c.node.Rooms(c.ctx)
 	if err != nil {
@@ -62,8 +63,8 @@ func (c *commands) answer(in input, room chat.Room) (show func(), err error) {
 	return c.answerRequest(requests[0], in.command == "/accept", requests[0].ID == room.ID)
 }
 
-// answerRequest answers for a direct conversation. If that is the open one and is refused, the chat goes on
-// in the notes, where nobody else reads the next line.
+// answerRequest accepts or refuses a direct conversation. Refusing the open conversation switches to the
+// user's notes, so that nobody else can read the next line typed.
 func (c *commands) answerRequest(request chat.Room, accept, open bool) (show func(), err error) {
 	if err := c.node.AnswerRequest(c.ctx, request.ID, accept); err != nil {
 		return nil, err

@@ -11,19 +11,19 @@ import (
 
 const minWidth = 24 // columns; a narrower terminal breaks rows itself
 
-// Printer writes what happens in a room, as JSON lines or as words. It is for one
-// goroutine.
+// Printer prints a room's messages and events, as JSON lines or readable text. It is not safe for concurrent
+// use.
 type Printer struct {
 	Out    io.Writer
 	JSON   bool
 	Colour bool
 	Width  int                 // columns of the terminal; 0 = not a terminal
-	Err    error               // of the first write that failed
-	Advice func(string) string // returns a text with the commands in it as they work here; nil = as they are
-	Query  string              // with Colour, what it finds in the messages that are written now is underlined
+	Err    error               // first write error
+	Advice func(string) string // if set, adapts the commands suggested in a text to this invocation
+	Query  string              // search query whose matches are underlined, if Colour is set
 	Days   bool                // Message writes a line before the first message of each day
 	day    string              // of the last such line
-	pane   *pane               // shows the words instead of Out; nil = there is none
+	pane   *pane               // if set, text goes to this pane instead of straight to Out
 }
 
 func (p *Printer) json(event any) {
@@ -38,7 +38,7 @@ func (p *Printer) write(text string) {
 	}
 }
 
-// show writes the rows that text returns for the width of the terminal; 0 = no limit.
+// show prints the rows that text returns for the terminal's width, where 0 means unlimited.
 func (p *Printer) show(text func(width int) []string) {
 	if p.pane != nil {
 		p.pane.screen.show(text)
@@ -51,7 +51,7 @@ func (p *Printer) show(text func(width int) []string) {
 	p.write(strings.Join(text(width), "\n") + "\n")
 }
 
-// status writes a line of the program itself. No message line begins with its mark.
+// status prints a status line with the prefix "-- ", which no message line can start with.
 func (p *Printer) status(text string) {
 	if p.Advice != nil {
 		text = p.Advice(text)
@@ -70,8 +70,7 @@ func (p *Printer) dim(s string) string { return p.styled("2", s) }
 
 func (p *Printer) reversed(s string) string { return p.styled("7", s) }
 
-// personName shows a name in bold, and the names of others in a colour that their
-// persons keep.
+// personName formats a name in bold. Other people's names also get a stable colour derived from their id.
 func (p *Printer) personName(name, personID string, own bool) string {
 	if own {
 		return p.styled("1", name)

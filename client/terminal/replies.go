@@ -23,7 +23,7 @@ type reply struct {
 	Rooms         []RoomLine         `json:"rooms,omitzero"`
 	Commands      []string           `json:"commands,omitzero"`
 	Cards         []jsonline.Card    `json:"cards,omitzero"`
-	Text          string             `json:"text,omitempty"` // of minutes
+	Text          string             `json:"text,omitempty"` // text of meeting minutes
 	More          bool               `json:"more,omitempty"` // a search found older messages, too
 }
 
@@ -46,8 +46,8 @@ func (p *Printer) replySearch(room chat.Room, text, words string, found []chat.M
 	p.replyMessages("search", room, found, more, readers, last)
 }
 
-// replyMessages writes messages and, for people, a last line. More says that there are others; readers are
-// for the ticks.
+// replyMessages prints messages, followed in text mode by the summary line last. more indicates further
+// results, and readers determines the delivery ticks.
 func (p *Printer) replyMessages(to string, room chat.Room, messages []chat.Message, more bool, readers []chat.Reader, last string) {
 	if !p.JSON {
 		for _, m := range messages {
@@ -75,7 +75,7 @@ func (p *Printer) replyWho(room chat.Room, members []chat.Member) {
 	p.status(whoWords(members))
 }
 
-// whoWords names the members that are here, and those that are not.
+// whoWords lists the members that are online, then those that are away.
 func whoWords(members []chat.Member) string {
 	var here, away []string
 	for _, m := range members {
@@ -112,7 +112,7 @@ func (p *Printer) replyRooms(rooms []chat.Room) {
 	}
 }
 
-// replyRoom is for programs. People see the first lines of the new room.
+// replyRoom confirms a room switch in JSON mode. In text mode, the new room's first lines do that.
 func (p *Printer) replyRoom(room chat.Room) {
 	if p.JSON {
 		p.reply("room", room, reply{})
@@ -127,7 +127,7 @@ func (p *Printer) replyDone(to string, room chat.Room, words string) {
 	p.status(words)
 }
 
-// replyRead is for programs. People need no answer.
+// replyRead confirms /read, in JSON mode only.
 func (p *Printer) replyRead(room chat.Room, id string) {
 	if p.JSON {
 		p.reply("read", room, reply{ID: id})

@@ -8,8 +8,8 @@ import (
 	"tertulia/client/terminal/cards"
 )
 
-// resolve finds the message that a command names: a person names it by its number on
-// the screen, a program by its id. It turns /reply into a message. p is nil without a screen.
+// resolve replaces the on-screen message numbers in a command with ids, and turns /reply, /edit and similar
+// commands into messages. p is nil in a non-interactive session, where commands must use ids.
 func (in *input) resolve(p *pane) (problem *chat.Error) {
 	if c := cards.Find(in.command); c != nil {
 		return in.resolveCard(c, p)
@@ -57,16 +57,16 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	return problem
 }
 
-// namesMessage has the commands whose first word is a message.
+// namesMessage is the set of commands whose first argument refers to a message.
 var namesMessage = map[string]bool{
 	"/read": true, "/confirmations": true, "/reply": true, "/get": true, "/cancel": true, "/hide": true, "/forward": true,
 	"/edit": true, "/delete": true, "/react": true, "/pin": true, "/unpin": true,
 }
 
-// wordless has the commands that change a message and take no text.
+// wordless maps the commands that change a message and take no text to their message kinds.
 var wordless = map[string]chat.Kind{"/delete": chat.KindDeleted, "/pin": chat.KindPinned, "/unpin": chat.KindUnpinned}
 
-// change turns a command that changes a message into a line that does so.
+// change converts /edit, /delete, /react, /pin or /unpin into the message that makes the change.
 func (in *input) change() *chat.Error {
 	name, text, _ := strings.Cut(in.argument, " ")
 	text = strings.TrimSpace(text)

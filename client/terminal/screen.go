@@ -11,8 +11,8 @@ import (
 // maxBlocks is how many blocks above the line being typed can be drawn again.
 const maxBlocks = 300
 
-// screen is a terminal whose last rows have the line being typed. Blocks of text appear
-// above it, and can change while they are in sight.
+// screen draws an input line at the bottom of a terminal, and blocks of text above it. A block can be redrawn
+// until it scrolls off screen.
 type screen struct {
 	out     *Printer
 	columns int
@@ -65,8 +65,8 @@ func (s *screen) find(b *block) int {
 	return -1
 }
 
-// resize takes a new size of the terminal. The terminal may have broken and joined
-// rows, so all are drawn again.
+// resize records a new terminal size. A change of width redraws everything, because the terminal may have
+// reflowed its rows.
 func (s *screen) resize(columns, rows int) {
 	s.rows = max(rows, 1)
 	if columns = max(columns, minWidth); columns != s.columns {
@@ -96,7 +96,7 @@ func (s *screen) redraw() {
 	s.draw(from)
 }
 
-// draw draws the blocks from a place on, and the line being typed.
+// draw redraws blocks[from:] and the input line.
 func (s *screen) draw(from int) {
 	up := s.above
 	for _, b := range s.blocks[from:] {
@@ -113,14 +113,13 @@ func (s *screen) draw(from int) {
 	}
 	lines, cursor, before := s.layout()
 	out.WriteString(strings.Join(lines, "\r\n"))
-	// Terminals differ in how wide they draw a character. So the cursor gets to its
-	// column by writing what stands before it once more.
+	// Terminals disagree about character widths, so position the cursor by rewriting the text before it.
 	out.WriteString(upwards(len(lines)-1-cursor) + "\r" + before)
 	s.above = cursor
 	s.out.write(out.String())
 }
 
-// upwards moves the cursor up.
+// upwards returns the escape sequence that moves the cursor up by rows.
 func upwards(rows int) string {
 	if rows == 0 {
 		return ""
@@ -128,10 +127,10 @@ func upwards(rows int) string {
 	return fmt.Sprintf("\x1b[%dA", rows)
 }
 
-// layout breaks the line being typed into rows and returns at most half a terminal of
-// them: those around the cursor. The row cursor has the cursor, behind the text before.
+// layout wraps the input line and returns the rows around the cursor, up to half the terminal's height.
+// cursor is the index of the cursor's row, and before is the text to its left.
 func (s *screen) layout() (lines []string, cursor int, before string) {
-	const spare = 1 // column, for a cursor behind the last character
+	const spare = 1 // column reserved for the cursor after the last character
 	e := &s.editor
 	row, used := s.prompt, columns(s.prompt)
 	for i, char := range e.Text {

@@ -15,22 +15,22 @@ import (
 )
 
 const (
-	maxQueue   = 1000                  // lines that wait for the node; then In is not read further
-	maxUnfinal = 100_000               // with UntilFinal, own messages that are not final; then In is not read further
-	minPause   = 50 * time.Millisecond // before trying again; doubles
-	maxPause   = 2 * time.Second       // longest such pause
+	maxQueue   = 1000                  // queued lines at which reading In pauses
+	maxUnfinal = 100_000               // with UntilFinal, non-final messages at which reading In pauses
+	minPause   = 50 * time.Millisecond // initial retry backoff; doubles
+	maxPause   = 2 * time.Second       // maximum retry backoff
 )
 
 // sendQueue has the lines that are not sent yet.
 type sendQueue struct {
 	queue   []input
-	sending []input // the node has these now: one command, or some messages
-	awaited string  // client id of the newest message that was sent, until the room's stream brings it
-	astray  bool    // the last change of room has failed, and no person has seen that
+	sending []input // in flight: one command, or a batch of messages
+	awaited string  // client id of the last message sent, until the stream echoes it
+	astray  bool    // the last room switch failed in a non-interactive session
 
 	wroteIn []string // ids of the rooms to which a message or a file was sent
 
-	refused  []string // the first lines that were refused, as an error names them
+	refused  []string // descriptions of the first rejected lines, for the exit error
 	refusals int
 }
 
@@ -38,7 +38,7 @@ func (s *session) full() bool {
 	return len(s.queue)+len(s.sending)+len(s.beside) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
 }
 
-// take puts a line into the queue.
+// take validates an input line and queues it.
 func (s *session) take(in input) {
 	if in.problem == nil {
 		in.problem = in.resolve(s.print.pane)
@@ -62,7 +62,8 @@ func (s *session) take(in input) {
 		return
 	}
 	d := s.draft(in, s.listener.room)
-	if in.command == "" && !s.moving() { // behind a /room, its room is not known yet: it is kept when it is sent
+	// After a pending /room, the target room is unknown, so the message is journalled only when it is sent.
+	if in.command == "" && !s.moving() {
 		if err := s.node.Hold(d); err != nil {
 			s.refuse(in, err)
 			return
@@ -76,7 +77,7 @@ func (s *session) take(in input) {
 	s.queue = append(s.queue, in)
 }
 
-// moving reports whether a line that is not done yet leads to another room.
+// moving reports whether a room switch is queued or in flight.
 func (s *session) moving() bool {
 	return slices.ContainsFunc(s.queue, input.moves) || slices.ContainsFunc(s.sending, input.moves)
 }
@@ -85,7 +86,7 @@ func (s *session) draft(in input, room chat.Room) chat.Draft {
 	return chat.Draft{Room: room.ID, Username: s.cfg.Username, Kind: in.kind, Text: in.text, ReplyTo: in.replyTo, Card: in.card, Move: in.move, ClientID: in.clientID, Bot: s.cfg.Bot, Written: in.written}
 }
 
-// refuse tells why a line was not taken.
+// refuse prints why a line was rejected, and records it for the exit error.
 func (s *session) refuse(in input, why error) {
 	s.print.problem(why, in.clientID)
 	if s.refusals++; len(s.refused) < maxNamed {
@@ -93,7 +94,7 @@ func (s *session) refuse(in input, why error) {
 	}
 }
 
-// refuseAstray refuses a message or a file that was meant for another room, and reports whether it did.
+// refuseAstray rejects a message or file that follows a failed room switch, and reports whether it did.
 func (s *session) refuseAstray(in input) bool {
 	astray := s.astray && (in.command == "" || in.transfer != nil)
 	if astray {
@@ -102,13 +103,13 @@ func (s *session) refuseAstray(in input) bool {
 	return astray
 }
 
-// sendNext gives the next lines to the node once it is done with the ones before. It
-// leaves a room only when the last message that was sent there has come back.
+// sendNext sends the next command or batch of messages, unless one is in flight. A room switch waits until
+// the stream has echoed the last message sent.
 func (s *session) sendNext() {
 	for len(s.sending) == 0 && len(s.queue) > 0 && s.refuseAstray(s.queue[0]) {
 		s.queue = s.queue[1:]
 	}
-	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it has waited for its room
+	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it was queued behind a room switch
 		s.get(s.queue[0])
 		s.queue = s.queue[1:]
 	}
@@ -148,7 +149,8 @@ func (s *session) sendNext() {
 	})
 }
 
-// command has a command carried out, on any goroutine. The function that it returns is for run.
+// command runs a slash command, and may be called on any goroutine. The returned function prints the result
+// and must be called on the run goroutine.
 func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	switch in.command {
 	case "/forward":
@@ -164,8 +166,7 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	return s.commands.do(in, room)
 }
 
-// send gives messages to the node. It returns how many were sent or refused; the others
-// may be sent later.
+// send submits drafts and returns how many were sent or permanently rejected. The rest can be retried.
 func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 	for i, o := range s.node.SendAll(s.ctx, drafts) {
 		finalID := ""
@@ -179,14 +180,14 @@ func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 	return len(drafts)
 }
 
-// finalID returns the id under which d is final already, or "". Its final line may have
-// been printed long before this conversation.
+// finalID returns the id under which d is already final, or "". The stream may never report that, because d
+// may have become final before this session.
 func (s *session) finalID(d chat.Draft, id string) (string, error) {
 	near, err := sendretry.Around(s.ctx, s.node, d, id, 3)
 	if chat.Temporary(err) {
 		return "", err
 	}
-	for _, m := range near { // after an error there are none, and the stream tells when d is final
+	for _, m := range near { // empty after an error; then rely on the stream
 		repeat := m.ClientID == d.ClientID && m.Text == d.Text && m.Mine
 		if m.State == chat.Final && (m.ID == id || repeat) {
 			return m.ID, nil
@@ -195,7 +196,7 @@ func (s *session) finalID(d chat.Draft, id string) (string, error) {
 	return "", nil
 }
 
-// sent handles the node's answer for the oldest message that it was given.
+// sent handles the outcome of the oldest message in flight.
 func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	in := s.sending[0]
 	s.sending = s.sending[1:]
@@ -211,7 +212,7 @@ func (s *session) sent(room chat.Room, o chat.Outcome, finalID string) {
 	if s.console != nil {
 		s.console.sent(in.clientID, o)
 	}
-	if (o.Err != nil || o.Duplicate) && s.awaited == in.clientID { // it does not come back
+	if (o.Err != nil || o.Duplicate) && s.awaited == in.clientID { // the stream will not echo this message
 		s.awaited = ""
 	}
 }
@@ -222,7 +223,7 @@ func (s *session) noteWritten(room string) {
 	}
 }
 
-// messageCame takes a message of the room after it was printed.
+// messageCame updates the session's state after a message from the stream was printed.
 func (s *session) messageCame(m chat.Message) {
 	s.came++
 	s.cards.Came(&m)

@@ -14,11 +14,11 @@ import (
 	"tertulia/client/terminal/internal/lineedit"
 )
 
-const showWait = 1 * time.Second // at the end, for the next message to come from the node
+const showWait = 1 * time.Second // on exit, how long to wait for the stream's next message
 
-// session is a conversation: it takes lines, hands them to the node or to its parts, and decides
-// when all are done. Only the goroutine of run uses it and its parts; the others read only
-// what never changes, and post functions that change the rest.
+// session is one run of the chat. It reads input lines, dispatches them, and decides when all are done. Only
+// the run goroutine may use the mutable state of a session and its components; other goroutines post
+// functions to it.
 type session struct {
 	*loop
 	node  *client.Client
@@ -29,28 +29,28 @@ type session struct {
 	commands  commands
 	transfers transfers
 	cards     cardReader
-	console   *console // nil unless a person types
+	console   *console // nil unless the session is interactive
 	keyboard  lineedit.Keyboard
-	lines     chan input // from In; a person's lines come from the keyboard
+	lines     chan input // lines from In; unused in an interactive session
 
 	sendQueue
 	own      ownLines
-	beside   []*input  // commands that are not done yet, and that later lines do not wait for
-	waitFrom time.Time // Config.Wait counts from then on
-	came     uint64    // counts the room's messages
+	beside   []*input  // commands running in the background
+	waitFrom time.Time // start of the Config.Wait timeout
+	came     uint64    // number of messages received
 
-	ended    bool // there will be no more lines
-	follow   bool // go on nevertheless
-	lastWait bool // then only the last message is awaited
-	over     bool // the conversation has ended
-	expired  bool // because its time was over
+	ended    bool // the input has ended
+	follow   bool // keep printing after the input ends
+	lastWait bool // the showWait timer is running
+	over     bool // the session has ended
+	expired  bool // the session ended by timeout
 }
 
 func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printer) (*session, error) {
 	l := &loop{ctx: ctx, posted: make(chan func())}
 	s := &session{loop: l, node: c, cfg: cfg, print: print, lines: make(chan input), follow: cfg.Follow}
 	s.own = ownLines{
-		name:     strings.TrimSpace(norm.NFC.String(cfg.Username)), // as nodes write it
+		name:     strings.TrimSpace(norm.NFC.String(cfg.Username)), // normalised as the node does it
 		keepAll:  cfg.UntilFinal,
 		lines:    make(map[ownKey]*ownLine),
 		replaced: print.replaced,
@@ -68,11 +68,11 @@ func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printe
 	if !cfg.JSON && !cfg.Quiet && cfg.Width != 0 {
 		s.listener.stall = &stall{loop: l, node: c, print: print}
 	}
-	go readLines(ctx, cfg.In, cfg.JSON, s.lines) // nothing can interrupt its read, so nobody waits for it
+	go readLines(ctx, cfg.In, cfg.JSON, s.lines) // not awaited, because a read of stdin cannot be interrupted
 	return s, nil
 }
 
-// enter goes on in a room.
+// enter switches to room.
 func (s *session) enter(room chat.Room) {
 	if room.ID != s.listener.room.ID {
 		s.awaited = ""
@@ -81,12 +81,12 @@ func (s *session) enter(room chat.Room) {
 	}
 }
 
-// run is the goroutine that owns s.
+// run is the session's event loop. Its goroutine owns s.
 func (s *session) run() error {
 	for !s.over {
 		lines := s.lines
 		if s.ended || s.full() {
-			lines = nil // In is not read further
+			lines = nil // stop reading input
 		}
 		select {
 		case <-s.ctx.Done():
@@ -115,8 +115,7 @@ func (s *session) run() error {
 	return s.verdict()
 }
 
-// end notes that there will be no more lines: In has ended or, with quit, somebody asked
-// to leave.
+// end records that the input has ended. quit means that the user asked to leave, which overrides Follow.
 func (s *session) end(quit bool) {
 	if s.ended {
 		return
@@ -132,7 +131,7 @@ func (s *session) end(quit bool) {
 	}
 }
 
-// finish ends the conversation if nothing is left to wait for.
+// finish ends the session if nothing is left to wait for.
 func (s *session) finish() {
 	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.beside) > 0 || !s.listener.caughtUp {
 		return
@@ -142,7 +141,7 @@ func (s *session) finish() {
 		s.returnToUnfinal()
 	case s.awaited == "":
 		s.over = s.cards.settled() || !s.listener.attached
-	case !s.lastWait: // the last message has not come back yet
+	case !s.lastWait: // the stream has not echoed the last message yet
 		s.lastWait = true
 		before := s.came
 		s.after(showWait, func() {
@@ -154,8 +153,8 @@ func (s *session) finish() {
 	}
 }
 
-// returnToUnfinal enters a room in which an own message is not final, unless there is
-// one in the present room.
+// returnToUnfinal switches to a room in which one of the user's messages is not final yet, unless the current
+// room has such a message.
 func (s *session) returnToUnfinal() {
 	open := s.own.inOrder()
 	if !slices.ContainsFunc(open, func(l *ownLine) bool { return l.room.ID == s.listener.room.ID }) {

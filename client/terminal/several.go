@@ -12,7 +12,7 @@ import (
 
 // Commands whose argument begins with several messages, as in "12,14".
 
-// withIDs returns such an argument with ids in place of the numbers.
+// withIDs replaces the leading list of message numbers in argument with ids.
 func (p *pane) withIDs(argument string) (_ string, problem *chat.Error) {
 	names, rest := several(argument)
 	for i := 0; i < len(names) && problem == nil; i++ {

@@ -12,25 +12,24 @@ import (
 	"tertulia/client"
 )
 
-const stallAfter = 3 * time.Second // without a new final message, people are told what the room waits for
+const stallAfter = 3 * time.Second // time without progress before a stall is explained
 
-// stall notices that messages do not become final. It serves people who see no ticks.
+// stall reports when messages stop becoming final. It is used where the output has no delivery ticks.
 type stall struct {
 	*loop
 	node  *client.Client
 	print *Printer
 
-	room      string    // its id
+	room      string    // room id
 	tentative int       // messages that are not final
-	progress  time.Time // when one became final last, or the first of these came
-	checking  bool      // checkStall will be called
-	waitsFor  string    // what people were told last
+	progress  time.Time // when a message last became final, or the wait began
+	checking  bool      // checkStall is scheduled
+	waitsFor  string    // members named in the last notice
 }
 
 func (s *stall) enter(room string) { s.room, s.tentative, s.waitsFor = room, 0, "" }
 
-// noteProgress takes how many messages are not final now. final says that one has just
-// become final.
+// noteProgress records the number of tentative messages. final means that a message has just become final.
 func (s *stall) noteProgress(tentative int, final bool) {
 	if final || s.tentative == 0 {
 		s.progress = time.Now()

@@ -6,15 +6,17 @@ import (
 	"tertulia/chat"
 )
 
-// When two people ask each other at once, the node gives up one of the two rooms, and says its messages in the other.
+// If two people request a direct conversation with each other at the same time, two rooms result. The node
+// discards one and reposts its messages in the other, the successor.
 
-// awaitSuccessor notes the room that takes the place of a direct one, if that happens before the other person answers.
+// awaitSuccessor sets l.successor if the direct room is replaced by another before the other person accepts
+// it.
 func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	changes := l.node.Changes(ctx)
 	for open := true; open; _, open = <-changes {
-		rooms, _ := l.node.Rooms(ctx) // after an error the next change asks again
+		rooms, _ := l.node.Rooms(ctx) // on error, the next change retries
 		var next *chat.Room
 		gone := true
 		for _, r := range rooms {
@@ -38,7 +40,7 @@ func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 	}
 }
 
-// moveOn enters the successor, once the node has answered for all lines that it was given.
+// moveOn switches to the room that replaced the current one, if any, once no lines are in flight.
 func (s *session) moveOn() {
 	if s.listener.successor == nil || len(s.sending) > 0 {
 		return
@@ -51,5 +53,7 @@ func (s *session) moveOn() {
 		}
 	}
 	s.awaited = ""
-	s.listener.enter(*s.listener.successor, s.console == nil || s.cfg.Replay, 1) // all of it is new; a pane shows it anyway
+	// Replay the whole room, since none of it was printed. An interactive session shows recent messages
+	// anyway.
+	s.listener.enter(*s.listener.successor, s.console == nil || s.cfg.Replay, 1)
 }

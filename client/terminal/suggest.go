@@ -8,11 +8,11 @@ import (
 	"tertulia/chat"
 )
 
-// roomCommands are the commands that lead to another room.
+// roomCommands are the commands that switch rooms.
 var roomCommands = []string{"/room", "/direct", "/notes"}
 
-// commandNames has all commands. Those that lead to another room come first, so that they win a
-// tie between suggestions.
+// commandNames lists all commands. Those that switch rooms come first, so that they win a tie between
+// suggestions.
 var commandNames = func() []string {
 	names := slices.Concat(roomCommands, []string{"/members", "/exit"})
 	for _, c := range commandHelp {
@@ -70,9 +70,9 @@ func withinEdits(a, b []rune, n int) bool {
 		swapped && withinEdits(a[2:], b[2:], n-1)
 }
 
-// misspelledMove recognizes a complete change of room that has blank space before its slash, or a
-// backslash in place of it. Every other line that does not begin with a slash is a message:
-// scripts indent their text, and escape a leading slash with a space.
+// misspelledMove recognizes a complete room-switch command with white space before the slash, or with a
+// backslash instead. Any other line without a leading slash is a message, because scripts indent their text
+// and escape a leading slash with a space.
 func misspelledMove(line string) (in input, ok bool) {
 	start := strings.TrimLeftFunc(line, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
 	if !strings.HasPrefix(start, "/") && !strings.HasPrefix(start, `\`) || strings.Contains(line, "\n") {

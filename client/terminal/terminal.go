@@ -1,14 +1,12 @@
-// Package terminal is `tertulia chat`: it sends lines to a room and prints the room's
-// messages, as words for people or as JSON lines for programs. Other commands use it to
-// print rooms, members and invites.
+// Package terminal implements `tertulia chat`. It sends input lines to a room and prints the room's messages,
+// as readable text or JSON lines. Other commands use it to format rooms, members and invites.
 //
-// One goroutine, in Run, owns all state and writes all output. The others talk to the
-// node, and post functions for it to run (loop.go). While the node does not answer,
-// lines wait in a queue (send.go). A listener follows the room, transfers move files, and
-// commands does the rest.
+// The goroutine that calls [Run], called the run goroutine, owns all state and writes all output. Other
+// goroutines call the node and post functions to it (loop.go). While the node is unreachable, lines wait in a
+// queue (send.go). A [listener] streams the room's messages, [transfers] uploads and downloads files, and
+// [commands] runs the other slash commands.
 //
-// A person at a terminal gets a line editor, and above it messages that have numbers and
-// ticks (console.go).
+// An interactive session has a line editor, and above it numbered messages with delivery ticks (console.go).
 package terminal
 
 import (
@@ -22,33 +20,35 @@ import (
 	"tertulia/client"
 )
 
-// Config is what a conversation needs.
+// Config configures a chat session.
 type Config struct {
-	In         io.Reader
-	Out        io.Writer
-	JSON       bool
-	Quiet      bool // print only problems, and answers to commands
-	Colour     bool
-	Width      int      // columns of the terminal; 0 = not a terminal
-	Console    *Console // set when a person types on In and reads Out
-	Room       string
-	Username   string
-	Bot        bool          // a program writes the lines
-	Wait       time.Duration // how long to wait after the end of In or of the last file and, without Console, for a room that is being joined
-	Follow     bool          // go on printing after the end of In
-	Replay     bool          // first print the final messages from index From on
+	In       io.Reader
+	Out      io.Writer
+	JSON     bool
+	Quiet    bool // print only problems, and answers to commands
+	Colour   bool
+	Width    int      // columns of the terminal; 0 = not a terminal
+	Console  *Console // set if In and Out are an interactive terminal
+	Room     string
+	Username string
+	Bot      bool // mark the messages as sent by a bot
+	// Wait is the timeout for pending work after In or the last file transfer ends. Without Console, it also
+	// limits the wait for a room that is being joined.
+	Wait       time.Duration
+	Follow     bool // keep printing after In ends
+	Replay     bool // first print the final messages from index From on
 	From       uint64
 	UntilFinal bool                // at the end of In, wait until every line is final, not only sent
 	Advice     func(string) string // as Printer.Advice
 
-	silence time.Duration // tests put it in the place of transferSilence
+	silence time.Duration // overrides [transferSilence] in tests
 }
 
-// ErrRefused says that the node refused some lines. Out has the reasons.
+// ErrRefused is returned by Run if some lines were rejected. The reasons were printed to Out.
 var ErrRefused = errors.New("terminal: lines were refused")
 
-// Run talks until In has ended and all its lines are done, or ctx ends. It returns nil
-// when no line is left, else ErrRefused or a *chat.Error that names the lines.
+// Run runs a chat session until In has ended and all its lines are handled, or ctx ends. It returns nil if no
+// line is outstanding, and otherwise ErrRefused or a *chat.Error that lists the lines.
 func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	print := Printer{Out: cfg.Out, JSON: cfg.JSON, Colour: cfg.Colour, Width: cfg.Width, Advice: cfg.Advice}
 	wait, told := cfg.Wait, false
@@ -88,14 +88,15 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	return s.run()
 }
 
-// forAsLongAsItTakes is for a person at a terminal, who sees what the room waits for and can leave.
+// forAsLongAsItTakes disables the join timeout for interactive users, who can see the reason for the wait and
+// quit.
 const forAsLongAsItTakes = time.Duration(math.MaxInt64)
 
-const roomPoll = 500 * time.Millisecond // between two looks at a room that is being joined
+const roomPoll = 500 * time.Millisecond // polling interval for a room that is being joined
 
-// AwaitRoom waits until a room is joined, at most for the time wait; after that, the
-// State of the room it returns is still chat.Joining. It calls tell each time
-// when the room waits for something else. If the room cannot be joined, the error says why.
+// AwaitRoom waits up to wait for a room to be joined. On timeout, it returns the room in state chat.Joining.
+// It calls tell when the reason for waiting changes, and periodically while history downloads. It returns an
+// error if the join fails.
 func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Duration, tell func(chat.Room)) (chat.Room, error) {
 	limit := time.NewTimer(wait)
 	defer limit.Stop()

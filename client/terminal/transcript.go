@@ -9,15 +9,14 @@ import (
 	"tertulia/internal/convert/transcript"
 )
 
-// Transcript writes the history of a room for people to keep, in the words of the terminal: as plain
-// text, or as a page for a browser.
+// Transcript exports a room's history as plain text or HTML, with the same wording as the terminal.
 type Transcript struct {
-	Folder string // beside the transcript, with the files that the node has; "" for none
+	Folder string // folder of attachments next to the transcript; "" for none
 
 	w *transcript.Writer
 }
 
-// NewTranscript writes the beginning of a transcript; a page if page is set.
+// NewTranscript starts a transcript on out, as HTML if page is set.
 func NewTranscript(out io.Writer, room string, page bool) (*Transcript, error) {
 	format := transcript.Text
 	if page {

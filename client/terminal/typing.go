@@ -8,7 +8,7 @@ import (
 	"tertulia/client/terminal/internal/lineedit"
 )
 
-// openConsole takes the terminal for the person, until s.restore is called.
+// openConsole sets up the interactive screen and puts the terminal into raw mode until s.restore is called.
 func (s *session) openConsole(c *Console) error {
 	restore, err := c.Raw()
 	if err != nil {
@@ -22,7 +22,7 @@ func (s *session) openConsole(c *Console) error {
 		stuck: stuck{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
 	}
 	s.listener.console, screen.editor.Complete = s.console, s.console.complete
-	s.print.write("\x1b[?2004h") // mark what is pasted
+	s.print.write("\x1b[?2004h") // enable bracketed paste
 	s.restore = func() {
 		s.print.write(upwards(screen.above) + "\r\x1b[J\x1b[?2004l")
 		restore()
@@ -30,11 +30,11 @@ func (s *session) openConsole(c *Console) error {
 	each(s.loop, c.Resized, func(os.Signal) { screen.resize(c.Size()) })
 	each(s.loop, s.node.Changes(s.ctx), s.console.changed)
 	each(s.loop, s.node.Events(s.ctx), s.console.eventCame)
-	go s.restoring(s.readKeys) // nothing can interrupt its read, so nobody waits for it
+	go s.restoring(s.readKeys) // not awaited, because a read of stdin cannot be interrupted
 	return nil
 }
 
-// readKeys posts what the terminal sends until its end.
+// readKeys posts keyboard input to the run goroutine until the input ends.
 func (s *session) readKeys() {
 	for {
 		b := make([]byte, 4096)
@@ -49,7 +49,7 @@ func (s *session) readKeys() {
 	}
 }
 
-// press handles the bytes that some keys have sent.
+// press handles raw keyboard input.
 func (s *session) press(typed []byte) {
 	screen := s.print.pane.screen
 	for _, k := range s.keyboard.Keys(typed) {
@@ -83,7 +83,7 @@ func (s *session) enterLine(line string) {
 			WithHint("The arrow up brings it back."), "")
 	case in.quits():
 		s.end(true)
-	case in.command == "/help": // also while the node does not answer
+	case in.command == "/help": // works even while the node is unreachable
 		s.print.replyHelp()
 	default:
 		s.take(in)

@@ -13,16 +13,17 @@ func uploadWarning(file string) (message, hint string) {
 	return fmt.Sprintf("No member has all of %s yet.", file), "Stay online until somebody has downloaded it."
 }
 
-// mailWait is how long a mailbox has to take a file, before its sender is told that it is not there.
+// mailWait is how long to wait for a file to reach a mailbox before warning the sender.
 const mailWait = 2 * time.Second
 
-// The reasons why a file is not at a mailbox, as jsonline.Sent.Unmailed has them.
+// Values of jsonline.Sent.Unmailed, the reason why a file is not at a mailbox.
 const (
 	mailboxFull    = "full"
 	mailboxPending = "pending"
 )
 
-// awaitMailbox returns the reason why the file of an own message does not wait at a mailbox; "" if it does, or the room has none.
+// awaitMailbox waits up to mailWait for the file of message id to reach a mailbox. It returns the reason if
+// it has not, and "" if it has or the room has no mailbox.
 func (t *transfers) awaitMailbox(ref, id string) string {
 	ctx, cancel := context.WithTimeout(t.ctx, mailWait)
 	defer cancel()
@@ -32,7 +33,7 @@ func (t *transfers) awaitMailbox(ref, id string) string {
 	}
 	hasSpace := func(b chat.Mailbox) bool { return b.Full == "" }
 	for changes, open := t.node.Changes(ctx), true; open; _, open = <-changes {
-		page, _ := t.node.Page(ctx, chat.PageQuery{Room: ref, Around: id, Limit: 1}) // after an error, nothing is known
+		page, _ := t.node.Page(ctx, chat.PageQuery{Room: ref, Around: id, Limit: 1}) // an error counts as not yet mailed
 		if slices.ContainsFunc(page.Messages, func(m chat.Message) bool { return m.ID == id && m.Mailed }) {
 			return ""
 		}
@@ -49,7 +50,7 @@ func (t *transfers) awaitMailbox(ref, id string) string {
 	return mailboxPending
 }
 
-// watchUploads tells a person from now on of the files that need this computer to stay online.
+// watchUploads starts warning the user about sent files for which this computer must stay online.
 func (t *transfers) watchUploads() {
 	if t.watching {
 		return
@@ -78,7 +79,7 @@ func (t *transfers) watchUploads() {
 	})
 }
 
-// uploads tells of the warnings that have come and gone.
+// uploads prints a notice for each file that has entered or left the list of pending uploads.
 func (p *Printer) uploads(before, now []string) {
 	for _, file := range now {
 		if !slices.Contains(before, file) {

@@ -12,13 +12,13 @@ import (
 )
 
 const (
-	maxNamed       = 10 // lines that an error names
-	maxQuotedRunes = 40 // of each
+	maxNamed       = 10 // lines listed in an error
+	maxQuotedRunes = 40 // length of each quoted line
 
-	maxArgumentRunes = 300 // of a command that an error names
+	maxArgumentRunes = 300 // length of a quoted command argument
 )
 
-// verdict is the last word of a conversation, and what Run returns.
+// verdict prints the session's closing notices and returns the result of Run.
 func (s *session) verdict() error {
 	err := s.undone()
 	if err == nil && s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
@@ -30,8 +30,8 @@ func (s *session) verdict() error {
 	return err
 }
 
-// tellUndelivered names the rooms in which the messages of this conversation are only on the
-// node, because nobody who could take them is online. It is silent if the node does not answer.
+// tellUndelivered warns about each room in which this session's last message is only on the local node,
+// because no recipient or mailbox is online. It prints nothing if the node is unreachable.
 func (s *session) tellUndelivered() {
 	ctx, cancel := context.WithTimeout(s.ctx, stallAfter)
 	defer cancel()
@@ -73,7 +73,7 @@ func (s *session) undone() error {
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.Join(undone, " ")).WithHint("%s", hint)
 }
 
-// cutShort adds the lines that are not done to the reason why the conversation must end.
+// cutShort appends the list of unfinished lines to why, the error that aborts the session.
 func (s *session) cutShort(why error) error {
 	undone, ok := errors.AsType[*chat.Error](s.undone())
 	if !ok {
@@ -83,7 +83,8 @@ func (s *session) cutShort(why error) error {
 	return &chat.Error{Code: chat.CodeOf(why), Message: message + " " + undone.Message, Hint: hint, Err: why}
 }
 
-// undoneMessages is undone for messages, and for lines that were refused. A person at a terminal has seen those.
+// undoneMessages returns an error for unsent messages and rejected lines, or nil. An interactive session
+// ignores rejected lines, because the user has seen the errors.
 func (s *session) undoneMessages() error {
 	open := slices.Concat(s.sending, s.queue)
 	if s.cfg.UntilFinal {
@@ -135,7 +136,7 @@ func (s *session) unsent(lines []input, refused string) error {
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.TrimSpace(text)).WithHint("%s", hint)
 }
 
-// names names the first lines, and counts the others.
+// names lists up to maxNamed lines and counts the rest.
 func (s *session) names(lines []input) string {
 	var names []string
 	for _, in := range lines[:min(len(lines), maxNamed)] {
@@ -144,7 +145,7 @@ func (s *session) names(lines []input) string {
 	return list(names, len(lines))
 }
 
-// list joins the names of count lines, of which names has the first.
+// list joins names, adding "and N more" if count exceeds len(names).
 func list(names []string, count int) string {
 	if more := count - len(names); more > 0 {
 		names = append(slices.Clone(names), fmt.Sprintf("and %d more", more))
@@ -152,7 +153,7 @@ func list(names []string, count int) string {
 	return strings.Join(names, ", ")
 }
 
-// named returns the beginning of a line, as an error names it.
+// named returns a short quotation of a line, for use in an error.
 func (s *session) named(in input) string {
 	text := quote(in.text)
 	if in.card != nil {
@@ -162,7 +163,7 @@ func (s *session) named(in input) string {
 	} else if text == "" && in.kind != "" {
 		text = quote(in.replyTo) + " " + string(in.kind)
 	}
-	if in.command != "" { // a path is named whole: its end tells files apart
+	if in.command != "" { // allow long arguments, because paths often differ only at the end
 		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
 	}
 	name := fmt.Sprintf("“%s”", Escape(text))

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/locale/words"
 )
 
-// WarningWords says what is wrong, and what to do about it.
+// WarningWords returns the English text of a warning, and a hint on how to resolve it.
 func WarningWords(w chat.Warning) (message, hint string) {
 	people := words.List(w.Members)
 	switch w.Kind {
@@ -116,7 +116,7 @@ func firewallWarning(w chat.Warning) (message, hint string) {
 		fmt.Sprintf("One side has to let Tertulia in: TCP port %d here, or %d %s. On Windows, allow it on public networks, too.", w.OwnPort, w.Port, there)
 }
 
-// NewcomerWarning says that somebody wants to join a room, and how an administrator answers.
+// NewcomerWarning returns the text for a join request, and a hint on how an administrator can answer it.
 func NewcomerWarning(e chat.Event) (message, hint string) {
 	message, hint = newcomerWarning(e.Room, quoted(e.Title))
 	return message + removedBefore(e.RemovedBy), hint
@@ -127,7 +127,8 @@ func newcomerWarning(room, people string) (message, hint string) {
 		"Who that is: tertulia members requests ROOM. Let them in: tertulia members accept ROOM NAME. Or refuse: tertulia members refuse ROOM NAME"
 }
 
-// removedBefore tells of an administrator that removed a newcomer before, if there is one.
+// removedBefore returns a sentence stating that the administrator by removed the newcomer earlier, or "" if
+// by is empty.
 func removedBefore(by string) string {
 	if by == "" {
 		return ""
@@ -135,7 +136,7 @@ func removedBefore(by string) string {
 	return " " + by + " removed this member before."
 }
 
-// inTime writes a duration as people say it.
+// inTime formats d in whole seconds, minutes, hours or days.
 func inTime(d time.Duration) string {
 	switch {
 	case d < 2*time.Minute:

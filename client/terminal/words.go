@@ -9,16 +9,16 @@ import (
 	"tertulia/internal/locale/words"
 )
 
-// Facts become English sentences here. The window has its own, in each language.
+// This file formats the node's typed values as English text. The window has its own translated texts.
 
-// WaitingWords says what the room with the id room waits for and what to do about it, ""
-// if it waits for nothing.
+// WaitingWords explains what a room, given by id, is waiting for and what to do. It returns "" if the room is
+// not waiting.
 func WaitingWords(room string, w chat.Waiting) string { return words.Waiting(room, w) }
 
 // quoted marks where a name begins and ends, so that it cannot pass for a part of the sentence.
 func quoted(name string) string { return strconv.Quote(name) }
 
-// count names a number of things.
+// count formats n with a singular or plural noun, as in "2 messages".
 func count(n uint64, thing string) string {
 	if n == 1 {
 		return "1 " + thing
@@ -31,10 +31,10 @@ func hasPhones(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitAlone && r.Phones > 0 || r.Waiting.Reason == chat.WaitNobody && r.PhonesHere > 0
 }
 
-// countAgain is the time between two lines that say how much of a history is here.
+// countAgain is the interval between progress lines while a room's history downloads.
 const countAgain = 5 * time.Second
 
-// joiningWords says what a room that is being joined waits for, and how much of its history is here.
+// joiningWords describes what a join is waiting for, and how much history has been downloaded.
 func joiningWords(room chat.Room) string {
 	text := WaitingWords(room.ID, room.Waiting)
 	if p := room.Progress; room.Waiting.Reason == chat.WaitHistory && p.Want > 0 {

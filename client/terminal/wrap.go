@@ -7,7 +7,7 @@ import (
 	"github.com/mattn/go-runewidth"
 )
 
-// tab stands for a tab: terminals differ in where one ends.
+// tab replaces tab characters, because tab stops differ between terminals.
 const tab = "    "
 
 // wrap breaks text into rows of at most width columns and escapes its controls; width
@@ -18,7 +18,7 @@ func wrap(text string, width int) []string {
 	var rows []string
 	for line := range strings.SplitSeq(text, "\n") {
 		line = Escape(strings.ReplaceAll(line, "\t", tab))
-		begin, used, word := 0, 0, 0 // of the row; word is where its last word begins
+		begin, used, word := 0, 0, 0 // the row's start, its width, and the start of its last word
 		for char := graphemes.FromString(line); width > 0 && char.Next(); {
 			for i, r := range char.Value() {
 				i += char.Start()
@@ -47,7 +47,7 @@ func wrap(text string, width int) []string {
 // accent a column of its own, draw the parts of an emoji side by side, or know
 // emoji that are newer than the library.
 func columnsOf(r rune) int {
-	const firstEmoji = 0x1f000 // of the blocks that get new ones
+	const firstEmoji = 0x1f000 // start of the Unicode blocks to which emoji are added
 	if r >= firstEmoji {
 		return 2
 	}
