@@ -6,23 +6,24 @@ import (
 	"time"
 )
 
-// A card is a message on which people make moves, such as a poll with its votes. Every member works out the same
-// card from the same moves. A Draft opens one by its Card, and makes a move by its Move.
+// A card is an interactive message, such as a poll. A move is an action on a card, such as a vote. Every
+// member computes the same card state from the same moves. Set Draft.Card to create a card and Draft.Move to
+// make a move.
 
-// Cards is a node that knows cards.
+// Cards is implemented by nodes that support cards (interactive messages such as polls).
 type Cards interface {
-	// Cards returns cards of a room, oldest first.
+	// Cards returns the cards that q selects, oldest first.
 	Cards(ctx context.Context, q CardQuery) ([]Card, error)
-	// Minutes writes what a card of CardMinutes stands for.
+	// Minutes writes the meeting minutes for the CardMinutes card id to w.
 	Minutes(ctx context.Context, room, id string, form MinutesForm, w io.Writer) error
 }
 
-// CardType says by which rules a card goes.
+// CardType is the kind of a card, which determines its rules.
 type CardType string
 
-// The types.
+// The card types.
 const (
-	CardPoll      CardType = "poll" // also a quiz and a decision
+	CardPoll      CardType = "poll" // includes quizzes and decisions (formal votes)
 	CardSpeakers  CardType = "speakers"
 	CardQuestions CardType = "questions"
 	CardMinutes   CardType = "minutes"
@@ -32,40 +33,44 @@ const (
 const (
 	MaxCardText   = 1000  // bytes of a title or a question
 	MaxOptionText = 300   // bytes
-	MaxOptions    = 20    // of a poll, which has at least two
-	MaxVoters     = 800   // on the list of a decision
-	MaxBallots    = 10000 // people who count in a poll, or sign minutes
-	MaxCardItems  = 500   // speakers, or questions
-	MaxAsked      = 20    // questions of one person
+	MaxOptions    = 20    // options per poll; the minimum is two
+	MaxVoters     = 800   // eligible voters in a decision
+	MaxBallots    = 10000 // people counted in a poll or as signers of minutes
+	MaxCardItems  = 500   // speakers or questions per card
+	MaxAsked      = 20    // questions per person
 	MaxSpeakTime  = time.Hour
-	MaxCards      = 100   // in one answer of Cards, for each field of the query
-	MaxNamed      = 50    // people that a card names, unless CardQuery.Names asks for all
-	MaxMinutes    = 20000 // places of the final order in one card of CardMinutes
+	MaxCards      = 100   // cards returned for each selector in a CardQuery
+	MaxNamed      = 50    // people listed by name, unless CardQuery.Names is set
+	MaxMinutes    = 20000 // final lines covered by one CardMinutes card
 )
 
-// CardSpec is what is fixed when a card opens.
+// CardSpec holds the settings that are fixed when a card is created.
 type CardSpec struct {
 	Type      CardType
 	Title     string
-	Until     time.Time // when it closes by itself; zero: never
-	Language  string    // of the result that is posted as a message, and of minutes: "en" or "pt-BR"
-	HideNames bool      // of voters, or of those who ask. Members' computers have them all the same
+	Until     time.Time // automatic closing time; zero means never
+	Language  string    // for the posted result and minutes: "en" or "pt-BR"
+	HideNames bool      // hide who voted or asked; members' nodes still store the names
 
-	Options    []string // of a poll. A decision has none: they are for, against and abstention
-	Several    bool     // a person may choose several
-	HideCounts bool     // until it is closed
-	Answer     []int    // the right options of a quiz, from 1. A Card has them once it is closed, or for its author
+	Options    []string // poll options; empty for a decision (for, against, abstain)
+	Several    bool     // allow multiple choices
+	HideCounts bool     // hide vote counts until the poll closes
+	// Answer lists the correct options of a quiz, counting from 1. Until the card closes, only its author
+	// sees them.
+	Answer []int
 
-	Majority Majority // makes a poll a decision
-	Voters   []string // who may vote in a decision, by name or id; none: all people of the room. A Card has none
-	Quorum   int      // how many of them have to vote, abstentions included
+	Majority Majority // if set, the poll is a decision (a formal vote)
+	// Voters lists who may vote in a decision, by name or ID. Empty means everyone in the room. It is not set
+	// in a returned Card.
+	Voters []string
+	Quorum int // minimum number of votes, including abstentions
 
 	// First and Last are the ids of the messages with which minutes begin and end. Without them, minutes begin with
 	// the first message of today, and end with the newest final one.
 	First, Last string
 }
 
-// Majority is what a decision needs to be carried. Abstentions are neither for nor against.
+// Majority is the threshold that a decision needs to pass. Abstentions count neither for nor against.
 type Majority string
 
 // The majorities.
@@ -83,7 +88,7 @@ const (
 	VoteAbstain
 )
 
-// Verdict is what came of a decision.
+// Verdict is the outcome of a decision.
 type Verdict string
 
 // The verdicts.
@@ -96,50 +101,50 @@ const (
 // Action is what a Move does.
 type Action string
 
-// The actions. The chair of a card is its author, and every administrator.
+// The actions. A card's "chair" is its author or any administrator.
 const (
-	DoClose Action = "close" // the chair ends a card of any type
+	DoClose Action = "close" // chair only: close a card of any type
 
-	DoVote Action = "vote" // for Choices, in place of an earlier vote; none takes that back
+	DoVote Action = "vote" // replace one's vote with Choices; empty retracts it
 
-	DoHand  Action = "hand"  // raises one's hand
-	DoLower Action = "lower" // lowers it or ends one's turn; the chair may name another Item
-	DoNext  Action = "next"  // the chair calls Item, or else the first who waits, or nobody
-	DoUp    Action = "up"    // the chair moves Item one place up
-	DoTime  Action = "time"  // the chair gives each speaker Seconds; 0: no limit
+	DoHand  Action = "hand"  // raise one's hand
+	DoLower Action = "lower" // lower one's hand or end one's turn; the chair may set Item
+	DoNext  Action = "next"  // chair only: give the floor to Item, or the next in line, if any
+	DoUp    Action = "up"    // chair only: move Item up one position
+	DoTime  Action = "time"  // chair only: set the speaking time to Seconds; 0 is unlimited
 
-	DoAsk    Action = "ask"    // asks Text
-	DoUpvote Action = "upvote" // Item
-	DoUnvote Action = "unvote" // takes that back
-	DoAnswer Action = "answer" // the chair marks Item as answered
-	DoReopen Action = "reopen" // and takes that back
-	DoRemove Action = "remove" // the chair, or who asked, takes Item off the list
+	DoAsk    Action = "ask"    // ask the question Text
+	DoUpvote Action = "upvote" // upvote the question Item
+	DoUnvote Action = "unvote" // retract an upvote
+	DoAnswer Action = "answer" // chair only: mark Item as answered
+	DoReopen Action = "reopen" // chair only: mark Item as unanswered
+	DoRemove Action = "remove" // chair or asker: remove the question Item
 
-	DoSign Action = "sign" // minutes
+	DoSign Action = "sign" // sign minutes
 )
 
-// Move is what a person does on a card.
+// Move is an action on a card, such as a vote.
 type Move struct {
 	Do      Action
-	Choices []int  // from 1
+	Choices []int  // option numbers, counting from 1
 	Item    string // a CardItem.ID
 	Text    string
 	Seconds int
 }
 
-// CardQuery asks for all cards that one of its fields names.
+// CardQuery selects the cards that match any of IDs, Open and Newest.
 type CardQuery struct {
 	Room     string
-	Username string   // for whom they read; "" is the person of View
-	IDs      []string // of messages; those that are no cards are left out
-	Open     bool     // those that are not closed
-	Newest   int      // so many, open or not
-	Names    bool     // name all people, however many
+	Username string   // the viewer; "" means the node's own user
+	IDs      []string // message IDs; messages that are not cards are skipped
+	Open     bool     // select the open cards
+	Newest   int      // select this many of the newest cards, open or closed
+	Names    bool     // list all people by name, ignoring MaxNamed
 }
 
-// Card is a card as one person reads it.
+// Card is the state of a card as one viewer sees it.
 type Card struct {
-	ID     string // of its message
+	ID     string // ID of the card's message
 	RoomID string
 	CardSpec
 	Author Person
@@ -148,55 +153,58 @@ type Card struct {
 	// A person on a phone is never an administrator.
 	Unofficial bool
 
-	// Items are the options of a poll; the speakers, first the one who speaks, then those who wait, then those who
-	// have spoken; the questions, those with most votes first and answered ones last; or the signatures of minutes.
+	// Items depends on the card's type:
+	//   - poll: the options
+	//   - speakers: the current speaker, then those waiting, then those who have spoken
+	//   - questions: the most upvoted first, answered ones last
+	//   - minutes: the signatures
 	Items []CardItem
-	Voted int  // people who count in a poll
-	Quiz  bool // it has an Answer
+	Voted int  // number of people whose vote counts
+	Quiz  bool // the poll has a correct Answer
 
 	Closed   bool
 	ClosedBy Person
-	State    State  // Final once its close is: then it never changes again
-	Index    uint64 // the place of a final close
+	State    State  // Final once the closing move is final; the card is then immutable
+	Index    uint64 // final index of the closing move
 
-	// Overdue says that Until has passed, so the card takes no more moves, but it is not closed yet. The node that
-	// closes it first collects the moves that members and mailboxes hold.
+	// Overdue reports that Until has passed, so the card accepts no more moves, but it is not closed yet.
+	// Before closing it, a node collects outstanding moves from members and mailboxes.
 	Overdue          bool
 	AwaitedMailboxes []string // the names of the mailboxes that this node must reach before it closes an overdue card
 	// Abandoned reports that no remaining member can close the card: its author has left, and the room has no
 	// administrator. The card stays open unless its author returns.
 	Abandoned bool
 
-	Chair  bool // the reader may close it
-	Barred bool // the reader is not on the list of a decision
-	Late   bool // the reader's last move came behind the close, and does not count
+	Chair  bool // the viewer may close the card
+	Barred bool // the viewer is not eligible to vote in the decision
+	Late   bool // the viewer's last move was ordered after the close and is ignored
 
-	Listed  int      // how many may vote in a decision
-	Missing []Person // those of them who have not, at most MaxNamed
-	Verdict Verdict  // of a closed decision
+	Listed  int      // number of eligible voters in a decision
+	Missing []Person // eligible voters who have not voted, at most MaxNamed
+	Verdict Verdict  // set when a decision is closed
 
-	Seconds int // that each speaker has; 0: no limit
+	Seconds int // time limit per speaker; 0 means none
 }
 
 // CardItem is an option, a speaker, a question or a signature.
 type CardItem struct {
-	ID     string    // what a Move names; of an option, its number
-	Text   string    // of an option or a question
-	By     Person    // who speaks, asks or signs
-	Time   time.Time // when they were called, asked or signed, by the clock of the node that took the move
+	ID     string    // for Move.Item; an option's ID is its number
+	Text   string    // text of an option or question
+	By     Person    // the speaker, asker or signer
+	Time   time.Time // when called, asked or signed, by the clock of the move's node
 	Count  int       // votes
-	People []Person  // who voted for an option; none while more than MaxNamed have voted
-	Chosen bool      // the reader voted for it
-	Own    bool      // By is the reader
+	People []Person  // an option's voters; omitted if more than MaxNamed have voted
+	Chosen bool      // the viewer voted for this item
+	Own    bool      // By is the viewer
 	Now    bool      // By is speaking
 	Done   bool      // By has spoken, or the question is answered
 }
 
-// MinutesForm is how minutes are written.
+// MinutesForm is an output format for minutes.
 type MinutesForm string
 
-// The forms.
+// The formats of minutes.
 const (
-	MinutesPage MinutesForm = "html" // one page that carries its evidence
-	MinutesText MinutesForm = "text" // what the page says, to be read before signing
+	MinutesPage MinutesForm = "html" // a single page that embeds the data needed to verify it
+	MinutesText MinutesForm = "text" // the page's content as plain text, for review before signing
 )

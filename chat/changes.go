@@ -2,18 +2,18 @@ package chat
 
 import "maps"
 
-// Changes says what reads otherwise at a node than it did before. The zero value says
-// that Status does, and nothing else.
+// Changes tells a client which of a node's data it must read again. The zero value means that only Status
+// changed.
 type Changes struct {
-	All  bool  // anything may: the connection to the node is new, or was cut
-	Lost error // with All: why there is no connection to a node now
-	Node bool  // View, apart from its rooms, or Members of a room
-	// Rooms has the rooms that do, by ID: each with the Position from which on its
-	// messages may read otherwise or stand elsewhere, "" when none of them does.
+	All  bool  // anything may have changed: the client connected or disconnected
+	Lost error // with All, the reason why the client is disconnected
+	Node bool  // View (other than its rooms) or a room's Members changed
+	// Rooms maps the ID of each changed room to the first Position at which messages may have changed or
+	// moved. The position is "" if no message did.
 	Rooms map[string]string
 }
 
-// And returns what c and d say together, of which d is the later.
+// And merges c with the later changes d.
 func (c Changes) And(d Changes) Changes {
 	both := Changes{All: c.All || d.All, Lost: c.Lost, Node: c.Node || d.Node, Rooms: maps.Clone(c.Rooms)}
 	if d.All {
@@ -28,7 +28,7 @@ func (c Changes) And(d Changes) Changes {
 	return both
 }
 
-// FirstOf returns the lower of two positions, of which "" is none.
+// FirstOf returns the lower of two positions, ignoring an empty one.
 func FirstOf(a, b string) string {
 	if a == "" || b != "" && b < a {
 		return b
@@ -36,9 +36,8 @@ func FirstOf(a, b string) string {
 	return a
 }
 
-// Tell puts c into to, which has one place, together with what nobody took from there
-// yet. So whoever reads slowly misses nothing, and holds nobody up. One goroutine at a
-// time may tell.
+// Tell sends c on to, a channel of capacity 1, merging it with any value not yet received. It never blocks,
+// and a slow receiver misses nothing. Calls for the same channel must not be concurrent.
 func (c Changes) Tell(to chan Changes) {
 	select {
 	case waiting := <-to:

@@ -1,42 +1,42 @@
-// Package chat has the values that people-facing code works with: rooms, messages,
-// members, the state of the network, and errors that people read.
+// Package chat defines the types shared by a node and its front ends: rooms, messages, members, network
+// status and user-facing errors. [Node] is the interface through which front ends use a node.
 //
-// A message here is what a person reads. What nodes exchange (entries, runs, vectors)
-// is in package ordering, and only packages below node know it. All types here are plain
-// values: nobody changes one that was handed over.
+// These types describe what users see. The data that nodes exchange (entries, runs, vectors) is defined in
+// package ordering and is not exposed to front ends. All types here are plain values, and must not be
+// modified once passed to other code.
 package chat
 
 import "strings"
 
-// DefaultRoom is the room of a client that names none.
+// DefaultRoom is the room used when a client does not specify one.
 const DefaultRoom = "lobby"
 
-// Limits on what people may enter.
+// Limits on user input.
 const (
 	MaxTextBytes = 65536 // UTF-8 bytes of one message
 	MaxNameRunes = 64    // characters of a user, node or room name
 	MaxPage      = 1000  // messages in one Page
 )
 
-// Order is the way in which a room reaches its final order.
+// Order is the algorithm by which a room agrees on the final order of its messages.
 type Order string
 
-// The two orders of a room.
+// The ordering modes.
 const (
 	Lamport Order = "lamport" // leaderless: a message is final when every member of the view has acknowledged past it
 	Leader  Order = "leader"  // an elected leader sequences messages: one is final when a majority has stored it
 )
 
-// Person is somebody who writes. Two persons may have the same name.
+// Person is an author of messages. Names are not unique.
 type Person struct {
 	Name, ID string
-	Tag      string // as Message.Tag
-	Bot      bool   // a program; known of a Member's people, as is what follows
-	Owner    bool   // the device is that person's
-	Verified bool   // the person here has compared the code with this one: see Comparison
-	Blocked  bool   // the person here does not want to hear from this one
+	Tag      string // distinguishes equal names; see Message.Tag
+	Bot      bool   // a program; this and the next fields are set in Member.People
+	Owner    bool   // owns the member's device
+	Verified bool   // the local user has verified this person; see Comparison
+	Blocked  bool   // the local user has blocked this person
 	Namesake Namesake
-	Phone    bool // the person writes on a page that the device serves; known of a Member's people
+	Phone    bool // uses the phone page that the member serves; set in Member.People
 	Here     bool // with Phone: the page is open at this node
 
 	// With Phone, Elsewhere means that the page is open at another member, and Away that it is connected to no member
@@ -44,10 +44,10 @@ type Person struct {
 	Elsewhere, Away bool
 }
 
-// Called returns how people are told of p.
+// Called returns p's display name, including the tag if there is one.
 func (p *Person) Called() string { return Called(p.Name, p.Tag) }
 
-// Called returns how people are told of somebody: by name, with the Message.Tag where there is one.
+// Called returns a display name: name, followed by tag in parentheses if it is not empty. See Message.Tag.
 func Called(name, tag string) string {
 	if tag == "" {
 		return name
@@ -55,8 +55,8 @@ func Called(name, tag string) string {
 	return name + " (" + tag + ")"
 }
 
-// HasKey reports whether ref names p by the digits that a Message.Tag has, alone or behind the name. They do so
-// also while p needs no tag.
+// HasKey reports whether ref identifies p by ID prefix, in the form "TAG" or "Name (TAG)". This works even if
+// p.Tag is currently empty.
 func (p *Person) HasKey(ref string) bool {
 	if behind, ok := strings.CutPrefix(ref, p.Name+" ("); ok {
 		ref = strings.TrimSuffix(behind, ")")
@@ -65,9 +65,9 @@ func (p *Person) HasKey(ref string) bool {
 	return len(digits) == tagDigits && strings.HasPrefix(p.ID, strings.ToLower(digits))
 }
 
-const tagDigits = 8 // of a person's id
+const tagDigits = 8 // leading digits of a person's ID that form the tag
 
-// NamesOf returns how people are told of persons.
+// NamesOf returns the display names of persons.
 func NamesOf(persons []Person) []string {
 	names := make([]string, len(persons))
 	for i := range persons {
@@ -76,13 +76,13 @@ func NamesOf(persons []Person) []string {
 	return names
 }
 
-// Namesake says that somebody writes under the name of another person whom this node knew
-// before, or one that looks like it. It is another person, or the same one with a new key.
+// Namesake warns that someone uses a name that equals or resembles that of a person this node saw earlier.
+// They may be a different person, or the same person with a new key.
 type Namesake string
 
-// The kinds. Nobody is the namesake of somebody who came together with them, in the history of a room.
+// The kinds of name clash. People first seen together, in a room's existing history, are not flagged.
 const (
-	NamesakeKnown    Namesake = "known"    // wrote here before
-	NamesakeVerified Namesake = "verified" // and was verified
-	NamesakeOwn      Namesake = "own"      // is the person here
+	NamesakeKnown    Namesake = "known"    // the earlier person has written here before
+	NamesakeVerified Namesake = "verified" // the earlier person was also verified
+	NamesakeOwn      Namesake = "own"      // the earlier person is the local user
 )

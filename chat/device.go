@@ -7,11 +7,11 @@ import (
 
 // Limits of linked devices.
 const (
-	MaxDevices   = 8                // of one person
-	LinkCodeLife = 10 * time.Minute // a link code is good for so long, and once
+	MaxDevices   = 8                // per person
+	LinkCodeLife = 10 * time.Minute // lifetime of a single-use link code
 )
 
-// Device is one of the computers on which the person of a node has their conversations.
+// Device is one of the local user's linked computers.
 type Device struct {
 	Name   string // its node id
 	PeerID string
@@ -27,8 +27,8 @@ func IsLastAdmin(members []Member) bool {
 	return len(persons) > 1 && !slices.ContainsFunc(persons, func(m Member) bool { return m.Self != (m.Admin > 0) })
 }
 
-// ByPerson returns members with the linked devices of each person as one. That one is online, or an
-// administrator, if any of them is.
+// ByPerson merges each person's linked devices into one Member, which is online or an administrator if any of
+// the devices is. The exception is the local node, which keeps its own rights.
 func ByPerson(members []Member) []Member {
 	var list []Member
 	for _, m := range members {
@@ -38,7 +38,7 @@ func ByPerson(members []Member) []Member {
 			continue
 		}
 		first := &list[i]
-		if m.Self { // it has only its own rights
+		if m.Self { // this node cannot use its linked devices' rights
 			first.Self, first.Admin, first.Fingerprint = true, m.Admin, m.Fingerprint
 		} else if !first.Self && m.Outranks(first) {
 			first.Admin = m.Admin

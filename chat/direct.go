@@ -5,24 +5,26 @@ import (
 	"strings"
 )
 
-// RoomKind says whom a room is for.
+// RoomKind distinguishes groups, direct conversations and personal notes.
 type RoomKind string
 
 // The kinds of room.
 const (
 	Group  RoomKind = ""       // everybody who is invited
-	Direct RoomKind = "direct" // a person here and Room.With
-	Notes  RoomKind = "notes"  // a person here alone
+	Direct RoomKind = "direct" // a local user and Room.With
+	Notes  RoomKind = "notes"  // only a local user
 )
 
-// NotesName is the name of a room of Notes.
+// NotesName is the name of every room of kind Notes.
 const NotesName = "Notes"
 
-// Private reports whether r is no group. It then has no invites and no administrators, and guests do not see it.
+// Private reports whether r is a direct conversation or notes. Such rooms have no invites or administrators,
+// and are hidden from guests.
 func (r *Room) Private() bool { return r.Kind != Group }
 
-// MeantByName returns those of some rooms of one name that the name stands for. Groups come first: anybody can
-// take the name of one, and ask for a direct conversation. Rooms in which nobody writes come last.
+// MeantByName narrows rooms that share a name to the best matches. Active rooms take precedence over archived
+// or ended ones. Among those, groups take precedence, because anybody could adopt a group's name and request
+// a direct conversation.
 func MeantByName[T any](named []T, room func(T) *Room) []T {
 	for _, first := range []func(*Room) bool{
 		func(r *Room) bool { return r.State != Archived && r.Waiting.Reason != WaitOver },
@@ -36,7 +38,8 @@ func MeantByName[T any](named []T, room func(T) *Room) []T {
 	return named
 }
 
-// LooksLikeID reports whether ref could be the beginning of a room's id. It is then never the name of a private room.
+// LooksLikeID reports whether ref could be a prefix of a room ID. Such a ref is never resolved as the name of
+// a private room.
 func LooksLikeID(ref string) bool {
 	const shortest = 6 // digits
 	return len(ref) >= shortest && strings.Trim(ref, "0123456789abcdefABCDEF") == ""

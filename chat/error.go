@@ -5,40 +5,40 @@ import (
 	"fmt"
 )
 
-// Code is a class of errors. It travels with the error to clients.
+// Code classifies an error. It is sent to clients along with the error.
 type Code string
 
-// The codes. Every error that people read has exactly one.
+// The error codes. Every user-facing error has exactly one.
 const (
 	CodeInvalid     Code = "invalid"     // the input cannot be used
 	CodeNotFound    Code = "not_found"   // no such room, message or member
-	CodeAmbiguous   Code = "ambiguous"   // a name means several rooms or members
+	CodeAmbiguous   Code = "ambiguous"   // a name matches several rooms or members
 	CodeConflict    Code = "conflict"    // the client id was used for another text
 	CodeExpired     Code = "expired"     // the invite has expired or was revoked
 	CodeForbidden   Code = "forbidden"   // not a member, or removed
 	CodeUnreachable Code = "unreachable" // no member answers, or no node runs here
-	CodeDisk        Code = "disk"        // the disk does not take writes
+	CodeDisk        Code = "disk"        // a disk operation failed
 	CodeBusy        Code = "busy"        // a limit is reached; try again later
-	CodeLater       Code = "later"       // a later version will do it
-	CodeInternal    Code = "internal"    // a mistake in this program
+	CodeLater       Code = "later"       // not supported by this version
+	CodeInternal    Code = "internal"    // a bug in this program
 )
 
-// Error is an error for people: it says what happened and what to do.
+// Error is a user-facing error that explains what happened and what to do.
 type Error struct {
 	Code    Code
 	Message string // one sentence
 	Hint    string // what to do, or ""
 	Err     error  // the cause, for the log; may be nil
 
-	// What Message and Hint were made from, so that they can be translated. A text without
-	// arguments has no phrase: it is its own key.
+	// The format and arguments of Message and Hint, for translation. A phrase is nil if its text has no
+	// arguments; the text itself is then the translation key.
 	MessagePhrase, HintPhrase *Phrase
 }
 
-// Phrase is a text before its arguments are filled in.
+// Phrase is a translatable format string with its arguments.
 type Phrase struct {
 	Key  string   // the English format, as for [fmt.Sprintf]
-	Args []string // each as [fmt.Sprint] writes it
+	Args []string // formatted with [fmt.Sprint]
 }
 
 func newPhrase(format string, args []any) *Phrase {
@@ -99,5 +99,5 @@ func Temporary(err error) bool {
 	return code == CodeUnreachable || code == CodeBusy
 }
 
-// ErrDeleted is the error of asking for the text or the file of a deleted message.
+// ErrDeleted is returned when the text or file of a deleted message is requested.
 var ErrDeleted error = Errorf(CodeNotFound, "The message was deleted.")

@@ -1,67 +1,68 @@
 package chat
 
-// File is a file that comes with a message.
+// File is a message attachment.
 type File struct {
-	Name  string // it can be saved under this name on every system
-	Type  string // as in "image/png", by its first bytes
+	Name  string // a valid file name on every operating system
+	Type  string // MIME type detected from the content, such as "image/png"
 	Size  int64  // bytes
-	ID    string // 64 hex digits, by what the file is
+	ID    string // content-derived ID, 64 hex digits
 	State FileState
-	Here  int64 // bytes that this node has
+	Here  int64 // bytes stored locally so far
 
-	Failure FileFailure // with FileFailed
+	Failure FileFailure // set if State is FileFailed
 
-	// Arriving goes with FileComing: a member is sending the file, or the file waits behind others that are being sent.
+	// Arriving applies to FileComing. It reports that a member is sending the file, or that the file is
+	// queued behind active transfers.
 	Arriving bool
 
-	// Unfetched is set in an own message while no other person and no mailbox is known to have all of the file. The
-	// message then does not count as read, whoever has seen it.
+	// Unfetched is set on the user's own message until another person or a mailbox is known to have the
+	// complete file. Until then the message does not count as read, even if it has been seen.
 	Unfetched bool
 
-	// Of a picture, as its sender tells: its size in pixels as it is shown, and a blurred preview. They are zero if
-	// the sender did not tell.
+	// Width and Height are a picture's display size in pixels, as claimed by the sender, or zero if unknown.
 	Width, Height int
-	Blur          string // package picture draws it
+	Blur          string // the sender's blurred preview, if any; see package picture
 }
 
-// FileState says where a file is.
+// FileState is the download state of a file.
 type FileState string
 
-// A small file comes by itself, others when somebody asks for them.
+// The download states. Small files are downloaded automatically, others on request.
 const (
 	FileHere      FileState = "here"
 	FileComing    FileState = "loading"
 	FileElsewhere FileState = "waiting"
-	FileFailed    FileState = "failed" // it is tried again when somebody asks for it
+	FileFailed    FileState = "failed" // retried on the next request
 )
 
 // FileFailure says why a file could not be fetched.
 type FileFailure string
 
-// The failures. A file that no member has now does not fail: it comes later.
+// The failure reasons. If no member currently has the file, the download waits instead of failing.
 const (
 	FileDiskFull FileFailure = "disk-full"
-	FileDisk     FileFailure = "disk"    // the disk does not take it for another reason
-	FileInvalid  FileFailure = "invalid" // its message gives a wrong size
+	FileDisk     FileFailure = "disk"    // any other disk error
+	FileInvalid  FileFailure = "invalid" // the message states a wrong size
 )
 
-// FileOptions say how a file is sent.
+// FileOptions configures how a file is sent.
 type FileOptions struct {
-	KeepMetadata bool // a photo or film keeps its place, time and camera
+	KeepMetadata bool // keep the location, time and camera data of a photo or video
 
-	// Uncleaned, unless it is nil, is set when the file has been added. It stays "" with KeepMetadata.
+	// Uncleaned, if not nil, receives the reason why metadata could not be removed once the file is added. It
+	// stays "" with KeepMetadata.
 	Uncleaned *Uncleaned
 }
 
-// Uncleaned says why a photo or film may still tell its place, time or camera. It is "" for one that does not, and
-// for other files.
+// Uncleaned is the reason why a photo or video may still contain location, time or camera metadata. It is ""
+// for cleaned media and for other files.
 type Uncleaned string
 
 // The reasons. A later version may have more.
 const (
-	UncleanedFormat  Uncleaned = "format"  // files of its kind cannot be cleaned
-	UncleanedDamaged Uncleaned = "damaged" // it is cut short, or its structure is wrong
-	UncleanedPart    Uncleaned = "part"    // it needs a part that cannot be checked, such as subtitles
+	UncleanedFormat  Uncleaned = "format"  // the file format is not supported
+	UncleanedDamaged Uncleaned = "damaged" // the file is truncated or malformed
+	UncleanedPart    Uncleaned = "part"    // a required part, such as subtitles, cannot be checked
 )
 
 // Values of RoomSettings.FetchBelow.

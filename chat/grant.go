@@ -2,7 +2,7 @@ package chat
 
 import "time"
 
-// GrantKind is what a Grant is used with.
+// GrantKind is the kind of access that a Grant gives.
 type GrantKind string
 
 // The kinds of a Grant.
@@ -12,19 +12,19 @@ const (
 	GrantPhone  GrantKind = "phone"  // a person on a phone, in one room; see Visit
 )
 
-// Grant lets one person use this node from outside. Its secret is told once, when it is
-// made; the node keeps only a hash.
+// Grant gives one person remote access to this node. Its secret is shown only at creation; the node stores
+// just a hash.
 type Grant struct {
 	ID       string // 12 hex digits
 	Kind     GrantKind
 	Username string    // the name under which its holder acts
 	Room     string    // with GrantHook and GrantPhone: the id of the room
-	Owner    bool      // with GrantClient: its holder may do all that the node's own person may
+	Owner    bool      // with GrantClient: has all rights of the node's own user
 	Expires  time.Time // zero: never
-	Used     time.Time // about when it was used last; zero: never
+	Used     time.Time // approximate time of last use; zero if never used
 }
 
-// GrantOptions are what a new Grant is for.
+// GrantOptions configures a new Grant.
 type GrantOptions struct {
 	Kind     GrantKind
 	Username string

@@ -8,12 +8,12 @@ import (
 // Guest is a client on another machine.
 type Guest struct {
 	Grant
-	Key ed25519.PrivateKey // with which its person signs
+	Key ed25519.PrivateKey // the guest's signing key
 }
 
 type guestKey struct{}
 
-// WithGuest returns the context of a guest's calls.
+// WithGuest returns a context that attributes calls to g.
 func WithGuest(ctx context.Context, g *Guest) context.Context {
 	return context.WithValue(ctx, guestKey{}, g)
 }

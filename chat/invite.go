@@ -23,6 +23,6 @@ type Invite struct {
 	Expires   time.Time // zero: never
 	Uses      int       // how many devices can use it; 0: any number
 	Used      int       // how many have used it, as far as this node knows
-	Link      string    // "" if another node made it: only that node knows it
+	Link      string    // known only to the node that created the invite; otherwise ""
 	Revocable bool      // this node can revoke it
 }

@@ -5,31 +5,34 @@ import (
 	"time"
 )
 
-// A mailbox is a node that keeps the encrypted entries and files of rooms for members who are away. It is no member,
-// and has no key of theirs.
+// A mailbox is a node that stores a room's encrypted entries and files for offline members. It is not a
+// member and has no room keys. A mailbox or member "settles" a room if it is designated to vote on the
+// message order in place of the usual voters.
 
-// Mailboxes has the calls that use mailboxes. A node has them beside those of [Node], and so has its client. A room
-// of "" stands for the person's direct conversations, notes and devices. Guests without an owner's link are refused.
+// Mailboxes manages the mailboxes that a node uses. Nodes and their clients implement it in addition to
+// [Node]. An empty room argument means the user's direct conversations, notes and devices. Guests need owner
+// rights.
 type Mailboxes interface {
-	// AddMailbox returns when the mailbox has agreed, and the decision is on this node's disk. In a group, only an
-	// administrator can add one. Adding it again changes its addresses, or makes it settle. Any member can give the
-	// new link of a mailbox that the room has.
+	// AddMailbox adds a mailbox and returns once the mailbox has agreed and the change is persisted locally.
+	// In a group, only administrators may add one. Adding it again updates its addresses or enables Settle.
+	// Any member may supply a new link for an existing mailbox.
 	AddMailbox(ctx context.Context, o MailboxOptions) (Mailbox, error)
-	// Mailboxes lists those of a room.
+	// Mailboxes lists the mailboxes of a room.
 	Mailboxes(ctx context.Context, room string) ([]Mailbox, error)
-	// RemoveMailbox removes one by its name or peer id. If it settles and is lost, RecoverRoom has to follow.
+	// RemoveMailbox removes a mailbox by name or peer ID. If it was the room's designated voter and is
+	// permanently lost, call RecoverRoom afterwards.
 	RemoveMailbox(ctx context.Context, room, mailbox string) error
-	// Settle gives the votes of a room to a mailbox or a member, or takes them back.
+	// Settle designates a mailbox or member to vote on the room's message order, or revokes that role.
 	Settle(ctx context.Context, o SettleOptions) error
 }
 
 // Limits of mailboxes.
 const (
-	MaxMailboxes = 4 // of a room, or of a person
-	MaxSettlers  = 3 // mailboxes and members that settle the order of a room
+	MaxMailboxes = 4 // per room or person
+	MaxSettlers  = 3 // designated voters per room; see SettleOptions
 )
 
-// MailboxOptions say which mailbox is added, and for what.
+// MailboxOptions are the arguments of AddMailbox.
 type MailboxOptions struct {
 	Link   string
 	Room   string
@@ -37,28 +40,31 @@ type MailboxOptions struct {
 	Force  bool // as in SettleOptions
 }
 
-// SettleOptions say who is to settle the order of a room: a message is then final when its author reaches that node.
+// SettleOptions designates a node to "settle" a room, that is, to vote on its message order. A message then
+// becomes final when its author reaches that node.
 type SettleOptions struct {
-	Room  string
-	Who   string // a mailbox or a member
-	On    bool
-	Force bool // also if members have to update first; without it, the error names them and has CodeConflict
+	Room string
+	Who  string // a mailbox or a member
+	On   bool
+	// Force proceeds even if some members run a version that is too old. Otherwise the call fails with
+	// CodeConflict and names them.
+	Force bool
 }
 
-// Mailbox is a mailbox as those who use it see it.
+// Mailbox describes a mailbox to the members that use it.
 type Mailbox struct {
 	Name    string
 	PeerID  string
 	Online  bool
-	Settles bool // the votes are to lie with it
-	Votes   bool // and do so by now
+	Settles bool // designated as a voter; see SettleOptions
+	Votes   bool // the designation has taken effect
 	Full    Fullness
 }
 
-// Fullness says what a mailbox has no space for.
+// Fullness indicates which data a mailbox rejects for lack of space.
 type Fullness string
 
-// The steps. The zero value means that there is space.
+// The levels of Fullness. The zero value means that there is space.
 const (
 	FullForFiles Fullness = "files"
 	FullForAll   Fullness = "all"
@@ -67,24 +73,24 @@ const (
 // Shortage says which limit has made a mailbox full.
 type Shortage string
 
-// The limits. The zero value means that the mailbox has not said which.
+// The values of Shortage. The zero value means that the mailbox reported no reason.
 const (
 	ShortOfDisk  Shortage = "disk"
-	ShortOfQuota Shortage = "quota"      // of the room
-	ShortOfFiles Shortage = "file-count" // of the room
+	ShortOfQuota Shortage = "quota"      // the room's byte quota
+	ShortOfFiles Shortage = "file-count" // the room's maximum number of files
 )
 
-// MailboxAdmin has the calls for the owner of a node that is a mailbox. Other nodes answer with CodeInvalid.
+// MailboxAdmin lets the owner of a mailbox node administer it. Other nodes fail with CodeInvalid.
 type MailboxAdmin interface {
-	// NewMailboxLink returns a link by which people can use this mailbox. The label is for the owner alone.
+	// NewMailboxLink creates a link that lets people use this mailbox. Only the owner sees the label.
 	NewMailboxLink(ctx context.Context, label string) (MailboxLink, error)
 	// MailboxLinks lists the links, oldest first.
 	MailboxLinks(ctx context.Context) ([]MailboxLink, error)
-	// RevokeMailboxLink ends a link. The rooms that came by it stay until DropKeptRoom.
+	// RevokeMailboxLink invalidates a link. Rooms already added with it remain until DropKeptRoom.
 	RevokeMailboxLink(ctx context.Context, id string) error
-	// SetMailboxLimits sets those limits that are not zero: of one room, or with "" of all others.
+	// SetMailboxLimits applies the non-zero fields of l to a room, or to the defaults if room is "".
 	SetMailboxLimits(ctx context.Context, room string, l MailboxLimits) error
-	// DropKeptRoom deletes all that this mailbox has of a room.
+	// DropKeptRoom deletes all of a room's data from this mailbox.
 	DropKeptRoom(ctx context.Context, room string) error
 }
 
@@ -94,46 +100,46 @@ type MailboxLink struct {
 	Label string
 	Link  string
 	Made  time.Time
-	Rooms int // that came by it
+	Rooms int // number of rooms added with this link
 }
 
-// MailboxLimits say how much a mailbox keeps of a room.
+// MailboxLimits are a mailbox's storage limits for one room.
 type MailboxLimits struct {
-	Bytes    int64 // of entries and files together
-	FileDays int   // after which a file goes; negative: never
+	Bytes    int64 // quota for entries and files together
+	FileDays int   // days to keep a file; negative means forever
 }
 
-// The bytes that a mailbox leaves free on its disk.
+// Free disk space, in bytes, below which a mailbox stops accepting files or entries.
 const (
 	MailboxSpareOfFiles   = 128 << 20
 	MailboxSpareOfEntries = 32 << 20 // so that erasing and dropping still work
 )
 
-// The limits of a mailbox whose owner has set none.
+// Default values of MailboxLimits.
 const (
 	DefaultMailboxBytes    = 1_000_000_000
 	DefaultMailboxFileDays = 30
 )
 
-// MailboxStatus is what a mailbox keeps.
+// MailboxStatus lists a mailbox's default limits and stored rooms.
 type MailboxStatus struct {
 	Limits MailboxLimits
 	Rooms  []KeptRoom
 }
 
-// KeptRoom is a room at a mailbox.
+// KeptRoom describes a room stored by a mailbox.
 type KeptRoom struct {
 	ID         string
 	Name       string // "" for a direct conversation or notes
-	Link       string // the ID of the link by which it came
+	Link       string // ID of the link that the room was added with
 	Members    int
 	Online     int
 	Entries    uint64
 	EntryBytes int64
 	Files      int
 	FileBytes  int64
-	Requests   int // of newcomers, that wait for a member
+	Requests   int // join requests waiting for a member
 	Limits     MailboxLimits
 	Full       Fullness
-	Votes      bool // this mailbox votes on its order
+	Votes      bool // this mailbox is one of the room's voters
 }

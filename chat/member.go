@@ -8,19 +8,21 @@ import (
 
 // Member is a device that may write in a room.
 type Member struct {
-	Name        string   // node id, NAME or NAME~TAG
-	Title       string   // name for people: of its first owner or from its request to join, else Name; with an addition where another has that title
-	People      []Person // all who write there, in the order of their first messages
+	Name string // node id, NAME or NAME~TAG
+	// Title is the display name: the first owner's name, the name in the join request, or else Name. A suffix
+	// distinguishes equal titles.
+	Title       string
+	People      []Person // everyone who writes from the device, by first message
 	PeerID      string
 	Fingerprint string // 8 groups of 4 base32 characters, to compare aloud
 	Creator     bool
-	Admin       int // 1 for the eldest administrator, 2 for the next; 0 for other members
+	Admin       int // administrator seniority, from 1 (most senior); 0 for other members
 	Self        bool
 	State       PeerState
-	LinkedTo    string    // the PeerID of an earlier member that is a device of the same person, or ""
-	LetInBy     string    // the administrator that let it in; "" if the room did not ask one
-	Seen        time.Time // when this node was last connected with it; zero while it is, or if it never was
-	Settles     bool      // the votes of the room are to lie with it
+	LinkedTo    string    // PeerID of an earlier member that belongs to the same person, or ""
+	LetInBy     string    // administrator who approved the join; "" if no approval was needed
+	Seen        time.Time // when last connected; zero if connected now or never
+	Settles     bool      // designated as a voter; see SettleOptions
 }
 
 // Outranks reports whether m may remove o, or withdraw its right as an administrator.
@@ -28,21 +30,21 @@ func (m *Member) Outranks(o *Member) bool {
 	return m.Admin > 0 && (o.Admin == 0 || m.Admin < o.Admin)
 }
 
-// Namesake says whether m may not be the one that its Title suggests: as Person.Namesake of the owner or,
-// where nobody has written yet, by the name from the request to join, or the node id.
+// Namesake reports whether m's Title may impersonate someone else. It returns the owner's Person.Namesake. If
+// no owner has written yet, it checks whether the name from the join request, or the node ID, is already in
+// use.
 func (m *Member) Namesake() Namesake {
 	if i := slices.IndexFunc(m.People, func(p Person) bool { return p.Owner }); i >= 0 {
 		return m.People[i].Namesake
 	}
-	if m.Title != m.Name && strings.HasSuffix(m.Title, ")") { // it has an addition, since somebody else has the name
+	if m.Title != m.Name && strings.HasSuffix(m.Title, ")") { // the suffix means that the name is taken
 		return NamesakeKnown
 	}
 	return ""
 }
 
-// MembersCalled returns the members that name may mean: a peer id, a node id, a title, or
-// the name of an owner. A peer id means one member only, and nobody can take the digits of another's
-// key as a name.
+// MembersCalled returns the members that name may refer to, as a peer ID, node ID, title or owner's name.
+// Peer IDs and key tags take precedence, so nobody can hijack one by using it as a name.
 func MembersCalled(members []Member, name string) []Member {
 	if i := slices.IndexFunc(members, func(m Member) bool { return m.PeerID == name }); i >= 0 {
 		return members[i : i+1]
@@ -72,11 +74,11 @@ const (
 	PeerJoined    PeerState = "joined"    // admitted to a room, but never connected to this node
 	PeerConnected PeerState = "connected" // its heartbeats arrive
 	PeerSuspected PeerState = "suspected" // its heartbeats have stopped
-	PeerLeft      PeerState = "left"      // it said goodbye, or the connection is lost
-	PeerForked    PeerState = "forked"    // it signed two messages for one place, and takes no part in the order
+	PeerLeft      PeerState = "left"      // it shut down, or the connection was lost
+	PeerForked    PeerState = "forked"    // it signed two entries with one seq and is excluded from ordering
 )
 
-// Peer is another node, as this one knows it.
+// Peer is the local node's information about another node.
 type Peer struct {
 	Name    string // node id
 	Title   string // as Member.Title
@@ -86,6 +88,6 @@ type Peer struct {
 	Addr    string
 	Near    bool     // connected over the local network
 	Relayed bool     // connected through another node
-	Via     string   // the title of that node if it is a member, else ""
-	HeardBy []string // not connected here: titles of members that are connected with it
+	Via     string   // title of the relay if it is a member, else ""
+	HeardBy []string // if not connected locally, titles of members connected to it
 }

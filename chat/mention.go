@@ -11,9 +11,9 @@ import (
 // atSigns begin a mention. Chinese and Japanese keyboards type the full-width form.
 const atSigns = "@＠"
 
-// Mentions reports whether text has name as a whole word, ignoring case. In scripts that put no space after a
-// name, such as Japanese, a name that follows "@" also counts when the text goes on directly.
-// It does not know the names of other people; see [MentionsAmong].
+// Mentions reports whether text contains name as a whole word, ignoring case. In scripts that put no space
+// after a name, such as Japanese, "@name" also counts when more text follows directly. To take other people's
+// names into account, use [MentionsAmong].
 func Mentions(text, name string) bool { return MentionsAmong(text, name, slices.Values([]string{})) }
 
 // MentionsAmong is like [Mentions], but ignores name where it is part of the longer name of another person:
@@ -40,7 +40,7 @@ func MentionsAmong(text, name string, people iter.Seq[string]) bool {
 	return slices.ContainsFunc(found, func(from int) bool { return !taken[from] })
 }
 
-// occurrences yields the offsets at which text has name, other than inside a word.
+// occurrences yields the offsets of name in text, except those inside a word.
 func occurrences(text, name string) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for end := 0; name != ""; {
@@ -60,8 +60,8 @@ func occurrences(text, name string) iter.Seq[int] {
 	}
 }
 
-// Addressed yields where text has "@" and one of names, the longest that fits: the first byte, and the one
-// behind the last. The sign may also be the full-width "＠". It looks at up to limit such signs.
+// Addressed yields the byte range [from, to) of each "@name" in text, using the longest match in names. It
+// also accepts the full-width "＠". It examines at most limit at signs.
 func Addressed(text string, names []string, limit int) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
 		to := 0
@@ -91,15 +91,15 @@ func longestName(text string, names []string) (longest int) {
 	return longest
 }
 
-// endsName reports whether name can end where rest begins. A script without spaces does not show where a word
-// ends, so between two of its letters only a name that is addressed with "@" can end.
+// endsName reports whether there is a word boundary between name and rest. Between two letters of a script
+// without spaces, a boundary is assumed only if the name was addressed with "@".
 func endsName(name, rest string, addressed bool) bool {
 	last, _ := utf8.DecodeLastRuneInString(name)
 	next, _ := utf8.DecodeRuneInString(rest)
 	switch {
 	case !inName(next):
 		return true
-	case unicode.IsMark(next): // it changes the last letter of the name
+	case unicode.IsMark(next): // a combining mark modifies the name's last letter
 		return false
 	case isUnspaced(last) && isUnspaced(next):
 		return addressed

@@ -16,36 +16,37 @@ import (
 	"tertulia/storage/internal/wordindex"
 )
 
-const maxUnindexed = 512 << 10 // bytes of text whose words are not indexed yet
+const maxUnindexed = 512 << 10 // bytes of unindexed text that force an index update
 
-// args are the values of a statement.
+// args are the parameters of an SQL statement.
 type args = []any
 
-// writer makes the changes of jobs. One goroutine at a time has it.
+// writer applies jobs to the database. It is not safe for concurrent use.
 //
-// The first error of a job stays in Err, and commit undoes the job. So the methods need not check each step.
+// Errors are sticky: a job's first error is kept in Err, and commit rolls the job back. Methods therefore
+// need not check each step.
 type writer struct {
 	*query.Writer
 	words     wordindex.Index
 	packer    packed.Packer
 	log       *dbfile.Log
 	stamps    *stamps
-	journaled uint64 // the number of the newest record that the database has
+	journaled uint64 // number of the newest journal record in the database
 
 	rooms      map[ordering.RoomID]int64
 	origins    map[ordering.Origin]int64
-	previewed  map[previewOf]bool        // previews that are here, and some that were; nil: not known
-	asides     map[int64][]int64         // by room, its copies that are set aside
-	news       map[ordering.RoomID]*news // of this transaction
-	now        *news                     // of the room that is written to
-	changes    bool                      // so far, the Write has lines that change others
+	previewed  map[previewOf]bool        // superset of the stored previews; nil if not loaded
+	asides     map[int64][]int64         // set-aside copies, by room number
+	news       map[ordering.RoomID]*news // line changes in this transaction
+	now        *news                     // line changes in the room being written
+	changes    bool                      // the current Write has lines that modify others
 	grown      map[int64]bool            // rooms that may have enough entries for another outline
 	converting bool                      // the packer may have rows to convert
-	scrub      bool                      // the log has texts that were erased
-	scrubAt    time.Time                 // not to be tried before
+	scrub      bool                      // the WAL needs truncating, e.g. after an erasure
+	scrubAt    time.Time                 // earliest time for the next attempt to truncate
 }
 
-// newWriter takes a connection that nobody else uses until close.
+// newWriter returns a writer that has exclusive use of conn until it is closed.
 func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 	t := &writer{Writer: &query.Writer{}, stamps: s, grown: make(map[int64]bool)}
 	t.words.DB = t.Writer
@@ -64,21 +65,22 @@ func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 	return t, t.Err
 }
 
-// forget drops what may not have become durable.
+// forget clears the caches, which may describe rows that were rolled back.
 func (t *writer) forget() {
 	t.rooms = map[ordering.RoomID]int64{}
 	t.origins = map[ordering.Origin]int64{}
 	t.packer = packed.Packer{DB: t.Writer}
 	t.previewed = nil
 	t.asides = map[int64][]int64{}
-	t.words.Unindexed++ // perhaps
+	t.words.Unindexed++ // assume that the search index is behind
 }
 
-// commit applies the records of a round and then the jobs, in one transaction. A job that fails by itself
-// gets its error in job.err and leaves no trace; the error returned is the disk's, and then nothing is kept.
+// commit applies the journal records in r and then the jobs, in one transaction. An invalid job is rolled
+// back alone and gets its error in job.err. The returned error is a disk error, which fails the whole
+// transaction.
 func (t *writer) commit(r *round, group []*job) error {
 	t.Err = nil
-	t.news, t.now = make(map[ordering.RoomID]*news), &news{} // those of records were told already
+	t.news, t.now = make(map[ordering.RoomID]*news), &news{} // journaled lines are already cached
 	t.Exec(`BEGIN IMMEDIATE`)
 	t.keepBacklog(r)
 	for _, j := range group {
@@ -102,12 +104,12 @@ func (t *writer) commit(r *round, group []*job) error {
 	err := t.Err
 	t.forget()
 	t.Err = nil
-	t.Exec(`ROLLBACK`) // fails where SQLite has done it already
+	t.Exec(`ROLLBACK`) // fails harmlessly if SQLite has already rolled back
 	return err
 }
 
-// run applies a job, and undoes it if it fails by itself. A job alone needs no
-// savepoint: the transaction is one.
+// run applies j and rolls it back if it fails with anything but a disk error. A job that is alone in its
+// transaction needs no savepoint.
 func (t *writer) run(j *job, alone bool) {
 	if !alone {
 		t.Exec(`SAVEPOINT job`)
@@ -124,7 +126,7 @@ func (t *writer) run(j *job, alone bool) {
 		t.forget()
 		if alone {
 			t.Exec(`ROLLBACK`)
-			t.Exec(`BEGIN IMMEDIATE`) // so that there is one to commit
+			t.Exec(`BEGIN IMMEDIATE`) // the caller expects an open transaction
 		} else {
 			t.Exec(`ROLLBACK TO job`)
 		}
@@ -144,7 +146,7 @@ func (t *writer) apply(w *Write) {
 		}
 	}
 	if reflect.DeepEqual(w, &Write{Room: w.Room, Put: w.Put}) {
-		return // it has only settings, and may name no room
+		return // only settings, so w.Room may be unset
 	}
 	t.changes = false
 	defer func() { w.changes = t.changes }()
@@ -202,7 +204,7 @@ func (t *writer) keepRoom(num int64, r *Room) {
 		r.Name, r.State, r.Reason, r.Invite, r.Via[:], target.B, int(r.Mode), num)
 }
 
-// room returns the room's number, giving it one if it has none.
+// room returns the room's row number, inserting the room if needed.
 func (t *writer) room(id ordering.RoomID) int64 {
 	num, ok := t.rooms[id]
 	if !ok {
@@ -216,7 +218,7 @@ func (t *writer) room(id ordering.RoomID) int64 {
 
 const findOrigin = `SELECT num FROM origins WHERE origin = ?`
 
-// origin returns the origin's number, giving it one if it has none.
+// origin returns the origin's row number, inserting the origin if needed.
 func (t *writer) origin(o ordering.Origin) int64 {
 	num, ok := t.origins[o]
 	if !ok {

@@ -1,9 +1,9 @@
-// Package backup puts a data directory into one encrypted file, and makes a data
-// directory of such a file.
+// Package backup saves a data directory to a single encrypted file and restores it.
 //
-// The file is encrypted in the format of age (age-encryption.org). In it is a tar
-// archive of a data directory that opens on every computer. So a backup can also be
-// unpacked without Tertulia: age -d FILE | tar x
+// A backup is a tar archive encrypted with age (age-encryption.org). The archived directory can be opened on
+// any computer, and can be extracted without Tertulia:
+//
+//	age -d FILE | tar x
 package backup
 
 import (
@@ -23,17 +23,15 @@ import (
 	"tertulia/storage/files"
 )
 
-// lockedKey is the key.json of data that needs a passphrase, as it was. The archive's own
-// key.json needs none.
+// lockedKey is the archive's name for the original key.json of a passphrase-protected directory. The
+// archive's own key.json needs no passphrase.
 const lockedKey = "key.passphrase.json"
 
-// beside are the files that belong to a data directory beside its database and its key.
-// Only the first is always there.
+// beside lists the files to back up in addition to the database and its key. Only the first is required.
 var beside = []string{storage.DeviceKeyFile, "settings.toml", "window.toml"}
 
-// Write writes a tar archive of a data directory to w while s is in use. It is not
-// encrypted: whoever has it can read everything, and be this member. Some settings are
-// left out.
+// Write writes a tar archive of dir to w, omitting the settings listed in without. s stays usable meanwhile.
+// The archive is not encrypted: anyone who has it can read everything and impersonate this member.
 func Write(ctx context.Context, w io.Writer, dir string, s *storage.Store, without ...string) error {
 	return s.WithCopy(ctx, without, func(database string) error {
 		a := archive{tar.NewWriter(w)}
@@ -90,7 +88,7 @@ func (a archive) addFile(ctx context.Context, as, path string) error {
 	return a.add(as, info.Size(), reader{ctx, f})
 }
 
-// addSent adds the files that came with messages. One that is cleared meanwhile is left out.
+// addSent adds the message attachments, skipping any that are deleted concurrently.
 func (a archive) addSent(ctx context.Context, dir string) error {
 	all, err := os.ReadDir(filepath.Join(dir, files.Dir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -106,13 +104,13 @@ func (a archive) addSent(ctx context.Context, dir string) error {
 	return nil
 }
 
-// isSent reports whether a name in an archive is one that addSent gives.
+// isSent reports whether name is the archive path of an attachment.
 func isSent(name string) bool {
 	name, ok := strings.CutPrefix(name, files.Dir+"/")
 	return ok && files.Lasting(name)
 }
 
-// reader ends with ctx.
+// reader is an io.Reader that fails once ctx is done.
 type reader struct {
 	ctx context.Context
 	io.Reader

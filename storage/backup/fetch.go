@@ -12,9 +12,9 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// Fetch writes to w the archive that a node sends which runs on dir. Send has the node
-// encrypt it for the public key in the file keyFile of dir. That key is made for this one
-// time: the file proves that the caller may write in dir.
+// Fetch gets a backup archive from the node running on dir and writes it, decrypted, to w. send must ask the
+// node to encrypt the archive to the public key in keyFile, a file in dir. The key is used only once;
+// creating its file proves that the caller has write access to dir.
 func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error) error {
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -27,7 +27,7 @@ func Fetch(dir string, w io.Writer, send func(keyFile string, w io.Writer) error
 	defer os.Remove(f.Name())
 	defer f.Close()
 	if _, err = fmt.Fprintln(f, key.Recipient()); err == nil {
-		err = datadir.Chmod(f.Name(), 0o644) // root may ask a node of another user
+		err = datadir.Chmod(f.Name(), 0o644) // root may be backing up another user's node
 	}
 	if err != nil {
 		return notWritten(f.Name(), err)

@@ -19,21 +19,21 @@ import (
 	"tertulia/storage/files"
 )
 
-// A backup is unpacked into a folder in the data directory and checked there. Then the
-// folder gets its second name, which says that Place may put the files in place.
+// A backup is extracted and checked in a staging folder inside the data directory. Renaming the folder from
+// unpacking to unpacked marks it as ready for Place.
 const (
 	unpacking = "restoring"
 	unpacked  = "restored"
-	emptied   = "emptied" // in unpacked: the old files of the data directory are deleted
+	emptied   = "emptied" // marker file in unpacked: the old data has been deleted
 )
 
-// parts are all that a data directory is made of. The database comes last: without it,
-// there is no data.
+// parts lists the contents of a data directory. The database comes last, because its presence marks the
+// directory as having data.
 var parts = append(append([]string{files.Dir, datakey.FileName}, beside...), storage.DatabaseFile)
 
-// MayRestore returns an error if dir has anything in it.
+// MayRestore returns an error unless dir is empty or missing.
 func MayRestore(dir string) error {
-	if err := Place(dir); err != nil { // of a process that was killed
+	if err := Place(dir); err != nil { // finish an interrupted restore
 		return err
 	}
 	found, err := os.ReadDir(dir)
@@ -47,10 +47,11 @@ func MayRestore(dir string) error {
 	return nil
 }
 
-// Restore makes a data directory of a backup. Secret is the passphrase of the backup, or a
-// secret key. Access says where the key to the data is kept from now on; data that needed
-// a passphrase needs the same one again. The directory must be empty or not exist, and it
-// stays so after an error, which is a *chat.Error.
+// Restore creates the data directory dir from the backup in r. secret is the backup's passphrase or an age
+// secret key. access determines how the data key is protected, except that passphrase-protected data keeps
+// its passphrase.
+//
+// dir must be empty or missing, and is left that way on failure. Errors are of type *chat.Error.
 func Restore(ctx context.Context, dir string, r io.Reader, secret string, access datakey.Access) error {
 	if err := MayRestore(dir); err != nil {
 		return err
@@ -66,8 +67,8 @@ func Restore(ctx context.Context, dir string, r io.Reader, secret string, access
 	return Place(dir)
 }
 
-// Unpack is the first half of Restore, for a directory whose data is in use and will not
-// be missed. Place is the other half.
+// Unpack extracts and checks a backup in a staging folder of dir, which may still be in use. A later call to
+// Place replaces the directory's data with it.
 func Unpack(ctx context.Context, dir string, r io.Reader, secret string, access datakey.Access) error {
 	from := filepath.Join(dir, unpacking)
 	err := unpack(from, reader{ctx, r}, secret, access)
@@ -108,7 +109,7 @@ func unpack(to string, r io.Reader, secret string, access datakey.Access) error 
 	if err := extract(to, plain); err != nil {
 		return err
 	}
-	s, err := storage.Open(to, datakey.Access{}) // which checks the database
+	s, err := storage.Open(to, datakey.Access{}) // Open checks the database
 	if err == nil {
 		err = s.Close()
 	}
@@ -121,8 +122,7 @@ func unpack(to string, r io.Reader, secret string, access datakey.Access) error 
 	return access.SetPassphrase(to, access.Passphrase)
 }
 
-// extract writes the files of an archive to a directory. It returns nil only when the whole
-// archive is as it was made.
+// extract extracts an archive into the directory to. It fails unless the archive is complete and unmodified.
 func extract(to string, plain io.Reader) error {
 	var found []string
 	for archive := tar.NewReader(plain); ; {
@@ -169,13 +169,12 @@ func writeFile(name string, from io.Reader) error {
 	return errors.Join(w.err, f.Sync())
 }
 
-// Place puts the files that Unpack has left in a data directory in place of what is there.
-// It does nothing if there are none. No program may use the directory. If Place is
-// interrupted, the next call goes on.
+// Place replaces the data in dir with the files staged by Unpack, if any. The directory must not be in use.
+// If Place is interrupted, the next call resumes.
 func Place(dir string) error {
 	from := filepath.Join(dir, unpacked)
 	if _, err := os.Lstat(from); errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
-		return nil // there is none, or this user cannot open the data either
+		return nil // nothing is staged, or this user cannot open the data anyway
 	}
 	if err := place(from, dir); err != nil {
 		return notRestored(dir, err)
@@ -197,7 +196,7 @@ func place(from, dir string) error {
 	return os.RemoveAll(from)
 }
 
-// empty deletes the data in dir, and notes in from that this is done.
+// empty deletes the data in dir and records that with a marker file in from.
 func empty(from, dir string) error {
 	for _, name := range append([]string{storage.DatabaseFile + "-wal", storage.DatabaseFile + "-shm"}, parts...) {
 		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {

@@ -1,7 +1,7 @@
-// Package datakey keeps the key that encrypts a data directory. The file key.json
-// in the directory has that key, sealed with a secret, and says where the secret
-// is: in the system's keyring, in the file itself, or known to a person as a
-// passphrase. Where it is can change; the key never does.
+// Package datakey manages the key that encrypts a data directory.
+//
+// The key is stored in key.json, itself encrypted with a secret. The secret is kept in the system keyring or
+// in key.json, or is derived from a passphrase. The secret can be changed; the data key never changes.
 package datakey
 
 import (
@@ -27,13 +27,13 @@ import (
 // Key encrypts the files of a data directory.
 type Key [chacha20poly1305.KeySize]byte
 
-// Overhead is by how many bytes a sealed text is longer than the text.
+// Overhead is the number of bytes that Seal adds to a plaintext.
 const Overhead = chacha20poly1305.NonceSizeX + chacha20poly1305.Overhead
 
 // Seal encrypts text.
 func (k Key) Seal(text []byte) []byte { return k.AppendSealed(nil, text) }
 
-// AppendSealed appends what Seal returns.
+// AppendSealed is like Seal but appends the ciphertext to to.
 func (k Key) AppendSealed(to, text []byte) []byte {
 	at := len(to)
 	to = slices.Grow(to, len(text)+Overhead)[:at+chacha20poly1305.NonceSizeX]
@@ -41,20 +41,19 @@ func (k Key) AppendSealed(to, text []byte) []byte {
 	rand.Read(nonce)
 	aead, err := chacha20poly1305.NewX(k[:])
 	if err != nil {
-		panic(err) // of the key's length alone
+		panic(err) // only possible with a wrong key length
 	}
 	return aead.Seal(to, nonce, text, nil)
 }
 
-// Open decrypts what Seal returned. It fails when another key sealed it, or when
-// it was changed since.
+// Open decrypts the output of Seal. It fails if the key is wrong or the ciphertext was modified.
 func (k Key) Open(sealed []byte) ([]byte, error) {
 	if len(sealed) < Overhead {
 		return nil, errors.New("datakey: sealed text is too short")
 	}
 	aead, err := chacha20poly1305.NewX(k[:])
 	if err != nil {
-		panic(err) // of the key's length alone
+		panic(err) // only possible with a wrong key length
 	}
 	nonce := sealed[:chacha20poly1305.NonceSizeX]
 	return aead.Open(nil, nonce, sealed[len(nonce):], nil)
@@ -64,22 +63,22 @@ func (k Key) Open(sealed []byte) ([]byte, error) {
 func (k Key) Database() string {
 	sub, err := hkdf.Key(sha256.New, k[:], nil, "tertulia database v1", len(k))
 	if err != nil {
-		panic(err) // of the length alone
+		panic(err) // only possible with an invalid length
 	}
 	return hex.EncodeToString(sub)
 }
 
-// Place is where the secret is that opens the key.
+// Place identifies the source of the secret that decrypts the data key.
 type Place string
 
-// The places.
+// The possible sources of the secret.
 const (
 	InKeyring  Place = "keyring"
 	InFile     Place = "file" // key.json itself
 	Passphrase Place = "passphrase"
 )
 
-// FileName is the file in a data directory that has its key.
+// FileName is the name of the key file in a data directory.
 const FileName = "key.json"
 
 const (
@@ -87,34 +86,35 @@ const (
 	saltSize = 16
 )
 
-// slot is what key.json says.
+// slot is the content of key.json.
 type slot struct {
 	Version int    `json:"version"`
 	Place   Place  `json:"secret_in"`
-	Salt    []byte `json:"salt"`             // of the passphrase; names the secret in the keyring
-	Secret  []byte `json:"secret,omitempty"` // InFile alone
+	Salt    []byte `json:"salt"`             // salts the passphrase, or names the keyring item
+	Secret  []byte `json:"secret,omitempty"` // only for InFile
 	Key     []byte `json:"sealed_key"`
 
-	// Retyped is the key sealed with the text of a passphrase, if Key is sealed with the bytes of its file.
+	// Retyped is the data key encrypted under the normalized passphrase. It is set if Key was encrypted under
+	// the raw bytes of a passphrase file, as in version 0.2.0.
 	Retyped []byte `json:"sealed_key_retyped,omitempty"`
 }
 
-// Access is what there is to open a key with.
+// Access holds the credentials and options for unlocking a data key.
 type Access struct {
-	Keyring    bool   // the system may have a keyring
-	Passphrase string // as typed, or the bytes of its file; "": none
-	ReadOnly   bool   // Open does not change a key file that is there
+	Keyring    bool   // whether to try the system keyring
+	Passphrase string // as typed, or the raw contents of a file; optional
+	ReadOnly   bool   // Open never modifies an existing key file
 }
 
-// Where returns where the secret to the data in dir is, "" when there is no key yet.
+// Where returns the source of the secret for dir, or "" if dir has no key yet.
 func Where(dir string) (Place, error) {
 	s, err := read(dir)
 	return s.Place, err
 }
 
-// Open returns the key to the data in dir. Where there is none yet it makes one if
-// fresh is set: there is no data that another key encrypts. A passphrase that is
-// given is needed from then on. The error is a chat.Error that says what to do.
+// Open returns the data key of dir. If there is none and fresh is set, it generates one; set fresh only if
+// dir has no encrypted data. If a.Passphrase is set, the key requires that passphrase from then on. Errors
+// are user-facing chat.Errors.
 func (a Access) Open(dir string, fresh bool) (Key, error) {
 	s, err := read(dir)
 	if err != nil {
@@ -146,7 +146,7 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 	return k, nil
 }
 
-// openKey returns the key that k has sealed.
+// openKey decrypts a key that was encrypted with k.
 func (k Key) openKey(sealed []byte) (Key, bool) {
 	b, err := k.Open(sealed)
 	if err != nil || len(b) != len(Key{}) {
@@ -155,8 +155,7 @@ func (k Key) openKey(sealed []byte) (Key, bool) {
 	return Key(b), true
 }
 
-// SetPassphrase has the key to the data in dir need another passphrase from now
-// on, or none if next is "".
+// SetPassphrase changes the passphrase of dir to next, or removes it if next is empty.
 func (a Access) SetPassphrase(dir, next string) error {
 	k, err := a.Open(dir, false)
 	if err != nil {
@@ -168,8 +167,8 @@ func (a Access) SetPassphrase(dir, next string) error {
 	return a.keep(dir, k)
 }
 
-// keep seals k with a new secret and puts that where a says. What was in the
-// keyring stays there: a backup may need it.
+// keep writes key.json with k encrypted under a new secret, whose source depends on a. An old keyring item is
+// not deleted, because a backup may need it.
 func (a Access) keep(dir string, k Key) error {
 	s := slot{Version: version, Salt: make([]byte, saltSize)}
 	rand.Read(s.Salt)
@@ -199,24 +198,23 @@ func (s slot) write(dir string) error {
 	return nil
 }
 
-// text returns key.json.
+// text returns the JSON encoding of s.
 func (s slot) text() []byte {
 	text, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
-		panic(err) // there is nothing in it that JSON does not have
+		panic(err) // every field can be marshaled
 	}
 	return append(text, '\n')
 }
 
-// Portable returns a key.json with which the data opens on every computer, for
-// everybody.
+// Portable returns an unprotected key.json, which lets anyone open the data on any computer.
 func (k Key) Portable() []byte {
 	var secret Key
 	rand.Read(secret[:])
 	return slot{Version: version, Place: InFile, Secret: secret[:], Key: secret.Seal(k[:])}.text()
 }
 
-// secret fetches what opens the key of s.
+// secret returns the secret that decrypts s.Key, from the file or the keyring.
 func (a Access) secret(dir string, s slot) (Key, error) {
 	switch s.Place {
 	case InFile:
@@ -225,7 +223,7 @@ func (a Access) secret(dir string, s slot) (Key, error) {
 		}
 	case InKeyring:
 		return a.fromKeyring(dir, s.Salt)
-	case Passphrase: // it may have several spellings
+	case Passphrase: // handled by openByPassphrase
 	}
 	return Key{}, wrongSecret(dir, s.Place)
 }
@@ -238,13 +236,13 @@ func wrongSecret(dir string, p Place) error {
 		WithHint("Restore the file from a backup. Nobody can read the data without it.")
 }
 
-// Foreign is the error when the key in dir opens nothing there.
+// Foreign returns the error for a key file that does not match the data in dir.
 func Foreign(dir string) error {
 	return chat.Errorf(chat.CodeDisk, "%s does not belong to the data beside it.", filepath.Join(dir, FileName)).
 		WithHint("Restore the %s that was saved with this data. Do not delete the data: that key opens it.", FileName)
 }
 
-// read returns the zero slot when there is no file.
+// read loads key.json from dir. It returns the zero value if the file does not exist.
 func read(dir string) (slot, error) {
 	name := filepath.Join(dir, FileName)
 	text, err := bounded.ReadFile(name, bounded.SmallFile)

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	service     = "Tertulia"       // as the keyring names what is ours
-	keyringWait = 30 * time.Second // a person may have to unlock it first
+	service     = "Tertulia"       // service name of our keyring items
+	keyringWait = 30 * time.Second // the user may have to unlock the keyring first
 )
 
-// putInKeyring returns nil only when the keyring gives the secret back.
+// putInKeyring stores secret in the keyring and verifies it by reading it back.
 func putInKeyring(salt []byte, secret Key) error {
 	user, text := hex.EncodeToString(salt), hex.EncodeToString(secret[:])
 	kept, err := answer(keyringWait, func() (string, error) {
@@ -46,7 +46,7 @@ func (a Access) fromKeyring(dir string, salt []byte) (Key, error) {
 	return Key(b), nil
 }
 
-// keyringFailed says what to do where the keyring is locked, missing or another one.
+// keyringFailed returns the user-facing error for a keyring that is locked, missing or lacks the secret.
 func keyringFailed(dir string, err error) error {
 	e := chat.Errorf(chat.CodeUnreachable, "The key to the data in %s is in a keyring that does not open here.", dir)
 	if errors.Is(err, keyring.ErrNotFound) {
@@ -56,8 +56,7 @@ func keyringFailed(dir string, err error) error {
 		"To open the data elsewhere, set a passphrase there first: tertulia passphrase")
 }
 
-// answer returns what ask returns, or an error after a while: a keyring may hang.
-// Then ask is left behind.
+// answer calls ask with a timeout, because a keyring may hang. On timeout, ask's goroutine is abandoned.
 func answer(wait time.Duration, ask func() (string, error)) (string, error) {
 	type reply struct {
 		text string

@@ -11,11 +11,11 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// A passphrase is given as it was typed, or as the bytes of the file that has it. Locks are
-// made with its text. Version 0.2.0 made them with the bytes, so these are tried too.
+// A passphrase arrives either as typed or as the raw contents of a file. Keys are derived from its normalized
+// text. Version 0.2.0 used the raw bytes, so decryption tries those too.
 
-// Typed returns a passphrase as every keyboard and file has it: keyboards compose letters
-// differently, and files differ in their encoding and in the ends of their lines.
+// Typed normalizes a passphrase so that it is the same from any keyboard or file. It decodes the text, trims
+// surrounding white space such as line endings, and applies Unicode NFC.
 func Typed(passphrase string) string {
 	if text, err := charset.Decode([]byte(passphrase)); err == nil {
 		passphrase = text
@@ -25,15 +25,16 @@ func Typed(passphrase string) string {
 
 func composed(s string) string { return norm.NFC.String(strings.TrimSpace(s)) }
 
-// Spellings returns all that a lock may have been made with, given its passphrase. The most
-// likely comes first, and none is empty.
+// Spellings returns the non-empty variants of passphrase from which this or an earlier version may have
+// derived a key, most likely first.
 func Spellings(passphrase string) []string {
-	const lineFeed = "\n\x00" // of UTF-16; a pipe was read up to its first byte
+	const lineFeed = "\n\x00" // in UTF-16; earlier versions read a pipe only up to the \x0a byte
 	all := []string{Typed(passphrase), composed(passphrase), composed(strings.TrimSuffix(passphrase, lineFeed))}
 	return slices.DeleteFunc(slices.Compact(all), func(s string) bool { return s == "" })
 }
 
-// CheckPassphrase returns an error unless a new lock can be made with a passphrase.
+// CheckPassphrase returns an error if passphrase is empty or not valid text, and so cannot be set as a new
+// passphrase.
 func CheckPassphrase(passphrase string) error {
 	if _, err := charset.Decode([]byte(passphrase)); err != nil {
 		return chat.Errorf(chat.CodeInvalid, "The passphrase is not UTF-8 or UTF-16 text.").WithCause(err).
@@ -45,8 +46,7 @@ func CheckPassphrase(passphrase string) error {
 	return nil
 }
 
-// Refusal returns wrong, which says that a passphrase does not open a lock. It adds a hint if the
-// passphrase is not text.
+// Refusal returns the "wrong passphrase" error wrong, adding a hint if passphrase is not valid text.
 func Refusal(wrong *chat.Error, passphrase string) error {
 	if _, err := charset.Decode([]byte(passphrase)); err != nil {
 		return wrong.WithCause(err).WithHint("It is not UTF-8 or UTF-16 text. Save its file as UTF-8.")
@@ -54,8 +54,8 @@ func Refusal(wrong *chat.Error, passphrase string) error {
 	return wrong
 }
 
-// openByPassphrase opens the key of s. If only the bytes of a file do that, it seals the key
-// with their text too, so that the passphrase can be typed from now on.
+// openByPassphrase decrypts the data key in s. If only the raw bytes of the passphrase file work, it also
+// saves the key under the normalized text, so that the passphrase can be typed from then on.
 func (a Access) openByPassphrase(dir string, s slot) (Key, error) {
 	if a.Passphrase == "" {
 		return Key{}, chat.Errorf(chat.CodeInvalid, "The data in %s needs its passphrase.", dir).
@@ -72,14 +72,14 @@ func (a Access) openByPassphrase(dir string, s slot) (Key, error) {
 		}
 		if i > 0 && !a.ReadOnly && CheckPassphrase(a.Passphrase) == nil {
 			s.Retyped = derive(Typed(a.Passphrase), s.Salt).Seal(k[:])
-			_ = s.write(dir) // the file opens the data either way
+			_ = s.write(dir) // best effort: the passphrase file still works
 		}
 		return k, nil
 	}
 	return Key{}, Refusal(chat.Errorf(chat.CodeForbidden, "This is not the passphrase of the data in %s.", dir), a.Passphrase)
 }
 
-// derive takes what RFC 9106 recommends where memory is scarce: 64 MiB, three passes.
+// derive derives a key with Argon2id, using the low-memory parameters of RFC 9106: 64 MiB and three passes.
 func derive(spelling string, salt []byte) Key {
 	return Key(argon2.IDKey([]byte(spelling), salt, 3, 64<<10, 4, uint32(len(Key{}))))
 }

@@ -1,7 +1,7 @@
-// Package filelock lets one process have a file.
+// Package filelock provides exclusive file locks between processes.
 package filelock
 
 import "errors"
 
-// ErrLocked says that another process has the lock.
+// ErrLocked is returned when another process holds the lock.
 var ErrLocked = errors.New("filelock: locked by another process")

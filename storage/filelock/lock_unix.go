@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// Lock takes the file's lock, which ends with the process or when the file is closed. It
-// returns ErrLocked when another process has it.
+// Lock locks f exclusively until it is closed or the process exits. It returns ErrLocked, without blocking,
+// if another process holds the lock.
 func Lock(f *os.File) error {
 	err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB)
 	if errors.Is(err, syscall.EWOULDBLOCK) {

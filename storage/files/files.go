@@ -1,8 +1,8 @@
-// Package files keeps what people send as a file: sealed, in pieces. Whoever has the id of a file can
-// check each piece; only its message has the key.
+// Package files stores message attachments as encrypted pieces. A file's ID is enough to verify each piece,
+// but the decryption key is only in the message.
 //
-// On the disk and on its way, a file is its sealed pieces, then a list of their hashes. The id is the hash
-// of that list.
+// On disk and in transit, a file consists of its encrypted pieces and the list of their hashes. The ID is the
+// hash of that list.
 package files
 
 import (
@@ -23,7 +23,7 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-// Dir is where a data directory has its store.
+// Dir is the subdirectory of a data directory that holds the Store.
 const Dir = "files"
 
 // Limits of a file.
@@ -31,11 +31,13 @@ const (
 	MaxSize   = 1 << 30 // bytes
 	MaxPieces = MaxSize / pieceSize
 
-	// SealedPiece is how many bytes a piece has at most.
+	// SealedPiece is the maximum size of an encrypted piece, in bytes.
 	SealedPiece = pieceSize + chacha20poly1305.Overhead
 
-	pieceSize    = 256 << 10
-	piecesSynced = 32 // at once while a file comes, so that neither its end nor a message waits for all of it
+	pieceSize = 256 << 10
+	// A download is synced every piecesSynced pieces, so that one large sync at the end does not stall the
+	// download or message commits.
+	piecesSynced = 32
 )
 
 // Errors of this package.
@@ -46,29 +48,30 @@ var (
 	ErrSize     = errors.New("files: the file has another size")
 )
 
-// ID names a file by what it is.
+// ID identifies a file by its encrypted content.
 type ID [sha256.Size]byte
 
 // String returns 64 hex digits.
 func (id ID) String() string { return hex.EncodeToString(id[:]) }
 
-// Key opens a file.
+// Key encrypts and decrypts one file.
 type Key [chacha20poly1305.KeySize]byte
 
 // Store keeps files in a directory.
 type Store struct {
-	Found []ID // of which there was something here when the store was opened
+	Found []ID // files that were complete, partial or declined at Open
 
 	dir string
 }
 
 const (
-	begun    = ".new"  // of a file that is being added
-	some     = ".part" // of one that is not whole yet
-	declined = ".no"   // of an empty file, which says that this one is not wanted
+	begun    = ".new"  // suffix of a local file that is being added
+	some     = ".part" // suffix of an incomplete download
+	declined = ".no"   // suffix of the empty marker left by Decline
 )
 
-// Open returns the store in a directory, which need not exist. What was being added when the program ended is deleted.
+// Open returns the store in dir, which need not exist. It deletes the temporary files of interrupted calls to
+// Add.
 func Open(dir string) (*Store, error) {
 	left, err := filepath.Glob(filepath.Join(dir, "*"+begun))
 	for _, path := range left {
@@ -90,7 +93,8 @@ func Open(dir string) (*Store, error) {
 
 func (s *Store) path(id ID) string { return filepath.Join(s.dir, id.String()) }
 
-// open opens a file so that it can be renamed and removed meanwhile. On Windows, os.OpenFile forbids that, and os.Root does not.
+// open opens a file in a way that lets it be renamed or removed while open. On Windows, os.Root allows that
+// and os.OpenFile does not.
 func (s *Store) open(id ID, ending string, flag int) (*os.File, error) {
 	root, err := os.OpenRoot(s.dir)
 	if err != nil {
@@ -100,13 +104,14 @@ func (s *Store) open(id ID, ending string, flag int) (*os.File, error) {
 	return root.OpenFile(id.String()+ending, flag, 0o600)
 }
 
-// Has reports whether all of a file is here.
+// Has reports whether the complete file is stored.
 func (s *Store) Has(id ID) bool {
 	_, err := os.Stat(s.path(id))
 	return err == nil
 }
 
-// Used returns about how many bytes a whole file has, and when it came or was last written out.
+// Used returns the size on disk of a complete file and when it was stored or last read by WriteTo. here is
+// false if the file is missing or incomplete.
 func (s *Store) Used(id ID) (size int64, last time.Time, here bool) {
 	info, err := os.Stat(s.path(id))
 	if err != nil {
@@ -115,19 +120,20 @@ func (s *Store) Used(id ID) (size int64, last time.Time, here bool) {
 	return info.Size(), info.ModTime(), true
 }
 
-// Lasting reports whether a name in a store's directory is that of a whole file, or of a declined one.
+// Lasting reports whether name, an entry of a store's directory, is a complete file or a Decline marker, as
+// opposed to a temporary or partial file.
 func Lasting(name string) bool {
 	id, err := hex.DecodeString(strings.TrimSuffix(name, declined))
 	return err == nil && len(id) == len(ID{})
 }
 
-// Begun reports whether a part of a file is here.
+// Begun reports whether a partial download of the file exists.
 func (s *Store) Begun(id ID) bool {
 	_, err := os.Stat(s.path(id) + some)
 	return err == nil
 }
 
-// Remove deletes a file, or what there is of it.
+// Remove deletes a file, whether complete, partial or declined.
 func (s *Store) Remove(id ID) error {
 	var failed error
 	for _, path := range []string{s.path(id), s.path(id) + some, s.path(id) + declined} {
@@ -138,21 +144,21 @@ func (s *Store) Remove(id ID) error {
 	return failed
 }
 
-// Decline deletes a file, and notes until the next Fill that it is not wanted.
+// Decline deletes a file and marks it as unwanted until the next Fill.
 func (s *Store) Decline(id ID) error {
 	return errors.Join(s.Remove(id), os.MkdirAll(s.dir, 0o700), os.WriteFile(s.path(id)+declined, nil, 0o600))
 }
 
-// Declined reports whether a file is not wanted.
+// Declined reports whether Decline has marked the file as unwanted.
 func (s *Store) Declined(id ID) bool {
 	_, err := os.Stat(s.path(id) + declined)
 	return err == nil
 }
 
-// pieces returns how many pieces a file of a size has.
+// pieces returns the number of pieces for size bytes of plaintext.
 func pieces(size int64) int { return int((size + pieceSize - 1) / pieceSize) }
 
-// sealedSize returns how many bytes a file takes.
+// sealedSize returns the size on disk for size bytes of plaintext.
 func sealedSize(size int64) int64 {
 	return size + int64(pieces(size))*(chacha20poly1305.Overhead+sha256.Size)
 }
@@ -171,20 +177,21 @@ func nonceOf(piece int) []byte {
 	return nonce
 }
 
-// Add seals and keeps all that r has.
+// Add encrypts the contents of r with a new key and stores them.
 func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
 	rand.Read(key[:])
 	id, size, err = s.seal(r, key, nil)
 	return id, key, size, err
 }
 
-// Restore keeps a file of which the id and the key are known. The error is ErrWrong if r has another one.
+// Restore stores the contents of r under a known ID and key. It returns ErrWrong if they do not match the ID.
 func (s *Store) Restore(r io.Reader, id ID, key Key) error {
 	_, _, err := s.seal(r, key, &id)
 	return err
 }
 
-// seal keeps all that r has, unless its id is another than a wanted one.
+// seal encrypts and stores the contents of r. It returns ErrWrong if wanted is set and the resulting ID
+// differs.
 func (s *Store) seal(r io.Reader, key Key, wanted *ID) (id ID, size int64, err error) {
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
@@ -236,20 +243,20 @@ func (s *Store) seal(r io.Reader, key Key, wanted *ID) (id ID, size int64, err e
 	return id, size, err
 }
 
-// File is a file, or what there is of it.
+// File is an open stored file, either complete or partial.
 type File struct {
 	store  *Store
 	id     ID
 	f      *os.File
-	size   int64 // of the text
+	size   int64 // plaintext size
 	hashes []byte
-	last   []byte // the piece that was read last
+	last   []byte // reused buffer holding the last piece read
 
 	mu      sync.Mutex
-	missing map[int]bool // nil: it is whole
+	missing map[int]bool // pieces still to download; set only by Fill
 }
 
-// Read opens what is here of a file.
+// Read opens a complete or partial file for reading.
 func (s *Store) Read(id ID) (*File, error) {
 	f, err := s.open(id, "", os.O_RDONLY)
 	if errors.Is(err, os.ErrNotExist) {
@@ -276,7 +283,7 @@ func (s *Store) Read(id ID) (*File, error) {
 	return file, nil
 }
 
-// Fill opens a file of a size, of which nothing or a part is here, to put in what is missing.
+// Fill opens a file for starting or resuming a download. size is its plaintext size.
 func (s *Store) Fill(id ID, size int64) (*File, error) {
 	if size < 0 || size > MaxSize {
 		return nil, ErrTooLarge
@@ -304,7 +311,7 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 	return file, nil
 }
 
-// readHashes reads the list of hashes. The error is ErrNotHere if it has not come yet.
+// readHashes loads the piece hashes. It returns ErrNotHere if they have not been downloaded yet.
 func (f *File) readHashes() error {
 	hashes := make([]byte, pieces(f.size)*sha256.Size)
 	if _, err := f.f.ReadAt(hashes, sealedSize(f.size)-int64(len(hashes))); err != nil && !errors.Is(err, io.EOF) {
@@ -317,10 +324,10 @@ func (f *File) readHashes() error {
 	return nil
 }
 
-// Hashes returns the hashes of the pieces, nil if they are not here.
+// Hashes returns the concatenated piece hashes, or nil if they have not been downloaded yet.
 func (f *File) Hashes() []byte { return f.hashes }
 
-// SetHashes puts in the hashes of the pieces. The error is ErrWrong if they are not.
+// SetHashes stores the piece hashes. It returns ErrWrong if they do not match the file's ID.
 func (f *File) SetHashes(hashes []byte) error {
 	if IDOf(hashes) != f.id {
 		return ErrWrong
@@ -335,7 +342,7 @@ func (f *File) SetHashes(hashes []byte) error {
 	return nil
 }
 
-// Piece returns a sealed piece, nil if it is not here. The next call writes over it.
+// Piece returns encrypted piece i, or nil if it is missing. The result is valid until the next call.
 func (f *File) Piece(i int) ([]byte, error) {
 	if f.hashes == nil || i < 0 || i >= pieces(f.size) {
 		return nil, nil
@@ -353,7 +360,7 @@ func (f *File) read(i int) ([]byte, error) {
 	return f.last, err
 }
 
-// lengthOf returns how many bytes a sealed piece has.
+// lengthOf returns the size of encrypted piece i.
 func (f *File) lengthOf(i int) int {
 	return int(min(pieceSize, f.size-int64(i)*pieceSize)) + chacha20poly1305.Overhead
 }
@@ -362,7 +369,7 @@ func (f *File) isPiece(i int, sealed []byte) bool {
 	return sha256.Sum256(sealed) == [sha256.Size]byte(f.hashes[i*sha256.Size:])
 }
 
-// Put puts in a piece. The error is ErrWrong if it is not.
+// Put stores encrypted piece i. It returns ErrWrong if the piece does not match its hash.
 func (f *File) Put(i int, sealed []byte) error {
 	if f.hashes == nil || i < 0 || i >= pieces(f.size) || !f.isPiece(i, sealed) {
 		return ErrWrong
@@ -401,7 +408,7 @@ func (f *File) Missing() int {
 	return len(f.missing)
 }
 
-// Finish makes a file whole of which nothing is missing.
+// Finish syncs and closes a download and marks it complete. It returns ErrNotHere if pieces are missing.
 func (f *File) Finish() error {
 	if f.hashes == nil || len(f.missing) > 0 {
 		return ErrNotHere
@@ -412,14 +419,14 @@ func (f *File) Finish() error {
 	return os.Rename(f.store.path(f.id)+some, f.store.path(f.id))
 }
 
-// Reopen opens a file again that Fill has opened and that was closed, without looking at its pieces.
+// Reopen reopens a file from Fill after Close, without verifying its pieces again.
 func (f *File) Reopen() (err error) {
 	f.f, err = f.store.open(f.id, some, os.O_RDWR)
 	return err
 }
 
-// Resize gives a file whose hashes are here another size, and keeps its pieces. The error is ErrSize if what is here
-// rules that size out.
+// Resize corrects the size of a partial file, keeping its pieces. The hashes must already be set. It returns
+// ErrSize if size contradicts the stored hashes or pieces.
 func (f *File) Resize(size int64) error {
 	if size == f.size {
 		return nil
@@ -434,15 +441,15 @@ func (f *File) Resize(size int64) error {
 	return f.SetHashes(f.hashes)
 }
 
-// Size returns how many bytes the file has when it is opened.
+// Size returns the plaintext size in bytes.
 func (f *File) Size() int64 { return f.size }
 
-// Close ends the use of the file.
+// Close closes the file.
 func (f *File) Close() error { return f.f.Close() }
 
-// WriteTo writes what the file has, opened with its key.
+// WriteTo decrypts the file with key and writes the plaintext to w.
 func (f *File) WriteTo(w io.Writer, key Key) error {
-	_ = os.Chtimes(f.store.path(f.id), time.Time{}, time.Now()) // at worst it is cleared earlier
+	_ = os.Chtimes(f.store.path(f.id), time.Time{}, time.Now()) // on failure, the file is just evicted sooner
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
 		return err
@@ -451,7 +458,7 @@ func (f *File) WriteTo(w io.Writer, key Key) error {
 		return ErrNotHere
 	}
 	for i := range pieces(f.size) {
-		sealed, err := f.read(i) // opening it checks it
+		sealed, err := f.read(i) // no hash check: decryption authenticates the piece
 		if err != nil {
 			return err
 		}

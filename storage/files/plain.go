@@ -9,13 +9,13 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-const openPieces = 4 // that a reader remembers, so that it can read in several places in turn
+const openPieces = 4 // decrypted pieces cached, for reads that alternate between offsets
 
-// plain reads a whole file at any place.
+// plain provides random access to the plaintext of a complete file.
 type plain struct {
 	file *File
 	aead cipher.AEAD
-	open []openPiece // the one that was read last comes first
+	open []openPiece // cache, most recently used first
 }
 
 type openPiece struct {
@@ -23,7 +23,7 @@ type openPiece struct {
 	text   []byte
 }
 
-// Plain returns what a whole file has, opened with its key. It is for one goroutine.
+// Plain returns a reader that decrypts a complete file with key. The reader is not safe for concurrent use.
 func (f *File) Plain(key Key) (io.ReaderAt, error) {
 	aead, err := chacha20poly1305.New(key[:])
 	return &plain{file: f, aead: aead}, err

@@ -7,8 +7,8 @@ import (
 	"golang.org/x/crypto/chacha20poly1305"
 )
 
-// Same reports whether the file id, which key opens, has the same text as the file other, which
-// need not be here. It seals the text with the other's key, and compares the ids.
+// Same reports whether the stored file id has the same plaintext as the file other, which need not be stored.
+// It re-encrypts the plaintext with otherKey and compares the resulting ID.
 func (s *Store) Same(id ID, key Key, other ID, otherKey Key) (bool, error) {
 	f, err := s.Read(id)
 	if err != nil {
@@ -30,7 +30,7 @@ func (s *Store) Same(id ID, key Key, other ID, otherKey Key) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		hash := sha256.Sum256(aead.Seal(piece[:0], nonceOf(i), piece[:n], nil)) // the nonce is used again, so this is never kept
+		hash := sha256.Sum256(aead.Seal(piece[:0], nonceOf(i), piece[:n], nil)) // reuses a nonce: never store this ciphertext
 		hashes = append(hashes, hash[:]...)
 	}
 	return IDOf(hashes) == other, nil

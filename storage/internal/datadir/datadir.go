@@ -1,5 +1,5 @@
-// Package datadir owns the data directory as a place on a disk: its lock, its modes, its free space, and the words for what
-// the disk refuses. It does not know what the files hold.
+// Package datadir handles the file system side of a data directory: locking, permissions, free space and
+// user-facing disk errors. It does not interpret file contents.
 package datadir
 
 import (
@@ -16,13 +16,13 @@ import (
 	"tertulia/chat"
 )
 
-// The files of a data directory that the checks must know.
+// Names of files in a data directory.
 const (
 	DatabaseName  = "tertulia.db"
 	DeviceKeyName = "identity.key"
 )
 
-// Size returns the bytes of a file, 0 if it is missing.
+// Size returns the size of a file, or 0 if it does not exist.
 func Size(path string) (int64, error) {
 	st, err := os.Stat(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -40,7 +40,7 @@ func Exists(path string) bool {
 	return !errors.Is(err, fs.ErrNotExist)
 }
 
-// MakePrivate makes dir so that only its owner can look inside, if its file system has permissions.
+// MakePrivate creates dir if needed and restricts it to its owner, if the file system supports permissions.
 func MakePrivate(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -89,7 +89,7 @@ func HasPermissions(dir string) bool {
 	}
 	defer os.Remove(f.Name())
 	defer f.Close()
-	for _, mode := range []fs.FileMode{0o640, 0o600} { // the mount options may give every file one of the two
+	for _, mode := range []fs.FileMode{0o640, 0o600} { // try two, since mount options may fix the mode to either
 		if f.Chmod(mode) != nil {
 			return false
 		}
@@ -122,8 +122,8 @@ func foreign(dir string) (bool, error) {
 	}), err
 }
 
-// CreatePrivate makes an empty file for its owner alone, and makes sure that the
-// name survives a power cut.
+// CreatePrivate creates an empty, owner-only file and syncs its directory so that the file survives a power
+// cut.
 func CreatePrivate(path string) error {
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
@@ -136,14 +136,14 @@ func CreatePrivate(path string) error {
 	return errors.Join(SyncDir(dir), SyncDir(filepath.Dir(dir)))
 }
 
-// SyncDir makes the names in dir survive a power cut.
+// SyncDir flushes the directory entries of dir to disk.
 func SyncDir(dir string) error {
 	if runtime.GOOS == "windows" {
 		return nil // directories cannot be synced there
 	}
 	d, err := os.Open(dir)
 	if errors.Is(err, os.ErrPermission) {
-		return nil // a parent that is not ours to read
+		return nil // a parent directory may be unreadable for this user
 	}
 	if err != nil {
 		return err

@@ -10,24 +10,24 @@ import (
 	"tertulia/chat"
 )
 
-// restore is what to do when the database is lost.
+// restore is the hint shown for a lost or damaged database.
 const restore = "Restore a backup into another directory: tertulia restore FILE --data DIR. Without one, begin anew there, and have yourself invited again."
 
-// fullBytes is what SQLite maps at once: a disk with less takes no writes.
+// fullBytes is the free space below which a disk counts as full. SQLite maps this much at a time.
 const fullBytes = 32 << 10
 
-// diskCodes are the disk's fault, not that of what was written.
+// diskCodes are the SQLite errors caused by the disk or system rather than by the data being written.
 var diskCodes = []sqlite3.ErrorCode{
 	sqlite3.FULL, sqlite3.IOERR, sqlite3.CANTOPEN, sqlite3.READONLY,
 	sqlite3.CORRUPT, sqlite3.NOTADB, sqlite3.NOMEM, sqlite3.BUSY, sqlite3.PERM,
 }
 
-// Damaged says that the database at path is broken.
+// Damaged returns the user-facing error for a corrupt database.
 func Damaged(path string, err error) error {
 	return chat.Errorf(chat.CodeDisk, "The database %s is damaged.", path).WithCause(err).WithHint(restore)
 }
 
-// Gone says that the database at path is lost.
+// Gone returns the user-facing error for a database that has disappeared.
 func Gone(path string) error {
 	return chat.Errorf(chat.CodeDisk, "The database %s is gone.", path).WithHint(restore)
 }
@@ -38,26 +38,26 @@ func ResultCode(err error) sqlite3.ErrorCode {
 	return code
 }
 
-// IsDamage reports whether SQLite has found a database broken.
+// IsDamage reports whether err is an SQLite corruption error.
 func IsDamage(err error) bool {
 	c := ResultCode(err)
 	return c == sqlite3.CORRUPT || c == sqlite3.NOTADB
 }
 
-// IsFull reports whether err says that a disk has no more space.
+// IsFull reports whether err means that the disk is full.
 func IsFull(err error) bool { return ResultCode(err) == sqlite3.FULL || isNoSpace(err) }
 
-// IsDisk reports whether err is an error of SQLite that the disk has caused.
+// IsDisk reports whether err is an SQLite error caused by the disk.
 func IsDisk(err error) bool { return slices.Contains(diskCodes, ResultCode(err)) }
 
-// noSpace reports whether the disk at path has no place left. SQLite calls that an I/O error
-// where the file is one that it maps into memory.
+// noSpace reports whether the disk at path is full. For memory-mapped files, SQLite reports a full disk only
+// as an I/O error.
 func noSpace(path string) bool {
 	free, err := FreeSpace(path)
 	return err == nil && free < fullBytes
 }
 
-// Explain puts err, which kept something from the disk at path, in words.
+// Explain converts err, a failure to access path, to a user-facing chat.Error.
 func Explain(path string, err error) error {
 	if e, ok := errors.AsType[*chat.Error](err); ok {
 		return e

@@ -13,10 +13,10 @@ import (
 
 const (
 	lockName  = "lock"
-	lockPause = 50 * time.Millisecond // before a second try
+	lockPause = 50 * time.Millisecond // delay before the one retry
 )
 
-// InUse reports whether a program has the lock of dir.
+// InUse reports whether a process holds the lock on dir.
 func InUse(dir string) bool {
 	f, err := os.OpenFile(filepath.Join(dir, lockName), os.O_RDWR, 0)
 	if err != nil {
@@ -26,7 +26,7 @@ func InUse(dir string) bool {
 	return errors.Is(filelock.Lock(f), filelock.ErrLocked)
 }
 
-// Lock locks dir until the file is closed. It refuses a directory in use (chat.CodeBusy).
+// Lock locks dir until the returned file is closed. It fails with chat.CodeBusy if dir is in use.
 func Lock(dir string) (*os.File, error) {
 	path := filepath.Join(dir, lockName)
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
@@ -34,7 +34,7 @@ func Lock(dir string) (*os.File, error) {
 		return nil, Explain(dir, fmt.Errorf("storage: open %s: %w", path, err))
 	}
 	err = filelock.Lock(f)
-	if errors.Is(err, filelock.ErrLocked) { // perhaps by InUse, which has it for a moment
+	if errors.Is(err, filelock.ErrLocked) { // retry, since InUse holds the lock briefly
 		time.Sleep(lockPause)
 		err = filelock.Lock(f)
 	}

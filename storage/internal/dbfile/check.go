@@ -18,12 +18,12 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// checkTimeout bounds the search for damage after an unclean end; a database too
-// large for it is opened all the same.
+// checkTimeout limits the integrity check after an unclean shutdown. If it expires, the database is opened
+// anyway.
 const checkTimeout = 2 * time.Second
 
-// Check refuses a database that is damaged, not ours, or of a newer version,
-// without writing to it. A missing or empty file is in order.
+// Check returns an error if the database is damaged, belongs to another program or is from a newer version.
+// It does not modify the data. A database that has not been created yet passes.
 func (d File) Check(ctx context.Context) error {
 	if empty, err := d.IsEmpty(); err != nil || empty {
 		return err
@@ -36,13 +36,13 @@ func (d File) Check(ctx context.Context) error {
 	if begun, err := datadir.Size(d.Path + "-journal"); err != nil {
 		return datadir.Explain(d.Path, err)
 	} else if begun > 0 {
-		mode = "rw" // the first start was killed before it had a log: SQLite takes back what that wrote
+		mode = "rw" // the first start was killed before enabling the WAL; let SQLite roll back
 	}
 	db, err := d.Open(mode)
 	if err != nil {
 		return err
 	}
-	// Read-only, so closing it does not write the log back either.
+	// Closing a read-only connection does not checkpoint the WAL.
 	return errors.Join(checkDatabase(ctx, db, d.Path, logged > 0), db.Close())
 }
 
@@ -61,7 +61,7 @@ func (d File) IsEmpty() (bool, error) {
 	return true, mayBeNew(d.Path)
 }
 
-// checkDatabase reads the schema, and every page when the last end was unclean.
+// checkDatabase checks the schema and, after an unclean shutdown, every page.
 func checkDatabase(ctx context.Context, db *sql.DB, path string, unclean bool) error {
 	if empty, err := checkSchema(ctx, db, path); err != nil || empty || !unclean {
 		return err
@@ -74,7 +74,8 @@ func checkDatabase(ctx context.Context, db *sql.DB, path string, unclean bool) e
 	return nil
 }
 
-// checkSchema refuses a database that is not ours, or of a newer version. Empty: it has no table yet.
+// checkSchema rejects a database of another program or a newer version. empty is true if it has no tables
+// yet.
 func checkSchema(ctx context.Context, db *sql.DB, path string) (empty bool, _ error) {
 	var version, app, tables int
 	err := db.QueryRowContext(ctx, `SELECT (SELECT user_version FROM pragma_user_version),
@@ -109,15 +110,15 @@ func checkPages(ctx context.Context, db *sql.DB, path string) error {
 	return nil
 }
 
-// IsForeign reports whether the device key in dir was sealed with another key. Then a database that
-// seems damaged has another key, too.
+// IsForeign reports whether key fails to decrypt the device key in dir. If so, a database that looks damaged
+// is really encrypted with a different key.
 func IsForeign(dir string, key datakey.Key) bool {
 	device, readErr := bounded.ReadFile(filepath.Join(dir, datadir.DeviceKeyName), bounded.SmallFile)
 	_, sealErr := key.Open(device)
 	return readErr == nil && sealErr != nil
 }
 
-// CheckFailed puts the error of a statement that checks the database in words.
+// CheckFailed converts an error from checking the database to a user-facing error.
 func CheckFailed(path string, err error) error {
 	err = fmt.Errorf("storage: check %s: %w", path, err)
 	if datadir.IsDamage(err) || datadir.ResultCode(err) == sqlite3.ERROR {
@@ -126,11 +127,11 @@ func CheckFailed(path string, err error) error {
 	return datadir.Explain(path, err)
 }
 
-// mayBeNew refuses an empty database beside a device key. The first start seals that
-// key after it has made the tables.
+// mayBeNew returns an error if an empty database cannot be new because an encrypted device key exists next to
+// it. The first start writes that key only after creating the tables.
 func mayBeNew(path string) error {
 	n, err := datadir.Size(filepath.Join(filepath.Dir(path), datadir.DeviceKeyName))
-	if err == nil && n == ed25519.SeedSize+datakey.Overhead { // a version before encryption wrote more or less
+	if err == nil && n == ed25519.SeedSize+datakey.Overhead { // unencrypted keys of old versions differ in size
 		return datadir.Gone(path)
 	}
 	return err

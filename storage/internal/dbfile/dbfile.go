@@ -1,5 +1,5 @@
-// Package dbfile owns the file of the database: it opens, encrypts, checks, copies and migrates it, and writes its log. It does
-// not know how rooms are read or written.
+// Package dbfile opens, encrypts, checks, copies and migrates the SQLite database file, and manages its
+// write-ahead log (WAL). Queries on rooms are in package storage.
 package dbfile
 
 import (
@@ -20,27 +20,27 @@ import (
 	"tertulia/storage/internal/packed"
 )
 
-// BusyTimeoutMS is how long a connection waits for another.
+// BusyTimeoutMS is how long a connection waits for another connection's lock, in milliseconds.
 const BusyTimeoutMS = 5000
 
 const (
 	writerCacheKiB  = 8192
-	walLimitBytes   = 64 << 20 // kept of the write-ahead log after a checkpoint
-	checkpointPages = 4000     // of 4 KiB
-	shortLogPages   = 64       // in place of both, on a disk that is nearly full and during a conversion
+	walLimitBytes   = 64 << 20 // maximum WAL size retained after a checkpoint
+	checkpointPages = 4000     // WAL pages (4 KiB each) that trigger a checkpoint
+	shortLogPages   = 64       // replaces both limits when disk space is low or during a conversion
 )
 
-// File is a SQLite database and what it is encrypted with.
+// File identifies an SQLite database and its encryption key.
 type File struct {
 	Path string // absolute
-	Key  string // 64 hex digits; "": plain, as versions before encryption wrote it
+	Key  string // 64 hex digits; empty for an old version's plaintext database
 }
 
-// Open opens the database in a mode of SQLite's, "" to read, write and create.
+// Open opens the database in the given SQLite URI mode. The default is "rwc" (read, write, create).
 func (d File) Open(mode string, pragmas ...string) (*sql.DB, error) {
 	pragmas = append([]string{fmt.Sprintf("busy_timeout(%d)", BusyTimeoutMS), "temp_store(MEMORY)"}, pragmas...)
 	db, err := driver.Open(d.uri(url.Values{"mode": {cmp.Or(mode, "rwc")}, "_pragma": pragmas}), func(c *sqlite3.Conn) error {
-		// Otherwise SQLite plans many statements anew each time they run, for their new values.
+		// Without this, SQLite replans many statements whenever their parameters change.
 		if _, err := c.Config(sqlite3.DBCONFIG_ENABLE_QPSG, true); err != nil {
 			return err
 		}
@@ -52,11 +52,11 @@ func (d File) Open(mode string, pragmas ...string) (*sql.DB, error) {
 	return db, nil
 }
 
-// OpenWriter opens the database for one connection that writes.
+// OpenWriter opens the database for writing, with a single connection.
 func (d File) OpenWriter() (*sql.DB, error) {
 	var first []string
 	if bytes, err := datadir.Size(d.Path); err == nil && bytes == 0 {
-		first = append(first, "auto_vacuum(INCREMENTAL)") // see Shrink
+		first = append(first, "auto_vacuum(INCREMENTAL)") // needed by storage.Store.Shrink
 	}
 	db, err := d.Open("", append(first,
 		"journal_mode(WAL)", "synchronous(FULL)", "secure_delete(ON)",
@@ -70,8 +70,8 @@ func (d File) OpenWriter() (*sql.DB, error) {
 	return db, err
 }
 
-// LimitLog says whether the connection that writes is to keep its log short. That takes more syncs, and leaves the
-// space to the database: the log has several pages for each commit.
+// LimitLog switches the write connection between a short and a normal WAL. The WAL grows by several pages per
+// commit, so keeping it short saves disk space at the cost of more syncs.
 func LimitLog(conn *sqlite3.Conn, short bool) error {
 	pages, bytes := checkpointPages, walLimitBytes
 	if short {
@@ -80,24 +80,24 @@ func LimitLog(conn *sqlite3.Conn, short bool) error {
 	return conn.Exec(fmt.Sprintf(`PRAGMA wal_autocheckpoint = %d; PRAGMA journal_size_limit = %d`, pages, bytes))
 }
 
-// uri names the database to SQLite.
+// uri returns the SQLite URI of the database.
 func (d File) uri(query url.Values) string {
 	u := url.URL{Scheme: "file", Path: filepath.ToSlash(d.Path)}
 	if !strings.HasPrefix(u.Path, "/") {
-		u.Opaque = u.EscapedPath() // file:C:/…; this SQLite would look for a folder /C: with a slash before it
+		u.Opaque = u.EscapedPath() // file:C:/…, since this SQLite build takes /C: for a folder
 	}
 	if d.Key != "" {
 		query.Set("vfs", encryptedVFS)
 		query.Set("hexkey", d.Key)
 	}
-	// On macOS, only F_FULLFSYNC empties the drive's own cache. This has SQLite use it for commits and
-	// checkpoints, also in a copy. Other systems ignore it.
+	// On macOS, only F_FULLFSYNC flushes the drive's cache. Use it for commits and checkpoints, including
+	// those of a copy. Other systems ignore the pragma.
 	query["_pragma"] = append([]string{"fullfsync(ON)"}, query["_pragma"]...)
 	u.RawQuery = query.Encode()
 	return u.String()
 }
 
-// Remove deletes the database with all that belongs to it, if it is there.
+// Remove deletes the database and SQLite's auxiliary files, if they exist.
 func (d File) Remove() error {
 	for _, end := range []string{"", "-journal", "-wal", "-shm"} {
 		if err := os.Remove(d.Path + end); err != nil && !errors.Is(err, os.ErrNotExist) {

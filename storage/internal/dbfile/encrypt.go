@@ -16,13 +16,12 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// PlainMagic begins a database that a version before encryption wrote.
+// PlainMagic is the header of an unencrypted database, as written by early versions.
 const PlainMagic = "SQLite format 3\x00"
 
-const copyPagesAtOnce = 1024 // of 4 KiB; between them, a copy can be interrupted
+const copyPagesAtOnce = 1024 // 4 KiB pages copied between checks for cancellation
 
-// ReadHead returns as many of a file's first bytes as PlainMagic has, fewer when
-// there are no more.
+// ReadHead returns up to len(PlainMagic) bytes from the start of a file, or nil if it does not exist.
 func ReadHead(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {
@@ -35,12 +34,11 @@ func ReadHead(path string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, int64(len(PlainMagic))))
 }
 
-// Encrypt puts an encrypted copy of the plain database at d.path in its place.
-// Interrupted, it is done again by the next start: the plain database is whole
-// until the last step, and the encrypted one from then on.
+// Encrypt atomically replaces the plaintext database at d.Path with an encrypted copy. If it is interrupted,
+// the plaintext database is intact and the next start tries again.
 func (d File) Encrypt(ctx context.Context) error {
 	plain, copied := File{Path: d.Path}, File{Path: d.Path + ".new", Key: d.Key}
-	if err := copied.Remove(); err != nil { // of a start that was interrupted
+	if err := copied.Remove(); err != nil { // an interrupted start may have left a copy
 		return err
 	}
 	if err := datadir.CreatePrivate(copied.Path); err != nil {
@@ -49,8 +47,8 @@ func (d File) Encrypt(ctx context.Context) error {
 	if err := plain.CopyTo(ctx, copied); err != nil {
 		return err
 	}
-	// SQLite takes the log into a database that it closes. One that was left would
-	// pass for that of the encrypted database.
+	// SQLite checkpoints the WAL on close. A leftover WAL would be mistaken for that of the encrypted
+	// database.
 	if n, err := datadir.Size(plain.Path + "-wal"); err != nil || n > 0 {
 		return errors.Join(err, fmt.Errorf("storage: %s-wal is in the way", plain.Path))
 	}
@@ -60,9 +58,9 @@ func (d File) Encrypt(ctx context.Context) error {
 	return datadir.SyncDir(filepath.Dir(d.Path))
 }
 
-// CopyTo makes a copy that would survive a power cut, and reads all of it.
+// CopyTo makes a durable copy of the database and checks the copy's integrity.
 func (d File) CopyTo(ctx context.Context, to File) error {
-	// Not VACUUM INTO: its errors name the URI, and with it the key.
+	// Avoid VACUUM INTO, whose errors include the URI and thus the key.
 	err := d.Use(ctx, func(conn *sql.Conn) error {
 		return conn.Raw(func(c any) error { return copyPages(ctx, c.(driver.Conn).Raw(), to.uri(url.Values{})) })
 	})
@@ -80,11 +78,11 @@ func (d File) CopyTo(ctx context.Context, to File) error {
 	return nil
 }
 
-// copyPages copies a database as it is now, whatever is written to it meanwhile.
+// copyPages copies a consistent snapshot of a database, unaffected by concurrent writes.
 func copyPages(ctx context.Context, from *sqlite3.Conn, to string) error {
 	now := from.Begin()
 	defer now.Rollback()                                                    //nolint:errcheck // it has only read
-	if err := from.Exec(`SELECT count(*) FROM sqlite_schema`); err != nil { // from here on it sees this state
+	if err := from.Exec(`SELECT count(*) FROM sqlite_schema`); err != nil { // the first read pins the snapshot
 		return err
 	}
 	b, err := from.BackupInit("main", to)
@@ -99,7 +97,7 @@ func copyPages(ctx context.Context, from *sqlite3.Conn, to string) error {
 	return errors.Join(err, b.Close())
 }
 
-// Use calls do with a connection that writes.
+// Use calls do with a temporary write connection.
 func (d File) Use(ctx context.Context, do func(*sql.Conn) error) error {
 	db, err := d.OpenWriter()
 	if err != nil {

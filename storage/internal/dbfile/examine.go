@@ -16,8 +16,8 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// Examine checks the database and the journal, and returns some settings. Logged: there is a
-// write-ahead log. SQLite must leave no file behind: one that root has made would lock the node out.
+// Examine checks the database and the journal and returns the requested settings. logged indicates that a WAL
+// exists. Examine leaves no files behind, because a file created by root would lock the node out.
 func (d File) Examine(ctx context.Context, logged bool, settings []string, checkJournal func(*sql.DB) error) (map[string][]byte, error) {
 	dir := filepath.Dir(d.Path)
 	query := url.Values{"mode": {"ro"}, "_pragma": {fmt.Sprintf("busy_timeout(%d)", BusyTimeoutMS), "temp_store(MEMORY)"}}
@@ -41,7 +41,7 @@ func (d File) Examine(ctx context.Context, logged bool, settings []string, check
 	if err := checkPages(ctx, db, d.Path); err != nil {
 		return nil, err
 	}
-	if err := checkJournal(db); err != nil && !datadir.InUse(dir) { // a node that runs writes over it
+	if err := checkJournal(db); err != nil && !datadir.InUse(dir) { // a running node overwrites the journal
 		return nil, err
 	}
 	found := make(map[string][]byte)

@@ -13,14 +13,14 @@ import (
 	"tertulia/storage/internal/packed"
 )
 
-// The bits of traits.content.
+// Flags in the content column of the traits table, which search filters use.
 const (
 	ContentPicture = 1 << iota
 	ContentDocument
 	ContentLink
 )
 
-// registerIndexFunctions lets SQL look into entries and files.
+// registerIndexFunctions registers the SQL functions used to build the search index.
 func registerIndexFunctions(c *sqlite3.Conn) error {
 	return errors.Join(
 		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
@@ -36,7 +36,8 @@ func sqlFileName(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	}
 }
 
-// sqlTokens returns the tokens of a text and of its file's name, with spaces between them.
+// sqlTokens implements tokens(text, file): the space-separated search tokens of a text and its attachment's
+// name.
 func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	text := arg[0].Text()
 	if file := arg[1].RawBlob(); len(file) > 0 {
@@ -47,7 +48,8 @@ func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	ctx.ResultText(strings.Join(fold.Tokens(text), " "))
 }
 
-// sqlWrittenMS is NULL for all but messages and corrections, which keeps the others out of traits.
+// sqlWrittenMS implements written_ms(entry): the author's wall clock time. It is NULL except for messages and
+// edits, which keeps other entries out of the traits table.
 func sqlWrittenMS(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	if e, err := packed.HeaderOf(arg[0].RawBlob()); err == nil && (e.Kind.Said() || e.Kind == ordering.LineEdited) {
 		ctx.ResultInt64(e.WallMS)

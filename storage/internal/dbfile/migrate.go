@@ -13,8 +13,8 @@ const applicationID = 0x54657274
 //go:embed migrations/*.sql
 var migrationFiles embed.FS
 
-// Migrations lead from an empty database to the newest version, one each. What
-// was released is never changed.
+// Migrations holds one SQL script per schema version, starting from an empty database. Never change a
+// released script.
 var Migrations = []string{
 	mustRead("migrations/0001.sql"),
 	mustRead("migrations/0002.sql"),
@@ -49,7 +49,7 @@ func mustRead(name string) string {
 	return string(b)
 }
 
-// Migrate brings the database to version len(steps). A step is one transaction.
+// Migrate upgrades the database to version len(steps), running each step in its own transaction.
 func Migrate(ctx context.Context, conn *sql.Conn, steps []string) error {
 	var version int
 	if err := conn.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
@@ -67,16 +67,17 @@ func migrateOne(ctx context.Context, conn *sql.Conn, step string, version int) e
 	script := fmt.Sprintf("BEGIN IMMEDIATE;\n%s\nPRAGMA application_id = %d;\nPRAGMA user_version = %d;\nCOMMIT;",
 		step, applicationID, version)
 	if _, err := conn.ExecContext(ctx, script); err != nil {
-		_, _ = conn.ExecContext(ctx, "ROLLBACK") // fails where SQLite has done it already
+		_, _ = conn.ExecContext(ctx, "ROLLBACK") // fails harmlessly if SQLite has already rolled back
 		return err
 	}
 	return nil
 }
 
-const leastWaste = 256 // free pages from which on an old database may be written anew
+const leastWaste = 256 // minimum number of free pages for ShrinkOld to vacuum
 
-// ShrinkOld writes a database of an earlier version anew if a tenth of it is free. Only then can it shrink while it
-// is in use. After an error, as on a full disk, the database is as it was and the next start tries again.
+// ShrinkOld vacuums a database created without auto_vacuum if at least a tenth of it is free. This enables
+// incremental vacuum, so the file can later shrink while in use. On failure, such as a full disk, the
+// database is unchanged and the next start tries again.
 func ShrinkOld(ctx context.Context, conn *sql.Conn) {
 	var worth bool
 	err := conn.QueryRowContext(ctx, `SELECT auto_vacuum = 0 AND freelist_count >= max(?, page_count / 10)

@@ -6,18 +6,21 @@ import (
 	"github.com/ncruces/go-sqlite3/vfs"
 )
 
-// When SQLite moves rows among pages, it leaves copies of them in a page's unused middle. secure_delete does not know
-// of these, so an erased text would stay there. The layout is that of https://sqlite.org/fileformat2.html.
+// When SQLite moves rows between pages, it leaves stale copies in a page's unallocated space. secure_delete
+// does not clear these, so erased text could survive there. For the page layout, see
+// https://sqlite.org/fileformat2.html.
 
 const (
 	pageBytes = 4096
 	leafHead  = 8
-	indexLeaf = 0x0a // the first byte of such a page
+	indexLeaf = 0x0a // page type, in the page's first byte
 	tableLeaf = 0x0d
-	maxPages  = indexLeaf<<24 - 1 // 640 GiB; so a page that begins with the number of another never looks like a leaf
+	// maxPages limits the database to 640 GiB, so a page that starts with a page number is never mistaken for
+	// a leaf.
+	maxPages = indexLeaf<<24 - 1
 )
 
-// databaseFile is what SQLite asks of the file of a database.
+// databaseFile combines the VFS interfaces that SQLite uses on the main database file.
 type databaseFile interface {
 	vfs.FileSharedMemory
 	vfs.FileLockState
@@ -26,13 +29,13 @@ type databaseFile interface {
 	vfs.FileBatchAtomicWrite
 }
 
-// blanked is a database whose leaves are written with zeros in their unused middle.
+// blanked wraps a database file and zeroes the unallocated space of each leaf page it writes.
 type blanked struct {
 	databaseFile
 	page [pageBytes]byte
 }
 
-// Unwrap implements vfs.FileUnwrap, by which the log finds the key.
+// Unwrap implements vfs.FileUnwrap. The WAL file needs it to find the database's encryption key.
 func (b *blanked) Unwrap() vfs.File { return b.databaseFile }
 
 // WriteAt implements vfs.File.

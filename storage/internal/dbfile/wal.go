@@ -10,20 +10,20 @@ import (
 	"github.com/ncruces/go-sqlite3/vfs/adiantum"
 )
 
-// SQLite writes its write-ahead log in pieces, of which none fills a block of the encryption. Each of
-// them would have three blocks read, decrypted, encrypted and written. So they are put together first.
+// SQLite's writes to the WAL are not aligned to encryption blocks. Unbuffered, each frame would require
+// reading, decrypting, encrypting and writing three blocks, so Log coalesces the writes.
 
 const (
 	encryptedVFS = "tertulia"
-	walPieces    = 1 << 20 // bytes put together at most
-	walBlock     = 4096    // bytes that are encrypted together
+	walPieces    = 1 << 20 // maximum size of the write buffer, in bytes
+	walBlock     = 4096    // encryption block size
 	walHead      = 32
-	walFrame     = 24 + pageBytes // a page and what SQLite writes before it
+	walFrame     = 24 + pageBytes // frame header plus page
 )
 
 func init() { vfs.Register(encryptedVFS, encrypted{adiantum.Wrap(vfs.Find(""), nil)}) }
 
-// encrypted is the file system of encrypted databases.
+// encrypted is the SQLite VFS for encrypted databases.
 type encrypted struct{ vfs.VFS }
 
 // OpenFilename implements vfs.VFSFilename.
@@ -38,22 +38,22 @@ func (e encrypted) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.Fil
 	return f, flags, err
 }
 
-// Log is a write-ahead log. The frames of a commit get to the file when SQLite syncs it, which it does
-// before it tells other connections of them (synchronous = FULL). It may write the end of the last frame
-// after that, so only what begins with a frame waits.
+// Log is a buffered WAL file. A commit's frames are flushed when SQLite syncs the file, which with
+// synchronous=FULL happens before other connections can see them. SQLite may write the rest of the last frame
+// after the sync, so buffering starts only at a frame boundary.
 type Log struct {
 	vfs.File
 	pieces []byte
-	at     int64 // where the pieces belong
-	Lazy   bool  // the commit under way may be lost with the power, but not before those that follow it
-	Synced bool  // no commit may be lost; a killed process may have left one
+	at     int64 // file offset of the buffered bytes
+	Lazy   bool  // skip the fsync of the current commit; a later sync covers it
+	Synced bool  // all commits are durable; initially false in case of an earlier crash
 
-	sole   bool   // nobody else writes the file, so blocks that were read stay as they are
-	read   []byte // the blocks that were read last
+	sole   bool   // this is the only writer, so reads can be cached
+	read   []byte // cache of the last blocks read
 	readAt int64
 }
 
-// LogOf returns the log of the connection that writes.
+// LogOf returns the WAL of conn, which must be the only write connection.
 func LogOf(conn *sqlite3.Conn) (*Log, error) {
 	file, err := conn.FileControl("main", sqlite3.FCNTL_JOURNAL_POINTER)
 	if err != nil {
@@ -88,7 +88,7 @@ func (w *Log) flush() error {
 		return nil
 	}
 	_, err := w.File.WriteAt(w.pieces, w.at)
-	w.at, w.pieces = w.at+int64(len(w.pieces)), w.pieces[:0] // if it failed, SQLite takes the commit back
+	w.at, w.pieces = w.at+int64(len(w.pieces)), w.pieces[:0] // on failure, SQLite rolls the commit back
 	return err
 }
 
@@ -103,8 +103,8 @@ func (w *Log) ReadAt(p []byte, at int64) (int, error) {
 	return w.File.ReadAt(p, at)
 }
 
-// readBlocks reads the two blocks over which a page lies. Whole blocks need no lock, and the first one was
-// mostly decrypted for the page before.
+// readBlocks loads the two blocks that a page spans into w.read and reports success. Reading whole blocks
+// needs no lock, and the first is usually still cached from the previous page.
 func (w *Log) readBlocks(at int64) bool {
 	kept := 0
 	if len(w.read) > 0 && at == w.readAt+walBlock {
@@ -119,7 +119,7 @@ func (w *Log) readBlocks(at int64) bool {
 
 // Sync implements vfs.File.
 func (w *Log) Sync(flags vfs.SyncFlag) error {
-	commits := len(w.pieces) > 0 // else it is the head of a new log, or a checkpoint
+	commits := len(w.pieces) > 0 // otherwise this syncs a new WAL header or a checkpoint
 	w.Synced = false
 	if err := w.flush(); err != nil || commits && w.Lazy {
 		return err
@@ -129,12 +129,13 @@ func (w *Log) Sync(flags vfs.SyncFlag) error {
 	return err
 }
 
-// SyncEarlier syncs lazy commits. A later commit does so only if it changes something.
+// SyncEarlier makes earlier Lazy commits durable. It is needed because SQLite does not sync a commit that
+// changes nothing.
 func (w *Log) SyncEarlier() error {
 	if w.Synced {
 		return nil
 	}
-	return w.Sync(vfs.SYNC_FULL) // as SQLite does, see File.uri
+	return w.Sync(vfs.SYNC_FULL) // the same mode that SQLite uses; see File.uri
 }
 
 // Truncate implements vfs.File.

@@ -1,4 +1,5 @@
-// Package journal owns the file that makes a write durable before the database has it. It does not know what a record says.
+// Package journal implements the encrypted log that makes writes durable before they reach the database. It
+// treats records as opaque.
 package journal
 
 import (
@@ -17,47 +18,50 @@ import (
 	"tertulia/storage/internal/datadir"
 )
 
-// Name is the file in the data directory that has the journal. It is there while a node
-// runs, and after one was killed.
+// Name is the journal's file name in the data directory. The file exists only while a node is running or
+// after it was killed.
 const Name = "tertulia.recent"
 
-// MaxBytes is the most that the records of a journal take.
+// MaxBytes limits the total size of a journal's records.
 const MaxBytes = 16 << 20
 
 const (
-	recordMark  = "Tert"    // by which records are found behind a broken one
-	journalStep = 256 << 10 // bytes by which the file grows; a sync that changes its size is slow
+	recordMark  = "Tert"    // lets the reader resynchronize after a corrupt record
+	journalStep = 256 << 10 // bytes to preallocate, since syncing a size change is slow
 )
 
-// File is a file of numbered records, each sealed and preceded by recordMark and its length. It makes a
-// write durable for a fraction of what a transaction costs. New records overwrite those that the database has
-// synced. Each record also says up to which number all were synced before it. That tells damage from a write
-// that a power cut has ended.
+// File is a journal of numbered records, each encrypted and prefixed with recordMark and its length. An
+// append costs a fraction of a database transaction. Once the database has synced the records, new ones
+// overwrite them.
+//
+// Each record also holds the highest record number synced before it. This distinguishes corruption from a
+// write torn by a power cut.
 type File struct {
 	Path   string
 	Key    datakey.Key
 	Last   uint64 // the number of the newest record
-	synced uint64 // and of the newest that survives a power cut
+	synced uint64 // the number of the newest synced record
 
 	Disk      Disk  // nil until the first record
-	End, size int64 // of the records, and of the file
+	End, size int64 // end offset of the records, and file size
 }
 
-// Disk is the open file. Tests have one that loses its power.
+// Disk is the open journal file. Tests replace it to simulate power cuts.
 type Disk interface {
 	io.WriterAt
 	io.Closer
 	Sync() error
 }
 
-// dataFile is a file whose times need not be synced.
+// dataFile is a file whose timestamps need not be synced.
 type dataFile struct{ *os.File }
 
 var errJournalFull = errors.New("storage: the journal is full")
 
 var buffers = sync.Pool{New: func() any { return new([2]ordering.Encoder) }}
 
-// Read has the records after the number j.Last decoded, and counts them. They end where one is missing.
+// Read calls decode for each record after number j.Last, up to the first gap, and advances j.Last. A missing
+// record that had been synced is an error.
 func (j *File) Read(decode func(*ordering.Decoder)) error {
 	b, err := bounded.ReadFile(j.Path, 2*MaxBytes) // the file grows in steps, so it can be larger than its records
 	if errors.Is(err, os.ErrNotExist) {
@@ -86,8 +90,9 @@ func (j *File) Read(decode func(*ordering.Decoder)) error {
 	return nil
 }
 
-// Append adds count records. They survive the process; if synced they survive a power cut, and so do all before
-// them. After an error they may be in the file or not, and nothing may be added before Rewind.
+// Append writes count records, which then survive a process crash. If synced is set, they and all earlier
+// records also survive a power cut. After an error the records may or may not be in the file, and Rewind must
+// be called before the next Append.
 func (j *File) Append(count int, encode func(i int, e *ordering.Encoder), synced bool) error {
 	b := buffers.Get().(*[2]ordering.Encoder)
 	defer buffers.Put(b)
@@ -127,7 +132,8 @@ func (j *File) Append(count int, encode func(i int, e *ordering.Encoder), synced
 	return err
 }
 
-// Create makes an empty file unless one is open. No record of an earlier start is in it after a power cut.
+// Create creates or truncates the file, unless it is already open. It syncs, so records from an earlier start
+// cannot reappear after a power cut.
 func (j *File) Create() error {
 	if j.Disk != nil {
 		return nil
@@ -143,10 +149,11 @@ func (j *File) Create() error {
 	return nil
 }
 
-// Rewind frees the place of all records. The database must have synced them.
+// Rewind makes new records overwrite the existing ones, which the database must have synced.
 func (j *File) Rewind() { j.End, j.synced = 0, j.Last }
 
-// Remove deletes the file, with the texts in it. The database must have synced all records.
+// Remove deletes the file, and with it the message texts it contains. The database must have synced all
+// records.
 func (j *File) Remove() error {
 	j.Close()
 	if err := os.Remove(j.Path); err != nil && !errors.Is(err, os.ErrNotExist) {

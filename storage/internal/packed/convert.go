@@ -5,22 +5,22 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Limits of one step of Convert, which takes some 30 ms.
+// Limits of one Convert step, which takes about 30 ms.
 const (
 	stepRows  = 500
 	stepBytes = 1 << 20
 )
 
-// Unconverted selects about how many rows of an earlier version Convert has not looked at.
+// Unconverted is a query for the approximate number of rows that Convert has yet to process.
 const Unconverted = `SELECT last - done FROM converted`
 
-// Fits reports whether an entry may be packed in a row with this sender.
+// Fits reports whether e can be packed in a row whose sender is senderKey.
 func Fits(e *ordering.Entry, senderKey [32]byte) bool {
 	return e.Kind.Encrypted() && e.Client != nil && senderKey == e.Client.Key && senderKey != [32]byte{}
 }
 
-// Convert packs some rows that an earlier version wrote, and returns false when none was left. They are deleted and
-// inserted again: a row that shrinks in its place frees no page.
+// Convert packs a batch of rows written by an earlier version. It returns false if none were left. The rows
+// are deleted and reinserted, because shrinking them in place frees no pages.
 func (p *Packer) Convert() (more bool) {
 	var done, last int64
 	if p.DB.Find(`SELECT done, last FROM converted`, nil, &done, &last); done == last {
@@ -41,7 +41,7 @@ func (p *Packer) Convert() (more bool) {
 	return true
 }
 
-// endOfStep returns the number of the last row that the next step takes.
+// endOfStep returns the number of the last row in the next batch.
 func (p *Packer) endOfStep(done, last int64) int64 {
 	var num int64
 	var size, rows, bytes int
@@ -69,7 +69,7 @@ func (p *Packer) packMoved() {
 			continue
 		}
 		words := &r.Words
-		if r.Text == "" { // it is not readable yet, or was forgotten and must stay sealed
+		if r.Text == "" { // not decrypted yet, or erased: the body must stay encrypted
 			words = nil
 		}
 		stored, context := p.Pack(r.room, e, words)

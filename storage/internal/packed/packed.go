@@ -1,6 +1,8 @@
-// Package packed stores an entry without the bytes that the database has elsewhere or can work out: what all lines of
-// one author share, two hashes, and the ciphertext of a text that stands in the same row. It owns the table contexts.
-// It does not know what an entry means. Its encoding is on people's disks, and never changes.
+// Package packed saves disk space by storing entries without the bytes that can be reconstructed: the fields
+// common to all of an author's entries (kept in the contexts table), two hashes, and the ciphertext of a text
+// whose plaintext is in the same row.
+//
+// The encoding is stored on users' disks and must never change.
 package packed
 
 import (
@@ -16,29 +18,29 @@ import (
 	"tertulia/ordering"
 )
 
-// The bits of the first byte. That of a whole entry is its version.
+// Flags in the first byte of a packed entry. An unpacked entry starts with its version instead.
 const (
 	isPacked = 0x80
-	hasUUID  = 0x01 // the client id is kept as 16 bytes
-	isOpened = 0x02 // the payload stands for the body and its hashes
+	hasUUID  = 0x01 // the client ID is a UUID, stored as 16 bytes
+	isOpened = 0x02 // the plaintext payload replaces the body and its hashes
 	isSimple = 0x04 // the payload has only a salt and the row's Words
-	hasNonce = 0x08 // it is not the one that follows from key and payload
+	hasNonce = 0x08 // the nonce is stored, since it cannot be derived
 )
 
 const (
-	entryVersion = 2 // as ordering.Seal writes it
-	checkSize    = 4 // bytes of the entry's hash
+	entryVersion = 2 // the version that ordering.Seal writes
+	checkSize    = 4 // length of the hash prefix stored as a checksum
 	nonceEnd     = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
 )
 
 var errDamaged = errors.New("storage: an entry does not fit its row")
 
-// shared is the context of an entry: what the lines of one person at one origin have in common.
+// shared is an entry's context: the fields common to one person's entries from one origin.
 type shared struct {
 	person [32]byte
 	room   ordering.RoomID
 	origin ordering.Origin
-	keyID  ordering.KeyID // zero if the body is kept as it is
+	keyID  ordering.KeyID // zero if the body is stored encrypted
 	key    ordering.RoomKey
 }
 
@@ -54,17 +56,17 @@ func decodeShared(b []byte) shared {
 	return s
 }
 
-// Words are the columns of a row on which its packed entry may depend.
+// Words holds the row's columns that may be needed to unpack its entry.
 type Words struct{ Sender, Text string }
 
-// Header is what a stored entry tells without its context.
+// Header holds the fields of a stored entry that can be read without its context.
 type Header struct {
-	Size   uint64 // bytes of the whole entry
+	Size   uint64 // unpacked size in bytes
 	Kind   ordering.Kind
 	WallMS int64
 }
 
-// HeaderOf reads a packed entry or a whole one.
+// HeaderOf returns the header of a packed or unpacked entry.
 func HeaderOf(stored []byte) (Header, error) {
 	if isWhole(stored) {
 		e, err := ordering.DecodeEntry(stored)
@@ -84,7 +86,8 @@ func decodeHeader(d *ordering.Decoder) Header {
 	return Header{d.Uvarint(), ordering.Kind(d.U8()), int64(d.Uvarint())}
 }
 
-// pack returns the short form of an entry with a stamp, or the whole entry if unpack would not restore it.
+// pack returns the packed form of e, which must have a client stamp. If unpack could not restore e, it
+// returns the full encoding.
 func pack(e *ordering.Entry, s *shared, words Words) []byte {
 	if e.Version != entryVersion || e.Gen != 0 || e.Erased {
 		return e.Bytes()
@@ -119,7 +122,7 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 	var plain []byte
 	place := placeOf(e)
 	if s.keyID != (ordering.KeyID{}) && len(e.Body) > nonceEnd && ordering.KeyID(e.Body) == s.keyID {
-		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], place) // nil is no payload
+		plain, _ = s.cipher().Open(nil, e.Body[ordering.KeyIDSize:nonceEnd], e.Body[nonceEnd:], place) // a failure is handled below
 	}
 	before, after, found := bytes.Cut(plain, []byte(words.Text))
 	if !found || len(plain) <= ordering.SaltSize || sha256.Sum256(plain) != e.Client.Hash {
@@ -141,8 +144,8 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 	w.Raw(after)
 }
 
-// unpack returns the bytes of an entry as they were signed. It checks their hash, so other words never leave
-// under the entry's nonce.
+// unpack reconstructs the signed bytes of an entry. It verifies their hash, so that a different plaintext is
+// never sent under the same nonce.
 func unpack(stored []byte, s *shared, seq uint64, words Words) ([]byte, error) {
 	if isWhole(stored) {
 		return stored, nil
@@ -208,7 +211,7 @@ func placeOf(e *ordering.Entry) []byte { return ordering.BodyPlace(e.Room, e.Gen
 func (s *shared) cipher() cipher.AEAD {
 	aead, err := chacha20poly1305.NewX(s.key[:])
 	if err != nil {
-		panic(err) // the key's size is its type
+		panic(err) // impossible: the key has a fixed size
 	}
 	return aead
 }

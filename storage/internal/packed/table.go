@@ -9,15 +9,15 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// Expressions for a row of entries that is named e, packed or not. A statement that changes the sender or the text of
-// a readable line must also set bytes to Bytes.
+// SQL expressions for a packed or unpacked row of entries, aliased e. A statement that changes the sender or
+// text of a readable line must also unpack it, by setting bytes to Bytes.
 const (
 	Bytes     = `iif(e.context IS NULL, e.bytes, unpack(e.bytes, (SELECT shared FROM contexts WHERE num = e.context), e.sender, e.text, e.seq))`
 	Size      = `iif(e.context IS NULL, length(e.bytes), whole_size(e.bytes))`
 	SenderKey = `coalesce(e.sender_key, (SELECT substr(shared, 1, 32) FROM contexts WHERE num = e.context))`
 )
 
-// Register gives a connection the functions of these expressions.
+// Register registers the SQL functions used by Bytes and Size.
 func Register(c *sqlite3.Conn) error {
 	return errors.Join(
 		c.CreateFunction("unpack", 5, sqlite3.DETERMINISTIC, sqlUnpack),
@@ -41,15 +41,16 @@ func sqlWholeSize(ctx sqlite3.Context, arg ...sqlite3.Value) {
 	}
 }
 
-const maxCached = 1024 // contexts; then the cache begins anew
+const maxCached = 1024 // number of cached contexts at which the cache is cleared
 
-// Packer packs entries. It caches rows, so it is replaced after a rollback or a deletion. Its errors stay in DB.
+// Packer packs entries. It caches rows of the contexts table, so it must be replaced after a rollback or a
+// deletion. Errors are recorded in DB.Err.
 type Packer struct {
 	DB     *query.Writer
 	cached map[lookup]*context
 }
 
-// lookup names a context of a room, without its key.
+// lookup is the cache key of a context. Its room key is left zero.
 type lookup struct {
 	roomNum int64
 	shared
@@ -60,7 +61,8 @@ type context struct {
 	shared
 }
 
-// Pack returns the columns bytes and context for an entry with a stamp. Words is nil if the line is not readable.
+// Pack returns the values of the bytes and context columns for e, which must have a client stamp. words is
+// nil if the line is unreadable.
 func (p *Packer) Pack(room int64, e *ordering.Entry, words *Words) (stored []byte, num int64) {
 	at := lookup{room, shared{person: e.Client.Key, room: e.Room, origin: e.Origin}}
 	if words == nil {

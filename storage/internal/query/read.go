@@ -1,4 +1,5 @@
-// Package query runs SQL: it prepares each text once, binds values and scans rows. It knows no table.
+// Package query provides schema-independent SQL helpers that cache prepared statements, bind values and scan
+// rows.
 package query
 
 import (
@@ -11,20 +12,21 @@ import (
 	"github.com/ncruces/go-sqlite3"
 )
 
-// Reader runs SQL and prepares each text once.
+// Reader runs read-only queries and caches their prepared statements.
 type Reader struct {
 	db      *sql.DB
-	ready   *sync.Map                   // *sql.Stmt by text
-	CatchUp func(context.Context) error // nil: the database is read as it is
+	ready   *sync.Map                   // *sql.Stmt by SQL text
+	CatchUp func(context.Context) error // if set, called before reading to flush pending writes
 
-	tx     *sql.Tx   // if set, the statements run in it
-	missed *[]string // texts that were not ready when tx needed them
+	tx     *sql.Tx   // if set, queries run in this transaction
+	missed *[]string // uncached statements that tx used, to prepare afterwards
 }
 
-// NewReader returns a reader of db, which must be opened with query_only: otherwise a snapshot takes the lock for writing.
+// NewReader returns a Reader for db. db must be opened with query_only, or snapshots would take the write
+// lock.
 func NewReader(db *sql.DB) Reader { return Reader{db: db, ready: &sync.Map{}} }
 
-// makeReady prepares a text unless that was done before.
+// makeReady prepares and caches a statement, unless it is already cached.
 func (q Reader) makeReady(ctx context.Context, text string) error {
 	if _, ok := q.ready.Load(text); ok {
 		return nil
@@ -36,7 +38,7 @@ func (q Reader) makeReady(ctx context.Context, text string) error {
 	return err
 }
 
-// with calls use with the statement of a text.
+// with calls use with the prepared statement for text.
 func (q Reader) with(ctx context.Context, text string, use func(*sql.Stmt) error) error {
 	q = q.Current(ctx)
 	if q.tx == nil {
@@ -51,7 +53,8 @@ func (q Reader) with(ctx context.Context, text string, use func(*sql.Stmt) error
 	case ok:
 		return use(q.tx.StmtContext(ctx, st.(*sql.Stmt)))
 	}
-	*q.missed = append(*q.missed, text) // makeReady would wait for a second connection, and so might all others
+	// Caching the statement now would need a second connection, which could deadlock the pool.
+	*q.missed = append(*q.missed, text)
 	own, err := q.tx.PrepareContext(ctx, text)
 	if err != nil {
 		return err
@@ -60,8 +63,8 @@ func (q Reader) with(ctx context.Context, text string, use func(*sql.Stmt) error
 	return use(own)
 }
 
-// Current returns a reader that sees all that was committed so far, and waits for nothing later. If the disk
-// keeps the database from catching up, people still read what it has.
+// Current calls CatchUp once and returns a Reader that does not call it again. Errors are ignored, so that
+// existing data stays readable when the disk rejects writes.
 func (q Reader) Current(ctx context.Context) Reader {
 	if q.CatchUp != nil {
 		_ = q.CatchUp(ctx)
@@ -70,7 +73,8 @@ func (q Reader) Current(ctx context.Context) Reader {
 	return q
 }
 
-// Snapshot returns a reader whose statements all see the database as it is now, until end.
+// Snapshot returns a Reader with a consistent view of the current database. The caller must call end to
+// release it.
 func (q Reader) Snapshot(ctx context.Context) (now Reader, end func(), err error) {
 	now = q.Current(ctx)
 	now.missed = new([]string)
@@ -79,15 +83,15 @@ func (q Reader) Snapshot(ctx context.Context) (now Reader, end func(), err error
 		return now, nil, fmt.Errorf("storage: begin to read: %w", cause(ctx, err))
 	}
 	return now, func() {
-		_ = now.tx.Rollback() // it has only read
+		_ = now.tx.Rollback() // the transaction is read-only
 		for _, text := range *now.missed {
 			_ = q.makeReady(ctx, text) // if this fails, the next snapshot tries again
 		}
 	}, nil
 }
 
-// All returns all rows of a SELECT. columns names the fields of a row to scan into;
-// what is the noun for the error.
+// All returns all rows of a SELECT. columns returns the scan destinations within a row. what describes the
+// data in error messages.
 func All[T any](ctx context.Context, q Reader, what, text string, values []any, columns func(*T) []any) ([]T, error) {
 	all, err := collect(ctx, q, text, values, columns)
 	if err != nil {
@@ -96,7 +100,7 @@ func All[T any](ctx context.Context, q Reader, what, text string, values []any, 
 	return all, nil
 }
 
-// First is All for a SELECT of at most one row. Without a row it returns the zero T.
+// First is like All but returns only the first row, or the zero T if there is none.
 func First[T any](ctx context.Context, q Reader, what, text string, values []any, columns func(*T) []any) (row T, err error) {
 	all, err := All(ctx, q, what, text, values, columns)
 	if len(all) > 0 {
@@ -126,8 +130,7 @@ func collect[T any](ctx context.Context, q Reader, text string, values []any, co
 	return all, err
 }
 
-// cause returns why a read failed: where SQLite only says that it was
-// interrupted, what ended ctx.
+// cause returns ctx.Err() if the end of ctx interrupted SQLite, and otherwise err.
 func cause(ctx context.Context, err error) error {
 	if errors.Is(err, sqlite3.INTERRUPT) && ctx.Err() != nil {
 		return ctx.Err()

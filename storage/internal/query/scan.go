@@ -10,13 +10,13 @@ import (
 // Unsigned scans an integer that was stored as int64(n). NULL becomes 0.
 type Unsigned uint64
 
-// Blob scans bytes by a function, which must not keep them. It gets nil for NULL.
+// Blob adapts a function to sql.Scanner. The function receives nil for NULL and must not retain the bytes.
 type Blob func([]byte) error
 
-// Itself is the columns function of a SELECT of one column.
+// Itself is the columns argument of [All] for a single-column query.
 func Itself[T any](v *T) []any { return []any{v} }
 
-// Number fits n into SQLite's signed integers; nothing stored is above.
+// Number converts n to an SQLite integer, clamping it to math.MaxInt64. No stored value is larger.
 func Number(n uint64) int64 { return int64(min(n, math.MaxInt64)) }
 
 // Scan implements sql.Scanner.
@@ -32,12 +32,12 @@ func (f Blob) Scan(v any) error {
 	return f(b)
 }
 
-// Array copies into a slice of an array.
+// Array returns a scanner that copies a blob into to, usually a slice of a fixed-size array.
 func Array(to []byte) Blob {
 	return func(b []byte) error { copy(to, b); return nil }
 }
 
-// Origin changes nothing for NULL.
+// Origin returns a scanner that decodes an origin into to. NULL leaves it unchanged.
 func Origin(to *ordering.Origin) Blob {
 	return func(b []byte) error {
 		if len(b) == ordering.OriginSize {
@@ -47,7 +47,7 @@ func Origin(to *ordering.Origin) Blob {
 	}
 }
 
-// Entry changes nothing for NULL.
+// Entry returns a scanner that decodes an entry into to. NULL leaves it unchanged.
 func Entry(to **ordering.Entry) Blob {
 	return func(b []byte) error {
 		if b == nil {
@@ -61,11 +61,11 @@ func Entry(to **ordering.Entry) Blob {
 	}
 }
 
-// IDColumns is the columns function of an origin and a seq.
+// IDColumns returns the scan destinations for an origin column followed by a seq column.
 func IDColumns(id *ordering.EntryID) []any { return []any{Origin(&id.Origin), &id.Seq} }
 
-// OneEntry is the columns function of an entry.
+// OneEntry returns the scan destination for a single entry column.
 func OneEntry(e **ordering.Entry) []any { return []any{Entry(e)} }
 
-// OneOrigin is the columns function of an origin.
+// OneOrigin returns the scan destination for a single origin column.
 func OneOrigin(o *ordering.Origin) []any { return []any{Origin(o)} }

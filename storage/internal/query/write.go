@@ -8,27 +8,27 @@ import (
 	"github.com/ncruces/go-sqlite3"
 )
 
-// The writer runs several small statements for each message. Through database/sql they take twice as long,
-// so it binds and scans by itself.
+// Writer runs several small statements per message. They would take twice as long through database/sql, so it
+// uses the SQLite API directly.
 
-// Writer is the connection that writes. One goroutine at a time has it.
+// Writer wraps the write connection. It is not safe for concurrent use.
 //
-// The first error stays in Err. From then on no statement runs, and those that read find nothing. So callers
+// Errors are sticky: once Err is set, statements are skipped and queries return no rows. Callers therefore
 // need not check each step.
 type Writer struct {
-	Conn     *sqlite3.Conn // nobody else uses it until Close
+	Conn     *sqlite3.Conn // used exclusively until Close
 	Err      error
-	prepared map[string]*sqlite3.Stmt // by text
+	prepared map[string]*sqlite3.Stmt // by SQL text
 }
 
-// Fail sets Err, unless it is set.
+// Fail records err, unless Err is already set.
 func (t *Writer) Fail(err error) {
 	if t.Err == nil {
 		t.Err = err
 	}
 }
 
-// Failed reports whether Err is set; if so, it adds to Err what was being done.
+// Failed reports whether Err is set and, if so, wraps it with the formatted context.
 func (t *Writer) Failed(format string, args ...any) bool {
 	if t.Err == nil {
 		return false
@@ -37,7 +37,7 @@ func (t *Writer) Failed(format string, args ...any) bool {
 	return true
 }
 
-// statement returns the statement of a text with its values bound, or nil if Err is set.
+// statement returns the prepared statement for text with values bound, or nil if Err is set.
 func (t *Writer) statement(text string, values []any) *sqlite3.Stmt {
 	if t.Err != nil {
 		return nil
@@ -80,7 +80,7 @@ func (t *Writer) Exec(text string, values ...any) (changed, last int64) {
 	return changed, t.Conn.LastInsertRowID()
 }
 
-// Each scans the rows of a SELECT, and yields after each.
+// Each iterates over the rows of a SELECT, scanning each into the destinations before it yields.
 func (t *Writer) Each(text string, values []any, into ...any) func(yield func() bool) {
 	return func(yield func() bool) {
 		st := t.statement(text, values)
@@ -161,7 +161,7 @@ func scan(st *sqlite3.Stmt, i int, into any) error {
 	return nil
 }
 
-// column returns nil, a number or a text.
+// column returns the value of column i as nil, an int64 or a string.
 func column(st *sqlite3.Stmt, i int) any {
 	//exhaustive:ignore
 	switch st.ColumnType(i) {

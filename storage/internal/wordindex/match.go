@@ -7,14 +7,14 @@ import (
 	"tertulia/internal/text/fold"
 )
 
-// Tokens that are no words begin with a control character.
+// Marker tokens start with a control character, so they cannot collide with words.
 const (
-	roomMark    = "\u0080" // and the number of the row's room
-	contentMark = "\u0081" // of the few rows that have a file or a link, or correct a message
+	roomMark    = "\u0080" // followed by the room's number
+	contentMark = "\u0081" // marks the few rows that have a file or link, or are edits
 )
 
-// Match returns the FTS5 query for the rows of words that have q, in a room or, for 0, in any. With content, it leaves
-// out the messages that have neither a file nor a link.
+// Match returns the FTS5 expression that searches the words table for q. A room of 0 means all rooms. If
+// content is set, messages with neither a file nor a link are excluded.
 func Match(q fold.Query, room int64, content bool) string {
 	var all []string
 	if content {
@@ -29,7 +29,8 @@ func Match(q fold.Query, room int64, content bool) string {
 	return strings.Join(all, " AND ")
 }
 
-// MatchOld returns the query for old_words, in any room. SQLite may have cut that table, so it gets the typed words too.
+// MatchOld returns the FTS5 expression that searches old_words in all rooms. That table may have been built
+// with SQLite's own tokenizer, so the expression also matches the words as typed.
 func MatchOld(q fold.Query) string {
 	var all []string
 	for _, p := range q {

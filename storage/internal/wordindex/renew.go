@@ -2,20 +2,20 @@ package wordindex
 
 import "fmt"
 
-// After a change of the folding, words becomes old_words, and a new table is filled from the newest entry back to the
-// first. searchable.old_up_to says how far that has come, and so which of the two tables finds an entry.
+// When the text normalization (fold.Version) changes, the words table is renamed to old_words and rebuilt
+// from the newest entry backwards. Entries up to searchable.old_up_to are still looked up in old_words.
 
-// Limits of one step of Renew, which takes some 20 ms.
+// Limits of one Renew step, which takes about 20 ms.
 const (
 	stepRows  = 500
-	stepBytes = 32 << 10 // of text
+	stepBytes = 32 << 10 // bytes of message text
 	stepPages = 256
 )
 
 // oldPages selects the pages of old_words. The rows before them are FTS5's totals and its list of segments.
 const oldPages = `SELECT id FROM old_words_data WHERE id > 10`
 
-// state returns what Renew has to do.
+// state returns the progress of the index rebuild.
 func (x *Index) state() (oldUpTo int64, hasOldPages, otherFolding bool) {
 	x.DB.Find(`SELECT old_up_to, EXISTS (`+oldPages+`), folding <> folding() FROM searchable`, nil, &oldUpTo, &hasOldPages, &otherFolding)
 	return oldUpTo, hasOldPages, otherFolding
@@ -27,7 +27,8 @@ func (x *Index) Load() {
 	x.Renewing = oldUpTo > 0 || hasOldPages || otherFolding && x.DB.Find(`SELECT 1 FROM entries`, nil)
 }
 
-// Renew takes one short step towards an index of today's folding. It returns false when no word of another is left.
+// Renew performs one short step of rebuilding the index for the current fold.Version. It returns false once
+// no outdated tokens remain.
 func (x *Index) Renew() (more bool) {
 	switch oldUpTo, hasOldPages, otherFolding := x.state(); {
 	case oldUpTo > 0:
@@ -42,12 +43,12 @@ func (x *Index) Renew() (more bool) {
 	return true
 }
 
-// prepare keeps tokens of two foldings out of one table. If old_words is still in use, it can only mark words as mixed,
-// and Renew goes round once more.
+// prepare starts a new words table if fold.Version has changed, so that tokens of two versions do not mix. If
+// old_words is still in use, it marks words as mixed instead, and Renew rebuilds it a second time.
 func (x *Index) prepare() {
 	switch oldUpTo, hasOldPages, otherFolding := x.state(); {
 	case !otherFolding:
-	case x.DB.Find(`SELECT 1 FROM searchable WHERE old_up_to = up_to`, nil): // words finds nothing
+	case x.DB.Find(`SELECT 1 FROM searchable WHERE old_up_to = up_to`, nil): // words is empty
 		x.begin(`DROP TABLE words;`)
 	case oldUpTo > 0 || hasOldPages:
 		x.DB.Exec(`UPDATE searchable SET folding = ''`)
@@ -56,8 +57,8 @@ func (x *Index) prepare() {
 	}
 }
 
-// begin makes an empty table words, after a script that takes the present one away. Only prefixes of one character have
-// an index: each length would take as much disk as the words do.
+// begin runs script, which must drop or rename the words table, and creates an empty one. Only one-character
+// prefixes are indexed, since each prefix length takes as much disk as the words themselves.
 func (x *Index) begin(script string) {
 	if x.DB.Err == nil {
 		x.DB.Fail(x.DB.Conn.Exec(script + `CREATE VIRTUAL TABLE words USING fts5 (text, content = '', columnsize = 0, prefix = '1', tokenize = 'ascii');
@@ -65,7 +66,7 @@ func (x *Index) begin(script string) {
 	}
 }
 
-// refillSome indexes the newest entries that only old_words finds.
+// refillSome adds a batch of entries that are only in old_words to words, working backwards from last.
 func (x *Index) refillSome(last int64) {
 	var num, left int64
 	var size, rows, bytes int
@@ -81,9 +82,9 @@ func (x *Index) refillSome(last int64) {
 	x.DB.Exec(`UPDATE searchable SET old_up_to = ?`, left)
 }
 
-// freeSome erases some pages of old_words, and gives them back to the disk. FTS5 can only erase all at once, which
-// would hold up messages for seconds. So its list of segments is emptied first: the table is then empty and sound
-// for SQLite's checks. See "FTS5 Data Structures" in SQLite's manual.
+// freeSome deletes a batch of old_words pages and releases their disk space. FTS5 can only delete everything
+// at once, which would block messages for seconds. Clearing the segment list first makes the table look empty
+// and valid to SQLite's checks. See "FTS5 Data Structures" in the SQLite manual.
 func (x *Index) freeSome() {
 	x.DB.Exec(`UPDATE old_words_data SET block = zeroblob(7) WHERE id = 10`)
 	x.DB.Exec(`DELETE FROM old_words_idx`)

@@ -1,6 +1,6 @@
-// Package wordindex owns the tables by which messages are found: traits, with a short row for each, and words, the
-// full-text index of these rows. It writes them, makes words anew when the folding has changed, and says how to ask
-// them. It does not know when a transaction begins, or which lines a person may see.
+// Package wordindex maintains the search tables: traits, which has the filterable attributes of each message,
+// and words, the full-text index. It also builds MATCH expressions, and rebuilds words when the text
+// normalization changes. Transactions and the visibility of lines are left to the caller.
 package wordindex
 
 import (
@@ -12,20 +12,22 @@ const (
 	upTo    = `(SELECT up_to FROM searchable)`
 	oldUpTo = `(SELECT old_up_to FROM searchable)`
 
-	// wordsOf selects the number and the tokens of the entries that have traits and meet the condition that follows.
+	// wordsOf selects the row number and tokens of entries that have a traits row. The caller appends a
+	// further condition.
 	wordsOf = `num, tokens(text, file) || ' ` + roomMark + `' || room ||
 		(SELECT iif(content OR corrects, ' ` + contentMark + `', '') FROM traits WHERE num = e.num) FROM entries e
 		WHERE EXISTS (SELECT 1 FROM traits WHERE num = e.num) AND `
 )
 
-// Index writes the tables. Its errors stay in DB.
+// Index updates the search tables. Errors are recorded in DB.Err.
 type Index struct {
 	DB        *query.Writer
-	Unindexed int  // bytes of text whose words are not indexed, at most
-	Renewing  bool // Renew may have work
+	Unindexed int  // upper bound on the bytes of text not yet indexed
+	Renewing  bool // Renew may have work to do
 }
 
-// CatchUp has all lines found. The commit of a short line would take twice as long with its words.
+// CatchUp indexes all new lines. Indexing is deferred because it would double the commit time of a short
+// message.
 func (x *Index) CatchUp() {
 	if x.Unindexed == 0 {
 		return
@@ -36,14 +38,15 @@ func (x *Index) CatchUp() {
 	x.Unindexed = 0
 }
 
-// Rewind says that all entries are indexed. The numbers of the newest ones are given again after these were deleted.
+// Rewind sets the index's high-water mark to the last existing entry. Call it after deleting entries, because
+// SQLite reuses the highest row numbers.
 func (x *Index) Rewind() {
 	x.DB.Exec(`UPDATE searchable SET (up_to, old_up_to) = (SELECT last, min(last, old_up_to) FROM (SELECT coalesce(max(num), 0) AS last FROM entries))`)
 }
 
-// Opened has a line found that was stored without its text.
+// Opened indexes row num, which was stored unreadable and has now been decrypted.
 func (x *Index) Opened(num int64) {
-	x.Unindexed++ // CatchUp may not have reached it
+	x.Unindexed++ // CatchUp may not have reached this row yet
 	x.addTraits(`num = ? AND num <= `+upTo, num)
 	x.addWords(`num = ? AND num > `+oldUpTo, num)
 	x.DB.Exec(`INSERT INTO old_words (rowid, text) SELECT `+wordsOf+`num = ? AND num <= `+oldUpTo, num)
@@ -59,10 +62,10 @@ func (x *Index) addWords(where string, values ...any) {
 	x.DB.Exec(`INSERT INTO words (rowid, text) SELECT `+wordsOf+where, values...)
 }
 
-// Remove has the entries that meet a condition found no more. They must still have their texts and files.
+// Remove removes the entries that match where from the index. Call it before erasing their texts and files.
 //
-// SQLite deletes words only when it is given the very tokens that it has. So words of another folding stay, and go with
-// their whole table in Renew. Without its traits, an entry is not found by them.
+// FTS5 can delete a row only when given exactly the tokens it indexed. Tokens of an older fold.Version
+// therefore remain until Renew deletes their table, but they produce no hits once the traits row is gone.
 func (x *Index) Remove(where string, values ...any) {
 	x.prepare()
 	x.DB.Exec(`INSERT INTO words (words, rowid, text) SELECT 'delete', `+wordsOf+where+
