@@ -20,11 +20,11 @@ import (
 	"tertulia/p2p/internal/netwatch"
 )
 
-// PeerIDOf returns a device key as libp2p writes it.
+// PeerIDOf returns the libp2p peer ID of a device key.
 func PeerIDOf(d ordering.DeviceKey) string { return idOf(d).String() }
 
 func idOf(d ordering.DeviceKey) peer.ID {
-	k, _ := crypto.UnmarshalEd25519PublicKey(d[:]) // fails only for another length
+	k, _ := crypto.UnmarshalEd25519PublicKey(d[:]) // fails only if the length is wrong
 	id, _ := peer.IDFromPublicKey(k)
 	return id
 }
@@ -42,8 +42,8 @@ func deviceOf(id peer.ID) (d ordering.DeviceKey, err error) {
 	return d, nil
 }
 
-// CheckAddr returns an error unless addr is a multiaddr as invites have it: readable, and
-// without the device's own /p2p/ part at its end.
+// CheckAddr returns an error unless addr is a valid multiaddr without a trailing /p2p/ component, the form
+// used in invites.
 func CheckAddr(addr string) error {
 	m, err := ma.NewMultiaddr(addr)
 	if err != nil {
@@ -61,16 +61,16 @@ func IsFullAddr(addr string) bool {
 	return err == nil
 }
 
-// Reach says from where an address can be dialled.
+// Reach is the scope from which an address can be dialled.
 type Reach int
 
-// The reaches, the most useful first.
+// Address scopes, the most useful first.
 const (
 	ReachWorld   Reach = iota // a public address
-	ReachNetwork              // of a local network
-	ReachBridge               // of a network that usually connects containers on one machine
-	ReachRelay                // by way of another node
-	ReachMachine              // of the loopback interface
+	ReachNetwork              // a local network address
+	ReachBridge               // in a range typically used for container bridges
+	ReachRelay                // relayed through another node
+	ReachMachine              // a loopback address
 )
 
 var bridges = netip.MustParsePrefix("172.16.0.0/12")
@@ -81,7 +81,7 @@ func ReachOf(addr string) Reach {
 	if err != nil {
 		return ReachMachine
 	}
-	ip, _ := a.ValueForProtocol(ma.P_IP4) // "" for others, which are in no bridge
+	ip, _ := a.ValueForProtocol(ma.P_IP4) // empty if the address is not IPv4
 	v4, _ := netip.ParseAddr(ip)
 	switch {
 	case netaddr.IsRelayed(a):
@@ -96,15 +96,15 @@ func ReachOf(addr string) Reach {
 	return ReachWorld
 }
 
-// relayOf returns the device by which an address goes, or the zero value.
+// relayOf returns the relay device of an address, or the zero value if it is direct.
 func relayOf(a ma.Multiaddr) (d ordering.DeviceKey) {
 	for _, relay := range discovery.Relays([]peer.AddrInfo{{Addrs: []ma.Multiaddr{a}}}) {
-		d, _ = deviceOf(relay.ID) // the zero value for keys of other kinds
+		d, _ = deviceOf(relay.ID) // zero if the key is not Ed25519
 	}
 	return d
 }
 
-// infos reads full multiaddrs and leaves out those that it cannot take.
+// infos parses full multiaddrs. It skips unusable ones and logs a warning.
 func (b *base) infos(addrs []string) []peer.AddrInfo {
 	infos, left, why := discovery.Infos(addrs)
 	if left > 0 {
@@ -113,14 +113,14 @@ func (b *base) infos(addrs []string) []peer.AddrInfo {
 	return infos
 }
 
-// Addrs returns the full multiaddrs under which this node may be reached, those of its DNS name and the
-// default route first and those of the loopback interface last.
+// Addrs returns this node's full multiaddrs. Addresses with its DNS name or on the default route come first,
+// and loopback addresses last.
 func (b *base) Addrs() []string {
 	return discovery.Full(peer.AddrInfo{ID: b.host.ID(), Addrs: b.own.Sort(b.host.Addrs())})
 }
 
-// AddrsOf returns the addresses that a device signed last or, if there are none, all that
-// are known of it. Those under a DNS name and those on which it is connected come first.
+// AddrsOf returns a device's latest signed addresses or, if there are none, all its known addresses. DNS
+// addresses and those currently in use come first.
 func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 	info := discovery.Latest(b.host, idOf(d))
 	var used, others []ma.Multiaddr
@@ -139,7 +139,7 @@ func (b *base) AddrsOf(d ordering.DeviceKey) []string {
 
 var errNoDHT = errors.New("p2p: the DHT is switched off")
 
-// Provide tells the DHT that this node is in a room. It has to be repeated every few hours.
+// Provide advertises in the DHT that this node is in a room. It must be repeated every few hours.
 func (b *base) Provide(ctx context.Context, room ordering.RoomID) error {
 	if b.cfg.NoDHT {
 		return errNoDHT
@@ -147,8 +147,7 @@ func (b *base) Provide(ctx context.Context, room ordering.RoomID) error {
 	return b.dht.Provide(ctx, room)
 }
 
-// NetworkAddrs returns the addresses that this computer has in networks, the most useful first. It has none
-// if it is in no network.
+// NetworkAddrs returns this computer's network addresses, the most useful first, or nil if it is offline.
 func NetworkAddrs() (addrs []netip.Addr) {
 	state := netwatch.Read()
 	for _, a := range state {
@@ -159,8 +158,8 @@ func NetworkAddrs() (addrs []netip.Addr) {
 	return addrs
 }
 
-// PhoneIPs returns the IPv4 addresses at which phones may reach this computer, the most likely first: private ones
-// of a cable or a radio, then public ones, then those of VPNs and of bridges for containers.
+// PhoneIPs returns the IPv4 addresses at which phones may reach this computer, the most likely first: private
+// Ethernet or Wi-Fi addresses, then public ones, then VPNs and container bridges.
 func PhoneIPs() (ips []netip.Addr) { return phoneIPs(netwatch.Read()) }
 
 func phoneIPs(state netwatch.State) (ips []netip.Addr) {
@@ -184,8 +183,8 @@ func phoneIPs(state netwatch.State) (ips []netip.Addr) {
 	return ips
 }
 
-// NearIP returns the IPv4 address that a device has on a network that this node is in, or the zero value. That of the
-// loopback interface counts if there is no other, and the device is connected by it.
+// NearIP returns a device's IPv4 address on a local network shared with this node, or the zero value. It
+// returns a loopback address only if the device is connected through it and has no other.
 func (b *base) NearIP(d ordering.DeviceKey) (ip netip.Addr) {
 	for _, c := range b.host.Network().ConnsToPeer(idOf(d)) {
 		if a := c.RemoteMultiaddr(); netaddr.IsNear(a) && netaddr.IP(a).Is4() {

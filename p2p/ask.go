@@ -14,21 +14,21 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Limits of requests. Each has a stream of its own.
+// Limits of requests. Each request uses its own stream.
 const (
-	requestWait = 10 * time.Second // for the next bytes, in either direction
-	pieceWait   = time.Minute      // the same for a file: older programs send its pieces in large parts
+	requestWait = 10 * time.Second // idle timeout in either direction
+	pieceWait   = time.Minute      // idle timeout for files, which older versions send in large chunks
 
-	fetchWindow     = 20 * time.Second // of waiting; in it come fetchLeastBytes or fetchLeastRuns
+	fetchWindow     = 20 * time.Second // time in which fetchLeastBytes or fetchLeastRuns must arrive
 	fetchLeastBytes = 16 << 10
 	fetchLeastRuns  = 64
 
-	freshAfter = time.Millisecond // a read that waited less may have got bytes that came long ago
+	freshAfter = time.Millisecond // a faster read may return old buffered data
 
-	maxFinalsAnswer = 1 << 24 // places in all pages of an answer; a longer order takes another request
+	maxFinalsAnswer = 1 << 24 // entries per Finals reply; a longer list needs another request
 )
 
-// client asks other nodes.
+// client sends requests to other nodes.
 type client struct {
 	*base
 	peers   *peers
@@ -49,7 +49,7 @@ func (c *client) ask(ctx context.Context, d ordering.DeviceKey, id protocol.ID, 
 	return stream, nil
 }
 
-// frameWait says how long a stream of a protocol may stand still.
+// frameWait returns the idle timeout for a protocol's streams.
 func frameWait(id protocol.ID) time.Duration {
 	if id == protocolFile {
 		return pieceWait
@@ -57,7 +57,7 @@ func frameWait(id protocol.ID) time.Duration {
 	return requestWait
 }
 
-// exchange asks for one thing and returns the one frame that answers. Its first bytes come within wait.
+// exchange sends a request and returns its single reply frame, which must start to arrive within wait.
 func exchange[T any, F interface {
 	*T
 	wire.Frame
@@ -76,8 +76,8 @@ func exchange[T any, F interface {
 	return *f, nil
 }
 
-// extendDeadline has the deadline of an answer move on while its bytes come: to wait after the last ones, unless
-// the pace is too slow before that. They are a sign of life for the session on the same connection.
+// extendDeadline makes each read on s move the read deadline to wait from now, or sooner if the throughput is
+// too low. Fresh bytes also count as a sign of life for the session on the same connection.
 func (c *client) extendDeadline(d ordering.DeviceKey, s *conn, rate *pace, wait time.Duration) {
 	s.came = func(bytes int, waited time.Duration) {
 		rate.wait(waited)
@@ -97,12 +97,12 @@ func (c *client) Keys(ctx context.Context, from ordering.DeviceKey, req wire.Key
 	return exchange[wire.KeysReply](ctx, c, from, protocolKeys, &req, requestWait)
 }
 
-// Devices tells another device of the same person what this one knows.
+// Devices sends a link or sync request to another device of the same person.
 func (c *client) Devices(ctx context.Context, to ordering.DeviceKey, req wire.DevicesRequest) (wire.DevicesReply, error) {
 	return exchange[wire.DevicesReply](ctx, c, to, protocolDevice, &req, admitWait)
 }
 
-// Mail asks something of a mailbox.
+// Mail sends a request to a mailbox.
 func (c *client) Mail(ctx context.Context, to ordering.DeviceKey, req wire.MailRequest) (wire.MailReply, error) {
 	return exchange[wire.MailReply](ctx, c, to, protocolMail, &req, requestWait)
 }
@@ -112,9 +112,9 @@ func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.Dir
 	return exchange[wire.DirectReply](ctx, c, to, protocolDirect, &req, requestWait)
 }
 
-// stream asks for many frames and hands each to take, until that says that it was the last.
-// It fails when take does, when ctx ends, when the stream stands still, and when fetchWindow
-// of waiting brings too little. came, unless it is nil, is told of the bytes of every read.
+// stream sends a request and passes each reply frame to take, until take reports the last one. It fails if
+// take fails, ctx is done, or the stream is idle or too slow (see [pace]). If came is not nil, it is called
+// with the size of every read.
 func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, came func(bytes int), take func(wire.Frame) (last bool, err error)) (err error) {
 	s, err := c.ask(ctx, d, id, req)
 	if err != nil {
@@ -153,19 +153,19 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 
 var errSlow = errors.New("the peer answers too slowly")
 
-// pace judges whether an answer of many frames comes fast enough. A window of waiting begins
-// anew whenever enough has come. The time that the consumer takes does not count.
+// pace enforces a minimum throughput on a multi-frame reply. Its time window restarts whenever enough data
+// has arrived. Only time spent waiting for the network counts, not time spent in the consumer.
 type pace struct {
 	window, waited time.Duration
 	runs, bytes    int // since the window began
 }
 
-// left returns how much waiting is left. With 0, the answer is too slow.
+// left returns the time remaining in the window. Zero means that the reply is too slow.
 func (p *pace) left() time.Duration { return max(0, p.window-p.waited) }
 
 func (p *pace) wait(d time.Duration) { p.waited += d }
 
-// came counts a frame, and those of its bytes that moved has not counted.
+// came counts a received frame, and any of its bytes not yet passed to [pace.moved].
 func (p *pace) came(bytes int) {
 	p.runs++
 	p.moved(bytes)
@@ -178,8 +178,8 @@ func (p *pace) moved(bytes int) {
 	}
 }
 
-// Fetch asks a peer for runs and hands each over in the order they come. They are decoded,
-// not verified. more says that the peer has more than was asked for.
+// Fetch requests runs from a peer and calls each for them as they arrive. They are decoded but not verified.
+// more reports whether the peer has further runs.
 func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.FetchRequest, each func(ordering.Run) error) (more bool, err error) {
 	err = c.stream(ctx, from, protocolFetch, &req, nil, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
@@ -196,12 +196,14 @@ func (c *client) Fetch(ctx context.Context, from ordering.DeviceKey, req wire.Fe
 	return more, err
 }
 
-// File asks a member for pieces of a file, and hands over those that it has; or, if req.Count is 0, their hashes.
+// File requests pieces of a file from a member, and calls each for those that the member has. If req.Count is
+// 0, each receives the piece hashes instead.
 func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, each func(piece int, data []byte) error) error {
 	return c.FileWithProgress(ctx, from, req, nil, each)
 }
 
-// FileWithProgress is File. It also tells came of the bytes of the answer as they arrive, on the same goroutine.
+// FileWithProgress is like File, but also calls came, on the same goroutine, with the number of bytes of
+// every read.
 func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
 	return c.stream(ctx, from, protocolFile, &req, came, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
@@ -218,9 +220,9 @@ func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, 
 	})
 }
 
-// Finals asks a peer for a room's final order after an index. It hands over each part with
-// the index of its first entry, in order and without a gap. An answer with a gap, or of more
-// than maxFinalsAnswer, is an error; the parts before it are good.
+// Finals requests a room's final order after an index. It calls each for consecutive parts, with the index of
+// the part's first entry. A reply with a gap or more than [maxFinalsAnswer] entries is an error, but the
+// parts already delivered remain valid.
 func (c *client) Finals(ctx context.Context, from ordering.DeviceKey, req wire.FinalsRequest, each func(first uint64, part []ordering.Listed) error) error {
 	next := req.After + 1
 	return c.stream(ctx, from, protocolFinals, &req, nil, func(f wire.Frame) (last bool, err error) {

@@ -23,13 +23,13 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Clients on other machines use a node's API over a stream. Each side sends one frame,
-// then the API follows.
+// Clients on other machines use a node's API over a libp2p stream. Each side sends one handshake frame, and
+// the rest of the stream carries the API.
 
-// clientConn is the stream of a client as a net.Conn, on both sides.
+// clientConn adapts a client's stream to net.Conn. Both ends use it.
 type clientConn struct {
 	network.Stream
-	rest  io.Reader // the bytes to read
+	rest  io.Reader // the stream's data after the handshake
 	close func()    // called once the stream is closed
 }
 
@@ -59,7 +59,8 @@ func (peerAddr) Network() string { return "libp2p" }
 
 func (a peerAddr) String() string { return peer.ID(a).String() }
 
-// attach admits a client. It holds its place among strangers until it is admitted.
+// attach handles the handshake of a remote client. The client occupies a slot for unknown peers until it is
+// admitted.
 func (v *server) attach(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	defer release()
 	c := newConn(v.ctx, s, requestWait)
@@ -75,7 +76,7 @@ func (v *server) attach(s network.Stream, d ordering.DeviceKey, wait time.Durati
 		c.end(err)
 		return
 	}
-	// Connections beyond connsLow are closed, those of strangers first.
+	// Protect the connection, because libp2p closes those beyond connsLow, starting with unknown peers.
 	id, tag := s.Conn().RemotePeer(), s.ID()
 	v.host.ConnManager().Protect(id, tag)
 	client, err := newClientConn(s, c, func() {
@@ -89,17 +90,16 @@ func (v *server) attach(s network.Stream, d ordering.DeviceKey, wait time.Durati
 	serve(client)
 }
 
-// Dialer connects a client with nodes on other machines. It is in no room, and nobody can
-// find it.
+// Dialer connects a client to nodes on other machines. It joins no rooms and is not discoverable.
 type Dialer struct{ base }
 
-const clientDialWait = 10 * time.Second // for a connection to a node, through NATs and relays too
+const clientDialWait = 10 * time.Second // dial timeout, including NAT traversal and relays
 
 // NewDialer returns a dialer for nodes with these addresses. The caller closes it.
 func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 	gologshim.SetDefaultHandler(quietHandler{log.Handler()})
 	opts := append(transports.Options(writeWait), libp2p.EnableRelay(), libp2p.EnableHolePunching(holepunch.DirectDialTimeout(nat.PunchWait)))
-	if slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay }) { // a hole can only be punched to a port that listens
+	if slices.ContainsFunc(addrs, func(a string) bool { return ReachOf(a) == ReachRelay }) { // hole punching needs a listening port
 		opts = append(opts, libp2p.ListenAddrStrings(listenAddrs(Config{})...))
 	} else {
 		opts = append(opts, libp2p.NoListenAddrs)
@@ -114,8 +114,8 @@ func NewDialer(addrs []string, log *slog.Logger) (*Dialer, error) {
 // Close ends the connections.
 func (d *Dialer) Close() error { return d.host.Close() }
 
-// Dial connects with a node, which listens at the multiaddrs addrs, and asks to use it. The
-// reply may refuse that; then there is no connection.
+// Dial connects to a node at the multiaddrs addrs and requests access to its API. If the reply is a refusal,
+// the connection is nil.
 func (d *Dialer) Dial(ctx context.Context, node ordering.DeviceKey, addrs []string, req wire.AttachRequest) (net.Conn, wire.AttachReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, clientDialWait)
 	defer cancel()
@@ -153,8 +153,8 @@ func attach(c *conn, req wire.AttachRequest) (wire.AttachReply, error) {
 	return *reply, nil
 }
 
-// forget closes the connection to a node that no client uses. It may be dead without a sign
-// of that, and a new one finds out.
+// forget closes the connection to a node unless a client still uses it. An idle connection can die unnoticed,
+// so the next Dial should open a new one.
 func (d *Dialer) forget(node ordering.DeviceKey) {
 	for _, c := range d.host.Network().ConnsToPeer(idOf(node)) {
 		for _, s := range c.GetStreams() {
@@ -163,5 +163,5 @@ func (d *Dialer) forget(node ordering.DeviceKey) {
 			}
 		}
 	}
-	_ = d.host.Network().ClosePeer(idOf(node)) // it is not used any more, whatever it says
+	_ = d.host.Network().ClosePeer(idOf(node)) // the connection is unused, so errors do not matter
 }

@@ -15,15 +15,15 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// conn is a stream of frames. It is broken off when its context ends.
+// conn is a stream of frames. It is reset when its context is done.
 type conn struct {
 	*track.Track
 	r    *wire.Reader
 	w    *wire.Writer
-	wait time.Duration // for the peer to take any written bytes
-	stop func() bool   // forgets the context
+	wait time.Duration // timeout for a write that makes no progress
+	stop func() bool   // detaches the stream from the context
 
-	came func(bytes int, waited time.Duration) // is told of every read, unless it is nil
+	came func(bytes int, waited time.Duration) // optional callback for every read
 }
 
 func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
@@ -43,7 +43,7 @@ func (c *conn) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write fails if the peer takes nothing of b for too long.
+// Write writes b, and fails if it makes no progress for c.wait.
 func (c *conn) Write(b []byte) (written int, err error) {
 	for {
 		n, err := c.WriteBy(b[written:], time.Now().Add(c.wait))
@@ -54,7 +54,7 @@ func (c *conn) Write(b []byte) (written int, err error) {
 	}
 }
 
-// end closes the stream, or breaks it off after an error.
+// end closes the stream, or resets it if err is not nil.
 func (c *conn) end(err error) {
 	c.stop()
 	if err != nil || c.Close() != nil {
@@ -62,7 +62,7 @@ func (c *conn) end(err error) {
 	}
 }
 
-// expect reads a frame of one type, which has to come in time.
+// expect reads a frame of type T, with timeout wait.
 func expect[T wire.Frame](c *conn, wait time.Duration) (frame T, err error) {
 	if err = c.SetReadDeadline(time.Now().Add(wait)); err != nil {
 		return frame, err

@@ -22,18 +22,19 @@ import (
 )
 
 const (
-	callAfter     = time.Second           // of dialling a neighbour, it is asked to dial this node
-	staleHandicap = 20 * time.Millisecond // for addresses that no neighbour has announced
+	callAfter     = time.Second           // after dialling a LAN peer this long, ask it to dial back
+	staleHandicap = 20 * time.Millisecond // dial delay for addresses not announced over mDNS
 )
 
-// errInterrupted ends a dial that is better made anew.
+// errInterrupted cancels a dial so that it is restarted.
 var errInterrupted = errors.New("p2p: the dial was overtaken")
 
-// noCall marks the context of a greeting. Two strangers that cannot reach each other would call without an end.
+// noCall is a context key that suppresses the mDNS dial-back request when greeting a discovered node.
+// Otherwise two nodes that cannot reach each other would exchange such requests forever.
 type noCall struct{}
 
-// connect connects with a device, if need be, for streams of a protocol. A neighbour that is not reached
-// is asked to dial this node.
+// connect ensures a connection to a device for streams of protocol p. An unreachable LAN peer is asked over
+// mDNS to dial back.
 func (b *base) connect(ctx context.Context, d ordering.DeviceKey, p protocol.ID) error {
 	id := idOf(d)
 	call := func() {
@@ -65,7 +66,7 @@ func (b *base) connectOnce(ctx context.Context, id peer.ID) error {
 	ctx, done := b.dialling.begin(ctx, id)
 	defer done()
 	if s, ok := b.host.Network().(*swarm.Swarm); ok {
-		s.Backoff().Clear(id) // we make our own pauses
+		s.Backoff().Clear(id) // we implement our own backoff
 	}
 	err := b.host.Connect(ctx, peer.AddrInfo{ID: id})
 	if cause := context.Cause(ctx); err != nil && errors.Is(cause, errInterrupted) {
@@ -74,7 +75,8 @@ func (b *base) connectOnce(ctx context.Context, id peer.ID) error {
 	return err
 }
 
-// watchConnections ends the dials to a peer that has connected by itself: libp2p would wait for them.
+// watchConnections interrupts pending dials to a peer when that peer connects to us. Otherwise libp2p would
+// wait for them to finish.
 func (b *base) watchConnections() {
 	b.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		if d, err := deviceOf(c.RemotePeer()); err == nil && b.obstacles.reached(d, false) {
@@ -87,9 +89,9 @@ func (b *base) watchConnections() {
 	}})
 }
 
-// dialling has the dials that are under way. The zero value is ready.
+// dialling tracks the dials in progress. The zero value is ready to use.
 type dialling struct {
-	dials sync.Map // peer.ID by *context.CancelCauseFunc
+	dials sync.Map // maps *context.CancelCauseFunc to peer.ID
 }
 
 func (d *dialling) begin(ctx context.Context, id peer.ID) (_ context.Context, done func()) {
@@ -101,7 +103,8 @@ func (d *dialling) begin(ctx context.Context, id peer.ID) (_ context.Context, do
 	}
 }
 
-// interrupt has the dials to a peer made anew, with the addresses and routes that there are now. "" stands for all peers.
+// interrupt restarts the dials to a peer with the current addresses and routes. An empty id matches all
+// peers.
 func (d *dialling) interrupt(id peer.ID) {
 	for cancel, to := range d.dials.Range {
 		if id == "" || to == id {
@@ -110,8 +113,8 @@ func (d *dialling) interrupt(id peer.ID) {
 	}
 }
 
-// rank is RankDials with the addresses first that neighbours announce. libp2p dials eight addresses of a peer
-// at a time, and those of its earlier networks hang.
+// rank is like transports.RankDials, but prefers addresses announced over mDNS. libp2p dials only eight
+// addresses of a peer at a time, and dials to stale addresses hang.
 func (b *base) rank(addrs []ma.Multiaddr) []network.AddrDelay {
 	ranked := transports.RankDials(addrs)
 	for i, r := range ranked {

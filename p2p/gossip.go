@@ -19,7 +19,7 @@ import (
 	"tertulia/ordering"
 )
 
-// Limits of GossipSub. Its own queues of 32 lose messages without a word.
+// Limits of GossipSub. Its default queues hold only 32 messages and drop the excess silently.
 const (
 	maxTopics          = 4096
 	gossipInQueue      = 4096 // messages per topic that wait for the Handler
@@ -28,16 +28,17 @@ const (
 	maxSubscriptions   = 4096 // in one frame of a peer
 )
 
-// gossipProtocols leave out FloodSub, which sends to everybody who asks.
+// gossipProtocols excludes FloodSub, which sends to any peer that subscribes.
 var gossipProtocols = []protocol.ID{pubsub.GossipSubID_v13, pubsub.GossipSubID_v12, pubsub.GossipSubID_v11, pubsub.GossipSubID_v10}
 
-// gossip carries runs to members that are not connected. It may lose, repeat and reorder them. Only members of a
-// room get its runs, and only theirs are passed on. Strangers are not even told the topics.
+// gossip delivers runs to members that are not directly connected. It may lose, duplicate and reorder them.
+// Only a room's members receive its runs, and only members' runs are forwarded. Peers that share no room do
+// not even see the topics.
 type gossip struct {
 	*base
 	ps    *pubsub.PubSub
 	queue chan published
-	found event.Emitter // has pubsub look at a peer again
+	found event.Emitter // makes pubsub reconsider a peer
 
 	setting sync.Mutex // held by Topics
 	mu      sync.Mutex
@@ -45,7 +46,7 @@ type gossip struct {
 	members audience
 }
 
-// audience says with whom this node gossips.
+// audience is the set of devices that this node gossips with.
 type audience struct {
 	all devices
 	in  map[string]devices // by the name of the topic
@@ -96,13 +97,13 @@ func newGossip(b *base) (g *gossip, err error) {
 	return g, nil
 }
 
-// topicOf hides a room's id from those who do not know it.
+// topicOf returns a room's topic name. It is a hash, so that it does not reveal the room ID.
 func topicOf(room ordering.RoomID) string {
 	h := sha256.Sum256(append([]byte("tertulia gossip"), room[:]...))
 	return hex.EncodeToString(h[:])
 }
 
-// CanSubscribe implements pubsub.SubscriptionFilter: our own rooms, no others.
+// CanSubscribe implements pubsub.SubscriptionFilter. It allows only this node's rooms.
 func (g *gossip) CanSubscribe(topic string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -126,7 +127,7 @@ func (g *gossip) isMember(id peer.ID, topic string) bool {
 type strangers struct{ *gossip }
 
 func (s strangers) Contains(id peer.ID) bool {
-	if id == "" { // pubsub asks about the author too, whom our messages do not name
+	if id == "" { // pubsub also checks the author, which our messages omit
 		return false
 	}
 	d, err := deviceOf(id)
@@ -135,19 +136,18 @@ func (s strangers) Contains(id peer.ID) bool {
 	return err != nil || !s.members.all[d]
 }
 
-// Add does nothing: Topics alone says who is a stranger.
+// Add does nothing, because only Topics determines the blacklist.
 func (s strangers) Add(peer.ID) bool { return true }
 
-// validate accepts, and keeps verified, runs of the topic's room that a member signed.
-// Others are not passed on. pubsub validates the same bytes once, even if many peers send
-// them.
+// validate accepts only runs of the topic's room that a member signed, and stores the verified run in m.
+// Other messages are not forwarded. pubsub validates identical bytes once, even if many peers send them.
 func (g *gossip) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsub.ValidationResult {
 	if from == g.host.ID() {
 		return pubsub.ValidationAccept
 	}
 	v, err := verify(m.GetData(), m.GetTopic())
 	if err == nil && !g.isMember(idOf(v.Run().Origin().Device), m.GetTopic()) {
-		return pubsub.ValidationIgnore // the peer may have heard of a newcomer first
+		return pubsub.ValidationIgnore // the author may be a new member not yet known here
 	}
 	if err == nil {
 		m.ValidatorData = v
@@ -174,7 +174,7 @@ func verify(b []byte, topic string) (ordering.Verified, error) {
 	return ordering.VerifyRun(run)
 }
 
-// Topics says in which rooms this node gossips, and with whom. It replaces the rooms before.
+// Topics replaces the set of rooms in which this node gossips, and their members.
 func (g *gossip) Topics(rooms map[ordering.RoomID][]ordering.DeviceKey) {
 	g.setting.Lock()
 	defer g.setting.Unlock()
@@ -212,8 +212,8 @@ func (g *gossip) Topics(rooms map[ordering.RoomID][]ordering.DeviceKey) {
 	}
 }
 
-// hasLost reports whether one of the former members of a topic has to leave its mesh, and
-// gossips in another. pubsub itself drops a peer only altogether.
+// hasLost reports whether a former member has left a topic but remains in another. The topic must then be
+// rejoined, because pubsub can only drop a peer from all topics at once.
 func (a audience) hasLost(topic string, former devices) bool {
 	for d := range former {
 		if a.all[d] && !a.in[topic][d] {
@@ -223,8 +223,8 @@ func (a audience) hasLost(topic string, former devices) bool {
 	return false
 }
 
-// regroup ends the gossip with devices that became strangers, and begins it with those that
-// were: pubsub itself looks at a peer only when it connects.
+// regroup stops gossip with devices that no longer share a room, and starts it with those that now do. pubsub
+// itself evaluates a peer only when it connects.
 func (g *gossip) regroup(before, now devices) (err error) {
 	for d := range before {
 		if !now[d] {

@@ -12,28 +12,31 @@ import (
 )
 
 const (
-	silenceExtra = 700 * time.Millisecond // after the time-out of B1, until the connection may be closed
+	silenceExtra = 700 * time.Millisecond // grace after the B1 timeout before closing the connection
 
-	// longestPause is the silence that a connection outlasts. TCP sends again after 0.2, 0.6, 1.4, 3 and 6.2 s,
-	// so a link that is gone for 4 s is silent for 6.2 s, and for a second more if it is idle.
+	// longestPause is the longest silence that a connection must survive. TCP retransmits after 0.2, 0.6,
+	// 1.4, 3 and 6.2 s, so an outage of 4 s causes 6.2 s of silence, and a second more on an idle link.
 	longestPause = 7500 * time.Millisecond
 
-	newsPause = 2 * time.Second // between two heartbeats of a slow link that tell of other members
-	rttWeight = 8               // a new round trip has a weight of 1/8 in the average
+	// newsPause is the minimum interval between early heartbeats that report a change in reachable members,
+	// on a link with infrequent heartbeats.
+	newsPause = 2 * time.Second
+	rttWeight = 8 // a new round trip has a weight of 1/8 in the average
 )
 
-// beat is what the last heartbeat to the peer said.
+// beat records the last heartbeat sent to the peer.
 type beat struct {
 	at      time.Time
 	counter uint64
-	hears   *[]ordering.DeviceKey // as peers had it
-	told    []ordering.DeviceKey  // of these
+	hears   *[]ordering.DeviceKey // snapshot of the members that this node could reach
+	told    []ordering.DeviceKey  // the subset of hears that was reported to the peer
 	health  *Health
 	calm    bool
 }
 
-// beatDue returns when the next heartbeat is due: at once if one side asks, or after a change of this
-// node's health or of its wish for a calm link; soon if it hears other members; else in its time.
+// beatDue returns when the next heartbeat is due. It is due immediately if either side requested one, or if
+// this node's health or preferred heartbeat rate changed. It is due early if the set of reachable members
+// changed, and otherwise at the regular interval.
 func (s *session) beatDue() time.Time {
 	if s.asks.Load() || s.asked.Load() || s.k.health.Load() != s.beat.health || s.link.calm() != s.beat.calm {
 		return time.Time{}
@@ -44,17 +47,18 @@ func (s *session) beatDue() time.Time {
 	if pause > newsPause && s.hasNews() {
 		return s.beat.at.Add(newsPause)
 	}
-	// The heartbeats to all peers go at the same moments, so that an idle node seldom wakes.
+	// Align the heartbeats to all peers, so that an idle node wakes up rarely.
 	return s.k.epoch.Add(s.beat.at.Sub(s.k.epoch).Truncate(pause) + pause)
 }
 
-// UntilBeat returns the time until the heartbeats of an interval are next due. Other routine work waits for that
-// moment too: waking costs an idle node more than the work does.
+// UntilBeat returns the time until the next heartbeat tick of the given interval. Other periodic work aligns
+// with it, because waking up costs an idle node more than the work does.
 func (b *base) UntilBeat(interval time.Duration) time.Duration {
 	return interval - time.Since(b.epoch)%interval
 }
 
-// hasNews reports whether this node may hear other members than it told the peer.
+// hasNews reports whether the set of reachable members may have changed since it was last reported to the
+// peer.
 func (s *session) hasNews() bool {
 	hears := s.k.peers.hears.Load()
 	if hears != s.beat.hears && time.Since(s.beat.at) >= newsPause && slices.Equal(s.k.peers.heardWith(s.device), s.beat.told) {
@@ -63,8 +67,8 @@ func (s *session) hasNews() bool {
 	return hears != s.beat.hears
 }
 
-// sent notes that the peer was sent a message. An author must learn soon if its words reach nobody, so on a
-// calm link it asks for a heartbeat.
+// sent records that a message was sent to the peer. If the message is a line written here and the link has
+// infrequent heartbeats, sent requests a heartbeat, so that the author soon learns if nobody is reachable.
 func (s *session) sent(f *wire.Room) {
 	if traffic(f) {
 		s.note((*election.Detector).Said)
@@ -83,8 +87,8 @@ func (s *session) sent(f *wire.Room) {
 	}
 }
 
-// sentBulk counts bytes in the window. If that is about to fill, the peer is asked for a heartbeat, whose echo
-// says how much has arrived.
+// sentBulk counts bulk bytes against the send window. If the window is nearly full, it requests a heartbeat,
+// whose echo acknowledges the bytes received.
 func (s *session) sentBulk(bytes int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -96,7 +100,7 @@ func (s *session) sentBulk(bytes int) {
 	}
 }
 
-// heartbeat makes the next one.
+// heartbeat builds the next heartbeat and records it as sent.
 func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	last := s.beat
 	s.beat = beat{now, last.counter + 1, s.k.peers.hears.Load(), last.told, s.k.health.Load(), s.link.calm()}
@@ -123,7 +127,7 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	return h
 }
 
-// beaten takes in a heartbeat of the peer.
+// beaten processes a heartbeat received from the peer.
 func (s *session) beaten(f *wire.Heartbeat) {
 	now := time.Now()
 	health := Health{f.DiskOK, f.Draining}
@@ -176,8 +180,8 @@ func (s *session) beaten(f *wire.Heartbeat) {
 	}
 }
 
-// update changes the detector. If that changes the rate of the heartbeats, it wakes the writer and the watch, which
-// sleep by the old one. mu is held.
+// update applies change to the failure detector. If the heartbeat interval changes, it wakes the writer and
+// watch goroutines so that they reset their timers. The caller must hold s.mu.
 func (s *session) update(change func(*election.Detector)) {
 	rate := s.detector.Interval()
 	if change(s.detector); s.detector.Interval() != rate {
@@ -186,8 +190,8 @@ func (s *session) update(change func(*election.Detector)) {
 	}
 }
 
-// traffic reports whether a message shows that something goes on in a room. Idle rooms send
-// the others too. Both sides must judge alike.
+// traffic reports whether a message indicates activity in a room, unlike those that idle rooms also send.
+// Both ends of a session must classify messages identically.
 func traffic(f *wire.Room) bool {
 	switch f.Msg.(type) {
 	case *ordering.Digest, *ordering.Standing, *ordering.Ephemeral:
@@ -203,8 +207,9 @@ func (s *session) note(event func(*election.Detector, time.Time)) {
 	s.update(func(d *election.Detector) { event(d, time.Now()) })
 }
 
-// watch judges the silence until the stream ends. If it lasts, or if the peer seems to be elsewhere, the
-// connection is closed: libp2p dials nobody with whom it has one.
+// watch runs the failure detector until the stream ends. It closes the connection after prolonged silence or
+// when the peer seems to have changed networks, because libp2p does not redial a peer that still has a
+// connection.
 func (s *session) watch() {
 	place := whereabouts{s: s, known: s.k.host.Peerstore().Addrs(s.link.id)}
 	for {
@@ -228,8 +233,8 @@ func (s *session) watch() {
 	}
 }
 
-// judge applies B1. It returns after what time to judge again, and whether the silence has
-// lasted so long that the connection is to be closed.
+// judge updates whether the peer is suspected of having failed (B1). It returns the time until the next
+// check, and whether the peer has been silent long enough to close the connection.
 func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 	changed := false
 	s.mu.Lock()
@@ -240,7 +245,7 @@ func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 		dead = suspects && s.detector.Silence(now) > max(s.detector.Timeout()+silenceExtra, longestPause)
 	}
 	next = s.detector.Interval()
-	next -= now.Sub(s.k.epoch) % next // when the node wakes for its heartbeats
+	next -= now.Sub(s.k.epoch) % next // align with the heartbeat ticks
 	if s.state.suspected {
 		next = min(next, silenceExtra)
 	} else {
@@ -256,8 +261,8 @@ func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 	return max(next, time.Millisecond), dead
 }
 
-// tellSuspicion tells whether the peer is suspected now, if that is news. Both the reader and the watch
-// judge, and either may be the first to tell.
+// tellSuspicion notifies the Handler if the peer's suspected state differs from the last one reported. Both
+// the reader and the watch goroutine call [session.judge], so either may report first.
 func (s *session) tellSuspicion(h Handler) {
 	if now := s.status().suspected; now != s.toldSuspected {
 		s.toldSuspected = now

@@ -25,8 +25,8 @@ import (
 	"tertulia/p2p/internal/transports"
 )
 
-// The protocols, all our own, so that no public network mixes with ours. Programs
-// of two versions have none in common.
+// Protocol IDs. All are specific to Tertulia, so that nodes never mix with public libp2p networks. Nodes with
+// different protocol versions cannot talk to each other.
 const (
 	protocolVersion = 2
 
@@ -46,7 +46,7 @@ const (
 
 // Limits of the host's connections.
 const (
-	connsLow  = 96 // that are kept
+	connsLow  = 96 // number of connections that trimming keeps
 	connsHigh = 128
 )
 
@@ -60,7 +60,7 @@ func connWatermarks(cfg Config) (low, high int) {
 	return connsLow, connsHigh
 }
 
-// newHost returns a host with the options of a node, and more.
+// newHost returns a libp2p host with a node's standard options plus those in more.
 func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	gologshim.SetDefaultHandler(quietHandler{cfg.Log.Handler()})
 	key, err := crypto.UnmarshalEd25519PrivateKey(cfg.Key)
@@ -103,7 +103,7 @@ func newHost(cfg Config, more ...libp2p.Option) (host.Host, error) {
 	return h, nil
 }
 
-// listenAddrs are the multiaddrs to listen on. Port 0 in Listen is the node's own.
+// listenAddrs returns the multiaddrs to listen on. Port 0 in cfg.Listen is replaced with cfg.Port.
 func listenAddrs(cfg Config) []string {
 	var addrs []string
 	if len(cfg.Listen) == 0 {
@@ -124,10 +124,10 @@ func listenAddrs(cfg Config) []string {
 	return addrs
 }
 
-// ListenError says where a node cannot listen.
+// ListenError reports an address on which a node cannot listen.
 type ListenError struct {
-	Addr string // a multiaddr, or what was to be one
-	Own  bool   // its port is that of Config.Port
+	Addr string // the multiaddr, which may be malformed
+	Own  bool   // the port came from Config.Port
 	err  error
 }
 
@@ -135,9 +135,9 @@ func (e *ListenError) Error() string { return fmt.Sprintf("p2p: listen on %s: %v
 
 func (e *ListenError) Unwrap() error { return e.err }
 
-// CheckListen returns a ListenError unless a node can listen as cfg says. New does not
-// notice: libp2p shares a TCP port with other programs of the same user, and succeeds if
-// any one of several listeners starts. A machine without IPv6 is no error.
+// CheckListen returns a ListenError unless all addresses in cfg are available. New does not detect this,
+// because libp2p shares a TCP port with other programs of the same user, and succeeds if any one listener
+// starts. Missing IPv6 support is not an error.
 func CheckListen(cfg Config) error {
 	for i, addr := range listenAddrs(cfg) {
 		everywhere := len(cfg.Listen) == 0
@@ -184,7 +184,7 @@ func (q quietHandler) WithGroup(name string) slog.Handler {
 	return quietHandler{q.Handler.WithGroup(name)}
 }
 
-// mapPorts is the constructor of the host's manager.
+// mapPorts constructs the host's NAT port mapping manager.
 func (b *base) mapPorts(n network.Network) basichost.NATManager {
 	b.ports = nat.NewPortMap(func() basichost.NATManager { return basichost.NewNATManager(n) })
 	return b.ports

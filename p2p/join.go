@@ -17,18 +17,17 @@ import (
 
 // Limits of joining.
 const (
-	admitWait    = 20 * time.Second // for the answer
-	joinDialWait = 15 * time.Second // per member that an invite names
+	admitWait    = 20 * time.Second // timeout for the reply
+	joinDialWait = 15 * time.Second // dial timeout per member
 	maxJoinDials = 4                // members dialled at a time
 	maxJoinPeers = 64               // members tried
 )
 
-// Join asks members to admit this device: those of the addresses, and others. A few are dialled
-// at a time, but only one is asked at a time, so that a single use of the invite is enough. req makes the request for an admitter.
+// Join requests admission from the members at addrs and in others. Several are dialled in parallel, but only
+// one is asked at a time, so that the invite is used only once. req builds the request for each member.
 //
-// Join returns the first admission and the device that gave it. If nobody admits, it returns
-// the refusal that says most, and how many refused. If nobody answers before ctx ends, it
-// returns an error.
+// Join returns the first admission and the device that granted it. If all refuse, it returns the most
+// informative refusal and the number of refusals. If nobody answers before ctx is done, it returns an error.
 func (c *client) Join(ctx context.Context, addrs []string, others []ordering.DeviceKey, req func(admitter ordering.DeviceKey) wire.JoinRequest) (reply wire.JoinReply, from ordering.DeviceKey, err error) {
 	members := c.admitters(addrs, others)
 	if len(members) == 0 {
@@ -36,7 +35,7 @@ func (c *client) Join(ctx context.Context, addrs []string, others []ordering.Dev
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	var asking sync.Mutex // guards the results too
+	var asking sync.Mutex // serializes the requests and guards the results
 	var errs []error
 	refused := 0
 	var dials errgroup.Group
@@ -80,16 +79,16 @@ func (c *client) Join(ctx context.Context, addrs []string, others []ordering.Dev
 	return reply, from, nil
 }
 
-// refusals are ranked by how much they say about the invite or the room, the least first.
+// refusals lists the refusal reasons from least to most informative.
 var refusals = []string{
 	wire.RefusedNotMember,
-	"",                        // reasons of a later version
-	wire.RefusedUnknownInvite, // it may not have heard of the invite yet
+	"",                        // stands for unknown reasons from newer versions
+	wire.RefusedUnknownInvite, // the member may not have received the invite yet
 	wire.RefusedNeedsCreator, wire.RefusedFull, wire.RefusedUsedUp, wire.RefusedRevoked, wire.RefusedExpired, wire.RefusedRemoved, wire.RefusedDeclined,
 }
 
-// tellsMore reports whether the refusal a says more than b. One member may reach an administrator that another
-// does not.
+// tellsMore reports whether refusal a is more informative than b. For equal reasons, it prefers the member
+// that can reach an administrator.
 func tellsMore(a, b *wire.JoinReply) bool {
 	if a.Refused == b.Refused {
 		return len(a.Admins) > 0 && !a.Away && (b.Away || len(b.Admins) == 0)

@@ -15,62 +15,64 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Dialling a wanted peer: at once, then after a pause that doubles. An attempt that hangs,
-// because its packets go nowhere, is given up early and made anew: a peer that restarted
-// answers only packets that are sent after its start.
+// Timeouts and limits for dialling. A peer is dialled immediately and then with exponential backoff. Early
+// attempts time out quickly, because a restarted peer answers only packets sent after its start.
 const (
 	redialFirst  = 100 * time.Millisecond
 	redialMost   = 5 * time.Second
-	redialTired  = 30 * time.Second // after tiredAfter without success
+	redialTired  = 30 * time.Second // retry delay after failing for [tiredAfter]
 	tiredAfter   = 5 * time.Minute
-	attemptShort = 500 * time.Millisecond // the first quickAttempts
+	attemptShort = 500 * time.Millisecond // timeout of the first quickAttempts dials
 	attemptLong  = 10 * time.Second
-	// attemptBetween is for the first dial through members in between. It fails if the peer
-	// has no place there yet, but libp2p waits for its other addresses. The time doubles.
+	// attemptBetween is the timeout of the first dial relayed through other members, and doubles with each
+	// failure. Such a dial fails if the peer has no reservation there yet, but libp2p keeps waiting for the
+	// peer's other addresses.
 	attemptBetween = time.Second
 	quickAttempts  = 4
 	lookupEvery    = 8                // failed attempts between two DHT lookups
-	lookupWait     = 10 * time.Second // for one DHT lookup
-	helloWait      = 5 * time.Second  // for a peer's hello; strangers have strangerWait
+	lookupWait     = 10 * time.Second // timeout of one DHT lookup
+	helloWait      = 5 * time.Second  // timeout for a peer's hello; unknown peers get strangerWait
 
-	crossing = 2 * time.Second // two streams that begin within this time were opened at once
+	crossing = 2 * time.Second // streams opened within this time count as simultaneous
 
-	partAfter = 10 * time.Second // from when a member is distant until its session ends
+	partAfter = 10 * time.Second // delay before closing the session with a Distant member
 
-	lostStreamRedial = 50 * time.Millisecond // or 2 round trips: the one redial of B1
+	lostStreamRedial = 50 * time.Millisecond // timeout of the quick redial (B1), or 2 RTTs if longer
 
-	maxDials     = 16  // at a time
-	maxHeld      = 64  // connections to members that this node dials for; more are accepted
-	maxStrangers = 64  // long-lived streams of peers that are no members
-	maxGuests    = 256 // the same at a bootstrap node
+	maxDials     = 16  // concurrent dials
+	maxHeld      = 64  // member sessions at which dialling stops; more are accepted
+	maxStrangers = 64  // sessions with non-members
+	maxGuests    = 256 // sessions with non-members at a bootstrap node
 )
 
-// memberTag protects a connection when libp2p closes some because there are too many.
+// memberTag protects members' connections from libp2p's connection trimming.
 const memberTag = "member"
 
-// keeper keeps one session with each wanted peer.
+// keeper maintains one session with each peer that this node wants to stay connected to, redialling as
+// needed.
 type keeper struct {
 	*base
 	peers   *peers
 	records *records
 	places  *places
-	hello   wire.Hello    // of this node
-	dials   chan struct{} // one token per dial
+	hello   wire.Hello    // this node's handshake frame
+	dials   chan struct{} // semaphore that limits concurrent dials
 	health  atomic.Pointer[Health]
 }
 
-// Tie says how closely this node is connected with a member.
+// Tie is the priority of the connection to a member. It determines whether the member is dialled and how
+// often heartbeats are sent.
 type Tie int
 
-// The ties, the loosest first.
+// Connection priorities, lowest first.
 const (
-	Distant Tie = iota // it may connect, but is not dialled: others are between
-	Calm               // it stays connected, with few heartbeats
-	Quick              // its failure is noticed at once
+	Distant Tie = iota // accepted but not dialled; other members forward its messages
+	Calm               // kept connected, with infrequent heartbeats
+	Quick              // kept connected, with fast failure detection
 )
 
-// Members says who the members of all rooms are. It replaces those before. All but the distant ones
-// are dialled until maxHeld are connected.
+// Members replaces the set of members of all rooms and their priorities. All but Distant members are dialled,
+// until [maxHeld] are connected.
 func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 	var joined []ordering.DeviceKey
 	k.peers.mu.Lock()
@@ -111,16 +113,16 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 	}
 }
 
-// Meet connects with the devices of full multiaddrs, as those of an invite, and stays
-// connected, members or not. Addresses that cannot be read are left out.
+// Meet connects to the devices at the given full multiaddrs, such as those of an invite, and stays connected
+// even if they are not members. Invalid addresses are skipped.
 func (k *keeper) Meet(addrs []string) {
 	infos := k.infos(addrs)
 	discovery.Remember(k.host, infos...)
 	k.seek(infos)
 }
 
-// seek stays connected with peers as with bootstrap nodes, and with the relays that their
-// addresses name.
+// seek keeps this node connected to the given peers and to the relays in their addresses, treating them as
+// bootstrap nodes.
 func (k *keeper) seek(infos []peer.AddrInfo) {
 	relays := discovery.Relays(infos)
 	discovery.Remember(k.host, relays...)
@@ -131,7 +133,8 @@ func (k *keeper) seek(infos []peer.AddrInfo) {
 		if d, err := deviceOf(i.ID); err == nil && d != k.self {
 			l := k.peers.link(d)
 			if l.bootstrap = true; !l.member {
-				l.setQuick(true) // it may be a relay, and dials hang at one that is gone
+				// Detect its failure quickly: it may be a relay, and dials through a dead relay hang.
+				l.setQuick(true)
 			}
 			l.retry.Wake()
 			k.start(l)
@@ -139,8 +142,8 @@ func (k *keeper) seek(infos []peer.AddrInfo) {
 	}
 }
 
-// Remember takes in addresses of a device from an earlier run. Addresses that cannot be
-// read or belong to another device are left out.
+// Remember adds saved addresses of a device to the peerstore. It skips addresses that are invalid or belong
+// to another device.
 func (k *keeper) Remember(d ordering.DeviceKey, addrs []string) {
 	for _, i := range k.infos(addrs) {
 		if i.ID == idOf(d) {
@@ -170,8 +173,8 @@ func (k *keeper) FindPeers(ctx context.Context, room ordering.RoomID) (devices [
 	return devices, nil
 }
 
-// SetHealth says what heartbeats tell of this node. A change is told at once, so that peers
-// know that a node drains before it stops.
+// SetHealth sets the health that this node's heartbeats report. A change is sent immediately, so that peers
+// see that a node is draining before it stops.
 func (k *keeper) SetHealth(diskOK, draining bool) {
 	h := Health{diskOK, draining}
 	if *k.health.Load() == h {
@@ -183,24 +186,24 @@ func (k *keeper) SetHealth(diskOK, draining bool) {
 	}
 }
 
-// helloTo is what this node says first to a peer.
+// helloTo returns the handshake frame for a peer. Non-members are not given the node's name or version.
 func (k *keeper) helloTo(d ordering.DeviceKey) *wire.Hello {
 	hello := k.hello
 	if _, member := k.peers.access(d); !member {
-		hello.Name, hello.Version = "~"+ordering.Origin{Device: k.self}.Tag(), "" // earlier programs want a name
+		hello.Name, hello.Version = "~"+ordering.Origin{Device: k.self}.Tag(), "" // older versions require a name
 	}
 	return &hello
 }
 
-// setQuick says whether the failure of a peer has to be noticed at once. peers.mu is held.
+// setQuick turns fast failure detection on or off for a peer. The caller must hold peers.mu.
 func (l *link) setQuick(quick bool) {
 	if l.quick.Swap(quick) != quick && l.cur != nil {
 		l.cur.out.Ready.Wake()
 	}
 }
 
-// part ends the session with a member that is distant for a while. One that connects later may stay:
-// it knows of fewer that are between.
+// part closes the session with a member that is still Distant after [partAfter]. If the member reconnects
+// later, it may stay, because it evidently knows fewer members that forward messages.
 func (k *keeper) part(l *link) {
 	select {
 	case <-time.After(partAfter):
@@ -214,7 +217,8 @@ func (k *keeper) part(l *link) {
 	}
 }
 
-// start has keep run for a wanted peer. peers.mu is held.
+// start launches the goroutine that keeps a peer connected, unless it is running. The caller must hold
+// peers.mu.
 func (k *keeper) start(l *link) {
 	if !l.kept {
 		l.kept = k.spawn(func() { k.keep(l) })
@@ -256,8 +260,8 @@ func (k *keeper) keep(l *link) {
 	}
 }
 
-// reopen makes the one redial of B1 after a stream broke. If it succeeds in time, the
-// Handler is not told that the peer was down.
+// reopen makes a single quick redial after a stream broke (B1). If it succeeds in time, no PeerDown is
+// reported to the Handler.
 func (k *keeper) reopen(l *link, lost status) {
 	if lost.down != Left {
 		wait := max(lostStreamRedial, 2*lost.rtt)
@@ -270,8 +274,8 @@ func (k *keeper) reopen(l *link, lost status) {
 	l.settle(k.cfg.Handler)
 }
 
-// attempt dials a peer. It gives up when the peer connects by itself: then the keeper has
-// to watch that session.
+// attempt dials a peer once. The dial is aborted if the peer connects to us first, so that the caller can
+// look after that session.
 func (k *keeper) attempt(l *link, fails int) error {
 	abort, end := context.WithCancel(k.ctx)
 	defer end()
@@ -307,13 +311,13 @@ func (k *keeper) lookup(ctx context.Context, id peer.ID) {
 	}
 }
 
-// rest waits before the next attempt, and reports whether there is news of the peer.
+// rest sleeps for the backoff before the next dial. It returns true if l.retry ended the wait early.
 func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
 	pause := min(redialFirst<<min(max(fails-1, 0), 10), redialMost)
 	if time.Since(since) > tiredAfter {
 		pause = redialTired
 	}
-	pause += rand.N(pause / 4) // so that two peers do not always dial at the same time
+	pause += rand.N(pause / 4) // jitter, so that two peers do not dial in lockstep
 	select {
 	case <-time.After(pause):
 	case <-l.retry:
@@ -323,12 +327,13 @@ func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
 	return false
 }
 
-// open dials a peer and returns when both have said hello. It waits so long for a stream, and as
-// long again for the hello: a peer that has ours believes that we are connected.
+// open dials a peer and returns when hellos have been exchanged. The timeout wait applies to the dial and
+// then again to the hello, because a peer that has received our hello considers itself connected.
 func (k *keeper) open(ctx context.Context, d ordering.DeviceKey, wait time.Duration) error {
 	dial, stop := context.WithTimeout(ctx, wait)
 	defer stop()
-	if heard, _ := k.mdns.Heard(idOf(d)); time.Since(heard) > attemptLong { // a neighbour does not wait behind members that are off
+	// Peers recently seen on mDNS bypass the dial limit, so they do not queue behind offline members.
+	if heard, _ := k.mdns.Heard(idOf(d)); time.Since(heard) > attemptLong {
 		select {
 		case k.dials <- struct{}{}:
 			defer func() { <-k.dials }()
@@ -358,7 +363,7 @@ func (k *keeper) open(ctx context.Context, d ordering.DeviceKey, wait time.Durat
 	}
 }
 
-// accept takes in a stream that a peer opened.
+// accept serves a session stream that a peer opened.
 func (k *keeper) accept(stream network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	s := k.newSession(d, stream, false)
 	hello, err := expect[*wire.Hello](s.conn, min(wait, helloWait))
@@ -371,7 +376,7 @@ func (k *keeper) accept(stream network.Stream, d ordering.DeviceKey, wait time.D
 	k.run(s, hello)
 }
 
-// run serves a session until it ends. hello is nil if the peer has not said it yet.
+// run serves a session until it ends. hello is nil if the peer's hello has not been read yet.
 func (k *keeper) run(s *session, hello *wire.Hello) {
 	if k.claim(s, hello) {
 		s.serve(hello)
@@ -394,11 +399,14 @@ func (k *keeper) run(s *session, hello *wire.Hello) {
 	}
 }
 
-// claim makes s the one session with its peer and reports whether it may be. If both sides
-// open a stream at once, both keep the one that the smaller key opened. A peer that
-// restarted has another boot id, and its new stream replaces the old one. So does the stream of a
-// peer that has lost the old one, as in another network. If the program that was replaced comes back,
-// two run as one device; then the one that came later stays.
+// claim tries to make s the only session with its peer, and reports whether it succeeded. If a session
+// already exists:
+//
+//   - When both sides opened a stream simultaneously, both keep the one that the smaller key opened.
+//   - When the peer restarted (its boot ID differs) or lost the old stream, for example by changing networks,
+//     the new stream wins.
+//   - When a replaced boot ID reconnects, two processes share one device key. The newer process keeps the
+//     session.
 func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()
@@ -449,7 +457,7 @@ func (k *keeper) closeOthers(s *session) {
 	}
 }
 
-// hasRoom reports whether one more stranger may connect. peers.mu is held.
+// hasRoom reports whether another non-member may open a session. The caller must hold peers.mu.
 func (k *keeper) hasRoom() bool {
 	most := maxStrangers
 	if k.cfg.Bootstrap {
@@ -458,7 +466,7 @@ func (k *keeper) hasRoom() bool {
 	return k.peers.count(func(l *link) bool { return !l.member && !l.wanted() && l.cur != nil }) < most
 }
 
-// lost returns the session that ended without the Handler knowing it, or nil.
+// lost returns the session whose end has not been reported to the Handler yet, or nil.
 func (l *link) lost() *session {
 	l.deliver.Lock()
 	defer l.deliver.Unlock()
@@ -468,7 +476,7 @@ func (l *link) lost() *session {
 	return nil
 }
 
-// settle tells the Handler that a peer is down, if the session it was told of has ended.
+// settle calls PeerDown if the session last reported by PeerUp has ended.
 func (l *link) settle(h Handler) {
 	l.deliver.Lock()
 	defer l.deliver.Unlock()

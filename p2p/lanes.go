@@ -14,20 +14,20 @@ import (
 	"tertulia/p2p/internal/bulk"
 )
 
-// laneKept is how long a lane outlives its last answer at least, so that the next one begins at full speed.
+// laneKept is the minimum time for which an idle lane is kept, so that the next reply starts at full speed.
 const laneKept = 2 * time.Second
 
-// lanes has a lane for each connection on which this node answers with bulk.
+// lanes holds a lane, which paces bulk data, for each connection on which this node sends large replies.
 type lanes struct {
 	mu sync.Mutex
 	of map[network.Conn]*lane
 }
 
-// lane is a bulk.Lane and its use. lanes.mu guards the other fields.
+// lane is a bulk.Lane with usage counters, which lanes.mu guards.
 type lane struct {
 	*bulk.Lane
-	answers int       // under way
-	ended   time.Time // the last one
+	answers int       // replies in progress
+	ended   time.Time // when the last reply ended
 }
 
 // enterLane returns the lane of a connection. The caller calls leave when its answer is written.
@@ -67,7 +67,8 @@ func (v *server) keepLane(c network.Conn, l *lane) {
 	l.Close()
 }
 
-// echo is a stream of libp2p's ping, which nodes of every version answer.
+// echo is a stream of libp2p's ping protocol, which nodes of every version answer. Lanes use it to measure
+// delay.
 type echo struct {
 	io.ReadWriter
 	stream network.Stream
@@ -75,8 +76,8 @@ type echo struct {
 
 func (e echo) Close() error { return e.stream.Reset() }
 
-// openEcho opens an echo on a connection. The host might choose another connection, whose probes would
-// not wait behind the bulk.
+// openEcho opens a ping stream on exactly the connection c. host.NewStream might pick another connection,
+// where probes would not queue behind the bulk data.
 func openEcho(ctx context.Context, c network.Conn) (io.ReadWriteCloser, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestWait)
 	defer cancel()
@@ -90,7 +91,7 @@ func openEcho(ctx context.Context, c network.Conn) (io.ReadWriteCloser, error) {
 	return echo{multistream.NewMSSelect(s, ping.ID), s}, nil
 }
 
-// paced writes to a stream by way of a lane.
+// paced writes to a stream at the rate that a lane allows.
 type paced struct {
 	*conn
 	lane *bulk.Lane

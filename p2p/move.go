@@ -15,19 +15,19 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Moving. Two peers that met through a relay have a direct connection soon after. Their
-// session goes on over it, and nobody notices. The peer with the smaller key opens a stream
-// there. Each side ends what it writes to the old stream before it writes to the new one,
-// and reads the old one to its end. So no byte is lost or overtakes another.
+// Two peers that meet through a relay usually get a direct connection soon afterwards, and their session
+// migrates to it transparently. The peer with the smaller key opens the new stream. Each side finishes
+// writing to the old stream before it writes to the new one, and reads the old one to its end, so no bytes
+// are lost or reordered.
 
 const (
-	directFirst = 2 * time.Second  // after a session began at a relay, a direct way is tried again
-	directMost  = 10 * time.Minute // the pause doubles up to this
-	directWait  = 30 * time.Second // for one try
-	relayLeft   = time.Minute      // after a move, the connection at the relay is closed
+	directFirst = 2 * time.Second  // initial delay before a relayed session retries a direct dial
+	directMost  = 10 * time.Minute // maximum of that delay, which doubles
+	directWait  = 30 * time.Second // timeout of one attempt
+	relayLeft   = time.Minute      // delay before the relayed connection is closed after migration
 )
 
-// straighten moves a session to a direct connection, if there is one.
+// straighten migrates a relayed session to a direct connection, if there is one.
 func (k *keeper) straighten(s *session) {
 	if s == nil || k.self.Compare(s.device) > 0 || !netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) || !k.isDirect(idOf(s.device)) {
 		return
@@ -71,8 +71,8 @@ func (k *keeper) takeOver(next network.Stream, d ordering.DeviceKey, wait time.D
 	k.leaveRelay(s)
 }
 
-// leaveRelay closes the connections at relays some time after a move, when other streams
-// have ended too.
+// leaveRelay closes a peer's relayed connections after a migration. It waits for [relayLeft], so that other
+// streams can finish.
 func (k *keeper) leaveRelay(s *session) {
 	k.spawn(func() {
 		select {
@@ -98,7 +98,7 @@ func (b *base) isDirect(id peer.ID) bool {
 	return false
 }
 
-// dialDirect looks for a direct way to a peer that is reached through a relay.
+// dialDirect tries to connect directly to a relayed peer, first by dialling and then by hole punching.
 func (k *keeper) dialDirect(id peer.ID) {
 	ctx, cancel := context.WithTimeout(k.ctx, directWait)
 	defer cancel()
@@ -113,8 +113,8 @@ func (k *keeper) dialDirect(id peer.ID) {
 	}
 }
 
-// watchDirect moves the session with a peer as soon as there is a direct connection. Any new connection
-// may also mean that the peer has left the old one (whereabouts).
+// watchDirect migrates a session as soon as a direct connection appears. Any new connection also triggers a
+// check of whether the peer has abandoned the old one; see [whereabouts].
 func (k *keeper) watchDirect() {
 	k.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		d, err := deviceOf(c.RemotePeer())

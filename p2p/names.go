@@ -12,7 +12,7 @@ import (
 	"tertulia/p2p/internal/netaddr"
 )
 
-// MaxDNSName is the length of the longest name in Config.DNSName, in bytes.
+// MaxDNSName is the maximum length of Config.DNSName, in bytes.
 const MaxDNSName = netaddr.MaxName
 
 // CheckDNSName returns an error unless s can be a Config.DNSName.
@@ -39,7 +39,7 @@ func dnsName(cfg Config) string {
 	return DNSNameIn(cfg.Listen)
 }
 
-// newResolver returns the option that has the host resolve names with a netaddr.Resolver.
+// newResolver returns the libp2p option that resolves DNS names with a netaddr.Resolver.
 func (b *base) newResolver() (libp2p.Option, error) {
 	spawn := func(query func(context.Context)) { b.spawn(func() { query(b.ctx) }) }
 	r, err := madns.NewResolver(madns.WithDefaultResolver(netaddr.NewResolver(b.cfg.LookupIP, spawn)))

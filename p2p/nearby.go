@@ -17,15 +17,15 @@ import (
 
 // Limits of neighbours, the nodes on the local network.
 const (
-	foundLasts   = 10 * time.Minute       // a node counts as there since mDNS found it last
-	maxFound     = 64                     // remembered
-	maxNearby    = 16                     // strangers that are dialled
-	greetAfter   = 200 * time.Millisecond // by then it is known how many there are
-	greetLate    = time.Second            // by then the other side has dialled, if it can
-	maxAskNearby = 16                     // asked at a time
+	foundLasts   = 10 * time.Minute       // how long an mDNS discovery stays valid
+	maxFound     = 64                     // discovered nodes remembered
+	maxNearby    = 16                     // non-members to dial
+	greetAfter   = 200 * time.Millisecond // delay before dialling, to count the neighbours first
+	greetLate    = time.Second            // longer delay that lets the other side dial first
+	maxAskNearby = 16                     // concurrent requests in Nearby
 )
 
-// heardNearby is called for each node that mDNS hears.
+// heardNearby is called for each node discovered over mDNS.
 func (n *Network) heardNearby(found discovery.Neighbour) {
 	n.foundNearby(found)
 	if !found.Arrived {
@@ -40,14 +40,14 @@ func (n *Network) heardNearby(found discovery.Neighbour) {
 	n.news.tell()
 }
 
-// foundNearby has a wanted neighbour dialled again, and one that calls. Two strangers connect once, unless the
-// network is crowded.
+// foundNearby records a discovered node, and dials it if it is a wanted peer or requests a dial-back.
+// Non-members are dialled once, unless the network is crowded.
 func (k *keeper) foundNearby(found discovery.Neighbour) {
 	d, err := deviceOf(found.ID)
 	if err != nil || d == k.self {
 		return
 	}
-	// Anybody can announce any address, and a laptop leaves one behind in each network.
+	// Let these addresses expire: they are unauthenticated, and become stale when a laptop changes networks.
 	k.host.Peerstore().AddAddrs(found.ID, found.Addrs, foundLasts)
 	p := k.peers
 	p.mu.Lock()
@@ -63,7 +63,9 @@ func (k *keeper) foundNearby(found discovery.Neighbour) {
 	}
 	switch l := p.links[d]; {
 	case l != nil && l.wanted():
-		if !found.Calls || found.Arrived { // or two that cannot reach each other would call without a pause
+		// Keep the backoff on dial-back requests. Otherwise two nodes that cannot reach each other would
+		// retry in a tight loop.
+		if !found.Calls || found.Arrived {
 			l.retry.Wake()
 		}
 	case l != nil && (l.member && !found.Calls || l.cur != nil || l.greeting):
@@ -101,7 +103,7 @@ func (k *keeper) greetNearby(l *link, called bool) {
 	k.peers.forget(l)
 }
 
-// forgetNeighbours is for another network.
+// forgetNeighbours clears the mDNS discoveries after a network change.
 func (p *peers) forgetNeighbours() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

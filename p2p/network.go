@@ -25,27 +25,27 @@ import (
 )
 
 const (
-	stopGrace     = 700 * time.Millisecond // for goodbyes
-	maxRemembered = 2048                   // devices in each table that strangers can fill
+	stopGrace     = 700 * time.Millisecond // time allowed for sending Leaving frames at shutdown
+	maxRemembered = 2048                   // size limit of each table that non-members can fill
 )
 
-// Network is a libp2p host and all that runs on it. Its methods may be called at any time
-// and from anywhere, also from the Handler.
+// Network is a libp2p host and the protocols that run on it. Its methods are safe for concurrent use and may
+// be called at any time, including from the Handler.
 type Network struct {
 	*base
-	*peers   // the others, and what they may do
-	*keeper  // connects with them, and stays connected
-	*records // spreads their signed addresses
-	*client  // asks them
-	*server  // answers them
-	*gossip  // reaches those that are not connected
-	*places  // where this node can be found
-	*relay   // serves them
-	*roamer  // follows the computer to other networks
+	*peers   // known peers and their permissions
+	*keeper  // dials peers and maintains sessions
+	*records // distributes signed addresses
+	*client  // sends requests
+	*server  // answers requests
+	*gossip  // reaches members that are not directly connected
+	*places  // this node's reservations at relays
+	*relay   // relays for other nodes
+	*roamer  // handles network changes
 }
 
-// New makes a host that listens already; CheckListen says whether it can. Run must be
-// called once, even if only to stop: it closes the host.
+// New returns a Network that is already listening. Use CheckListen first to detect unavailable addresses. Run
+// must be called exactly once, even if only to stop, because it closes the host.
 func New(cfg Config) (*Network, error) {
 	if len(cfg.Key) != ed25519.PrivateKeySize || cfg.Handler == nil {
 		return nil, errors.New("p2p: a key and a handler are needed")
@@ -114,7 +114,8 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 		return nil, err
 	}
 	if b.own.Name != "" {
-		held.tellAddrs() // the host has signed its addresses before the ports of the name were known
+		// Sign the addresses again. The host first did so before the ports for the DNS name were known.
+		held.tellAddrs()
 	}
 	k := &keeper{base: b, peers: p, records: r, places: held, hello: hello, dials: make(chan struct{}, maxDials)}
 	k.health.Store(&Health{DiskOK: true})
@@ -132,9 +133,9 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam}, nil
 }
 
-// Run keeps the connections until ctx ends. Then it says goodbye, closes the host and
-// waits for all goroutines, which takes at most 2 s if the Handler's methods return. It
-// returns nil unless the host could not be closed.
+// Run maintains the connections until ctx is done. It then notifies the peers, closes the host and waits for
+// all goroutines, which takes at most 2 s if the Handler's methods return. It returns nil unless the host
+// could not be closed.
 func (n *Network) Run(ctx context.Context) error {
 	close(n.started)
 	n.watchIdentified()
@@ -157,7 +158,7 @@ func (n *Network) Run(ctx context.Context) error {
 		case <-time.After(again):
 		}
 		again = n.spread()
-		select { // several changes at once are one round
+		select { // coalesce bursts of changes
 		case <-ctx.Done():
 		case <-time.After(recordsEvery):
 		}
@@ -188,22 +189,22 @@ func (n *Network) waitForGoodbyes() {
 	}
 }
 
-// base is this node, and what all parts of a Network use.
+// base holds the host and the state shared by all parts of a Network.
 type base struct {
 	cfg  Config
 	log  *slog.Logger
 	self ordering.DeviceKey
 	host host.Host
-	dht  discovery.Rendezvous // unless NoDHT
+	dht  discovery.Rendezvous // unset if Config.NoDHT
 
-	epoch time.Time // the heartbeats and their SentNS count from here
+	epoch time.Time // time base of heartbeat ticks and SentNS
 
 	own   *netaddr.Own
-	mdns  *discovery.MDNS // it hears nobody with NoMDNS
-	ports *nat.PortMap    // nil on loopback
+	mdns  *discovery.MDNS // inactive if Config.NoMDNS
+	ports *nat.PortMap    // nil if listening only on loopback
 	punch *nat.Puncher
 
-	bulkAnswers atomic.Int32 // under way, to all peers
+	bulkAnswers atomic.Int32 // bulk replies in progress, to all peers
 
 	dialling  dialling
 	obstacles obstacles
@@ -214,10 +215,10 @@ type base struct {
 	started chan struct{}  // closed by Run
 	tasks   sync.WaitGroup // Run waits for it
 
-	twin sighting // of another program with this identity
+	twin sighting // last report of another process using this device key
 
-	mu     sync.Mutex                  // also held while a task is added, and while ctx ends
-	blamed map[ordering.DeviceKey]bool // a refusal of theirs was logged
+	mu     sync.Mutex                  // also held while adding a task or canceling ctx
+	blamed map[ordering.DeviceKey]bool // peers whose invalid input has been logged as a warning
 }
 
 // spawn runs f in a goroutine, once Run has begun. It returns false if Run is ending.
@@ -234,7 +235,7 @@ func (b *base) spawn(f func()) bool {
 	return true
 }
 
-// tellCauses says that Offline or Obstacles may read otherwise.
+// tellCauses calls Config.CausesChanged, because the result of Offline or Obstacles may have changed.
 func (b *base) tellCauses() {
 	if b.cfg.CausesChanged != nil {
 		b.cfg.CausesChanged()
@@ -247,8 +248,8 @@ func (b *base) stopTasks() {
 	b.cancel()
 }
 
-// refuse counts an error in what a device sent. Errors of the stream itself are not the
-// device's fault.
+// refuse reports err as invalid input from d if it denotes malformed or oversized data. Transport errors are
+// ignored.
 func (b *base) refuse(d ordering.DeviceKey, err error) {
 	switch {
 	case errors.Is(err, ordering.ErrOversize):
@@ -258,8 +259,8 @@ func (b *base) refuse(d ordering.DeviceKey, err error) {
 	}
 }
 
-// refused counts a refusal. Only the first one of a device is a warning: otherwise the
-// device could fill the log.
+// refused logs invalid input from d and reports it to the Handler. Only the first occurrence per device is a
+// warning, so that a peer cannot flood the log.
 func (b *base) refused(d ordering.DeviceKey, reason ordering.Reason, err error) {
 	level := slog.LevelDebug
 	b.mu.Lock()

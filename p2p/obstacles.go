@@ -10,32 +10,33 @@ import (
 )
 
 const (
-	blockedAfter  = 5 * time.Second // that dials have failed when a node is still heard
-	obstacleLasts = 2 * time.Minute // without another dial that fails
+	// A node still visible on mDNS after dials have failed for blockedAfter counts as blocked.
+	blockedAfter  = 5 * time.Second
+	obstacleLasts = 2 * time.Minute // an obstacle expires this long after the last failed dial
 )
 
-// ErrBlocked says that a node is heard on the local network, but no connection gets through either way.
+// ErrBlocked means that a node is visible over mDNS, but connections fail in both directions.
 var ErrBlocked = errors.New("it is heard, but cannot be reached")
 
-// Obstacle keeps this node from a device that is there.
+// Obstacle is the reason why this node cannot talk to a device that is online.
 type Obstacle struct {
 	Cause error // ErrBlocked, ErrOlder or ErrNewer
 	// With ErrBlocked, the TCP ports of the device and of this node.
 	Port, OwnPort int
 }
 
-// obstacles has the devices that dials fail to reach. The zero value is ready.
+// obstacles tracks the devices to which dials fail. The zero value is ready to use.
 type obstacles struct {
 	mu      sync.Mutex
 	failing map[ordering.DeviceKey]failure
 }
 
 type failure struct {
-	Obstacle    // without a Cause while the device may just be off
+	Obstacle    // Cause is nil while the device may simply be offline
 	first, last time.Time
 }
 
-// Obstacles returns the known reasons why devices that were dialled of late are not reached.
+// Obstacles returns the known reasons why recently dialled devices are unreachable.
 func (b *base) Obstacles() map[ordering.DeviceKey]Obstacle {
 	return b.obstacles.list(time.Now(), b.own.Port())
 }
@@ -55,8 +56,9 @@ func (o *obstacles) list(now time.Time, ownPort int) map[ordering.DeviceKey]Obst
 	return all
 }
 
-// unreached notes a dial that failed, and reports whether an obstacle came or went. heard and port are what mDNS
-// knows of the device. A laptop that was closed is heard shortly before the dials begin to fail, but not after.
+// unreached records a failed dial and reports whether the device's obstacle changed. heard and port come from
+// its last mDNS announcement. Only an announcement well after the first failure indicates blocking, because a
+// laptop that was just closed is last seen shortly before dials start to fail.
 func (o *obstacles) unreached(now time.Time, d ordering.DeviceKey, heard time.Time, port int) (changed bool) {
 	return o.note(now, d, func(f failure) Obstacle {
 		if port != 0 && heard.Sub(f.first) >= blockedAfter {
@@ -66,7 +68,7 @@ func (o *obstacles) unreached(now time.Time, d ordering.DeviceKey, heard time.Ti
 	})
 }
 
-// mismatched notes that a device speaks only another version of the protocols.
+// mismatched records that a device supports only another protocol version.
 func (o *obstacles) mismatched(now time.Time, d ordering.DeviceKey, cause error) (changed bool) {
 	return o.note(now, d, func(failure) Obstacle { return Obstacle{Cause: cause} })
 }
@@ -90,7 +92,8 @@ func (o *obstacles) note(now time.Time, d ordering.DeviceKey, judge func(failure
 	return f.Obstacle != was
 }
 
-// reached notes a connection with a device. That ends all but another version, which ends when the two talk.
+// reached clears a device's obstacle after a successful connection. A version mismatch is cleared only if
+// talks is set, meaning that a stream was opened too.
 func (o *obstacles) reached(d ordering.DeviceKey, talks bool) (changed bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -102,7 +105,7 @@ func (o *obstacles) reached(d ordering.DeviceKey, talks bool) (changed bool) {
 	return cause != nil
 }
 
-// forget is for another network, in which nothing has failed yet.
+// forget clears all failures after a network change.
 func (o *obstacles) forget() {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -6,8 +6,8 @@ import (
 	"tertulia/ordering"
 )
 
-// LacksMailboxes reports whether a device is known to run a program without mailboxes. Nothing is known of a device
-// that was not connected of late.
+// LacksMailboxes reports whether a device is known to run a version without mailbox support. It returns false
+// for devices that have not been connected recently.
 func (b *base) LacksMailboxes(d ordering.DeviceKey) bool {
 	protocols, _ := b.host.Peerstore().GetProtocols(idOf(d)) // nil if nothing is known
 	return slices.Contains(protocols, protocolPeer) && slices.Contains(protocols, protocolJoin) && slices.Contains(protocols, protocolKeys) &&

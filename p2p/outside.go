@@ -2,8 +2,8 @@ package p2p
 
 import ma "github.com/multiformats/go-multiaddr"
 
-// Outside says whether nodes in other networks can connect with this one directly. known is
-// false until one of them has tried.
+// Outside reports whether nodes in other networks can connect to this one directly. known is false until one
+// of them has tried.
 func (b *base) Outside() (reachable, known bool) {
 	h, ok := b.host.(interface {
 		ConfirmedAddrs() (reachable, unreachable, unknown []ma.Multiaddr)

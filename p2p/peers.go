@@ -15,38 +15,37 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// link is what is known of one peer. peers.mu guards its fields, except for the last two.
+// link is the state of one peer across sessions. peers.mu guards all its fields except the last two.
 type link struct {
 	device    ordering.DeviceKey
 	id        peer.ID
 	member    bool
-	near      bool        // a member with whom this node stays connected
-	quick     atomic.Bool // its failure has to be noticed at once
+	near      bool        // a member that this node keeps connected to
+	quick     atomic.Bool // use fast failure detection
 	bootstrap bool
-	nearby    bool        // a stranger on the local network that this node dialled
-	greeting  bool        // keeper.greetNearby runs for it
-	kept      bool        // keeper.keep runs for it
-	cur       *session    // the one stream; the peer may not have said hello yet
-	began     time.Time   // when cur became the one
-	last      wire.Hello  // the latest
-	replaced  uint64      // boot id of the program whose stream a later one took over
-	returns   int         // how often that program came back
-	twins     sighting    // that it did so again and again: two run with one identity
-	abort     func()      // gives up the last dial; nil before the first
-	retry     wake.Signal // the keeper is to dial at once
+	nearby    bool        // a non-member on the local network that this node dialled
+	greeting  bool        // [keeper.greetNearby] is running for this peer
+	kept      bool        // [keeper.keep] is running for this peer
+	cur       *session    // current session; its handshake may be incomplete
+	began     time.Time   // when cur was set
+	last      wire.Hello  // the peer's latest hello
+	replaced  uint64      // boot ID of the process whose session a newer process replaced
+	returns   int         // how often the replaced process has reconnected
+	twins     sighting    // set on repeated reconnects: two processes share one key
+	abort     func()      // cancels the latest dial; nil before the first
+	retry     wake.Signal // triggers an immediate dial
 
-	// deliver is held while the Handler is told something of this peer, so that it hears
-	// it in order.
+	// deliver serializes the Handler calls for this peer, to keep them in order.
 	deliver sync.Mutex
-	told    *session // the one that PeerUp announced, until PeerDown
+	told    *session // the session reported by PeerUp; nil after PeerDown
 }
 
 func (l *link) wanted() bool { return l.near || l.bootstrap }
 
-// calm reports whether few heartbeats are enough.
+// calm reports whether infrequent heartbeats are enough for this peer.
 func (l *link) calm() bool { return !l.quick.Load() }
 
-// session returns the session with a peer that has said hello, or nil.
+// session returns the current session if its handshake is complete, or nil.
 func (l *link) session() *session {
 	if l != nil && l.cur != nil && l.cur.status().hello != nil {
 		return l.cur
@@ -57,13 +56,15 @@ func (l *link) session() *session {
 // peers is the table of the other nodes.
 type peers struct {
 	*base
-	hears atomic.Pointer[[]ordering.DeviceKey] // the members that this node hears; a new one also when shares changes
+	// hears lists the members that are connected and responding. The pointer is also replaced when shares
+	// changes.
+	hears atomic.Pointer[[]ordering.DeviceKey]
 
 	mu       sync.Mutex
 	links    map[ordering.DeviceKey]*link
-	shares   map[ordering.DeviceKey][]ordering.RoomID // the rooms shared with each, connected or not
+	shares   map[ordering.DeviceKey][]ordering.RoomID // rooms shared with each device, connected or not
 	welcomed map[ordering.DeviceKey]bool              // admitted by the Handler, not in Members yet
-	found    map[ordering.DeviceKey]time.Time         // by mDNS, when last
+	found    map[ordering.DeviceKey]time.Time         // when each node was last seen on mDNS
 }
 
 func newPeers(b *base) *peers {
@@ -75,7 +76,7 @@ func newPeers(b *base) *peers {
 	return p
 }
 
-// link returns the link of a device, a new one if there is none. mu is held.
+// link returns a device's link, creating it if necessary. The caller must hold p.mu.
 func (p *peers) link(d ordering.DeviceKey) *link {
 	l := p.links[d]
 	if l == nil {
@@ -85,14 +86,14 @@ func (p *peers) link(d ordering.DeviceKey) *link {
 	return l
 }
 
-// forget drops a link that nobody needs. mu is held.
+// forget deletes l if it is no longer in use. The caller must hold p.mu.
 func (p *peers) forget(l *link) {
 	if !l.member && !l.wanted() && l.cur == nil && !l.kept && p.links[l.device] == l {
 		delete(p.links, l.device)
 	}
 }
 
-// count returns the number of links for which is holds. mu is held.
+// count returns the number of links that satisfy the predicate. The caller must hold p.mu.
 func (p *peers) count(is func(*link) bool) (n int) {
 	for _, l := range p.links {
 		if is(l) {
@@ -102,8 +103,8 @@ func (p *peers) count(is func(*link) bool) (n int) {
 	return n
 }
 
-// access says what a peer may do. One that is known has places of its own (gate). One that
-// may ask gets runs and keys.
+// access returns a peer's permissions. A known peer has its own request slots (see package gate). mayAsk
+// allows it to request runs and keys.
 func (p *peers) access(d ordering.DeviceKey) (known, mayAsk bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -124,7 +125,7 @@ func (p *peers) isMember(d ordering.DeviceKey) bool {
 	return l != nil && l.member
 }
 
-// welcome lets a device that was just admitted ask before Members names it.
+// welcome allows requests from a newly admitted device until Members lists it.
 func (p *peers) welcome(d ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -133,7 +134,7 @@ func (p *peers) welcome(d ordering.DeviceKey) {
 	}
 }
 
-// session returns the session with a device that has said hello, or nil.
+// session returns the session with d if its handshake is complete, or nil.
 func (p *peers) session(d ordering.DeviceKey) *session {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -151,7 +152,7 @@ func (p *peers) sessions() (all []*session) {
 	return all
 }
 
-// retry makes a resting keeper dial at once.
+// retry ends the dial backoff for a device.
 func (p *peers) retry(d ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -169,8 +170,8 @@ func (p *peers) retryAll() {
 	}
 }
 
-// retryMissing is retry for those of the devices that are not connected. A peer hears them,
-// so they are up.
+// retryMissing ends the dial backoff for those devices that are not connected. Another peer has reported them
+// as reachable.
 func (p *peers) retryMissing(devices []ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -181,8 +182,8 @@ func (p *peers) retryMissing(devices []ordering.DeviceKey) {
 	}
 }
 
-// shared tells a peer which rooms this node shares with it. One that shares some learns what the
-// node is called, and its version.
+// shared builds the frame that lists the rooms shared with a peer. It includes this node's name and version
+// only if there are any.
 func (p *peers) shared(rooms []ordering.RoomID) *wire.Rooms {
 	if len(rooms) == 0 {
 		return &wire.Rooms{}
@@ -190,7 +191,7 @@ func (p *peers) shared(rooms []ordering.RoomID) *wire.Rooms {
 	return &wire.Rooms{IDs: rooms, Name: p.cfg.Name, Version: p.cfg.Version}
 }
 
-// heardWith returns the members that this node hears and that share a room with a peer.
+// heardWith returns the reachable members that share a room with d.
 func (p *peers) heardWith(d ordering.DeviceKey) (both []ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -206,7 +207,7 @@ func (p *peers) heardWith(d ordering.DeviceKey) (both []ordering.DeviceKey) {
 	return both
 }
 
-// renewHears lists the members that this node hears, for its heartbeats. mu is held.
+// renewHears recomputes the list of reachable members that heartbeats report. The caller must hold p.mu.
 func (p *peers) renewHears() {
 	var hears []ordering.DeviceKey
 	for d, l := range p.links {
@@ -223,10 +224,10 @@ func (p *peers) renewHears() {
 	}
 }
 
-// Send says something to a peer in a room. It never blocks, and does nothing if the peer
-// is not up. Signals and relays overtake other messages. Of the messages that wait for a
-// slow peer, the last Digest and Have of a room are kept, and the oldest pushes and signals
-// are dropped, a Raft or Standing before others.
+// Send queues a room message for a peer. It never blocks, and does nothing if the peer is not connected.
+// Signal and relay messages are sent ahead of others. For a slow peer, only the latest Digest and Have of
+// each room are kept, and the oldest pushes and signals are dropped, starting with Raft and Standing
+// messages.
 func (p *peers) Send(to ordering.DeviceKey, room ordering.RoomID, m ordering.Message) {
 	if s := p.session(to); s != nil {
 		if gone := s.out.Put(&wire.Room{Room: room, Msg: m}); gone != (outbox.Dropped{}) {
@@ -235,7 +236,7 @@ func (p *peers) Send(to ordering.DeviceKey, room ordering.RoomID, m ordering.Mes
 	}
 }
 
-// RTT returns the round trip to a device that is up, or 0 if it is not known yet.
+// RTT returns the round-trip time to a connected device, or 0 if it is unknown.
 func (p *peers) RTT(d ordering.DeviceKey) time.Duration {
 	if s := p.session(d); s != nil {
 		return s.status().rtt
@@ -243,7 +244,7 @@ func (p *peers) RTT(d ordering.DeviceKey) time.Duration {
 	return 0
 }
 
-// Peers lists the members, connected or not, and the others that are connected, by name.
+// Peers lists all members and all connected non-members, sorted by name.
 func (p *peers) Peers() []Peer {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -22,17 +22,17 @@ import (
 
 const maxPlaceReply = 4 << 10 // bytes
 
-// places are those that relays keep for this node.
+// places tracks this node's reservations at relays.
 type places struct {
 	*base
-	tell event.Emitter // of the addresses that they give
+	tell event.Emitter // publishes the relay addresses to the host
 
 	mu   sync.Mutex
 	kept map[peer.ID]*place
 }
 
 func newPlaces(b *base) (*places, error) {
-	// With this event the host adds the addresses to its own, unless it is reachable without.
+	// This event makes the host advertise the relay addresses, unless it is directly reachable.
 	tell, err := b.host.EventBus().Emitter(new(event.EvtAutoRelayAddrsUpdated), eventbus.Stateful)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: tell of relays: %w", err)
@@ -46,13 +46,13 @@ func newPlaces(b *base) (*places, error) {
 	return p, nil
 }
 
-// place is what a relay has granted.
+// place is a reservation at one relay.
 type place struct {
-	addrs []ma.Multiaddr // of the relay
+	addrs []ma.Multiaddr // the relay's addresses
 	taken time.Time
 }
 
-// reserve makes sure that a connected peer keeps a place for this node.
+// reserve obtains or renews a relay reservation at a connected peer.
 func (p *places) reserve(ctx context.Context, at peer.ID) error {
 	p.mu.Lock()
 	kept := p.kept[at]
@@ -68,8 +68,8 @@ func (p *places) reserve(ctx context.Context, at peer.ID) error {
 	return nil
 }
 
-// request asks a relay for a place, and returns the relay's addresses. libp2p's own request holds the relay's
-// time against this computer's, and fails if one of them is an hour wrong.
+// request asks a relay for a reservation and returns the relay's addresses. libp2p's own client is not used,
+// because it compares the two clocks and fails if they differ by an hour.
 func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr, err error) {
 	ctx, cancel := context.WithTimeout(network.WithNoDial(ctx, "relay"), placeWait)
 	defer cancel()
@@ -99,8 +99,7 @@ func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr,
 	return addrs, nil
 }
 
-// AwaitRelay waits until this node can be found at a relay, and reports whether that came
-// before ctx ended.
+// AwaitRelay waits until this node has a relay address. It returns false if ctx is done first.
 func (p *places) AwaitRelay(ctx context.Context) bool {
 	changes, err := p.host.EventBus().Subscribe(new(event.EvtLocalAddressesUpdated), eventbus.Name("tertulia"))
 	if err != nil {
@@ -117,7 +116,7 @@ func (p *places) AwaitRelay(ctx context.Context) bool {
 	return true
 }
 
-// change notes a place, or with nil that it is lost.
+// change records a reservation, or its loss if r is nil.
 func (p *places) change(at peer.ID, r *place) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -134,14 +133,14 @@ func (p *places) change(at peer.ID, r *place) {
 	p.emit()
 }
 
-// tellAddrs has the host look at its addresses now, and tell its peers if they changed.
+// tellAddrs makes the host recompute its addresses and announce any change to its peers.
 func (p *places) tellAddrs() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.emit()
 }
 
-// emit tells the host the addresses at relays. mu is held.
+// emit publishes the relay addresses to the host. The caller must hold p.mu.
 func (p *places) emit() {
 	var addrs []ma.Multiaddr
 	for _, r := range p.kept {

@@ -17,24 +17,24 @@ import (
 )
 
 const (
-	recordsEvery = 100 * time.Millisecond // signed addresses are passed on at most this often
-	recordsAgain = 2 * time.Second        // and again to peers that do not hear their owner, with pauses that double
-	recordsRest  = time.Minute            // at most, between two looks at what is due
-	eventQueue   = 256                    // identifications not yet looked at
+	recordsEvery = 100 * time.Millisecond // minimum interval between rounds of forwarding records
+	recordsAgain = 2 * time.Second        // initial resend delay while a peer cannot reach the owner; doubles
+	recordsRest  = time.Minute            // maximum interval between rounds
+	eventQueue   = 256                    // buffered identify events
 )
 
-// records has the signed addresses of devices. They are passed on to the peers that share a
-// room with the device.
+// records stores the signed address records of devices, and forwards each to the peers that share a room with
+// its device.
 type records struct {
 	*base
 	peers   *peers
-	changed wake.Signal // Run is to call spread
+	changed wake.Signal // wakes Run to call spread
 
 	mu     sync.Mutex
 	signed map[ordering.DeviceKey]discovery.Signed
 }
 
-// Share says which rooms this node believes to share with a device, connected or not.
+// Share sets the rooms that this node shares with a device, whether or not it is connected.
 func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 	rooms = slices.Clone(rooms[:min(len(rooms), wire.MaxRooms)])
 	slices.SortFunc(rooms, func(a, b ordering.RoomID) int { return bytes.Compare(a[:], b[:]) })
@@ -125,8 +125,8 @@ func (r *records) RestoreSignedAddrs(envelope []byte) {
 	}
 }
 
-// forgetStrangers makes place, but keeps those that are connected: they may be about to join.
-// Both mu are held.
+// forgetStrangers frees space by dropping the records of non-members, except connected ones, which may be
+// about to join. The caller must hold r.mu and r.peers.mu.
 func (r *records) forgetStrangers() {
 	maps.DeleteFunc(r.signed, func(d ordering.DeviceKey, _ discovery.Signed) bool {
 		known, _ := r.peers.mayDo(d)
@@ -134,8 +134,8 @@ func (r *records) forgetStrangers() {
 	})
 }
 
-// hold keeps a member's addresses for as long as the host runs, and tells the Handler. The
-// host forgets those of others some minutes after their last connection.
+// hold pins a member's addresses in the peerstore and notifies the Handler. The addresses of other peers
+// expire a few minutes after their last connection.
 func (r *records) hold(d ordering.DeviceKey) {
 	r.mu.Lock()
 	rec, known := r.signed[d]
@@ -147,15 +147,15 @@ func (r *records) hold(d ordering.DeviceKey) {
 	}
 }
 
-// learnAll takes in the records that a member passed on. Those of a stranger are not used until it
-// turns out to be a member.
+// learnAll stores the records that a member forwarded. A non-member's record is not used until that device
+// becomes a member.
 func (r *records) learnAll(from ordering.DeviceKey, envelopes [][]byte) {
 	if !r.peers.isMember(from) {
-		return // before we check any signature
+		return // spend no signature checks on non-members
 	}
 	for _, b := range envelopes {
 		if r.holds(b) {
-			continue // before we check its signature again
+			continue // already verified
 		}
 		rec, id, err := discovery.Unpack(b)
 		if err != nil {
@@ -173,7 +173,7 @@ func (r *records) learnAll(from ordering.DeviceKey, envelopes [][]byte) {
 	}
 }
 
-// holds reports whether signed addresses are here already.
+// holds reports whether an identical record is already stored.
 func (r *records) holds(envelope []byte) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -185,8 +185,8 @@ func (r *records) holds(envelope []byte) bool {
 	return false
 }
 
-// spread tells each connected peer the signed addresses of the devices that share a room
-// with it. It returns after what time some are to be told again.
+// spread sends each connected peer the signed addresses of the devices that share a room with it. It returns
+// the time until the next resend.
 func (r *records) spread() (again time.Duration) {
 	again = recordsRest
 	r.peers.mu.Lock()
@@ -220,17 +220,17 @@ func (r *records) spread() (again time.Duration) {
 	return max(again, recordsAgain)
 }
 
-// telling is what a peer was sent of another's signed addresses.
+// telling records when one device's signed addresses were last sent to a peer.
 type telling struct {
 	seq   uint64
 	at    time.Time
 	pause time.Duration
 }
 
-// tellRecords queues the records that the peer was not sent yet. A peer drops them while it does
-// not know this node as a member, so they are sent again until it hears their device. A peer
-// on a calm link is not meant to hear everybody: it gets them twice, and several at a time. The
-// result is the time until the next are due.
+// tellRecords queues the records that are due for the peer, and returns the time until the next are due. A
+// peer discards records until it recognizes this node as a member, so each is resent until the peer can reach
+// its device. A peer on a Calm link is not expected to connect to everybody, so it gets each record only
+// twice, in batches.
 func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) (again time.Duration) {
 	now, again := time.Now(), recordsRest
 	s.mu.Lock()

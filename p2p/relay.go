@@ -19,49 +19,48 @@ import (
 	"tertulia/p2p/internal/transports"
 )
 
-// Relaying. Routers keep two members apart that both reach a third one. That one passes on
-// what they say to each other, which it cannot read, until they have found a direct way. A
-// node is only found at a relay that keeps a place for it.
+// When NATs separate two members that can both reach a third, the third relays their encrypted traffic until
+// they connect directly. A node is reachable through a relay only while it holds a reservation there.
 
 // Limits of a relay. Ordinary nodes relay for members, bootstrap nodes for everybody.
 const (
-	relayPlaces        = 128                // nodes that have one
-	mailboxPlaces      = 1024               // the same at a mailbox
-	relayCircuits      = maxHeld            // connections of one node
-	relayCircuitBytes  = 256 << 20          // each way; then the two connect anew
-	relayCircuitLength = 7 * 24 * time.Hour // likewise
-	relayBuffer        = 16 << 10           // bytes of a connection, each way
-	placeLasts         = time.Hour          // unless it is renewed
-	placeRenewed       = placeLasts / 2     // after it was taken
-	placeWait          = 5 * time.Second    // for the answer of a relay
+	relayPlaces        = 128                // maximum reservations
+	mailboxPlaces      = 1024               // maximum reservations at a mailbox
+	relayCircuits      = maxHeld            // relayed connections per node
+	relayCircuitBytes  = 256 << 20          // per direction; the peers must then reconnect
+	relayCircuitLength = 7 * 24 * time.Hour // maximum lifetime of a relayed connection
+	relayBuffer        = 16 << 10           // buffer bytes per connection and direction
+	placeLasts         = time.Hour          // lifetime of a reservation
+	placeRenewed       = placeLasts / 2     // age at which a reservation is renewed
+	placeWait          = 5 * time.Second    // timeout of a reservation request
 	maxBetween         = 3                  // members asked to relay to one peer
 )
 
 // relayLoad is what the host's resource manager has to allow, so that the limits above are the ones that apply.
 var relayLoad = transports.Relay{Circuits: relayPlaces * relayCircuits, CircuitsPerPeer: relayCircuits, BufferBytes: relayBuffer}
 
-// relayTag protects the connection with a relay, as memberTag does with a member.
+// relayTag protects connections to relays from libp2p's connection trimming.
 const relayTag = "relay"
 
-// relay serves others.
+// relay is the circuit relay service that this node offers to others.
 type relay struct {
 	service             *relayv2.Relay
-	kept, open, carried atomic.Int64 // places, connections, bytes
+	kept, open, carried atomic.Int64 // reservations, open connections, bytes relayed
 }
 
-// Relaying tells how much a node does for others.
+// Relaying holds the statistics of a node's relay service.
 type Relaying struct {
-	Places      int    // nodes that can be found here
-	Connections int    // between two nodes
-	Bytes       uint64 // passed on since the start
+	Places      int    // current reservations
+	Connections int    // open relayed connections
+	Bytes       uint64 // bytes relayed since startup
 }
 
-// Relaying returns what this node does as a relay.
+// Relaying returns the statistics of this node's relay service.
 func (r *relay) Relaying() Relaying {
 	return Relaying{int(r.kept.Load()), int(r.open.Load()), uint64(r.carried.Load())}
 }
 
-// newRelay has this node relay for others.
+// newRelay starts the relay service.
 func newRelay(b *base, p *peers) (r *relay, err error) {
 	r = &relay{}
 	places := relayPlaces
@@ -102,7 +101,7 @@ func (t tally) ReservationAllowed(renewed bool) {
 	}
 }
 
-// relayed says for whom this node relays.
+// relayed decides which peers may use this node as a relay.
 type relayed struct{ *peers }
 
 // AllowReserve implements relayv2.ACLFilter.
@@ -117,8 +116,8 @@ func (r relayed) AllowConnect(from peer.ID, addr ma.Multiaddr, _ peer.ID) bool {
 	return r.AllowReserve(from, addr)
 }
 
-// approach prepares to reach a peer through members that hear both, and reports whether
-// there are any. Both sides take a place at them, and the one with the smaller key dials.
+// approach prepares to reach a peer through members that are connected to both sides, and reports whether
+// there are any. Both sides make reservations at those members, and the side with the smaller key dials.
 func (k *keeper) approach(ctx context.Context, l *link) bool {
 	between := k.peers.between(l.device)
 	for _, id := range between {
@@ -131,7 +130,7 @@ func (k *keeper) approach(ctx context.Context, l *link) bool {
 	return len(between) > 0
 }
 
-// between returns members that this node hears directly, and that hear the device.
+// between returns possible relays to d: directly connected members that report d as reachable.
 func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -144,9 +143,8 @@ func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
 	return ids
 }
 
-// attend looks after a session with a wanted peer until it ends. A bootstrap node keeps a
-// place for this node, so that others find it there. To a peer behind a relay, a direct way
-// is sought.
+// attend maintains a session until it ends. At a bootstrap node it renews a relay reservation, so that others
+// can reach this node there. For a relayed peer it keeps trying to connect directly.
 func (k *keeper) attend(l *link, s *session) {
 	for pause, again := directFirst, placeWait; ; {
 		k.peers.mu.Lock()
@@ -162,7 +160,8 @@ func (k *keeper) attend(l *link, s *session) {
 				renew = time.After(placeRenewed / 2)
 			}
 		}
-		if netaddr.IsRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound { // libp2p answers the called side alone
+		// libp2p accepts hole punching only from the side that was dialled.
+		if netaddr.IsRelayed(addr) && s.Conn().Stat().Direction == network.DirInbound {
 			direct = time.After(pause)
 		}
 		select {
@@ -170,7 +169,7 @@ func (k *keeper) attend(l *link, s *session) {
 			return
 		case <-k.ctx.Done():
 			return
-		case <-l.retry: // it said hello, or is a bootstrap node since
+		case <-l.retry: // the handshake finished, or the peer became a bootstrap node
 		case <-renew:
 		case <-direct:
 			pause = min(2*pause, directMost)

@@ -17,22 +17,22 @@ import (
 )
 
 const (
-	probeWait = 2500 * time.Millisecond // for a sign of life on a connection that may be dead
-	mdnsFirst = 2 * time.Second         // until mDNS is tried again after it failed to start; the pause doubles
+	probeWait = 2500 * time.Millisecond // timeout of a liveness probe
+	mdnsFirst = 2 * time.Second         // initial retry delay if mDNS fails to start; doubles
 	mdnsMost  = 5 * time.Minute
 )
 
-// roamer has the node follow its computer from network to network.
+// roamer restores connectivity when the computer changes networks or wakes from sleep.
 type roamer struct {
 	*base
 	peers  *peers
 	places *places
 
-	announce wake.Signal // mDNS is to start again
-	probing  sync.Map    // of network.Conn
+	announce wake.Signal // restarts mDNS
+	probing  sync.Map    // set of network.Conn being probed
 }
 
-// Woke says that the computer slept, or that the program was stopped for a while.
+// Woke notifies the network that the computer slept or the process was suspended.
 func (r *roamer) Woke() { r.own.Woke() }
 
 // Offline reports whether the computer is in no network. It is false for a node that listens on loopback alone.
@@ -40,7 +40,7 @@ func (r *roamer) Offline() bool {
 	return !netaddr.OnlyLoopback(r.cfg.Listen) && !r.own.State().Online()
 }
 
-// follow starts again all that depends on the network. old is nil after a sleep.
+// follow restarts everything that depends on the network after a change. old is nil after a sleep.
 func (r *roamer) follow(old, now netwatch.State) {
 	r.log.Info("the network changed", "online", now.Online(), "slept", old == nil)
 	r.places.tellAddrs()
@@ -51,9 +51,9 @@ func (r *roamer) follow(old, now netwatch.State) {
 	}
 	for _, c := range r.host.Network().Conns() {
 		switch ip := netaddr.IP(c.LocalMultiaddr()); {
-		case ip.IsLoopback() || !now.Online(): // a network that is gone for a moment comes back with its connections
+		case ip.IsLoopback() || !now.Online(): // connections can survive a brief outage
 		case old.Index(ip) >= 0 && now.Index(ip) < 0:
-			r.spawn(func() { _ = c.Close() }) // nothing can be sent on it any more
+			r.spawn(func() { _ = c.Close() }) // its local address is gone
 		default:
 			r.probe(c)
 		}
@@ -66,7 +66,7 @@ func (r *roamer) follow(old, now netwatch.State) {
 	r.tellCauses()
 }
 
-// keepAnnouncing runs mDNS until Run ends, and starts it again in each network.
+// keepAnnouncing runs mDNS until Run ends, restarting it after each network change.
 func (r *roamer) keepAnnouncing() {
 	defer r.mdns.Stop()
 	for pause := mdnsFirst; ; {
@@ -85,8 +85,8 @@ func (r *roamer) keepAnnouncing() {
 	}
 }
 
-// probe closes a connection unless the peer answers on it soon. The heartbeats of a calm link would take long
-// to tell, and no new connection is dialled meanwhile.
+// probe closes a connection unless the peer responds on it within [probeWait]. Infrequent heartbeats would
+// take long to detect a dead connection, which blocks redialling meanwhile.
 func (r *roamer) probe(c network.Conn) {
 	if _, already := r.probing.LoadOrStore(c, nil); already {
 		return
@@ -101,7 +101,8 @@ func (r *roamer) probe(c network.Conn) {
 	})
 }
 
-// answers is false if nothing comes back on a new stream within probeWait. A refusal is an answer.
+// answers reports whether the peer responds on a new stream within [probeWait]. A refusal counts as a
+// response.
 func answers(ctx context.Context, c network.Conn) bool {
 	ctx, cancel := context.WithTimeout(network.WithAllowLimitedConn(ctx, "probe"), probeWait)
 	defer cancel()
@@ -112,15 +113,15 @@ func answers(ctx context.Context, c network.Conn) bool {
 	return !errors.Is(ctx.Err(), context.DeadlineExceeded)
 }
 
-// heardOn reports whether a session on the connection has brought something during a probe. Then the link is
-// only slow.
+// heardOn reports whether the session on c received data during a probe, in which case the link is slow but
+// alive.
 func (r *roamer) heardOn(c network.Conn) bool {
 	d, _ := deviceOf(c.RemotePeer()) // the zero value has no session
 	s := r.peers.session(d)
 	return s != nil && s.Conn() == c && time.Since(s.heardAt()) < probeWait/2
 }
 
-// news tells waiters that a dial that failed may succeed now.
+// news is a broadcast signal that a failed dial may now succeed.
 type news struct {
 	mu   sync.Mutex
 	next chan struct{}

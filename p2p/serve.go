@@ -14,9 +14,9 @@ import (
 	"tertulia/p2p/wire"
 )
 
-const strangerWait = 2 * time.Second // for the whole request or hello of a stranger
+const strangerWait = 2 * time.Second // timeout for an unknown peer's entire request or hello
 
-// server takes in the streams of other nodes and answers their requests.
+// server accepts streams from other nodes and answers their requests.
 type server struct {
 	*base
 	peers *peers
@@ -35,7 +35,7 @@ func newServer(b *base, p *peers) *server {
 	return s
 }
 
-// A rule says whose streams of a protocol are served at all.
+// A rule decides whether a peer may open streams of a protocol.
 type rule func(network.Stream, ordering.DeviceKey) bool
 
 func anybody(network.Stream, ordering.DeviceKey) bool { return true }
@@ -52,8 +52,8 @@ func (v *server) members(s network.Stream, d ordering.DeviceKey) bool {
 	return may
 }
 
-// handle has f serve the streams of a protocol. The peer has a time for its first frame,
-// and holds a place until f calls release.
+// handle registers f for the streams of a protocol. wait is the timeout for the peer's first frame. The
+// stream occupies a request slot until f calls release.
 func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func())) {
 	serve := func(s network.Stream, d ordering.DeviceKey) {
 		known, _ := v.peers.access(d)
@@ -67,7 +67,7 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 				return
 			}
 		}
-		_ = s.Reset() // nothing to do about a stream that does not even reset
+		_ = s.Reset() // best effort
 	}
 	v.host.SetStreamHandler(id, func(s network.Stream) {
 		d, err := deviceOf(s.Conn().RemotePeer())
@@ -77,7 +77,7 @@ func (v *server) handle(id protocol.ID, may rule, f func(s network.Stream, d ord
 	})
 }
 
-// answer has f answer the requests of a protocol. After an error, the stream is broken off.
+// answer registers f as the request handler of a protocol. If f fails, the stream is reset.
 func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering.DeviceKey, req T, w *wire.Writer) error) {
 	v.handle(id, may, func(s network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 		defer release()
@@ -100,12 +100,12 @@ func answer[T wire.Frame](v *server, id protocol.ID, may rule, f func(d ordering
 	})
 }
 
-// isBulk reports whether the answers of a protocol may be long, and have to yield to sessions.
+// isBulk reports whether a protocol's replies can be large, and so must be paced to avoid delaying sessions.
 func isBulk(id protocol.ID) bool {
 	return id == protocolFile || id == protocolFetch || id == protocolFinals
 }
 
-// handleRequests says how requests are answered.
+// handleRequests registers the handlers of all request protocols.
 func (v *server) handleRequests() {
 	h := v.cfg.Handler
 	answer(v, protocolJoin, anybody, func(d ordering.DeviceKey, req *wire.JoinRequest, w *wire.Writer) error {

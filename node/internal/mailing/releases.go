@@ -14,14 +14,15 @@ import (
 	"tertulia/storage"
 )
 
-// releaseCursor says up to which deletion a mailbox needs no releases any more.
+// releaseCursor marks the deletion up to which a mailbox has received all releases, the signed permissions to
+// erase message bodies.
 type releaseCursor struct {
-	Since   int64  // as mailbox.Offered
-	Arrival uint64 // as storage.Row
+	Since   int64  // identifies the mailbox's copy; see mailbox.Offered
+	Arrival uint64 // arrival number of the deletion; see storage.Row
 }
 
-// sendReleases sends the releases of the deletions behind the cursor, and reports whether the mailbox lacked some
-// of their entries.
+// sendReleases sends the releases of the deletions after the saved cursor, and reports whether the mailbox
+// lacked any of the entries to erase.
 func (t *route) sendReleases(ctx context.Context) (early bool, err error) {
 	key := host.SettingReleased + t.room.ID.String() + "/" + hex.EncodeToString(t.mailbox[:])
 	b, err := t.host.Store.Get(ctx, key)
@@ -32,7 +33,8 @@ func (t *route) sendReleases(ctx context.Context) (early bool, err error) {
 	if json.Unmarshal(b, &cursor) != nil || cursor.Since != t.since {
 		cursor = releaseCursor{Since: t.since}
 	}
-	t.unfinal.Store(true) // first, so that what becomes final meanwhile is not missed
+	// Set this first, so that a deletion that becomes final meanwhile is not missed.
+	t.unfinal.Store(true)
 	start, open := cursor.Arrival, false
 	for after, more := start, true; more && err == nil; {
 		var page []storage.Row
@@ -53,13 +55,13 @@ func (t *route) sendReleases(ctx context.Context) (early bool, err error) {
 	if cursor.Arrival == start {
 		return early, err
 	}
-	b, _ = json.Marshal(cursor) // two numbers
+	b, _ = json.Marshal(cursor) // encoding two integers cannot fail
 	return early, cmp.Or(err, t.host.Store.Put(ctx, key, b))
 }
 
-// release sends the releases of one deletion if they are due, and reports whether the mailbox lacked an entry. Those
-// of an author go at once; those of an administrator when the decision is final. A mailbox with a seat gets the
-// former again then, since its control log may have brought the bodies once more.
+// release sends the releases of one deletion if they are due, and reports whether the mailbox lacked an
+// entry. An author's deletion is sent immediately, an administrator's once it is final. A mailbox with a seat
+// gets an author's deletion again when it is final, because the control log may have redelivered the bodies.
 func (t *route) release(ctx context.Context, deletion *storage.Row) (early bool, err error) {
 	final := deletion.Index > 0
 	forGood, sent := t.released[deletion.Arrival]

@@ -25,13 +25,14 @@ import (
 	"tertulia/p2p"
 )
 
-// Waits before something that has failed is tried again. A new connection with its mailbox ends the wait.
+// Bounds of the retry backoff of a failed task. A new connection to its mailbox triggers an immediate retry.
 const (
-	choreAgain   = time.Second // doubles
+	choreAgain   = time.Second // doubles on each retry
 	choreSlowest = 15 * time.Minute
 )
 
-// chore is something that is done once: about a device, in a room or for a person, by a version of a choice.
+// chore identifies a task that is retried until it succeeds: the action, the room or person, the device, and
+// the version of the setting being applied.
 type chore struct {
 	what    string
 	where   [32]byte
@@ -39,24 +40,24 @@ type chore struct {
 	version int64
 }
 
-// outcome is how a chore stands.
+// outcome is the retry state of a task.
 type outcome struct {
 	done    bool
-	session uint64 // of the device when it failed
+	session uint64 // the device's session number at the last failure
 	pause   time.Duration
 	again   time.Time
 }
 
-// round is one look at all rooms.
+// round is one pass over all rooms to apply the user's mailbox settings.
 type round struct {
 	*Personal
 	list      *list
 	before    map[chore]outcome
-	now       map[chore]outcome           // the chores that are still wanted
-	unreached map[ordering.DeviceKey]bool // one attempt to reach a mailbox is enough for a round
+	now       map[chore]outcome           // the tasks that are still needed in this round
+	unreached map[ordering.DeviceKey]bool // unreachable mailboxes, skipped for the rest of the round
 }
 
-// Wake has Run look at the rooms again.
+// Wake signals Run to check the rooms again. It never blocks.
 func (p *Personal) Wake() {
 	select {
 	case p.news <- struct{}{}:
@@ -64,9 +65,10 @@ func (p *Personal) Wake() {
 	}
 }
 
-// Run keeps the private rooms at their mailboxes until ctx ends.
+// Run applies the user's mailbox settings to the private rooms until ctx is done.
 func (p *Personal) Run(ctx context.Context) {
-	var changes <-chan chat.Changes // only with a list: the person may join a group
+	// Watch for changes only once there is a list to announce in newly joined groups.
+	var changes <-chan chat.Changes
 	var chores map[chore]outcome
 	for !p.client.host.Mailbox {
 		o := round{p, p.kept.Load(), chores, make(map[chore]outcome), make(map[ordering.DeviceKey]bool)}
@@ -81,7 +83,7 @@ func (p *Personal) Run(ctx context.Context) {
 	}
 }
 
-// await reports whether there is reason for another round.
+// await blocks until another round is needed. It returns false on shutdown.
 func (p *Personal) await(ctx context.Context, changes <-chan chat.Changes, due <-chan time.Time) bool {
 	for {
 		select {
@@ -99,7 +101,7 @@ func (p *Personal) await(ctx context.Context, changes <-chan chat.Changes, due <
 	}
 }
 
-// due returns when a chore is to be tried again, nil if none has failed.
+// due returns a timer channel for the earliest retry, or nil if no task has failed.
 func (o *round) due() <-chan time.Time {
 	var waits []time.Duration
 	for x := range maps.Values(o.now) {
@@ -113,7 +115,7 @@ func (o *round) due() <-chan time.Time {
 	return time.After(slices.Min(waits))
 }
 
-// once does a chore, unless that is done or has to wait. It reports whether it is done.
+// once runs a task unless it has already succeeded or is backing off. It reports whether the task is done.
 func (o *round) once(c chore, do func() error) bool {
 	x, met := o.now[c]
 	if !met {
@@ -168,7 +170,7 @@ func (o *round) run(ctx context.Context) {
 	}
 }
 
-// persons returns the keys of all names under which this node can be asked for a direct conversation.
+// persons returns the keys, by name, of the local users who can receive conversation requests.
 func (o *round) persons(ctx context.Context) map[string]ed25519.PrivateKey {
 	if len(o.list.Choices) == 0 && o.list.Version == 0 {
 		return nil
@@ -192,7 +194,7 @@ func (o *round) persons(ctx context.Context) map[string]ed25519.PrivateKey {
 	return keys
 }
 
-// tell tells a mailbox whether the persons use it.
+// tell registers the local users with a mailbox, or unregisters them if it was removed.
 func (o *round) tell(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
 	h := o.client.host
 	for _, key := range persons {
@@ -203,7 +205,8 @@ func (o *round) tell(ctx context.Context, c choice, persons map[string]ed25519.P
 	}
 }
 
-// remove takes a mailbox out of the private rooms, and then off the list. One that is lost is not waited for.
+// remove takes a mailbox out of the private rooms, and then off the list. It does not wait for an unreachable
+// mailbox.
 func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
 	removed := o.once(chore{what: "remove", where: c.device(), version: c.Made}, func() (errs error) {
 		for _, r := range o.client.rooms.All() {
@@ -225,7 +228,8 @@ func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519
 	})
 }
 
-// keep adds the person's mailboxes to a private room, and to a request those of the person who is asked.
+// keep adds the user's mailboxes to a private room. While the room is a pending request, it adds the
+// recipient's mailboxes too.
 func (o *round) keep(ctx context.Context, r *replica.Room) {
 	if !r.View().Pair.Agreed {
 		return
@@ -247,8 +251,8 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 	}
 }
 
-// mail adds a mailbox that agrees. The devices that are away are admitted first: a message gets its tick when the
-// mailbox has it, and its author may be gone then.
+// mail adds a mailbox to the room if ask succeeds. Offline devices are admitted first, because a message
+// shows as delivered once the mailbox has it, and its author may then go offline.
 func (o *round) mail(ctx context.Context, by *Client, r *replica.Room, l invite.Mailbox, ask func(genesis []byte) error) error {
 	return by.add(ctx, r, l, func(genesis []byte) error {
 		err := ask(genesis)
@@ -259,7 +263,8 @@ func (o *round) mail(ctx context.Context, by *Client, r *replica.Room, l invite.
 	})
 }
 
-// add puts a choice in force in a room, once: what the two decide there afterwards stays.
+// add applies a mailbox setting to a room once per version, so that later decisions within the room are not
+// overridden.
 func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 	store, mark, made := o.client.host.Store, host.SettingMailedBy+r.ID.String()+"/"+p2p.PeerIDOf(c.device()), strconv.FormatInt(c.Made, 10)
 	done, err := store.Get(ctx, mark)
@@ -277,7 +282,7 @@ func (o *round) add(ctx context.Context, r *replica.Room, c choice) error {
 	return store.Put(ctx, mark, []byte(made))
 }
 
-// ask leaves a request at a mailbox of the person who is asked.
+// ask stores a conversation request at one of the recipient's mailboxes.
 func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 	by := *o.client
 	by.idPrefix = entrytext.ClientAsked
@@ -291,8 +296,8 @@ func (o *round) ask(ctx context.Context, r *replica.Room, c choice) error {
 	return by.Settle(ctx, r, c.device(), true)
 }
 
-// admit lets devices into a private room, so that their keys wait at its mailbox (M2): those of the person who is
-// asked, and the linked ones that are away.
+// admit admits the recipient's devices and our offline linked devices to a private room in advance, so that
+// they can get their keys from the mailbox (M2).
 func (o *round) admit(ctx context.Context, r *replica.Room) {
 	h, book := o.client.host, o.client.people.Linked.Book()
 	due := func(d ordering.DeviceKey) bool {

@@ -1,5 +1,6 @@
-// Package minutes chooses the stretch of minutes, and gathers their evidence from a room's history. What they say is
-// worked out by tertulia/internal/meeting/minutes.
+// Package minutes selects the range of messages that meeting minutes cover, and collects the signed entries
+// that prove their content. Package tertulia/internal/meeting/minutes computes the minutes from that
+// evidence.
 package minutes
 
 import (
@@ -21,13 +22,13 @@ import (
 	"tertulia/storage"
 )
 
-// Clerk keeps the minutes of one room.
+// Clerk builds and verifies the minutes of one room.
 type Clerk struct {
 	Room    *replica.Room
 	Store   *storage.Store
 	History *history.History
 	Look    func(ctx context.Context, id string, f func(*card.Board) error) error // calls f with the board of a card
-	Admin   func(ctx context.Context, move *storage.Row) (bool, error)            // returns card.Played.Admin
+	Admin   func(ctx context.Context, move *storage.Row) (bool, error)            // whether an administrator made the move
 	// Official reports whether an administrator wrote the message of a card.
 	Official func(ctx context.Context, message *storage.Row) (bool, error)
 }
@@ -40,7 +41,8 @@ var (
 	errDiffer   = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").WithHint("Ask for new minutes.")
 )
 
-// DrawUp fills in the stretch of an opening, from and to the messages with these ids. See chat.CardSpec.First.
+// DrawUp fills in the range and digest of a new minutes card. first and last are message IDs; see
+// chat.CardSpec.First.
 func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Opening, first, last string) (err error) {
 	if c.Room.IsArchive() {
 		return errArchive
@@ -97,7 +99,8 @@ func (c *Clerk) indexOf(ctx context.Context, id string) (uint64, error) {
 	return row.Index, err
 }
 
-// end returns the index of the last message. Minutes up to now wait for every close that was made.
+// end returns the final index of message id or, if id is empty, the newest final index. The latter fails
+// while any card's closing move is tentative.
 func (c *Clerk) end(ctx context.Context, id string) (uint64, error) {
 	if id != "" {
 		return c.indexOf(ctx, id)
@@ -134,7 +137,7 @@ func (c *Clerk) beginning(ctx context.Context, id string) (uint64, error) {
 	return rows[0].Index, nil
 }
 
-// goBack moves the beginning of a stretch to the message of every poll that closes within it.
+// goBack extends the start of s to include the opening message of every poll that closes within s.
 func (c *Clerk) goBack(ctx context.Context, s *card.Stretch) error {
 	for end := s.Last; end >= s.First; {
 		if s.Last-s.First >= chat.MaxMinutes {
@@ -156,7 +159,7 @@ func (c *Clerk) goBack(ctx context.Context, s *card.Stretch) error {
 	return nil
 }
 
-// include extends a stretch to the poll that a move has closed, if it has.
+// include extends s back to a poll's message, if move is the one that closed the poll.
 func (c *Clerk) include(ctx context.Context, s *card.Stretch, move *storage.Row) error {
 	message, err := c.History.Row(ctx, c.Room, move.Line.ReplyTo.String())
 	if err != nil || message.Index == 0 || message.Index >= s.First {
@@ -185,7 +188,8 @@ func (c *Clerk) finals(ctx context.Context, first, last uint64) (rows []storage.
 	return rows, nil
 }
 
-// Check works out the minutes of a card from this node's history, and fails if the card says otherwise.
+// Check recomputes a card's minutes from the local history, and returns an error if they differ from the
+// card.
 func (c *Clerk) Check(ctx context.Context, id string) error {
 	_, err := c.read(ctx, id, false)
 	return err
@@ -212,7 +216,8 @@ func (c *Clerk) Write(ctx context.Context, id string, form chat.MinutesForm, w i
 	return err
 }
 
-// read works out the minutes of a card. Only with offices does their evidence show who may delete.
+// read computes and checks a card's minutes. If offices is set, the evidence also proves that those who
+// deleted others' messages were administrators.
 func (c *Clerk) read(ctx context.Context, id string, offices bool) (*minutes.Minutes, error) {
 	var o *card.Opening
 	var shown chat.Card

@@ -14,32 +14,32 @@ import (
 	"tertulia/storage"
 )
 
-// folder collects the evidence of one stretch. It reads the signed entries, and not their lines, since each node erases
-// and hides lines in its own way.
+// folder collects the evidence for one range of messages. It reads the signed entries, not the stored lines,
+// because each node erases and hides lines differently.
 type folder struct {
 	*Clerk
 	stretch *card.Stretch
-	before  ordering.Hash // the order hash before it
+	before  ordering.Hash // the order hash just before the range
 	rows    []storage.Row
 
 	opening, places, offices, deletions, signatures []minutes.Exhibit
 
 	runs     map[ordering.Hash]*ordering.Run // by the hashes of their entries
-	size     int                             // of the runs, in bytes
+	size     int                             // total bytes of the runs
 	messages map[ordering.EntryID]*message
-	released map[ordering.Release]*message // by what their deletions have released
+	released map[ordering.Release]*message // deleted messages, by each release in their deletions
 }
 
-// message is what is known of a message in the stretch.
+// message is the collected state of one message in the range.
 type message struct {
 	row     *storage.Row
 	deleted bool
-	goneAt  uint64 // the index of its deletion, if that is in the stretch
-	closed  bool   // a move before that one closes it
-	moves   []int  // their places in the stretch
+	goneAt  uint64 // index of its deletion, if that is within the range
+	closed  bool   // its card was closed before the deletion
+	moves   []int  // positions of its card's moves in the range
 }
 
-// gather returns the folder with the places and deletions of a stretch.
+// gather collects the evidence for every line in s and for the deletions of those lines.
 func (c *Clerk) gather(ctx context.Context, s *card.Stretch) (*folder, error) {
 	rows, err := c.finals(ctx, max(s.First-1, 1), s.Last)
 	if err != nil {
@@ -150,7 +150,7 @@ func releaseOf(e *ordering.Entry) ordering.Release {
 	return ordering.Release(e.Bytes()[len(e.Head()):])
 }
 
-// addMessage notes a message. If it was deleted, the proof of that takes the place of its payload.
+// addMessage records a message. For a deleted message, proof of the deletion replaces the payload.
 func (f *folder) addMessage(ctx context.Context, row *storage.Row, x *minutes.Exhibit) error {
 	m := &message{row: row}
 	if f.messages[row.ID] == nil {
@@ -201,7 +201,7 @@ func (f *folder) addDeletion(ctx context.Context, m *message) error {
 	return err
 }
 
-// addMoves adds the opening of a card of minutes and the signatures that it shows, and returns its author.
+// addMoves adds the opening move and the signatures of a minutes card, and returns the card's author.
 func (f *folder) addMoves(ctx context.Context, c *chat.Card, s *card.Stretch) (author card.Voter, err error) {
 	of, err := f.History.Row(ctx, f.Room, c.ID)
 	if err != nil {
@@ -228,7 +228,8 @@ func (f *folder) addMoves(ctx context.Context, c *chat.Card, s *card.Stretch) (a
 	return author, err
 }
 
-// addOffices shows that those who deleted the messages of others were appointed, from the room's creator on.
+// addOffices adds the chain of appointments, starting at the room's creator, that proves that those who
+// deleted others' messages were administrators.
 func (f *folder) addOffices(ctx context.Context) error {
 	byOthers := slices.DeleteFunc(slices.Clone(f.deletions), func(x minutes.Exhibit) bool {
 		return x.Is(ordering.LineDeleted) || x.Release != nil && x.Entry.ReleasedBy(x.Entry.Client.Key)
@@ -272,7 +273,8 @@ func (f *folder) addGenesis(ctx context.Context) (creator ordering.DeviceKey, er
 	return creator, errors.Join(err, errNotHere)
 }
 
-// evidence returns all exhibits. The first one of each run carries it, without any body.
+// evidence returns all exhibits. The first exhibit from each run includes the signed run, with all bodies
+// erased.
 func (f *folder) evidence() []minutes.Exhibit {
 	all, carried := slices.Concat(f.opening, f.places, f.offices, f.deletions, f.signatures), map[*ordering.Run]bool{}
 	for i := range all {
