@@ -11,8 +11,8 @@ import (
 // The toolkit scrolls 25 pixels for a notch of a wheel where other programs scroll
 // about 100.
 
-// Notched is e as far as a notch of a wheel goes elsewhere. On macOS the system says
-// how far that is.
+// Notched scales a scroll event to the distance that other programs scroll. On macOS, where the system sets
+// the distance, it returns e unchanged.
 func Notched(e *fyne.ScrollEvent) *fyne.ScrollEvent {
 	const more = 4
 	if runtime.GOOS == "darwin" {
@@ -23,10 +23,11 @@ func Notched(e *fyne.ScrollEvent) *fyne.ScrollEvent {
 	return &far
 }
 
-// Notches turns the wheel into whole rows. It keeps the rest, since a touchpad scrolls a few pixels at a time.
+// Notches converts scroll events into whole rows. It accumulates the remainder, since a touchpad scrolls a
+// few pixels at a time.
 type Notches float32
 
-// Rows returns how many rows of a height to go down.
+// Rows returns how many rows of the given height e scrolls down.
 func (n *Notches) Rows(e *fyne.ScrollEvent, height float32) int {
 	*n -= Notches(Notched(e).Scrolled.DY / height)
 	whole := int(*n)
@@ -34,7 +35,7 @@ func (n *Notches) Rows(e *fyne.ScrollEvent, height float32) int {
 	return whole
 }
 
-// Scroll shows a part of an object that is higher than the view.
+// Scroll is a vertical scroll container with the wheel speed of Notched.
 type Scroll struct{ container.Scroll }
 
 // NewScroll returns a view that scrolls content up and down.
@@ -48,8 +49,8 @@ func NewScroll(content fyne.CanvasObject) *Scroll {
 // Scrolled implements fyne.Scrollable.
 func (s *Scroll) Scrolled(e *fyne.ScrollEvent) { s.Scroll.Scrolled(Notched(e)) }
 
-// Wheel lies over a list, which does not say when it is scrolled, and takes the wheel
-// alone.
+// Wheel is a transparent overlay that intercepts only the wheel events of a widget.List, which has no scroll
+// callback, and applies Notched to them.
 type Wheel struct {
 	widget.BaseWidget
 	list *widget.List
@@ -72,7 +73,8 @@ func (w *Wheel) Scrolled(e *fyne.ScrollEvent) {
 	w.list.ScrollToOffset(w.list.GetScrollOffset() - Notched(e).Scrolled.DY)
 }
 
-// WheelPast returns a line over which the wheel moves the sheet. The toolkit's line would keep the wheel.
+// WheelPast wraps e so that the mouse wheel scrolls the enclosing dialog. Fyne's entry would swallow the
+// events.
 func WheelPast(e *Entry) fyne.CanvasObject {
 	w := &sheetWheel{}
 	w.Place = func(fyne.Size) []fyne.CanvasObject { return nil }

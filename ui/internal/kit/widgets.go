@@ -1,5 +1,11 @@
-// Package kit has the theme and the general widgets of the window: fields, buttons, sheets, notices,
-// pickers and drawing by hand. It knows no room, message or node.
+// Package kit provides the theme and the general-purpose widgets of the window. It does not depend on rooms,
+// messages or nodes.
+//
+// [Sheet] is a modal dialog, [Notice] a banner for results and errors, [Picker] a search field with a list of
+// matches, and [Area] a multi-line text input. Custom widgets embed [Paint] and build their canvas objects
+// with a [Sketch]. [Tr] translates text into the current language.
+//
+// Widgets and the package's variables must be used only on the toolkit's goroutine.
 package kit
 
 import (
@@ -19,8 +25,8 @@ import (
 	"tertulia/internal/view/monogram"
 )
 
-// Paint is a widget drawn by hand: place is called for every change of size
-// or theme, and answers with what to draw.
+// Paint is the base of custom-drawn widgets. Place returns the objects to draw, and is called on every resize
+// and refresh.
 type Paint struct {
 	widget.BaseWidget
 
@@ -29,8 +35,7 @@ type Paint struct {
 	Place func(size fyne.Size) []fyne.CanvasObject
 }
 
-// ExtendBaseWidget is to be called with the widget that embeds p: only by that does
-// the toolkit know what has to be painted anew.
+// ExtendBaseWidget must be called with the widget that embeds p, so that Fyne repaints the right object.
 func (p *Paint) ExtendBaseWidget(w fyne.Widget) {
 	p.Self = w
 	p.BaseWidget.ExtendBaseWidget(w)
@@ -42,12 +47,12 @@ func (p *Paint) CreateRenderer() fyne.WidgetRenderer { return &PaintRenderer{Pai
 // PaintRenderer draws a Paint.
 type PaintRenderer struct {
 	Paint   *Paint
-	size    fyne.Size // for which the objects were placed
+	size    fyne.Size // the size that objects were laid out for
 	objects []fyne.CanvasObject
 }
 
-// Layout keeps the objects where the size is the same: the toolkit asks for it when
-// it meets an object for the first time, and would never come to rest.
+// Layout reuses the objects if the size is unchanged. Fyne calls Layout whenever it sees a new object, so
+// creating objects on every call would loop forever.
 func (r *PaintRenderer) Layout(size fyne.Size) {
 	if r.objects == nil || size != r.size {
 		r.size, r.objects = size, r.Paint.Place(size)
@@ -70,7 +75,7 @@ func (r *PaintRenderer) Refresh() {
 	canvas.Refresh(r.Paint.Self)
 }
 
-// Tappable is a paint that can be clicked.
+// Tappable is a clickable Paint.
 type Tappable struct {
 	Paint
 	OnTap func()
@@ -82,7 +87,7 @@ func (t *Tappable) Tapped(*fyne.PointEvent) { t.OnTap() }
 // Cursor implements desktop.Cursorable.
 func (t *Tappable) Cursor() desktop.Cursor { return desktop.PointerCursor }
 
-// Put gives o a place and a size, and returns it.
+// Put sets the position and size of o, and returns o.
 func Put(o fyne.CanvasObject, x, y, w, h float32) fyne.CanvasObject {
 	if t, ok := o.(*canvas.Text); ok {
 		return PutText(t, x, y, w, h)
@@ -98,14 +103,14 @@ func SetText(t *canvas.Text, text string, c color.Color) *canvas.Text {
 	return t
 }
 
-// Ground is a plain area in a colour of the theme.
+// Ground is a background rectangle in a theme colour.
 type Ground struct {
 	widget.BaseWidget
 	Name   fyne.ThemeColorName
 	radius float32
 }
 
-// NewGround returns an area with round corners.
+// NewGround returns a background with the given corner radius.
 func NewGround(name fyne.ThemeColorName, radius float32) *Ground {
 	g := &Ground{Name: name, radius: radius}
 	g.ExtendBaseWidget(g)
@@ -143,7 +148,7 @@ func Column(gap float32, objects ...fyne.CanvasObject) *fyne.Container {
 	return container.New(layout.NewCustomPaddedVBoxLayout(gap), objects...)
 }
 
-// Paragraph is wrapped text of the theme's colours.
+// Paragraph returns word-wrapped text in a theme size and colour.
 func Paragraph(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold bool) *widget.RichText {
 	t := widget.NewRichText(&widget.TextSegment{Text: text, Style: widget.RichTextStyle{
 		ColorName: c, SizeName: size, TextStyle: StyleFor(text, fyne.TextStyle{Bold: bold}),
@@ -152,14 +157,14 @@ func Paragraph(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold
 	return t
 }
 
-// ParagraphOff is a paragraph of one line.
+// ParagraphOff is like Paragraph, but does not wrap.
 func ParagraphOff(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold bool) *widget.RichText {
 	t := Paragraph(text, size, c, bold)
 	t.Wrapping = fyne.TextWrapOff
 	return t
 }
 
-// SetParagraph gives a paragraph a text, and tells whether that is another.
+// SetParagraph sets a paragraph's text and reports whether it changed.
 func SetParagraph(t *widget.RichText, text string) bool {
 	segment := t.Segments[0].(*widget.TextSegment)
 	if segment.Text == text {
@@ -179,7 +184,7 @@ func SetEnabled(w fyne.Disableable, on bool) {
 	}
 }
 
-// FixedWidth gives its content a width and the height it then wants.
+// FixedWidth is a layout that gives its content a fixed width and the height that the content needs.
 type FixedWidth float32
 
 // Layout implements fyne.Layout.
@@ -200,10 +205,9 @@ func (w FixedWidth) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return size
 }
 
-// Relayout lays c out again after one of its objects came, went or changed
-// size; unlike Refresh it draws nothing anew. The window is painted: an object that
-// comes for the first time cannot ask for that itself, since the toolkit knows only
-// what it has painted to be in a window.
+// Relayout lays out c again after a child was shown, hidden or resized. Unlike Refresh, it does not refresh
+// the children. It also triggers a repaint, which a new child cannot do itself: Fyne associates an object
+// with a window only after painting it once.
 func Relayout(c *fyne.Container) {
 	c.Layout.Layout(c.Objects, c.Size())
 	if c.Visible() {
@@ -218,7 +222,7 @@ type Frame struct{}
 
 // Layout implements fyne.Layout.
 func (Frame) Layout(o []fyne.CanvasObject, size fyne.Size) {
-	for _, edge := range []fyne.CanvasObject{o[0], o[2]} { // wrapped text is as high as its width makes it
+	for _, edge := range []fyne.CanvasObject{o[0], o[2]} { // set the width first, since the height of wrapped text depends on it
 		edge.Resize(fyne.NewSize(size.Width, edge.MinSize().Height))
 	}
 	top, bottom := o[0].MinSize().Height, o[2].MinSize().Height
@@ -237,7 +241,7 @@ func (Frame) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return size
 }
 
-// Tip is a line of words beside the pointer, over what else is drawn.
+// Tip is a one-line tooltip.
 type Tip struct {
 	Root *fyne.Container
 	rect *canvas.Rectangle
@@ -253,8 +257,8 @@ func NewTip() *Tip {
 	return t
 }
 
-// Show puts text below at, its right edge there, within what it lies over. That has
-// been painted, so it can ask for being painted again: the tip itself cannot.
+// Show displays text below at, right-aligned to it and kept within the bounds of over. It requests the
+// repaint through over, because a tooltip that has never been painted cannot request one.
 func (t *Tip) Show(text string, at fyne.Position, over fyne.CanvasObject) {
 	if t.Root.Visible() && t.Text.Text == text && t.Root.Position() == at {
 		return
@@ -277,19 +281,18 @@ func (t *Tip) Show(text string, at fyne.Position, over fyne.CanvasObject) {
 	canvas.Refresh(over)
 }
 
-// Hide takes the tip away.
+// Hide hides the tooltip.
 func (t *Tip) Hide() {
 	if t.Root.Visible() {
 		t.Root.Hide()
 	}
 }
 
-// Whole lays out all that is in the window: the body, and over it the notice and
-// the tip, which find their own places.
+// Whole is the root layout of the window: the body, with the notice and the tooltip floating above it.
 type Whole struct {
-	// OnSize is called when the window has another size.
+	// OnSize is called when the window is resized.
 	OnSize func()
-	// OnBare is called when the last menu or sheet over the window is gone.
+	// OnBare is called when the last open menu or dialog closes.
 	OnBare func()
 
 	Tip  *Tip
@@ -313,7 +316,7 @@ func (l *Whole) Layout(o []fyne.CanvasObject, size fyne.Size) {
 	}
 }
 
-// wholeOf is the layout of all that is in c, nil where another is.
+// wholeOf returns the root layout of c, or nil if that is not a [Whole].
 func wholeOf(c fyne.Canvas) *Whole {
 	if content, ok := c.Content().(*fyne.Container); ok {
 		if l, ok := content.Layout.(*Whole); ok {
@@ -323,7 +326,7 @@ func wholeOf(c fyne.Canvas) *Whole {
 	return nil
 }
 
-// Uncover is to be called when a menu or a sheet over c is gone.
+// Uncover must be called after a menu or dialog on c closes. If it was the last, Uncover calls OnBare.
 func Uncover(c fyne.Canvas) {
 	if l := wholeOf(c); l != nil && c.Overlays().Top() == nil {
 		l.OnBare()
@@ -333,14 +336,14 @@ func Uncover(c fyne.Canvas) {
 // MinSize implements fyne.Layout. A notice never enlarges the window.
 func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
 
-// Strip is a line of calm words across the room; it is gone when there are none.
+// Strip is a status banner across the conversation. It is hidden while its text is empty.
 type Strip struct {
 	Root   *fyne.Container
 	Text   *widget.RichText
-	Action *Button // beside the words; hidden until Offer
+	Action *Button // hidden until [Strip.Offer] sets an action
 }
 
-// NewStrip returns a strip without words.
+// NewStrip returns an empty, hidden strip.
 func NewStrip() *Strip {
 	s := &Strip{Text: Paragraph("", theme.SizeNameCaptionText, ColorNoticeText, false)}
 	s.Action = NewButton("", nil, nil)
@@ -352,7 +355,7 @@ func NewStrip() *Strip {
 	return s
 }
 
-// Set tells whether the strip wants another height.
+// Set sets the text and reports whether it changed, in which case the height may have changed too.
 func (s *Strip) Set(text string) bool {
 	if !SetParagraph(s.Text, text) {
 		return false
@@ -362,7 +365,8 @@ func (s *Strip) Set(text string) bool {
 	return true
 }
 
-// Offer shows a button that calls do, or none if do is nil. It tells whether the button came or went.
+// Offer shows a button that calls do, or hides it if do is nil. It reports whether the button's visibility or
+// label changed.
 func (s *Strip) Offer(label string, do func()) bool {
 	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) && (do == nil || s.Action.Text == label) {
 		return false
@@ -373,19 +377,19 @@ func (s *Strip) Offer(label string, do func()) bool {
 	return true
 }
 
-// Bare is a container that lays nothing out.
+// Bare returns a container without a layout.
 func Bare(objects ...fyne.CanvasObject) *fyne.Container {
 	return &fyne.Container{Objects: objects}
 }
 
-// NewText returns an empty line with letters of a size.
+// NewText returns an empty canvas text with the given font size.
 func NewText(size float32) *canvas.Text {
 	t := canvas.NewText("", color.Black)
 	t.TextSize = size
 	return t
 }
 
-// NetworkIcon is three members with a line between each two.
+// NetworkIcon shows three connected nodes.
 var NetworkIcon = theme.NewThemedResource(fyne.NewStaticResource("network.svg", []byte(
 	`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+
 		`M12 2a3.2 3.2 0 1 0 0 6.4a3.2 3.2 0 1 0 0-6.4z`+
@@ -400,7 +404,7 @@ var PhoneIcon = theme.NewThemedResource(fyne.NewStaticResource("phone.svg", []by
 		`M8 2h8a2 2 0 0 1 2 2v16a2 2 0 0 1-2 2h-8a2 2 0 0 1-2-2v-16a2 2 0 0 1 2-2z M8 5v13h8v-13z`+
 		`"/></svg>`)))
 
-// SetVisible shows or hides o. It does nothing if o is so already.
+// SetVisible shows or hides o, unless it is already in that state.
 func SetVisible(o fyne.CanvasObject, visible bool) {
 	switch {
 	case visible == o.Visible():
@@ -414,10 +418,11 @@ func SetVisible(o fyne.CanvasObject, visible bool) {
 // AppIcon returns the program's icon.
 func AppIcon() fyne.Resource { return fyne.NewStaticResource("icon.svg", assets.IconSVG) }
 
-// Centered puts objects in the middle, a little above, at the size they want.
+// Centered is a layout that places objects at their minimum size, slightly above the centre.
 type Centered struct{}
 
-// NewImage shows a picture that the graphics card scales: the toolkit would do that within a frame.
+// NewImage returns an image that the GPU scales. By default, Fyne would scale it in software while drawing a
+// frame.
 func NewImage(p image.Image, radius float32) *canvas.Image {
 	return &canvas.Image{Image: p, ScaleMode: canvas.ImageScaleFastest, CornerRadius: radius}
 }
@@ -427,7 +432,7 @@ func Small(text string) *widget.RichText {
 	return Paragraph(text, theme.SizeNameCaptionText, ColorMuted, false)
 }
 
-// Mono is text that is read letter by letter.
+// Mono returns a monospace paragraph, for text that is read character by character.
 func Mono(text string) *widget.RichText {
 	t := Paragraph(markup.VisibleLine(text), theme.SizeNameText, theme.ColorNameForeground, false)
 	t.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true

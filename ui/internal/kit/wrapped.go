@@ -9,7 +9,8 @@ import (
 // maxWrappedRows is how high a WrappedEntry grows before it scrolls.
 const maxWrappedRows = 8
 
-// WrappedEntry is a field of a sheet for one long sentence. It grows with its text, and Enter breaks no line.
+// WrappedEntry is a dialog field for one long sentence. It wraps and grows with its text, and Enter submits
+// instead of inserting a line break.
 type WrappedEntry struct {
 	Area
 	OnSubmitted func() // called for Enter
@@ -47,7 +48,8 @@ func (e *WrappedEntry) FocusGained() {
 	followFocus(e, labelHeight())
 }
 
-// Scrolled implements fyne.Scrollable. The wheel moves the sheet while the whole text is in sight.
+// Scrolled implements fyne.Scrollable. If all the text is visible, the wheel scrolls the enclosing dialog
+// instead.
 func (e *WrappedEntry) Scrolled(ev *fyne.ScrollEvent) {
 	if s := sheetOf(e); s != nil && len(e.lines().Lines) <= e.Rows {
 		s.scroll.Scrolled(ev)

@@ -12,12 +12,13 @@ import (
 
 // Limits of a Zoom.
 const (
-	MaxViewed = 4096 // pixels on the longer side of a picture that is opened: every graphics card takes that
-	maxZoom   = 8    // points for a pixel
-	zoomStep  = 1.25 // for a key, or a notch of the wheel
+	MaxViewed = 4096 // longest side of a viewed picture, in pixels; safe on every GPU
+	maxZoom   = 8    // points per image pixel
+	zoomStep  = 1.25 // factor per key press or wheel notch
 )
 
-// Halves returns a picture, and again and again half as large. A graphics card that shrinks by more skips pixels.
+// Halves returns p followed by successively halved copies (mipmaps). A GPU skips pixels when it shrinks an
+// image by more than half.
 func Halves(p *image.RGBA) []*image.RGBA {
 	const least = 600 // pixels on the longer side
 	all := []*image.RGBA{p}
@@ -27,7 +28,7 @@ func Halves(p *image.RGBA) []*image.RGBA {
 	return all
 }
 
-// Zoom shows a picture that the wheel enlarges and the pointer moves.
+// Zoom shows a picture that can be zoomed with the wheel and panned by dragging.
 type Zoom struct {
 	Paint
 	OnBeside   func() // called for a click beside the picture
@@ -35,9 +36,9 @@ type Zoom struct {
 	OnShortcut func(fyne.Shortcut)
 
 	Image  *canvas.Image
-	Sizes  []*image.RGBA // as Halves returns them; none while there is no picture
-	factor float32       // 1: all of the picture is in view
-	shift  fyne.Position // of its middle from that of the view
+	Sizes  []*image.RGBA // the result of [Halves]; nil if there is no picture
+	factor float32       // zoom factor; at 1 the whole picture fits
+	shift  fyne.Position // offset of the picture's centre from the view's centre
 }
 
 // NewZoom returns a view without a picture.
@@ -48,13 +49,13 @@ func NewZoom() *Zoom {
 	return z
 }
 
-// Set shows a picture, as Halves returns it. nil shows none.
+// Set shows the picture whose sizes [Halves] returned. nil clears the view.
 func (z *Zoom) Set(sizes []*image.RGBA) {
 	z.Sizes, z.factor, z.Image.Image = sizes, 1, nil
 	z.Refresh()
 }
 
-// fitted returns the size of the picture in pixels, and how many points each has at the factor 1.
+// fitted returns the picture's size in pixels, and the points per pixel at zoom factor 1.
 func (z *Zoom) fitted() (width, height, scale float32) {
 	width, height = float32(z.Sizes[0].Rect.Dx()), float32(z.Sizes[0].Rect.Dy())
 	return width, height, min(z.Size().Width/width, z.Size().Height/height, 1)
@@ -84,7 +85,7 @@ func (z *Zoom) draw(view fyne.Size) []fyne.CanvasObject {
 	return []fyne.CanvasObject{Put(z.Image, (view.Width-w)/2+z.shift.X, (view.Height-h)/2+z.shift.Y, w, h)}
 }
 
-// enlarge multiplies the factor. The point at the given distance from the middle of the view stays in place.
+// enlarge multiplies the zoom factor. The point at, relative to the centre of the view, stays fixed.
 func (z *Zoom) enlarge(by float32, at fyne.Position) {
 	if z.Sizes == nil {
 		return

@@ -16,12 +16,12 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskAdd asks for the link of a mailbox for a room.
+// AskAdd opens the dialog that adds a mailbox to a room by its link.
 func (d *Dialogs) AskAdd(room string) *kit.Sheet { return d.askLink("", &room) }
 
-// AskWhere asks what the mailbox of a link is for: the person, or a group that the person is an admin of. It
-// suggests the open room if that is such a group, and lacks that mailbox. The link of a mailbox that is in use and
-// cannot be reached is taken for its new link.
+// AskWhere asks whether to add the linked mailbox for the user or for a group that the user administers. It
+// preselects the open room if that is such a group and lacks the mailbox. If the mailbox is already in use
+// but unreachable, AskWhere offers to update its link instead.
 func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	rooms, ids := d.Rooms(), []string{""}
 	if room, b, found := missing(rooms, link, open); found {
@@ -45,13 +45,13 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	return d.askLink(link, &open, kit.Labelled(kit.Tr(phrase.MailboxFor), where))
 }
 
-// hasMailbox reports whether a room has a mailbox of the name in a link.
+// hasMailbox reports whether r has a mailbox with the name given in link.
 func hasMailbox(r *chat.Room, link string) bool {
 	l, err := invite.ParseMailbox(link)
 	return err == nil && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Name == l.Username })
 }
 
-// askLink opens the sheet that adds a mailbox. It reads room when the person submits it.
+// askLink opens the dialog that adds a mailbox. It reads *room only when the user submits.
 func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) *kit.Sheet {
 	var s *kit.Sheet
 	settle := kit.NewToggle(kit.Tr(phrase.Settle), true)

@@ -1,5 +1,8 @@
-// Package mailboxes has the sheets about the mailboxes of a room or of the person, and about the computers that
-// settle the order. A room of "" stands for the person.
+// Package mailboxes provides the dialogs that manage mailboxes, which store a room's messages for offline
+// members. It also manages settling: a mailbox or member that "settles the order" holds the votes that make
+// messages final.
+//
+// A room ID of "" refers to the user's personal mailboxes.
 package mailboxes
 
 import (
@@ -21,21 +24,22 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Dialogs are the sheets about mailboxes.
+// Dialogs opens the mailbox dialogs.
 type Dialogs struct {
 	*sheets.Host
 	Node Node
-	// Warnings returns those of the node.
+	// Warnings returns the node's current warnings.
 	Warnings func() []chat.Warning
-	// Later runs a function on the toolkit's goroutine after a time.
+	// Later runs a function on the toolkit's goroutine after a delay.
 	Later func(time.Duration, func())
-	// OnLongOutage is called when GoOn may have another result.
+	// OnLongOutage is called when an outage exceeds shortOutage, which may change the result of
+	// [Dialogs.GoOn].
 	OnLongOutage func()
 
 	outages map[string]*outage // by room
 }
 
-// Node is what the sheets about mailboxes need of a node.
+// Node is the part of a node that the mailbox dialogs use.
 type Node interface {
 	chat.Mailboxes
 	RecoverRoom(ctx context.Context, room string) error
@@ -44,12 +48,12 @@ type Node interface {
 // MayChange reports whether the person can change the mailboxes of a room.
 func MayChange(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
 
-// Part returns the mailboxes of a room, as they are while the sheet s is open.
+// Part returns the mailbox section of a room's dialog s, and keeps it up to date while s is open.
 func (d *Dialogs) Part(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	may, body := MayChange(&room), kit.Column(2)
 	draw := func() {
 		body.Objects = append([]fyne.CanvasObject{kit.Small(kit.Tr(phrase.MailboxAbout))}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
-		if len(room.Settlers) > 0 { // members may be among them
+		if len(room.Settlers) > 0 { // listed separately, since settlers can also be members
 			body.Add(kit.Small(kit.Tr(phrase.SettledBy, locale.Args{"Names": kit.Lang().Names(room.Settlers)})))
 		}
 		switch {
@@ -124,7 +128,7 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
 	role := kit.Item(kit.Tr(phrase.Settle), theme.ListIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
 	switch {
-	case !b.Online && b.Votes && !d.offline(): // it could not hand its votes back
+	case !b.Online && b.Votes && !d.offline(): // an offline mailbox cannot hand back its votes, so offer only recovery
 		return []*fyne.MenuItem{kit.DangerItem(kit.Tr(phrase.SettleLostGo), theme.DeleteIcon(), func() { d.askRecover(room, b, changed) })}
 	case b.Settles:
 		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })
@@ -132,7 +136,8 @@ func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.Menu
 	return []*fyne.MenuItem{role, kit.DangerItem(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { d.askRemove(room, b).OnHide = changed })}
 }
 
-// stopped reports whether a warning says that a mailbox makes nothing final in a room or, for "", in a private one.
+// stopped reports whether the node warns that b has stopped making messages final in room or, if room is "",
+// in any private room.
 func (d *Dialogs) stopped(room string, b chat.Mailbox) bool {
 	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool {
 		r, _ := present.FindRoom(d.Rooms(), w.RoomID)
@@ -140,7 +145,7 @@ func (d *Dialogs) stopped(room string, b chat.Mailbox) bool {
 	})
 }
 
-// stateOf says whether a mailbox is online, has space, and settles the order.
+// stateOf returns a mailbox's status line: whether it is online, is full, and settles the order.
 func stateOf(b chat.Mailbox, stopped bool) string {
 	words := []string{kit.Tr(phrase.Away)}
 	if b.Online {

@@ -16,18 +16,18 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// shortOutage is how long the banner of a room only says to wait.
+// shortOutage is how long a room's banner only advises waiting, before it offers recovery.
 const shortOutage = 5 * time.Minute
 
-// outage is a time in which a room waits for a computer that cannot be reached.
+// outage is a period during which a room is waiting for an unreachable computer.
 type outage struct{ long bool }
 
-// offline reports whether this computer has no network. It cannot tell then whether another one is lost.
+// offline reports whether this computer has no network, in which case it cannot tell whether a peer is down.
 func (d *Dialogs) offline() bool {
 	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
 }
 
-// followOutages starts the time of each new outage, and forgets those that are over.
+// followOutages starts a timer for each new outage and drops the outages that have ended.
 func (d *Dialogs) followOutages() {
 	now := map[string]*outage{}
 	for _, w := range d.Warnings() {
@@ -47,8 +47,9 @@ func (d *Dialogs) followOutages() {
 	d.outages = now
 }
 
-// GoOn returns what asks to go on without the computer that a room waits for. It is nil if the room waits for none
-// that settles its order, the outage is short, or the person may not decide that. It is called for each snapshot.
+// GoOn returns an action that offers to recover room without the unreachable computer that settles its order.
+// It returns nil if the room is not waiting for such a computer, the outage is still short, or the user lacks
+// permission. Call it for every snapshot.
 func (d *Dialogs) GoOn(room *chat.Room) func() {
 	d.followOutages()
 	warnings, o := d.Warnings(), d.outages[room.ID]
@@ -59,7 +60,7 @@ func (d *Dialogs) GoOn(room *chat.Room) func() {
 	if i < 0 {
 		return nil
 	}
-	lost := chat.Mailbox{Name: warnings[i].Members[0], PeerID: warnings[i].PeerID} // also a member, or a mailbox that was removed
+	lost := chat.Mailbox{Name: warnings[i].Members[0], PeerID: warnings[i].PeerID} // may also be a member or a removed mailbox
 	return func() { d.askRecover(room.ID, lost, nil) }
 }
 
@@ -67,8 +68,8 @@ func (d *Dialogs) askRecover(room string, b chat.Mailbox, closed func()) {
 	d.askRecoverIn(d.Rooms(), room, b, closed)
 }
 
-// askRecoverIn asks whether to go on without b in a room, which is one of rooms. Without the person's own mailbox,
-// all direct conversations and notes go on. closed may be nil.
+// askRecoverIn asks whether to recover room, one of rooms, without b. If b is the user's personal mailbox,
+// all direct chats and notes that depend on it are recovered too. closed may be nil.
 func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, closed func()) {
 	isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
 	open, _ := present.FindRoom(rooms, room)
@@ -77,7 +78,7 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 			return nil, nil
 		}
 		return d.Node.Mailboxes(ctx, "")
-	}, func(mine []chat.Mailbox, _ error) { // a guest has none
+	}, func(mine []chat.Mailbox, _ error) { // ignore the error: a guest has no mailboxes
 		listed := slices.ContainsFunc(mine, isLost)
 		own := room == "" || listed
 		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
@@ -119,29 +120,30 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 	})
 }
 
-// work makes the slow call of the sheet s, which says so meanwhile.
+// work runs a slow call for the dialog s, and shows the text doing until it returns.
 func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) error) {
 	s.Dismiss.Disable()
 	s.Notice.Say(doing, kit.Tr(phrase.TakesLong))
 	d.Calls.Do(call, func(err error) {
-		if s.Dismiss.Enable(); !s.Popup.Visible() { // it was closed by Escape
+		if s.Dismiss.Enable(); !s.Popup.Visible() { // the dialog was closed with Escape
 			d.Notice.Fail(err)
 		}
 		s.Done(err)
 	})
 }
 
-// goOn removes the mailbox b from a room, or ends the role of the member b, and takes its votes back.
+// goOn removes the mailbox b from a room, or ends the member b's settling role, and then recovers the room to
+// reclaim b's votes.
 func (d *Dialogs) goOn(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
 	if isMailbox {
 		err = d.Node.RemoveMailbox(ctx, room, b.PeerID)
 	} else {
 		err = d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: cmp.Or(b.PeerID, b.Name)})
 	}
-	if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // which says that b was removed
+	if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // CodeNotFound means that b was already removed
 		return err
 	}
-	if err := d.Node.RecoverRoom(ctx, room); chat.CodeOf(err) != chat.CodeInvalid { // which says that it goes on already
+	if err := d.Node.RecoverRoom(ctx, room); chat.CodeOf(err) != chat.CodeInvalid { // CodeInvalid means that the room needs no recovery
 		return err
 	}
 	return nil

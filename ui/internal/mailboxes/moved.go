@@ -12,7 +12,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// missing returns a room that has the mailbox of a link and does not reach it. The open room is preferred.
+// missing returns a room that uses the linked mailbox but cannot reach it. It prefers the open room.
 func missing(rooms []chat.Room, link, open string) (room string, b chat.Mailbox, found bool) {
 	l, err := invite.ParseMailbox(link)
 	if err != nil {
@@ -27,8 +27,8 @@ func missing(rooms []chat.Room, link, open string) (room string, b chat.Mailbox,
 	return room, b, found
 }
 
-// askMoved asks for the new link of a mailbox that a room has. Any member may give it, and the role of the mailbox
-// stays as it is. link fills the field.
+// askMoved asks for a new link for one of a room's mailboxes, prefilled with link. Any member may update the
+// link; the mailbox's role does not change.
 func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet {
 	var s *kit.Sheet
 	field, remark := kit.NewEntry(kit.Tr(phrase.MailboxHint)), kit.NewRemark()

@@ -23,12 +23,13 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	}
 }
 
-// repair recovers a room whose settling computer was restored. Only the creator may do so without ending its role first.
+// repair recovers a room whose settling computer was restored from a backup, and then gives that computer the
+// settling role again. Anybody but the room's creator must end the role before recovering.
 func (d *Dialogs) repair(ctx context.Context, room, who string) error {
 	err := d.Node.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
 		err = d.goOn(ctx, room, chat.Mailbox{Name: who}, false)
-	} else if chat.CodeOf(err) == chat.CodeInvalid { // another member was quicker
+	} else if chat.CodeOf(err) == chat.CodeInvalid { // another member has already recovered the room
 		err = nil
 	}
 	return cmp.Or(err, d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: who, On: true, Force: true}))

@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskMember asks before a member settles the order of a room, or does so no longer.
+// AskMember asks for confirmation to give a member the role of settling the room's order, or to take it away.
 func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
 	b := chat.Mailbox{Name: m.Title, PeerID: m.PeerID, Online: m.Self || m.State == chat.PeerConnected, Settles: present.Settles(&room, m)}
 	if b.Settles {
@@ -25,7 +25,8 @@ func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
 
 func named(b chat.Mailbox) locale.Args { return locale.Args{"Name": markup.VisibleLine(b.Name)} }
 
-// ask opens a question whose action runs once at a time.
+// ask opens a confirmation dialog. Its action button is disabled when do starts, so that it cannot run twice
+// at once.
 func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *kit.Sheet {
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, title, kit.Tr(dismiss), kit.Tr(act), kit.Paragraph(words, theme.SizeNameText, theme.ColorNameForeground, false), func() {
@@ -46,8 +47,8 @@ func (d *Dialogs) askSettle(room string, b chat.Mailbox, cost string) *kit.Sheet
 	})
 }
 
-// insist makes the call of the sheet s, and calls answered. If the call settles and members must update first, it
-// offers to make it again by force.
+// insist runs call for the dialog s, and then calls answered. If settles is set and the call fails because
+// some members run an old version, it offers to retry with force.
 func (d *Dialogs) insist(s *kit.Sheet, settles bool, call func(ctx context.Context, force bool) error, answered func()) {
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, false) }, func(err error) {
 		if answered(); !settles || chat.CodeOf(err) != chat.CodeConflict {
@@ -55,7 +56,7 @@ func (d *Dialogs) insist(s *kit.Sheet, settles bool, call func(ctx context.Conte
 			return
 		}
 		s.Action.Enable()
-		who, _ := kit.Lang().Explain(err) // the hint is for the terminal
+		who, _ := kit.Lang().Explain(err) // drop the hint, which applies to the command line
 		d.ask(kit.Tr(phrase.SettleOld), who+" "+kit.Tr(phrase.SettleOldAbout), phrase.Cancel, phrase.SettleAnyway, func(sure *kit.Sheet) {
 			d.Calls.Do(func(ctx context.Context) error { return call(ctx, true) }, func(err error) {
 				sure.Hide()
@@ -81,9 +82,10 @@ func (d *Dialogs) askRemove(room string, b chat.Mailbox) *kit.Sheet {
 	})
 }
 
-// takeBack makes a call that ends the role of b. If b cannot hand over its votes, it offers to go on without it.
+// takeBack runs a call that ends b's role. If b is offline and so cannot hand back its votes, takeBack offers
+// to recover without it.
 func (d *Dialogs) takeBack(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
-	rooms := d.Rooms() // a mailbox that is removed is not listed afterwards
+	rooms := d.Rooms() // capture the rooms now, while they still list the mailbox
 	d.Calls.Do(call, func(err error) {
 		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) && !d.offline() {
 			d.askRecoverIn(rooms, room, b, nil)

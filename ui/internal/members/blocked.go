@@ -20,7 +20,7 @@ func BlockName(p *chat.Person) string {
 	return phrase.Block
 }
 
-// ToggleBlock asks before a person is blocked, or ends that at once.
+// ToggleBlock blocks p after confirmation, or unblocks p immediately.
 func (d *Dialogs) ToggleBlock(p chat.Person) {
 	if p.Blocked {
 		d.setBlocked(p.ID, false, d.Notice.Fail)

@@ -18,21 +18,21 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// comparison is the sheet with the code by which two people can be sure of each other.
+// comparison is the dialog with the code that two people compare to verify each other's identity.
 type comparison struct {
 	digits  *widget.RichText
 	picture *kit.QrPicture
 	words   *widget.RichText
-	undo    *kit.Button // takes the mark back
-	sheet   *kit.Sheet  // around it; its Action says that the codes match
+	undo    *kit.Button // removes the verified mark
+	sheet   *kit.Sheet  // its Action button confirms that the codes match
 	dialogs *Dialogs
-	room    string // id
+	room    string // room ID
 	person  chat.Person
 }
 
 const sizeCodeQR float32 = 99 // 3 pixels a module
 
-// compareText says why one would compare codes with the person of a member, or that one has.
+// compareText returns a text that explains why to verify m's owner, or states that the owner is verified.
 func compareText(m *chat.Member) string {
 	p, text := present.PersonOf(m), phrase.CompareWhy
 	if p.Verified {
@@ -41,24 +41,24 @@ func compareText(m *chat.Member) string {
 	return kit.Tr(text, locale.Args{"Name": markup.VisibleLine(p.Called())})
 }
 
-// showCode shows the code to compare with somebody of a room.
+// showCode opens the dialog with the verification code for p.
 func (d *Dialogs) showCode(room string, p chat.Person) {
 	c := &comparison{picture: kit.NewQRPicture(), words: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false), dialogs: d, room: room, person: p}
 	c.digits = kit.ParagraphOff(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
 	c.digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
 	c.picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
-	c.picture.Raster.Translucency = 1 // until there is a code
+	c.picture.Raster.Translucency = 1 // invisible until the code has loaded
 	c.undo = kit.NewButton(kit.Tr(phrase.Unverify), nil, func() { c.verify(false) })
 	body := kit.Column(6, c.words, container.NewCenter(container.NewHBox(container.NewCenter(c.digits), container.NewCenter(c.picture.Raster))),
 		kit.Padded(0, 0, 8, 0, container.NewHBox(c.undo)))
 	c.sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Compare), kit.Tr(phrase.Close), kit.Tr(phrase.Match), body, func() { c.verify(true) })
-	c.sheet.First = c.sheet.Dismiss // Enter alone must not say that they match
+	c.sheet.First = c.sheet.Dismiss // a stray Enter must not confirm a match
 	c.show()
 	c.load()
 	c.sheet.Show()
 }
 
-// load asks for the code.
+// load fetches and displays the code.
 func (c *comparison) load() {
 	node := c.dialogs.Node
 	c.sheet.Action.Disable()
@@ -74,7 +74,7 @@ func (c *comparison) load() {
 	})
 }
 
-// verify notes that the codes match, or takes that back.
+// verify sets or clears the person's verified mark.
 func (c *comparison) verify(match bool) {
 	node := c.dialogs.Node
 	c.dialogs.Calls.Do(func(ctx context.Context) error { return node.SetVerified(ctx, c.room, c.person.ID, match) }, func(err error) {
@@ -87,7 +87,7 @@ func (c *comparison) verify(match bool) {
 	})
 }
 
-// show says whether the codes were compared, and what to do if not.
+// show updates the text and buttons for the current verification state.
 func (c *comparison) show() {
 	about := phrase.CodeAbout
 	if c.person.Verified {

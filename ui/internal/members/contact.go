@@ -17,12 +17,13 @@ import (
 
 // Direct conversations and notes.
 
-// OpenDirect opens the conversation with a person, by id. Without one, it opens the notes.
+// OpenDirect opens the direct chat with the person who has the given ID, or the user's notes if the ID is
+// empty.
 func (d *Dialogs) OpenDirect(person string, done func(error)) {
 	d.Enter(func(ctx context.Context) (chat.Room, error) { return present.OpenDirect(ctx, d.Node, "", "", person) }, done)
 }
 
-// offerContact adds below the card in the sheet s what one can do with the person of a member.
+// offerContact adds buttons to message and to block m's owner, below the member's card in the dialog s.
 func (d *Dialogs) offerContact(s *kit.Sheet, body *fyne.Container, room *chat.Room, m *chat.Member) {
 	p := present.PersonOf(m)
 	if p == nil || m.Self {

@@ -1,5 +1,5 @@
-// Package members has the sheets about the people of a room: the list, one person, comparing codes,
-// rights and blocking. It does not know messages or the settings of a room.
+// Package members provides the dialogs about a room's people: the member list, member details, identity
+// verification, admin rights, removal and blocking.
 package members
 
 import (
@@ -21,7 +21,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// WithMembers asks for the members of a room, then hands them over.
+// WithMembers fetches a room's members in the background and passes them to use.
 func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
 	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) }, func(members []chat.Member, err error) {
 		if err != nil {
@@ -32,15 +32,13 @@ func (d *Dialogs) WithMembers(room string, use func([]chat.Member)) {
 	})
 }
 
-// Follow hands over the members of a room whenever they may have changed, until the
-// sheet s is closed.
+// Follow calls use with a room's members whenever they may have changed, until the dialog s is closed.
 func (d *Dialogs) Follow(s *kit.Sheet, room string, use func([]chat.Member)) {
 	sheets.Follow(d.Host, s, func(ctx context.Context) ([]chat.Member, error) { return d.Node.Members(ctx, room) },
 		func(members []chat.Member) { use(chat.ByPerson(members)) })
 }
 
-// ShowMembers lists who is in a room, as it is while the sheet is open. A click on
-// somebody shows more.
+// ShowMembers opens a live list of a room's members. Clicking a member shows the details.
 func (d *Dialogs) ShowMembers(room chat.Room) {
 	d.WithMembers(room.ID, func(members []chat.Member) {
 		act := ""
@@ -58,8 +56,7 @@ func (d *Dialogs) ShowMembers(room chat.Room) {
 	})
 }
 
-// KeepMembers lists the members of a room in the sheet s, below title, and keeps both up to
-// date.
+// KeepMembers fills list with a room's members and title with their count, and updates both while s is open.
 func (d *Dialogs) KeepMembers(s *kit.Sheet, title *widget.RichText, list *kit.CardList, room chat.Room, members []chat.Member) {
 	fill := func(members []chat.Member) {
 		var words []kit.CardWords
@@ -92,8 +89,8 @@ func cardWords(c present.Card) kit.CardWords {
 	return words
 }
 
-// ShowAuthor shows who wrote a message of a room, and at whose computer. A guest and a program have a code of
-// their own; all names of the owner are one person's.
+// ShowAuthor shows a message's author and the computer that the author posted from. Guests and bots have
+// their own verification codes, whereas all names of a computer's owner count as one person.
 func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 	alone := func(title, below string) {
 		kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", kit.NewCard(kit.CardWords{Who: id, Title: name, Below: kit.Tr(below)}), nil).Show()
@@ -125,8 +122,8 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 	})
 }
 
-// ShowPerson shows a member of a room: how to write to it, a way to be sure who it is and, to an admin, how to remove it
-// and to change its rights. Below the name stands a remark, if there is one.
+// ShowPerson opens a member's details, with actions to send a message and to verify the identity. Admins can
+// also remove the member or change their rights. A non-empty remark appears below the name.
 func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
 	m = present.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
@@ -146,7 +143,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	d.offerContact(s, body, &room, m)
 	name := typeset.CutLine(markup.VisibleLine(m.Title), 5*kit.TextSizeBody, kit.TextSizeBody, true) // a button does not wrap
 	offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
-		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may be a guest there
+		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may describe only a guest on that device
 		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label, locale.Args{"Name": name}), icon, func() {
 			s.Hide()
 			ask(room, &whole)
@@ -181,8 +178,7 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	s.Show()
 }
 
-// asNow is a member as it was shown, with the state that it has now, and what is known of its
-// people.
+// asNow returns m with its connection state, admin status and people refreshed from now.
 func asNow(m chat.Member, now *chat.Member) chat.Member {
 	m.State, m.Admin, m.People = now.State, now.Admin, slices.Clone(m.People)
 	for i := range m.People {
@@ -193,7 +189,8 @@ func asNow(m chat.Member, now *chat.Member) chat.Member {
 	return m
 }
 
-// showFingerprint shows the code of a computer at which nobody but oneself writes.
+// showFingerprint shows a device's fingerprint. It is used for the local device and for devices with no
+// person to verify.
 func (d *Dialogs) showFingerprint(m *chat.Member) {
 	head := kit.Column(0, kit.Mono(m.Fingerprint))
 	if !m.Self {
@@ -207,7 +204,7 @@ func (d *Dialogs) showFingerprint(m *chat.Member) {
 	s.Show()
 }
 
-// askPromote says what an admin may do before it makes somebody one.
+// askPromote explains an admin's rights and asks for confirmation to promote m.
 func (d *Dialogs) askPromote(room chat.Room, m *chat.Member) {
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.Promote), kit.Tr(phrase.Cancel), kit.Tr(phrase.Promote),
@@ -219,7 +216,8 @@ func (d *Dialogs) askPromote(room chat.Room, m *chat.Member) {
 	s.Show()
 }
 
-// askDemote asks before somebody is no admin any more. Where only admins invite people, the invites of others end.
+// askDemote asks for confirmation to demote an admin. If only admins may invite, it warns that this ends the
+// member's invites.
 func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
 	about := locale.Args{"Name": markup.VisibleLine(m.Title)}
 	sure := kit.Tr(phrase.DemoteSure, about)
@@ -232,18 +230,19 @@ func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
 	})
 }
 
-// Dialogs are the sheets about the members of a room and the people who write there.
+// Dialogs opens the dialogs about a room's members and authors.
 type Dialogs struct {
 	*sheets.Host
 	Node Node
 
 	// OnInvite is called when the person wants to invite somebody to a room.
 	OnInvite func(chat.Room)
-	// OnSettle is called to let a member settle the order, or to end that. It is nil if the node cannot do so.
+	// OnSettle grants or revokes a member's role of settling the order. It is nil if the node does not
+	// support that.
 	OnSettle func(chat.Room, *chat.Member)
 }
 
-// Node is what the sheets about members need of a node.
+// Node is the part of a node that the member dialogs use.
 type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)

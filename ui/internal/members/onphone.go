@@ -15,8 +15,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// showOnPhone shows a person on a phone, and reports whether id is one. Such a person has no direct messages, no
-// code to compare and no rights.
+// showOnPhone shows the details of a person who joined by phone, and reports whether id is such a person.
+// Phone users have no direct messages, verification code or admin rights.
 func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) bool {
 	all := present.OnPhones(members)
 	i := slices.IndexFunc(all, func(p present.OnPhone) bool { return p.ID == id })

@@ -15,14 +15,14 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// door is a way into a room that a removal leaves open.
+// door is a way for a removed person to rejoin the room, with a checkbox and a function to close it.
 type door struct {
 	tick *kit.Toggle
 	shut func(ctx context.Context, room string) error
 }
 
-// AskRemove asks before somebody is removed. It offers to shut the ways by which that person could come back through
-// this computer.
+// AskRemove asks for confirmation to remove m. It also offers to disable the ways of rejoining through this
+// computer: visibility on the local network, and phone codes.
 func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(room.Name)}
 	title := about
@@ -35,7 +35,7 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 		s.Action.Disable()
 		ticked := slices.DeleteFunc(slices.Clone(doors), func(o door) bool { return !o.tick.Checked })
 		d.Calls.Do(func(ctx context.Context) error {
-			for _, o := range ticked { // first, so that no removal seems complete while a door is open
+			for _, o := range ticked { // close these first, so that a removal never looks complete while rejoining is possible
 				if err := o.shut(ctx, room.ID); err != nil {
 					return err
 				}
@@ -57,14 +57,14 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	if !ok {
 		return
 	}
-	present.Fetch(d.Calls, phones.PhoneAddresses, func(all []chat.PhoneAddress, _ error) { // a node that refuses this lets us stop no code
+	present.Fetch(d.Calls, phones.PhoneAddresses, func(all []chat.PhoneAddress, _ error) { // ignore the error: such a node would not let us revoke codes either
 		if codes := slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.RoomID != room.ID }); len(codes) > 0 {
 			offer(phrase.RemoveStop, phrase.RemoveStopWhy, func(ctx context.Context, _ string) error { return stopCodes(ctx, phones, codes) })
 		}
 	})
 }
 
-// noteOpenCards adds to the sheet of a removal what it means for an open vote or list of speakers.
+// noteOpenCards adds notes to the removal dialog about its effect on open votes and speaker lists.
 func (d *Dialogs) noteOpenCards(s *kit.Sheet, notes *fyne.Container, room string) {
 	node, ok := d.Node.(cardview.Node)
 	if notes.Hide(); !ok {
@@ -80,7 +80,7 @@ func (d *Dialogs) noteOpenCards(s *kit.Sheet, notes *fyne.Container, room string
 	})
 }
 
-// hide ends that a room is visible on the network.
+// hide stops advertising a room on the local network.
 func (d *Dialogs) hide(ctx context.Context, room string) error {
 	r, err := d.Node.Room(ctx, room)
 	if err != nil {
@@ -90,7 +90,7 @@ func (d *Dialogs) hide(ctx context.Context, room string) error {
 	return d.Node.SetRoomSettings(ctx, room, r.Settings)
 }
 
-// stopCodes ends codes for phones. Those that have ended already are no error.
+// stopCodes revokes phone codes, ignoring any that no longer exist.
 func stopCodes(ctx context.Context, node chat.Phones, codes []chat.PhoneAddress) error {
 	for i := range codes {
 		if err := node.RevokePhones(ctx, codes[i].ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {

@@ -12,20 +12,21 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// The face of an author stands beside the end of a run, and the name above its beginning. Where these are out of
-// view, the face stays at the edge of the view, and the name stands above the face. Direct conversations and notes have neither.
+// Here a run is a group of consecutive messages by one author. The avatar is drawn beside the run's last
+// message and the name above its first. When these scroll out of view, the avatar sticks to the edge of the
+// view and the name appears above the avatar. Direct chats and notes show neither.
 
-// hasFace reports whether row i carries its author's face. end is the row after the last in view.
+// hasFace reports whether row i draws its author's avatar. end is the index after the last visible row.
 func (l *List) hasFace(i, end int) bool {
 	r := &l.Rows[i]
 	return r.Kind == present.RowMessage && !r.Mine && !r.Private && (r.Last || i == end-1 && !l.Several.Active())
 }
 
-// faceTop returns where the face of row i begins. The row's upper edge is at y. The face is as low as the row and the
-// view allow, but not above the run.
+// faceTop returns the y of the avatar of row i, whose top is at y. The avatar is as low as the row and the
+// view allow, but never above the author's group of messages.
 func (l *List) faceTop(i int, y float32) float32 {
 	low := y + l.Height(i) - kit.SizeAvatar
-	if l.Several.Active() { // its circle takes the place of the face
+	if l.Several.Active() { // the selection checkbox replaces the avatar
 		return low
 	}
 	top := min(low, l.Size().Height-kit.PadList/2-kit.SizeAvatar)
@@ -38,7 +39,7 @@ func (l *List) faceTop(i int, y float32) float32 {
 	return top
 }
 
-// bindFace draws the face at the top of the row. The list moves it to its place.
+// bindFace draws the avatar at the top of the row. The list then moves it into position.
 func (v *rowView) bindFace(r *present.Row) {
 	if p := kit.PortraitOf(r.Who, kit.SizeAvatar); p != nil && !r.Doubted {
 		v.face.Objects = append(v.face.Objects[:0], kit.Put(p, 0, 0, kit.SizeAvatar, kit.SizeAvatar))
@@ -53,21 +54,22 @@ func (v *rowView) bindFace(r *present.Row) {
 	v.show(v.face, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
 }
 
-// nameplate names an author in small letters above the face. It stays in the margin, so it covers no message.
+// nameplate is a small label with the author's name above the avatar. It stays in the margin, so it covers no
+// message.
 type nameplate struct {
 	root      *fyne.Container
 	text, tag *canvas.Text
 	shows     plateWords
-	row       int // that carries the face
+	row       int // index of the row with the avatar
 }
 
-// plateWords is all that a nameplate is drawn from.
+// plateWords holds the inputs of a nameplate, to detect when it needs redrawing.
 type plateWords struct {
 	name, tag   string
 	color, look int
 }
 
-// plateWidth leaves a little air on both sides of the margin.
+// plateWidth is the width of the left margin, less some padding.
 const plateWidth = BubbleLeft - 6
 
 func newNameplate() *nameplate {
@@ -78,10 +80,10 @@ func newNameplate() *nameplate {
 	return p
 }
 
-// namelessRun returns the row with the face of the run whose name is above the view, and its upper edge. The row is -1
-// if there is no such run.
+// namelessRun finds the group of messages whose author's name has scrolled above the view. It returns the
+// index and top of the row with the group's avatar, or an index of -1.
 func (l *List) namelessRun() (i int, y float32) {
-	if len(l.Views) == 0 || l.Several.Active() { // circles fill the margin
+	if len(l.Views) == 0 || l.Several.Active() { // selection checkboxes occupy the margin
 		return -1, 0
 	}
 	i, y = l.Anchor, l.Offset
@@ -96,7 +98,7 @@ func (l *List) namelessRun() (i int, y float32) {
 	return -1, 0
 }
 
-// drawName shows the nameplate of a run whose name has scrolled away.
+// drawName shows the nameplate if the topmost author's name has scrolled out of view.
 func (l *List) drawName() {
 	p := l.plate
 	i, y := l.namelessRun()
@@ -127,7 +129,7 @@ func (l *List) drawName() {
 	}
 }
 
-// has reports whether the nameplate is at a place of the list.
+// has reports whether the nameplate contains the given point of the list.
 func (p *nameplate) has(at fyne.Position) bool {
 	return !p.root.Hidden && inside(at, p.root.Position(), p.root.Size())
 }

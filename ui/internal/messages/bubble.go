@@ -56,13 +56,14 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	}
 }
 
-// The beaks of bubbles. The inner half of each lies on the bubble's corner.
+// The pointed tails of speech bubbles. The inner half of each overlaps the bubble's corner.
 var (
 	beakLeft  = kit.PathIcon("beak-left", `M24 0H12C12 11 8 19 1 22Q0 24 2 24H24z`)
 	beakRight = kit.PathIcon("beak-right", `M0 0H12C12 11 16 19 23 22Q24 24 22 24H0z`)
 )
 
-// bindSide shapes the author's side of a bubble. The bubbles of a run meet with small corners, and the last has a beak.
+// bindSide shapes the author's side of a bubble. Consecutive bubbles meet with small corner radii, and the
+// last has a pointed tail.
 func (v *rowView) bindSide(s *Shape) {
 	const size = 14
 	top, bottom, beak, x := &v.ground.TopLeftCornerRadius, &v.ground.BottomLeftCornerRadius, beakLeft, s.Top.X

@@ -7,7 +7,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// A card, such as a poll, stands in its bubble in place of the text.
+// A card, such as a poll, is drawn in its bubble instead of the text.
 
 // layCard measures the card, and returns its width.
 func (s *Shape) layCard(room float32) float32 {
@@ -20,7 +20,7 @@ func (s *Shape) cardCorner(m Metrics) fyne.Position {
 	return fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.ChipsTop(m)-s.card)
 }
 
-// cardSpotAt returns the spot of the card at a place in the row, or nil.
+// cardSpotAt returns the card's clickable region at a point in the row, or nil.
 func (s *Shape) cardSpotAt(at fyne.Position, m Metrics) *cards.Spot {
 	if i := cards.SpotAt(s.cardSpots, at.Subtract(s.cardCorner(m))); i >= 0 {
 		return &s.cardSpots[i]
@@ -36,7 +36,7 @@ func (v *rowView) bindRowCard(s *Shape, m Metrics) {
 	}
 }
 
-// Redraw brings the ticks and the clocks of the cards in view up to date.
+// Redraw updates the checkboxes and countdowns of the visible cards.
 func (l *List) Redraw() {
 	for _, v := range l.Views {
 		look := l.Cards.Look(v.row.Card)

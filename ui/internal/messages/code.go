@@ -26,7 +26,7 @@ var tokenColors = map[markup.Token]fyne.ThemeColorName{
 
 func isBlock(p markup.Passage) bool { return p.Block }
 
-// copyCorner returns where the button of a block begins in the row.
+// copyCorner returns the position of a code block's copy button within the row.
 func (s *Shape) copyCorner(block area, m Metrics) fyne.Position {
 	return fyne.NewPos(s.Top.X+s.Bubble.Width-kit.PadBubbleSide-copyMargin, s.textTop(m)+block.top+typeset.BlockPad)
 }
@@ -36,7 +36,7 @@ func (v *rowView) bindCopy(at fyne.Position) {
 	v.show(icon, at.X, at.Y, copyIcon, copyIcon)
 }
 
-// copyAt returns the number of the block whose button is at a place in the row, or -1.
+// copyAt returns the index of the code block whose copy button is at a point in the row, or -1.
 func (s *Shape) copyAt(at fyne.Position, m Metrics) int {
 	const around = 4
 	for n, b := range s.blocks {
@@ -47,7 +47,7 @@ func (s *Shape) copyAt(at fyne.Position, m Metrics) int {
 	return -1
 }
 
-// code returns block n as it was written, with its tabs, also where the message is folded within it.
+// code returns the full source of code block n, including tabs, even if the message is collapsed.
 func (s *Shape) code(n int) string {
 	for _, p := range markup.Parse(s.row.Body) {
 		if p.Block {

@@ -15,7 +15,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskDelete asks before messages are deleted: for the person here or, where that is allowed, for everybody.
+// AskDelete asks for confirmation to delete messages, either only for the user or, where allowed, for
+// everybody.
 func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Message, done func()) {
 	title, body := kit.Tr(phrase.DeleteMany, locale.Args{"Count": len(messages)}), kit.Column(0)
 	if m := &messages[0]; len(messages) == 1 {
@@ -59,7 +60,7 @@ func (d *Dialogs) AskDelete(room chat.Room, username string, messages []chat.Mes
 	s.Show()
 }
 
-// deleteWords says what deleting does.
+// deleteWords returns the text that explains the effect of the deletion.
 func deleteWords(room *chat.Room, messages []chat.Message, forAll bool) string {
 	about := kit.Tr(phrase.DeleteAbout)
 	if room.Kind == chat.Direct {

@@ -10,7 +10,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// draw shows rows top to end, the first at y.
+// draw displays the rows with indexes in [top, end), starting at y.
 func (l *List) draw(top, end int, y float32) {
 	wanted := make(map[string]bool, end-top)
 	for i := top; i < end; i++ {
@@ -74,8 +74,8 @@ func (l *List) take() *rowView {
 	return v
 }
 
-// drawBar shows where in the room the view is. Its refresh also makes the
-// toolkit paint: changing a container's objects alone does not.
+// drawBar positions the scroll bar relative to the room's whole history. Refreshing the bar also triggers a
+// repaint, which changing a container's objects does not.
 func (l *List) drawBar(top, end int) {
 	view := l.Size().Height
 	perRow := float64(l.messages) / float64(max(len(l.Rows), 1))
@@ -113,11 +113,11 @@ type listRenderer struct {
 func (r *listRenderer) Layout(size fyne.Size) {
 	l := r.list
 	l.content.Resize(size)
-	if size != r.size { // the toolkit also asks when it meets new objects, such as those of the offer
+	if size != r.size { // Fyne also calls Layout for new objects, such as the reaction bar's
 		l.offer.hide()
 	}
 	if size.Width != r.size.Width && len(l.Rows) > 0 && r.size.Width > 0 && l.Anchor < len(l.Rows) {
-		// The first row in view keeps the share of it that is above the view.
+		// Preserve the fraction of the first visible row that is scrolled out of view.
 		before := l.Shape(l.Anchor).Height
 		clear(l.shapes)
 		if before > 0 {
@@ -137,7 +137,7 @@ func (r *listRenderer) Objects() []fyne.CanvasObject {
 	return []fyne.CanvasObject{r.list.content, r.list.Selection.layer, r.list.plate.root, r.list.Bar, r.list.hover, r.list.sweeper}
 }
 
-// Refresh is called when the theme changes: everything is measured and drawn anew.
+// Refresh is called when the theme changes. It measures and draws all rows again.
 func (r *listRenderer) Refresh() {
 	l := r.list
 	l.look++

@@ -14,7 +14,7 @@ import (
 
 const cardWidth = 280 // points
 
-// layFile measures the card of a file that is no picture, and returns its width.
+// layFile measures the card of a non-picture attachment and returns its width.
 func (s *Shape) layFile(room float32, m Metrics) float32 {
 	if s.row.File == (present.RowFile{}) {
 		return 0
@@ -24,7 +24,7 @@ func (s *Shape) layFile(room float32, m Metrics) float32 {
 	return s.file.Width
 }
 
-// FileCorner is where the file begins in the row.
+// FileCorner returns the attachment's top left corner within the row.
 func (s *Shape) FileCorner(m Metrics) fyne.Position {
 	at := fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.textTop(m)-s.filed+s.lift)
 	if s.tiles != nil {
@@ -33,10 +33,11 @@ func (s *Shape) FileCorner(m Metrics) fyne.Position {
 	return at
 }
 
-// onFile reports whether the file is at a place in the row.
+// onFile reports whether a point in the row is on the attachment.
 func (s *Shape) onFile(at fyne.Position, m Metrics) bool { return inside(at, s.FileCorner(m), s.file) }
 
-// onCard reports whether the card of a file is at a place in the row. Without a caption it reaches the bubble's end.
+// onCard reports whether a point in the row is on an attachment's card. Without a caption, the card extends
+// to the bottom of the bubble.
 func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
 	top, bottom := s.textTop(m)-s.filed, s.textTop(m)
 	if !s.hasHead() {
@@ -56,7 +57,7 @@ func (v *rowView) bindFile(s *Shape, m Metrics) {
 	}
 }
 
-// bindDisc draws a disc that shows what a click on a file does, and how much has come.
+// bindDisc draws an attachment's round action icon and download progress ring.
 func (v *rowView) bindDisc(f *chat.File, at fyne.Position) {
 	const inset, ringGap = (files.SizeFileDisc - files.SizeFileSign) / 2, 3
 	ground := theme.ColorNamePrimary
@@ -73,7 +74,7 @@ func (v *rowView) bindDisc(f *chat.File, at fyne.Position) {
 	}
 }
 
-// bindCard draws the disc of a file, its name and a line below that.
+// bindCard draws an attachment's action icon, name and status line.
 func (v *rowView) bindCard(f *chat.File, status string, at fyne.Position, size fyne.Size, m Metrics) {
 	const left = files.SizeFileDisc + 10
 	below := kit.ColorClock

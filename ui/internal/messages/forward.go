@@ -18,7 +18,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// AskForward asks to which conversations and people messages go, and sends them after the comment.
+// AskForward asks for recipients, and sends each the optional comment followed by the forwarded messages.
 func (d *Dialogs) AskForward(from, username string, messages []chat.Message, done func()) {
 	messages = slices.DeleteFunc(slices.Clone(messages), func(m chat.Message) bool { return !present.HasContent(m) })
 	if len(messages) == 0 || !d.haveFiles(from, messages) {
@@ -63,7 +63,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	})
 	to.OnShortcut = s.CtrlEnter
 	names := kit.SmallLine(to.names())
-	const low = 30 // times the size of text; in a lower window the list needs the space
+	const low = 30 // window height, in text sizes, below which the compact layout is used
 	if s.Canvas.Size().Height >= low*kit.TextSizeBody {
 		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(forwardedText(messages))), comment))
 	} else {
@@ -91,7 +91,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	})
 }
 
-// forwardedText says what is being forwarded: a message, or how many.
+// forwardedText returns a preview of the forwarded message, or the count if there are several.
 func forwardedText(messages []chat.Message) string {
 	if len(messages) > 1 {
 		return kit.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
@@ -100,7 +100,8 @@ func forwardedText(messages []chat.Message) string {
 	return kit.Tr(phrase.ForwardOne, locale.Args{"First": who + text})
 }
 
-// haveFiles reports whether the files of messages are here. Otherwise it has one fetched, and says so.
+// haveFiles reports whether all attachments of messages are stored locally. If not, it starts fetching the
+// first missing file and shows a notice.
 func (d *Dialogs) haveFiles(room string, messages []chat.Message) bool {
 	i := slices.IndexFunc(messages, func(m chat.Message) bool { return m.File != nil && m.File.State != chat.FileHere })
 	if i >= 0 {
@@ -110,7 +111,7 @@ func (d *Dialogs) haveFiles(room string, messages []chat.Message) bool {
 	return i < 0
 }
 
-// layForwarded makes room for the line that says whose message is forwarded, and returns its width.
+// layForwarded reserves space for the "forwarded from" line and returns its width.
 func (s *Shape) layForwarded(room float32, m Metrics) float32 {
 	if s.row.Forwarded == "" {
 		return 0

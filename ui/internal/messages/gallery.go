@@ -10,15 +10,15 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// gallery has the pictures of the rows.
+// gallery holds the thumbnail caches and GIF players of the list.
 type gallery struct {
 	Pictures *pictures.Album[pictures.FileRef]
 	tiles    *pictures.Album[pictures.FileRef]
 	Players  pictures.Players
-	sizes    map[pictures.FileRef]image.Point // of the thumbnails that were read
+	sizes    map[pictures.FileRef]image.Point // sizes of loaded thumbnails
 }
 
-// ReadPicturesFrom says where pictures come from. GIFs move while watched reports that the list can be seen.
+// ReadPicturesFrom sets the node that pictures are loaded from. GIFs play only while watched returns true.
 func (l *List) ReadPicturesFrom(calls *present.Calls, node pictures.PictureNode, watched func() bool) {
 	l.gallery = gallery{
 		Pictures: pictures.NewThumbnails(calls, node, l.ThumbnailRead),
@@ -28,7 +28,7 @@ func (l *List) ReadPicturesFrom(calls *present.Calls, node pictures.PictureNode,
 	}
 }
 
-// get returns what a picture shows now, or nil: then it is being read, or is broken.
+// get returns a picture's thumbnail or current GIF frame. It returns nil if the picture is loading or broken.
 func (g *gallery) get(f pictures.FileRef, small bool) (p image.Image, broken bool) {
 	from := g.Pictures
 	if small {
@@ -41,10 +41,10 @@ func (g *gallery) get(f pictures.FileRef, small bool) (p image.Image, broken boo
 	return p, broken
 }
 
-// spareThumbnails is how many thumbnails out of view a list keeps while it scrolls, for the way back.
+// spareThumbnails is how many off-screen thumbnails stay cached, for scrolling back.
 const spareThumbnails = 12
 
-// dropThumbnails lets go of the thumbnails that were scrolled far out of view.
+// dropThumbnails evicts the thumbnails that were scrolled far out of view.
 func (l *List) dropThumbnails() {
 	if l.Pictures == nil {
 		return
@@ -59,7 +59,7 @@ func (l *List) dropThumbnails() {
 	})
 }
 
-// sized gives a picture that does not tell its size that of its thumbnail, if that was read.
+// sized fills in the missing dimensions of a row's picture from its thumbnail, if that has loaded.
 func (g *gallery) sized(r *present.Row) {
 	if f := &r.File; f.Width == 0 && f.Room != "" {
 		size := g.sizes[pictures.FileRef{Room: f.Room, ID: r.Key}]
@@ -67,7 +67,8 @@ func (g *gallery) sized(r *present.Row) {
 	}
 }
 
-// ThumbnailRead draws the row of a picture anew. If the row gets another height, it grows away from the middle of the view.
+// ThumbnailRead redraws a picture's row after its thumbnail has loaded. If the row's height changes, it grows
+// away from the middle of the view.
 func (l *List) ThumbnailRead(f pictures.FileRef) {
 	view := l.Reference()
 	if p, _ := l.Pictures.Get(f); p != nil {
@@ -86,7 +87,7 @@ func (l *List) ThumbnailRead(f pictures.FileRef) {
 	l.rebind(f)
 }
 
-// rebind draws the row of a picture anew, if it is in view.
+// rebind redraws a picture's row if it is visible.
 func (l *List) rebind(f pictures.FileRef) {
 	for _, v := range l.Views {
 		if v.row.Has(f.ID) {
@@ -97,7 +98,7 @@ func (l *List) rebind(f pictures.FileRef) {
 	}
 }
 
-// Animate moves the GIFs that are in view, and stops all others. It is to be called when the list can be seen again.
+// Animate plays the visible GIFs and stops all others. Call it when the list becomes visible again.
 func (l *List) Animate() {
 	var moving []pictures.FileRef
 	for i, y := l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i++ {
@@ -113,7 +114,7 @@ func (l *List) Animate() {
 	l.Players.Play(moving...)
 }
 
-// showFrame shows the next picture of a GIF. Nothing is laid out for it.
+// showFrame displays the next frame of a GIF without a new layout.
 func (l *List) showFrame(f pictures.FileRef, frame *image.RGBA) {
 	for _, v := range l.Views {
 		for _, p := range v.pictures {

@@ -14,7 +14,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// ShowInfo tells what is known of a message of a room.
+// ShowInfo opens a dialog with the details of a message.
 func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 	read := func(ctx context.Context) (chat.Info, error) { return d.Node.Info(ctx, room, m.ID) }
 	present.Fetch(d.Calls, read, func(info chat.Info, err error) {
@@ -28,7 +28,7 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 		d.reread = func() {
 			present.Fetch(d.Calls, read, func(now chat.Info, err error) {
 				if err == nil && s.Popup.Visible() && (len(now.Earlier) != len(info.Earlier) || !slices.Equal(now.Parents, info.Parents)) {
-					s.Hide() // it may show a text that is deleted
+					s.Hide() // reopen, since the dialog may be showing deleted text
 					d.ShowInfo(room, m)
 				}
 			})
@@ -36,7 +36,8 @@ func (d *Dialogs) ShowInfo(room string, m *chat.Message) {
 	})
 }
 
-// showFacts shows words, facts and, in a fold, details. All of them can be copied as text.
+// showFacts opens a dialog with a paragraph, a table of facts and collapsible details, all of which can be
+// copied as text.
 func (d *Dialogs) showFacts(words string, facts, details []markup.Fact) *kit.Sheet {
 	var s *kit.Sheet
 	board := func(words string, facts []markup.Fact) fyne.CanvasObject {
@@ -58,27 +59,27 @@ func (d *Dialogs) showFacts(words string, facts, details []markup.Fact) *kit.She
 	return s
 }
 
-// Dialogs are the sheets that describe, forward and delete messages.
+// Dialogs opens the dialogs that describe, forward and delete messages.
 type Dialogs struct {
 	*sheets.Host
 	Node Node
 
-	// Say queues a message, and reports whether there was room for it.
+	// Say queues a message for sending. It reports false if the queue is full.
 	Say func(chat.Draft) bool
-	// OnMessage is called with the ID of a message of the open room to go to.
+	// OnMessage scrolls to a message of the open room.
 	OnMessage func(id string)
 
-	reread func() // brings the info of a message up to date; nil unless one is open
+	reread func() // refreshes the info dialog; nil unless it is open
 }
 
-// Revised brings an open sheet up to date after messages have changed.
+// Revised refreshes the info dialog, if it is open, after messages have changed.
 func (d *Dialogs) Revised() {
 	if d.reread != nil {
 		d.reread()
 	}
 }
 
-// Node is what the sheets about messages need of a node.
+// Node is the part of a node that the message dialogs use.
 type Node interface {
 	Info(ctx context.Context, room, id string) (chat.Info, error)
 	Members(ctx context.Context, room string) ([]chat.Member, error)

@@ -10,7 +10,8 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// An invite has a card below the text of its message: the conversation's face and name, and a button to join.
+// A message with an invite link gets a card below its text, with the room's avatar and name and a join
+// button.
 
 const (
 	inviteWidth float32 = 230
@@ -48,7 +49,8 @@ func (v *rowView) bindInvite(s *Shape, m Metrics) {
 	v.Root.Objects = append(v.Root.Objects, k.Objects...)
 }
 
-// onlyInvite reports whether the card says all that the message says.
+// onlyInvite reports whether the message is nothing but the invite link, so that the card can replace its
+// text.
 func onlyInvite(r *present.Row, i present.Invite) bool {
 	return i.Link != "" && r.Body == i.Link && !r.Blocked
 }

@@ -32,7 +32,7 @@ func (l *List) TypedShortcut(s fyne.Shortcut) {
 	}
 }
 
-// Copy puts what is selected into the clipboard; false when nothing is.
+// Copy copies the selection to the clipboard and reports whether there was anything to copy.
 func (l *List) Copy(to fyne.Clipboard) bool {
 	text := l.SelectedText()
 	if l.Several.Active() {
@@ -44,7 +44,7 @@ func (l *List) Copy(to fyne.Clipboard) bool {
 	return text != ""
 }
 
-// TypedKey implements fyne.Focusable: keys move the view.
+// TypedKey implements fyne.Focusable. Navigation keys scroll the list.
 func (l *List) TypedKey(e *fyne.KeyEvent) {
 	if l.Several.key(e.Name) {
 		return

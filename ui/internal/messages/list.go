@@ -1,6 +1,9 @@
-// Package messages draws the rows of a room in a list that measures only those in view. It also owns the
-// selection, the bar of pins, and the sheets that describe, forward and delete messages. Package present
-// makes the rows: the list asks for more through callbacks, and knows no node.
+// Package messages implements the scrolling message list, together with selection, the bar of pinned
+// messages, and the dialogs that describe, forward and delete messages.
+//
+// Package present builds the rows. [List] displays a window of them and requests more through callbacks. For
+// each visible row it computes a [Shape], the cached layout, and binds that to a recycled rowView, which owns
+// the canvas objects. Methods named lay… measure, and methods named bind… draw.
 package messages
 
 import (
@@ -21,41 +24,40 @@ import (
 
 // Limits of the message list.
 const (
-	maxShapes   = 2000 // rows whose measure is kept
+	maxShapes   = 2000 // cached row layouts
 	maxViews    = 120  // row views kept for reuse
-	nearEndRows = 25   // so close to an end of the loaded rows, more are asked for
+	nearEndRows = 25   // distance from the end of the loaded rows that triggers loading more
 )
 
-// List shows rows of unknown height, of which only those in view are
-// measured and drawn. It keeps the row at the top of the view and where its
-// upper edge is; all else follows from these two. While stuck to the end it
-// follows new rows; while history is read nothing moves, whatever is added
-// before, between or after the rows in view.
+// List is a virtualized list of variable-height rows: only the visible rows are measured and drawn. Its
+// scroll position is the first visible row (Anchor) and that row's Offset.
+//
+// While Stuck is set, the list is pinned to the end and scrolls to show new rows. Otherwise the view stays
+// still, wherever rows are inserted.
 type List struct {
 	widget.BaseWidget
 
 	// OnOlder and OnNewer ask for rows beyond the loaded ones, at most once
 	// until the next SetRows.
 	OnOlder, OnNewer func()
-	// OnStuck is called when the list begins or ceases to follow the end.
+	// OnStuck is called when the list becomes pinned to the end, or unpinned.
 	OnStuck func(stuck bool)
 	// OnView is called with the keys of the messages in view, topmost first.
 	OnView func(keys []string)
 	// OnMenu is called for a right click on a message; link is the address
 	// under the pointer, "" when there is none.
 	OnMenu func(key, link string, at fyne.Position)
-	// OnLink is called for a click on an address, OnDay for one on a day, as
-	// DayOf writes it.
+	// OnLink is called for a click on a URL. OnDay is called for a click on a date separator, with the date
+	// as YYYY-MM-DD.
 	OnLink func(link string)
 	OnDay  func(day string)
-	// OnNamedLink is called for a click on words that stand for an address.
+	// OnNamedLink is called for a click on a link whose text is not its URL.
 	OnNamedLink func(link string)
-	// OnQuote is called with the key of an answered message whose quote was
-	// clicked.
+	// OnQuote is called for a click on the quote in a reply, with the key of the quoted message.
 	OnQuote func(key string)
-	// OnReact is called for a click on a reaction to a message, or on one that is offered.
+	// OnReact is called for a click on an existing or suggested reaction.
 	OnReact func(key, emoji string)
-	// OnAllReactions is called to choose among all emoji, at a place of the window.
+	// OnAllReactions is called to open the full emoji picker at a window position.
 	OnAllReactions func(key string, at fyne.Position)
 	// OnReply is called for a double click beside the text of a message.
 	OnReply func(key string)
@@ -63,15 +65,14 @@ type List struct {
 	MayAnswer func(key string) bool
 	// OnFile is called for a click on the file of a message.
 	OnFile func(key string)
-	// OnCode is called with a block of code whose button was clicked.
+	// OnCode is called with the text of a code block when its copy button is clicked.
 	OnCode func(code string)
-	// OnPerson is called for a click on an author's face.
+	// OnPerson is called for a click on an author's avatar or name.
 	OnPerson func(id, name string)
-	// OnHome and OnEnd ask for the ends of the room where they are not loaded.
+	// OnHome and OnEnd request the start and the end of the history, which may not be loaded.
 	OnHome, OnEnd func()
-	// OnSeek asks for the rows around the message number n of the room, 0 first,
-	// to which the bar was dragged; at most once until the next SetRows, and
-	// once more when the bar is let go.
+	// OnSeek requests the rows around the room's nth message (from 0) when the scroll bar is dragged beyond
+	// the loaded rows. It is called at most once until the next SetRows, and again when the bar is released.
 	OnSeek func(n uint64)
 	// OnEscape is called for the Escape key.
 	OnEscape func()
@@ -79,29 +80,29 @@ type List struct {
 	OnFocus func()
 	// OnTyped receives what is typed while the list has the focus.
 	OnTyped func(rune)
-	// OnShortcut is called for shortcuts that are not the list's.
+	// OnShortcut receives the shortcuts that the list does not handle.
 	OnShortcut func(fyne.Shortcut)
-	// Bars returns the height of the bars between the header and the list. A place is measured from the header,
-	// so it holds whichever bars come or go.
+	// Bars returns the height of the bars between the header and the list. Saved scroll positions are
+	// relative to the header, so they stay valid when bars appear or disappear.
 	Bars func() float32
-	// Covered reports whether a menu or a sheet is over the window.
+	// Covered reports whether a menu or dialog is open.
 	Covered func() bool
-	// Cards does what is pressed on a card. It may be nil if no row has one.
+	// Cards handles clicks on cards. It may be nil if no row has a card.
 	Cards *cards.Desk
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows
-	Before, All  uint64 // messages of the room before the loaded ones, and in all; 0 = not told
-	messages     int    // for which the rows stand
+	Before, All  uint64 // number of messages before the loaded rows, and in total; 0 = unknown
+	messages     int    // number of messages in Rows
 	AskedOlder   bool
 	askedNewer   bool
 	askedSeek    bool
 	unfolded     map[string]bool // long messages shown in full, by key
 	uncovered    map[string]bool // messages whose spoilers are shown, by key
-	found        string          // the query whose hits are marked
+	found        string          // the search query to highlight
 
 	Anchor int     // index of the first row in view
-	Offset float32 // of its upper edge below the upper edge of the view
+	Offset float32 // y of the anchor row's top, relative to the view
 	Stuck  bool
 
 	shapes  map[string]Shape
@@ -109,28 +110,28 @@ type List struct {
 	look    int // counts changes of theme
 	gallery
 
-	Views   map[string]*rowView // in view, by row key
+	Views   map[string]*rowView // views of the visible rows, by row key
 	spare   []*rowView
 	content *fyne.Container
 	sweeper fyne.CanvasObject // frees the textures of rows that have left the view
 	Bar     *canvas.Rectangle
 	barDrag bool
-	seek    uint64 // where the bar was dragged to beyond the loaded rows, counted from 1; 0 = nowhere
+	seek    uint64 // unloaded message (from 1) that the scroll bar is dragged to; 0 = none
 	cursor  desktop.Cursor
 	Tip     *kit.Tip
 	plate   *nameplate
 	offer   offer
-	hover   *kit.Hover // the offer and the tip
-	Lit     string     // ID of the message that was jumped to
+	hover   *kit.Hover // holds the reaction bar and the tooltip
+	Lit     string     // ID of the highlighted message
 	Last    int        // index after the last row in view
 
 	Selection marking
-	Several   *Several // may be nil
-	drifting  bool     // it scrolls while the pointer rests beyond an edge
+	Several   *Several // selection of whole messages; may be nil
+	drifting  bool     // auto-scrolling during a drag past the top or bottom
 	later     func(time.Duration, func())
 }
 
-// NewList returns an empty list that follows the end.
+// NewList returns an empty list that is pinned to the end.
 func NewList() *List {
 	l := &List{
 		Bars:    func() float32 { return 0 },
@@ -154,10 +155,9 @@ func NewList() *List {
 	return l
 }
 
-// SetRows replaces the rows. The message at the top of the view stays where it
-// is, unless the list is stuck to the end. If that message has become final
-// with this change, and so may have moved, one in view that has not stays
-// instead.
+// SetRows replaces the rows. Unless the list is pinned to the end, the topmost visible message keeps its
+// position. If that message has just become final, and so may have been reordered, a visible message whose
+// state did not change is held in place instead.
 func (l *List) SetRows(rows []present.Row, older, newer bool) {
 	view := l.Reference()
 	l.Rows, l.Older, l.newer = rows, older, newer
@@ -178,8 +178,8 @@ func (l *List) SetRows(rows []present.Row, older, newer bool) {
 	}
 }
 
-// count counts the messages among the rows, and forgets of those that are gone
-// that they were unfolded or uncovered.
+// count recounts the messages in Rows, and drops the expanded and spoiler state of rows that are no longer
+// loaded.
 func (l *List) count() {
 	unfolded, uncovered := map[string]bool{}, map[string]bool{}
 	l.messages = 0
@@ -198,7 +198,7 @@ func (l *List) count() {
 	l.unfolded, l.uncovered = unfolded, uncovered
 }
 
-// SetFound marks what a query finds in the messages. "" marks nothing.
+// SetFound highlights the matches of query. An empty query clears the highlighting.
 func (l *List) SetFound(query string) {
 	if query != l.found {
 		l.found = query
@@ -206,8 +206,7 @@ func (l *List) SetFound(query string) {
 	}
 }
 
-// Clear empties the list for another room, of which it is to follow the end or
-// not.
+// Clear empties the list when switching rooms. stuck sets whether it is pinned to the end.
 func (l *List) Clear(stuck bool) {
 	l.Unselect()
 	l.Rows, l.Anchor, l.Offset, l.Last, l.Lit = nil, 0, 0, 0, ""
@@ -219,7 +218,7 @@ func (l *List) Clear(stuck bool) {
 	l.settle()
 }
 
-// Find is the index of the row that has a key or a message, -1 when there is none.
+// Find returns the index of the row with the given key or message ID, or -1.
 func (l *List) Find(key string) int {
 	for i := range l.Rows {
 		if l.Rows[i].Has(key) {
@@ -229,7 +228,7 @@ func (l *List) Find(key string) int {
 	return -1
 }
 
-// Shape measures row i, or finds what was measured before.
+// Shape returns the layout of row i, from the cache if possible.
 func (l *List) Shape(i int) Shape {
 	r := l.Rows[i]
 	l.sized(&r)
@@ -241,7 +240,7 @@ func (l *List) Shape(i int) Shape {
 		s = shapeOf(r, l.Size().Width, l.Metrics, l.unfolded[r.Key])
 		l.shapes[r.Key] = s
 	}
-	if r.Private && !r.Mine && !l.Several.Active() { // neither a face nor a circle needs the margin
+	if r.Private && !r.Mine && !l.Several.Active() { // no avatar or checkbox needs the margin
 		s.Top.X = kit.PadEdge
 	}
 	return s

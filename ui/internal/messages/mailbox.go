@@ -6,12 +6,13 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// MailboxScheme begins a link to a mailbox.
+// MailboxScheme is the prefix of a mailbox link.
 const MailboxScheme = "tertulia-mailbox:"
 
-var mailboxLink = regexp.MustCompile(`\b` + MailboxScheme + `[0-9A-Za-z]{8,}`) // fewer letters are somebody's words
+var mailboxLink = regexp.MustCompile(`\b` + MailboxScheme + `[0-9A-Za-z]{8,}`) // anything shorter is ordinary text
 
-// linkMailboxes makes links of the mailbox links in plain text. Only the window can open them.
+// linkMailboxes turns mailbox links in plain spans into clickable spans. Only the desktop window can open
+// such links.
 func linkMailboxes(passages []markup.Passage) {
 	for i := range passages {
 		var spans []markup.Span

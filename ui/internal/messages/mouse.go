@@ -14,11 +14,11 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// barWidth is that of the strip in which the bar is dragged.
+// barWidth is the width of the scroll bar's draggable area.
 const barWidth = 16
 
-// MouseDown implements desktop.Mouseable. The toolkit's own double click is of no
-// use: it would delay every single one.
+// MouseDown implements desktop.Mouseable. It detects double clicks itself, because Fyne's detection would
+// delay every single click.
 func (l *List) MouseDown(e *desktop.MouseEvent) {
 	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.offer.has(e.Position) {
 		return
@@ -52,8 +52,8 @@ func (l *List) focus() {
 	}
 }
 
-// Dragged implements fyne.Draggable: text is selected, or the bar follows the
-// pointer, through all of the room.
+// Dragged implements fyne.Draggable. A drag either selects text or moves the scroll bar, which spans the
+// room's whole history.
 func (l *List) Dragged(e *fyne.DragEvent) {
 	if l.Selection.dragging {
 		l.offer.hide()
@@ -88,7 +88,7 @@ func (l *List) Dragged(e *fyne.DragEvent) {
 // DragEnd implements fyne.Draggable.
 func (l *List) DragEnd() {
 	if !l.barDrag {
-		l.focus() // which letting the button go beyond the list takes away
+		l.focus() // releasing the button outside the list drops the focus
 	}
 	l.release()
 	l.barDrag = false
@@ -102,7 +102,7 @@ func (l *List) DragEnd() {
 func (l *List) Tapped(e *fyne.PointEvent) {
 	l.focus()
 	if l.Several != nil && l.Several.took {
-		return // the press has done it
+		return // already handled by MouseDown
 	}
 	tell := func(to func(string), what string) {
 		if to != nil {
@@ -114,7 +114,7 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		if s.unit == unitWord && s.blank && i >= 0 && l.MayAnswer != nil && l.MayAnswer(l.Rows[i].Key) {
 			l.OnReply(l.Rows[i].Key)
 		}
-		return // the first click has done all else
+		return // other actions happened on the first click
 	}
 	l.Tip.Hide()
 	l.offer.hide()
@@ -177,12 +177,13 @@ func (l *List) Cursor() desktop.Cursor { return l.cursor }
 
 // MouseIn implements desktop.Hoverable.
 func (l *List) MouseIn(e *desktop.MouseEvent) {
-	l.Animate() // a picker may have closed without a word
+	l.Animate() // a picker may have closed without a callback
 	l.MouseMoved(e)
 }
 
-// MouseMoved implements desktop.Hoverable: over the foot of a message a tip
-// says where it stands, over a face whose it is, over the mark after a name what that means, and over a named link where that leads.
+// MouseMoved implements desktop.Hoverable. It sets the cursor and shows tooltips, such as the delivery status
+// over a message's time, the author over an avatar, the meaning of the verified mark, and the URL of a named
+// link.
 func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	l.offerAt(e.Position)
 	what, link, i, y := l.SpotAt(e.Position)
@@ -225,8 +226,8 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	l.Tip.Show(typeset.FitLine(present.TipOf(kit.Lang(), &s.row), l.Size().Width-24, kit.TextSizeSmall, false), fyne.NewPos(right, foot), l)
 }
 
-// Address returns the host of a link, and the whole link as a browser gets it. Letters beyond ASCII are escaped
-// there, so that none looks like another.
+// Address returns a link's host, and the full URL as passed to the browser. Non-ASCII characters are escaped
+// in the URL, to expose lookalike letters.
 func Address(link string) (host, whole string) {
 	to, err := weblink.ForBrowser(link)
 	if err != nil {

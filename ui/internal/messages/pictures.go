@@ -18,29 +18,30 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Pictures fill their bubble, and have their size before they come. Nothing moves then, except for a picture that
-// does not tell its size.
+// Pictures fill their bubble, and their space is reserved before they load. Loading shifts the layout only if
+// the message lacks the picture's dimensions.
 
 const (
-	pictureRim   float32 = 3   // of the bubble, around pictures that share it with words
-	minCaption   float32 = 180 // the width that words have below a narrow picture
+	pictureRim   float32 = 3   // bubble border around pictures that are shown with text
+	minCaption   float32 = 180 // minimum caption width below a narrow picture
 	radiusTile   float32 = 6
-	pillInset    float32 = 6 // from words on a picture to its edge
+	pillInset    float32 = 6 // from overlaid text to the picture's edge
 	blurPixels           = 24
-	maxOwnSizes          = 4096 // of pictures, as their thumbnails tell them
+	maxOwnSizes          = 4096 // cached picture sizes taken from thumbnails
 	minCardWidth float32 = 200
 )
 
-// Words on a picture are white on dark, in every theme.
+// Text on a picture is white on dark in every theme.
 var pillGround, pillInk = color.NRGBA{A: 0x80}, color.White
 
-// tile is a picture of a row, alone or in an album. Its box lies below FileCorner.
+// tile is one picture of a row, alone or in an album. Its box is relative to FileCorner.
 type tile struct {
 	present.Tile
 	present.Box
 }
 
-// layPictures places the pictures of a message whose words may be as wide as room. It returns the room that is left to them.
+// layPictures lays out a message's pictures. room is the maximum text width; the result is the width
+// available to the caption.
 func (s *Shape) layPictures(room float32) float32 {
 	r := &s.row
 	width := min(room+2*kit.PadBubbleSide, present.MaxPictureSide)
@@ -69,10 +70,11 @@ func (s *Shape) layPictures(room float32) float32 {
 	return min(room, max(s.picturesWidth(), minCaption))
 }
 
-// picturesWidth is the width of words that make the bubble as wide as the pictures do.
+// picturesWidth returns the text width that gives a bubble as wide as the pictures.
 func (s *Shape) picturesWidth() float32 { return s.file.Width + 2*s.rim - 2*kit.PadBubbleSide }
 
-// messageAt returns the ID of the message at a place in the row: in an album that of the picture, if one is there.
+// messageAt returns the ID of the message at a point in the row. In an album, each picture is its own
+// message.
 func (s *Shape) messageAt(at fyne.Position, m Metrics) string {
 	if !s.onFile(at, m) {
 		return s.row.Key
@@ -91,7 +93,7 @@ type pictureView struct {
 	*canvas.Image
 	file    pictures.FileRef
 	blur    string
-	blurred image.Image // what blur stands for
+	blurred image.Image // blur, decoded
 }
 
 func (v *rowView) bindPictures(s *Shape, m Metrics) {
@@ -134,7 +136,8 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 	}
 }
 
-// bindAbsent says why a picture is not shown. An empty ground that is wide enough has its name, too.
+// bindAbsent draws the status of a picture that cannot be shown. If there is no preview and the frame is wide
+// enough, it also draws the file name.
 func (v *rowView) bindAbsent(f *chat.File, status string, at fyne.Position, size fyne.Size, empty bool, m Metrics) {
 	const inset = 10
 	if empty && size.Width >= minCardWidth {
@@ -151,14 +154,14 @@ func (v *rowView) bindAbsent(f *chat.File, status string, at fyne.Position, size
 	v.show(v.word(status, kit.TextSizeTiny, pillInk, fyne.TextStyle{}), at.X+2*pillInset, at.Y+pillInset+2, width, m.tiny)
 }
 
-// bindPillOnPicture draws the ground for tiny words that begin at (x, y).
+// bindPillOnPicture draws the background for overlaid text that starts at (x, y).
 func (v *rowView) bindPillOnPicture(x, y, width float32, m Metrics) {
 	pill := v.patch(kit.ColorShade, m.tiny/2+2)
 	pill.FillColor = pillGround
 	v.show(pill, x-pillInset, y-2, width+2*pillInset, m.tiny+4)
 }
 
-// preview returns the picture that a blur stands for, or nil.
+// preview decodes blur into a blurred placeholder image, or returns nil.
 func (p *pictureView) preview(blur string) image.Image {
 	if blur != p.blur {
 		p.blur, p.blurred = blur, picture.Unblur(blur, blurPixels, blurPixels)
@@ -166,7 +169,7 @@ func (p *pictureView) preview(blur string) image.Image {
 	return p.blurred
 }
 
-// set shows a picture. One that is shown already is not sent to the graphics card again.
+// set displays an image. It skips the upload to the GPU if the image is unchanged.
 func (p *pictureView) set(shown image.Image) {
 	if p.Image.Image != shown {
 		p.Image.Image = shown

@@ -23,16 +23,17 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Sizes of the sheet of all pins.
+// Sizes of the dialog that lists all pinned messages.
 const (
 	pinsWidth float32 = 640
 	pinPad    float32 = 12
-	pinLines          = 60 // of one message; the conversation and the printed page have the rest
+	pinLines          = 60 // lines shown per message; the conversation and the printout have the full text
 )
 
-// ShowAll shows all pinned messages in a sheet, newest first. It follows the pins, and closes with the last one.
+// ShowAll opens a dialog with all pinned messages, newest first. It updates live, and closes when no pins are
+// left.
 func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
-	const around, edges = 60, 4 // of the sheet, and of its body
+	const around, edges = 60, 4 // margin around the dialog; padding of its body
 	width, list, ruler := max(min(pinsWidth, win.Canvas().Size().Width-around), kit.SizeForm), kit.Column(8), typeset.NewRuler(kit.TextSizeBody)
 	s := kit.NewSheet(win, kit.Tr(phrase.AllPins), kit.Tr(phrase.Close), "", list, nil)
 	s.Widen(width)
@@ -79,7 +80,7 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 	s.Show()
 }
 
-// drawPin draws the name of a message's file, and its text with formats.
+// drawPin draws a message's attachment name and formatted text.
 func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 	s, row, ink := &kit.Sketch{}, present.RowOf(kit.Lang(), m), kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}
 	high, text := ink.Height(), row.Body
@@ -121,7 +122,7 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 	return s
 }
 
-// copyAll puts the pinned messages into the clipboard, oldest first, and returns what to tell the person.
+// copyAll copies the pinned messages to the clipboard, oldest first, and returns a status text.
 func (b *PinBar) copyAll() (string, error) {
 	text, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Text)
 	if err == nil {
@@ -130,7 +131,7 @@ func (b *PinBar) copyAll() (string, error) {
 	return kit.Tr(phrase.PinsCopied), err
 }
 
-// print opens the pinned messages as a page in the browser, and returns what to tell the person.
+// print opens the pinned messages as a page in the browser, and returns a status text.
 func (b *PinBar) print() (string, error) {
 	page, err := present.PinsTranscript(kit.Lang(), b.whole, transcript.Page)
 	if err != nil {
@@ -140,7 +141,7 @@ func (b *PinBar) print() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	words := kit.Tr(phrase.PhonesPrintFile) + " " + markup.VisibleLine(path) // not every system tells whether a browser has opened
+	words := kit.Tr(phrase.PhonesPrintFile) + " " + markup.VisibleLine(path) // always show the path: some systems do not report whether a browser opened
 	if fyne.CurrentApp().OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
 		words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
 	}

@@ -18,28 +18,29 @@ import (
 	"tertulia/ui/internal/poster"
 )
 
-// PinBar shows one of the pinned messages below the header. A click goes to it, and the bar turns to the one before.
+// PinBar shows one pinned message below the header. A click jumps to that message and advances the bar to the
+// previous pin.
 type PinBar struct {
 	OnGo    func(id string)
 	OnUnpin func(present.Quote)
-	Pages   *poster.Files // keeps the page that is printed
+	Pages   *poster.Files // stores the page for printing
 
 	Root   *fyne.Container
 	Line   *kit.Tappable
 	Unpin  *kit.Button
-	All    *kit.Button    // is to call ShowAll
+	All    *kit.Button    // the caller connects it to ShowAll
 	Pins   []pin          // oldest first
-	whole  []chat.Message // of Pins
-	at     int            // the one that is shown
-	away   bool           // it makes way for the search
-	relist func()         // brings the sheet of all pins up to date; nil unless that is open
+	whole  []chat.Message // the full messages of Pins
+	at     int            // index of the displayed pin
+	away   bool           // hidden to make room for the search bar
+	relist func()         // refreshes the ShowAll dialog; nil unless it is open
 }
 
 // pin is a pinned message, and who pinned it.
 type pin struct {
 	present.Quote
 	pinner string
-	text   string // all of it, so that a correction is noticed
+	text   string // the full text, to detect edits
 }
 
 // NewPinBar returns a bar that is hidden.
@@ -55,7 +56,7 @@ func NewPinBar() *PinBar {
 	return b
 }
 
-// Set reports whether the bar has changed.
+// Set replaces the pinned messages and reports whether the bar changed.
 func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 	pins := make([]pin, len(messages))
 	for i := range messages {
@@ -81,7 +82,7 @@ func (b *PinBar) MakeWay(away bool) {
 	kit.SetVisible(b.Root, len(b.Pins) > 0 && !away)
 }
 
-// Next goes to the shown message, and turns to the one before.
+// Next jumps to the displayed pin and advances the bar to the previous one.
 func (b *PinBar) Next() {
 	if n := len(b.Pins); n > 0 {
 		b.OnGo(b.Pins[b.at].ID)

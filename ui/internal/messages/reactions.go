@@ -10,24 +10,25 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Reactions stand below the text of a message: each emoji with the number of people who put it there. A
-// click puts one's own there, or takes it away.
+// Reactions are drawn below a message's text as chips, each with an emoji and a count. Clicking a chip
+// toggles the user's reaction.
 
 const (
 	chipPad float32 = 7 // between the edge of a reaction and its content
-	chipGap float32 = 4 // from one to the next
+	chipGap float32 = 4 // between chips
 )
 
-// Chip is a reaction as a message shows it.
+// Chip is the layout of one reaction below a message.
 type Chip struct {
 	Emoji, text string
 	names       string
 	mine        bool
-	At          fyne.Position // below the text
+	At          fyne.Position // relative to the bottom of the text
 	width       float32
 }
 
-// layChips places the reactions in lines of a width. It returns the width of the longest line, and that of the last.
+// layChips wraps the reactions into lines no wider than room. It returns the widths of the longest and the
+// last line.
 func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
 	s.Chips = nil
 	for r := range s.row.Reactions.All() {
@@ -53,7 +54,7 @@ func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
 
 func (s *Shape) chipHeight(m Metrics) float32 { return m.small + 6 }
 
-// ChipsTop is where the reactions begin, below the upper edge of the row.
+// ChipsTop returns the y of the reactions within the row.
 func (s *Shape) ChipsTop(m Metrics) float32 {
 	y := s.textTop(m) + s.text + s.card
 	if s.Fold != "" {

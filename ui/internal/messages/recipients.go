@@ -14,18 +14,19 @@ import (
 	"tertulia/ui/internal/rooms"
 )
 
-// toPerson begins the key of a recipient that has no room yet. The person's id follows; the notes have none.
+// toPerson is the key prefix for a recipient whose room does not exist yet. The person's ID follows, or
+// nothing for the user's notes.
 const toPerson = "person/"
 
-// recipients lets a person tick conversations in which they may write, and people whom they know.
+// recipients is the picker for forwarding. It lists writable rooms and known people.
 type recipients struct{ *kit.Ticks }
 
 func newRecipients() recipients {
-	const inSight = 5 // recipients
+	const inSight = 5 // visible rows
 	return recipients{kit.NewTicks(kit.Tr(phrase.Search), inSight)}
 }
 
-// offer lists the rooms as the list has them, then the notes and the people without a room.
+// offer lists the rooms in sidebar order, followed by the notes and the contacts that have no room yet.
 func (p recipients) offer(all []chat.Room, contacts []present.Contact) {
 	var items []kit.PickItem
 	for _, r := range slices.Concat(present.Arrange(all)) {
@@ -45,7 +46,8 @@ func (p recipients) offer(all []chat.Room, contacts []present.Contact) {
 	p.Offer(items)
 }
 
-// prepare makes the ticked rooms that do not exist yet, and hands done the ids of all.
+// prepare creates any selected rooms that do not exist yet, and calls done with the IDs of all selected
+// rooms.
 func (p recipients) prepare(l *present.Calls, node Node, done func(rooms []string, err error)) {
 	ids := make([]string, len(p.Ticked))
 	for i := range p.Ticked {
@@ -69,7 +71,7 @@ func (p recipients) prepare(l *present.Calls, node Node, done func(rooms []strin
 	}, func(err error) { done(ids, err) })
 }
 
-// forwarded says where messages went.
+// forwarded returns the confirmation text that names the recipients.
 func (p recipients) forwarded() string {
 	const most = 3 // names
 	var names []string
@@ -82,7 +84,7 @@ func (p recipients) forwarded() string {
 	return kit.Tr(phrase.ForwardedTo, locale.Args{"Names": strings.Join(names, ", ")})
 }
 
-// names says which are ticked.
+// names returns the names of the selected recipients, or a hint if there are none.
 func (p recipients) names() string {
 	return cmp.Or(rooms.TickedText(p.Ticks), kit.Tr(phrase.ForwardHow))
 }

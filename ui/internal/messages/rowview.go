@@ -15,9 +15,9 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// rowView draws one row. Views are recycled: bind makes one show another row.
+// rowView draws one row. Views are recycled by calling bind with another row.
 type rowView struct {
-	card *cards.Drawing // nil unless the row has one
+	card *cards.Drawing // nil unless the row has a card
 
 	Root     *fyne.Container
 	ground   *canvas.Rectangle
@@ -25,38 +25,38 @@ type rowView struct {
 	tag      *canvas.Text
 	clock    *canvas.Text
 	ticks    [2][2]*canvas.Line // each tick is a short and a long stroke
-	dial     *canvas.Circle     // of the clock in their place
-	lit      *canvas.Rectangle  // behind a row that was jumped to
-	rule     *canvas.Rectangle  // the unread line
+	dial     *canvas.Circle     // outline of the clock icon shown instead of ticks
+	lit      *canvas.Rectangle  // background of a highlighted row
+	rule     *canvas.Rectangle  // the unread divider
 	quote    [2]*canvas.Rectangle
 	quoted   [2]*canvas.Text
 	face     *fyne.Container
-	disc     *canvas.Circle // of a face without a picture
+	disc     *canvas.Circle // avatar without a profile picture
 	letter   *canvas.Text
 	texts    []*canvas.Text
-	patches  []*canvas.Rectangle // behind code, and beside what is quoted
+	patches  []*canvas.Rectangle // pool of rectangles, such as code backgrounds and quote bars
 	pictures []*pictureView
-	Shown    int // pictures that were read
+	Shown    int // number of loaded pictures shown
 	used     struct{ texts, patches int }
 
 	gallery *gallery
 
 	row      present.Row
 	state    rowState
-	from, to int // the lines that are bound
+	from, to int // range of text lines that are drawn
 }
 
-// rowState is what the list adds to the look of a row.
+// rowState is the list state that affects how a row is drawn.
 type rowState struct {
 	width     float32
-	left      float32 // of the bubble
-	look      int     // of the list
-	open      bool    // the message is long, and unfolded
-	uncovered bool    // its spoilers are shown
-	face      bool    // it carries its author's face
-	lit       string  // its message that was jumped to
-	colors    [2]int  // of its author, and of the quoted one
-	found     string  // the query whose hits are marked
+	left      float32 // x of the bubble
+	look      int     // the list's count of theme changes
+	open      bool    // a long message is expanded
+	uncovered bool    // spoilers are revealed
+	face      bool    // the row draws the author's avatar
+	lit       string  // ID of the highlighted message, if in this row
+	colors    [2]int  // colours of the author and the quoted author
+	found     string  // the search query to highlight
 	card      cards.Look
 }
 
@@ -86,12 +86,12 @@ func newRowView() *rowView {
 	return v
 }
 
-// spareLines are bound beyond those in view, so that not every step of a wheel
-// binds a long message anew.
+// spareLines is how many off-screen lines are drawn on each side, so that a long message is not rebound on
+// every scroll step.
 const spareLines = 20
 
-// bind makes v show a row measured as s, of which the stretch in view is given.
-// Shapes and the clock need no Refresh, which is slow: they own no texture, and drawBar has the window painted.
+// bind makes v display the row laid out as s. view is the row's visible vertical range. Geometric shapes and
+// the time label skip the slow Refresh: they own no texture, and drawBar triggers the repaint.
 func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 	v.row, v.state, v.card = s.row, state, nil
 	width := state.width
@@ -116,7 +116,7 @@ func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 		ground, ink := kit.ColorNotice, kit.ColorNoticeText
 		if s.row.Alarm {
 			ground, ink = kit.ColorAlarm, kit.ColorAlarmText
-		} else if s.row.Kind == present.RowMerge { // all is well again
+		} else if s.row.Kind == present.RowMerge { // a merge is not a warning, so use neutral colours
 			ground, ink = kit.ColorDay, kit.ColorDayText
 		}
 		v.fill(v.ground, theme.Color(ground), 2*kit.RadiusBubble)
@@ -131,7 +131,7 @@ func (v *rowView) bind(s Shape, state rowState, m Metrics, view area) {
 	}
 }
 
-// dropPictures lets go of all pictures but the first n.
+// dropPictures releases all pictures but the first n.
 func (v *rowView) dropPictures(n int) {
 	for _, p := range v.pictures[min(n, len(v.pictures)):] {
 		p.file = pictures.FileRef{}
@@ -139,7 +139,7 @@ func (v *rowView) dropPictures(n int) {
 	}
 }
 
-// shows says that what is in view of the row is bound.
+// shows reports whether all visible lines of the row are already drawn.
 func (v *rowView) shows(s *Shape, m Metrics, view area) bool {
 	if s.row.Kind != present.RowMessage {
 		return true
@@ -161,7 +161,7 @@ func (v *rowView) bindDay(s Shape, width float32, m Metrics) {
 	v.bindPill(s, width, m, theme.Color(kit.ColorDay), theme.Color(kit.ColorDayText))
 }
 
-// bindPill draws the row's words in the middle, on a round ground.
+// bindPill draws the row's text centred on a rounded background.
 func (v *rowView) bindPill(s Shape, width float32, m Metrics, ground, ink color.Color) {
 	w := pillWidth(s.row.Text)
 	v.fill(v.ground, ground, m.tiny+8)
@@ -175,7 +175,7 @@ func pillWidth(text string) float32 {
 	return typeset.TextWidth(text, kit.TextSizeTiny, fyne.TextStyle{Bold: true}) + 24
 }
 
-// bindWords draws the row's words in the middle.
+// bindWords draws the row's text centred.
 func (v *rowView) bindWords(s Shape, width, y float32, m Metrics, ink fyne.ThemeColorName) {
 	for i, text := range s.words {
 		t := v.word(text, kit.TextSizeSmall, theme.Color(ink), fyne.TextStyle{})
@@ -201,7 +201,7 @@ func (v *rowView) word(text string, size float32, c color.Color, style fyne.Text
 	return t
 }
 
-// patch is a ground for code, or a bar.
+// patch returns a rectangle from the view's pool, with the given colour and corner radius.
 func (v *rowView) patch(ink fyne.ThemeColorName, radius float32) *canvas.Rectangle {
 	if v.used.patches == len(v.patches) {
 		v.patches = append(v.patches, canvas.NewRectangle(color.Transparent))

@@ -9,8 +9,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Edge is where the lower edge of a message in view is. The lower edge is what
-// must not move: a row's upper part grows and shrinks with the rows before it.
+// Edge records the bottom position of a visible message. Scroll anchoring uses the bottom, because a row's
+// upper part grows and shrinks depending on the preceding rows.
 type Edge struct {
 	Key    string
 	tail   bool
@@ -19,7 +19,7 @@ type Edge struct {
 
 func sameEdge(a, b Edge) bool { return a.Key == b.Key && a.Bottom == b.Bottom }
 
-// Reference lists the messages in view, topmost first.
+// Reference returns the positions of the visible messages, topmost first.
 func (l *List) Reference() []Edge {
 	var edges []Edge
 	y := l.Offset
@@ -32,8 +32,8 @@ func (l *List) Reference() []Edge {
 	return edges
 }
 
-// steady finds in rows the first of the messages in view that is as final as
-// it was; when all became final, the first. The index is -1 when none is there.
+// steady picks the scroll anchor in the new rows: the first previously visible message whose tentative or
+// final state is unchanged, or else the first that is still present. The index is -1 if none is present.
 func steady(rows []present.Row, view []Edge) (int, Edge) {
 	at := make(map[string]int, len(rows))
 	for i := range rows {
@@ -54,7 +54,7 @@ func steady(rows []present.Row, view []Edge) (int, Edge) {
 	return first, which
 }
 
-// Follow goes to the end and stays there.
+// Follow scrolls to the end and pins the list there.
 func (l *List) Follow() {
 	l.offer.hide()
 	l.Lit = ""
@@ -88,7 +88,7 @@ func (l *List) Jump(i int) {
 	l.tellStuck()
 }
 
-// spotlight lights the message key up, a third down the view.
+// spotlight highlights a message and scrolls it to a third of the way down the view.
 func (l *List) spotlight(key string) {
 	if l.put(key, func(int) float32 { return l.Size().Height / 3 }) {
 		l.Lit = key
@@ -96,8 +96,8 @@ func (l *List) spotlight(key string) {
 	}
 }
 
-// put brings the row key to where its upper edge is to be; false when there is
-// no such row.
+// put scrolls so that the row with key starts at the y returned by top. It reports false if there is no such
+// row.
 func (l *List) put(key string, top func(i int) float32) bool {
 	i := l.Find(key)
 	if i < 0 {
@@ -111,7 +111,7 @@ func (l *List) put(key string, top func(i int) float32) bool {
 	return true
 }
 
-// Place is the place of the view.
+// Place returns the scroll position, or the zero Place if the list is pinned to the end.
 func (l *List) Place() present.Place {
 	if edges := l.Reference(); !l.Stuck && len(edges) > 0 {
 		return present.Place{ID: edges[0].Key, Bottom: edges[0].Bottom + l.Bars()}
@@ -119,7 +119,7 @@ func (l *List) Place() present.Place {
 	return present.Place{}
 }
 
-// GoTo brings the view to where a says.
+// GoTo scrolls to the target a.
 func (l *List) GoTo(a present.Aim) {
 	switch a.Kind {
 	case present.AimMessage:
@@ -141,8 +141,8 @@ func (l *List) GoTo(a present.Aim) {
 	}
 }
 
-// unfold shows the long message in row i, whose upper edge is at y, in full or folded. On unfolding, the rows
-// above stay in place. On folding, the rows below do.
+// unfold expands or collapses the long message in row i, whose top is at y. Expanding keeps the rows above in
+// place, and collapsing keeps the rows below in place.
 func (l *List) unfold(i int, y float32) {
 	key := l.Rows[i].Key
 	bottom := y + l.Height(i)
@@ -160,8 +160,7 @@ func (l *List) unfold(i int, y float32) {
 	l.tellStuck()
 }
 
-// Unlight takes the light off the message that was jumped to; false when there
-// was none.
+// Unlight clears the highlight and reports whether there was one.
 func (l *List) Unlight() bool {
 	if l.Lit == "" {
 		return false
@@ -184,8 +183,7 @@ func (l *List) tellStuck() {
 	}
 }
 
-// settle finds the rows in view from anchor and offset, corrects both at the
-// ends, and draws.
+// settle computes the visible rows from Anchor and Offset, clamps both at the ends of the list, and draws.
 func (l *List) settle() {
 	n, view := len(l.Rows), l.Size().Height
 	if n == 0 || view <= 0 || l.Size().Width <= 0 {
@@ -223,7 +221,7 @@ func (l *List) settle() {
 	l.askForMore()
 }
 
-// up walks from row i, whose upper edge is at y, to the first row in view.
+// up walks up from row i, whose top is at y, and returns the first visible row and its top.
 func (l *List) up(i int, y float32) (int, float32) {
 	for i > 0 && y > 0 {
 		i--
@@ -232,7 +230,7 @@ func (l *List) up(i int, y float32) (int, float32) {
 	return i, y
 }
 
-// down walks from row i, whose upper edge is at y, to behind the last row in view.
+// down walks down from row i, whose top is at y, and returns the index and y just past the last visible row.
 func (l *List) down(i int, y, view float32) (int, float32) {
 	for i < len(l.Rows) && y < view {
 		y += l.Height(i)

@@ -18,17 +18,17 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// caret is a place between two characters of a message. It stays where it is when
-// the list is scrolled or resized, or gets other rows.
+// caret is a position between two characters of a message. It remains valid when the list is scrolled,
+// resized or given new rows.
 type caret struct {
-	key string // of the message's row
-	at  int    // in what the message shows, in bytes
+	key string // key of the message's row
+	at  int    // byte offset in the displayed text
 }
 
-// extent is a stretch of text, from its first caret to its last.
+// extent is a range of text between two carets.
 type extent struct{ from, to caret }
 
-// unit is what a selection grows by: a double click begins one of words.
+// unit is the granularity of a selection. For example, a double click selects by words.
 type unit int
 
 const (
@@ -38,22 +38,22 @@ const (
 	unitMessage
 )
 
-// marking is the text that is selected with the mouse, from the press to the pointer.
+// marking is the state of a mouse text selection, which extends from the press to the pointer.
 type marking struct {
 	pressed, reached extent
 	unit             unit
 	dragging         bool   // the button is down
 	text             string // the selected text when the button was released
 
-	Clicked time.Time // for the last time
+	Clicked time.Time // time of the last click
 	where   fyne.Position
-	blank   bool // the first of these clicks was in the row of a message, and on nothing in it
+	blank   bool // the first click of the series hit empty space in a message row
 
-	layer *fyne.Container // of the marks, over the rows
+	layer *fyne.Container // holds the highlight rectangles, above the rows
 	marks []*canvas.Rectangle
 }
 
-// click counts the clicks that follow each other at one place.
+// click records a click. Each quick repeat at the same spot selects a larger unit.
 func (s *marking) click(at fyne.Position, now time.Time) {
 	const (
 		soon = 400 * time.Millisecond
@@ -68,7 +68,7 @@ func (s *marking) click(at fyne.Position, now time.Time) {
 	s.Clicked, s.where = now, at
 }
 
-// press begins a selection at a place of the list, or extends the one there is.
+// press starts a selection at a point in the list, or extends the existing selection.
 func (l *List) press(at fyne.Position, extend bool) {
 	s := &l.Selection
 	c, ok := l.caretAt(at)
@@ -83,8 +83,8 @@ func (l *List) press(at fyne.Position, extend bool) {
 	l.drawSelection()
 }
 
-// reach extends the selection to the pointer. Beyond an edge of the view, the
-// list scrolls, and goes on while the pointer rests there.
+// reach extends the selection to the pointer, and starts auto-scrolling if the pointer is above or below the
+// view.
 func (l *List) reach(at fyne.Position) {
 	s := &l.Selection
 	s.where = at
@@ -105,12 +105,12 @@ func (l *List) release() {
 	}
 }
 
-// beyond is how far y is above the view, or below it, then less than 0.
+// beyond returns how far y is outside the view: positive above, negative below, 0 inside.
 func (l *List) beyond(y float32) float32 {
 	return max(-y, 0) - max(y-l.Size().Height, 0)
 }
 
-// drift scrolls on while the pointer rests beyond an edge.
+// drift keeps scrolling while a drag stays above or below the view.
 func (l *List) drift() {
 	const every = 50 * time.Millisecond
 	by := l.beyond(l.Selection.where.Y)
@@ -122,7 +122,7 @@ func (l *List) drift() {
 	l.later(every, l.drift)
 }
 
-// Unselect ends the selection; false when there was none.
+// Unselect clears the text selection and reports whether there was one.
 func (l *List) Unselect() bool {
 	was := l.SelectedText() != ""
 	s := &l.Selection
@@ -131,17 +131,16 @@ func (l *List) Unselect() bool {
 	return was
 }
 
-// point is a caret that was looked up in the rows.
+// point is a caret resolved to a row index.
 type point struct{ row, at int }
 
 func (p point) compare(to point) int { return cmp.Or(p.row-to.row, p.at-to.at) }
 
-// selected is where the selection begins and ends; false when nothing is
-// selected, or when an end is in no row.
+// selected returns the ends of the selection. ok is false if it is empty or if either end is not loaded.
 func (l *List) selected() (from, to point, ok bool) {
 	s := &l.Selection
 	if s.pressed.from == s.reached.to && s.pressed.to == s.reached.from {
-		return from, to, false // between the same two characters
+		return from, to, false // empty selection
 	}
 	for i, c := range []caret{s.pressed.from, s.pressed.to, s.reached.from, s.reached.to} {
 		p := point{row: l.Find(c.key), at: c.at}
@@ -173,8 +172,8 @@ func (l *List) selectedOf(i int, from, to point) (begin, end int) {
 	return begin, end
 }
 
-// SelectedText is what to copy, "" when nothing is selected: of one message its
-// text, of several also who wrote each and when.
+// SelectedText returns the text to copy, or "". If it spans several messages, each includes its author and
+// time.
 func (l *List) SelectedText() string {
 	from, to, ok := l.selected()
 	if !ok {
@@ -189,7 +188,7 @@ func (l *List) SelectedText() string {
 		s := l.Shape(i)
 		text := s.Whole[begin:end]
 		if begin == 0 && end == len(s.Whole) && s.row.Note == "" {
-			text = markup.Visible(s.row.Body) // a folded message shows less
+			text = markup.Visible(s.row.Body) // copy the full text, even if the message is collapsed
 		}
 		if from.row != to.row {
 			text = s.row.Signed(text)
@@ -199,7 +198,7 @@ func (l *List) SelectedText() string {
 	return strings.Join(said, "\n\n")
 }
 
-// IsSelected says that some of a message is selected.
+// IsSelected reports whether any text of the message is selected.
 func (l *List) IsSelected(key string) bool {
 	from, to, ok := l.selected()
 	if i := l.Find(key); ok && i >= 0 {
@@ -209,7 +208,7 @@ func (l *List) IsSelected(key string) bool {
 	return false
 }
 
-// drawSelection lays marks over the selected text in view. No row is drawn anew.
+// drawSelection overlays highlights on the visible selected text, without redrawing any row.
 func (l *List) drawSelection() {
 	s := &l.Selection
 	s.layer.Objects = s.layer.Objects[:0]
@@ -233,10 +232,10 @@ func (l *List) drawSelection() {
 		y += m.Height
 	}
 	s.layer.Objects = append(s.layer.Objects, l.Several.marks()...)
-	l.Bar.Refresh() // which makes the toolkit paint
+	l.Bar.Refresh() // triggers a repaint
 }
 
-// mark lays a mark over a place of the list.
+// mark adds a highlight rectangle.
 func (s *marking) mark(ink color.Color, x, y, width, height float32) {
 	n := len(s.layer.Objects)
 	if n == len(s.marks) {
@@ -248,14 +247,13 @@ func (s *marking) mark(ink color.Color, x, y, width, height float32) {
 
 func selectionInk() color.Color { return faint(theme.Color(theme.ColorNamePrimary)) }
 
-// faint returns a colour through which text can be read.
+// faint returns a translucent version of c.
 func faint(c color.Color) color.Color {
 	red, green, blue, _ := c.RGBA()
 	return color.NRGBA{R: uint8(red >> 8), G: uint8(green >> 8), B: uint8(blue >> 8), A: 0x58}
 }
 
-// caretAt finds the caret nearest to a place in the view; false when there is no
-// message.
+// caretAt returns the caret nearest to a point in the view, or false if the list has no messages.
 func (l *List) caretAt(at fyne.Position) (caret, bool) {
 	i, y := l.rowAt(min(max(at.Y, 0), l.Size().Height-1))
 	if i >= 0 && l.Rows[i].Kind == present.RowMessage {
@@ -281,7 +279,7 @@ func (l *List) caretAt(at fyne.Position) (caret, bool) {
 	return caret{}, false
 }
 
-// nearest is the border between characters that is nearest to a place of the text.
+// nearest returns the byte offset of the character boundary nearest to a point in the text.
 func (s *Shape) nearest(at fyne.Position) int {
 	if at.Y < 0 {
 		return 0
@@ -305,7 +303,7 @@ func (s *Shape) nearest(at fyne.Position) int {
 	return r.At + r.Nearest(at.X-r.X, s.Size)
 }
 
-// extentAt is the word, line or message around a caret, or the caret alone.
+// extentAt returns the word, line or message around c, depending on u, or an empty range for unitCharacter.
 func (l *List) extentAt(c caret, u unit) extent {
 	i := l.Find(c.key)
 	if i < 0 {
@@ -330,7 +328,7 @@ func (l *List) extentAt(c caret, u unit) extent {
 	return extent{caret{c.key, from}, caret{c.key, to}}
 }
 
-// wordAt is the word at a place of text, or the character after it.
+// wordAt returns the range of the word at an offset, or of the next character if there is no word.
 func wordAt(text string, at int) (from, to int) {
 	other := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !emoji.IsMark(r) && r != '_' }
 	from, to = strings.LastIndexFunc(text[:at], other), strings.IndexFunc(text[at:], other)

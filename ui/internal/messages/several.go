@@ -19,13 +19,13 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// MaxSeveral is how many messages can be selected. They fit among MaxDrafts.
+// MaxSeveral is the maximum number of selected messages. It fits within present.MaxDrafts.
 const MaxSeveral = 50
 
-// Several has the whole messages that are selected, and the bar that takes the place of the header meanwhile.
+// Several manages the selection of whole messages, and the action bar that replaces the header during it.
 type Several struct {
 	OnForward, OnDelete, OnSave func([]chat.Message)
-	OnTurn                      func() // selecting began or ended
+	OnTurn                      func() // called when selection mode starts or ends
 	OnFull                      func()
 
 	Root                           *fyne.Container
@@ -34,11 +34,12 @@ type Several struct {
 
 	list          *List
 	on, MayDelete bool
-	held          []chat.Message // by the list
-	Messages      []chat.Message // the selected ones, oldest first; they stay when the list lets go of them
-	last          string         // id of the one that was clicked last
-	byKeys        bool           // selecting lasts even while nothing is selected, so that no key reaches the composer
-	took          bool           // the last click
+	held          []chat.Message // the messages loaded in the list
+	Messages      []chat.Message // the selection, oldest first; kept even if the list unloads them
+	last          string         // ID of the last clicked message
+	// byKeys keeps selection mode on even with an empty selection, so that no key reaches the composer.
+	byKeys bool
+	took   bool // the last click was consumed by selection
 }
 
 // NewSeveral returns an empty selection of the messages of list.
@@ -67,7 +68,7 @@ func NewSeveral(list *List) *Several {
 	return s
 }
 
-// Active reports whether messages are being selected. A list by itself has a nil s.
+// Active reports whether selection mode is on. s may be nil.
 func (s *Several) Active() bool { return s != nil && s.on }
 
 // Has reports whether a message is selected.
@@ -90,7 +91,7 @@ func (s *Several) set(messages []chat.Message) {
 	kit.SetEnabled(s.saver, slices.ContainsFunc(messages, present.HasFile))
 	kit.SetEnabled(s.forward, !s.copier.Disabled())
 	s.Count.Refresh()
-	s.list.Unselect() // text; this also draws the marks
+	s.list.Unselect() // clears the text selection and redraws the checkboxes
 	if was != s.Active() {
 		s.list.Lit = ""
 		s.list.settle()
@@ -99,7 +100,7 @@ func (s *Several) set(messages []chat.Message) {
 	kit.SetEnabled(s.Remove, s.MayDelete && len(messages) > 0)
 }
 
-// Hold takes the messages that the list has now. The selected ones may read otherwise.
+// Hold records the currently loaded messages and refreshes the selected messages from them.
 func (s *Several) Hold(held []chat.Message) {
 	s.held = held
 	now := slices.Clone(s.Messages)
@@ -111,7 +112,7 @@ func (s *Several) Hold(held []chat.Message) {
 	s.set(now)
 }
 
-// toggle selects a message, or lets it go.
+// toggle selects or deselects a message.
 func (s *Several) toggle(id string) {
 	if s.last = id; s.Has(id) {
 		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return m.ID == id }))
@@ -120,7 +121,7 @@ func (s *Several) toggle(id string) {
 	}
 }
 
-// toggleLit is toggle for the space bar.
+// toggleLit handles the space bar by toggling the highlighted message.
 func (s *Several) toggleLit() {
 	s.byKeys = true
 	s.toggle(cmp.Or(s.list.Lit, s.last))
@@ -149,8 +150,8 @@ func (s *Several) add(from, to string) {
 	s.set(all)
 }
 
-// click reports whether a click at a place of the list is about whole messages. Beside the pictures of an album, it
-// is about all of them.
+// click applies a click to the message selection and reports whether it consumed the click. A click beside an
+// album's pictures applies to the whole album.
 func (s *Several) click(at fyne.Position, with fyne.KeyModifier) bool {
 	if s == nil {
 		return false
@@ -183,7 +184,8 @@ func (s *Several) hasAll(ids []string) bool {
 	return !slices.ContainsFunc(ids, func(id string) bool { return !s.Has(id) })
 }
 
-// step lights up the next message, or the one before, and returns its id. It passes notices. At the end, the light stays.
+// step highlights the next or previous message, skipping system notices, and returns its ID. At either end
+// the highlight does not move.
 func (s *Several) step(by int) string {
 	l := s.list
 	if l.Lit == "" && s.Active() {
@@ -200,13 +202,13 @@ func (s *Several) step(by int) string {
 	return was
 }
 
-// Extend steps, and selects on the way.
+// Extend moves the highlight by one message and extends the selection to it.
 func (s *Several) Extend(by int) {
 	from := s.list.Lit
 	s.add(from, s.step(by))
 }
 
-// key reports whether a key is about the selected messages.
+// key handles a key in selection mode and reports whether it was consumed.
 func (s *Several) key(name fyne.KeyName) bool {
 	switch {
 	case !s.Active():
@@ -225,7 +227,7 @@ func (s *Several) key(name fyne.KeyName) bool {
 	return true
 }
 
-// text is what to copy: of several messages also who wrote each, and when.
+// text returns the text to copy. If several messages are selected, each includes its author and time.
 func (s *Several) text() string {
 	var said []string
 	for _, m := range s.Messages {
@@ -240,7 +242,7 @@ func (s *Several) text() string {
 	return strings.Join(said, "\n\n")
 }
 
-// marks returns a circle beside each message in view and on each picture of an album, with a tick if it is selected.
+// marks returns the checkboxes for the visible messages and album pictures.
 func (s *Several) marks() []fyne.CanvasObject {
 	if !s.Active() {
 		return nil
@@ -252,7 +254,7 @@ func (s *Several) marks() []fyne.CanvasObject {
 			continue
 		}
 		at := fyne.NewPos(kit.PadEdge, y-kit.SizeAvatar)
-		if !r.Mine { // the circle takes the place of the face
+		if !r.Mine { // the checkbox replaces the avatar
 			k.Add(canvas.NewCircle(theme.Color(theme.ColorNameBackground)), at.X-1, at.Y-1, kit.SizeAvatar+2, kit.SizeAvatar+2)
 		}
 		all := s.hasAll(stopsOf(r))
@@ -273,7 +275,8 @@ func (s *Several) marks() []fyne.CanvasObject {
 	return k.Objects
 }
 
-// Items are what the menu of a message offers for it, or for all that are selected if it is among them.
+// Items returns the forward, delete and select items of m's menu. If m is selected, they act on the whole
+// selection.
 func (s *Several) Items(m *chat.Message, room *chat.Room) (items []*fyne.MenuItem) {
 	messages := []chat.Message{*m}
 	if s.Has(m.ID) {
