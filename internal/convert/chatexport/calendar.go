@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// months has the numbers of the months by their short and long names, in lower case, as CLDR has them for
-// English, Portuguese, Spanish, German, French, Italian, Dutch, Indonesian, Turkish and Russian.
+// months maps lowercase short and long month names to their numbers. The names are from CLDR, for English,
+// Portuguese, Spanish, German, French, Italian, Dutch, Indonesian, Turkish and Russian.
 var months = func() map[string]int {
 	numbers := map[string]int{}
 	for i, names := range []string{
@@ -32,7 +32,7 @@ var months = func() map[string]int {
 	return numbers
 }()
 
-// eras has, for the eras of the Japanese calendar, the Gregorian year before their first.
+// eras maps each Japanese era to the offset that converts its years to Gregorian years.
 var eras = map[string]int{"H": 1988, "平成": 1988, "R": 2018, "令和": 2018}
 
 var (
@@ -44,7 +44,7 @@ var (
 // inNumbers rewrites the first date of text that has the name of a month, or a year of the Japanese calendar,
 // as three Gregorian numbers. It returns text unchanged if there is no such date.
 func inNumbers(text string) (numeric string, monthName bool) {
-	if !strings.ContainsAny(text, "0123456789") { // most lines of text end here
+	if !strings.ContainsAny(text, "0123456789") { // fast path for most lines
 		return text, false
 	}
 	named := func(whole, day, name, year, after string) (string, bool) {

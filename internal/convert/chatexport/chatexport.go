@@ -1,10 +1,9 @@
-// Package chatexport reads what WhatsApp, Telegram and Slack export, and has a node make archives
-// of it. It owns these formats, the folders and zips that they come in, and the steps of an import
-// that the command and the window share. It reads the files of this computer only, and never the
-// network. It does not know how a node keeps an archive, nor how a person is asked or told.
+// Package chatexport imports WhatsApp, Telegram and Slack exports into a node as read-only archives. It
+// parses these formats, finds them in folders and zip files, and implements the import steps shared by the
+// command line and the window. It reads only local files and has no user interface.
 //
-// An export is read twice, message by message: [Open] checks it and settles what only the whole
-// can tell, and [Export.Import] hands it on.
+// An export is streamed twice. [Open] validates it and determines properties of the whole file, such as the
+// date order. [Export.Import] then sends the messages to the node.
 package chatexport
 
 import (
@@ -17,46 +16,46 @@ import (
 	"tertulia/internal/convert/importstream"
 )
 
-// maxRowBytes limits one message as its export has it, with all its fields.
+// maxRowBytes is the maximum raw size of one exported message, including all its fields.
 const maxRowBytes = 1 << 20
 
 // Export is a file, a folder or a zip with conversations.
 type Export struct {
-	// Doubt is nil unless the dates of the export can be read in two ways.
+	// Doubt is non-nil if the export's date order is ambiguous.
 	Doubt *Doubt
 
 	source *source
-	format format // nil for a history that the node reads itself
-	file   string // that history
+	format format // nil for a history file that the node parses itself
+	file   string // name of the history file, if format is nil
 }
 
-// format is the export of one program.
+// format reads the export format of one chat program.
 type format interface {
 	// conversations calls take for each conversation that has messages.
 	conversations(order Order, take func(importstream.Conversation, messages) error) error
 }
 
-// messages calls emit for each message of a conversation, the oldest first, until it fails.
+// messages calls emit for each message of a conversation, oldest first, and stops at the first error.
 type messages func(emit func(importstream.Message) error) error
 
 // Report says what an import has done.
 type Report struct {
 	Archives []Archive
-	Files    int // that came with messages of WhatsApp, Telegram or Slack
-	Missing  int // files that messages name and the export lacks
-	TooLarge int // files that were left out for their size
-	Undated  int // messages whose date cannot be read; each has the time of the message before
-	Pasted   int // lines that begin like a message, but were kept as text of the message before
+	Files    int // attachments imported from WhatsApp, Telegram or Slack
+	Missing  int // attachments that are referenced but not in the export
+	TooLarge int // attachments skipped because of their size
+	Undated  int // messages with an invalid date; they get the previous one's time
+	Pasted   int // lines that look like a message but were kept in the previous one
 }
 
 // Archive is a conversation that was imported.
 type Archive struct {
 	Room  chat.Room
-	Added uint64 // messages that it did not have
+	Added uint64 // number of new messages
 }
 
-// Open finds and checks the export in a file, a folder or a zip. A file that cannot be opened
-// is an [*io/fs.PathError].
+// Open locates and validates the export in a file, folder or zip file. If the path cannot be opened, the
+// error is an [*io/fs.PathError].
 func Open(ctx context.Context, path string) (*Export, error) {
 	s, name, err := openSource(ctx, path)
 	if err != nil {
@@ -65,7 +64,8 @@ func Open(ctx context.Context, path string) (*Export, error) {
 	return examine(s, name)
 }
 
-// OpenStream is Open for what can be read only once, such as a pipe. It keeps a temporary copy until Close.
+// OpenStream is like [Open] for input that can be read only once, such as a pipe. It keeps a temporary copy
+// until Close.
 func OpenStream(ctx context.Context, r io.Reader) (*Export, error) {
 	s, name, err := copySource(ctx, r)
 	if err != nil {
@@ -87,7 +87,7 @@ func examine(s *source, name string) (*Export, error) {
 	return x, nil
 }
 
-// check reads the export for the first time.
+// check makes the first, validating pass over the export.
 func (x *Export) check(k kind, name string) (err error) {
 	switch k {
 	case kindWhatsApp:
@@ -110,9 +110,8 @@ func (x *Export) check(k kind, name string) (err error) {
 // Close releases the files of the export.
 func (x *Export) Close() { x.source.close() }
 
-// Import makes an archive of each conversation, or adds to the one that an earlier import has
-// made. order says how to read dates, and "" leaves that to the export. After an error, the
-// report has the archives that were complete by then.
+// Import creates an archive for each conversation, or extends the archive of an earlier import. order is the
+// date order, or "" to use the detected one. On error, the report lists the archives that were completed.
 func (x *Export) Import(ctx context.Context, node importstream.Node, order Order) (Report, error) {
 	s := x.source
 	s.ctx, s.report, s.attachedBytes = ctx, Report{}, 0
@@ -136,7 +135,7 @@ func (x *Export) Import(ctx context.Context, node importstream.Node, order Order
 	return s.report, err
 }
 
-// errEnough ends a reading early.
+// errEnough is a sentinel that stops reading early.
 var errEnough = errors.New("chatexport: no more is needed")
 
 func (all messages) sequence() iter.Seq2[importstream.Message, error] {

@@ -22,41 +22,41 @@ const (
 	YearFirst  Order = "ymd"
 )
 
-// Orders returns all orders, the most usual first.
+// Orders returns all date orders, most common first.
 func Orders() []Order { return []Order{DayFirst, MonthFirst, YearFirst} }
 
-// Doubt is a date of an export whose dates all make sense in two orders.
+// Doubt is a sample date from an export whose dates are all valid in two different orders.
 type Doubt struct {
-	Written  string     // as the export has it
-	Readings [2]Reading // an import that is given no order takes the first
+	Written  string     // the date as it appears in the export
+	Readings [2]Reading // the first is the default
 }
 
-// Reading is the day that a date means in one order.
+// Reading is the interpretation of a date in one order.
 type Reading struct {
 	Order Order
 	Day   time.Time
 }
 
-// stamp is the date and the time that begin a message of WhatsApp, in the spelling of the phone.
+// stamp is the timestamp at the start of a WhatsApp message. Its format depends on the phone's locale.
 type stamp struct {
 	style    style
-	written  string // the date
+	written  string // original text of the date
 	date     [3]int
-	clock    [3]int // hour, minute and second; the hour is -1 if a word beside it is not known
-	likely   Order  // by the spelling
+	clock    [3]int // hour, minute, second; hour is -1 for an unknown AM/PM word
+	likely   Order  // order suggested by the format
 	fullYear bool   // the year has four digits
-	logged   bool   // it has seconds right before a dash, as logs have and phones do not
+	logged   bool   // seconds followed by a dash: typical of logs, not of phones
 }
 
-// style is what the stamps of one phone share. A line in another style was pasted into a message, or is from
-// an export that was appended to the file.
+// style holds the format details shared by all timestamps from one phone. A line in another style was pasted
+// into a message, or belongs to another export appended to the file.
 type style struct {
 	timeFirst    bool
 	monthName    bool
-	between, end string // of the date's numbers; of the stamp
+	between, end string // date separator, and terminator of the timestamp
 }
 
-// Parts of a stamp. The words around its numbers are looked up in dayParts.
+// Patterns for the parts of a timestamp. Words around the numbers are looked up in dayParts.
 const (
 	datePattern    = `((\p{Nd}{1,4})\p{Cf}*([./年-])[ \p{Cf}]*(\p{Nd}{1,2})\p{Cf}*[./月-][ \p{Cf}]*(\p{Nd}{1,4}))日?`
 	clockPattern   = `(\p{Nd}{1,2})(?:[:.]| ?h ?)(\p{Nd}\p{Nd})(?:(?:[:.]| min )(\p{Nd}\p{Nd}))?`
@@ -72,19 +72,19 @@ var (
 	clockThenDate = regexp.MustCompile(`^[\p{Cf}\[]*` + clockPattern + betweenPattern + datePattern + wordsPattern + endPattern)
 )
 
-// dayPart is what the words beside a time say of its hour.
+// dayPart is the period of the day indicated by a word such as "AM" or "PM".
 type dayPart int
 
 const (
 	unknownPart dayPart = iota
-	wholeDay            // the hours go to 23
+	wholeDay            // 24-hour clock
 	morning
 	afternoon
-	noon  // 11 to 4 o'clock
-	night // 6 in the evening to 5 in the morning
+	noon  // 11 a.m. to 4 p.m.
+	night // 6 p.m. to 5 a.m.
 )
 
-// dayParts has the words that phones put into a stamp, in small letters and without signs or spaces.
+// dayParts maps the words found in timestamps to periods. Keys are lowercase, without punctuation or spaces.
 var dayParts = func() map[string]dayPart {
 	parts := map[string]dayPart{"": wholeDay}
 	for part, words := range map[dayPart]string{
@@ -103,7 +103,7 @@ var dayParts = func() map[string]dayPart {
 	return parts
 }()
 
-// letters returns words without signs or spaces.
+// letters removes everything but letters and combining marks from words.
 func letters(words string) string {
 	return strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsMark(r) {
@@ -113,7 +113,7 @@ func letters(words string) string {
 	}, words)
 }
 
-// hour returns the hour of the day, or -1.
+// hour converts h to the 24-hour clock, or returns -1 if that is not possible.
 func (p dayPart) hour(h int) int {
 	switch {
 	case p == unknownPart || h > 23:
@@ -174,7 +174,7 @@ func cutNumericStamp(line string) (s stamp, rest string, found bool) {
 	return s, line[len(m[0]):], true
 }
 
-// number returns the value of digits of any script.
+// number parses decimal digits in any script.
 func number(digits string) (n int) {
 	for _, r := range digits {
 		zero := r
@@ -186,11 +186,12 @@ func number(digits string) (n int) {
 	return n
 }
 
-// wall returns what the clock of the phone showed, as a time in UTC. It is zero if the stamp makes no sense in this order.
+// wall returns the phone's wall-clock time, represented in UTC. It returns the zero time if s is invalid in
+// the given order.
 func (s *stamp) wall(order Order) time.Time {
 	const (
-		firstYear   = 2009 // of WhatsApp
-		buddhistEra = 543  // the years that Thailand's calendar is ahead
+		firstYear   = 2009 // WhatsApp's launch
+		buddhistEra = 543  // offset of the Thai calendar, in years
 	)
 	day, month, year := s.date[0], s.date[1], s.date[2]
 	switch order {
@@ -215,30 +216,30 @@ func (s *stamp) wall(order Order) time.Time {
 	return t
 }
 
-// local returns the time at which the clocks here show the same as wall.
+// local reinterprets the date and time of wall in the local time zone.
 func local(wall time.Time) time.Time {
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone.Here())
 }
 
-// survey finds the order of the dates in an export.
+// survey detects the date order of an export from its timestamps.
 type survey struct {
 	first, last stamp
-	twoWays     *stamp // the first whose day and month differ, and could be each other
-	onlyEnd     bool   // the dates differ, and only in their last number
+	twoWays     *stamp // first date that is valid but different with day and month swapped
+	onlyEnd     bool   // the dates vary, but only in their last number
 	tallies     [3]tally
 }
 
-// tally says how well the dates fit an order.
+// tally measures how well the dates fit one order.
 type tally struct {
 	order     Order
-	senseless int // dates
-	backward  int // steps to an earlier day
+	senseless int // number of invalid dates
+	backward  int // number of times the date went backwards
 	day       time.Time
-	example   string // the first senseless date
-	line      int    // of example
+	example   string // first invalid date
+	line      int    // line number of example
 }
 
-// add takes the next stamp, unless it makes sense in no order.
+// add records the next timestamp. It returns false if s is invalid in every order.
 func (v *survey) add(s *stamp, line int) (taken bool) {
 	var walls [3]time.Time
 	for i, order := range Orders() {
@@ -276,10 +277,12 @@ func (t tally) compare(other tally) int {
 	return cmp.Or(cmp.Compare(t.senseless, other.senseless), cmp.Compare(t.backward, other.backward))
 }
 
-// result returns the order in which the most dates make sense and the time runs backward the least.
-// Nearly every date with a short year could also begin with the year. That is believed only if
-// it fits better, or the spelling says so, or else all messages were written on one day of different years
-// or after now. It is offered as the other reading if the chat lasts no longer that way, as with a chat of one day.
+// result returns the order with the fewest invalid dates and, among those, the fewest backward steps.
+//
+// Almost any date with a two-digit year is also valid as YearFirst. That order is chosen only if it fits
+// better, if the format suggests it, or if the alternative would put messages in the future or all on the
+// same day of different years. It is offered as the second reading if it does not make the chat span longer,
+// as in a one-day chat.
 func (v *survey) result(now time.Time) (Order, *Doubt) {
 	best, second, yearFirst := v.tallies[0], v.tallies[1], v.tallies[2]
 	if c := best.compare(second); c > 0 || c == 0 && v.first.likely == MonthFirst {
@@ -304,13 +307,13 @@ func doubt(s *stamp, likely, other Order) *Doubt {
 	return &Doubt{s.written, [2]Reading{{likely, local(s.wall(likely))}, {other, local(s.wall(other))}}}
 }
 
-// fewestSenseless returns the number of dates that make no sense in the best order. It is above zero
-// for a file that mixes orders.
+// fewestSenseless returns the number of invalid dates in the best order. It is positive for a file that mixes
+// orders.
 func (v *survey) fewestSenseless() int {
 	return min(v.tallies[0].senseless, v.tallies[1].senseless, v.tallies[2].senseless)
 }
 
-// refute returns an error if more dates are senseless in an order than in the best.
+// refute returns an error if order makes more dates invalid than the best order does.
 func (v *survey) refute(order Order) error {
 	for _, t := range v.tallies {
 		if t.order == order && t.senseless > v.fewestSenseless() {

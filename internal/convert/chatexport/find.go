@@ -30,14 +30,15 @@ const (
 )
 
 const (
-	maxWrappers = 3        // folders around an export
-	maxListed   = 10       // exports that a refusal names
-	sampleBytes = 16 << 10 // of a file's beginning, which tell its kind
+	maxWrappers = 3        // folder depth searched for an export
+	maxListed   = 10       // exports listed in an error message
+	sampleBytes = 16 << 10 // prefix of a file used to detect its kind
 )
 
 const formatsHint = "These can be imported: WhatsApp's text export, Telegram's result.json, Slack's export, Tertulia's json or jsonl, and the older programs' JSON."
 
-// forPeople matches the heading of a day in Tertulia's export as txt, and the colours of its page.
+// forPeople recognizes Tertulia's human-readable exports, by the day heading of the text format or the CSS of
+// the HTML format.
 var forPeople = regexp.MustCompile(`UTC([+-]\d\d:\d\d)?\)\n\d\d:\d\d  |color-scheme: light dark; --ground:`)
 
 var (
@@ -46,7 +47,7 @@ var (
 	errForPeople    = chat.Errorf(chat.CodeInvalid, "This is Tertulia's export for people to read. Export the history again as json.").WithHint(formatsHint)
 )
 
-// find returns the export that a file is or that a folder has, and its name.
+// find returns the kind and path of the export at name, which is a file or a folder to search.
 func (s *source) find(name string) (kind, string, error) {
 	if s.has(name) {
 		k, err := s.kindOf(name)
@@ -83,8 +84,8 @@ func (s *source) isZip() bool {
 
 func ending(name string) string { return strings.ToLower(path.Ext(name)) }
 
-// exportsIn returns the exports in a folder and below it: files, and folders of Slack. The files
-// that were sent in an export do not count. If there is none, refusal may say why.
+// exportsIn searches dir recursively for export files and Slack folders, ignoring files that are attachments
+// of another export. If it finds none, refusal may explain why.
 func (s *source) exportsIn(dir string, depth int) (exports []string, refusal error) {
 	files, folders, err := s.list(dir)
 	if err != nil {
@@ -118,7 +119,7 @@ func (s *source) exportsIn(dir string, depth int) (exports []string, refusal err
 			}
 			continue
 		case kindSlack:
-			if workspace { // one of its lists
+			if workspace { // a metadata file of the workspace
 				continue
 			}
 		case kindWhatsApp:
@@ -150,7 +151,7 @@ func (s *source) exportsIn(dir string, depth int) (exports []string, refusal err
 	return exports, refusal
 }
 
-// packsExport reports whether a zip has an export. A zip in a zip is judged by its name.
+// packsExport reports whether a zip file contains an export. A nested zip is judged by its name only.
 func (s *source) packsExport(name string) bool {
 	if named := chatIn(stem(name)) != ""; named || s.isZip() {
 		return named
@@ -164,7 +165,7 @@ func (s *source) packsExport(name string) bool {
 	return len(exports) > 0
 }
 
-// list returns the paths of what a folder has, sorted, without what systems hide there.
+// list returns the sorted paths of the files and folders in dir, omitting hidden and system entries.
 func (s *source) list(dir string) (files, folders []string, err error) {
 	entries, err := fs.ReadDir(s.files, dir)
 	if err != nil {
@@ -182,7 +183,7 @@ func (s *source) list(dir string) (files, folders []string, err error) {
 	return files, folders, nil
 }
 
-// kindOf tells the kind of a file by its content.
+// kindOf detects the kind of a file from its content.
 func (s *source) kindOf(name string) (kind, error) {
 	f, err := s.Open(name)
 	if err != nil {
@@ -217,7 +218,7 @@ func (s *source) kindOf(name string) (kind, error) {
 	return kindUnknown, nil
 }
 
-// kindOfJSON tells the kind of a file by the keys of its first object.
+// kindOfJSON detects the kind of a JSON file from the keys of its first object.
 func (s *source) kindOfJSON(name string) (k kind, err error) {
 	err = s.readJSON(name, func(j *jsonReader) error {
 		inArray, keys := j.next() == '[', map[string]bool{}

@@ -22,11 +22,11 @@ func init() {
 	}
 }
 
-// questions keeps what the audience asks, and who wants each answered.
+// questions is the state of a Q&A card: the questions asked and their upvotes.
 type questions struct {
 	journal *journal
 	unnamed bool
-	list    []*question // in the order of the room
+	list    []*question // in room order
 	asked   map[ordering.PersonKey]int
 }
 
@@ -71,7 +71,8 @@ func (qs *questions) play(m *Played) error {
 	return nil
 }
 
-// ask names a question by its author and its text, so that it is the same one by whichever node it came.
+// ask adds a question. Its id is a hash of author and text, so the id is the same whichever node submitted
+// it.
 func (qs *questions) ask(m *Played) error {
 	if err := checkText(m.Text, chat.MaxCardText); err != nil {
 		return err

@@ -37,7 +37,7 @@ func Report(c *chat.Card, language string) string {
 	translated := *c
 	translated.Language, translated.Items = language, itemsIn(c, language)
 	for i := range translated.Items {
-		translated.Items[i].Text = oneLine(translated.Items[i].Text) // an option must not pass for a verdict
+		translated.Items[i].Text = oneLine(translated.Items[i].Text) // so that an option cannot fake a verdict line
 	}
 	lines := strings.Split(Result(&translated), "\n")
 	if c.Verdict != "" && c.Unofficial {

@@ -16,16 +16,16 @@ func init() {
 	}
 }
 
-// speakers keeps raised hands in the order of the room, as the chair changes it.
+// speakers is the state of a speaker list. Raised hands queue in room order, and the chair can reorder them.
 type speakers struct {
 	journal *journal
 	waiting []Voter
-	now     *turn // nil while nobody speaks
+	now     *turn // current speaker, or nil
 	done    []turn
 	seconds int
 }
 
-// turn is a speaker who was called.
+// turn records a speaker and when they were given the floor.
 type turn struct {
 	Voter
 	since time.Time
@@ -66,7 +66,7 @@ func (s *speakers) play(m *Played) error {
 	return nil
 }
 
-// raise leaves a hand that is up where it is.
+// raise appends a person to the queue. A person who is already waiting keeps their place.
 func (s *speakers) raise(by Voter) error {
 	switch {
 	case slices.ContainsFunc(s.waiting, func(v Voter) bool { return v.Key == by.Key }):
@@ -90,7 +90,7 @@ func (s *speakers) lower(is func(Voter) bool) error {
 	return nil
 }
 
-// call gives the word to one who waits, if there is one.
+// call ends the current turn and gives the floor to waiting[i], if it exists.
 func (s *speakers) call(i int, at time.Time) {
 	s.endTurn()
 	if i < len(s.waiting) {

@@ -8,10 +8,11 @@ import (
 	"tertulia/chat"
 )
 
-// A card and its result are also messages in words. Search, quotes and earlier versions show those.
-// Minutes shorten the messages that have these very words, so a change here makes saved pages fail.
+// A card and its result are also posted as plain text, which search, quotes and older versions display.
+// Minutes abbreviate messages that match this wording exactly, so changing it breaks the verification of
+// saved minutes.
 
-// words are what the node itself says about a card, in the card's language.
+// words holds the fixed strings of a card's text form in one language.
 type words struct {
 	result, closed string
 	choices        [chat.VoteAbstain]string
@@ -36,15 +37,15 @@ func wordsOf(language string) *words {
 	return &english
 }
 
-// Say chooses between the wordings of a text.
+// Say selects the English or Portuguese version of a text.
 type Say func(english, portuguese string) string
 
-// In returns the Say of a language.
+// In returns the [Say] function for a language.
 func In(language string) Say {
 	return func(en, pt string) string { return pick(wordsOf(language) == &english, en, pt) }
 }
 
-// Text returns the message of a card.
+// Text returns the plain-text form of the card.
 func (o *Opening) Text() string {
 	options := o.Options
 	if o.Majority != "" {
@@ -73,8 +74,8 @@ func TranslateChoices(text, language string) string {
 	return text
 }
 
-// Result returns the message that tells how a closed card has ended, with its first chat.MaxOptions items. It is sent as
-// a reply to the card, whose quotation has the title.
+// Result returns the plain-text result of a closed card, with at most chat.MaxOptions items. It omits the
+// title, because it is posted as a reply that quotes the card.
 func Result(c *chat.Card) string {
 	w := wordsOf(c.Language)
 	head := w.closed

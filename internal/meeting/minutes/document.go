@@ -14,7 +14,7 @@ import (
 	"tertulia/ordering"
 )
 
-// shape says how a block is laid out. It is also the block's class in a page.
+// shape selects the layout of a block. It is also the block's CSS class.
 type shape string
 
 const (
@@ -22,24 +22,24 @@ const (
 	section   shape = "section"
 	subject   shape = "subject"
 	paragraph shape = "text"
-	roll      shape = "roll" // names; it is indented in a text, so that none passes for a verdict
+	roll      shape = "roll" // list of names; indented in plain text so it cannot fake a verdict
 	verdict   shape = "verdict"
 	warning   shape = "warning"
-	fact      shape = "fact"    // label: text
+	fact      shape = "fact"    // rendered as "label: text"
 	person    shape = "person"  // label is a name, and text a key
 	count     shape = "count"   // label is an option, text its votes, and note the voters
-	message   shape = "message" // with a lead
+	message   shape = "message" // lead holds the message's index and time
 )
 
-// block is one line of a page, and one paragraph of a text.
+// block is the unit of the document: one line of the HTML source, or one paragraph of the plain text.
 type block struct {
 	shape                   shape
 	lead, label, text, note string
-	index                   uint64 // of the message that it is about
-	formatted               bool   // the marks in text are rendered
+	index                   uint64 // index of the related message
+	formatted               bool   // render the markup in text
 }
 
-// part is a section with its name for a Fault.
+// part is a section of the document. Its name is reported in a [Fault].
 type part struct {
 	name   string
 	blocks []block
@@ -91,7 +91,8 @@ func (m *Minutes) document() []part {
 // isOther reports whether c is a decision that no administrator opened.
 func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
 
-// warnings returns the blocks that tell of votes without a result. Version 1 has none.
+// warnings returns the warnings about polls and votes that have no result in these minutes. Version 1 has
+// none.
 func (m *Minutes) warnings() (list []block) {
 	if m.version() < 2 {
 		return nil
@@ -140,7 +141,7 @@ func (m *Minutes) conversation(w *words) []block {
 		if p.File != nil {
 			b.note = notes(fmt.Sprintf(w.file, p.File.Name), b.note)
 		}
-		if s.board != nil && p.Text == s.board.Opening().Text() { // the results have all of it
+		if s.board != nil && p.Text == s.board.Opening().Text() { // the results section shows the full card
 			b.text, b.note = "", notes(fmt.Sprintf(w.opened, m.Cards[s.card].Title), b.note)
 		}
 		list = append(list, b)
@@ -156,7 +157,8 @@ func (m *Minutes) writer(s *said) string {
 	return m.called(card.Voter{Key: key, Name: cmp.Or(s.payload.Name, m.names[key])})
 }
 
-// tellsResult reports whether a message is, to the letter, the result that a node posts after it has closed a card.
+// tellsResult reports whether s is exactly the result message that a node posts after closing the card in the
+// message of.
 func (m *Minutes) tellsResult(s, of *said) bool {
 	if of.board == nil || s.board != nil || s.edited || s.payload.File != nil || s.payload.From != "" {
 		return false
@@ -165,7 +167,8 @@ func (m *Minutes) tellsResult(s, of *said) bool {
 	return c.Closed && c.Index < s.Index && s.Entry.Origin.Device == of.closer && s.payload.Text == card.Result(c)
 }
 
-// results returns the section of the cards that match, below its heading. It is empty if none does.
+// results returns a section with the heading and the results of the matching cards, or nil if no card
+// matches.
 func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...block) (list []block) {
 	for _, s := range m.said {
 		if s.board == nil || !match(&m.Cards[s.card]) {
@@ -182,10 +185,10 @@ func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...bloc
 	return list
 }
 
-// latecomers are the people who may vote in a poll, and did so behind its close.
+// latecomers lists the eligible voters who voted after a poll was closed.
 type latecomers struct {
 	uncounted []chat.Person
-	changed   []chat.Person // an earlier vote of theirs counts
+	changed   []chat.Person // people whose earlier vote still counts
 }
 
 func lateOn(s *said) (late latecomers) {
@@ -265,12 +268,12 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 	return list
 }
 
-// Digits returns the beginning of a key as people compare it.
+// Digits returns the first 8 bytes of key as grouped hex digits, for people to compare.
 func Digits(key ordering.PersonKey) string {
 	return fmt.Sprintf("%x %x %x %x", key[:2], key[2:4], key[4:6], key[6:8])
 }
 
-// called returns a name, with the digits of the key unless only this person has it.
+// called returns v's display name. The key's digits are appended if the name is empty or not unique.
 func (m *Minutes) called(v card.Voter) string {
 	if v.Name != "" && m.bearers[folded(v.Name)] == v.Key {
 		return v.Name
@@ -284,12 +287,12 @@ func (m *Minutes) isShared(v card.Voter) bool {
 	return known && bearer != v.Key
 }
 
-// calledAll names people in the order of the alphabet.
+// calledAll returns the people's display names, sorted and separated by commas.
 func (m *Minutes) calledAll(people ...chat.Person) string {
 	voters, names := make([]card.Voter, len(people)), make([]string, len(people))
 	for i, p := range people {
 		voters[i].Name = p.Name
-		_, _ = hex.Decode(voters[i].Key[:], []byte(p.ID)) // personOf wrote it
+		_, _ = hex.Decode(voters[i].Key[:], []byte(p.ID)) // personOf produced valid hex
 	}
 	slices.SortFunc(voters, byName)
 	for i, v := range voters {
@@ -302,7 +305,7 @@ func byName(a, b card.Voter) int {
 	return cmp.Or(strings.Compare(sortKey(a.Name), sortKey(b.Name)), slices.Compare(a.Key[:], b.Key[:]))
 }
 
-// sortKey returns a name without case, and without the accents of Latin-1. Like folded, it uses no table of Unicode.
+// sortKey lowercases name and strips Latin-1 accents. Like folded, it avoids the Unicode tables.
 func sortKey(name string) string {
 	const plain = "aaaaaaaceeeeiiiidnoooooxouuuuyts" + "aaaaaaaceeeeiiiidnooooo/ouuuuyty" // from À to ÿ
 	return strings.Map(func(r rune) rune {
@@ -316,7 +319,8 @@ func sortKey(name string) string {
 	}, name)
 }
 
-// folded returns what is equal in names that collide. It uses no table of Unicode, since those change.
+// folded normalizes a name for collision detection. It avoids the Unicode tables, because they change between
+// releases.
 func folded(name string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -10,7 +10,7 @@ import (
 // its Unicode tables change between releases, and any change would make saved pages fail. This file is a fixed subset
 // of those rules. Marks that it does not recognize stay as they were written.
 
-// style is a set of ways in which text is drawn.
+// style is a bit set of text styles.
 type style uint8
 
 const (
@@ -20,7 +20,7 @@ const (
 	code
 )
 
-// styles has the style of each mark. A spoiler has none, because minutes show everything that was said.
+// styles maps each delimiter to its style. Spoilers have no style, because minutes hide nothing.
 var styles = map[string]style{"**": bold, "*": italic, "__": italic, "~~": struck, "||": 0}
 
 // span is a piece of text in one style.
@@ -35,7 +35,7 @@ var (
 	bullet    = regexp.MustCompile(`^( *)\* ( *[^ *])`)
 )
 
-// formatted splits the text of a message into spans, without the marks.
+// formatted splits the text of a message into styled spans, removing the delimiters.
 func formatted(text string) (spans []span) {
 	done := 0
 	for _, at := range codeBlock.FindAllStringSubmatchIndex(text, -1) {
@@ -75,10 +75,11 @@ func appendLines(spans []span, text string) []span {
 	return spans
 }
 
-// piecesOf splits a line at its marks. Each mark of a matched pair becomes a piece without text, which toggles its style.
+// piecesOf splits a line at its delimiters. Each delimiter of a matched pair becomes an empty piece that
+// toggles its style.
 func piecesOf(line string) (pieces []span) {
 	const signs = "*_~|`"
-	open := map[string]int{} // the index of the piece that may begin each style
+	open := map[string]int{} // index in pieces of each unclosed delimiter
 	var end int
 	for i := 0; i < len(line); i = end {
 		if n := strings.IndexAny(line[i:], signs); n != 0 {
@@ -116,28 +117,29 @@ func piecesOf(line string) (pieces []span) {
 	return pieces
 }
 
-// mayOpen reports whether a mark between two texts can begin a style: it stands at the start of a word.
+// mayOpen reports whether a delimiter between before and after is at the start of a word, and so can open a
+// style.
 func mayOpen(before, after string) bool {
 	r, _ := utf8.DecodeLastRuneInString(before)
 	return after != "" && after[0] > ' ' && (before == "" || isBoundary(r) || strings.ContainsRune("([{<", r))
 }
 
-// mayClose reports whether a mark between two texts can end a style: it stands at the end of a word, and not inside
-// a file name such as __init__.py.
+// mayClose reports whether a delimiter between before and after can close a style. It must be at the end of a
+// word, and not inside a file name such as __init__.py.
 func mayClose(before, mark, after string) bool {
 	r, _ := utf8.DecodeRuneInString(after)
 	inName := mark == "__" && len(after) > 1 && r == '.' && after[1] >= 'a' && after[1] <= 'z'
 	return before[len(before)-1] > ' ' && !inName && (after == "" || isBoundary(r) || strings.ContainsRune(")]}.!?", r))
 }
 
-// isBoundary reports whether r may stand on the outer side of a mark: white space, most punctuation, a symbol, or a
-// character of the scripts that have no spaces between words.
+// isBoundary reports whether r may precede an opening delimiter or follow a closing one: white space, most
+// punctuation, a symbol, or a character of a script that has no spaces between words.
 func isBoundary(r rune) bool {
 	return r <= ' ' || strings.ContainsRune(`"'-:;,>|*~_`, r) || r >= 0xA0 && r <= 0xBF && r != 'ª' && r != 'º' ||
 		r >= 0x2000 && r <= 0x2BFF || r >= 0x3000 && r <= 0x9FFF || r >= 0xFE00 && r <= 0xFF0F || r >= 0x1F000
 }
 
-// formattedHTML returns the text of a message as the content of an element.
+// formattedHTML renders the text of a message as inline HTML.
 func formattedHTML(text string) string {
 	var out strings.Builder
 	for _, s := range formatted(text) {
@@ -152,8 +154,8 @@ func formattedHTML(text string) string {
 	return out.String()
 }
 
-// formattedText returns the text of a message without its marks. Struck words keep theirs, since they would otherwise
-// read as if they were meant.
+// formattedText returns the text of a message without markup. Strikethrough keeps its delimiters, because
+// dropping them would change the meaning.
 func formattedText(text string) string {
 	var out strings.Builder
 	for _, s := range formatted(text) {

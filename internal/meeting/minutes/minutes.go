@@ -1,7 +1,9 @@
-// Package minutes works out what minutes say from their evidence, writes them as a text or a page, and verifies such a
-// page (docs/protocol.md#minutes). It knows no node, disk or clock.
+// Package minutes builds meeting minutes from signed room entries, called the evidence. It renders them as
+// plain text or as an HTML page that embeds the evidence, and verifies such pages (docs/protocol.md#minutes).
+// It uses no node, disk or clock.
 //
-// A page is verified by drawing it again. So the rules, words and markup of a Version never change.
+// A page is verified by rendering it again from its evidence and comparing the two. The rules, wording and
+// markup of a released [Version] must therefore never change.
 package minutes
 
 import (
@@ -17,41 +19,43 @@ import (
 	"tertulia/ordering"
 )
 
-// Version is the version of the minutes that this package draws up. It also reads and verifies all earlier ones.
+// Version is the format version of newly created minutes. All earlier versions can still be read and
+// verified.
 //
-// Version 2 lists decisions that no administrator opened apart, warns of open votes, renders the formatting of
-// messages, and leaves out posted results.
+// Version 2 lists decisions that no administrator opened separately, warns about open votes, renders the
+// formatting of messages, and omits posted results.
 const Version = 2
 
-// Role says what an Exhibit shows.
+// Role is the purpose of an [Exhibit] in the evidence.
 type Role string
 
-// The roles, in the order of the evidence.
+// The roles, in the order in which they appear in the evidence.
 const (
-	Opening   Role = "opening"   // the move that opens the card of the minutes
-	Place     Role = "place"     // an entry of the stretch
+	Opening   Role = "opening"   // the move that opens the minutes card
+	Place     Role = "place"     // an entry in the range that the minutes cover
 	Office    Role = "office"    // the room's first entry, or one that appoints an administrator
-	Deletion  Role = "deletion"  // of the message at Index; or the message itself, with its Release
-	Signature Role = "signature" // a move that signs
+	Deletion  Role = "deletion"  // deletes the message at Index, or is that message with its Release
+	Signature Role = "signature" // a move that signs the minutes
 )
 
-// Exhibit is a signed entry in the evidence. The digest covers Admin, Gone, Unread and About, which only members can check.
+// Exhibit is one signed entry in the evidence. Only room members can check Admin, Gone, Unread and About, so
+// those fields are included in the signed digest.
 type Exhibit struct {
 	Role  Role   `json:"role"`
-	Index uint64 `json:"message,omitempty"` // in the final order
+	Index uint64 `json:"message,omitempty"` // index in the final order
 
-	Admin  bool   `json:"admin,omitempty"`  // card.Played.Admin; of a move that opens a card: the card is official
-	Gone   bool   `json:"gone,omitempty"`   // the message was deleted within the stretch
-	Unread bool   `json:"unread,omitempty"` // nobody can read it, or it is a move on a card that was deleted while open
-	About  uint64 `json:"about,omitempty"`  // the index of the message in the stretch that it corrects
+	Admin  bool   `json:"admin,omitempty"`  // see card.Played.Admin; makes an opened card official
+	Gone   bool   `json:"gone,omitempty"`   // the message was deleted within the covered range
+	Unread bool   `json:"unread,omitempty"` // unreadable, or a move on a card deleted while open
+	About  uint64 `json:"about,omitempty"`  // for an edit, index of the edited message if it is in the range
 
 	Hash    []byte `json:"entry"`
-	Payload []byte `json:"payload,omitempty"` // the plaintext, or a plain body
+	Payload []byte `json:"payload,omitempty"` // decrypted payload, or the body of an unencrypted entry
 	Release []byte `json:"release,omitempty"`
-	Run     []byte `json:"run,omitempty"` // without bodies; only the first exhibit of a run has it
+	Run     []byte `json:"run,omitempty"` // signed run without bodies; set on the run's first exhibit
 
 	Entry *ordering.Entry `json:"-"`
-	line  int             // of the file
+	line  int             // line number in the page
 }
 
 // IsMove reports whether the entry is a move on a card.
@@ -59,7 +63,7 @@ func (x *Exhibit) IsMove() bool {
 	return x.Entry.Client != nil && x.Entry.Kind.IsMove(x.Entry.Client.ID)
 }
 
-// Is reports whether the entry is of a kind, and a person has signed it.
+// Is reports whether the entry has kind k and is signed by a person.
 func (x *Exhibit) Is(k ordering.Kind) bool { return x.Entry.Client != nil && x.Entry.Kind == k }
 
 // IsPostedResult reports whether the entry is a posted result that minutes of the given version leave out. Minutes
@@ -72,7 +76,7 @@ func (x *Exhibit) IsPostedResult(version int) bool {
 	return ok
 }
 
-// Minutes is what a stretch of a room says.
+// Minutes is the record of a range of a room's final order.
 type Minutes struct {
 	Room    ordering.RoomID
 	Opening *card.Opening
@@ -80,17 +84,20 @@ type Minutes struct {
 	Digest  string
 
 	From, To time.Time
-	Present  []card.Voter // who joined, wrote or moved, by name; without one if all their entries were deleted
-	Cards    []chat.Card  // as they stand at the end of the stretch. A person's ID is the whole key
-	Signers  []Signer
-	Later    int // messages that were deleted after the stretch
-	Unshown  int // messages, corrections and moves that are left out for another reason
+	// Present lists everyone who joined, wrote or made a move, sorted by name. A person's name is empty if
+	// all their entries were deleted.
+	Present []card.Voter
+	// Cards holds the state of each card at the end of the range. Person IDs in it are full keys.
+	Cards   []chat.Card
+	Signers []Signer
+	Later   int // number of messages deleted after the range
+	Unshown int // number of messages, edits and moves omitted for other reasons
 
-	strays   int // votes on polls that began before the stretch
+	strays   int // number of votes on polls opened before the range
 	evidence []Exhibit
 	said     []*said
 	names    map[ordering.PersonKey]string
-	bearers  map[string]ordering.PersonKey // of each name; zero if there are several
+	bearers  map[string]ordering.PersonKey // owner of each folded name; zero if it is shared
 }
 
 func (m *Minutes) version() int { return m.Opening.Stretch.Version }
@@ -102,20 +109,21 @@ type Signer struct {
 	Present bool
 }
 
-// said is a message of the stretch.
+// said is a message in the covered range, with the state of its card if it is one.
 type said struct {
 	*Exhibit
 	payload         ordering.Payload
 	edited, deleted bool
 	board           *card.Board        // nil unless it is a card
-	official        bool               // an administrator opened its card; known from version 2 on
-	card            int                // its place in Minutes.Cards
-	closer          ordering.DeviceKey // that wrote its close
-	closed          time.Time          // by that device's clock
-	late            []card.Voter       // who voted behind its close
+	official        bool               // an administrator opened the card; only since version 2
+	card            int                // index in Minutes.Cards
+	closer          ordering.DeviceKey // device that closed the card
+	closed          time.Time          // closing time, by that device's clock
+	late            []card.Voter       // people who voted after the close
 }
 
-// Read works out minutes from evidence whose signatures are trusted. It ignores the opening's digest. The error is a *Fault.
+// Read builds minutes from evidence. It checks neither the signatures nor the digest in o. Any error is a
+// *Fault.
 func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []Exhibit) (*Minutes, error) {
 	m := &Minutes{
 		Room: room, Opening: o, Author: author, evidence: evidence,
@@ -208,7 +216,7 @@ func (r *reading) say(s *said) {
 	}
 }
 
-// play makes a move, which may have no effect.
+// play applies a move to the card in the message of. Invalid moves have no effect.
 func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	move := card.Decode(text)
 	if of.board == nil {
@@ -228,7 +236,7 @@ func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	}
 }
 
-// meet notes the name under which a person appears.
+// meet records a person's name, and whether someone else uses the same name.
 func (m *Minutes) meet(v card.Voter) {
 	if v.Name == "" {
 		return
@@ -258,7 +266,8 @@ func (m *Minutes) showCards() {
 	}
 }
 
-// digest covers all that the minutes say. It has messages by the order hash, so a later deletion does not change it.
+// digest returns a hash of the minutes' content. Messages are included only through the order hash, so
+// deleting one later does not change the digest.
 func (m *Minutes) digest() string {
 	h, o, s := sha256.New(), m.Opening, m.Opening.Stretch
 	fmt.Fprintf(h, "tertulia minutes v%d\n%x %x\n%x %x %x\n%d %d %s %s %d\n",
@@ -277,10 +286,10 @@ func (m *Minutes) digest() string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// timeOf returns what the author's clock showed, in the zone of the minutes and with a year of four digits.
+// timeOf returns the author's wall-clock time of x in the minutes' time zone, clamped to a four-digit year.
 func (m *Minutes) timeOf(x *Exhibit) time.Time { return m.local(x.Entry.WallMS) }
 
-// local returns a Unix time in milliseconds in the zone of the minutes.
+// local converts Unix milliseconds to a time in the minutes' time zone.
 func (m *Minutes) local(ms int64) time.Time {
 	const latest = 253370764800000 // the year 9999
 	return time.UnixMilli(min(max(ms, 0), latest)).In(time.FixedZone("", m.Opening.Stretch.Zone/60*60))

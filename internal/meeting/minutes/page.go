@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-// What marks a page, and its evidence.
+// Markers that identify a minutes page and the start of its evidence.
 const (
 	markInRoot     = `<html data-tertulia-minutes="`
 	markInHead     = `<meta name="tertulia-minutes"`
@@ -62,7 +62,7 @@ const addedStyle = `.warning { margin: .7em 0 0; padding: .3em .7em; border-left
 code { font-family: ui-monospace, monospace; font-size: .92em }
 `
 
-// line is a line of a page, and what it is about.
+// line is a line of the HTML source, with the message or section to report if it fails verification.
 type line struct {
 	text    string
 	message uint64
@@ -95,7 +95,7 @@ func (m *Minutes) pageLines() (lines []line) {
 		lines = append(lines, line{text: "</section>", part: p.name})
 	}
 	lines = append(lines, line{text: evidenceBegins, part: "evidence"})
-	sum := sha256.New() // finds a change in a line that proves nothing that the page says
+	sum := sha256.New() // detects changes to evidence that do not affect the visible text
 	for i := range m.evidence {
 		text := m.evidence[i].encode()
 		sum.Write([]byte(text))
@@ -117,7 +117,7 @@ func (b *block) html() string {
 	case subject:
 		tag = "h3"
 	case count:
-		text = "<span>" + escaped(b.text) + "</span>" // it keeps its column when it is empty
+		text = "<span>" + escaped(b.text) + "</span>" // emitted even if empty, to keep the grid column
 	case message:
 		if b.formatted && b.text != "" {
 			text = `<span dir="auto">` + formattedHTML(b.shown()) + "</span>"
@@ -129,7 +129,7 @@ func (b *block) html() string {
 	return fmt.Sprintf(`<%s class="%s">%s%s%s%s</%[1]s>`, tag, b.shape, element("time", b.lead), label, text, note)
 }
 
-// shown returns the text of a block. Only a message has several lines.
+// shown returns the block's sanitized text. Only messages keep their line breaks.
 func (b *block) shown() string {
 	if b.shape == message {
 		return printable(b.text)
@@ -137,7 +137,7 @@ func (b *block) shown() string {
 	return oneLine(b.text)
 }
 
-// Text returns what the page says, for reading before signing.
+// Text returns the minutes as plain text, for review before signing.
 func (m *Minutes) Text() string {
 	var text strings.Builder
 	text.WriteString(m.caution())
@@ -163,8 +163,8 @@ func (m *Minutes) Summary() string {
 	return text.String()
 }
 
-// caution returns a paragraph that names the author of each decision in minutes of version 1, or "". That version
-// lists every decision as the room's. Its pages cannot change, but the text for reading can say so.
+// caution returns a warning that names the author of each decision in version 1 minutes, or "". Version 1
+// presents every decision as official. Its HTML is frozen, so only the plain text can carry the warning.
 func (m *Minutes) caution() string {
 	say, list := card.In(m.Opening.Language), ""
 	for _, c := range m.Cards {
@@ -199,7 +199,7 @@ func (p *part) text() string {
 			text.WriteString("  " + body)
 		case person, count:
 			text.WriteString("  " + label + when(body != "", ": "+body) + note)
-		case message: // its further lines are indented, so that none passes for another message
+		case message: // indent continuation lines, so that they cannot fake a message
 			text.WriteString(b.lead + " " + label + ":" + when(body != "", " "+strings.ReplaceAll(body, "\n", "\n    ")) + note)
 		}
 		text.WriteByte('\n')
@@ -207,7 +207,7 @@ func (p *part) text() string {
 	return text.String()
 }
 
-// printable replaces the characters that steer a terminal or turn text around, and bytes that are no UTF-8.
+// printable replaces terminal control characters, bidirectional controls and invalid UTF-8 with U+FFFD.
 func printable(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {

@@ -19,16 +19,16 @@ import (
 
 // Limits of a page, in bytes.
 const (
-	MaxEvidence = 32 << 20  // of its runs and payloads
-	MaxPage     = 256 << 20 // that evidence in base64, and its texts with every character escaped
-	Beginning   = 4096      // that IsPage needs
+	MaxEvidence = 32 << 20  // total size of runs and payloads
+	MaxPage     = 256 << 20 // fits MaxEvidence in base64 plus its fully escaped text
+	Beginning   = 4096      // length of the prefix that IsPage needs
 )
 
-// Fault says where a page is not what its evidence proves.
+// Fault is a verification error. It locates the place where a page is invalid or disagrees with its evidence.
 type Fault struct {
-	Line    int    // of the file, from 1
+	Line    int    // line number, starting at 1
 	Message uint64 // the index of the message that the line is about, or 0
-	Part    string // what else it is about, or ""
+	Part    string // affected section of the page, or ""
 	Reason  string
 }
 
@@ -46,18 +46,19 @@ func (x *Exhibit) fault(reason string) error {
 	return &Fault{Line: x.line, Message: x.Index, Part: "evidence of the " + string(x.Role), Reason: reason}
 }
 
-// IsPage reports whether a file with this Beginning is meant as minutes. A page says so twice, so that one change
-// does not hide it.
+// IsPage reports whether a file looks like minutes, given its first [Beginning] bytes. A page has two
+// markers, so it is still recognized if one is altered.
 func IsPage(beginning []byte) bool {
-	beginning = bytes.ReplaceAll(beginning, []byte{0}, nil) // saved as UTF-16
+	beginning = bytes.ReplaceAll(beginning, []byte{0}, nil) // also recognize pages saved as UTF-16
 	return bytes.Contains(beginning, []byte(markInRoot)) || bytes.Contains(beginning, []byte(markInHead))
 }
 
-// Verify is VerifyFrom for a page in memory.
+// Verify is like [VerifyFrom] for a page in memory.
 func Verify(page []byte) (*Minutes, error) { return VerifyFrom(bytes.NewReader(page)) }
 
-// VerifyFrom checks the evidence of a page, draws the page again from it, and compares the two. Only line ends, trailing
-// white space and a byte order mark may differ. The error is a *Fault, unless the page could not be read.
+// VerifyFrom checks the evidence in a page, renders the page again from it, and compares the two. Only line
+// endings, trailing white space and a byte order mark may differ. Any error other than a read error is a
+// *Fault.
 func VerifyFrom(page io.Reader) (*Minutes, error) {
 	lines, err := readLines(page)
 	if err != nil {
@@ -87,12 +88,13 @@ func VerifyFrom(page io.Reader) (*Minutes, error) {
 
 var markup = regexp.MustCompile(`<[^<>]*>`)
 
-// readable returns what a person reads of a line of a page.
+// readable returns the visible text of a line of HTML.
 func readable(line string) string {
 	return html.UnescapeString(strings.Join(strings.Fields(markup.ReplaceAllString(line, " ")), " "))
 }
 
-// difference quotes two lines around where they first differ. It quotes markup only if their words do not show that.
+// difference quotes both lines around their first difference. It includes HTML tags only if the visible text
+// does not show the difference.
 func difference(got, want string) string {
 	const around = 40 // bytes
 	if g, w := readable(got), readable(want); g != w && g != "" && w != "" {
@@ -108,11 +110,11 @@ func difference(got, want string) string {
 	return fmt.Sprintf("It says “%s” where the evidence gives “%s”.", cut(got), cut(want))
 }
 
-// parse returns the exhibits of a page, of which there is at least one.
+// parse extracts the exhibits from a page. It returns an error if there are none.
 func parse(lines []string) (evidence []Exhibit, err error) {
 	const begins = `{"role":`
 	first := slices.Index(lines, evidenceBegins) + 1
-	if first == 0 { // the comparison will name that line
+	if first == 0 { // marker damaged; the comparison reports that line later
 		first = slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, begins) })
 	}
 	for i := first; i >= 0 && i < len(lines) && (strings.HasPrefix(lines[i], "{") || strings.Contains(lines[i], `"entry":`)); i++ {
@@ -132,11 +134,11 @@ func parse(lines []string) (evidence []Exhibit, err error) {
 }
 
 func (x *Exhibit) encode() string {
-	line, _ := json.Marshal(x) // it has nothing that JSON lacks
+	line, _ := json.Marshal(x) // all fields can be encoded
 	return string(line)
 }
 
-// checker has what the exhibits so far have proved.
+// checker accumulates the facts established by the exhibits checked so far.
 type checker struct {
 	entries map[ordering.Hash]*ordering.Entry
 	room    ordering.RoomID
@@ -145,7 +147,7 @@ type checker struct {
 	opening *card.Opening
 	places  []*Exhibit
 	order   ordering.Hash
-	admins  map[ordering.DeviceKey]bool // that ever were appointed
+	admins  map[ordering.DeviceKey]bool // devices that were administrators at any time
 	signed  map[ordering.PersonKey]bool
 }
 
@@ -167,7 +169,7 @@ func check(evidence []Exhibit) (*Minutes, error) {
 	return m, err
 }
 
-// next returns the index of the place that has to come next.
+// next returns the index that the next [Place] exhibit must have.
 func (c *checker) next() uint64 { return c.opening.Stretch.First + uint64(len(c.places)) }
 
 // take checks the next exhibit, and returns what is wrong with it, or "".
@@ -196,7 +198,8 @@ func (c *checker) take(x *Exhibit) string {
 	return "It cannot be read."
 }
 
-// findEntry checks that a device has signed the entry, and that the payload is the entry's.
+// findEntry sets x.Entry, and checks that the entry is signed and matches x.Payload. It returns the reason
+// for a failure, or "".
 func (c *checker) findEntry(x *Exhibit) string {
 	if len(x.Run) > 0 {
 		run, err := ordering.DecodeRun(x.Run)
@@ -231,7 +234,7 @@ func isBodyOf(e *ordering.Entry, body []byte) bool {
 	return err == nil && !whole.Erased
 }
 
-// moveIn returns the payload and the move of an exhibit; false if it is no move on a card.
+// moveIn decodes the payload and move of x. It returns false if x is not a move on a card.
 func moveIn(x *Exhibit) (ordering.Payload, card.Move, bool) {
 	p, err := ordering.DecodePayload(x.Payload)
 	return p, card.Decode(p.Text), err == nil && x.IsMove() && p.ReplyTo != nil
@@ -246,7 +249,7 @@ func (c *checker) open(x *Exhibit) string {
 		return "A later version of Tertulia has drawn up these minutes. Update this one."
 	}
 	c.room, c.card, c.opening, c.author = x.Entry.Room, *p.ReplyTo, m.Card, card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
-	_, _ = hex.Decode(c.order[:], []byte(m.Card.Stretch.Before)) // the rules of the card have checked it
+	_, _ = hex.Decode(c.order[:], []byte(m.Card.Stretch.Before)) // already validated by m.Opens
 	return ""
 }
 
@@ -262,7 +265,8 @@ func (c *checker) place(x *Exhibit) string {
 	return ""
 }
 
-// appoint follows the appointments from the room's creator, whom the id of the room names.
+// appoint verifies one link in the chain of admin appointments. The chain starts at the room's creator, whose
+// first entry hashes to the room id.
 func (c *checker) appoint(x *Exhibit) string {
 	switch d, err := ordering.DecodeDecision(x.Payload); {
 	case x.Entry.Hash() == ordering.Hash(c.room):

@@ -6,8 +6,8 @@ import (
 	"tertulia/chat"
 )
 
-// words are all that minutes of version 1 say by themselves, beside the card.Type.Record of each list.
-// A change makes every saved page fail.
+// words holds the fixed strings of version 1, apart from those in card.Type.Record. Changing any of them
+// breaks the verification of saved pages.
 type words struct {
 	language, minutes, room, when, author                   string
 	present, results, conversation, signatures, proof       string
@@ -96,7 +96,8 @@ func (m *Minutes) words() *words {
 	return &english
 }
 
-// addedWords are the words that version 2 adds. A change makes saved pages of that version fail.
+// addedWords holds the strings added in version 2. Changing any of them breaks the verification of saved
+// version 2 pages.
 type addedWords struct {
 	others, othersAre, vote, openedBy string
 	stillOpen, strays, administrators string

@@ -1,9 +1,8 @@
-// Package charset reads the text that people write, however their programs saved it. It owns
-// the encodings, the byte order marks and the ends of lines. It does not know what the text
-// means, nor where it comes from.
+// Package charset decodes user-supplied text. It detects UTF-8 and UTF-16, removes byte order marks (BOMs)
+// and normalizes line endings.
 //
-// The result is always UTF-8 without a mark, and each line ends with \n. Input that is not
-// Unicode is a [*chat.Error] with [chat.CodeInvalid]; nothing is replaced.
+// The output is always UTF-8 without a BOM, with LF line endings. Invalid input is never replaced. It causes
+// a [*chat.Error] with [chat.CodeInvalid].
 package charset
 
 import (
@@ -17,14 +16,14 @@ import (
 	"tertulia/chat"
 )
 
-// bufferBytes is the most that one read asks of the source.
+// bufferBytes is the maximum size of one read from the source.
 const bufferBytes = 16 << 10
 
-// NewReader returns the text of r, which is UTF-8 or UTF-16 of either order, with or without a
-// mark. A mark at the beginning of a later line begins another file.
+// NewReader returns a reader that decodes r, which may be UTF-8 or UTF-16 in either byte order, with or
+// without a BOM. A BOM at the start of a later line is treated as the start of a concatenated file.
 //
-// All text before a bad place is delivered, and then the error, for good. The reader reads
-// ahead as far as r has bytes ready, but it never waits for a byte beyond the end of a line.
+// On invalid input, the reader returns all preceding text and then fails permanently. It may read ahead, but
+// never blocks for bytes beyond the end of a line.
 func NewReader(r io.Reader) io.Reader { return &reader{decoder: newDecoder(r)} }
 
 // NewReaderWithoutNUL is like [NewReader], but drops NUL characters instead of refusing them. It is for
@@ -35,7 +34,7 @@ func NewReaderWithoutNUL(r io.Reader) io.Reader {
 	return &reader{decoder: d}
 }
 
-// Decode returns the text of b, as [NewReader] reads it, or "" and an error.
+// Decode decodes b like [NewReader]. On error it returns "".
 func Decode(b []byte) (string, error) {
 	d := &decoder{raw: b, ended: io.EOF, line: 1, atStart: true}
 	text, err := io.ReadAll(&reader{decoder: d})
@@ -63,17 +62,17 @@ func (r *reader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
-// decoder turns the bytes of a source into pieces of text. It can go on after a bad place.
+// decoder converts a source to chunks of UTF-8. It can continue after invalid input.
 type decoder struct {
 	source io.Reader
 	buffer []byte
 	raw    []byte // read and not yet decoded
-	ended  error  // of the source
-	piece  []byte // the memory of next's result
+	ended  error  // error or EOF from the source
+	piece  []byte // reused buffer for the result of next
 
 	encoding encoding
-	line     int  // counted from 1
-	atStart  bool // of a line
+	line     int  // current line number, starting at 1
+	atStart  bool // at the start of a line
 	afterCR  bool
 	dropNUL  bool
 }
@@ -82,7 +81,7 @@ func newDecoder(r io.Reader) *decoder {
 	return &decoder{source: r, buffer: make([]byte, bufferBytes), line: 1, atStart: true}
 }
 
-// fill waits for more bytes, and reports whether the source had any.
+// fill blocks until it has read more bytes. It returns false if the source has ended.
 func (d *decoder) fill() bool {
 	for d.ended == nil {
 		kept := copy(d.buffer, d.raw)
@@ -95,8 +94,8 @@ func (d *decoder) fill() bool {
 	return false
 }
 
-// next returns some text, which is valid until the next call, and perhaps the error that
-// follows it. The text ends with the first end of a line, if not before.
+// next returns the next chunk of text, and any error that directly follows it. A chunk never extends past a
+// line ending, and is valid until the next call.
 func (d *decoder) next() ([]byte, error) {
 	d.piece = d.piece[:0]
 	for len(d.piece) < bufferBytes {
@@ -136,7 +135,7 @@ func (d *decoder) next() ([]byte, error) {
 	return d.piece, nil
 }
 
-// copyASCII takes the printable ASCII that comes next, and reports whether there was any.
+// copyASCII is the fast path for printable ASCII. It reports whether it consumed any bytes.
 func (d *decoder) copyASCII() bool {
 	n := 0
 	for n < min(len(d.raw), bufferBytes) && d.raw[n] >= ' ' && d.raw[n] < utf8.RuneSelf {
@@ -146,7 +145,8 @@ func (d *decoder) copyASCII() bool {
 	return n > 0
 }
 
-// begin takes the marks at the beginning of a line, and settles the encoding at the first.
+// begin consumes any BOMs at the start of a line. On the first line, it guesses the encoding if there is no
+// BOM.
 func (d *decoder) begin() {
 	for {
 		e, size, undecided := mark(d.raw)
@@ -165,8 +165,8 @@ func (d *decoder) begin() {
 	}
 }
 
-// peek returns the next character, or what is wrong in its place, and its number of bytes.
-// That is 0 if they have not all arrived.
+// peek returns the next character or a decoding error, and its size in bytes. The size is 0 if more input is
+// needed.
 func (d *decoder) peek() (r rune, size int, err error) {
 	switch d.encoding {
 	case utf8Text, unknown:
@@ -193,7 +193,7 @@ func (d *decoder) peek() (r rune, size int, err error) {
 	return r, size, err
 }
 
-// peekUTF16 returns a surrogate if it has no partner.
+// peekUTF16 decodes the first character of b. An unpaired surrogate is returned as it is.
 func peekUTF16(b []byte, order binary.ByteOrder) (r rune, size int) {
 	if len(b) < 2 {
 		return 0, 0
@@ -212,7 +212,8 @@ func peekUTF16(b []byte, order binary.ByteOrder) (r rune, size int) {
 
 func isHighSurrogate(r rune) bool { return r >= 0xd800 && r < 0xdc00 }
 
-// end returns the error of the source, or first that of a character which its end cuts off.
+// end returns the error to report at the end of the source. If the last character is truncated, that is
+// reported before io.EOF.
 func (d *decoder) end() error {
 	e, rest := d.encoding, len(d.raw)
 	d.encoding, d.raw = utf8Text, nil

@@ -16,10 +16,10 @@ const (
 	utf32Text
 )
 
-// sampleBytes limits the beginning of a text from which its encoding is guessed.
+// sampleBytes is the maximum number of bytes used to guess the encoding.
 const sampleBytes = 1 << 10
 
-// marks are the byte order marks, a longer one before its prefix.
+// marks lists the byte order marks. A mark must come before any mark that is its prefix.
 var marks = []struct {
 	bytes    string
 	encoding encoding
@@ -30,8 +30,8 @@ var marks = []struct {
 	{"\xfe\xff", utf16BE},
 }
 
-// mark returns the mark that b begins with, or a size of 0. It is undecided if more bytes
-// could change the answer.
+// mark returns the encoding and size of the BOM at the start of b, or a size of 0. undecided is true if more
+// bytes could change the result.
 func mark(b []byte) (e encoding, size int, undecided bool) {
 	head := string(b[:min(len(b), 4)])
 	for _, m := range marks {
@@ -43,8 +43,8 @@ func mark(b []byte) (e encoding, size int, undecided bool) {
 	return unknown, 0, undecided
 }
 
-// guess returns the encoding of a text without a mark. UTF-16 shows in its high bytes, which
-// for most alphabets are control characters that no UTF-8 text has.
+// guess returns the likely encoding of text without a BOM. It recognizes UTF-16 by its high bytes, which for
+// most alphabets are control characters that do not occur in UTF-8 text.
 func guess(sample []byte) encoding {
 	first, rest, _ := bytes.Cut(sample, []byte("\n"))
 	switch {
@@ -63,8 +63,8 @@ func guess(sample []byte) encoding {
 	return utf8Text
 }
 
-// evidence rates the sample as UTF-16 whose units have their bytes at the offsets low and
-// high. It returns 0 if the sample is more likely something else.
+// evidence scores the sample as UTF-16, with each code unit's bytes at the offsets low and high. It returns 0
+// if the sample is more likely something else.
 func evidence(sample []byte, low, high int) int {
 	var leading, letters, ends, nuls int
 	units := len(sample) / 2
@@ -82,15 +82,15 @@ func evidence(sample []byte, low, high int) int {
 			leading++
 		}
 	}
-	// A text in other scripts shows only in the ends of its lines.
+	// Text in other scripts can be recognized only by its line endings.
 	byEnds := nuls == 0 && (ends > 1 || ends == 1 && !isPlain(sample))
 	if leading >= 2 || 2*(letters+ends) > units || byEnds {
-		return letters + units*(min(leading, 2)+3*ends) // ends weigh most, then the beginning
+		return letters + units*(min(leading, 2)+3*ends) // line endings weigh most, then the first units
 	}
 	return 0
 }
 
-// isPlain reports whether b is UTF-8 without unusual control characters. NUL is not looked at.
+// isPlain reports whether b is valid UTF-8 without unusual control characters. NUL bytes are ignored.
 func isPlain(b []byte) bool {
 	return utf8.Valid(b) && !bytes.ContainsFunc(b, func(r rune) bool {
 		return r < ' ' && !strings.ContainsRune("\x00\t\n\r\x1b", r)

@@ -9,9 +9,9 @@ import (
 	"tertulia/chat"
 )
 
-// CheckJSON returns an error if a decoder of JSON would put U+FFFD into a string of b: for
-// bytes that are not UTF-8, or for the escape of a lone surrogate. b is a document or a part
-// of one that does not begin inside a string. Its syntax is not checked.
+// CheckJSON returns an error if b contains invalid UTF-8 or an escaped lone surrogate, which a JSON decoder
+// would silently replace with U+FFFD. b may be a fragment, but must not start inside a string. Its syntax is
+// not checked.
 func CheckJSON(b []byte) error {
 	if !utf8.Valid(b) {
 		return chat.Errorf(chat.CodeInvalid, "The text is not UTF-8.").WithHint(saveHint)

@@ -9,20 +9,20 @@ import (
 	"tertulia/chat"
 )
 
-// Lines reads a text as [NewReader] does, line by line. A bad line does not end it.
+// Lines decodes text like [NewReader], one line at a time. It can continue after an invalid line.
 type Lines struct {
 	decoder  *decoder
 	maxBytes int
-	skipping bool // the rest of a line that is too long
+	skipping bool // discarding the rest of an overlong line
 }
 
-// NewLines returns the lines of r, each of at most maxBytes as UTF-8.
+// NewLines returns a line reader for r. maxBytes limits the length of a decoded line.
 func NewLines(r io.Reader, maxBytes int) *Lines {
 	return &Lines{decoder: newDecoder(r), maxBytes: maxBytes}
 }
 
-// Next returns the next line without its end, or io.EOF. With another error it returns the
-// beginning of the line. After a [*chat.Error] or [bufio.ErrTooLong], more lines may follow.
+// Next returns the next line without its line ending, or io.EOF. On any other error it returns the start of
+// the line. Reading can continue after a [*chat.Error] or [bufio.ErrTooLong].
 func (l *Lines) Next() (string, error) {
 	var line []byte
 	var bad error
@@ -58,8 +58,8 @@ func (l *Lines) Next() (string, error) {
 	}
 }
 
-// Finish waits for the \n that follows if the last line ended with \r. It is for a caller that
-// leaves the rest of the source to another program.
+// Finish reads the pending LF from the source if the last line ended with CR. Call it before leaving the rest
+// of the source to another program.
 func (l *Lines) Finish() {
 	for d := l.decoder; d.afterCR; {
 		if _, size, _ := d.peek(); size > 0 || !d.fill() {

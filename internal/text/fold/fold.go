@@ -1,5 +1,6 @@
-// Package fold reduces text to what matters when people search it, and cuts it into words. Texts and queries take the same
-// way through it, so an index, a filter and the marks on a result agree. It knows no message and no database.
+// Package fold normalizes text for searching, ignoring case, accents and similar differences, and splits it
+// into words. Texts and queries use the same rules, so the index, in-memory filters and highlighting always
+// agree. The package is independent of messages and of the database.
 package fold
 
 import (
@@ -13,11 +14,11 @@ import (
 	"golang.org/x/text/width"
 )
 
-// Version names the rules of this package and the Unicode tables under them. An index of another version is made anew.
-// Raise the number with each change to what Tokens returns.
+// Version identifies the folding rules and the Unicode tables that they use. An index built with another
+// version is rebuilt. Increment the number whenever the output of Tokens changes.
 const Version = "1 " + unicode.Version + " " + norm.Version + " " + cases.UnicodeVersion + " " + width.UnicodeVersion
 
-// String returns text with its letters and digits folded. Spaces, signs and emoji stay.
+// String returns text with its letters and digits folded. Spaces, punctuation and emoji are kept.
 func String(text string) string {
 	var b strings.Builder
 	for r := range folded(text) {
@@ -26,10 +27,10 @@ func String(text string) string {
 	return b.String()
 }
 
-// Span is a part of a text, in bytes.
+// Span is a byte range in a text.
 type Span struct{ From, To int }
 
-// folded yields the runes of the folded text, each with the character of text that it comes from.
+// folded yields the runes of the folded text, each with its source range in text.
 func folded(text string) iter.Seq2[rune, Span] {
 	return func(yield func(rune, Span) bool) {
 		for at := 0; at < len(text); {
@@ -56,7 +57,7 @@ func folded(text string) iter.Seq2[rune, Span] {
 	}
 }
 
-// lengthOfMarks returns how many bytes at the beginning of text belong to the letter before it.
+// lengthOfMarks returns the length in bytes of the combining marks at the start of text.
 func lengthOfMarks(text string) (length int) {
 	for at, r := range text {
 		if r < utf8.RuneSelf {
@@ -77,9 +78,9 @@ func lengthOfMarks(text string) (length int) {
 	return length
 }
 
-var caseFolder = cases.Fold() // it has no state
+var caseFolder = cases.Fold() // stateless, so safe to share
 
-// foldCharacter folds one letter or digit with its marks.
+// foldCharacter folds one letter or digit with its combining marks.
 func foldCharacter(character string) string {
 	if len(character) == 1 {
 		return strings.ToLower(character)
@@ -99,19 +100,20 @@ func foldCharacter(character string) string {
 	}
 	var b strings.Builder
 	for _, r := range norm.NFC.String(caseFolder.String(string(plain))) {
-		r = unicode.ToLower(r) // Cherokee does not fold to its small letters
+		r = unicode.ToLower(r) // case folding maps Cherokee to upper case
 		if usual, ok := variants[r]; ok {
 			b.WriteString(usual)
 		} else if unicode.IsDigit(r) {
 			b.WriteRune(asciiDigit(r))
-		} else if !isInvisible(r) { // norm parts long rows of marks with an invisible one
+		} else if !isInvisible(r) { // norm inserts an invisible joiner into long runs of marks
 			b.WriteRune(r)
 		}
 	}
 	return b.String()
 }
 
-// asciiDigit returns the digit of the same value. Unicode has digits in rows from 0 to 9.
+// asciiDigit returns the ASCII digit with the same value as r. Unicode encodes digits in contiguous blocks
+// from 0 to 9.
 func asciiDigit(r rune) rune {
 	zero := r
 	for unicode.IsDigit(zero - 1) {

@@ -8,23 +8,24 @@ import (
 	"unicode/utf8"
 )
 
-// Limits of a query. The rest is left out.
+// Limits of a query. Anything beyond them is ignored.
 const (
 	maxQueryBytes = 1024
 	maxPhrases    = 32
 )
 
-// Query is what a person searches for. A text must have all its phrases.
+// Query is a parsed search query. A text matches if it contains all the phrases.
 type Query []Phrase
 
-// Phrase is what was typed without a space, such as "soup", "12:30" or "用Python写". A text has it if it has these
-// words in a row. The last word may go on, and a first word of an unspaced script may begin earlier.
+// Phrase is one space-delimited part of a query, such as "soup", "12:30" or "用Python写". A text matches if it
+// contains the phrase's words consecutively. The last word matches as a prefix, and in a script without
+// spaces the match may start mid-word.
 type Phrase struct {
 	Typed string
-	words string // as of cut
+	words string // folded words, in the format returned by cut
 }
 
-// ParseQuery returns the phrases of what a person typed. Signs and emoji alone make none.
+// ParseQuery splits a typed query into phrases. It drops parts that consist only of punctuation or emoji.
 func ParseQuery(typed string) (q Query) {
 	typed = strings.ToValidUTF8(typed[:min(len(typed), maxQueryBytes)], " ")
 	for field := range strings.FieldsFuncSeq(typed, endsPhrase) {
@@ -35,22 +36,24 @@ func ParseQuery(typed string) (q Query) {
 	return q
 }
 
-// endsPhrase reports whether r is a space. Chinese and Japanese type none after a comma.
+// endsPhrase reports whether r separates phrases. Chinese and Japanese commas and full stops count, because
+// no space is typed after them.
 func endsPhrase(r rune) bool {
 	return unicode.IsSpace(r) || unicode.IsControl(r) || strings.ContainsRune("，、。", r)
 }
 
-// Tokens returns the row of tokens that a text with p has. If open, the last one only begins a token.
+// Tokens returns the sequence of index tokens that a matching text contains. If open is true, the last token
+// is a prefix.
 func (p Phrase) Tokens() (tokens []string, open bool) {
 	words := strings.Fields(p.words)
 	tokens = tokensOf(words)
 	if last := words[len(words)-1]; beginsUnspaced(last) && utf8.RuneCountInString(last) > 1 {
-		return tokens[:len(tokens)-1], false // the pair before has the last character
+		return tokens[:len(tokens)-1], false // the preceding bigram covers the last character
 	}
 	return tokens, true
 }
 
-// needle returns what the cut words of a text with p contain.
+// needle returns the substring to search for in the output of cut.
 func (p Phrase) needle() string {
 	if beginsUnspaced(p.words[1:]) {
 		return p.words[1:]
@@ -58,13 +61,14 @@ func (p Phrase) needle() string {
 	return p.words
 }
 
-// In reports whether text has all phrases of q.
+// In reports whether text contains all phrases of q.
 func (q Query) In(text string) bool {
 	words := cut(text, nil)
 	return !slices.ContainsFunc(q, func(p Phrase) bool { return !strings.Contains(words, p.needle()) })
 }
 
-// Hits returns the parts of text that have a phrase of q, in order and apart from each other. They never part a letter from its marks.
+// Hits returns the sorted, non-overlapping ranges of text that match a phrase of q. A range never separates a
+// letter from its combining marks.
 func (q Query) Hits(text string) []Span {
 	if len(q) == 0 {
 		return nil

@@ -6,18 +6,18 @@ import (
 	"unicode/utf8"
 )
 
-// What readers of each script take for the same.
+// This file defines which characters are treated as equivalent in each script.
 
 const (
 	tatweel     = '\u0640' // stretches an Arabic word
-	nukta       = '\u093c' // a dot that Hindi is written with or without
-	keycap      = '\u20e3' // makes an emoji of a digit
+	nukta       = '\u093c' // a dot that is optional in Hindi
+	keycap      = '\u20e3' // turns a digit into an emoji
 	information = '\u2139' // an emoji that Unicode counts as a letter
 	voiced      = '\u3099' // か becomes が
 	semiVoiced  = '\u309a' // は becomes ぱ
 )
 
-// variants are small letters that Unicode does not take apart, and what people type for them.
+// variants maps lowercase letters that have no Unicode decomposition to what people type instead.
 var variants = map[rune]string{
 	'æ': "ae", 'œ': "oe", 'þ': "th", 'ð': "d", 'ı': "i", 'ȷ': "j", 'ŋ': "n", 'ə': "e", 'ǝ': "e",
 	'ł': "l", 'ø': "o", 'đ': "d", 'ħ': "h", 'ŧ': "t", 'ƀ': "b", 'ǥ': "g", 'ɨ': "i", 'ʉ': "u", 'ƶ': "z", // strokes
@@ -33,13 +33,15 @@ var variants = map[rune]string{
 	'\u0901': "\u0902", // the two nasal signs of Devanagari
 }
 
-// optionalMarks are the scripts whose marks people leave out: accents, and the vowels of Arabic, Hebrew and their kin.
+// optionalMarks lists the scripts whose combining marks people often omit: accents, and the vowels of Arabic,
+// Hebrew and related scripts.
 var optionalMarks = []*unicode.RangeTable{
 	unicode.Inherited, unicode.Common, unicode.Cyrillic, unicode.Arabic, unicode.Hebrew, unicode.Syriac, unicode.Samaritan, unicode.Mandaic,
 }
 
-// markMatters reports whether a mark on a small letter makes another word. So do the vowels and tones of India and
-// South East Asia, the voicing of kana, and the marks of the Cyrillic letters й, ў, ї, ѓ and ќ.
+// markMatters reports whether a combining mark on the lowercase letter base distinguishes words and must be
+// kept. That applies to the vowels and tones of Indic and South East Asian scripts, the voicing of kana, and
+// the Cyrillic letters й, ў, ї, ѓ and ќ.
 func markMatters(base, mark rune) bool {
 	switch mark {
 	case '\u0306':
@@ -54,33 +56,36 @@ func markMatters(base, mark rune) bool {
 	return mark != nukta && !unicode.In(mark, optionalMarks...)
 }
 
-// isInvisible reports whether r neither shows nor parts words, as a soft hyphen or a joiner.
+// isInvisible reports whether r is ignored without separating words, like a soft hyphen or a joiner.
 func isInvisible(r rune) bool {
 	return r >= utf8.RuneSelf && (r == tatweel || unicode.In(r, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point))
 }
 
-// inWord reports whether r is a part of a word. Han has radicals, which texts from a PDF have in the place of characters.
+// inWord reports whether r can be part of a word. This includes Han radicals, which text copied from PDFs
+// often has instead of the real characters.
 func inWord(r rune) bool {
 	return unicode.IsLetter(r) && r != information || unicode.IsNumber(r) ||
 		r >= utf8.RuneSelf && (unicode.IsMark(r) && r != keycap || unicode.Is(unicode.Han, r))
 }
 
-// isFoldable reports whether r is taken apart and put together again. Lone Korean letters are not: ㅋㅠ is no syllable.
+// isFoldable reports whether r goes through Unicode decomposition and recomposition. Standalone Korean
+// letters do not, because ㅋㅠ must not become a syllable.
 func isFoldable(r rune) bool { return inWord(r) && !unicode.Is(loneJamo, r) }
 
 var (
 	loneJamo     = &unicode.RangeTable{R16: []unicode.Range16{{0x3131, 0x318e, 1}, {0xffa0, 0xffdc, 1}}}
-	syllableEnds = &unicode.RangeTable{R16: []unicode.Range16{{0x1161, 0x11ff, 1}}} // the vowels and last consonants of Korean
+	syllableEnds = &unicode.RangeTable{R16: []unicode.Range16{{0x1161, 0x11ff, 1}}} // Korean vowels and final consonants
 )
 
-// unspaced are the scripts that do not put a space between all words. Korean joins particles and compounds.
+// unspaced lists the scripts that do not separate all words with spaces. Korean is included because it joins
+// particles and compounds.
 var unspaced = []*unicode.RangeTable{
 	unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar, unicode.Tibetan,
 	unicode.Bopomofo, unicode.Yi, unicode.Tai_Le, unicode.New_Tai_Lue, unicode.Tai_Tham, unicode.Tai_Viet, unicode.Javanese, unicode.Balinese,
 }
 
-// isUnspaced reports whether a word may begin at r without a gap before it.
+// isUnspaced reports whether r belongs to a script in which words need not be separated by spaces.
 func isUnspaced(r rune) bool {
-	const first = '\u0e00' // Thai
+	const first = '\u0e00' // start of Thai, the lowest such script
 	return r >= first && (unicode.In(r, unspaced...) || r == voiced || r == semiVoiced || strings.ContainsRune("ー〆〱〲〳〴〵〼", r))
 }

@@ -5,8 +5,9 @@ import (
 	"unicode/utf8"
 )
 
-// cut returns the folded words of text, each after one space. A row of characters of unspaced scripts is one word.
-// If sources is not nil, it gets the origin in text of each byte.
+// cut returns the folded words of text, each preceded by one space. A sequence of characters in a script
+// without spaces is one word. If sources is not nil, it receives the source range in text of each output
+// byte.
 func cut(text string, sources *[]Span) string {
 	words := make([]byte, 0, len(text)+1)
 	if sources == nil {
@@ -30,9 +31,10 @@ func cut(text string, sources *[]Span) string {
 	return string(words)
 }
 
-// cutASCII is a quick cut of the words before the first one that may have another character. It returns the rest of text.
+// cutASCII is the fast path of cut. It appends the leading ASCII-only words of text to words, and returns the
+// unprocessed rest.
 func cutASCII(words []byte, text string) (_ []byte, rest string) {
-	begin, before := 0, len(words) // of the present word
+	begin, before := 0, len(words) // start of the current word in text and in words
 	for i := range len(text) {
 		switch b := text[i]; {
 		case b >= utf8.RuneSelf:
@@ -41,7 +43,7 @@ func cutASCII(words []byte, text string) (_ []byte, rest string) {
 			if i == begin {
 				words = append(words, ' ')
 			}
-			words = append(words, b|0x20) // digits have this bit of the small letters
+			words = append(words, b|0x20) // lowercase; digits already have this bit
 		default:
 			begin, before = i+1, len(words)
 		}
@@ -49,10 +51,12 @@ func cutASCII(words []byte, text string) (_ []byte, rest string) {
 	return words, ""
 }
 
-// Words returns the folded words of a text. A row of characters of an unspaced script, such as Chinese, is one word.
+// Words returns the folded words of text. A sequence of characters in a script without spaces, such as
+// Chinese, is one word.
 func Words(text string) []string { return strings.Fields(cut(text, nil)) }
 
-// Finds reports whether part, one of Words, finds word: it begins the word, or is anywhere in a word of an unspaced script.
+// Finds reports whether the folded query word part matches word: as a prefix or, in a script without spaces,
+// as any substring.
 func Finds(part, word string) bool {
 	return strings.HasPrefix(word, part) || beginsUnspaced(part) && strings.Contains(word, part)
 }
@@ -62,9 +66,9 @@ func beginsUnspaced(word string) bool {
 	return isUnspaced(r)
 }
 
-// Tokens returns what an index keeps of a text, in order. A word is one token. In an unspaced script, each character
-// makes a token with the next one, and the last character stands alone. So two frequent characters are looked up
-// at once, and no row of tokens leads across a gap.
+// Tokens returns the index tokens of text, in order. Each word is one token, except in scripts without
+// spaces, which produce overlapping bigrams followed by the last character alone. Bigrams allow two frequent
+// characters to be looked up together, and the single character prevents matches across a word boundary.
 func Tokens(text string) []string { return tokensOf(Words(text)) }
 
 func tokensOf(words []string) []string {

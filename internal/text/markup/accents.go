@@ -28,7 +28,7 @@ func Addressed(text string, names []string) iter.Seq2[int, int] {
 	return func(yield func(from, to int) bool) {
 		var segments norm.Iter
 		segments.InitString(norm.NFC, text)
-		passed := 0 // bytes of the normalized text
+		passed := 0 // bytes of normalized text consumed so far
 		original := func(offset int) int {
 			for passed < offset && !segments.Done() {
 				passed += len(segments.Next())

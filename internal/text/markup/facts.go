@@ -5,10 +5,10 @@ import "strings"
 // Fact is a labelled line in a list of details. The zero Fact separates groups.
 type Fact struct {
 	Label, Value string
-	Jump         string // ID of the message that a click on the value goes to, "" = none
+	Jump         string // ID of the message that the value links to, or ""
 }
 
-// FactsText is words and facts as text, to be sent to somebody.
+// FactsText formats an introduction and a list of facts as plain text, for sharing.
 func FactsText(words string, facts []Fact) string {
 	var b strings.Builder
 	b.WriteString(words)

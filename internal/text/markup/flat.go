@@ -2,8 +2,8 @@ package markup
 
 import "strings"
 
-// Flat returns the spans of all passages in one row, for a page or a terminal. Line breaks and the marks of quotes
-// and lists are plain text, and the name of a link is followed by its address.
+// Flat flattens passages into one list of spans, for HTML or terminal output. Line breaks and quote and list
+// markers become plain text, and each named link is followed by its URL.
 func Flat(passages []Passage) (spans []Span) {
 	for i, p := range passages {
 		lead := ""
@@ -26,7 +26,7 @@ func Flat(passages []Passage) (spans []Span) {
 	return spans
 }
 
-// Preview returns the words of a text on one line, without its marks and with its spoilers covered.
+// Preview returns text on one line, without markup and with spoilers masked.
 func Preview(text string) string {
 	var b strings.Builder
 	for _, s := range Flat(Cover(Parse(text))) {
@@ -35,16 +35,17 @@ func Preview(text string) string {
 	return strings.Join(strings.Fields(b.String()), " ")
 }
 
-// Styled is a stretch of text that a terminal draws between two escape sequences.
+// Styled is a range of text with the terminal escape sequences that turn its style on and off.
 type Styled struct {
-	From, To int // in bytes
+	From, To int // byte offsets
 	On, Off  string
 }
 
-// attributes are those of SGR that begin and end an emphasis. A spoiler is grey on grey, and shows when it is selected.
+// attributes holds the SGR parameters that start and end each emphasis. A spoiler is grey on grey, so
+// selecting it reveals it.
 var attributes = map[Emphasis][2]string{Bold: {"1", "22"}, Italic: {"3", "23"}, Struck: {"9", "29"}, Spoiler: {"90;100", "39;49"}}
 
-// ForTerminal returns text without its marks, and the stretches that stand out. Code keeps its marks.
+// ForTerminal returns text without markup, and the ranges to style. Code keeps its backticks.
 func ForTerminal(text string) (plain string, styled []Styled) {
 	var b strings.Builder
 	for _, s := range Flat(Parse(text)) {

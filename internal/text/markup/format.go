@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// Format is a way to mark selected text. Its value is the mark.
+// Format is a style that can be applied to selected text. Its value is the markup delimiter.
 type Format string
 
 // The formats.
@@ -21,8 +21,8 @@ const (
 
 const markSigns = "*_~|`"
 
-// Toggle marks the text between two offsets, or takes its marks away. It returns the stretch to replace, and
-// what with. The stretch grows to whole words, because a mark within a word is none.
+// Toggle adds or removes the format on text[from:to]. It returns the range to replace and its replacement.
+// The range is extended to whole words, because delimiters inside a word have no effect.
 func (f Format) Toggle(text string, from, to int) (begin, end int, with string) {
 	from, to = f.widen(text, from, to)
 	part := text[from:to]
@@ -48,7 +48,8 @@ func (f Format) Toggle(text string, from, to int) (begin, end int, with string) 
 	return from, to, strings.Join(lines, "\n")
 }
 
-// widen returns the stretch in which marks can stand around a selection, with the marks that stand there.
+// widen extends a selection to positions where delimiters are valid, and includes any delimiters already
+// around it.
 func (f Format) widen(text string, from, to int) (begin, end int) {
 	if f == FormatQuote {
 		rest, _, _ := strings.Cut(text[to:], "\n")
@@ -71,10 +72,10 @@ func (f Format) widen(text string, from, to int) (begin, end int) {
 	return from, to
 }
 
-// isPart reports whether r belongs to the letter before it.
+// isPart reports whether r is a combining mark of the preceding letter.
 func isPart(r rune) bool { return unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r) }
 
-// toggleWords adds the marks of f to a part of a line, or takes them away.
+// toggleWords adds or removes the delimiters of f around part of a line.
 func (f Format) toggleWords(words string) string {
 	mark, n := string(f), 0
 	for 2*n+2 < len(words) && words[n] == words[len(words)-1-n] && strings.IndexByte(markSigns, words[n]) >= 0 {
@@ -82,7 +83,7 @@ func (f Format) toggleWords(words string) string {
 	}
 	before, inner, after := words[:n], words[n:len(words)-n], words[len(words)-n:]
 	if f == FormatItalic && (strings.Contains(before, "__") || strings.Contains(inner, "*")) {
-		mark = "__" // a star would join the others
+		mark = "__" // "*" would merge with the other asterisks
 	}
 	switch count := strings.Count(before, mark); {
 	case count%2 == 1 && !strings.Contains(inner, mark):
@@ -95,8 +96,8 @@ func (f Format) toggleWords(words string) string {
 	return mark + words + mark
 }
 
-// NamedLink returns the marks for a link to an address, which may lack its scheme. It reports whether
-// the address can be clicked.
+// NamedLink returns the markup for a link, adding "https://" if address has no scheme. ok reports whether the
+// result is a clickable link.
 func NamedLink(name, address string) (marked string, ok bool) {
 	if address = strings.TrimSpace(address); !isAddress(address) && !strings.Contains(address, "://") && strings.Contains(address, ".") {
 		address = "https://" + address

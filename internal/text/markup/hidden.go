@@ -11,13 +11,12 @@ import (
 	"tertulia/chat/emoji"
 )
 
-// maxMarks is how many combining marks may stand on one letter: with more, text
-// grows over its neighbours. Those beyond are left out.
+// maxMarks is the maximum number of combining marks on one letter. Further marks are dropped, because they
+// would overlap neighbouring text.
 const maxMarks = 4
 
-// Visible makes control, bidirectional and other characters that have no shape
-// visible, so that no text can pass for what it is not. Line breaks stay, and
-// tabs become spaces.
+// Visible escapes control, bidirectional and other invisible characters, to prevent spoofing. Line breaks are
+// kept, and tabs become spaces.
 func Visible(s string) string {
 	if isPlain(s) {
 		return s
@@ -55,28 +54,28 @@ func isPlain(s string) bool {
 	return true
 }
 
-// VisibleLine is visible for names and previews: one line, whatever is in s.
+// VisibleLine is like [Visible], but replaces line breaks with spaces. Use it for names and previews.
 func VisibleLine(s string) string {
 	return strings.ReplaceAll(Visible(s), "\n", " ")
 }
 
-// IsHidden says that r has no shape of its own. The joiners are none of these:
-// emoji and several scripts are written with them.
+// IsHidden reports whether r is an invisible character. Joiners are excluded, because emoji and several
+// scripts need them.
 func IsHidden(r rune) bool {
 	switch {
 	case r < 0x7f:
 		return r < ' '
-	case r == '\u200c' || r == '\u200d' || r >= 0xe0020 && r <= 0xe007f: // joiners, and the letters of flags
+	case r == '\u200c' || r == '\u200d' || r >= 0xe0020 && r <= 0xe007f: // joiners, and the tag characters of flag emoji
 		return false
-	case r == '\u115f' || r == '\u1160' || r == '\u3164' || r == '\uffa0': // fillers that count as letters
+	case r == '\u115f' || r == '\u1160' || r == '\u3164' || r == '\uffa0': // Hangul fillers, which Unicode classifies as letters
 		return true
 	}
 	return unicode.IsControl(r) || r == '\u2028' || r == '\u2029' ||
 		unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
 }
 
-// Characters returns the offsets at which the characters of s begin. A letter with its marks is one
-// character, and so is an emoji of several parts.
+// Characters returns the start offsets of the grapheme clusters in s, such as a letter with its accents or a
+// multi-part emoji.
 func Characters(s string) (starts []int) {
 	for c := graphemes.FromString(s); c.Next(); {
 		starts = append(starts, c.Start())
@@ -84,8 +83,8 @@ func Characters(s string) (starts []int) {
 	return starts
 }
 
-// Cut returns the longest prefix of s of at most limit bytes that splits no
-// character. A first character that is longer is cut between its code points.
+// Cut returns the longest prefix of s that has at most limitBytes and does not split a grapheme cluster. If
+// the first cluster is too long, it is cut between code points.
 func Cut(s string, limitBytes int) string {
 	if len(s) <= limitBytes {
 		return s

@@ -1,5 +1,6 @@
-// Package markup turns the text of a message into passages and spans: links, code, emphasis, quotes,
-// lists and mentions. It also makes hidden characters visible. It knows no toolkit, font or language.
+// Package markup parses the Markdown-like text of a message into passages (lines and code blocks) and spans:
+// links, code, emphasis, quotes, lists and mentions. It also makes hidden characters visible. It is
+// independent of UI toolkit, font and language.
 package markup
 
 import (
@@ -11,18 +12,18 @@ import (
 	"tertulia/chat/weblink"
 )
 
-// Manner is how a stretch of a message's text is drawn.
+// Manner is the kind of a span: plain text, link or code.
 type Manner int
 
-// The manners.
+// The kinds of span.
 const (
 	MannerPlain Manner = iota
 	MannerLink
-	MannerCode  // within a line
-	MannerBlock // lines of code, on a ground of their own
+	MannerCode  // inline code
+	MannerBlock // code block, drawn on its own background
 )
 
-// Emphasis is a set of ways to make words stand out.
+// Emphasis is a bit set of text styles.
 type Emphasis uint8
 
 // The kinds of emphasis.
@@ -30,40 +31,39 @@ const (
 	Bold Emphasis = 1 << iota
 	Italic
 	Struck
-	Spoiler // it is covered until the reader asks for it
+	Spoiler // hidden until the reader reveals it
 )
 
 var emphases = [...]Emphasis{Bold, Italic, Struck, Spoiler}
 
-// Span is a stretch of text in one manner.
+// Span is a piece of text with uniform formatting.
 type Span struct {
 	Text     string
-	At       int // where it begins in the message, in bytes
+	At       int // byte offset in the message
 	Manner   Manner
 	Emphasis Emphasis
 	Mention  Mention
-	Link     string // the whole address, of a link
-	Named    bool   // the text of the link is its author's, and may hide where it leads
+	Link     string // full URL, if the span is a link
+	Named    bool   // the author chose the link text, which may disguise the URL
 }
 
-// Passage is a line as it was written, or a block of code.
+// Passage is one source line, or one code block.
 type Passage struct {
-	Text   string // without what makes it a quote or an item of a list
-	At     int    // where text begins in the message
+	Text   string // without the quote or list marker
+	At     int    // byte offset of Text in the message
 	Quoted bool
 	Item   Span // the marker of a list item: "-", "12."
 	Block  bool
 	Spans  []Span
 
-	Language string // that a block names, or ""
+	Language string // language of a code block, or ""
 }
 
 const fence = "```"
 
-// Parse finds the marks of a text, which Visible has made: links, `code`,
-// ```blocks of code```, **bold**, *italic*, __italic__ and ~~struck~~ words, ||spoilers||,
-// [named links](https://example.org), and lines that begin with "> " or "- ". An incomplete
-// mark stays as it was written.
+// Parse parses text that has been passed through [Visible]. It recognizes links, `code`, ```blocks of
+// code```, **bold**, *italic*, __italic__ and ~~struck~~ words, ||spoilers||, [named
+// links](https://example.org), and lines that begin with "> " or "- ". Unmatched delimiters are kept as text.
 func Parse(text string) []Passage {
 	var out []Passage
 	at := 0
@@ -84,11 +84,10 @@ func Parse(text string) []Passage {
 	}
 }
 
-// codeBlock is where a block of code is: with its marks, and without.
+// codeBlock holds the offsets of a code block: begins and ends include the fences, from and to exclude them.
 type codeBlock struct{ begins, from, to, ends int }
 
-// findBlock finds the first block of code. It stands on lines of its own, and
-// may begin with the name of its language.
+// findBlock finds the first fenced code block in text. The opening fence may be followed by a language name.
 func findBlock(text string) (b codeBlock, found bool) {
 	b.begins = strings.Index(text, fence)
 	if b.begins < 0 {
@@ -117,7 +116,7 @@ func notName(r rune) bool {
 	return r >= utf8.RuneSelf || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("+-#._", r)
 }
 
-// CloseFence ends a block of code that text, which was cut, leaves open.
+// CloseFence appends a closing fence if truncated text ends inside a code block.
 func CloseFence(text string) string {
 	if strings.Count(text, fence)%2 == 1 {
 		return text + "\n" + fence
@@ -125,7 +124,7 @@ func CloseFence(text string) string {
 	return text
 }
 
-// appendLines adds the lines of text, which begins at a place of the message.
+// appendLines appends a passage for each line of text. at is the offset of text in the message.
 func appendLines(out []Passage, text string, at int) []Passage {
 	for line := range strings.SplitSeq(text, "\n") {
 		p := Passage{Text: line, At: at}
@@ -164,7 +163,7 @@ func itemMark(line string) int {
 	return len(line) - len(words) - 1
 }
 
-// spansOf finds the marks within a line, which begins at a place of the message.
+// spansOf parses the inline markup of a line. at is the offset of the line in the message.
 func spansOf(line string, at int) []Span {
 	s := scanner{line: line, at: at}
 	for i := 0; i < len(line); {
@@ -192,8 +191,8 @@ func spansOf(line string, at int) []Span {
 	return s.spans()
 }
 
-// codeAt is the length of the code in s, marks included, that begins with a
-// mark; 0 when there is none.
+// codeAt returns the length of the inline code at the start of s, including backticks, or 0. s must start
+// with a backtick.
 func codeAt(s string) int {
 	if n := strings.IndexByte(s[1:], '`'); n > 0 {
 		return n + 2
@@ -201,37 +200,37 @@ func codeAt(s string) int {
 	return 0
 }
 
-// scanner cuts a line into pieces.
+// scanner tokenizes the inline markup of one line.
 type scanner struct {
 	line   string
 	at     int
 	pieces []piece
-	taken  int      // bytes of line that are in pieces
-	open   []opener // marks that may still be closed
+	taken  int      // bytes of line consumed so far
+	open   []opener // stack of unclosed delimiters
 }
 
-// piece is a span, and what begins or ends with it.
+// piece is a span, with the emphasis that opens or closes there.
 type piece struct {
 	Span
 	begins, ends Emphasis
 }
 
-// opener is a mark that may begin an emphasis.
+// opener is a delimiter that opens an emphasis if it is closed later.
 type opener struct {
 	piece int
 	sign  byte
 	Emphasis
 }
 
-// add takes in s, which with its marks goes from one place of the line to
-// another, and the plain text before it.
+// add emits any pending plain text, and then the span what, which occupies line[from:to] including its
+// delimiters.
 func (s *scanner) add(from int, what Span, to int) {
 	s.plain(from)
 	s.pieces = append(s.pieces, piece{Span: what})
 	s.taken = to
 }
 
-// plain takes in the text up to a place as it is.
+// plain emits the unconsumed text before the offset to as plain text.
 func (s *scanner) plain(to int) {
 	if to > s.taken {
 		s.pieces = append(s.pieces, piece{Span: Span{Text: s.line[s.taken:to], At: s.at + s.taken}})
@@ -239,11 +238,11 @@ func (s *scanner) plain(to int) {
 	}
 }
 
-// mark takes in n signs of one kind. They close what is open, else they may open
-// something, else they are text.
+// mark handles n identical delimiter characters at offset i. They close an open emphasis if possible,
+// otherwise open one if possible, and otherwise remain text.
 func (s *scanner) mark(i, n int) {
 	const (
-		most    = 3 // bold and italic
+		most    = 3 // "***" is bold and italic
 		deepest = 64
 	)
 	s.plain(i)
@@ -290,13 +289,14 @@ func (s *scanner) mark(i, n int) {
 // endsName reports whether s ends with a single underscore, as the first part of test_*_x does.
 func endsName(s string) bool { return strings.HasSuffix(s, "_") && !strings.HasSuffix(s, "__") }
 
-// goesOnAsName reports whether the signs before rest belong to a name such as *_test.go or __init__.py.
+// goesOnAsName reports whether the delimiter before rest is part of a file name such as *_test.go or
+// __init__.py.
 func goesOnAsName(sign byte, rest string) bool {
 	return strings.HasPrefix(rest, "_") && !strings.HasPrefix(rest, "__") ||
 		sign == '_' && len(rest) > 1 && rest[0] == '.' && rest[1] >= 'a' && rest[1] <= 'z'
 }
 
-// opened finds the last opened of the wanted; -1 when there is none.
+// opened returns the index of the innermost opener with this delimiter and one of the wanted emphases, or -1.
 func (s *scanner) opened(sign byte, wanted Emphasis) int {
 	for i, o := range slices.Backward(s.open) {
 		if o.sign == sign && o.Emphasis&wanted != 0 {
@@ -306,7 +306,7 @@ func (s *scanner) opened(sign byte, wanted Emphasis) int {
 	return -1
 }
 
-// emphasisOf returns the emphasis that n signs of a kind stand for.
+// emphasisOf returns the emphasis denoted by n repetitions of mark, or 0.
 func emphasisOf(mark byte, n int) Emphasis {
 	switch {
 	case mark == '*':
@@ -323,7 +323,7 @@ func emphasisOf(mark byte, n int) Emphasis {
 	return 0
 }
 
-// markLength returns how many signs stand on each side of an emphasis.
+// markLength returns the number of asterisks that denote e.
 func markLength(e Emphasis) int {
 	if e == Italic {
 		return 1
@@ -331,12 +331,12 @@ func markLength(e Emphasis) int {
 	return 2
 }
 
-// spans are the pieces with their emphasis. Marks that came to nothing join the
-// text around them.
+// spans returns the pieces with their emphasis resolved. Unmatched delimiters are merged into the surrounding
+// text.
 func (s *scanner) spans() []Span {
 	s.plain(len(s.line))
 	out := make([]Span, 0, len(s.pieces))
-	var depth [Spoiler + 1]int // an emphasis may stand within one of its kind
+	var depth [Spoiler + 1]int // nesting depth per emphasis
 	for _, t := range s.pieces {
 		depth[t.begins]++
 		depth[t.ends]--
@@ -358,8 +358,8 @@ func (s *scanner) spans() []Span {
 	return out
 }
 
-// mayPrecedeMark says that a mark after r can open something: it is not amid a
-// word, a formula or a path. Some scripts have no spaces between words.
+// mayPrecedeMark reports whether an opening delimiter may follow r. Delimiters inside a word, formula or path
+// do not count, except in scripts that have no spaces between words.
 func mayPrecedeMark(r rune) bool {
 	if r < utf8.RuneSelf {
 		return r <= ' ' || strings.ContainsRune(`([{<"'-:;,>|*~_`, r)
@@ -367,7 +367,7 @@ func mayPrecedeMark(r rune) bool {
 	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana)
 }
 
-// mayFollowMark reports whether a character may stand after a closing mark.
+// mayFollowMark reports whether r may follow a closing delimiter.
 func mayFollowMark(r rune) bool {
 	return mayPrecedeMark(r) && !strings.ContainsRune("([{<", r) || strings.ContainsRune(")]}.!?", r)
 }

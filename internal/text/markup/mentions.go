@@ -7,10 +7,10 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// MaxMentions limits the work for one message.
-const MaxMentions = 64 // "@" signs of one message that are looked at
+// MaxMentions is the maximum number of "@" signs examined in one message, to bound the work.
+const MaxMentions = 64
 
-// Mention says whom a span names.
+// Mention says whether a span mentions the reader, someone else or nobody.
 type Mention uint8
 
 // The kinds of mention.
@@ -20,13 +20,14 @@ const (
 	MentionMe
 )
 
-// Mentions has the names after "@" in a message. Rows are compared, so it is no slice.
+// Mentions holds the names that a message mentions with "@". It uses no slice, so that it is comparable with
+// ==.
 type Mentions struct {
-	Names string // one a line
-	Me    string // the name of the person who reads
+	Names string // newline-separated
+	Me    string // the reader's name
 }
 
-// Mark gives each mention in plain text a span of its own.
+// Mark splits the plain-text spans of passages so that each mention is a separate span.
 func (m Mentions) Mark(passages []Passage) {
 	if m.Names == "" {
 		return

@@ -7,9 +7,10 @@ import (
 	"tertulia/chat/weblink"
 )
 
-// namedLink takes in the [name](address) that begins at byte i, and returns its length, or 0.
-// A name that can pass for an address hides nothing: a single word gives way to the real
-// address, and a sentence stands before it as plain text. An invite has no name but its room's.
+// namedLink parses a link of the form [name](address) at byte i, and returns its length, or 0. To prevent
+// spoofing, a name that looks like a URL cannot hide the real address: a single word is replaced by the
+// address, and a longer name is shown as plain text before it. Invite links are treated the same way, so that
+// only their room's name labels them.
 func (s *scanner) namedLink(i int) (length int) {
 	name, address := cutNamedLink(s.line[i:])
 	if address == "" {
@@ -37,12 +38,12 @@ func (s *scanner) namedLink(i int) (length int) {
 	return to + len(")") - i
 }
 
-// likeAddress matches a scheme, a host with any sign that looks like a dot, and an IP address.
+// likeAddress matches text that resembles a URL: a scheme, a host name with any dot-like character, or an IP
+// address.
 var likeAddress = regexp.MustCompile(`://|[\pL\pN][\pM\p{Cf}]*[.․。．｡ꓸ۔܁܂٠۰][\pM\p{Cf}]*([\p{Latin}\p{Cyrillic}\p{Greek}][\pM\p{Cf}]*){2}|\d(\.\d+){3}`)
 
-// cutNamedLink returns the parts of the [name](address) that s begins with. The address is ""
-// if there is none that can be clicked. Each search ends where the next may begin, so
-// that a line is read in linear time.
+// cutNamedLink parses [name](address) at the start of s. address is "" if there is no valid link. Each scan
+// stops where another link could begin, so a line is parsed in linear time.
 func cutNamedLink(s string) (name, address string) {
 	end := 1 + strings.IndexAny(s[1:], "[]")
 	rest, ok := strings.CutPrefix(s[end:], "](")
@@ -65,9 +66,9 @@ func cutNamedLink(s string) (name, address string) {
 	return "", ""
 }
 
-// isAddress reports whether all of s is an address that can be clicked, with its scheme.
+// isAddress reports whether the whole of s is a clickable URL with a scheme.
 func isAddress(s string) bool {
-	s += "/" // so a sign at its end belongs to it
+	s += "/" // keeps weblink.At from trimming trailing punctuation
 	_, address := weblink.At(s, 0)
 	return address == s && !strings.HasSuffix(s, "://")
 }

@@ -5,10 +5,11 @@ import (
 	"unicode"
 )
 
-// Covered stands for a spoiler where nobody can uncover it: in previews, excerpts and notifications.
+// Covered replaces a spoiler where it cannot be revealed: in previews, excerpts and notifications.
 const Covered = "•••••"
 
-// Cover puts Covered in the place of each spoiler. The spans are then no longer where they say.
+// Cover replaces each spoiler with [Covered], in place. Afterwards the spans no longer match the source text
+// at their offsets.
 func Cover(passages []Passage) []Passage {
 	for i := range passages {
 		spans := passages[i].Spans[:0]
@@ -25,8 +26,8 @@ func Cover(passages []Passage) []Passage {
 	return passages
 }
 
-// Fold returns about the first limitBytes of a text that Visible has made. It closes the spoiler or
-// the block of code in which the cut lies.
+// Fold truncates the output of [Visible] to about limitBytes. If the cut falls inside a spoiler or code
+// block, Fold closes it.
 func Fold(text string, limitBytes int) string {
 	short := Cut(text, limitBytes)
 	if len(short) == len(text) {

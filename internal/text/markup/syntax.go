@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Token is what a piece of a block of code is.
+// Token is a syntax highlighting class.
 type Token uint8
 
-// The tokens.
+// The highlighting classes.
 const (
 	TokenPlain Token = iota
 	TokenComment
@@ -24,13 +24,13 @@ const keywords = `and|as|async|await|break|case|catch|class|const|continue|def|d
 	`null|or|package|private|pub|public|raise|range|return|select|self|static|struct|switch|then|this|throw|true|True|try|type|use|` +
 	`var|void|while|with|yield`
 
-// grammar finds tokens. Its groups are in the order of the tokens.
+// grammar compiles a highlighting regexp whose capture groups are numbered like the Token constants.
 func grammar(comment, words string) *regexp.Regexp {
 	const text = `"(?:[^"\\\n]|\\.)*"|\B'(?:[^'\\\n]|\\.)*'\B|` + "`[^`]*`"
 	return regexp.MustCompile(`(` + comment + `)|(` + text + `)|(\b\d\w*(?:\.\d+)?)|\b(` + words + `)\b`)
 }
 
-// grammars have the languages that are coloured, by the way they write comments.
+// grammars lists the highlighted languages, grouped by comment syntax.
 var grammars = []struct {
 	languages string
 	tokens    *regexp.Regexp

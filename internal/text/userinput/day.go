@@ -21,9 +21,9 @@ var (
 	withMonth = regexp.MustCompile(`^(?:(\d\d?)[-/. ]*(\pL{3,})|(\pL{3,})[-/. ]*(\d\d?))(?:[-/., ]+(\d{4}))?$`)
 )
 
-// Day returns the beginning of a day in the time zone of now. It reads today, 2023-1-5, 14.11.2023,
-// 14/11/2023, Nov 14 2023 and 7 days ago. With points, the day is before the month. Without a year,
-// it is the last such day.
+// Day parses a date and returns the start of that day in now's time zone. It accepts forms such as "today",
+// "2023-1-5", "14.11.2023", "14/11/2023", "Nov 14 2023" and "7 days ago". Dates with dots have the day before
+// the month. A date without a year means its most recent occurrence.
 func Day(text string, now time.Time) (time.Time, error) {
 	var days []time.Time
 	for _, d := range readings(strings.ToLower(spaced(text)), now) {
@@ -40,13 +40,13 @@ func Day(text string, now time.Time) (time.Time, error) {
 	return time.Time{}, ambiguous(text, days[0].Format(time.DateOnly), days[1].Format(time.DateOnly))
 }
 
-// NextDay returns the beginning of the day after that of t.
+// NextDay returns the start of the day after t.
 func NextDay(t time.Time) time.Time {
 	next, _ := dateOf(t, 1).begin(t.Location())
 	return next
 }
 
-// date is a day that may not exist.
+// date is an unvalidated calendar date.
 type date struct{ year, month, day int }
 
 // dateOf returns the date some days after t.
@@ -57,13 +57,13 @@ func dateOf(t time.Time, days int) date {
 
 func (d date) begin(zone *time.Location) (t time.Time, exists bool) {
 	t = time.Date(d.year, time.Month(d.month), d.day, 0, 0, 0, 0, zone)
-	if t.Hour() == 23 { // summer time has skipped midnight
+	if t.Hour() == 23 { // daylight saving time skipped midnight
 		t = t.Add(time.Hour)
 	}
 	return t, dateOf(t, 0) == d
 }
 
-// readings returns what s may mean.
+// readings returns all possible interpretations of s.
 func readings(s string, now time.Time) []date {
 	n := func(digits string) int {
 		n, _ := strconv.Atoi(digits)

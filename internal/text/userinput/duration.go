@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-// DayLength is the length of a day in a length of time. A month has 30 of them, and a year 365.
+// DayLength is the length of a day in durations. A month is 30 days and a year 365.
 const DayLength = 24 * time.Hour
 
 const maxDuration = 100 * 365 * DayLength
@@ -29,8 +29,8 @@ var (
 	onAClock = regexp.MustCompile(`^(\d+):([0-5]\d)$`)
 )
 
-// Duration reads a length of time, as 7 days, 7D, 90 min or 1h30m. What [time.ParseDuration]
-// reads means the same here: 6m is six minutes.
+// Duration parses a duration such as "7 days", "7D", "90 min" or "1h30m". Anything that [time.ParseDuration]
+// accepts keeps its meaning, so "6m" is six minutes.
 func Duration(text string) (time.Duration, error) {
 	rest := spaced(text)
 	if d, err := time.ParseDuration(rest); err == nil {
@@ -61,7 +61,7 @@ func Duration(text string) (time.Duration, error) {
 	}
 }
 
-// Forever reports whether text says that something has no end.
+// Forever reports whether text is "forever" or "never", ignoring case and spaces.
 func Forever(text string) bool {
 	word := strings.ToLower(strings.ReplaceAll(text, " ", ""))
 	return word == "forever" || word == "never"

@@ -20,10 +20,10 @@ var sizeUnits = byName(map[string]float64{
 	"ki kib":                             1 << 10, "mi mib": 1 << 20, "gi gib": 1 << 30, "ti tib": 1 << 40,
 })
 
-// roundThousands matches 5.000 and 1.500: few people write a fraction so.
+// roundThousands matches numbers such as 5.000 and 1.500, in which the dot is likely a thousands separator.
 var roundThousands = regexp.MustCompile(`^[1-9]\d{0,2}\.\d00 ?$`)
 
-// Size reads a number of bytes with its unit, as 5G, 1,5 GB or 500MiB. The word none is 0.
+// Size parses a byte size with a unit, such as "5G", "1,5 GB" or "500MiB". "none" means 0.
 func Size(text string) (int64, error) {
 	s := spaced(text)
 	if strings.EqualFold(s, "none") {

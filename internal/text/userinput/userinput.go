@@ -1,5 +1,5 @@
-// Package userinput reads days, sizes and lengths of time as people type them, in English and
-// Portuguese. It never guesses between two readings. It does not know what a value is for.
+// Package userinput parses dates, sizes and durations as people type them, in English and Portuguese. It
+// reports ambiguous input as an error instead of guessing.
 package userinput
 
 import (
@@ -10,13 +10,13 @@ import (
 	"tertulia/chat"
 )
 
-// AmbiguousError is the error for a text with two readings. It wraps a [*chat.Error] that names both.
+// AmbiguousError is returned for input with two possible meanings. It wraps a [*chat.Error] that names both.
 type AmbiguousError struct{ error }
 
-// Unwrap returns the error for people.
+// Unwrap returns the user-facing error.
 func (e AmbiguousError) Unwrap() error { return e.error }
 
-// ambiguous takes both readings as they can be typed.
+// ambiguous returns an AmbiguousError. one and other are unambiguous spellings of the two meanings.
 func ambiguous(text, one, other string) error {
 	return AmbiguousError{chat.Errorf(chat.CodeInvalid, "%q can mean %s or %s.", text, one, other).WithHint("Write the one that you mean.")}
 }
@@ -26,8 +26,9 @@ var (
 	pointGroups = regexp.MustCompile(`^[1-9]\d{0,2}(\.\d{3})+(,\d+)?$`)
 )
 
-// number reads a number with a decimal point or comma, or with groups of thousands. Only 1,500 and
-// its like can be both: then n is the fraction, and grouped the other reading. 1.500 is a fraction.
+// number parses a number with a decimal point or comma, or with thousands separators. For ambiguous input
+// such as "1,500", n is the decimal value and grouped the thousands value; otherwise grouped is 0. "1.500" is
+// always decimal.
 func number(text string) (n, grouped float64, ok bool) {
 	read := func(s string) (float64, bool) {
 		f, err := strconv.ParseFloat(s, 64)
@@ -49,10 +50,10 @@ func ambiguousNumber(text string, n, grouped float64, unit string) error {
 	return ambiguous(text, strconv.FormatFloat(n, 'f', -1, 64)+unit, strconv.FormatFloat(grouped, 'f', -1, 64)+unit)
 }
 
-// spaced returns text with one plain space between its words, and none around them.
+// spaced trims text and collapses its white space to single spaces.
 func spaced(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// byName returns the values by each of their names, which have spaces between them.
+// byName expands a map whose keys are space-separated aliases into one entry per alias.
 func byName[T any](values map[string]T) map[string]T {
 	all := map[string]T{}
 	for names, v := range values {

@@ -1,4 +1,4 @@
-// Package charsettest writes a text as people's programs save it, for tests.
+// Package charsettest encodes text in various encodings and line endings, for tests.
 package charsettest
 
 import (
@@ -24,7 +24,7 @@ func wide(order binary.AppendByteOrder, text string) string {
 	return string(b)
 }
 
-// Spellings returns text in each encoding and with each end of line.
+// Spellings returns text in every combination of supported encoding and line ending.
 func Spellings(text string) (all []string) {
 	for _, end := range []string{"\n", "\r\n", "\r"} {
 		s := strings.ReplaceAll(text, "\n", end)

@@ -1,4 +1,4 @@
-// Package foldtest has texts in many scripts, for the tests of all that search them.
+// Package foldtest provides sample texts in many scripts for search tests.
 package foldtest
 
 import (
@@ -6,10 +6,11 @@ import (
 	"strings"
 )
 
-// Case is a text, a query, and the parts of the text that it finds, with "|" between them. Without any, the text is not found.
+// Case is a text, a query and the expected matches, separated by "|". Hits is empty if the query must not
+// match.
 type Case struct{ Text, Query, Hits string }
 
-// Cases are what readers of each script expect.
+// Cases lists the search behaviour that users of each script expect.
 var Cases = []Case{
 	{"明天我们去图书馆看书", "图书馆", "图书馆"},
 	{"明天我们去图书馆看书", "书", "书|书"},
@@ -77,7 +78,7 @@ var Cases = []Case{
 	{"a\xffb", "b", "b"},
 }
 
-// Text returns up to n pieces of the cases, cut anywhere.
+// Text returns a random text made of up to n fragments of the texts in Cases.
 func Text(r *rand.Rand, n int) string {
 	var b strings.Builder
 	for range 1 + r.IntN(n) {
@@ -87,7 +88,7 @@ func Text(r *rand.Rand, n int) string {
 	return b.String()
 }
 
-// Piece returns a few runes in a row of a text that is not empty.
+// Piece returns a short random substring of text, which must not be empty.
 func Piece(r *rand.Rand, text string) string {
 	runes := []rune(text)
 	runes = runes[r.IntN(len(runes)):]
