@@ -14,9 +14,9 @@ import (
 	"tertulia/p2p"
 )
 
-// memberCalled returns the one member that a name stands for (chat.MembersCalled), if this device
-// may decide about it. About says what, as in "remove". It also returns the devices that are meant: all of that
-// person, unless the name is a node id or that of a further device.
+// memberCalled resolves name to one member (see chat.MembersCalled) and checks that this device may
+// administer it. about describes the action for error messages, as in "remove others". It also returns the
+// affected devices: all of that person's, unless name is a node id or names an additional linked device.
 func (n *Node) memberCalled(ctx context.Context, r *replica.Room, name, about string) (m chat.Member, d []ordering.DeviceKey, err error) {
 	v := r.View()
 	members, err := n.Members(ctx, r.ID.String())
@@ -64,7 +64,7 @@ func (n *Node) PromoteMember(ctx context.Context, ref, member string) error {
 	return n.appoint(ctx, ref, member, ordering.Appoint)
 }
 
-// DemoteMember withdraws the right of an administrator. One may also give up one's own.
+// DemoteMember revokes a member's administrator rights. Administrators may demote themselves.
 func (n *Node) DemoteMember(ctx context.Context, ref, member string) error {
 	return n.appoint(ctx, ref, member, ordering.Withdraw)
 }
@@ -78,7 +78,7 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 	switch {
 	case err != nil:
 		return err
-	case (m.Admin > 0) == (deed == ordering.Appoint): // it is so already
+	case (m.Admin > 0) == (deed == ordering.Appoint): // the member already has the requested role
 		return nil
 	case m.Creator:
 		return chat.Errorf(chat.CodeForbidden, "The person that made a room stays its administrator.")
@@ -102,10 +102,11 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 	return nil
 }
 
-// RemoveMember ends the membership of a device and of those linked to it, tells the room, and hands the others a new
-// room key. Only an administrator can. Which member is meant, chat.MembersCalled says.
+// RemoveMember removes a device and its linked devices from a room, records that in the history, and rotates
+// the room key. Only an administrator may call it. member is resolved by chat.MembersCalled.
 //
-// It also removes a person on a phone, by name or id. The member through which that person writes can do so, too.
+// member may also be the name or id of a phone user. The member that serves a phone user may remove that user
+// without being an administrator.
 func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -134,8 +135,8 @@ func (n *Node) RemoveMember(ctx context.Context, ref, member string) error {
 	return nil
 }
 
-// AcceptNewcomer lets a newcomer in that has asked, also one that was refused before. Only an
-// administrator can.
+// AcceptNewcomer approves a join request, even one that was refused before. Only an administrator may call
+// it.
 func (n *Node) AcceptNewcomer(ctx context.Context, ref, who string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -147,7 +148,7 @@ func (n *Node) AcceptNewcomer(ctx context.Context, ref, who string) error {
 	return r.Accept(ctx, who)
 }
 
-// RefuseNewcomer tells a newcomer that it does not come in. Only an administrator can.
+// RefuseNewcomer declines a join request. Only an administrator may call it.
 func (n *Node) RefuseNewcomer(ctx context.Context, ref, who string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -159,9 +160,9 @@ func (n *Node) RefuseNewcomer(ctx context.Context, ref, who string) error {
 	return r.Refuse(ctx, who)
 }
 
-// SwitchOrder asks for another order of a room. Only an administrator can. It
-// returns when that is on this node's disk; the room has the other order once that
-// is final itself. Of the order that the room has, it says nothing.
+// SwitchOrder changes a room's ordering mode. Only an administrator may call it. It returns once the request
+// is persisted locally; the switch takes effect when that entry is final. Requesting the current mode does
+// nothing.
 func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -174,7 +175,7 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err := r.View().Administrator("switch its order"); err != nil {
 		return err
 	}
-	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) { // M4
+	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) { // a voting mailbox requires leader mode (M4)
 		return chat.Errorf(chat.CodeConflict, "While a mailbox settles the order of %s, the room has a leader, and this switch has no effect.", v.Meta.Name).
 			WithHint("Take the votes back from the mailbox first.")
 	}
@@ -189,8 +190,8 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	return r.SayAndWait(ctx, s)
 }
 
-// RenameRoom gives a room another name. Only an administrator can. It returns when that
-// is on this node's disk; every member has the name once it is final.
+// RenameRoom renames a room. Only an administrator may call it. It returns once the entry is persisted
+// locally; members see the new name when the entry is final.
 func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {

@@ -11,8 +11,9 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// AdmitJoin answers a device that asks to become a member. The invite's key must have signed who
-// asks, and which member. That member, or mailbox, may pass the question on.
+// AdmitJoin handles a join request from d, which is the newcomer itself or a member or mailbox that forwards
+// the request. The request must be signed with the invite's key, and the signature covers the newcomer and
+// the device that it first asked.
 func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.JoinRequest) wire.JoinReply {
 	r := n.rooms.Room(req.Room)
 	name, err := naming.Clean("The node id", req.Name)
@@ -36,7 +37,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	if err != nil || passedOn && !r.View().Keeps(d) || !ed25519.Verify(req.Invite[:], replica.JoinProof(req, asked), req.Proof[:]) {
 		return wire.JoinReply{Refused: wire.RefusedUnknownInvite}
 	}
-	shown := req.Invite // which may be an offer of this node
+	shown := req.Invite // may be a nearby offer, which is replaced below
 	if !passedOn {
 		if req, err = n.honour(ctx, r, req); err != nil {
 			return wire.JoinReply{Refused: wire.RefusedNotMember}
@@ -44,7 +45,8 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	reply := r.AskToAdmit(ctx, replica.JoinerOf(req, name))
 	switch {
-	case passedOn && reply.Refused == "": // the Admit is on its way to the member that was asked
+	// The forwarding member answers the newcomer itself once it has the Admit entry.
+	case passedOn && reply.Refused == "":
 		return wire.JoinReply{Refused: wire.RefusedNeedsCreator}
 	case reply.Refused == "":
 		n.offers.Spend(shown)

@@ -11,8 +11,8 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Grant lets one person use this node from outside. secret is what that person needs: an
-// attach link, or the token of a hook.
+// Grant gives one person remote access to this node. secret is the credential: an attach link or a hook
+// token.
 func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Grant, secret string, err error) {
 	if o.Username, err = n.people.Author(ctx, o.Username); err != nil {
 		return granted, "", err
@@ -43,12 +43,11 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 	return granted, link.String(), nil
 }
 
-// Guests returns the listener on which clients on other machines arrive. The RemoteAddr of
-// a connection has a method Guest, which says whose it is: its calls must be made with
-// chat.WithGuest.
+// Guests returns the listener for connections from remote clients. A connection's RemoteAddr has a Guest
+// method that identifies the client. All calls on its behalf must use chat.WithGuest.
 func (n *Node) Guests() net.Listener { return n.guests }
 
-// AdmitClient answers a client that asks to use this node.
+// AdmitClient authenticates a remote client. On success, it returns a function that serves the connection.
 func (n handler) AdmitClient(ctx context.Context, req wire.AttachRequest) (reply wire.AttachReply, serve func(net.Conn)) {
 	granted, ended, err := n.UseGrant(ctx, chat.GrantClient, req.Secret)
 	if err != nil {
@@ -62,7 +61,7 @@ func (n handler) AdmitClient(ctx context.Context, req wire.AttachRequest) (reply
 	}
 	for _, r := range n.rooms.All() {
 		if r.Running() {
-			r.ReaderCame() // this may be the first time that the person is here
+			r.ReaderCame() // this may be the person's first use of this node
 		}
 	}
 	copy(reply.Person[:], key.Seed())

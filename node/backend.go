@@ -9,8 +9,8 @@ import (
 	"tertulia/storage"
 )
 
-// backend is what the parts may ask of their node beside its exported calls. It is a type of its own, so that
-// these methods are not exported from the package.
+// backend gives the internal packages access to Node operations. It is a separate type so that these methods
+// do not become part of Node's public API.
 type backend struct {
 	*Node
 	*registry.Registry

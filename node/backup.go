@@ -14,16 +14,16 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// maxKeyBytes limits a file with a public key.
+// maxKeyBytes is the maximum size of a public key file.
 const maxKeyBytes = 4 << 10
 
-// Backup writes a copy of the data directory as it is now to w, as backup.Write does. The
-// copy goes on as a new instance wherever it is opened.
+// Backup writes a snapshot of the data directory to w, using backup.Write. A restored copy always starts with
+// a new instance id.
 func (n *Node) Backup(ctx context.Context, w io.Writer) error {
 	return writeBackup(ctx, w, n.host.Dir, n.host.Store)
 }
 
-// Backup does the same for a directory on which no node runs.
+// Backup is like [Node.Backup], for a data directory that no running node is using.
 func Backup(ctx context.Context, w io.Writer, dir string, access datakey.Access) error {
 	s, err := storage.Open(dir, access)
 	if err != nil {
@@ -33,12 +33,13 @@ func Backup(ctx context.Context, w io.Writer, dir string, access datakey.Access)
 }
 
 func writeBackup(ctx context.Context, w io.Writer, dir string, s *storage.Store) error {
-	return backup.Write(ctx, w, dir, s, host.SettingMachine) // without it, loadIdentity draws another instance
+	// Omit the machine id, so that a restored copy generates a new instance id.
+	return backup.Write(ctx, w, dir, s, host.SettingMachine)
 }
 
-// SealedBackup is Backup for a caller of the API, who may be allowed to talk here and no
-// more. So the copy is encrypted for the public key in a file of the data directory: only
-// somebody who may write there can read it.
+// SealedBackup is like Backup, but encrypts the backup for the public key in keyFile, which must be in the
+// data directory. API callers may be authorized only to chat, so this restricts backups to those who can
+// write to that directory.
 func (n *Node) SealedBackup(ctx context.Context, keyFile string, w io.Writer) error {
 	if filepath.Base(keyFile) != keyFile {
 		return chat.Errorf(chat.CodeInvalid, "The key of a backup lies in the data directory.")

@@ -14,7 +14,7 @@ func (n *Node) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
 	return n.cards.Cards(ctx, q)
 }
 
-// Minutes writes what a card of chat.CardMinutes stands for.
+// Minutes writes the meeting minutes of the chat.CardMinutes card id to w, in the given format.
 func (n *Node) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
 	return n.cards.Minutes(ctx, room, id, form, w)
 }

@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering"
 )
 
-// Compare returns the code of two people of a room: username, who uses this node, and person,
-// as personCalled finds it.
+// Compare returns the verification code for the local user username and another person in the room, given by
+// name or id.
 func (n *Node) Compare(ctx context.Context, room, username, person string) (chat.Comparison, error) {
 	r, err := n.rooms.FindOpen(ctx, room)
 	if err != nil {
@@ -27,7 +27,7 @@ func (n *Node) Compare(ctx context.Context, room, username, person string) (chat
 	if other == own {
 		return chat.Comparison{}, chat.Errorf(chat.CodeInvalid, "%s is you.", name).WithHint("Name somebody else.")
 	}
-	select { // one at a time, whoever asks
+	select { // computing a code is expensive, so allow one at a time
 	case n.comparing <- struct{}{}:
 		defer func() { <-n.comparing }()
 	case <-ctx.Done():
@@ -38,8 +38,8 @@ func (n *Node) Compare(ctx context.Context, room, username, person string) (chat
 	return c, nil
 }
 
-// SetVerified notes at this node alone that the codes of a person were compared and match,
-// or takes that back.
+// SetVerified marks a person as verified after the codes matched, or clears the mark. Other members cannot
+// see the mark.
 func (n *Node) SetVerified(ctx context.Context, room, person string, verified bool) error {
 	r, err := n.rooms.FindOpen(ctx, room)
 	if err != nil {
@@ -55,7 +55,7 @@ func (n *Node) SetVerified(ctx context.Context, room, person string, verified bo
 	return n.markVerified(ctx, key, verified)
 }
 
-// markVerified keeps whether a person is verified, and has all rooms show it.
+// markVerified persists a person's verified mark and refreshes all rooms.
 func (n *Node) markVerified(ctx context.Context, key ordering.PersonKey, verified bool) error {
 	if err := n.people.Verify(ctx, key, verified); err != nil {
 		return err
@@ -63,7 +63,7 @@ func (n *Node) markVerified(ctx context.Context, key ordering.PersonKey, verifie
 	return n.rooms.ShowPeopleAnew(ctx)
 }
 
-// ownPerson returns the key by which others know a person of this node in a room.
+// ownPerson returns a local user's public key. It fails if the user has not joined r.
 func (n *Node) ownPerson(ctx context.Context, r *replica.Room, username string) (own ordering.PersonKey, err error) {
 	name, err := n.people.Person(ctx, username)
 	if err != nil {

@@ -15,18 +15,18 @@ import (
 	"tertulia/storage"
 )
 
-// DeleteRoom takes a room that this device has left off the disk, with its files. Unless force is set, the error is
-// of CodeConflict if the members may still need this copy.
+// DeleteRoom deletes a room that this device has left, including its files. Unless force is set, it fails
+// with chat.CodeConflict if the members may still need this copy.
 func (n *Node) DeleteRoom(ctx context.Context, ref string, force bool) error {
 	r, err := n.retire(ctx, ref, force)
 	if err != nil {
 		return err
 	}
 	defer n.host.Notify(chat.Changes{All: true})
-	return n.eraser.Erase(n.host.Ctx, r.ID) // also if the caller does not wait
+	return n.eraser.Erase(n.host.Ctx, r.ID) // finish even if the caller cancels
 }
 
-// retire ends the goroutine of a room that was left, and marks the room on the disk as dropped.
+// retire finds a room that was left, stops it and marks it as dropped on disk.
 func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
@@ -46,7 +46,7 @@ func (n *Node) retire(ctx context.Context, ref string, force bool) (*replica.Roo
 	return r, n.endRoom(ctx, r)
 }
 
-// endRoom ends the goroutine of a room, and marks the room on the disk as dropped. The caller holds Entering.
+// endRoom stops a room and marks it as dropped on disk. The caller must hold n.rooms.Entering.
 func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 	ctx = context.WithoutCancel(ctx)
 	if err := r.End(ctx); err != nil {
@@ -60,8 +60,8 @@ func (n *Node) endRoom(ctx context.Context, r *replica.Room) error {
 	})
 }
 
-// afterDeletion adds to the first write of a room what it needs if it was deleted here before. The chain that this
-// device had there is gone, and must not begin again. So the room gets an instance of its own.
+// afterDeletion prepares w, a room's first write, if this node deleted the same room earlier. The device's
+// old chain is lost and must not be restarted, so the room gets its own new instance id.
 func (n *Node) afterDeletion(ctx context.Context, w *storage.Write) error {
 	if !n.host.HasDeleted(ctx, w.Room) {
 		return nil
@@ -71,5 +71,5 @@ func (n *Node) afterDeletion(ctx context.Context, w *storage.Write) error {
 	put := map[string][]byte{host.SettingKept + w.Room.String(): instance[:]}
 	maps.Copy(put, w.Put)
 	w.Put = put
-	return n.host.Store.Drop(ctx, w.Room) // some of it may still be there
+	return n.host.Store.Drop(ctx, w.Room) // the earlier deletion may be incomplete
 }

@@ -10,8 +10,9 @@ import (
 	"tertulia/ordering"
 )
 
-// OpenDirect returns the conversation of two people, and begins it if there is none: username, who uses this
-// node, and a person of a room, or of any if room is "". Without a person it returns the notes of username.
+// OpenDirect returns the direct conversation between the local user username and person, creating it if
+// needed. person is looked up in room, or in all rooms if room is "". If person is "", it returns the user's
+// notes room.
 func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
@@ -47,8 +48,8 @@ func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (c
 	return n.foundRoom(ctx, ordering.Genesis{Name: other.Name, Mode: ordering.Lamport, Pair: ordering.Pair{From: own, To: other.Key}})
 }
 
-// AnswerRequest accepts a direct conversation that somebody asks for, or refuses and leaves it. After a
-// refusal, that person's requests are ignored for refusalLasts.
+// AnswerRequest accepts a request for a direct conversation, or refuses it and leaves the room. After a
+// refusal, that person's requests are ignored for a week.
 func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -65,7 +66,7 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 		if err := r.SayAndWait(ctx, r.Person(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
 			return err
 		}
-		return r.Refresh(ctx) // for a caller that looks at once
+		return r.Refresh(ctx) // so that the caller's next read sees the change
 	}
 	if err := n.directs.Refuse(ctx, v.Pair.Other); err != nil {
 		return err

@@ -8,7 +8,8 @@ import (
 	"tertulia/ordering"
 )
 
-// FetchFile has the file of a message fetched, if it is not here. It does not wait.
+// FetchFile starts downloading a message's attachment if it is not stored locally. It does not wait for the
+// download.
 func (n *Node) FetchFile(ctx context.Context, ref, id string) error {
 	r, row, err := n.history.FileIn(ctx, ref, id)
 	if err == nil {
@@ -17,8 +18,8 @@ func (n *Node) FetchFile(ctx context.Context, ref, id string) error {
 	return err
 }
 
-// CancelFile ends the fetch of the file of a message, and deletes what has come. The file then waits until somebody
-// asks for it, also after a restart. A file that is here stays.
+// CancelFile cancels the download of a message's attachment and deletes the partial data. The download does
+// not resume until requested, even after a restart. A complete file is kept.
 func (n *Node) CancelFile(ctx context.Context, ref, id string) error {
 	r, row, err := n.history.FileIn(ctx, ref, id)
 	if err != nil {
@@ -27,7 +28,7 @@ func (n *Node) CancelFile(ctx context.Context, ref, id string) error {
 	return n.cache.Cancel(r, row.Line.File)
 }
 
-// ReadFile writes the file of a message, once it is here.
+// ReadFile waits until a message's attachment is available and writes it to w.
 func (n *Node) ReadFile(ctx context.Context, ref, id string, w io.Writer) error {
 	r, row, err := n.history.FileIn(ctx, ref, id)
 	if err != nil {
@@ -36,7 +37,7 @@ func (n *Node) ReadFile(ctx context.Context, ref, id string, w io.Writer) error 
 	return n.cache.Read(ctx, r, &row, w)
 }
 
-// ClearFiles takes files off the disk. They can be fetched again, and do not come by themselves.
+// ClearFiles deletes attachments from disk. They are downloaded again only on request.
 func (n *Node) ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error) {
 	r, err := n.rooms.Find(ctx, what.Room)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 	"tertulia/storage"
 )
 
-// checkFirst returns the error that would refuse a first start. Open calls it before there
-// is a data directory, so that none is left behind.
+// checkFirst validates cfg for a first start. Open calls it before creating the data directory, so that a
+// failed start leaves none behind.
 func checkFirst(cfg Config) error {
 	if storage.Exists(cfg.Dir) {
 		return nil
@@ -34,7 +34,7 @@ func checkFirst(cfg Config) error {
 		}
 	}
 	if cfg.Port == 0 && len(cfg.Listen) == 0 {
-		return nil // the node draws a free port
+		return nil // the node will pick a free port
 	}
 	network := p2p.Config{Port: cfg.Port, Listen: cfg.Listen}
 	if refused, is := errors.AsType[*p2p.ListenError](p2p.CheckListen(network)); is {
@@ -47,7 +47,7 @@ func checkFirst(cfg Config) error {
 // invisible characters, and punctuation around an address.
 func readRelays(texts []string) (relays []string, err error) {
 	visible := func(r rune) rune {
-		if unicode.Is(unicode.Cf, r) || r == '>' { // also the marks of a quoted mail
+		if unicode.Is(unicode.Cf, r) || r == '>' { // '>' comes from quoted email
 			return -1
 		}
 		return r
@@ -63,7 +63,7 @@ func readRelays(texts []string) (relays []string, err error) {
 	return relays, nil
 }
 
-// readInvite returns the invite in a text. If it has expired, it is returned with the error.
+// readInvite parses and validates the invite in text. An expired invite is returned together with the error.
 func readInvite(text string) (invite.Link, error) {
 	l, err := invite.Parse(text, time.Now())
 	if err != nil {

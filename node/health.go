@@ -10,15 +10,15 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// The jump of the wall clock against the monotonic one by which a sleep of the
-// machine is known (B10).
+// The clocks are compared about once a second. If the wall clock jumps by more than sleepJump relative to the
+// monotonic clock, the machine is assumed to have slept (B10).
 const (
 	sleepLook = time.Second
 	sleepJump = 2 * time.Second
 )
 
-// watchClocks tells the rooms and the network when the machine slept, and the rooms when the disk is steady. It
-// also looks for rooms that stand still.
+// watchClocks runs the periodic health checks. It notifies the rooms and the network after the machine has
+// slept, and when the disk is stable again after a failure. It also detects stalled rooms.
 func (n *Node) watchClocks(ctx context.Context) error {
 	last := time.Now()
 	for {
@@ -37,7 +37,7 @@ func (n *Node) watchClocks(ctx context.Context) error {
 				r.Woke()
 			}
 		}
-		if now.Round(0).Sub(last.Round(0)) > sleepLook+sleepJump { // also if only the program was stopped
+		if now.Round(0).Sub(last.Round(0)) > sleepLook+sleepJump { // also true if only this process was suspended
 			n.host.Net.Woke()
 			n.reporter.Stalls.Forget()
 			n.reporter.Outages.Forget()
@@ -50,8 +50,8 @@ func (n *Node) watchClocks(ctx context.Context) error {
 	}
 }
 
-// Check returns nil if every room answers and the disk has taken a write just now. The error
-// has chat.CodeDisk if the disk refuses, and is that of ctx if something hangs.
+// Check is a health check: it returns nil if every room responds and a test write succeeds. The error has
+// chat.CodeDisk if the write fails, and is ctx's error if something hangs.
 func (n *Node) Check(ctx context.Context) error {
 	if n.host.Draining.Load() {
 		return host.ErrStopping

@@ -19,7 +19,7 @@ import (
 	"tertulia/storage/files"
 )
 
-// Info tells all that this node knows of one message.
+// Info returns the details of one message, including its author and who has received and read it.
 func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {
@@ -94,7 +94,8 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	return info, nil
 }
 
-// SetRoomSettings replaces what this node alone keeps of a room. An imported room only has a place in the list.
+// SetRoomSettings replaces a room's local settings. An imported archive supports only Pinned, Archived and
+// MarkedUnread.
 func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSettings) error {
 	find := n.rooms.FindOpen
 	if host.PhoneOf(ctx) == nil && s == (chat.RoomSettings{Pinned: s.Pinned, Archived: s.Archived, MarkedUnread: s.MarkedUnread}) {
@@ -127,7 +128,8 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	if err := r.SetSettings(ctx, s); err != nil {
 		return err
 	}
-	if !s.Nearby && !slices.Contains(r.View().Room.Rules, chat.RuleAsk) { // newcomers that wait for approval still need theirs
+	// Under RuleAsk the offers are kept, because newcomers who await approval still need them.
+	if !s.Nearby && !slices.Contains(r.View().Room.Rules, chat.RuleAsk) {
 		n.offers.Withdraw(r.ID)
 	}
 	return nil

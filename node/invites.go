@@ -12,7 +12,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// Invite returns a link to a room.
+// Invite returns an invite link for a room.
 func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
 	r, err := n.rooms.FindOpen(ctx, o.Room)
 	if err != nil {
@@ -31,8 +31,7 @@ func (n *Node) Invite(ctx context.Context, o chat.InviteOptions) (string, error)
 	return invites.Of(r).Invite(ctx, o)
 }
 
-// Invites lists the invites by which somebody can come into a room now, the newest
-// last.
+// Invites returns a room's valid invites, oldest first.
 func (n *Node) Invites(ctx context.Context, ref string) ([]chat.Invite, error) {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -57,8 +56,8 @@ func (n *Node) Invites(ctx context.Context, ref string) ([]chat.Invite, error) {
 	return list, nil
 }
 
-// RevokeInvite ends an invite. It returns when that is on this node's disk; members
-// that are away take the invite until they are told.
+// RevokeInvite revokes an invite. It returns once the revocation is persisted locally. Other members still
+// accept the invite until they receive the revocation.
 func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {

@@ -17,11 +17,11 @@ import (
 	"tertulia/storage"
 )
 
-// Waits of seeking.
+// Intervals and timeout of peer discovery through the DHT.
 const (
-	seekOften   = 30 * time.Second // while a room has nobody reachable
+	seekOften   = 30 * time.Second // while some room has no connected member
 	seekRarely  = 5 * time.Minute
-	offerAgain  = 30 * time.Minute // between two times that the rendezvous is told of a room whose members are reached
+	offerAgain  = 30 * time.Minute // between announcements of a room with connected members
 	seekTimeout = 20 * time.Second
 )
 
@@ -40,10 +40,10 @@ func (n *Node) CreateRoom(ctx context.Context, name string, order chat.Order) (c
 	if err != nil {
 		return chat.Room{}, err
 	}
-	return n.foundRoom(ctx, ordering.Genesis{Name: name, Mode: mode}) // without an invite: that would have no end
+	return n.foundRoom(ctx, ordering.Genesis{Name: name, Mode: mode}) // no initial invite, as it would never expire
 }
 
-// foundRoom makes the room that begins with g. The caller holds entering.
+// foundRoom creates a room with the genesis g. The caller must hold n.rooms.Entering.
 func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, error) {
 	g.NodeName = n.host.NodeID
 	rand.Read(g.Salt[:])
@@ -60,9 +60,9 @@ func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, er
 	})
 }
 
-// open makes a new room durable, and adds it to those that run.
+// open persists a new room, registers it and starts it.
 func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
-	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // which has its own limit
+	if len(n.rooms.All()) >= registry.MaxRooms && !n.host.Mailbox { // a mailbox has its own limit
 		return chat.Room{}, chat.Errorf(chat.CodeBusy, "This node keeps %d rooms already.", registry.MaxRooms).WithHint("Leave one and delete it first.")
 	}
 	if err := n.afterDeletion(ctx, w); err != nil {
@@ -84,9 +84,9 @@ func (n *Node) open(ctx context.Context, w *storage.Write) (chat.Room, error) {
 	return n.history.RoomOf(context.Background(), r)
 }
 
-// JoinRoom takes an invite. The room is listed at once as Joining, and goes on
-// asking until a member admits this device or the invite is refused. Of a room
-// that this device is in, it returns the room.
+// JoinRoom starts joining a room with an invite link. The room is listed at once as Joining, and the node
+// retries until it is admitted or refused. If the device is already a member, JoinRoom returns the existing
+// room.
 func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	n.rooms.Entering.Lock()
 	defer n.rooms.Entering.Unlock()
@@ -100,7 +100,7 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 			if err == nil {
 				r.KeepInvite(l)
 			}
-			n.host.Net.Meet(host.AddrsOf(link)) // members may listen elsewhere now
+			n.host.Net.Meet(host.AddrsOf(link)) // the link may have newer addresses of members
 			return n.history.RoomOf(ctx, r)
 		}
 	}
@@ -117,8 +117,8 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	return n.open(ctx, &storage.Write{Room: l.Room, Meta: &meta})
 }
 
-// seek looks for the members of each room through the rendezvous, often while
-// nobody is reachable.
+// seek periodically announces the rooms in the DHT. While a room has no connected member, it also looks up
+// members there, and runs more often.
 func (n *Node) seek(ctx context.Context) error {
 	if n.cfg.NoDHT {
 		return nil
@@ -156,9 +156,8 @@ func (n *Node) seek(ctx context.Context) error {
 	}
 }
 
-// LeaveRoom writes that this device leaves. The room is no longer listed; what
-// was said stays on this disk until DeleteRoom, and the members are told as long as one is
-// reachable. An archive is deleted.
+// LeaveRoom leaves a room and removes it from the list. The history stays on disk until DeleteRoom. The
+// members are notified if one is reachable. Leaving an imported archive deletes it.
 func (n *Node) LeaveRoom(ctx context.Context, ref string) error {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {

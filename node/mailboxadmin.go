@@ -12,7 +12,7 @@ var _ chat.MailboxAdmin = (*Node)(nil)
 
 var errMailbox = chat.Errorf(chat.CodeForbidden, "This node is a mailbox: it is a member of no room.").WithHint("Start another node, with another --data, without --mailbox.")
 
-// checkMailbox refuses a start that would make a mailbox a member.
+// checkMailbox rejects a configuration that would make a mailbox join or create a room.
 func checkMailbox(cfg Config, mailbox bool) error {
 	if mailbox && (cfg.Bootstrap || len(cfg.Join) > 0) {
 		return errMailbox
@@ -20,7 +20,7 @@ func checkMailbox(cfg Config, mailbox bool) error {
 	return nil
 }
 
-// mayEnter returns an error if this node can be a member of no room.
+// mayEnter returns an error if this node is a mailbox or relay, which cannot be a member of any room.
 func (n *Node) mayEnter() error {
 	switch {
 	case n.host.Mailbox:
@@ -31,7 +31,7 @@ func (n *Node) mayEnter() error {
 	return nil
 }
 
-// owner returns an error unless this node is a mailbox, and its owner calls.
+// owner returns an error unless this node is a mailbox and the caller is its owner.
 func (n *Node) owner(ctx context.Context) error {
 	switch {
 	case !n.host.Mailbox:
@@ -98,5 +98,5 @@ func (b backend) Drop(ctx context.Context, r *replica.Room) error {
 	if err := b.endRoom(ctx, r); err != nil {
 		return err
 	}
-	return b.eraser.Erase(b.host.Ctx, r.ID) // also if the caller does not wait
+	return b.eraser.Erase(b.host.Ctx, r.ID) // finish even if the caller cancels
 }

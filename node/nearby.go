@@ -16,21 +16,20 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Waits of asking the nodes nearby.
+// Timing of room discovery on the local network.
 const (
-	nearbyLasts  = 3 * time.Second // for which an answer is good
-	nearbyAnswer = 5 * time.Second // for all of them to answer
+	nearbyLasts  = 3 * time.Second // lifetime of the cached result
+	nearbyAnswer = 5 * time.Second // timeout for all neighbours' replies
 )
 
-// nearby is what was found last.
+// nearby caches the rooms last discovered on the local network.
 type nearby struct {
-	asking chan struct{} // one place: held while neighbours are asked, and guards the rest
+	asking chan struct{} // a lock (buffer of one), held during a query; guards the fields below
 	at     time.Time
 	list   []chat.Nearby
 }
 
-// Nearby returns the rooms that nodes on the same network offer and this node is
-// not in, by name.
+// Nearby returns the rooms offered on the local network that this node has not joined, sorted by name.
 func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	select {
 	case n.nearby.asking <- struct{}{}:
@@ -63,15 +62,15 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	return slices.Clone(list), nil
 }
 
-// ServeNearby answers a device on the same network. It is told who offers a room, and nothing
-// where none is offered.
+// ServeNearby returns the rooms that this node offers to a device on the local network. The reply includes
+// the user's name only if it offers a room.
 func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wire.NearbyReply) {
 	for _, r := range n.rooms.All() {
 		v := r.View()
 		if !v.Room.Settings.Nearby || !v.Room.MayInvite() || !v.Self || v.Meta.State != string(chat.Joined) || v.Member[d] || v.Expelled(d) || len(reply.Offers) == wire.MaxOffers {
 			continue
 		}
-		l, err := n.offers.To(d, invite.Link{Room: r.ID, Name: v.Meta.Name, Peers: invites.Of(r).Inviters()[:1]}) // this node alone knows of the offer
+		l, err := n.offers.To(d, invite.Link{Room: r.ID, Name: v.Meta.Name, Peers: invites.Of(r).Inviters()[:1]}) // list only this node, as no other can redeem the offer
 		if err != nil {
 			r.Log.Debug("not offered nearby", "err", err)
 			continue
@@ -82,8 +81,8 @@ func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wir
 	return reply
 }
 
-// honour returns the request of a device with an offer as one by an invite of the room, which this
-// node signs for it. Others can then check it. Any other request stays as it is.
+// honour converts a join request based on one of this node's nearby offers into a request signed with a
+// regular invite, which other members can verify. Other requests are returned unchanged.
 func (n *Node) honour(ctx context.Context, r *replica.Room, req wire.JoinRequest) (wire.JoinRequest, error) {
 	if !n.offers.Holds(req.Origin.Device, r.ID, req.Invite) {
 		return req, nil

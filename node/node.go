@@ -1,11 +1,13 @@
-// Package node is one node of Tertulia: it composes the rooms' cores with the
-// disk and the network, and offers people what package chat speaks of.
+// Package node implements a Tertulia node. It connects the rooms' ordering cores to storage and the network,
+// and provides the interfaces of package chat to front ends.
 //
-// A message's way: a client hands in a draft; Send stamps it and posts it to its
-// room's goroutine; the core writes the entry; the storage makes it durable; the
-// network pushes it; the view is published and whoever watches reads the new
-// page. At another node the network verifies the run on the peer's goroutine,
-// posts it to the room, and from there the way is the same.
+// Call [Open] to load a data directory, and then [Node.Run]. Each room runs on its own goroutine, and the
+// methods of [Node] may be called concurrently. Most of them delegate to the packages under node/internal.
+//
+// [Node.Send] signs a draft and queues it for the room's goroutine, whose core turns it into an entry. The
+// entry is persisted and then pushed to peers. Finally the room publishes a new snapshot and notifies
+// readers. A receiving node verifies the entry on the peer's goroutine and queues it for the room, which
+// continues in the same way.
 package node
 
 import (
@@ -52,37 +54,37 @@ import (
 	"tertulia/storage/files"
 )
 
-// Config says how a node is run. Zero values are sensible but for Dir.
+// Config configures a node. Only Dir is required.
 type Config struct {
-	Dir           string         // data directory, made when absent
-	Access        datakey.Access // to the key that encrypts it
-	NodeID        string         // "": the host's name, at the first start
-	Priority      int            // comes before the node id in the rank by which leaders are chosen
-	Stability     time.Duration  // up so long, a member may vote in a room with a leader; 0: 10 s
-	Hold          time.Duration  // up so long, a higher rank takes over from the leader; 0: 10 s
-	Port          int            // TCP and QUIC; 0: the node's own, that of its first start
-	Listen        []string       // multiaddrs, with port 0 for Port; empty: all interfaces on Port
-	DNSName       string         // NAME or NAME:PORT under which others reach the node; links and invites carry it
-	Bootstrap     bool           // serves as bootstrap and relay, and keeps a lobby
-	Relay         bool           // relays for everybody, and is in no room
-	Mailbox       bool           // keeps rooms for their members, and is a member of none; the directory stays a mailbox's
-	UseRelay      []string       // full multiaddrs of such nodes, through which this one can be found; empty: those of the last start
+	Dir           string         // data directory, created if missing
+	Access        datakey.Access // how to obtain the data directory's encryption key
+	NodeID        string         // fixed at the first start; defaults to the host name
+	Priority      int            // rank in leader elections; the node id breaks ties
+	Stability     time.Duration  // uptime before a member may vote in leader mode; default 10 s
+	Hold          time.Duration  // uptime before a higher rank replaces the leader; default 10 s
+	Port          int            // for TCP and QUIC; 0 reuses the port of the first start
+	Listen        []string       // multiaddrs, where port 0 means Port; default all interfaces
+	DNSName       string         // public NAME or NAME:PORT, included in links and invites
+	Bootstrap     bool           // act as bootstrap node and relay, and host a lobby room
+	Relay         bool           // relay for anybody, and join no rooms
+	Mailbox       bool           // store rooms for their members without joining; permanent for Dir
+	UseRelay      []string       // full multiaddrs of relays; empty reuses those of the last start
 	Ordering      chat.Order
-	Join          []string // invites
+	Join          []string // invite links to join at startup
 	NoMDNS, NoDHT bool
-	Keep          core.Keep // of each room's control log, behind what is final; zero fields mean the defaults
+	Keep          core.Keep // retention of each room's control log; zero fields use defaults
 	Web           WebConfig
 	Version       string
-	Log           *slog.Logger // nil: none
+	Log           *slog.Logger // nil disables logging
 
-	answers  func(handler) p2p.Handler // set by tests, for a member that lies
-	noMail   bool                      // set by tests, for a member whose program has no mailboxes
-	diskFits func(bytes uint64) bool   // set by tests, for a mailbox whose disk fills up
+	answers  func(handler) p2p.Handler // test hook: simulates a dishonest member
+	noMail   bool                      // test hook: simulates a version without mailbox support
+	diskFits func(bytes uint64) bool   // test hook: simulates a mailbox's disk filling up
 
-	lookupIP func(context.Context, string) ([]net.IPAddr, error) // set by tests, in place of a name server
+	lookupIP func(context.Context, string) ([]net.IPAddr, error) // test hook: replaces DNS lookups
 }
 
-// Node is a node. Use Open, then Run.
+// Node is one peer of the chat network, backed by a data directory. Create it with Open, then call Run.
 type Node struct {
 	Key datakey.Key // encrypts the files of the data directory
 
@@ -116,22 +118,21 @@ type Node struct {
 	nearby    nearby
 	relays    []string // full multiaddrs
 	ready     chan struct{}
-	comparing chan struct{}      // held while a code is computed
+	comparing chan struct{}      // held while a verification code is computed
 	lobby     string             // written before ready is closed
-	runRooms  chan *replica.Room // made or joined while running
+	runRooms  chan *replica.Room // rooms waiting for their goroutine to be started
 
-	disk     errgroup.Group // the committer, from Open on
+	disk     errgroup.Group // runs the storage committer, which Open starts
 	stopDisk func()
 
-	// telling is held from looking at the rooms until the network was told of
-	// them, so that what it was told last is the newest. It comes before the lock of the connections.
+	// telling is held while the rooms' members are collected and passed to the network, so that an older
+	// update cannot overwrite a newer one. Lock it before the connections' mutex.
 	telling    sync.Mutex
-	tieChanges atomic.Uint64 // calls of membersChanged
-	tiesTold   uint64        // how many of them the network knows of; telling guards it
+	tieChanges atomic.Uint64 // number of calls of membersChanged
+	tiesTold   uint64        // how many of those calls have been applied; guarded by [Node.telling]
 }
 
-// Open locks the data directory and reads what is in it. The error is a
-// *chat.Error where there is something a person can do.
+// Open locks and loads the data directory. Errors that the user can fix are of type *chat.Error.
 func Open(cfg Config) (*Node, error) {
 	ctx := context.Background()
 	if cfg.Log == nil {
@@ -155,7 +156,7 @@ func Open(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, errors.Join(storage.FileError(cfg.Dir, err), store.Close())
 	}
-	// A first start writes, so the committer runs from now on.
+	// Start the committer now, because a first start writes during Open.
 	diskCtx, stop := context.WithCancel(ctx)
 	n.stopDisk = stop
 	n.disk.Go(func() error { return store.Run(diskCtx) })
@@ -175,7 +176,7 @@ func (n *Node) closeDisk() error {
 	return errors.Join(n.disk.Wait(), n.store.Close())
 }
 
-// assemble makes the parts, and gives each what it needs of the others.
+// assemble creates the node's components and wires them together.
 func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	rooms := &registry.Registry{}
 	h, err := host.New(ctx, n.cfg.Dir, n.cfg.NodeID, n.store, n.cfg.Log.With("pkg", "room"), rooms.IsPrivate)
@@ -296,8 +297,8 @@ func (n *Node) load(ctx context.Context) error {
 	return err
 }
 
-// Run runs the node until ctx ends, then says goodbye and closes the storage. It
-// is called once after each Open.
+// Run runs the node until ctx is done, then shuts down gracefully and closes the storage. Call it exactly
+// once after Open.
 func (n *Node) Run(ctx context.Context) error {
 	n.reporter.Started = time.Now()
 	ctx, stop := context.WithCancel(ctx)
@@ -306,7 +307,7 @@ func (n *Node) Run(ctx context.Context) error {
 	defer stopNet()
 
 	rooms, roomsCtx := errgroup.WithContext(ctx)
-	n.host.Ctx = roomsCtx // before the network, whose handler starts tasks
+	n.host.Ctx = roomsCtx // set before the network starts, as its handler spawns tasks
 	var network errgroup.Group
 	network.Go(func() error { return n.host.Net.Run(netCtx) })
 	rooms.Go(func() error { return n.superviseRooms(roomsCtx, rooms) })
@@ -331,13 +332,13 @@ func (n *Node) Run(ctx context.Context) error {
 		n.host.Go(n.personal.Run)
 		<-roomsCtx.Done()
 	} else if roomsCtx.Err() != nil {
-		err = nil // it was interrupted
+		err = nil // startup was interrupted, which is not an error
 	}
 	n.host.Draining.Store(true)
 	n.rooms.TellHealth()
 	stop()
-	// Rooms first, so that their last words go out; then the network; then the
-	// disk, which holds all of it.
+	// Stop the rooms first, so that their last messages are sent, then the network, and last the storage,
+	// which both use.
 	err = errors.Join(err, rooms.Wait())
 	stopNet()
 	n.host.WaitForTasks()
@@ -347,7 +348,7 @@ func (n *Node) Run(ctx context.Context) error {
 	return err
 }
 
-// superviseRooms runs each room, those of the disk and those that come.
+// superviseRooms starts a goroutine for each room received on n.runRooms.
 func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 	for {
 		select {
@@ -359,7 +360,8 @@ func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 	}
 }
 
-// greet does what a start asks for: known peers, the lobby, the invites.
+// greet performs the startup tasks: it restores known peer addresses, starts the rooms, joins with the
+// configured invites and sets up the lobby.
 func (n *Node) greet(ctx context.Context) error {
 	peers, err := n.host.Store.Peers(ctx)
 	if err != nil {
@@ -396,8 +398,8 @@ func (n *Node) greet(ctx context.Context) error {
 	return nil
 }
 
-// keepLobby finds the room a bootstrap node offers, and creates it when the node
-// is in no room: one that joins the lobby of others has none of its own.
+// keepLobby finds a bootstrap node's lobby room. It creates one only if the node is in no group, so a node
+// that joins another node's lobby does not create a second.
 func (n *Node) keepLobby(ctx context.Context) error {
 	alone := true
 	for _, r := range n.rooms.All() {
@@ -424,18 +426,18 @@ func (n *Node) keepLobby(ctx context.Context) error {
 	return err
 }
 
-// Lobby returns the id of the room that a bootstrap node keeps, once Ready is
-// closed; "" at nodes without one.
+// Lobby returns the id of a bootstrap node's lobby room, or "" if there is none. Call it only after Ready is
+// closed.
 func (n *Node) Lobby() string { return n.lobby }
 
-// startRoom hands a room to its goroutine.
+// startRoom starts the room's goroutine, unless it was started before.
 func (n *Node) startRoom(r *replica.Room) {
 	if r.Start() {
-		n.runRooms <- r // has place for all rooms there may be
+		n.runRooms <- r // never blocks: the buffer fits the maximum number of rooms
 	}
 }
 
-// Ready is closed when listeners answer.
+// Ready returns a channel that is closed once the node has started and accepts connections.
 func (n *Node) Ready() <-chan struct{} { return n.ready }
 
 // NodeID returns the name fixed at the first start.
@@ -447,7 +449,7 @@ func (n *Node) PeerID() string { return n.host.PeerID() }
 // Addrs returns the multiaddrs under which this node may be reached.
 func (n *Node) Addrs() []string { return n.host.Net.Addrs() }
 
-// Collectors returns the metrics that the node measures itself. Status has the others.
+// Collectors returns the node's Prometheus collectors. Other metrics are derived from Status.
 func (n *Node) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{n.host.Store.Commits, n.env.Metrics.Tentative, n.env.Metrics.Final}
 }

@@ -8,26 +8,26 @@ import (
 	"tertulia/node/invite"
 )
 
-// The calls that one part answers by itself.
+// This file has the Node methods that delegate to a component.
 
-// SendAll takes messages for one room, in their order, and tells what became of each. What keeps one of
-// them out for a while keeps out all that follow.
+// SendAll sends drafts to one room in order and returns the outcome of each. A temporary failure of one draft
+// also fails all later ones.
 func (n *Node) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
 	return n.sender.SendAll(ctx, drafts)
 }
 
-// AddFile keeps a file, and returns what a chat.Draft names it by. Photos lose what they tell of their author,
-// unless o says otherwise.
+// AddFile stores an attachment and returns the id to use in a chat.Draft. Identifying metadata is stripped
+// from photos, unless o disables that.
 func (n *Node) AddFile(ctx context.Context, name string, r io.Reader, o chat.FileOptions) (string, error) {
 	return n.cache.AddFile(ctx, name, r, o)
 }
 
-// SetFileLimits says when files are cleared from now on, and clears those that are over the limits.
+// SetFileLimits sets the limits for stored attachments and deletes those that exceed them.
 func (n *Node) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error) {
 	return n.cache.SetFileLimits(ctx, l)
 }
 
-// Space says what takes the disk. It lists the rooms that this node has left, too.
+// Space reports disk usage, including that of rooms that this node has left.
 func (n *Node) Space(ctx context.Context) (chat.Space, error) {
 	var kept []chat.KeptRoom
 	if n.owner(ctx) == nil {
@@ -36,12 +36,13 @@ func (n *Node) Space(ctx context.Context) (chat.Space, error) {
 	return n.cache.Space(ctx, kept)
 }
 
-// Page returns messages of a room in predicted order.
+// Page returns a page of a room's messages: final ones first, then tentative ones in their predicted order.
 func (n *Node) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	return n.history.Page(ctx, q)
 }
 
-// Since returns messages stored after an arrival, in the order of storing.
+// Since returns the messages with an arrival number above arrival, in the order in which this node stored
+// them.
 func (n *Node) Since(ctx context.Context, ref string, arrival uint64, limit int) ([]chat.Message, error) {
 	return n.history.Since(ctx, ref, arrival, limit)
 }
@@ -52,13 +53,14 @@ func (n *Node) Finals(ctx context.Context, ref string, after uint64, limit int) 
 	return n.history.Finals(ctx, ref, after, limit)
 }
 
-// Search returns the messages that a query asks for, the newest first. Fewer than its limit are all that there are.
+// Search returns the messages that match q, newest first. Fewer results than q's limit means that there are
+// no more.
 func (n *Node) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
 	return n.history.Search(ctx, q)
 }
 
-// Pins returns the pinned messages of a room, oldest first. Members that were apart may have pinned more than
-// chat.MaxPins; then these are the last pinned.
+// Pins returns a room's pinned messages, oldest first. If concurrent pins exceeded chat.MaxPins, it returns
+// the most recently pinned.
 func (n *Node) Pins(ctx context.Context, ref string) ([]chat.Message, error) {
 	return n.history.Pins(ctx, ref)
 }
@@ -68,23 +70,23 @@ func (n *Node) Rooms(ctx context.Context) ([]chat.Room, error) {
 	return n.history.Rooms(ctx)
 }
 
-// Confirmations tells who has read a message or, without an id, each of the newest
-// final messages of a person of this node, oldest first.
+// Confirmations reports who has read the message id. If id is "", it does so for each of the local user's
+// latest final messages, oldest first.
 func (n *Node) Confirmations(ctx context.Context, ref, username, id string) ([]chat.Confirmation, error) {
 	return n.history.Confirmations(ctx, ref, username, id)
 }
 
-// Hide deletes messages for the people of this node alone. Finals and Since still have their places.
+// Hide deletes messages on this node only. Finals and Since still return placeholders for them.
 func (n *Node) Hide(ctx context.Context, ref string, ids []string) error {
 	return n.history.Hide(ctx, ref, ids)
 }
 
-// Portrait returns a profile picture that View lists, by the id of its person.
+// Portrait returns the profile picture of the person with the given id. View lists the available pictures.
 func (n *Node) Portrait(ctx context.Context, person string) ([]byte, error) {
 	return n.history.Portrait(ctx, person)
 }
 
-// Status tells how the node is.
+// Status returns the state of the node, its peers and its rooms, with any warnings.
 func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	s, err := n.reporter.Status(ctx)
 	if err == nil && n.owner(ctx) == nil {
@@ -95,54 +97,56 @@ func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	return s, err
 }
 
-// Changes returns a channel with one place, for what reads otherwise since the reader took
-// something from there. It is closed when ctx or the node ends.
+// Changes returns a buffered channel that reports what has changed since the last receive. It is closed when
+// ctx is done or the node stops.
 func (n *Node) Changes(ctx context.Context) <-chan chat.Changes {
 	return n.host.Changes(ctx)
 }
 
-// Events returns what happens at this node from now on. A reader more than
-// eventsKept behind loses the oldest. It is closed when ctx or the node ends.
+// Events returns a channel of the node's future events. A reader that falls more than eventsKept behind loses
+// the oldest. The channel is closed when ctx is done or the node stops.
 func (n *Node) Events(ctx context.Context) <-chan chat.Event {
 	return n.host.Events(ctx)
 }
 
-// Grants lists the grants of a kind that are valid now, by the name of their person.
+// Grants returns the valid access grants of a kind, sorted by username.
 func (n *Node) Grants(ctx context.Context, kind chat.GrantKind) ([]chat.Grant, error) {
 	return n.grants.Grants(ctx, kind)
 }
 
-// RevokeGrant ends a grant, and with it the connections that it opened.
+// RevokeGrant revokes an access grant and closes the connections that use it.
 func (n *Node) RevokeGrant(ctx context.Context, id string) error {
 	return n.grants.RevokeGrant(ctx, id)
 }
 
-// UseGrant returns the grant that a secret opens. What it allowed must stop when the
-// context ended does: then the grant is revoked, or its time is over.
+// UseGrant returns the access grant for secret. The context ended is cancelled when the grant is revoked or
+// expires; the caller must then end the access.
 func (n *Node) UseGrant(ctx context.Context, kind chat.GrantKind, secret string) (granted chat.Grant, ended context.Context, err error) {
 	return n.grants.UseGrant(ctx, kind, secret)
 }
 
-// Export calls each for every final message of a room, in its order, with an object as
-// package archive describes it, until each returns an error. If tentative is set, those that are
-// not final follow, in the order that they would get now.
+// Export calls each with every final message of a room, in order, as a JSON object in the format of package
+// archive. If tentative is set, the tentative messages follow in their predicted order. It stops at the first
+// error.
 func (n *Node) Export(ctx context.Context, ref string, tentative bool, each func(object []byte) error) error {
 	return n.archives.Export(ctx, ref, tentative, each)
 }
 
-// Devices lists the devices of this node's person, the first one first.
+// Devices lists the user's linked devices, starting with the original one.
 func (n *Node) Devices(ctx context.Context) ([]chat.Device, error) {
 	return n.devices.Devices(ctx)
 }
 
-// LinkCode returns a code by which one new device becomes the person's, for chat.LinkCodeLife. It ends the code
-// before. Where no name was chosen for the node, that is username from now on, or the only one that writes here.
+// LinkCode returns a code that links one new device to the user. It is valid for chat.LinkCodeLife and
+// invalidates the previous code. If the node has no chosen name, username or else the only local user becomes
+// the node's own person.
 func (n *Node) LinkCode(ctx context.Context, username string) (string, error) {
 	return n.devices.LinkCode(ctx, username)
 }
 
-// LinkDevice makes this device one of the person who made a link code. The person's rooms come afterwards.
-// A device that is in a room is refused: a stranger's code would give the stranger that room.
+// LinkDevice links this device to the person who created the link code in text. That person's rooms are
+// synchronized afterwards. It fails if this device is already in a room, because a stranger's code would give
+// the stranger access to that room.
 func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	code, err := invite.ParseDevice(text)
 	if err != nil {
@@ -154,7 +158,8 @@ func (n *Node) LinkDevice(ctx context.Context, text string) error {
 	return n.devices.LinkDevice(ctx, code)
 }
 
-// RemoveDevice removes another device of the person, by its name or peer id, from the person's devices and rooms.
+// RemoveDevice unlinks another of the user's devices, given by name or peer id, and removes it from the
+// user's rooms.
 func (n *Node) RemoveDevice(ctx context.Context, device string) error {
 	return n.devices.RemoveDevice(ctx, device)
 }

@@ -1,5 +1,5 @@
-// Package roomkey holds a room's keys, seals and opens entries with them, and hands them to devices. It does not know
-// who is a member.
+// Package roomkey holds a room's symmetric keys, encrypts and decrypts entry bodies with them, and encrypts
+// the keys for devices. It does not check membership.
 package roomkey
 
 import (
@@ -18,19 +18,20 @@ import (
 	"tertulia/ordering"
 )
 
-// New draws a room key.
+// New generates a random room key.
 func New() (k ordering.RoomKey) {
 	rand.Read(k[:])
 	return k
 }
 
-// Ring holds a room's keys. Many goroutines read; the room's alone writes.
+// Ring holds a room's keys. Any goroutine may read it, but only the room's goroutine may add keys.
 type Ring struct {
 	Keys  atomic.Pointer[map[ordering.KeyID]ordering.RoomKey]
-	began ordering.KeyID // the key that came first; for the room's goroutine
+	began ordering.KeyID // the first key added; only for the room's goroutine
 }
 
-// First returns the key that the room began with. Whoever admits a member tells it that one first.
+// First returns the room's initial key. It is always the first key added, because a join reply lists it
+// first.
 func (r *Ring) First() (ordering.RoomKey, bool) { return r.Get(r.began) }
 
 // Get returns the key with an id, or with the short id of older entries.
@@ -47,7 +48,7 @@ func (r *Ring) Get(id ordering.KeyID) (ordering.RoomKey, bool) {
 	return ordering.RoomKey{}, false
 }
 
-// All returns the keys. Nobody may change the map.
+// All returns all keys. The caller must not modify the map.
 func (r *Ring) All() map[ordering.KeyID]ordering.RoomKey {
 	if m := r.Keys.Load(); m != nil {
 		return *m
@@ -66,10 +67,10 @@ func (r *Ring) Add(k ordering.RoomKey) {
 	r.Keys.Store(&m)
 }
 
-// A sealed body is the key's id, a nonce and the ciphertext. Its place in
-// the order of the author's words is bound to it.
+// An encrypted body consists of the key id, a nonce and the ciphertext. The entry's position in its author's
+// chain is authenticated as additional data.
 
-// Seal returns the body of an entry at an ordering.BodyPlace.
+// Seal encrypts plain into an entry body. place is the entry's ordering.BodyPlace.
 func Seal(k ordering.RoomKey, plain, place []byte) []byte {
 	id := k.ID()
 	const before = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
@@ -80,11 +81,10 @@ func Seal(k ordering.RoomKey, plain, place []byte) []byte {
 	return mustAEAD(k).Seal(b, nonce, plain, place)
 }
 
-// ErrNoKey says that the key of an entry may still come.
+// ErrNoKey means that the key needed to decrypt an entry is missing. It may arrive later.
 var ErrNoKey = errors.New("node: the room key is not here")
 
-// Open returns the plaintext of a sealed entry. ErrNoKey means that its key may
-// come later; any other error is for good.
+// Open decrypts the body of e. ErrNoKey means that the key may arrive later; any other error is permanent.
 func (r *Ring) Open(e *ordering.Entry) ([]byte, error) {
 	id, sealed := KeyOf(e)
 	if len(sealed) < chacha20poly1305.NonceSizeX {
@@ -105,7 +105,7 @@ func (r *Ring) Open(e *ordering.Entry) ([]byte, error) {
 	return plain, nil
 }
 
-// Read returns the payload of a sealed entry, or nil and the error of open.
+// Read decrypts e, like [Ring.Open], and decodes its payload.
 func (r *Ring) Read(e *ordering.Entry) (*ordering.Payload, error) {
 	plain, err := r.Open(e)
 	if err != nil {
@@ -118,7 +118,7 @@ func (r *Ring) Read(e *ordering.Entry) (*ordering.Payload, error) {
 	return &p, nil
 }
 
-// KeyOf names the key that sealed an entry, and returns what stands behind its id.
+// KeyOf splits an encrypted body into the key id and the rest: nonce and ciphertext.
 func KeyOf(e *ordering.Entry) (id ordering.KeyID, sealed []byte) {
 	size := ordering.KeyIDSize
 	if e.Version == 1 {
@@ -134,18 +134,18 @@ func mustAEAD(k ordering.RoomKey) interface {
 } {
 	a, err := chacha20poly1305.NewX(k[:])
 	if err != nil {
-		panic(err) // the key's size is its type
+		panic(err) // unreachable: the type fixes the key's size
 	}
 	return a
 }
 
-// Grant seals a room key to each device.
+// Grant encrypts a room key for each of the devices.
 func Grant(k ordering.RoomKey, devices []ordering.DeviceKey) (ordering.KeyGrant, error) {
 	g := ordering.KeyGrant{ID: k.ID()}
 	for _, d := range devices {
 		to, err := publicX(d)
 		if err != nil {
-			continue // no valid key: nobody could open it
+			continue // skip a device with an invalid public key
 		}
 		sealed, err := box.SealAnonymous(nil, k[:], to, rand.Reader)
 		if err != nil {
@@ -156,7 +156,7 @@ func Grant(k ordering.RoomKey, devices []ordering.DeviceKey) (ordering.KeyGrant,
 	return g, nil
 }
 
-// AcceptGrant opens the key that a grant holds for this device.
+// AcceptGrant decrypts the room key that g contains for device, and reports whether it is valid.
 func AcceptGrant(g ordering.KeyGrant, device ed25519.PrivateKey) (ordering.RoomKey, bool) {
 	self := ordering.DeviceKey(device.Public().(ed25519.PublicKey))
 	for _, s := range g.Keys {
@@ -171,14 +171,14 @@ func AcceptGrant(g ordering.KeyGrant, device ed25519.PrivateKey) (ordering.RoomK
 		if !ok {
 			return ordering.RoomKey{}, false
 		}
-		k := ordering.RoomKey(b) // as long as the box is
+		k := ordering.RoomKey(b) // the box has a fixed size, so b has the right length
 		return k, k.ID() == g.ID || k.ID().Short() == g.ID
 	}
 	return ordering.RoomKey{}, false
 }
 
-// saltOf derives a payload's salt: the same client id gives the same payload
-// whichever node it is handed to, and nobody else can guess it.
+// saltOf derives a payload's salt from the person's private key. The same client id thus gives the same
+// payload on every node, while others cannot guess the salt.
 func saltOf(client ed25519.PrivateKey, room ordering.RoomID, id string) (s [ordering.SaltSize]byte) {
 	m := hmac.New(sha256.New, client.Seed())
 	m.Write([]byte("tertulia salt v1\x00"))
@@ -188,7 +188,8 @@ func saltOf(client ed25519.PrivateKey, room ordering.RoomID, id string) (s [orde
 	return s
 }
 
-// Stamped makes the payload of what a person does, and the client's signature.
+// Stamped salts and encodes p and signs it with a person's key. It returns the signature stamp and the
+// encoded payload.
 func Stamped(key ed25519.PrivateKey, room ordering.RoomID, node ordering.DeviceKey, id string, p ordering.Payload) (*ordering.Stamp, []byte) {
 	p.Salt = saltOf(key, room, id)
 	plain := p.Encode()

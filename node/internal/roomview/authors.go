@@ -13,33 +13,33 @@ import (
 	"tertulia/storage"
 )
 
-// Who writes at which device. People are shown by the name they chose, wherever a
-// device is meant; its node id is for machines, and for devices where nobody wrote.
+// This file tracks which people write from which device. Users see a device under its owner's name. The node
+// id is used by programs, and for devices without an author.
 
-// maxAuthorsDevice is how many persons of one device are known. What others write there is shown under their
-// own names all the same.
+// maxAuthorsDevice limits the people tracked per device. Messages from further people are still shown under
+// their own names.
 const maxAuthorsDevice = 16
 
-// Authors are the persons of each device, those first who wrote there first. The
-// room's goroutine owns it.
+// Authors lists the people who write from each device, in order of first appearance. Only the room's
+// goroutine may modify it.
 type Authors map[ordering.DeviceKey][]storage.Author
 
-// NameOwners are those who have their names without an addition, by the outlines of these.
+// NameOwners maps a name's naming.Outline to the person who is shown under that name without a tag.
 type NameOwners map[string]ordering.PersonKey
 
-// Find returns the place of a person among those of a device, -1 for one that is not known there.
+// Find returns the index of p among the authors of d, or -1.
 func (as Authors) Find(d ordering.DeviceKey, p ordering.PersonKey) int {
 	return slices.IndexFunc(as[d], func(a storage.Author) bool { return a.Person == p })
 }
 
-// IsProgramOf reports whether a person writes at a device as a program alone.
+// IsProgramOf reports whether p has written from d only as a bot.
 func (as Authors) IsProgramOf(d ordering.DeviceKey, p ordering.PersonKey) bool {
 	i := as.Find(d, p)
 	return i >= 0 && as[d][i].Marks&(storage.AuthorProgram|storage.AuthorHuman) == storage.AuthorProgram
 }
 
-// NameOf returns the name under which a person writes, at a device or else at any other. It reports
-// whether the person has written at all.
+// NameOf returns p's name on the device d, or else on any other device. It reports whether p is an author at
+// all.
 func (as Authors) NameOf(d ordering.DeviceKey, p ordering.PersonKey) (name string, known bool) {
 	if i := as.Find(d, p); i >= 0 {
 		return as[d][i].Name, true
@@ -52,8 +52,8 @@ func (as Authors) NameOf(d ordering.DeviceKey, p ordering.PersonKey) (name strin
 	return name, known
 }
 
-// FormerName returns the name that somebody had, who says that it was claimed. If that is the name of
-// another person, it is the one known here.
+// FormerName returns the old name to show in p's "renamed" line. That is claimed, unless it resembles another
+// person's name; then it is p's recorded name or the device's tag.
 func (as Authors) FormerName(d ordering.DeviceKey, p ordering.PersonKey, claimed string) string {
 	for _, known := range as {
 		if !slices.ContainsFunc(known, func(a storage.Author) bool {
@@ -69,10 +69,10 @@ func (as Authors) FormerName(d ordering.DeviceKey, p ordering.PersonKey, claimed
 	return claimed
 }
 
-// News returns what was not known of the authors of lines, without those that have no place.
-// judge says whose name somebody has taken.
+// News returns the authors in said that are new or changed, within the per-device limit. judge determines
+// whose name an author may be imitating.
 func (as Authors) News(said []storage.Author, judge func(storage.Author) storage.Namesake) (news []storage.Author) {
-	next := Authors{} // those of the devices in news
+	next := Authors{} // updated authors of the devices in said
 	for _, a := range said {
 		if _, ok := next[a.Device]; !ok {
 			next[a.Device] = as[a.Device]
@@ -92,7 +92,7 @@ func (as Authors) News(said []storage.Author, judge func(storage.Author) storage
 		}
 		places := maxAuthorsDevice
 		if a.Namesake.Of != (ordering.PersonKey{}) {
-			places *= 2 // else others could take the places first, and hide him
+			places *= 2 // so that filling the quota cannot hide an impersonator
 		}
 		if i < 0 && len(next[a.Device]) >= places {
 			continue
@@ -103,10 +103,10 @@ func (as Authors) News(said []storage.Author, judge func(storage.Author) storage
 	return news
 }
 
-// Take notes what is on disk.
+// Take adds or updates authors that have been persisted.
 func (as Authors) Take(said []storage.Author) {
 	for _, a := range said {
-		known := slices.Clone(as[a.Device]) // views may hold what was
+		known := slices.Clone(as[a.Device]) // published views may share the old slice
 		if i := as.Find(a.Device, a.Person); i >= 0 {
 			a.Marks |= known[i].Marks
 			known[i] = a
@@ -117,8 +117,8 @@ func (as Authors) Take(said []storage.Author) {
 	}
 }
 
-// Owner returns who gives a device its title: the first of those whose device it is. One who has
-// left the room counts only if all of them have.
+// Owner returns the device's first owner, whose name becomes its display name. An owner who has left the room
+// is chosen only if all have left.
 func (as Authors) Owner(d ordering.DeviceKey) (owner storage.Author, known bool) {
 	i := slices.IndexFunc(as[d], func(a storage.Author) bool { return a.IsOwner() && a.Marks&storage.AuthorLeft == 0 })
 	if i < 0 {
@@ -130,8 +130,7 @@ func (as Authors) Owner(d ordering.DeviceKey) (owner storage.Author, known bool)
 	return as[d][i], true
 }
 
-// TagOf returns what tells a person from the one that has the name without an addition, "" if that is
-// the same person.
+// TagOf returns the digits that distinguish p from the owner of name, or "" if nobody else owns the name.
 func (ks NameOwners) TagOf(p ordering.PersonKey, name string) string {
 	if keeper, known := ks[naming.Outline(name)]; !known || keeper == p || p == (ordering.PersonKey{}) {
 		return ""
@@ -139,10 +138,10 @@ func (ks NameOwners) TagOf(p ordering.PersonKey, name string) string {
 	return DigitsOf(p)
 }
 
-// DigitsOf returns the first digits of a person's id, as a chat.Message.Tag has them.
+// DigitsOf returns the first digits of a person's id, formatted for chat.Message.Tag.
 func DigitsOf(p ordering.PersonKey) string { return fmt.Sprintf("%x %x", p[:2], p[2:4]) }
 
-// PersonOf is as the function of that name, with the tag that the person has in the room.
+// PersonOf is like people.PersonOf, but adds a tag if somebody else owns the name in this room.
 func (v *View) PersonOf(p ordering.PersonKey, name string) chat.Person {
 	if phone := v.Phones.Find(p); phone != nil && phone.Name == name {
 		shown := phone.shown
@@ -156,7 +155,7 @@ func (v *View) PersonOf(p ordering.PersonKey, name string) chat.Person {
 	return shown
 }
 
-// TitleOf returns what people call a member, or a device that was one.
+// TitleOf returns the display name of a current or former member.
 func (v *View) TitleOf(d ordering.DeviceKey) string {
 	if v != nil && v.Titles[d] != "" {
 		return v.Titles[d]
@@ -164,12 +163,13 @@ func (v *View) TitleOf(d ordering.DeviceKey) string {
 	return v.NameOf(ordering.Origin{Device: d})
 }
 
-// TitlesOf returns what people call the devices of origins, by name.
+// TitlesOf returns the sorted display names of the origins' devices.
 func (v *View) TitlesOf(origins []ordering.Origin) []string {
 	return sorted(origins, func(o ordering.Origin) string { return v.TitleOf(o.Device) })
 }
 
-// titlesBut returns what people call the members apart from one, by name.
+// titlesBut returns the members' sorted display names, one per person, excluding the owner of the given
+// device.
 func (v *View) titlesBut(one ordering.DeviceKey) (titles []string) {
 	for d := range v.Member {
 		if v.FirstOf(d) == d && d != v.FirstOf(one) {
@@ -180,11 +180,12 @@ func (v *View) titlesBut(one ordering.DeviceKey) (titles []string) {
 	return titles
 }
 
-// PersonCalled finds somebody who writes at a member of the room: by id or its first digits, by what people
-// call the person, by name, or by what the list of members shows.
+// PersonCalled finds an author on a current member. It matches ref against, in this order: the id, its first
+// digits, the tagged name, the plain name, and the device's node id or display name.
 func (v *View) PersonCalled(ref string) (key ordering.PersonKey, name string, err error) {
 	var called map[ordering.PersonKey]string
-	for _, match := range []func(ordering.DeviceKey, storage.Author) bool{ // nobody can take the id of another as a name
+	// Ids come first, so that a name cannot shadow an id.
+	for _, match := range []func(ordering.DeviceKey, storage.Author) bool{
 		func(_ ordering.DeviceKey, a storage.Author) bool { return ref == people.PersonOf(a.Person, a.Name).ID },
 		func(_ ordering.DeviceKey, a storage.Author) bool {
 			p := people.PersonOf(a.Person, a.Name)
@@ -233,7 +234,7 @@ func (v *View) HasSilentMember(ref string) bool {
 	return false
 }
 
-// Writers returns those who write at members, as far as match takes them, with their names.
+// Writers returns the names of the current members' authors and phone users that satisfy match.
 func (v *View) Writers(match func(ordering.DeviceKey, storage.Author) bool) map[ordering.PersonKey]string {
 	found := make(map[ordering.PersonKey]string)
 	for d := range v.Member {

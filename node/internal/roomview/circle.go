@@ -11,26 +11,27 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// In a small room, everybody is connected with everybody. In a large one, that would be far too many
-// connections, each with its heartbeats. There, everybody is connected with the hubs: the members that
-// order messages. In case these go, everybody also has some neighbours in a ring of all members. What
-// the others do is told by those between.
+// A small room is a full mesh. In a large room that would need too many connections and heartbeats, so each
+// member connects only to the hubs, which are the members that order messages. As a fallback it also connects
+// to a few neighbours in a ring of all members. Everything else is relayed.
 
-// Sizes of the circle.
+// Parameters of the connection topology.
 const (
-	SmallRoom  = core.SmallRoom // members who are all connected with each other
-	neighbours = 2              // on each side
+	SmallRoom  = core.SmallRoom // largest room that is a full mesh
+	neighbours = 2              // ring neighbours on each side
 )
 
-// Circle returns the members with whom this device stays connected, and those of them whose failure it
-// has to notice at once.
+// Circle returns the members to stay connected to (near), and the subset that needs fast failure detection
+// (quick).
 func (v *View) Circle() (near, quick []ordering.DeviceKey) {
 	self := v.Origin.Device
 	all := slices.DeleteFunc(slices.Collect(maps.Keys(v.Member)), func(d ordering.DeviceKey) bool { return d == self })
 	slices.SortFunc(all, ordering.DeviceKey.Compare)
 	hubs := v.Hubs()
 	switch {
-	case len(all) < SmallRoom: // nobody waits for a newcomer, nor does it wait, and its link is needed for the history
+	// Links to a newcomer need no fast failure detection: ordering does not depend on it, and it needs the
+	// bandwidth for the history.
+	case len(all) < SmallRoom:
 		return all, slices.DeleteFunc(slices.Clone(all), func(d ordering.DeviceKey) bool {
 			return !hubs[self] && v.Meta.State == string(chat.Joining) || !hubs[d] && slices.Contains(v.catchingUp(), d)
 		})
@@ -46,8 +47,8 @@ func (v *View) Circle() (near, quick []ordering.DeviceKey) {
 	return slices.Compact(near), nil
 }
 
-// Hubs are the devices with a seat and, if the members agree on the order without a leader, those of the
-// view: everybody waits for their acknowledgements.
+// Hubs returns the voters and learners. In Lamport mode it adds the epoch's view, whose acknowledgements all
+// members need.
 func (v *View) Hubs() map[ordering.DeviceKey]bool {
 	hubs := make(map[ordering.DeviceKey]bool)
 	list := slices.Concat(v.Order.Voters, v.Order.Outgoing, v.Order.Learners)
@@ -70,7 +71,8 @@ func (v *View) catchingUp() (devices []ordering.DeviceKey) {
 	return devices
 }
 
-// SameCircle reports whether circle is the same for two views with the same members.
+// SameCircle reports whether [View.Circle] has the same inputs in v and old, which must have the same
+// members.
 func (v *View) SameCircle(old *View) bool {
 	a, b := &v.Order, &old.Order
 	return v.Mode() == old.Mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
@@ -78,12 +80,13 @@ func (v *View) SameCircle(old *View) bool {
 		v.Meta.State == old.Meta.State && slices.Equal(v.catchingUp(), old.catchingUp())
 }
 
-// SameTies reports whether the network has to know the same of both views.
+// SameTies reports whether v and old need the same peer configuration in the network layer.
 func (v *View) SameTies(old *View) bool {
 	return slices.Equal(v.Members, old.Members) && reflect.DeepEqual(v.Mailboxes, old.Mailboxes) && maps.Equal(v.Guests, old.Guests) && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 
-// HeardBy returns the members of a large room that are there, but not connected with this device.
+// HeardBy returns the members of a large room that peers report as online but that are not connected to this
+// device.
 func (v *View) HeardBy(c *host.Connections) map[ordering.DeviceKey]bool {
 	if len(v.Near) >= len(v.Member)-1 {
 		return nil

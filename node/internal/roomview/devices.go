@@ -9,23 +9,24 @@ import (
 	"tertulia/storage"
 )
 
-// Inside reports whether this device is a member that has the room.
+// Inside reports whether this device is a member and has finished joining.
 func (v *View) Inside() bool { return v.Self && v.Meta.State == string(chat.Joined) }
 
-// unlinked reports whether it was the person who removed this device, from all rooms or as an administrator of this one.
+// unlinked reports whether this device was removed by its own user, either from all rooms or as an
+// administrator of this room.
 func (v *View) unlinked() bool {
 	own, _ := v.Authors.Owner(v.Origin.Device)
 	return v.Authors.AtHome(v.Remover, own.Person) || v.RemovedByConsent()
 }
 
-// RemovedByConsent reports whether a linked device has removed this one from the person's devices. A device that was
-// away has only been shown the removal, and may never have written in the room.
+// RemovedByConsent reports whether a linked device has unlinked this one. It also covers a device that was
+// offline and has the removal only outside its graph, and that may never have written in the room.
 func (v *View) RemovedByConsent() bool {
 	return v.Removed && (v.Consented || v.wasUnlinked(v.Origin.Device))
 }
 
-// Stranded reports whether nothing becomes final any more, because people have removed devices of theirs that vote
-// and are away.
+// Stranded reports whether the room cannot regain a quorum because too many of its offline voters were
+// unlinked by their owners.
 func (v *View) Stranded() bool {
 	away, enough := v.VotersAway(v.Connected)
 	return len(slices.DeleteFunc(away, func(o ordering.Origin) bool { return v.wasUnlinked(o.Device) })) < enough
@@ -35,7 +36,7 @@ func (v *View) wasUnlinked(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Unlinked && m.Device == d })
 }
 
-// FirstDevices returns, for each member that is a further device of a person, the first one of that person.
+// FirstDevices maps each additional linked device among the members to its owner's first device.
 func (v *View) FirstDevices() map[ordering.DeviceKey]ordering.DeviceKey {
 	firsts, byPerson := make(map[ordering.DeviceKey]ordering.DeviceKey), make(map[ordering.PersonKey]storage.Author)
 	for _, m := range v.Members {
@@ -51,7 +52,7 @@ func (v *View) FirstDevices() map[ordering.DeviceKey]ordering.DeviceKey {
 	return firsts
 }
 
-// FirstOf returns the device that stands for all of a person.
+// FirstOf returns the first device of d's owner, which represents all of that person's devices.
 func (v *View) FirstOf(d ordering.DeviceKey) ordering.DeviceKey {
 	if first, linked := v.Firsts[d]; linked {
 		return first
@@ -59,8 +60,8 @@ func (v *View) FirstOf(d ordering.DeviceKey) ordering.DeviceKey {
 	return d
 }
 
-// DevicesWith returns the members that are devices of the same person as d, d included. This device comes last,
-// so that it keeps its rights while it decides about the others.
+// DevicesWith returns the members that belong to the same person as d, including d. The local device comes
+// last, so that an admin action applied in order takes its rights away last.
 func (v *View) DevicesWith(d ordering.DeviceKey) (list []ordering.DeviceKey) {
 	for _, m := range v.Members {
 		if !m.Former && v.FirstOf(m.Device) == v.FirstOf(d) && m.Device != v.Origin.Device {
@@ -88,7 +89,7 @@ func (v *View) HasAudience() bool {
 	return len(v.Member)-len(v.Firsts) > 1 || v.Pair.Kind == chat.Direct && !v.Over()
 }
 
-// OnlineTwice counts the devices that are online beside another one of the same person.
+// OnlineTwice returns the number of online devices in excess of one per person.
 func (v *View) OnlineTwice() (count int) {
 	online := func(d ordering.DeviceKey) bool {
 		return d == v.Origin.Device || v.Heard[d] || slices.Contains(v.Online, d)
@@ -106,7 +107,8 @@ func (v *View) OnlineTwice() (count int) {
 	return count
 }
 
-// OnAllDevices adds to news of authors that a new name holds on the person's linked devices, too.
+// OnAllDevices extends the author updates in news, so that a rename also applies on the person's linked
+// devices.
 func (as Authors) OnAllDevices(news []storage.Author) []storage.Author {
 	for _, a := range news {
 		i := as.Find(a.Device, a.Person)

@@ -1,12 +1,12 @@
 package roomview
 
-// Unequal returns the lowest and the highest seq that more or fewer members hold by b
-// than by a, 0 when there is none. Both ascend, and have one seq a member.
+// Unequal returns the range of sequence numbers whose number of holders differs between a and b, or zeros if
+// there is none. Each slice has the highest seq held by each member, in ascending order.
 func Unequal(a, b []uint64) (first, last uint64) {
 	if len(a) > len(b) {
 		a, b = b, a
 	}
-	a = append(make([]uint64, len(b)-len(a)), a...) // the other members hold nothing
+	a = append(make([]uint64, len(b)-len(a)), a...) // pad: members missing from a hold nothing
 	for i := range b {
 		if a[i] == b[i] {
 			continue

@@ -15,10 +15,12 @@ func (v *View) IsMailbox(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Mailboxes, func(b dag.Mailbox) bool { return b.Device == d && !b.Former })
 }
 
-// Keeps reports whether a device is a member or a mailbox. It gets entries and files, and only a member gets keys.
+// Keeps reports whether d is a member or a mailbox. Both receive entries and files, but only members receive
+// keys.
 func (v *View) Keeps(d ordering.DeviceKey) bool { return v.Member[d] || v.IsMailbox(d) }
 
-// NameMailboxes adds the mailboxes to Names and Titles. None passes for a member or for another one.
+// NameMailboxes adds the mailboxes to Names and Titles, with a tag if a name resembles that of a member or
+// another mailbox.
 func (v *View) NameMailboxes() {
 	for _, b := range v.Mailboxes {
 		tag := ordering.Origin{Device: b.Device}.Tag()
@@ -33,13 +35,14 @@ func (v *View) NameMailboxes() {
 	}
 }
 
-// Space says what a mailbox has no space for in a room, and why. It is part of a mailbox's JSON replies.
+// Space describes what a mailbox can no longer store for a room, and why. It is part of a mailbox's JSON
+// replies.
 type Space struct {
 	Full     chat.Fullness
 	Shortage chat.Shortage
 }
 
-// Warning returns the warning about a full mailbox. needed says that nothing becomes final without its vote.
+// Warning returns the warning about a full mailbox. needed means that the quorum depends on its vote.
 func (s Space) Warning(needed bool) chat.Warning {
 	w := chat.Warning{Kind: chat.WarnMailboxFull, OnlyFiles: s.Full == chat.FullForFiles, Shortage: s.Shortage}
 	if needed && !w.OnlyFiles {
@@ -48,7 +51,7 @@ func (s Space) Warning(needed bool) chat.Warning {
 	return w
 }
 
-// ShowMailboxes fills in what a list shows of mailboxes and settling devices.
+// ShowMailboxes fills in the mailboxes and the settlers (designated voters) of v.Room.
 func (v *View) ShowMailboxes(space map[ordering.DeviceKey]Space) {
 	v.Space = space
 	for _, b := range v.Mailboxes {
@@ -64,7 +67,8 @@ func (v *View) ShowMailboxes(space map[ordering.DeviceKey]Space) {
 	}
 }
 
-// Unmet returns up to most members that have never shared the room with this mailbox. They may not know of it.
+// Unmet returns the members that have never shared the room with this mailbox and may be unaware of it. most
+// limits their number.
 func (v *View) Unmet(most int) (list []ordering.DeviceKey) {
 	for _, m := range v.Members {
 		if _, seen := v.Seen[m.Device]; !seen && !m.Former && len(list) < most && !slices.Contains(v.Connected, m.Device) {
@@ -74,7 +78,7 @@ func (v *View) Unmet(most int) (list []ordering.DeviceKey) {
 	return list
 }
 
-// OtherVoters returns the others that have a seat, if this device has one.
+// OtherVoters returns the other voters and learners, or nil if this replica is neither.
 func (v *View) OtherVoters() (list []ordering.DeviceKey) {
 	seats := slices.Concat(v.Order.Voters, v.Order.Outgoing, v.Order.Learners)
 	for _, o := range seats {
@@ -85,7 +89,8 @@ func (v *View) OtherVoters() (list []ordering.DeviceKey) {
 	return list
 }
 
-// TiesToMailboxesMoved reports whether other seats, or a member that was met, change whom the network has to keep close.
+// TiesToMailboxesMoved reports whether a room with mailboxes needs different connections than in old, because
+// the voters changed or a member connected to this mailbox for the first time.
 func (v *View) TiesToMailboxesMoved(old *View) bool {
 	if len(v.Mailboxes) == 0 {
 		return false

@@ -9,12 +9,13 @@ import (
 	"tertulia/storage"
 )
 
-// WhoHasNames returns who has each name: persons of this node, those who were verified, administrators, then
-// others in the order in which they came. Nobody has it who took it from somebody known.
+// WhoHasNames decides who is shown under each name without a tag. Local people take priority, then verified
+// people, administrators, and the rest in order of arrival. A person who copied a known person's name does
+// not get it.
 func (v *View) WhoHasNames(ctx context.Context, ps *people.People) NameOwners {
 	const own, verified, administrator, other, taker = 0, 1, 2, 3, 4
 	kept, claims := make(NameOwners, 2*len(v.Phones.List)), make(map[string]int, len(v.Phones.List))
-	if me, ok := ps.Profile(); ok { // also where the person has not written yet
+	if me, ok := ps.Profile(); ok { // even if the person has not written in this room
 		kept[naming.Outline(me.Name)], claims[naming.Outline(me.Name)] = me.Person, own
 	}
 	weigh := func(a *storage.Author, outline string, admin bool) {
@@ -26,7 +27,7 @@ func (v *View) WhoHasNames(ctx context.Context, ps *people.People) NameOwners {
 		} else if admin {
 			claim = administrator
 		} else if a.Namesake.SeenMS > 0 {
-			claim, keeper = taker, a.Namesake.Of // who may be in other rooms alone
+			claim, keeper = taker, a.Namesake.Of // the original owner may be only in other rooms
 		}
 		if best, taken := claims[outline]; !taken || claim < best {
 			kept[outline], claims[outline] = keeper, claim
@@ -40,7 +41,8 @@ func (v *View) WhoHasNames(ctx context.Context, ps *people.People) NameOwners {
 	for _, p := range v.Phones.List {
 		weigh(&p.Author, p.outline, false)
 	}
-	for _, p := range v.Phones.List { // nobody can take a name together with the digits behind it
+	// Reserve each "name plus tag" too, so that nobody can imitate it.
+	for _, p := range v.Phones.List {
 		kept[p.tagged] = p.Person
 	}
 	for _, m := range v.Members {

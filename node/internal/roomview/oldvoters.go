@@ -19,8 +19,8 @@ func (v *View) isOldInstance(voter ordering.Origin) bool {
 	return replaces(v.Origin) || slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool { return replaces(r.Origin) })
 }
 
-// oldVoters returns the old instances among the voters, if the other voters are no majority. Only a recovery (P11)
-// helps then. Devices that settle the order are left out, because their repair differs (M13).
+// oldVoters returns the voters that are old instances, if there is no quorum without them. Only a recovery
+// (P11) helps then. Settlers (designated voters) are excluded, because they are repaired differently (M13).
 func (v *View) oldVoters() []ordering.Origin {
 	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} {
 		old := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
@@ -33,7 +33,8 @@ func (v *View) oldVoters() []ordering.Origin {
 	return nil
 }
 
-// waitingForOld tells that a room waits for old instances. It has no names if one of them is of this device.
+// waitingForOld returns the status of a room that is blocked by old instances. It lists no names if one of
+// them belongs to this device.
 func (v *View) waitingForOld(old []ordering.Origin) chat.Waiting {
 	w := chat.Waiting{Reason: chat.WaitReturn, Restored: true}
 	if !slices.ContainsFunc(old, func(o ordering.Origin) bool { return o.Device == v.Origin.Device }) {

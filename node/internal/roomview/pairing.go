@@ -9,17 +9,18 @@ import (
 	"tertulia/storage"
 )
 
-// A private room is an ordinary one whose genesis names two persons: a direct conversation or, if both are
-// the same, notes. A person says yes to it by the line that they joined, so all their devices know of that.
+// A private room is an ordinary room whose genesis names two people. It is a direct conversation or, if both
+// are the same person, a notes room. A person accepts it by writing a "joined" line, which all their devices
+// can see.
 
-// Pairing is how a private room stands. That of a group is zero.
+// Pairing is the state of a private room from the local person's side. It is zero for a group.
 type Pairing struct {
 	Kind       chat.RoomKind
 	Own, Other ordering.PersonKey
-	Began      bool                          // the person here made the room
-	Agreed     bool                          // the person here has said yes, or is not asked
-	Blocked    bool                          // the person here has blocked the other
-	Linked     func(ordering.DeviceKey) bool // as devices.has
+	Began      bool                          // the local person created the room
+	Agreed     bool                          // the local person has accepted, or need not be asked
+	Blocked    bool                          // the local person has blocked the other
+	Linked     func(ordering.DeviceKey) bool // reports whether a device is linked to this one
 }
 
 // Merged reports whether a direct conversation was given up for another one of the same people.
@@ -30,13 +31,13 @@ func (v *View) Merged() bool {
 // Private reports whether the room is a direct conversation, or notes.
 func (v *View) Private() bool { return v.Pair.Kind != chat.Group }
 
-// AtHome reports whether a person has joined at a device that is theirs.
+// AtHome reports whether p has joined from d as its own device, meaning that d holds p's key.
 func (as Authors) AtHome(d ordering.DeviceKey, p ordering.PersonKey) bool {
 	i := as.Find(d, p)
 	return i >= 0 && as[d][i].Marks&storage.AuthorAtHome != 0
 }
 
-// Joined reports whether a person is at home at any device.
+// Joined reports whether p has joined from any device of their own.
 func (as Authors) Joined(p ordering.PersonKey) bool {
 	for d := range as {
 		if as.AtHome(d, p) {
@@ -46,12 +47,12 @@ func (as Authors) Joined(p ordering.PersonKey) bool {
 	return false
 }
 
-// Ours reports whether a device of a private room belongs to the person here.
+// Ours reports whether a device in a private room belongs to the local person.
 func (v *View) Ours(d ordering.DeviceKey) bool {
 	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.AtHome(d, v.Pair.Own)
 }
 
-// Bars reports whether the room is kept from a device, because its person is blocked.
+// Bars reports whether d is denied access to this private room because the other person is blocked.
 func (v *View) Bars(d ordering.DeviceKey) bool { return v != nil && v.Pair.Blocked && !v.Ours(d) }
 
 // Over reports whether the other person has left a direct conversation, or refused it.
@@ -62,7 +63,8 @@ func (v *View) Over() bool {
 	return v.Pair.Kind == chat.Direct && theirs(true) && !theirs(false)
 }
 
-// ShowPair makes a private room read as one. That one of two is away is nothing to tell of.
+// ShowPair adapts v.Room for a private room: it uses the other person's name and clears the fields for
+// groups. The other person being offline is not reported as a waiting reason.
 func (v *View) ShowPair() {
 	c := &v.Room
 	c.Kind, c.Admin, c.LoneAdmin, c.Merges, c.Rules = v.Pair.Kind, false, false, nil, nil
@@ -104,7 +106,8 @@ func (v *View) pairWaits() chat.WaitReason {
 	return ""
 }
 
-// MayTalk returns an error if a direct conversation takes no messages.
+// MayTalk returns an error if the other person of a direct conversation is blocked, or has left or refused
+// it.
 func (v *View) MayTalk() error {
 	switch with := v.Room.With; {
 	case v.Pair.Blocked:
@@ -116,7 +119,7 @@ func (v *View) MayTalk() error {
 	return nil
 }
 
-// OnlyInGroups is the error of something that nobody can do in a private room.
+// OnlyInGroups returns the error for attempting act in a private room.
 func OnlyInGroups(v *View, act string) error {
 	return chat.Errorf(chat.CodeForbidden, "%s is no group, so nobody can %s.", v.Meta.Name, act).WithHint("To make a group: tertulia rooms create NAME")
 }

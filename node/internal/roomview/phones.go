@@ -13,40 +13,40 @@ import (
 	"tertulia/storage"
 )
 
-// People on phones have places of their own, so that they crowd out nobody else. There may be thousands, so what
-// is costly to know of one is computed once.
+// Phone users are tracked separately from other authors, so that they cannot use up those authors' quota.
+// There may be thousands, so expensive derived values are cached.
 
-// Limits of the people on phones that a room knows, also those who were removed.
+// Limits on a room's phone users, including removed ones.
 const (
 	MaxPhones       = 8192
-	MaxPhonesDevice = 4096 // who write through one member
+	MaxPhonesDevice = 4096 // per serving member
 )
 
-// ErrDismissed is the error of a person on a phone who was removed.
+// ErrDismissed is returned to a phone user who was removed from the room.
 var ErrDismissed = chat.Errorf(chat.CodeForbidden, "You were removed from this room.")
 
-// Phone is a person on a phone. It does not change.
+// Phone is a person who takes part through a member's web page. It is immutable.
 type Phone struct {
-	storage.Author                      // as at the device where the person was seen last, with the marks of all
-	Devices        []ordering.DeviceKey // through which the person has written
+	storage.Author                      // the latest record, with the marks from all devices
+	Devices        []ordering.DeviceKey // members through which the person has written
 
-	shown           chat.Person // without a tag
-	outline, tagged string      // of the name, and of the name with the person's digits
+	shown           chat.Person // cached display form, without a tag
+	outline, tagged string      // naming.Outline of the plain and of the tagged name
 }
 
 // Removed reports whether the person was removed from the room.
 func (p *Phone) Removed() bool { return p.Marks&storage.AuthorRemoved != 0 }
 
-// At reports whether the person is in the room, and writes through a device.
+// At reports whether the person has written through d and has not been removed.
 func (p *Phone) At(d ordering.DeviceKey) bool { return !p.Removed() && slices.Contains(p.Devices, d) }
 
-// Phones are the people on phones of a room. A value does not change; the zero value has nobody.
+// Phones is an immutable set of a room's phone users. The zero value is empty.
 type Phones struct {
-	List    []*Phone // in the order in which they came
-	Removed int      // of these
+	List    []*Phone // in order of arrival
+	Removed int      // number of removed users in List
 
 	index map[ordering.PersonKey]int
-	at    map[ordering.DeviceKey]int // how many write through a device
+	at    map[ordering.DeviceKey]int // number of users per serving device
 }
 
 // Find returns a person, or nil.
@@ -57,14 +57,14 @@ func (ps *Phones) Find(p ordering.PersonKey) *Phone {
 	return nil
 }
 
-// HasPlace reports whether one more person can come through a device.
+// HasPlace reports whether the limits allow another phone user to join through d.
 func (ps *Phones) HasPlace(d ordering.DeviceKey) bool {
 	return len(ps.List) < MaxPhones && ps.at[d] < MaxPhonesDevice
 }
 
-// With returns what is known after some lines, the news among that for the disk, and the authors that are on
-// no phone. others are those that were known as such. judge says whose name somebody has taken; without it, said
-// is from the disk.
+// With applies the author records in said. It returns the updated set, the changed records to persist, and
+// the records that are not of phone users. others has the known non-phone authors. judge detects copied
+// names; it is nil when loading from disk.
 func (ps Phones) With(said []storage.Author, others Authors, judge func(storage.Author) storage.Namesake) (next Phones, news, rest []storage.Author) {
 	for _, a := range said {
 		known := ps.Find(a.Person)
@@ -76,7 +76,7 @@ func (ps Phones) With(said []storage.Author, others Authors, judge func(storage.
 		if p == known {
 			continue
 		}
-		if news == nil { // views may hold what was
+		if news == nil { // copy on first write, as published views share ps
 			ps = Phones{slices.Clone(ps.List), ps.Removed, cloned(ps.index), cloned(ps.at)}
 		}
 		ps.put(known, p)
@@ -96,7 +96,8 @@ func cloned[K comparable](m map[K]int) map[K]int {
 	return maps.Clone(m)
 }
 
-// next returns a person after a line: known itself, which may be nil, if that brings no news or has no place.
+// next returns known updated with a. It returns known itself, which may be nil, if nothing changed or a limit
+// is reached.
 func (ps *Phones) next(known *Phone, a storage.Author, judge func(storage.Author) storage.Namesake) *Phone {
 	var p Phone
 	switch {
@@ -127,7 +128,7 @@ func (ps *Phones) next(known *Phone, a storage.Author, judge func(storage.Author
 	return &p
 }
 
-// put has p take the place of known, which may be nil.
+// put replaces known with p, or appends p if known is nil.
 func (ps *Phones) put(known, p *Phone) {
 	if known == nil {
 		known = &Phone{}
@@ -168,7 +169,8 @@ func (v *View) AuthorAt(d ordering.DeviceKey, person ordering.PersonKey) (a stor
 	return a, false
 }
 
-// WarningOf is that of people. A phone is not the node's person, and is told nothing of other rooms.
+// WarningOf is like People.WarningOf. If the caller is a phone user, it reveals nothing about other rooms or
+// the node's owner.
 func (v *View) WarningOf(ctx context.Context, ps *people.People, a storage.Author) chat.Namesake {
 	if host.PhoneOf(ctx) == nil {
 		return ps.WarningOf(ctx, a)
@@ -179,12 +181,12 @@ func (v *View) WarningOf(ctx context.Context, ps *people.People, a storage.Autho
 	return ""
 }
 
-// Dismissed returns the person of a dismissal as removed, if the device that wrote it has the right: as an
-// administrator, or because the person writes through it. others are the authors that are on no phone.
+// Dismissed returns the target of d marked as removed, and whether the device by may remove that person: it
+// must be an administrator or serve the person. others has the non-phone authors.
 func (ps *Phones) Dismissed(d ordering.Dismissal, by ordering.DeviceKey, admin bool, others Authors) (a storage.Author, may bool) {
 	if p := ps.Find(d.Person); p != nil {
 		a, may = p.Author, admin || slices.Contains(p.Devices, by)
-	} else { // the line by which the person joined may not be readable yet
+	} else { // the person's "joined" line may not be decrypted yet
 		_, other := others.NameOf(by, d.Person)
 		a, may = storage.Author{Device: by, Person: d.Person, Name: people.PersonOf(d.Person, d.Name).Name}, admin && !other
 	}
@@ -192,7 +194,7 @@ func (ps *Phones) Dismissed(d ordering.Dismissal, by ordering.DeviceKey, admin b
 	return a, may
 }
 
-// FormerName is that of others, the authors that are on no phone, for all who write in a room.
+// FormerName is like [Authors.FormerName], but considers phone users as well as others.
 func (ps *Phones) FormerName(others Authors, d ordering.DeviceKey, person ordering.PersonKey, claimed string) string {
 	name, known := others.FormerName(d, person, claimed), ps.Find(person)
 	outline := naming.Outline(claimed)

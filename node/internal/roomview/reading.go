@@ -6,7 +6,7 @@ import (
 	"tertulia/ordering"
 )
 
-// ReadersBut lists the readers without one.
+// ReadersBut returns the readers except the given person.
 func (v *View) ReadersBut(one ordering.PersonKey) []chat.Reader {
 	var list []chat.Reader
 	for _, x := range v.Readers {
@@ -28,7 +28,7 @@ func ReadersOf(v *View, m chat.Message) []chat.Person {
 	return list
 }
 
-// name gives a reader the name and the tag that the person has now, and reports whether the person is in the room.
+// name updates x with the person's current name and tag. It returns false for a removed phone user.
 func (v *View) name(x *Reader) bool {
 	if p := v.Phones.Find(x.Key); p != nil {
 		x.Person = v.PersonOf(x.Key, p.Name)
@@ -38,7 +38,7 @@ func (v *View) name(x *Reader) bool {
 	return true
 }
 
-// SameForPhones reports whether phones see the same readers and writers in two views.
+// SameForPhones reports whether phone users see the same read receipts and typing indicators in v and o.
 func (v *View) SameForPhones(o *View) bool {
 	a, b := v.PhoneReaders, o.PhoneReaders
 	return slices.Equal(v.PhoneTyping, o.PhoneTyping) && len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))

@@ -12,7 +12,7 @@ import (
 	"tertulia/storage"
 )
 
-// Administrators: who may decide what, and how that is written.
+// This file has the permission checks.
 
 // Administrator returns an error unless this device is an administrator of the room.
 func (v *View) Administrator(act string) error {
@@ -35,7 +35,7 @@ func (v *View) IsAdmin(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Admin > 0 && m.Device == d })
 }
 
-// Admins returns the titles of the administrators, the eldest first.
+// Admins returns the administrators' display names, most senior first.
 func (v *View) Admins() (titles []string) {
 	admins := slices.DeleteFunc(slices.Clone(v.Members), func(m dag.Member) bool { return m.Admin == 0 })
 	slices.SortFunc(admins, func(a, b dag.Member) int { return cmp.Compare(a.Admin, b.Admin) })
@@ -47,7 +47,8 @@ func (v *View) Admins() (titles []string) {
 	return titles
 }
 
-// Doorkeepers names the administrators to a newcomer, and says whether none is online.
+// Doorkeepers returns the administrators' names for a reply to a newcomer, and whether all of them are
+// offline.
 func (v *View) Doorkeepers() (names []string, away bool) {
 	for _, name := range v.Admins() {
 		if len(name) <= wire.MaxTitle && len(names) < wire.MaxAdmins {
@@ -57,16 +58,15 @@ func (v *View) Doorkeepers() (names []string, away bool) {
 	return names, len(names) > 0 && !v.IsAdmin(v.Origin.Device) && !slices.ContainsFunc(v.Connected, v.IsAdmin)
 }
 
-// MayRevoke reports whether this node may end an invite: its own, and any as an
-// administrator.
+// MayRevoke reports whether this device may revoke i: it must have issued i or be an administrator.
 func (v *View) MayRevoke(i dag.Invite) bool {
 	return i.By == v.Origin.Device || v.Administrator("") == nil
 }
 
-// Of the lines that pin and unpin a message, the last in the order counts. While a room is a class, only the
-// lines of its present administrators do. Every member judges that, so a changed program gains nothing.
+// A message's last pin or unpin line wins. Under chat.RuleClass, only the lines of current administrators
+// count. Every member enforces this when reading, so a modified client gains nothing.
 
-// Pinners returns the devices whose pins count, or nil if those of all do.
+// Pinners returns the devices that may pin messages, or nil if everybody may.
 func (v *View) Pinners() (list []ordering.DeviceKey) {
 	if !slices.Contains(v.Rules, chat.RuleClass) {
 		return nil
@@ -79,7 +79,7 @@ func (v *View) Pinners() (list []ordering.DeviceKey) {
 	return list
 }
 
-// OverrulesPin reports whether a line pins or unpins without the right to it.
+// OverrulesPin reports whether c is an unauthorized pin or unpin.
 func (v *View) OverrulesPin(c *storage.Row) bool {
 	if !c.Kind.Pins() {
 		return false
@@ -88,7 +88,7 @@ func (v *View) OverrulesPin(c *storage.Row) bool {
 	return by != nil && !slices.Contains(by, c.ID.Origin.Device)
 }
 
-// CreatorAlone returns an error unless this device made the room, or has taken the place of that one.
+// CreatorAlone returns an error unless this device is the room's creator or the creator's successor.
 func (v *View) CreatorAlone(act string) error {
 	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
 	switch {
@@ -101,7 +101,7 @@ func (v *View) CreatorAlone(act string) error {
 	return nil
 }
 
-// MayInvite returns an error if the rules of the room do not let people here invite others.
+// MayInvite returns an error if the room's rules forbid this device to invite people.
 func (v *View) MayInvite() error {
 	if v.Room.MayInvite() {
 		return nil

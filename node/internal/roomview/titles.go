@@ -13,11 +13,11 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// MakeTitles returns what people call each device: as its owner is called in messages, else by the name that given
-// returns from its request to join, else by its node id. Where that looks like the name of a person or like another
-// title, it gets an addition.
+// MakeTitles returns each device's display name: its owner's name, or else the name from its join request
+// (returned by given), or else its node id. A suffix is added if the result resembles another person's or
+// device's name.
 func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.Vector, given func(ordering.DeviceKey) string) map[ordering.DeviceKey]string {
-	byClaim := slices.Clone(v.Members) // in the order in which they came
+	byClaim := slices.Clone(v.Members) // in order of admission
 	slices.SortStableFunc(byClaim, func(a, b dag.Member) int { return cmp.Compare(v.claim(ctx, ps, &a), v.claim(ctx, ps, &b)) })
 	titles, taken := make(map[ordering.DeviceKey]string, len(v.Members)), make(map[string]bool, len(v.Members))
 	for _, m := range byClaim {
@@ -40,13 +40,13 @@ func (v *View) MakeTitles(ctx context.Context, ps *people.People, have ordering.
 	return titles
 }
 
-// claim says how good a claim a member has to its title. The lowest is the best.
+// claim ranks members that compete for the same display name. The lowest value wins.
 func (v *View) claim(ctx context.Context, ps *people.People, m *dag.Member) int {
 	const (
 		verified = iota
 		administrator
 		member
-		newcomer // took the name of somebody, or has none but the node id
+		newcomer // copied somebody's name, or has only a node id
 		former
 	)
 	owner, known := v.Authors.Owner(m.Device)

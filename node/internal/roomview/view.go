@@ -1,5 +1,6 @@
-// Package roomview is what a room publishes of itself: members, authors, rights, and what it waits for. A View does not change once
-// it is published, so any goroutine may read it. It knows neither the disk nor other rooms.
+// Package roomview defines [View], the snapshot that a room publishes: its members, authors, permissions and
+// ordering status. It is distinct from an epoch's view in the protocol. A published View is immutable, so any
+// goroutine may read it. The package accesses neither the disk nor other rooms.
 package roomview
 
 import (
@@ -19,60 +20,60 @@ import (
 	"tertulia/storage"
 )
 
-// View is what others may know of a room, made anew after each change.
+// View is a snapshot of a room's state. The room publishes a new one after each change.
 type View struct {
-	Room       chat.Room // as a list shows it, apart from what the disk knows
+	Room       chat.Room // summary for room lists, without fields read from disk
 	Meta       storage.Room
 	Members    []dag.Member
 	Names      map[ordering.DeviceKey]string // node ids
-	Titles     map[ordering.DeviceKey]string // what people call the members
+	Titles     map[ordering.DeviceKey]string // display names
 	Authors    Authors
-	Phones     Phones // they are not among Authors
+	Phones     Phones // phone users, who are not in Authors
 	NameOwners NameOwners
 	Pair       Pairing
-	Unknown    bool // it comes from a linked device, and no genesis says yet whether it is private
+	Unknown    bool // from a linked device; may be private, as the genesis is missing
 	Member     map[ordering.DeviceKey]bool
-	Firsts     map[ordering.DeviceKey]ordering.DeviceKey // of members that are further devices of a person
-	AskLapsed  bool                                      // newcomers need no approval only because the room has no administrator any more
-	Overruled  []ordering.EntryID                        // decisions without effect
+	Firsts     map[ordering.DeviceKey]ordering.DeviceKey // maps a person's additional devices to the first one
+	AskLapsed  bool                                      // join approval is off only because no administrator is left
+	Overruled  []ordering.EntryID                        // admin actions that have no effect
 	Near       []ordering.DeviceKey                      // members with whom this device stays connected, sorted
-	Quick      []ordering.DeviceKey                      // those whose failure it has to notice at once
-	Heard      map[ordering.DeviceKey]bool               // in a large room: members that others are connected with
-	Strays     []ordering.DeviceKey                      // members that came in by an invite that had ended
-	Founder    ordering.DeviceKey                        // the one that may recover the room
+	Quick      []ordering.DeviceKey                      // subset of Near that needs fast failure detection
+	Heard      map[ordering.DeviceKey]bool               // members of a large room that are online only via peers
+	Strays     []ordering.DeviceKey                      // members admitted with an invite that was no longer valid
+	Founder    ordering.DeviceKey                        // the device that may recover the room
 	Rules      []chat.Rule
-	Mailboxes  []dag.Mailbox                    // also former ones
-	Space      map[ordering.DeviceKey]Space     // of the mailboxes, as they reported it last
-	Settlers   []ordering.DeviceKey             // with which the votes are to lie
-	Connected  []ordering.DeviceKey             // and answering
-	Online     []ordering.DeviceKey             // as people see it: connected, and those not in heard whose silence is brief
-	Seen       map[ordering.DeviceKey]time.Time // when those were heard last who are not now
+	Mailboxes  []dag.Mailbox                    // including former mailboxes
+	Space      map[ordering.DeviceKey]Space     // storage status last reported by each mailbox
+	Settlers   []ordering.DeviceKey             // devices designated to be the voters
+	Connected  []ordering.DeviceKey             // connected and responsive peers
+	Online     []ordering.DeviceKey             // shown as online: Connected, plus briefly silent peers not in Heard
+	Seen       map[ordering.DeviceKey]time.Time // last-seen times of offline members
 	Entries    uint64
 	Parked     int
-	Refused    map[ordering.Reason]uint64 // by the graph, since the room was loaded
+	Refused    map[ordering.Reason]uint64 // rejections by the graph since the room was loaded
 	Self       bool                       // this device may write
 	Kept       bool                       // this node is a mailbox
-	Removed    bool                       // it was removed
-	Remover    ordering.DeviceKey         // the administrator that removed it; zero if it was not
-	Consented  bool                       // it was shown a removal that has its consent, and that is not in the graph
-	Approval   chat.Waiting               // who can let it in
-	Origin     ordering.Origin            // and under which it does
+	Removed    bool                       // this device was removed
+	Remover    ordering.DeviceKey         // the administrator that removed this device, or zero
+	Consented  bool                       // this device was unlinked by an entry that is not in the graph
+	Approval   chat.Waiting               // who can approve this device's join request
+	Origin     ordering.Origin            // the origin under which this device writes
 	Order      core.Order
-	Guests     map[ordering.DeviceKey]bool // no members, and told of the room: seats of the control log, and who was vouched for
-	Held       []core.Held                 // what others hold of the chains of this device and its linked devices
+	Guests     map[ordering.DeviceKey]bool // allowed even if not members: voters, learners, vouched devices
+	Held       []core.Held                 // how much of our own and linked devices' chains others hold
 	Readers    []Reader
-	Read       map[ReaderKey]uint64 // receipts that are known
+	Read       map[ReaderKey]uint64 // read position from each known receipt
 
-	PhoneReaders []chat.Reader // as phones see them: with the person of this node
-	PhoneTyping  []chat.Person // the same
+	PhoneReaders []chat.Reader // readers shown to phone users, including this node's person
+	PhoneTyping  []chat.Person // typists shown to phone users, including this node's person
 }
 
-// Mode is the order of the open epoch or, until the room's beginning is here, the
-// one that it is said to have.
+// Mode returns the current epoch's ordering mode, or the mode from the metadata until the genesis has
+// arrived.
 func (v *View) Mode() ordering.Mode { return cmp.Or(v.Order.Mode, v.Meta.Mode) }
 
-// KnownOrder returns the room's order, or "" while the room is being joined or could not be: only
-// the complete history says which order is in force.
+// KnownOrder returns the room's ordering mode, or "" while joining or after a failed join, because the
+// current mode follows only from the complete history.
 func (v *View) KnownOrder() chat.Order {
 	if v.Meta.State == string(chat.Joining) || v.Meta.State == string(chat.Failed) && v.Entries == 0 {
 		return ""
@@ -80,22 +81,22 @@ func (v *View) KnownOrder() chat.Order {
 	return entrytext.OrderOf(v.Mode())
 }
 
-// Eligible reports whether a device may be told of the room.
+// Eligible reports whether d may exchange this room's protocol messages with this node.
 func (v *View) Eligible(d ordering.DeviceKey) bool {
 	return v != nil && !v.Bars(d) && (v.Keeps(d) || v.Guests[d] || v.Meta.State == string(chat.Joining) && v.Meta.Via == d)
 }
 
-// Former reports whether a device was a member and is none.
+// Former reports whether d is a former member.
 func (v *View) Former(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former && m.Device == d })
 }
 
-// Expelled reports whether a device was removed, and only an administrator lets it in again.
+// Expelled reports whether d was removed, so that only an administrator can readmit it.
 func (v *View) Expelled(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Removed && m.Device == d })
 }
 
-// SameStatus reports whether Status tells the same of two views.
+// SameStatus reports whether v and o agree in the fields that the node's status report shows.
 func (v *View) SameStatus(o *View) bool {
 	a, b := &v.Order, &o.Order
 	return v.Entries == o.Entries && v.Parked == o.Parked && maps.Equal(v.Refused, o.Refused) &&
@@ -104,7 +105,7 @@ func (v *View) SameStatus(o *View) bool {
 		slices.Equal(a.WaitingFor, b.WaitingFor) && slices.Equal(a.Forks, b.Forks) && slices.Equal(a.Replicas, b.Replicas) && slices.Equal(a.Awaited, b.Awaited)
 }
 
-// Waiting tells what a room waits for, or what is the matter with it.
+// Waiting returns what the room is waiting for or why it is blocked, or the zero value if all is well.
 func (v *View) Waiting() chat.Waiting {
 	reason := chat.WaitReason(v.Meta.Reason)
 	switch chat.RoomState(v.Meta.State) {
@@ -112,7 +113,7 @@ func (v *View) Waiting() chat.Waiting {
 		return v.Because(reason)
 	case chat.Joining:
 		switch {
-		case len(v.Rules) > 0 && v.Former(v.Origin.Device): // a member with an older program let it in
+		case len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
 			return chat.Waiting{Reason: chat.WaitApproval}
 		case len(v.Online) > 0 && !v.Removed:
 			return chat.Waiting{Reason: chat.WaitHistory}
@@ -142,15 +143,17 @@ func (v *View) Waiting() chat.Waiting {
 	return chat.Waiting{Reason: chat.WaitAnswer, Members: v.TitlesOf(v.Order.WaitingFor)}
 }
 
-// VotersAway returns the voters that are not among reached, if the others are no majority, and how many of them
-// would make it one. Any other member that is away is soon left out.
+// VotersAway returns the unreachable voters if there is no quorum without them, and how many of them must
+// return. reached lists the reachable devices. Absent non-voters do not matter, because ordering soon
+// proceeds without them.
 func (v *View) VotersAway(reached []ordering.DeviceKey) (away []ordering.Origin, enough int) {
-	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} { // while seats change, both have to agree
+	// During a change of voters, both sets need a quorum.
+	for _, half := range [][]ordering.Origin{v.Order.Voters, v.Order.Outgoing} {
 		away := slices.DeleteFunc(slices.Clone(half), func(o ordering.Origin) bool {
 			return o.Device == v.Origin.Device || slices.Contains(reached, o.Device) || v.Heard[o.Device]
 		})
 		missing := len(away)
-		for _, o := range half { // an old instance does not answer although its device is reached
+		for _, o := range half { // an old instance never answers, even if its device is reachable
 			if !slices.Contains(away, o) && v.isOldInstance(o) {
 				missing++
 			}
@@ -162,7 +165,7 @@ func (v *View) VotersAway(reached []ordering.DeviceKey) (away []ordering.Origin,
 	return nil, 0
 }
 
-// Because tells a reason, and the administrators where that has to do with them.
+// Because returns a Waiting for reason, with the names of the administrators involved, if any.
 func (v *View) Because(reason chat.WaitReason) chat.Waiting {
 	w := chat.Waiting{Reason: reason}
 	switch {
@@ -176,10 +179,10 @@ func (v *View) Because(reason chat.WaitReason) chat.Waiting {
 	return w
 }
 
-// Present counts the members that are online, this device apart.
+// Present returns the number of online members, excluding this device.
 func (v *View) Present() int { return v.MembersAmong(v.Online) + len(v.Heard) }
 
-// IsOnline reports whether people see another member online.
+// IsOnline reports whether another member is shown as online.
 func (v *View) IsOnline(d ordering.DeviceKey) bool { return v.Heard[d] || slices.Contains(v.Online, d) }
 
 // MembersAmong counts the members among some devices.
@@ -192,7 +195,7 @@ func (v *View) MembersAmong(devices []ordering.DeviceKey) (count int) {
 	return count
 }
 
-// NameOf returns a member's name as it is shown in the room.
+// NameOf returns the node id of o's device, or o's tag if the device is unknown.
 func (v *View) NameOf(o ordering.Origin) string {
 	if v != nil && v.Names[o.Device] != "" {
 		return v.Names[o.Device]
@@ -203,7 +206,7 @@ func (v *View) NameOf(o ordering.Origin) string {
 // NamesOf returns the node ids of origins, sorted.
 func (v *View) NamesOf(origins []ordering.Origin) []string { return sorted(origins, v.NameOf) }
 
-// sorted returns the names of origins in their order.
+// sorted returns the origins' names, sorted.
 func sorted(origins []ordering.Origin, name func(ordering.Origin) string) []string {
 	names := make([]string, len(origins))
 	for i, o := range origins {
@@ -216,19 +219,20 @@ func sorted(origins []ordering.Origin, name func(ordering.Origin) string) []stri
 // ReasonUntold is the storage.Room.Reason of a room that was left while no other member could be reached.
 const ReasonUntold = "untold"
 
-// Two people who ask each other at once have made two rooms. The one that was never delivered is given
-// up, and what its person wrote there is said again in the other. Client ids make it harmless to do that twice.
+// If two people start a direct conversation with each other at the same time, there are two rooms. The
+// undelivered room is abandoned and its messages are reposted in the other. Client ids make the reposting
+// idempotent.
 
-// The Reason of a room that was left for that.
+// Values of storage.Room.Reason for a direct room that was abandoned as a duplicate.
 const (
 	ReasonMerging = "merging" // its last messages may not be in the other room yet
 	ReasonMerged  = "merged"
 )
 
-// StateLeft is a room that this device left: kept, but not listed.
+// StateLeft is the state of a room that this device has left. The room stays on disk but is not listed.
 const StateLeft = "left"
 
-// ReaderKey is a person of a device.
+// ReaderKey identifies a person on a particular device.
 type ReaderKey struct {
 	Device ordering.DeviceKey
 	Person ordering.PersonKey
@@ -240,7 +244,8 @@ type Reader struct {
 	chat.Reader
 }
 
-// ShouldProgress reports whether entries wait for their place, and no known reason keeps them from it.
+// ShouldProgress reports whether the room has tentative entries and nothing known prevents them from becoming
+// final.
 func (v *View) ShouldProgress() bool {
 	if v.Order.Tentative == 0 || !v.Self || v.Room.State != chat.Joined || v.Order.Diverged > 0 || v.Room.Waiting.Restored {
 		return false
@@ -252,13 +257,13 @@ func (v *View) ShouldProgress() bool {
 	return len(away) == 0
 }
 
-// StillNeeded reports whether the members of a room that was left may lack entries of this device, or its vote. They
-// share the room with it for as long as it has a seat.
+// StillNeeded reports whether the members of a room that this device has left may still need its entries or
+// its vote. They keep sharing the room with it while it is a voter.
 func (v *View) StillNeeded() bool {
 	return v.Meta.Reason == ReasonUntold || len(v.Connected) > 0 && slices.Contains(v.Order.Voters, v.Origin)
 }
 
-// ShownTo reports whether a call may know of the room.
+// ShownTo reports whether the room is visible to the caller in ctx.
 func (v *View) ShownTo(ctx context.Context) bool {
 	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
 		return false
@@ -266,7 +271,8 @@ func (v *View) ShownTo(ctx context.Context) bool {
 	return !v.Kept && v.Meta.State != StateLeft && (!v.KeptFromGuests() || host.MayKnow(ctx))
 }
 
-// KeptFromGuests reports whether a room is private, or may be. An archive does not say what it was.
+// KeptFromGuests reports whether the room is hidden from guests because it is or may be private. That
+// includes all archives.
 func (v *View) KeptFromGuests() bool {
 	return v.Private() || v.Unknown || v.Meta.State == string(chat.Archived)
 }

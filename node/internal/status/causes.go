@@ -17,13 +17,13 @@ import (
 	"tertulia/p2p"
 )
 
-// StallAfter is how long a room may make nothing final while a majority is present.
+// StallAfter is how long a room with a quorum may finalize nothing before it counts as stalled.
 const StallAfter = 30 * time.Second
 
 // Causes returns the warnings that say why messages do not arrive or do not become final.
 func (rp *Reporter) Causes(ctx context.Context) []chat.Warning { return rp.CausesAt(ctx, time.Now()) }
 
-// CausesAt is Causes at a time.
+// CausesAt is like Causes, with now as the current time.
 func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.Warning) {
 	var views []*roomview.View
 	for _, r := range rp.rooms.All() {
@@ -42,8 +42,8 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
 }
 
-// lapsedApprovals warns of the rooms that lost the approval of newcomers without a line in their history, as when the
-// last two administrators leave at the same time.
+// lapsedApprovals warns about rooms where join approval was turned off without a history line, as happens
+// when the last two administrators leave concurrently.
 func lapsedApprovals(views []*roomview.View) (all []chat.Warning) {
 	for _, v := range views {
 		if v.AskLapsed && v.Inside() {
@@ -53,8 +53,9 @@ func lapsedApprovals(views []*roomview.View) (all []chat.Warning) {
 	return all
 }
 
-// obstacleWarnings names the members that an obstacle keeps away, once for all rooms. A room that is being joined
-// has a warning of its own, without names: an invite has none.
+// obstacleWarnings lists the members that are unreachable because of a firewall or an incompatible version,
+// in one warning per cause. A room being joined gets its own warning without names, because an invite
+// contains none.
 func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*roomview.View) (all []chat.Warning) {
 	add := func(o p2p.Obstacle, room *chat.Room, names ...string) {
 		w := chat.Warning{Kind: obstacleKind(o), Room: room.Name, RoomID: room.ID, Port: o.Port, OwnPort: o.OwnPort}
@@ -72,7 +73,7 @@ func obstacleWarnings(obstacles map[ordering.DeviceKey]p2p.Obstacle, views []*ro
 			if v.Room.Waiting.Reason != chat.WaitInviters && v.Room.Waiting.Reason != chat.WaitAdmission {
 				continue
 			}
-			l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // one that cannot be read names nobody
+			l, _ := invite.Parse(v.Meta.Invite, time.Time{}) // an invalid invite has no peers
 			if errors.Is(obstacles[d].Cause, p2p.ErrBlocked) && slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d }) {
 				add(obstacles[d], &v.Room)
 			}
@@ -91,23 +92,24 @@ func obstacleKind(o p2p.Obstacle) chat.WarningKind {
 	return chat.WarnFirewall
 }
 
-// Stalls finds the rooms in which entries wait for their place, a majority is present, and nothing becomes
-// final. The zero value is ready.
+// Stalls detects rooms that have tentative entries and a quorum but finalize nothing. The zero value is ready
+// to use.
 type Stalls struct {
 	mu    sync.Mutex
-	rooms map[string]stall // those that wait, by id
-	// unsettled has the ids of the rooms whose settling voter does not lead. An idle room has no other change
-	// that would make front ends read its warnings again.
+	rooms map[string]stall // rooms that should be making progress, by id
+	// unsettled has the ids of the rooms whose designated voter is not leading. They are tracked because
+	// nothing else in an idle room would make front ends reload its warnings.
 	unsettled []string
 }
 
 type stall struct {
 	final uint64 // the room's final index
 	since time.Time
-	lasts time.Duration // at the last look
+	lasts time.Duration // time without progress, as of the last check
 }
 
-// Look is called every second. It reports whether a warning came or went.
+// Look checks the rooms for stalls and reports whether a warning appeared or disappeared. It is called every
+// second.
 func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -134,21 +136,21 @@ func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
 	return changed || !slices.Equal(oldUnsettled, s.unsettled)
 }
 
-// isUnsettled reports whether the settling voter of a room did not lead at the last look.
+// isUnsettled reports whether the room's designated voter was not leading at the last check.
 func (s *Stalls) isUnsettled(room string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return slices.Contains(s.unsettled, room)
 }
 
-// Forget is for a node that slept, and so could not see the rooms go on.
+// Forget resets the stall timers. Call it after the machine has slept, since no progress was possible then.
 func (s *Stalls) Forget() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.rooms = nil
 }
 
-// Warnings returns a warning for each of the rooms that stands still.
+// Warnings returns a warning for each stalled room.
 func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

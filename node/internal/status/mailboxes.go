@@ -12,10 +12,10 @@ import (
 	"tertulia/storage"
 )
 
-// adviseAfter is how long a line has waited for a majority when people are told of mailboxes.
+// adviseAfter is how long a line must wait for a quorum before users are advised to add a mailbox.
 const adviseAfter = 24 * time.Hour
 
-// mailboxWarnings lists what is the matter with the mailboxes of a room, or that it needs one.
+// mailboxWarnings returns warnings about a room's mailboxes, or the advice to add one.
 func (rp *Reporter) mailboxWarnings(ctx context.Context, v *roomview.View, now time.Time) (all []chat.Warning) {
 	if !v.Inside() {
 		return nil
@@ -77,14 +77,14 @@ func (rp *Reporter) dropped(v *roomview.View) (list []ordering.DeviceKey) {
 	return list
 }
 
-// settlersAre reports whether all of some voters settle the order, or are mailboxes that did.
+// settlersAre reports whether each of voters is a designated voter or a current or former mailbox.
 func settlersAre(v *roomview.View, voters []ordering.Origin) bool {
 	return !slices.ContainsFunc(voters, func(o ordering.Origin) bool {
 		return !slices.Contains(v.Settlers, o.Device) && (v.Member[o.Device] || v.Former(o.Device))
 	})
 }
 
-// waitingSince returns when the first line that is not final came here; zero if that is not known.
+// waitingSince returns when the first tentative line arrived at this node, or zero if that is unknown.
 func (rp *Reporter) waitingSince(ctx context.Context, v *roomview.View) (arrived time.Time) {
 	rows, _, _, err := rp.host.Store.Page(ctx, v.Meta.ID, storage.Query{After: storage.FinalPlace(v.Order.FinalIndex), Limit: 1})
 	if err == nil && len(rows) > 0 {

@@ -16,14 +16,14 @@ import (
 // unreachedAfter is how long a mailbox may be out of reach without a warning. A restart takes less.
 const unreachedAfter = time.Minute
 
-// Outages measures for how long this node has tried in vain to reach each mailbox, and each voter of a room that
-// has mailboxes or settling members. The zero value is ready.
+// Outages measures how long each mailbox and voter has been unreachable, for rooms with mailboxes or
+// designated voters. The zero value is ready to use.
 type Outages struct {
 	mu    sync.Mutex
 	since map[ordering.DeviceKey]time.Time
 }
 
-// Look is called every second.
+// Look updates the set of unreachable devices. It is called every second.
 func (o *Outages) Look(now time.Time, h *host.Host, rooms []*replica.Room) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -54,7 +54,8 @@ func (o *Outages) Look(now time.Time, h *host.Host, rooms []*replica.Room) {
 	}
 }
 
-// Forget is for a node that slept, and so did not try to reach anybody.
+// Forget resets the outage timers. Call it after the machine has slept, since no connection was attempted
+// then.
 func (o *Outages) Forget() {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -9,8 +9,9 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// restored tells of a room that stands still because a device that votes in it, or settles it (M13), was restored or moved.
-// An idle room is warned of a waiting voter only if that is tracked by Stalls, which then also reports its end.
+// restored returns a warning if the room is blocked because a voter or designated voter (M13) was restored
+// from a backup or moved. An idle room gets the warning about a waiting voter only if tracked is set, meaning
+// that Stalls will report when the wait ends.
 func restored(v *roomview.View, tracked bool) []chat.Warning {
 	var w chat.Warning
 	var who []ordering.Origin
@@ -41,7 +42,8 @@ func restored(v *roomview.View, tracked bool) []chat.Warning {
 	return []chat.Warning{w}
 }
 
-// oldSelves returns the settling voters whose devices are here as other instances, if the rest are no majority.
+// oldSelves returns the designated voters whose devices have returned as new instances, if there is no quorum
+// without them.
 func oldSelves(v *roomview.View) []ordering.Origin {
 	renewed := func(d ordering.DeviceKey) bool {
 		return slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool {
@@ -52,13 +54,15 @@ func oldSelves(v *roomview.View) []ordering.Origin {
 	return slices.DeleteFunc(away, func(o ordering.Origin) bool { return !renewed(o.Device) || !settlersAre(v, []ordering.Origin{o}) })
 }
 
-// lacksVote reports whether entries wait at a node that is to settle the order, has no vote, and knows no leader.
+// lacksVote reports whether this node is a designated voter without a vote, while the room has tentative
+// entries and no leader.
 func lacksVote(v *roomview.View) bool {
 	o := &v.Order
 	return o.Tentative > 0 && o.Leader == ordering.Origin{} && slices.Contains(v.Settlers, v.Origin.Device) && !slices.Contains(o.Voters, v.Origin)
 }
 
-// settlerWaits reports whether the only voter settles the order, is connected, and does not lead.
+// settlerWaits reports whether the room has no leader although its only voter is a designated voter and is
+// connected.
 func settlerWaits(v *roomview.View) bool {
 	o := &v.Order
 	return o.Leader == ordering.Origin{} && len(o.Voters) == 1 && len(o.Outgoing) == 0 &&

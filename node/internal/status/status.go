@@ -1,4 +1,5 @@
-// Package status tells how a node is: its peers, members and rooms, and what people should be warned of. It changes nothing.
+// Package status reports a node's peers, members and rooms, and derives warnings for the user. It never
+// modifies the node.
 package status
 
 import (
@@ -22,7 +23,7 @@ import (
 	"tertulia/storage"
 )
 
-// Reporter tells how a node is.
+// Reporter builds a node's status reports and warnings.
 type Reporter struct {
 	host      *host.Host
 	people    *people.People
@@ -36,12 +37,13 @@ type Reporter struct {
 	Outages Outages
 }
 
-// New returns a reporter for the program of a version. bootstrap says that others rely on reaching this node.
+// New returns a Reporter. version is the program's version, and bootstrap means that other nodes rely on
+// reaching this one.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache, version string, bootstrap bool) *Reporter {
 	return &Reporter{host: h, people: p, rooms: rooms, cache: cache, version: version, bootstrap: bootstrap}
 }
 
-// Status tells how the node is.
+// Status returns the node's full status report. Phone users may not call it.
 func (rp *Reporter) Status(ctx context.Context) (chat.Status, error) {
 	if host.PhoneOf(ctx) != nil {
 		return chat.Status{}, host.ErrPhone
@@ -99,7 +101,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 	s := chat.RoomStatus{
 		Name: v.Meta.Name, ID: r.ID.String(), Order: v.KnownOrder(), State: chat.RoomState(v.Meta.State),
 		Epoch: v.Order.Epoch, Term: v.Order.Term, FinalIndex: v.Order.FinalIndex,
-		OrderHash: r.ID.String(), // of the empty final list
+		OrderHash: r.ID.String(), // the hash of an empty final list is the room id
 		Tentative: tentative, Clocks: make(map[string]uint64), Parked: v.Parked, Diverged: v.Order.Diverged,
 		View: v.NamesOf(v.Order.View), Voters: v.NamesOf(v.Order.Voters), WaitingFor: v.NamesOf(v.Order.WaitingFor),
 		Forked: v.NamesOf(v.Order.Forks), Titles: make(map[string]string),
@@ -107,7 +109,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 	for d, name := range v.Names {
 		s.Titles[name] = v.Titles[d]
 	}
-	if len(v.Order.Outgoing) > 0 { // nothing is decided without them until the change is over
+	if len(v.Order.Outgoing) > 0 { // the outgoing voters are needed until the change completes
 		s.Voters = v.NamesOf(v.Order.Outgoing)
 	}
 	if v.Order.FinalIndex > 0 {
@@ -127,7 +129,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 		for o := range g.Have() {
 			all[o] = g.ClockOf(o)
 		}
-		// A member's clock is the highest ts it holds, which it may not have written.
+		// A member's clock is the highest timestamp it holds, which may be from another author's entry.
 		for _, p := range v.Order.Replicas {
 			all[p.Origin] = max(all[p.Origin], p.Clock)
 		}
@@ -146,7 +148,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 	return s, err
 }
 
-// PeerList returns the nodes that are connected or missed, by name.
+// PeerList returns the connected peers and the expected peers that are offline, sorted by name.
 func (rp *Reporter) PeerList() []chat.Peer {
 	var list []chat.Peer
 	peers := rp.host.Net.Peers()
@@ -161,7 +163,7 @@ func (rp *Reporter) PeerList() []chat.Peer {
 			}
 		}
 		if len(c.HeardBy) > 0 && !slices.ContainsFunc(rp.rooms.All(), func(r *replica.Room) bool { return slices.Contains(r.View().Near, p.Device) }) {
-			continue // it is there, and a large room needs no connection with it
+			continue // online via others; a large room needs no direct connection
 		}
 		switch p.State {
 		case p2p.Connected:
@@ -171,7 +173,7 @@ func (rp *Reporter) PeerList() []chat.Peer {
 		case p2p.Away:
 			c.State = chat.PeerLeft
 			if p.Name == "" {
-				c.State = chat.PeerJoined // never met
+				c.State = chat.PeerJoined // never connected
 			}
 		}
 		list = append(list, c)
@@ -239,7 +241,7 @@ func (rp *Reporter) Members(ctx context.Context, ref string) ([]chat.Member, err
 	return list, nil
 }
 
-// personOf returns somebody who writes at a member.
+// personOf converts an author to a chat.Person for the member list.
 func (rp *Reporter) personOf(ctx context.Context, v *roomview.View, a *storage.Author) chat.Person {
 	p := v.PersonOf(a.Person, a.Name)
 	p.Bot, p.Owner, p.Verified = a.IsBot(), a.IsOwner(), rp.people.IsVerified(ctx, a.Person)
@@ -250,8 +252,8 @@ func (rp *Reporter) personOf(ctx context.Context, v *roomview.View, a *storage.A
 	return p
 }
 
-// links lists who is connected to whom: this node's own connections, and those
-// that its peers tell of in their heartbeats.
+// links returns the connections between the room's members: this node's own, and those that peers report in
+// their heartbeats.
 func (rp *Reporter) links(v *roomview.View) []chat.Link {
 	all := make(map[[2]string]chat.Link)
 	add := func(a, b ordering.DeviceKey, link chat.Link) {
@@ -287,7 +289,7 @@ func (rp *Reporter) links(v *roomview.View) []chat.Link {
 	return list
 }
 
-// InWords is an error as people read it.
+// InWords returns err as text for users, including its hint.
 func InWords(err error) string {
 	if e, ok := errors.AsType[*chat.Error](err); ok {
 		return strings.TrimSpace(e.Message + " " + e.Hint)
@@ -295,8 +297,7 @@ func InWords(err error) string {
 	return err.Error()
 }
 
-// Online counts the members of our rooms that are connected: whoever else is
-// connected is no company.
+// Online returns the number of online peers that are members of one of this node's rooms.
 func (rp *Reporter) Online() (count int) {
 	for _, p := range rp.host.Net.Peers() {
 		if p.Member && (p.State == p2p.Connected || p.State == p2p.Suspected && rp.host.Connections.SeemsOnline(p.Device)) {

@@ -17,15 +17,15 @@ import (
 	"tertulia/storage"
 )
 
-// From when on an administrator is warned.
+// Thresholds for warnings.
 const (
-	clockOff  = 10 * time.Second   // between the clocks of two members
-	longLag   = 5 * time.Minute    // that a connected member lacks a final message
-	maxLagged = 16                 // members of a room that are looked at
-	nameFor   = 7 * 24 * time.Hour // after somebody took the name of another
+	clockOff  = 10 * time.Second   // clock skew between this node and a member
+	longLag   = 5 * time.Minute    // time for which a connected member lacks a final message
+	maxLagged = 16                 // lagging members examined per room
+	nameFor   = 7 * 24 * time.Hour // how long a warning about a copied name is shown
 )
 
-// warnings lists what an administrator should know of the node itself.
+// warnings returns the warnings about the node itself.
 func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	if !rp.host.DiskOK() {
 		all = append(all, chat.Warning{Kind: chat.WarnDisk})
@@ -42,7 +42,7 @@ func (rp *Reporter) warnings(s *chat.Status) (all []chat.Warning) {
 	return append(all, rp.peerWarnings()...)
 }
 
-// roomWarnings lists what an administrator should know of a room.
+// roomWarnings returns the warnings about one room.
 func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []chat.Warning, _ error) {
 	v := r.View()
 	if at := cmp.Or(v.Order.Diverged, v.Order.Differs); at > 0 {
@@ -87,7 +87,8 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 		away := slices.DeleteFunc(slices.Clone(v.Order.WaitingFor), func(o ordering.Origin) bool {
 			return o.Device == v.Origin.Device || slices.Contains(v.Online, o.Device)
 		})
-		if len(away) > 0 && !v.Room.Waiting.Restored && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() { // they may talk with the twin
+		// The absent members may be connected to a running copy of this node instead.
+		if len(away) > 0 && !v.Room.Waiting.Restored && !settlersAre(v, away) && (!v.Private() || v.Stranded()) && !rp.host.Net.HasTwin() {
 			enough := 0
 			if voters, some := v.VotersAway(v.Online); some > 0 {
 				away, enough = voters, some
@@ -108,7 +109,8 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 	return all, nil
 }
 
-// takenNames lists who has of late taken the name of somebody known here, and who that of a person of this node.
+// takenNames lists the people who recently copied the name of a known person (names) or of a local person
+// (ours).
 func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ours []string) {
 	look := func(a storage.Author) {
 		if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameFor {
@@ -137,7 +139,7 @@ func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ou
 	return slices.Compact(names), slices.Compact(ours)
 }
 
-// peerWarnings compares clocks and programs with those of the connected members.
+// peerWarnings warns about connected members with a skewed clock or a different version.
 func (rp *Reporter) peerWarnings() (all []chat.Warning) {
 	clock := chat.Warning{Kind: chat.WarnClock}
 	older, newer := chat.Warning{Kind: chat.WarnOlder}, chat.Warning{Kind: chat.WarnNewer}
@@ -165,8 +167,8 @@ func (rp *Reporter) peerWarnings() (all []chat.Warning) {
 	return all
 }
 
-// compareVersions compares releases, as 1.2.3 or v1.2.3. A build of a later commit, as
-// v1.2.3-4-gabcdef, counts as the release before it. Other versions are equal to all.
+// compareVersions compares versions such as 1.2.3 or v1.2.3. A development build such as v1.2.3-4-gabcdef
+// counts as v1.2.3. It returns 0 if either version is invalid.
 func compareVersions(a, b string) int {
 	a, b = "v"+strings.TrimPrefix(a, "v"), "v"+strings.TrimPrefix(b, "v")
 	if !semver.IsValid(a) || !semver.IsValid(b) {
@@ -176,12 +178,12 @@ func compareVersions(a, b string) int {
 	return semver.Compare(release(a), release(b))
 }
 
-// behind names the members that are connected and have long lacked a message that is final
-// here, and says for how long.
+// behind returns the connected members that have lacked a locally final message for more than longLag, and
+// the longest lag.
 func (rp *Reporter) behind(ctx context.Context, room ordering.RoomID, v *roomview.View) (names []string, longest time.Duration, err error) {
 	seated := func(o ordering.Origin) bool { return o.Device == v.Origin.Device || v.IsOnline(o.Device) }
 	if len(v.Order.Voters) > 0 && !slices.ContainsFunc(v.Order.Voters, seated) {
-		return nil, 0, nil // only a node with a seat tells others what is final
+		return nil, 0, nil // with no voter online, members cannot learn what is final
 	}
 	looked := 0
 	for _, p := range v.Order.Replicas {

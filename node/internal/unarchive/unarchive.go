@@ -1,5 +1,5 @@
-// Package unarchive brings a room that the person has archived back to the list when somebody writes there,
-// unless the room is muted. It has nothing to do with imported rooms, in which nobody writes.
+// Package unarchive returns a room that the user has archived to the main list when a new message arrives,
+// unless the room is muted. It is unrelated to imported archives, which are read-only.
 package unarchive
 
 import (
@@ -14,20 +14,22 @@ import (
 	"tertulia/storage"
 )
 
-// settingArchived, with a room's id, has the arrival of the last line that does not bring the room back.
+// settingArchived, followed by a room id, stores the arrival number of the room's newest line when it was
+// archived. Only later lines unarchive the room.
 const settingArchived = "archived/"
 
-// waits reports whether a new message brings a room back.
+// waits reports whether a new message would unarchive a room with the settings s.
 func waits(s chat.RoomSettings) bool { return s.Archived && s.Notify != chat.NotifyNone }
 
-// Prepare is called before a room gets the settings s. If it begins to wait for a message, those so far do not count.
+// Prepare must be called before a room's settings change to s. If the room becomes archived and unmuted, it
+// records the newest line, so that only later messages unarchive the room.
 func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	if !waits(s) || waits(r.View().Room.Settings) {
 		return nil
 	}
 	var last uint64
 	rows, _, _, err := r.Host.Store.Page(ctx, r.ID, storage.Query{Limit: 1})
-	for err == nil && len(rows) > 0 { // a line that came late stands further up
+	for err == nil && len(rows) > 0 { // the latest arrival is not always last in the history
 		last = rows[len(rows)-1].Arrival
 		rows, err = r.Host.Store.Since(ctx, r.ID, last, chat.MaxPage)
 	}
@@ -37,7 +39,7 @@ func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	return r.Host.Store.Put(ctx, settingArchived+r.ID.String(), strconv.AppendUint(nil, last, 10))
 }
 
-// Run brings rooms back until ctx ends.
+// Run unarchives rooms as messages arrive, until ctx is done.
 func Run(ctx context.Context, h *host.Host, rooms *registry.Registry, lines *history.History) error {
 	changes := h.Changes(ctx)
 	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
@@ -53,13 +55,13 @@ func Run(ctx context.Context, h *host.Host, rooms *registry.Registry, lines *his
 	return nil
 }
 
-// bringBack takes a room out of the archived ones if another person has written there since.
+// bringBack unarchives r if somebody else, who is not blocked, has written there since it was archived.
 func bringBack(ctx context.Context, r *replica.Room, lines *history.History) error {
 	kept, err := r.Host.Store.Get(ctx, settingArchived+r.ID.String())
 	if err != nil {
 		return err
 	}
-	after, _ := strconv.ParseUint(string(kept), 10, 64) // 0 if there is none
+	after, _ := strconv.ParseUint(string(kept), 10, 64) // 0 if the setting is missing
 	for {
 		rows, err := r.Host.Store.Since(ctx, r.ID, after, chat.MaxPage)
 		if err != nil || len(rows) == 0 {

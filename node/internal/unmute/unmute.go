@@ -1,5 +1,4 @@
-// Package unmute ends the mute of a room when its time is over. So no front end needs a clock to tell whether a room
-// is muted.
+// Package unmute unmutes a room when its timed mute expires, so that front ends need no timer of their own.
 package unmute
 
 import (
@@ -13,13 +12,14 @@ import (
 	"tertulia/node/internal/unarchive"
 )
 
-// settingBefore, with a room's id, has the room's Notify from before it was muted for a time.
+// settingBefore, followed by a room id, stores the Notify value to restore when a timed mute expires.
 const settingBefore = "muted/"
 
-// maxWait is the longest wait for the end of a mute. A timer stands still while the computer sleeps.
+// maxWait caps the time between checks, because timers do not run while the computer sleeps.
 const maxWait = time.Minute
 
-// Prepare is called before a room gets the settings s. It notes what a mute for a time returns to.
+// Prepare must be called before a room's settings change to s. If a timed mute begins, it saves the Notify
+// value to restore later.
 func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	was := r.View().Room.Settings
 	if s.MutedUntil == 0 || was.MutedUntil != 0 {
@@ -28,7 +28,7 @@ func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	return r.Host.Store.Put(ctx, settingBefore+r.ID.String(), []byte(was.Notify))
 }
 
-// Run ends mutes until ctx ends. It has no timer while no room is muted for a time.
+// Run ends expired mutes until ctx is done. It sets a timer only while some room has a timed mute.
 func Run(ctx context.Context, h *host.Host, rooms *registry.Registry) error {
 	changes := h.Changes(ctx)
 	for open := true; open; {
@@ -44,7 +44,7 @@ func Run(ctx context.Context, h *host.Host, rooms *registry.Registry) error {
 	return nil
 }
 
-// endDue ends the mutes whose time is over. If others remain, it returns when to look again.
+// endDue ends the expired mutes. If timed mutes remain, it returns the delay until the next check.
 func endDue(ctx context.Context, rooms *registry.Registry) (wait time.Duration, remain bool) {
 	wait = maxWait
 	for _, r := range rooms.All() {
@@ -62,7 +62,7 @@ func endDue(ctx context.Context, rooms *registry.Registry) (wait time.Duration, 
 	return wait, remain
 }
 
-// end ends the mute that lasts until a time, unless the person has just changed it.
+// end unmutes r, unless the user has just changed the expiry so that it no longer equals until.
 func end(ctx context.Context, r *replica.Room, until int64) error {
 	before, err := r.Host.Store.Get(ctx, settingBefore+r.ID.String())
 	s := r.View().Room.Settings
