@@ -1,5 +1,5 @@
-// Package cli has the commands of the program. `tertulia` alone runs a node, with its
-// window or without. Most other commands talk to a node that runs already.
+// Package cli implements the command line. `tertulia` without a subcommand runs a node, with or without a
+// window. Most subcommands call a node that is already running.
 package cli
 
 import (
@@ -24,16 +24,18 @@ import (
 // Build describes how the program was built.
 type Build struct {
 	Version string
-	Commit  string // if "", Main takes what the Go toolchain noted
-	Keyring bool   // this system may have one
+	Commit  string // if "", Main uses the Go build info
+	Keyring bool   // whether the system keyring may be used
 	// OpenWindow shows the window until it is closed or ctx ends, then returns
 	// nil, or ErrStartAnew. It is called on the main goroutine. It is nil in a build that has no
 	// window.
 	OpenWindow func(ctx context.Context, w Window) error
-	// AskPassphrase asks in a window for the passphrase to the data in dir until open
-	// accepts it, and returns it, "" if the person gave up. ShowFailure says in a
-	// window why the program does not start on dir. Where there is an OpenWindow, there
-	// are these. A process can call one of the three, once, on the main goroutine.
+	// AskPassphrase shows a dialog that asks for the passphrase of the data in dir until open accepts it. It
+	// returns the passphrase, or "" if the user cancels. ShowFailure shows a dialog that explains why the
+	// program cannot start on dir.
+	//
+	// Both are set whenever OpenWindow is. A process may call only one of the three, once, on the main
+	// goroutine.
 	AskPassphrase func(dir string, open func(passphrase string) error) (string, error)
 	ShowFailure   func(dir, message, hint string) error
 	// ShowError, if it is not nil, is called instead of ShowFailure, so that the window can translate err.
@@ -43,7 +45,7 @@ type Build struct {
 // String returns the build as `tertulia version` prints it.
 func (b Build) String() string { return b.env().Build.String() }
 
-// Window has what OpenWindow needs.
+// Window holds the arguments of OpenWindow.
 type Window serve.Window
 
 // Links returns the attach links that the window used last, "" if there are none.
@@ -51,16 +53,17 @@ func (w Window) Links() string {
 	return attach.LastLinks(w.Dir)
 }
 
-// Elsewhere returns a client of the nodes that the window uses instead of its own, nil if it
-// uses that. They need not answer.
+// Elsewhere returns a client of the remote nodes that the window is set to use, or nil if it uses its local
+// node. The nodes need not be reachable.
 func (w Window) Elsewhere(ctx context.Context) (*client.Client, error) {
 	return attach.Resume(ctx, w.Dir)
 }
 
-// Use has the window use the nodes that attach links name, also after a restart, and returns
-// a client of them. Without links it uses its own node, and the client is nil. At least one
-// node must answer, and none may refuse: then the code is chat.CodeExpired for a link that is
-// not valid any more, and chat.CodeForbidden for one that does not allow all that a window does.
+// Use switches the window to the remote nodes in the attach links, persists that choice, and returns a client
+// of those nodes. Empty links switch back to the local node and return a nil client.
+//
+// At least one node must respond, and none may refuse. The error code is chat.CodeExpired for a revoked or
+// expired link, and chat.CodeForbidden for a link that lacks the rights a window needs.
 func (w Window) Use(ctx context.Context, links string) (*client.Client, error) {
 	return attach.Use(ctx, w.Dir, links)
 }
@@ -72,20 +75,20 @@ func (w Window) ServeStarts(ctx context.Context, raise func(link string), words 
 	return serve.Window(w).ServeStarts(ctx, raise, words)
 }
 
-// ErrStartAnew says that the program is to start once more, with the backup that was
-// restored.
+// ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.
 var ErrStartAnew = serve.ErrStartAnew
 
 // Main runs the command that the arguments of the process name, and exits.
 func Main(b Build) {
 	// The first signal asks everything to stop; after it, signals kill at once.
 	ends := []os.Signal{os.Interrupt, syscall.SIGTERM}
-	if !signal.Ignored(syscall.SIGHUP) { // as nohup has it
+	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it
 		ends = append(ends, syscall.SIGHUP)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), ends...)
 	context.AfterFunc(ctx, stop)
-	// On Windows, cobra ends a program that was started by a click, with these words.
+	// On Windows, cobra prints this text and exits if the program was started from Explorer. An empty text
+	// disables that.
 	cobra.MousetrapHelpText = ""
 	if b.OpenWindow == nil {
 		cobra.MousetrapHelpText = "This program is for the terminal. For the window, start tertulia.exe.\n"
@@ -96,7 +99,7 @@ func Main(b Build) {
 	os.Exit(env.Run(ctx))
 }
 
-// Commands returns all commands, for their manual.
+// Commands returns the command tree, for generating the manual.
 func Commands() *cobra.Command { return command.Tree(Build{}.env()) }
 
 // env returns the environment of this build's commands, without streams and arguments.
@@ -122,8 +125,8 @@ func (b Build) env() command.Env {
 	}}
 }
 
-// builtFrom returns the commit that the Go toolchain noted in the program. It notes none
-// outside a checkout, or with -buildvcs=false.
+// builtFrom returns the commit recorded in the build info. It is "unknown" for builds outside a checkout or
+// with -buildvcs=false.
 func builtFrom(info *debug.BuildInfo, ok bool) string {
 	if !ok {
 		return "unknown"

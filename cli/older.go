@@ -16,8 +16,8 @@ import (
 // olderFlags are flags of the two programs that Tertulia replaces.
 var olderFlags = []string{"--servers", "--node-port", "--id", "--peers"}
 
-// answerOlder tells the commands that do what a command line of those programs did. It returns
-// nil if env has none of their flags.
+// answerOlder handles a command line written for the programs that Tertulia replaces, by explaining the
+// equivalent commands. It returns nil if none of [olderFlags] was given.
 func answerOlder(env command.Env, cmd *cobra.Command) error {
 	given := flagValues(env.Args)
 	i := slices.IndexFunc(olderFlags, func(name string) bool { _, ok := given[name]; return ok })
@@ -44,7 +44,7 @@ func answerOlder(env command.Env, cmd *cobra.Command) error {
 	}
 	data := with("--data", cmp.Or(given["--data"], "node-"+cmp.Or(id, port, "1")))
 	node, order := "tertulia --headless"+data+with("--node-id", id)+with("--port", port), ""
-	if olderFlags[i] != "--node-port" { // the program whose servers elect a leader
+	if olderFlags[i] != "--node-port" { // flags of the legacy program that elects a leader
 		order = " --ordering leader"
 	}
 	env.Tell("Start the first node: "+node+" --bootstrap"+order, "")

@@ -1,5 +1,5 @@
-// Package attach connects a client with nodes on other machines, by their attach links. It keeps
-// the links, the person's key and unsent messages. It knows no command and no window.
+// Package attach connects a client to nodes on other machines, using attach links. It stores the links, the
+// user's key and unsent messages on disk. Both commands and the window use it.
 package attach
 
 import (
@@ -31,7 +31,7 @@ type Remote struct {
 // Open returns the client of the nodes that links name. It keeps its person's key and
 // the messages that are not final in the directory data.
 func Open(links, data string) (*Remote, error) {
-	all, err := invite.ParseAttachLinks(links, time.Time{}) // the node knows whether they have expired
+	all, err := invite.ParseAttachLinks(links, time.Time{}) // the node checks expiry
 	if err != nil {
 		return nil, err
 	}
@@ -85,8 +85,8 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 	}
 }
 
-// KeepUnsent makes the client keep its messages until they are final. It needs the key of
-// its person, which the first node gave.
+// KeepUnsent makes the client journal its messages until they are final. It needs the user's key, which the
+// first node contacted assigns.
 func (r *Remote) KeepUnsent() (err error) {
 	id := r.id()
 	if r.unsent, err = journal.Open(r.dir, id); err == nil {
@@ -95,10 +95,11 @@ func (r *Remote) KeepUnsent() (err error) {
 	return err
 }
 
-// kept returns the client once it keeps what is unsent.
+// kept enables the journal of unsent messages and returns the client. It closes r on error.
 func (r *Remote) kept(ctx context.Context) (*client.Client, error) {
 	var err error
-	if r.seed() == (personSeed{}) { // somebody else wrote the file with the links
+	// There is no key yet if something else wrote the links file. Any call obtains one.
+	if r.seed() == (personSeed{}) {
 		_, err = r.Rooms(ctx)
 	}
 	if err == nil {
@@ -111,7 +112,8 @@ func (r *Remote) kept(ctx context.Context) (*client.Client, error) {
 	return r.Client, nil
 }
 
-// check asks all nodes for what only their owner may see.
+// check verifies the links by making an owner-only call on every node. At least one node must respond, and
+// none may refuse.
 func (r *Remote) check(ctx context.Context) error {
 	errs := make([]error, len(r.nodes))
 	var group sync.WaitGroup

@@ -16,8 +16,7 @@ import (
 	"tertulia/client"
 )
 
-// attachedDir returns where the clients of a data directory keep what they need for nodes
-// elsewhere.
+// attachedDir returns the subdirectory of data that holds the client state for remote nodes.
 func attachedDir(data string) string { return filepath.Join(data, "attached") }
 
 // linksFile returns the file with the attach links of the nodes that the window uses instead
@@ -28,7 +27,7 @@ func linksFile(data string) string { return filepath.Join(attachedDir(data), "li
 // its own node.
 func formerLinksFile(data string) string { return linksFile(data) + ".before" }
 
-// KeptLinks returns what the file with the links has, "" if there is none.
+// KeptLinks returns the saved attach links, or "" if there are none.
 func KeptLinks(data string) (string, error) { return readLinks(linksFile(data)) }
 
 func readLinks(file string) (string, error) {
@@ -42,12 +41,12 @@ func readLinks(file string) (string, error) {
 func LastLinks(data string) string {
 	links, err := KeptLinks(data)
 	if links == "" && err == nil {
-		links, _ = readLinks(formerLinksFile(data)) // a person can paste them again
+		links, _ = readLinks(formerLinksFile(data)) // on error, the user can paste them again
 	}
 	return links
 }
 
-// Resume returns a client of the kept links, nil if there are none. Their nodes need not answer.
+// Resume returns a client for the saved links, or nil if there are none. The nodes need not be reachable.
 func Resume(ctx context.Context, data string) (*client.Client, error) {
 	links, err := KeptLinks(data)
 	if links == "" || err != nil {
@@ -60,8 +59,8 @@ func Resume(ctx context.Context, data string) (*client.Client, error) {
 	return r.kept(ctx)
 }
 
-// Use checks links at their nodes, keeps them and returns their client. Without links it puts
-// the kept ones aside, and the client is nil.
+// Use verifies links with their nodes, saves them and returns a client. Empty links deactivate the saved ones
+// and return a nil client.
 func Use(ctx context.Context, data, links string) (*client.Client, error) {
 	if links == "" {
 		return nil, putAside(data)

@@ -19,22 +19,22 @@ import (
 	"tertulia/p2p"
 )
 
-// person is who uses the client. It signs with the same key at all nodes, so that they
-// recognise what it hands in twice.
+// person is the identity of the client's user. It uses the same key on all nodes, so that a resubmitted
+// message is recognised as a duplicate.
 type person struct {
 	dir    string
-	places []string // where it uses a name, as placeOf says
+	places []string // one [placeOf] key per attach link
 
 	mu  sync.Mutex
 	key personSeed
 }
 
-// personSeed is the seed of a person's key. The first node gives it; until then it is zero.
+// personSeed is the seed of the user's signing key. It is zero until the first node assigns it.
 type personSeed [ed25519.SeedSize]byte
 
-const personsFile = "persons.json" // the seeds in hex, by place
+const personsFile = "persons.json" // maps [placeOf] keys to hex seeds
 
-// placeOf returns the node of a link, and the name under which the client acts there.
+// placeOf returns the key under which a link's seed is stored: the node's peer id and the username.
 func placeOf(link invite.Attach) string {
 	return p2p.PeerIDOf(link.Node.Device) + " " + link.Username
 }
@@ -55,7 +55,7 @@ func (p *person) read() (map[string]string, error) {
 	return known, nil
 }
 
-// load finds the key that was used at one of the places before.
+// load restores the key that was stored for any of the links.
 func (p *person) load() error {
 	known, err := p.read()
 	for _, place := range p.places {
@@ -73,8 +73,8 @@ func (p *person) seed() personSeed {
 	return p.key
 }
 
-// keep notes the key that a node uses for the person. It reports whether that is the key of
-// this client: another node may have been faster to give one.
+// keep stores the key that a node assigned to the user. It returns false if the client already has a
+// different key, because another node responded first.
 func (p *person) keep(place string, key personSeed) (same bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

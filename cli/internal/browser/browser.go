@@ -14,11 +14,12 @@ import (
 	"tertulia/chat/weblink"
 )
 
-// failWait is how long a program has to fail. One that runs longer is the browser itself.
+// failWait is how long to wait for a launcher to fail. A process that runs longer is assumed to be the
+// browser itself.
 const failWait = 2 * time.Second
 
-// Open shows the page at link. It tries the commands in the variable BROWSER, and then the system's way.
-// The browser outlives this process.
+// Open opens link with the commands in $BROWSER, falling back to the system's default browser. The browser
+// outlives this process.
 func Open(ctx context.Context, link string, getenv func(string) (string, bool)) error {
 	u, err := weblink.ForBrowser(link)
 	if err != nil {
@@ -42,8 +43,8 @@ func Open(ctx context.Context, link string, getenv func(string) (string, bool)) 
 	return nil
 }
 
-// commandOf returns the command of an entry of BROWSER: a program, or one with arguments. In these, %s
-// stands for the link; without it, the link comes last.
+// commandOf builds the command line for one entry of $BROWSER. link replaces a %s in the arguments, or else
+// is appended.
 func commandOf(entry, link string) []string {
 	if _, err := exec.LookPath(entry); err == nil { // its path may have spaces
 		return []string{entry, link}

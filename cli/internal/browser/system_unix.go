@@ -21,5 +21,5 @@ func openDefault(ctx context.Context, link string, getenv func(string) (string, 
 	return start(ctx, []string{"xdg-open", link})
 }
 
-// detached keeps Ctrl+C at the terminal from the browser.
+// detached returns process attributes that keep Ctrl+C in the terminal from reaching the browser.
 func detached() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setsid: true} }

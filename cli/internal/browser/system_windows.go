@@ -12,10 +12,10 @@ func openDefault(_ context.Context, link string, _ func(string) (string, bool)) 
 	if err != nil {
 		return err
 	}
-	return windows.ShellExecute(0, nil, target, nil, nil, windows.SW_SHOWNORMAL) // as a click on a link; it reads no command line
+	return windows.ShellExecute(0, nil, target, nil, nil, windows.SW_SHOWNORMAL) // like clicking a link; no command line is parsed
 }
 
-// detached keeps Ctrl+C at the terminal from the browser.
+// detached returns process attributes that keep Ctrl+C in the terminal from reaching the browser.
 func detached() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{CreationFlags: syscall.CREATE_NEW_PROCESS_GROUP}
 }

@@ -10,14 +10,14 @@ import (
 	"tertulia/client"
 )
 
-// Commands in messages for people are to be copied. They are written as `tertulia …` everywhere,
-// and get here what they need to work.
+// Messages suggest commands as `tertulia …`. This file rewrites those commands so that they work when the
+// user copies them.
 
-// ownCommand finds a command of this program in a message for people.
+// ownCommand matches the start of a `tertulia …` command in a message.
 var ownCommand = regexp.MustCompile("(^|[\\s`(])tertulia ")
 
-// Adapt returns text with its commands as they work here: the program may have another name, or
-// lie where the shell does not look. Commands that ask a node ask the one that this command names.
+// Adapt rewrites the commands suggested in text for this invocation. It uses the name or path that the
+// program was started with, and adds the flag that selects the same node.
 func (env Env) Adapt(text string) string {
 	var b strings.Builder
 	done, node := 0, nodeIn(env.Args)
@@ -25,7 +25,7 @@ func (env Env) Adapt(text string) string {
 		begin := at[1] - len("tertulia ")
 		b.WriteString(text[done:begin] + env.Name + " ")
 		done = at[1]
-		if node == "" || strings.Contains(text, "the other computer") { // where this one's flags mean nothing
+		if node == "" || strings.Contains(text, "the other computer") { // local flags do not apply on another computer
 			continue
 		}
 		if words, ok := asksNode(env.Commands(env), text[done:]); ok {
@@ -36,11 +36,11 @@ func (env Env) Adapt(text string) string {
 	return b.String() + text[done:]
 }
 
-// commandWord is what the name of a command has.
+// commandWord matches a subcommand name.
 var commandWord = regexp.MustCompile("^ ?([a-z]+(-[a-z]+)*)")
 
-// asksNode returns the words at the beginning of text that name a command, if that asks a node and
-// text does not say which.
+// asksNode returns the subcommand names at the start of text, and reports whether that command needs a node
+// but text does not select one.
 func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	rest := text
 	for {
@@ -57,7 +57,7 @@ func asksNode(cmd *cobra.Command, text string) (words string, ok bool) {
 	return text[:len(text)-len(rest)], cmd.HasParent() && cmd.Flags().Lookup("data") != nil && !named
 }
 
-// nodeIn returns the flag in args that says which node is asked, as a printed command needs it.
+// nodeIn returns the flag in args that selects the node, formatted for appending to a suggested command.
 func nodeIn(args []string) (flag string) {
 	for i, arg := range args {
 		if arg == "--" {

@@ -10,7 +10,7 @@ import (
 	"tertulia/chat"
 )
 
-// Arguments and flags are text, except for the names of files: these are whatever bytes the system has.
+// Arguments and flags must be UTF-8, except for file names, which may contain any bytes.
 
 // checkArguments returns an error for an argument that is not UTF-8.
 func checkArguments(cmd *cobra.Command, args []string) error {

@@ -1,5 +1,5 @@
-// Package command is what all commands share: streams, settings, flags, the files that a person
-// names, errors and exit statuses. It knows no particular command, and opens no node.
+// Package command provides what all commands share: streams, settings, flags, reading user-supplied files,
+// errors and exit statuses. It depends on no particular command and opens no node.
 package command
 
 import (
@@ -22,19 +22,20 @@ type Env struct {
 	Out, Err io.Writer
 	Getenv   func(string) (string, bool)
 	Build    Build
-	Name     string   // by which the program was started
+	Name     string   // name that the program was started with
 	Args     []string // without the name
 	// Commands returns a new root command with all commands below it.
 	Commands func(Env) *cobra.Command
 
-	answers *answers // of In, whose first line gives the encoding of the others
+	// answers reads In for all prompts. It is shared because the first line determines the encoding.
+	answers *answers
 }
 
 // Build describes how the program was built.
 type Build struct {
 	Version, Commit string
 	Kind            string // desktop or headless
-	Keyring         bool   // this system may have one
+	Keyring         bool   // whether the system keyring may be used
 }
 
 // String returns the build as `tertulia version` prints it.
@@ -42,8 +43,8 @@ func (b Build) String() string {
 	return fmt.Sprintf("tertulia %s, commit %s, %s build", b.Version, b.Commit, b.Kind)
 }
 
-// Tree returns the commands of env with help, --version and explanations of wrong usage. The root
-// may have its own answer to wrong flags, which goes first.
+// Tree returns env's commands with help, --version and usage errors set up. The root command's own flag error
+// handler, if any, takes precedence.
 func Tree(env Env) *cobra.Command {
 	root := env.Commands(env)
 	root.SilenceErrors, root.SilenceUsage = true, true
@@ -66,9 +67,9 @@ func Tree(env Env) *cobra.Command {
 // Exit statuses.
 const (
 	ExitDone        = 0
-	ExitFailed      = 1   // it could not be done
+	ExitFailed      = 1   // the command failed
 	ExitUsage       = 2   // wrong usage
-	ExitInterrupted = 130 // as shells have it for Ctrl+C
+	ExitInterrupted = 130 // the shell convention for Ctrl+C
 )
 
 // Run runs the command that the arguments name and returns the exit status.
@@ -90,7 +91,7 @@ func (env Env) Run(ctx context.Context) int {
 		return ExitFailed
 	}
 	if ctx.Err() != nil && errors.Is(err, context.Canceled) {
-		return ExitInterrupted // a person who did that knows why
+		return ExitInterrupted // the user interrupted, so print nothing
 	}
 	message, hint := terminal.Words(err)
 	env.Tell(message, hint)
@@ -106,14 +107,15 @@ func (env Env) Run(ctx context.Context) int {
 	return ExitFailed
 }
 
-// InFile marks an error as one about the content of a file: the usage was right.
+// InFile marks err as caused by a file's content, so that the exit status is ExitFailed rather than
+// ExitUsage.
 func InFile(err error) error { return inFile{err} }
 
 type inFile struct{ error }
 
 func (e inFile) Unwrap() error { return e.error }
 
-// Tell writes a message for people to stderr.
+// Tell prints a message and an optional hint to stderr.
 func (env Env) Tell(message, hint string) {
 	fmt.Fprintln(env.Err, terminal.Escape(env.Adapt(message)))
 	if hint != "" {
@@ -121,8 +123,8 @@ func (env Env) Tell(message, hint string) {
 	}
 }
 
-// Action returns do as a command runs it: flags that were not given take their values
-// from the environment first, and then from the file of --config.
+// Action wraps do as a cobra RunE function. Flags that were not given take their values from the environment,
+// or else from the --config file.
 func (env Env) Action(do func(ctx context.Context, args []string) error) func(*cobra.Command, []string) error {
 	return func(cmd *cobra.Command, args []string) error {
 		if err := applySettings(cmd.Flags(), env.Getenv, nil); err != nil {
@@ -150,7 +152,7 @@ func WaitFor(ctx context.Context, tick <-chan chat.Changes, d time.Duration) boo
 	return ctx.Err() == nil
 }
 
-// OrEmpty returns names so that JSON has [] for none, not null.
+// OrEmpty replaces a nil slice with an empty one, which JSON encodes as [] instead of null.
 func OrEmpty(names []string) []string {
 	if names == nil {
 		return []string{}
@@ -158,7 +160,7 @@ func OrEmpty(names []string) []string {
 	return names
 }
 
-// Count returns a number of things as people write it.
+// Count formats n with a singular or plural noun, as in "2 nodes".
 func Count(n int, thing string) string {
 	if n == 1 {
 		return "1 " + thing

@@ -8,7 +8,7 @@ import (
 // ofNode marks a flag that means the same as the node's flag of that name.
 const ofNode = "of the node"
 
-// ShareSetting lets a flag of cmd take its value from the node's file of settings.
+// ShareSetting lets a flag of cmd take its value from the node's config file.
 func ShareSetting(cmd *cobra.Command, name string) {
 	cmd.Flags().Lookup(name).Annotations = map[string][]string{ofNode: nil}
 }
@@ -24,8 +24,8 @@ func addConfig(cmd *cobra.Command) {
 	}
 }
 
-// applyShared sets the shared flags of cmd that have no value yet from the file of --config. The
-// node's other settings are checked, but not used: its --json or --ordering is not that of cmd.
+// applyShared fills cmd's unset shared flags from the --config file. The file's other settings are validated
+// but not applied, because flags such as --json and --ordering mean something different to the node.
 func applyShared(cmd *cobra.Command) error {
 	own, node := cmd.Flags(), cmd.Root().Flags()
 	var shared []string

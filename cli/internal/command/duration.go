@@ -26,7 +26,7 @@ func (v *duration) Set(text string) error {
 	return err
 }
 
-// DurationsFlag adds a flag for several lengths of time. Commas stand between them, or the flag is repeated.
+// DurationsFlag adds a flag for a list of durations, given separated by commas or by repeating the flag.
 func DurationsFlag(cmd *cobra.Command, p *[]time.Duration, name string, value []time.Duration, usage string) {
 	*p = value
 	cmd.Flags().Var(&durations{all: p}, name, usage)

@@ -27,9 +27,8 @@ const (
 	maxLinkBytes   = 64 << 10 // of a file with an invite or attach links
 )
 
-// DefaultData returns the directory where this system keeps data of programs, or ""
-// when the user has no home directory. For root it is that of the computer's service, if
-// there is one.
+// DefaultData returns the default data directory, or "" if the user has no home directory. For root, it
+// returns the systemd service's directory if that exists.
 func DefaultData() string {
 	if _, err := os.Stat(systemd.StateDirectory); err == nil && os.Geteuid() == 0 {
 		return systemd.StateDirectory
@@ -63,7 +62,8 @@ func AbsData(dir string) (string, error) {
 	return filepath.Abs(dir)
 }
 
-// WithServiceHint improves an error that dir has no node or no data, if the computer has a service.
+// WithServiceHint adds a hint about the systemd service, if installed, to an error reporting that dir has no
+// node or no data.
 func WithServiceHint(ctx context.Context, err error, dir string) error {
 	e, ok := errors.AsType[*chat.Error](err)
 	if _, none := os.Stat(systemd.StateDirectory); !ok || errors.Is(none, os.ErrNotExist) {
@@ -81,7 +81,7 @@ func WithServiceHint(ctx context.Context, err error, dir string) error {
 	return err
 }
 
-// ServiceFailure returns an error if dir is that of the computer's service, and the last start of that has failed.
+// ServiceFailure returns an error if dir belongs to the systemd service and the service's last start failed.
 func ServiceFailure(ctx context.Context, dir string) error {
 	if dir != systemd.StateDirectory || !systemd.HasFailed(ctx) {
 		return nil
@@ -102,7 +102,7 @@ func SystemUsername() string {
 	return name
 }
 
-// OpenFile opens a file that a person named.
+// OpenFile opens a user-supplied file, with user-facing errors.
 func OpenFile(name string) (*os.File, error) {
 	f, err := os.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -130,11 +130,12 @@ func ReadPEM(what, name string) ([]byte, error) {
 	return []byte(text), err
 }
 
-// ReadSecret returns the bytes of a file with a token or a passphrase. They are not decoded, because
-// locks and clients of version 0.2.0 use them as they are.
+// ReadSecret returns the raw bytes of a token or passphrase file. They are not decoded, because version 0.2.0
+// used them unchanged to protect data and to authenticate clients.
 func ReadSecret(what, name string) (string, error) { return readSmall(what, name, maxSecretBytes) }
 
-// linkScheme matches a link. A shell makes a file of that name when a quoted link is pasted into it.
+// linkScheme matches a link. Pasting a quoted link ("> tertulia:…") into a shell creates a file with such a
+// name.
 var linkScheme = regexp.MustCompile(`tertulia[a-z-]*:`)
 
 // ReadLink returns arg, or what is in the file that @FILE names.
@@ -155,7 +156,7 @@ func ReadLinkFile(name string) (string, error) {
 	return strings.TrimSpace(links), err
 }
 
-// readText returns the text of a file of at most so many bytes.
+// readText reads a file and decodes it to UTF-8. most is the size limit in bytes.
 func readText(what, name string, most int64) (string, error) {
 	raw, err := readSmall(what, name, most)
 	if err != nil {
@@ -168,7 +169,7 @@ func readText(what, name string, most int64) (string, error) {
 	return text, err
 }
 
-// readSmall returns the bytes of a file that has at most so many.
+// readSmall reads a file without decoding it. most is the size limit in bytes.
 func readSmall(what, name string, most int64) (string, error) {
 	wrong := &chat.Error{Code: chat.CodeInvalid, Message: fmt.Sprintf("The %s cannot be read from %s.", what, name)}
 	if info, err := os.Stat(name); err == nil && info.IsDir() {

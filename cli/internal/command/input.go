@@ -24,8 +24,8 @@ func IsTerminal(stream any) bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// Access returns what can open the data: the keyring, where there is one, and the
-// passphrase in a file, unless its name is "".
+// Access returns the credentials for decrypting the data: the keyring, if available, and the passphrase in
+// file, unless file is "".
 func (env Env) Access(file string) (datakey.Access, error) {
 	a := datakey.Access{Keyring: env.Build.Keyring}
 	if file == "" {
@@ -36,8 +36,8 @@ func (env Env) Access(file string) (datakey.Access, error) {
 	return a, err
 }
 
-// Unlock has a person at a terminal enter the passphrase of the data in dir, if access lacks it.
-// It returns false when the person gave up.
+// Unlock prompts on the terminal for the passphrase of the data in dir, if one is needed and access lacks it.
+// It returns false if the user cancels.
 func (env Env) Unlock(ctx context.Context, dir string, access *datakey.Access) (bool, error) {
 	place, err := datakey.Where(dir)
 	if err != nil || place != datakey.Passphrase || access.Passphrase != "" {
@@ -62,7 +62,7 @@ func ReadPassphraseFile(name string) (string, error) {
 	return passphrase, err
 }
 
-// ReadPassphrase reads a line, which a terminal does not show.
+// ReadPassphrase reads one line, without echo if the input is a terminal.
 func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, err error) {
 	if IsTerminal(env.In) {
 		fd := int(env.In.(*os.File).Fd())
@@ -77,7 +77,8 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 	} else {
 		text, err = readUntilDone(ctx, cmp.Or(env.answers, newAnswers(env.In)).passphrase)
 	}
-	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes { // with the end of its line, a file could not have it
+	// With a trailing newline, the passphrase must still fit in a passphrase file.
+	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes {
 		return "", chat.Errorf(chat.CodeInvalid, "A passphrase is shorter than %d bytes.", maxSecretBytes).WithHint("Nothing was changed.")
 	}
 	if errors.Is(err, io.EOF) || err == nil && strings.TrimSpace(text) == "" {
@@ -86,7 +87,7 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 	return text, err
 }
 
-// ReadLine reads one line and no byte more: the conversation reads the rest.
+// ReadLine reads one line without buffering, leaving the rest of in for the chat session.
 func ReadLine(ctx context.Context, in io.Reader) (string, error) {
 	line, err := readUntilDone(ctx, newAnswers(in).line)
 	if errors.Is(err, bufio.ErrTooLong) {
@@ -95,8 +96,8 @@ func ReadLine(ctx context.Context, in io.Reader) (string, error) {
 	return line, err
 }
 
-// ReadLinkInput reads lines until they are complete or the input ends, and returns them. So a link may be wrapped or
-// stand among other text, and the input may stay open after it. At a terminal, an empty line also ends the text.
+// ReadLinkInput reads lines until complete accepts the text or the input ends. A link may thus be wrapped or
+// surrounded by other text, and the input may stay open. On a terminal, an empty line also ends the text.
 func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string) bool) (string, error) {
 	return readUntilDone(ctx, func() (text string, err error) {
 		for lines := newAnswers(in); len(text) < maxLinkBytes && !complete(text); {
@@ -113,10 +114,10 @@ func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string)
 	})
 }
 
-// answers are the lines that prompts read, one after the other.
+// answers reads the user's replies to prompts, one line at a time.
 type answers struct {
 	lines *charset.Lines
-	raw   bytes.Buffer // of the last line
+	raw   bytes.Buffer // undecoded bytes of the last line
 }
 
 func newAnswers(in io.Reader) *answers {
@@ -132,8 +133,8 @@ func (a *answers) line() (string, error) {
 	return strings.TrimSpace(line), err
 }
 
-// passphrase returns the next line as its bytes, like ReadPassphraseFile. If these alone would be
-// decoded to something else, it returns the text.
+// passphrase returns the next line's raw bytes, like ReadPassphraseFile. If those bytes would decode
+// differently without the preceding lines, it returns the decoded text instead.
 func (a *answers) passphrase() (string, error) {
 	line, err := a.line()
 	alone, wrong := charset.Decode(a.raw.Bytes())
@@ -143,8 +144,8 @@ func (a *answers) passphrase() (string, error) {
 	return line, err
 }
 
-// readUntilDone returns what read does, or the error of ctx if that ends first. A read
-// cannot be interrupted, so it may last until the program ends.
+// readUntilDone returns the result of read, or ctx.Err() if ctx ends first. read cannot be interrupted, so
+// its goroutine may run until the program exits.
 func readUntilDone(ctx context.Context, read func() (string, error)) (string, error) {
 	type answer struct {
 		text string

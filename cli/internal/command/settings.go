@@ -22,7 +22,8 @@ import (
 // maxConfigBytes limits the file of --config.
 const maxConfigBytes = 1 << 20
 
-// backslashHint is for a path of Windows in double quotes, where TOML reads a backslash as an escape.
+// backslashHint explains how to write a Windows path in TOML, which treats a backslash in double quotes as an
+// escape.
 const backslashHint = "Put a path with backslashes in single quotes, or write / for each backslash."
 
 // ApplyConfig sets the flags that were not given: from the environment, else from the
@@ -146,13 +147,13 @@ func set(flags *pflag.FlagSet, name, source string, values []string) error {
 	return nil
 }
 
-// variable returns the name of a flag in the environment.
+// variable returns the name of a flag's environment variable.
 func variable(flag string) string {
 	return "TERTULIA_" + strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))
 }
 
-// pathValue is the value of a flag that names a file or a directory. A shell leaves the
-// ~ in --data=~/office to the program, and so does a file of settings.
+// pathValue is a flag value that names a file or directory. It expands a leading ~, which is not expanded by
+// the shell in --data=~/office, or in a config file.
 type pathValue string
 
 // PathFlag adds a flag that names a file or a directory.

@@ -15,7 +15,7 @@ import (
 // Wrong usage is answered with a sentence that names the mistake, and a hint that says
 // what to write instead.
 
-// nearEnough is how many letters of a command or flag may be wrong for a suggestion.
+// nearEnough is the maximum edit distance for suggesting a command or flag.
 const nearEnough = 2
 
 // explainUsage makes cmd and all commands below it check their arguments against their
@@ -73,14 +73,14 @@ func Unknown(cmd *cobra.Command, name string) error {
 	return err.WithHint("See: %s --help", cmd.CommandPath())
 }
 
-// similar returns the commands below cmd that name may stand for.
+// similar returns the subcommands of cmd whose names resemble name.
 func similar(cmd *cobra.Command, name string) []string {
 	cmd.SuggestionsMinimumDistance = nearEnough
 	return cmd.SuggestionsFor(name)
 }
 
-// nearest returns the most likely of the words near to name. People seldom mistype the
-// first letter.
+// nearest picks the best suggestion in near. It prefers one with the same first letter as name, which is
+// seldom mistyped.
 func nearest(name string, near []string) string {
 	for _, word := range near {
 		if word[:1] == name[:1] {
@@ -93,7 +93,7 @@ func nearest(name string, near []string) string {
 // flagMistake turns an error of pflag into one that people understand.
 func flagMistake(cmd *cobra.Command, err error) error {
 	if args := cmd.Flags().Args(); !cmd.HasParent() && len(args) > 0 {
-		return Unknown(cmd, args[0]) // its flags are unknown because it is
+		return Unknown(cmd, args[0]) // the real mistake is the unknown command
 	}
 	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
 		return noFlag(cmd, unknown)
@@ -126,7 +126,7 @@ func noFlag(cmd *cobra.Command, unknown *pflag.NotExistError) error {
 	return err.WithHint("See: %s --help", cmd.CommandPath())
 }
 
-// similarFlags returns the flags that name may stand for.
+// similarFlags returns the flags whose names resemble name.
 func similarFlags(flags *pflag.FlagSet, name string) []string {
 	// Cobra suggests commands only, so each flag becomes a command here.
 	names := &cobra.Command{}

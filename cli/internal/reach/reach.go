@@ -1,4 +1,4 @@
-// Package reach says how members are reached, or why not. It asks no node and prints nothing.
+// Package reach describes in English how members are connected, or why they are not. It does no I/O.
 package reach
 
 import (

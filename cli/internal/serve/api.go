@@ -26,7 +26,7 @@ import (
 )
 
 const (
-	maxSocketPathBytes = 100 // of a unix socket; some systems take 103
+	maxSocketPathBytes = 100 // some systems allow only 103
 	minTokenBytes      = 16  // of an API token
 )
 
@@ -69,12 +69,14 @@ func listenAPI(dir, address, tokenFile string) (*socket, error) {
 	return s, nil
 }
 
-// announce writes text, which says how to reach the socket, to the file name.
+// announce writes text, which holds the socket's address, to the file name.
 func (s *socket) announce(name, text string) error {
 	s.files = append([]string{name}, s.files...)
 	if err := atomic.WriteFile(name, strings.NewReader(text)); err != nil {
 		s.remove()
-		if !storage.Fits(filepath.Dir(name), 1<<20) { // the error has its cause as text only, and removing has freed a little
+		// Probe for a full disk, because err holds its cause only as text. Ask for 1 MiB, since remove has
+		// freed a little space.
+		if !storage.Fits(filepath.Dir(name), 1<<20) {
 			return chat.Errorf(chat.CodeDisk, "The disk is full.").WithHint("Free some space and start again.").WithCause(err)
 		}
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err)
@@ -89,7 +91,7 @@ func (s *socket) listenTCP(address string) (err error) {
 	return err
 }
 
-// listen listens on the host and port that a flag has.
+// listen listens on a TCP address. flag names the address's flag in error hints.
 func listen(flag, address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	if err != nil {
@@ -202,11 +204,10 @@ func (s *socket) remove() {
 // of its file protects it.
 type guard struct {
 	tcp    bool
-	tokens []string // any of them opens the API; nil: none is needed
+	tokens []string // accepted tokens; nil if none is required
 }
 
-// newGuard returns an error for an address that other machines can reach when there is
-// no token.
+// newGuard returns the guard for an API address. It fails for a non-loopback address without a token.
 func newGuard(address, tokenFile string) (guard, error) {
 	if address == "" {
 		return guard{}, nil
@@ -226,8 +227,8 @@ func newGuard(address, tokenFile string) (guard, error) {
 	return guard{tcp: true, tokens: tokens}, err
 }
 
-// readTokens returns the token in a file, and also its bytes if a client can send them: a script
-// may put the file into the header as it is.
+// readTokens returns the accepted forms of the token in file: the decoded text, and the raw bytes if they are
+// valid in a header, because a script may send the file unchanged.
 func readTokens(file string) (tokens []string, err error) {
 	raw, err := command.ReadSecret("token", file)
 	if err != nil {
@@ -253,7 +254,7 @@ func readTokens(file string) (tokens []string, err error) {
 
 const tokenHint = "Make one with: head -c 32 /dev/urandom | base64"
 
-// knows reports whether the header Authorization has one of the tokens.
+// knows reports whether an Authorization header value holds an accepted token.
 func (g guard) knows(header string) bool {
 	got := sha256.Sum256([]byte(header))
 	return slices.ContainsFunc(g.tokens, func(token string) bool {
@@ -262,8 +263,8 @@ func (g guard) knows(header string) bool {
 	})
 }
 
-// wrap passes on to next the requests that the guard allows. On a loopback address
-// without a token it refuses web pages of other origins, also by DNS rebinding. They may not even read: each could open streams.
+// wrap passes the requests that the guard allows to next. It rejects cross-origin browser requests and,
+// without a token, DNS rebinding. Even reads are rejected, because a web page could use them to open streams.
 func (g guard) wrap(next http.Handler) http.Handler {
 	if !g.tcp {
 		return next
@@ -286,8 +287,8 @@ func (g guard) wrap(next http.Handler) http.Handler {
 	})
 }
 
-// toLocalhost reports whether a request names this computer as its host. A web page whose own host
-// name leads here (DNS rebinding) names that.
+// toLocalhost reports whether the request's Host header is a loopback host. In a DNS rebinding attack, it is
+// the attacker's host name instead.
 func toLocalhost(r *http.Request) bool {
 	host, _, err := net.SplitHostPort(r.Host)
 	if err != nil {

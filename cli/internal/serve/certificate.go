@@ -12,18 +12,18 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-// certificate is the page's certificate with its key. A handshake reads both files again if they have
-// changed, because certificates are renewed.
+// certificate is the TLS certificate and key for the phones' web page. To pick up renewals, a handshake
+// reloads both files if they have changed.
 type certificate struct {
 	files [2]string // of the certificate and of the key
 	log   *slog.Logger
 
 	mu      sync.Mutex
 	current *tls.Certificate
-	read    [2]fileVersion // at the last attempt
+	read    [2]fileVersion // file versions at the last load attempt
 }
 
-// fileVersion tells a file from what it was before. It is zero for a file that is missing.
+// fileVersion is a file's modification time and size, used to detect changes. It is zero for a missing file.
 type fileVersion struct{ changed, size int64 }
 
 // loadCertificate returns an error unless the files have a certificate and its key.
@@ -71,7 +71,7 @@ func (c *certificate) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	defer c.mu.Unlock()
 	if now != c.read {
 		c.read = now
-		if err := c.load(); err != nil { // as while only one of the two files is renewed
+		if err := c.load(); err != nil { // for example, only one file is renewed so far
 			c.log.Warn("earlier certificate stays", "err", err)
 		}
 	}

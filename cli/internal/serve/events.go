@@ -31,7 +31,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		API:    address,
 	}
 	_, noMailbox := s.node.MailboxLinks(ctx)
-	s.mailbox = noMailbox == nil // also without the flag: the directory stays a mailbox's
+	s.mailbox = noMailbox == nil // a mailbox stays one even when restarted without --mailbox
 	if s.mailbox && os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(mailboxGarbage)
 	}
@@ -39,7 +39,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
 	}
 	out, ok := s.env.Out.(*os.File)
-	logged := ok && systemd.IsJournal(out) // whoever reads the log should not get in
+	logged := ok && systemd.IsJournal(out) // keep secret links out of the system log
 	if lobby := s.node.Lobby(); lobby != "" && !logged {
 		invite, err := s.node.Invite(ctx, chat.InviteOptions{Room: lobby})
 		if err != nil {
@@ -87,7 +87,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	return nil
 }
 
-// toldAs returns an event as this node tells it. What a room waits for speaks to a member, so a mailbox leaves it out.
+// toldAs adapts an event for printing. A mailbox omits the wait reason, whose text is addressed to members.
 func (s *server) toldAs(e chat.Event) chat.Event {
 	if s.mailbox {
 		e.Waiting = chat.Waiting{}
@@ -95,7 +95,7 @@ func (s *server) toldAs(e chat.Event) chat.Event {
 	return e
 }
 
-// say writes lines for people to stdout.
+// say prints lines to stdout in the log's format.
 func (s *server) say(lines ...string) {
 	log := slog.New(newLines(s.env.Out))
 	for _, line := range lines {
@@ -112,7 +112,7 @@ func (s *server) writeEvents(events <-chan chat.Event) error {
 	return nil
 }
 
-// tellEvents says events and causes to people, until events is closed.
+// tellEvents prints events, and the causes of stalled joins, as text until events is closed.
 func (s *server) tellEvents(events <-chan chat.Event, causes <-chan string) {
 	var held silences
 	for {
@@ -141,7 +141,7 @@ type readyLine struct {
 	API    string   `json:"api"`
 	NoRoom bool     `json:"no_room,omitempty"`
 
-	Mailbox string `json:"mailbox,omitempty"` // its link
+	Mailbox string `json:"mailbox,omitempty"` // the mailbox link
 }
 
 // eventLine returns the value that is written for e as JSON. Each type of event has its
@@ -203,7 +203,8 @@ func eventLine(e chat.Event) any {
 	}{string(e.Type)}
 }
 
-// peerWords says what became of a node. One that has ended, crashed or lost its network is still a member.
+// peerWords describes a peer's new state. The wording reflects that a node that stopped, crashed or lost its
+// network is still a member.
 func peerWords(s chat.PeerState) string {
 	switch s {
 	case chat.PeerJoined:
@@ -219,11 +220,11 @@ func peerWords(s chat.PeerState) string {
 	return "is " + string(s)
 }
 
-// eventWords tells an event to people, "" if it does not concern them.
+// eventWords formats an event as text, or returns "" if it is not worth showing.
 func eventWords(e chat.Event) string {
 	switch e.Type {
 	case chat.EventPeer:
-		if e.Title == "" { // in no room of this node
+		if e.Title == "" { // the peer shares no room with this node
 			return ""
 		}
 		return e.Title + " " + peerWords(chat.PeerState(e.State)) + "."
@@ -237,7 +238,7 @@ func eventWords(e chat.Event) string {
 		}
 		return fmt.Sprintf("Room %s: %s.", e.Room, e.State)
 	case chat.EventLeader:
-		if e.Order != chat.Leader { // nobody needs to know who moves the epochs
+		if e.Order != chat.Leader { // in Lamport mode, the leader only advances epochs
 			return ""
 		}
 		if e.Leader == "" {
@@ -258,7 +259,7 @@ func eventWords(e chat.Event) string {
 	return string(e.Type)
 }
 
-// relayWords tells the person that started a relay how others use it.
+// relayWords returns the startup lines that explain how others can use this relay.
 func relayWords(addrs []string) []string {
 	best := slices.MinFunc(addrs, func(a, b string) int { return int(p2p.ReachOf(a)) - int(p2p.ReachOf(b)) })
 	words := []string{"It relays for everybody that knows its address. Members use it with: --use-relay " + best}
@@ -268,10 +269,12 @@ func relayWords(addrs []string) []string {
 	return words
 }
 
-// mailboxGarbage is how much garbage a mailbox keeps, in percent of what it uses. A small server lacks memory more than time.
+// mailboxGarbage is a mailbox's default GOGC. It is low because small servers are shorter of memory than of
+// CPU.
 const mailboxGarbage = 40
 
-// mailboxWords tells the person that started a mailbox how others use it. data is the flag that names the node.
+// mailboxWords returns the startup lines that explain how others can use this mailbox. data is the --data
+// flag that selects the node.
 func mailboxWords(ready readyLine, data string) []string {
 	words := []string{"It is a mailbox. Its link: " + ready.Mailbox}
 	if ready.Mailbox == "" {
@@ -284,13 +287,13 @@ func mailboxWords(ready readyLine, data string) []string {
 	return words
 }
 
-const causePause = time.Second // at least, between two looks of watchCauses
+const causePause = time.Second // minimum time between checks in watchCauses
 
-// watchCauses sends each line of JoinCauses when it begins to hold, until ctx ends.
+// watchCauses sends each newly appearing line of reach.JoinCauses to lines, until ctx ends.
 func watchCauses(ctx context.Context, changes <-chan chat.Changes, view func(context.Context) (chat.View, error), lines chan<- string) {
 	var told []string
 	for {
-		if v, err := view(ctx); err == nil { // else the next change asks again
+		if v, err := view(ctx); err == nil { // on error, the next change retries
 			now := reach.JoinCauses(v.Rooms, v.Warnings)
 			for _, line := range now {
 				if slices.Contains(told, line) {
@@ -319,7 +322,7 @@ func nodeChanges(changes <-chan chat.Changes) bool {
 	return false
 }
 
-// silences holds back the news that a node does not answer, until that has lasted for chat.BriefSilence.
+// silences delays each "does not answer" event by chat.BriefSilence, so that short outages are not printed.
 type silences []silence // the oldest first
 
 type silence struct {
@@ -327,7 +330,7 @@ type silence struct {
 	until time.Time
 }
 
-// holdBack takes each event, and reports whether people are not told of it now.
+// holdBack must be called for every event. It reports whether the event is delayed or suppressed.
 func (s *silences) holdBack(e chat.Event) bool {
 	if e.Type != chat.EventPeer {
 		return false
@@ -345,7 +348,7 @@ func (s *silences) holdBack(e chat.Event) bool {
 	return false
 }
 
-// due delivers when the oldest silence is not brief any more. It is nil while there is none.
+// due returns a channel that fires when the oldest delayed event should be printed, or nil if there is none.
 func (s *silences) due() <-chan time.Time {
 	if len(*s) == 0 {
 		return nil

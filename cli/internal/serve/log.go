@@ -42,8 +42,8 @@ func newLogger(w io.Writer, spec string) (*slog.Logger, error) {
 	return slog.New(h), nil
 }
 
-// newLines returns a handler that writes lines for people. The log and what the node tells on
-// stdout look alike.
+// newLines returns a human-readable log handler. It is used for both the log and the node's messages on
+// stdout.
 func newLines(w io.Writer) slog.Handler {
 	o := &tint.Options{Level: slog.Level(-1 << 10), TimeFormat: time.DateTime, NoColor: !command.IsTerminal(w) || os.Getenv("NO_COLOR") != ""}
 	f, ok := w.(*os.File)
@@ -54,7 +54,7 @@ func newLines(w io.Writer) slog.Handler {
 	o.ReplaceAttr = func(_ []string, a slog.Attr) slog.Attr {
 		switch {
 		case journal && a.Key == slog.TimeKey:
-			return slog.Attr{} // the journal has it
+			return slog.Attr{} // the systemd journal adds its own timestamp
 		case a.Value.Kind() == slog.KindTime:
 			return slog.Time(a.Key, zone.Local(a.Value.Time()))
 		}

@@ -23,10 +23,10 @@ type metricsSource interface {
 	Check(ctx context.Context) error
 }
 
-// metricsHandler serves the metrics of the process and of n at /metrics, and its health. On a
-// loopback address, the metrics are for requests to localhost alone: rooms have names.
+// metricsHandler serves the health endpoints, and the metrics of the process and of n at /metrics. On a
+// loopback address, /metrics requires a loopback Host header, because it exposes room names.
 func metricsHandler(n metricsSource, b command.Build, address string) http.Handler {
-	own := prometheus.NewRegistry() // libraries put theirs into the default one
+	own := prometheus.NewRegistry() // the default registry also holds libraries' metrics
 	own.MustRegister(collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}), nodeCollector{n, b})
 	own.MustRegister(n.Collectors()...)
 	mux := http.NewServeMux()
@@ -53,7 +53,7 @@ type nodeCollector struct {
 	build command.Build
 }
 
-// Metrics of a room have its name and the beginning of its id.
+// Node and room metrics. Room metrics are labelled with the room's name and an id prefix.
 var (
 	buildDesc    = prometheus.NewDesc("tertulia_build_info", "Always 1; the labels say what runs.", []string{"version", "commit"}, nil)
 	diskFreeDesc = prometheus.NewDesc("tertulia_disk_free_bytes", "What the disk of the data directory still has.", nil, nil)
@@ -69,7 +69,7 @@ var (
 	votersDesc   = roomDesc("voters", "Members that vote.")
 )
 
-// Metrics of a mailbox. Those of a room have only the beginning of its id.
+// Mailbox metrics. Rooms are labelled only with an id prefix.
 var (
 	keptRoomsDesc = prometheus.NewDesc("tertulia_mailbox_rooms", "Rooms that this mailbox keeps.", nil, nil)
 	keptBytesDesc = prometheus.NewDesc("tertulia_mailbox_room_bytes", "What a room takes, by kind: entries or files.", []string{"room_id", "kind"}, nil)
@@ -110,7 +110,7 @@ func (c nodeCollector) Collect(metrics chan<- prometheus.Metric) {
 	}
 	tell := func(desc *prometheus.Desc, kind prometheus.ValueType, value float64, labels ...string) {
 		for i := range labels {
-			labels[i] = strings.ToValidUTF8(labels[i], "\uFFFD") // others are refused
+			labels[i] = strings.ToValidUTF8(labels[i], "\uFFFD") // Prometheus rejects invalid UTF-8
 		}
 		metrics <- prometheus.MustNewConstMetric(desc, kind, value, labels...)
 	}
@@ -121,7 +121,7 @@ func (c nodeCollector) Collect(metrics chan<- prometheus.Metric) {
 	for _, w := range status.Warnings {
 		warnings[w.Kind]++
 	}
-	for _, kind := range chat.WarningKinds { // also those that are 0, for alerts
+	for _, kind := range chat.WarningKinds { // include zero counts, for alert rules
 		tell(warningsDesc, prometheus.GaugeValue, warnings[kind], string(kind))
 	}
 	for reason, count := range status.Refused {

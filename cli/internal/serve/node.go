@@ -1,5 +1,5 @@
-// Package serve runs a node: its settings, API, metrics and log, and its events or its window.
-// It knows no toolkit, and none of the commands that use a node or look after one.
+// Package serve runs a node. It reads the settings, sets up the API, metrics and log, and then opens the
+// window or prints events. It imports neither the GUI toolkit nor the other command packages.
 package serve
 
 import (
@@ -57,7 +57,7 @@ type nodeFlags struct {
 	web       webFlags
 	log       string
 
-	// whenUp is no flag. If it is set, a headless node calls it instead of writing its events.
+	// whenUp is not a flag. If set, a headless node calls it once it is ready, instead of printing events.
 	whenUp func(context.Context, chat.Phones) error
 }
 
@@ -109,8 +109,8 @@ func Command(env command.Env, desktop Desktop) *cobra.Command {
 	return cmd
 }
 
-// linkOrNothing accepts an invite as the only argument. A desktop starts the program
-// so when somebody clicks on a link.
+// linkOrNothing accepts either no arguments or a single invite, which the desktop passes when the user clicks
+// a link.
 func linkOrNothing(cmd *cobra.Command, args []string) error {
 	if len(args) == 0 || len(args) == 1 && inviteIn(args[0]) != "" {
 		return nil
@@ -118,8 +118,8 @@ func linkOrNothing(cmd *cobra.Command, args []string) error {
 	return command.Unknown(cmd, args[0])
 }
 
-// inviteIn returns the invite that an argument has, or "". A damaged one is returned too, so that
-// the window says what is wrong with it.
+// inviteIn returns the invite in arg, or "". It also returns a malformed invite, so that the window can
+// explain the problem.
 func inviteIn(arg string) string {
 	if link, err := invite.Parse(arg, time.Time{}); err == nil {
 		return link.String()
@@ -162,13 +162,13 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 			return err
 		}
 	}
-	if err := backup.Place(cfg.Dir); err != nil { // that a window has unpacked
+	if err := backup.Place(cfg.Dir); err != nil { // install a backup that the window unpacked before restarting
 		return err
 	}
 	if opened, err := unlock(ctx, env, &cfg, f.headless); !opened || err != nil {
 		return err
 	}
-	if !storage.Exists(cfg.Dir) { // a first start that is refused leaves nothing behind
+	if !storage.Exists(cfg.Dir) { // check first, so that a failed first start leaves no data behind
 		if err := checkPorts(f); err != nil {
 			return err
 		}
@@ -187,7 +187,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 	if errors.Is(err, ErrStartAnew) {
 		return startAnew()
 	}
-	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // nobody sees what is written there
+	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // stderr is not visible, so show a dialog
 		err = errors.Join(err, desktop.ShowError(cfg.Dir, err))
 	}
 	return err
@@ -279,9 +279,9 @@ func checkRelay(f nodeFlags) error {
 	return nil
 }
 
-// unlock has a person enter the passphrase to the data where it is needed. It returns
-// false when the person gave up. A headless node asks at its terminal, if it has one.
-// Otherwise a window asks, in a process of its own: the toolkit runs once in each.
+// unlock asks for the data's passphrase if one is needed, and returns false if the user cancels. A headless
+// node prompts on its terminal, if any. Otherwise a child process shows a dialog, because the GUI toolkit can
+// run only once per process.
 func unlock(ctx context.Context, env command.Env, cfg *node.Config, headless bool) (bool, error) {
 	if headless {
 		return env.Unlock(ctx, cfg.Dir, &cfg.Access)
@@ -304,7 +304,7 @@ func unlock(ctx context.Context, env command.Env, cfg *node.Config, headless boo
 	return cfg.Access.Passphrase != "", nil
 }
 
-// unlockCommand is what unlock starts. It prints the passphrase.
+// unlockCommand returns the hidden command that unlock runs. It shows the dialog and prints the passphrase.
 func unlockCommand(env command.Env, desktop Desktop) *cobra.Command {
 	var data string
 	cmd := &cobra.Command{Use: "unlock", Hidden: true}

@@ -58,8 +58,8 @@ func openCommand(env command.Env, f *nodeFlags) *cobra.Command {
 	return cmd
 }
 
-// showPage prints an address for one browser on this computer, and opens it. The address works without
-// that, so a missing browser is no error.
+// showPage prints a URL that admits one browser on this computer, and opens it. A missing browser is not an
+// error, because the user can open the URL by hand.
 func showPage(ctx context.Context, env command.Env, n chat.Phones, json bool) error {
 	address, err := n.OpenPhones(ctx, chat.PhoneOptions{Mine: true, Local: true})
 	if err != nil {

@@ -19,14 +19,14 @@ import (
 	"tertulia/node"
 )
 
-// stopWait is how long the node may take to say goodbye and close its storage. The API
-// ends before, within a second, so that a node stops within 5 s.
+// stopWait is how long the node may take to notify its peers and close its storage. The API stops first,
+// within a second, so shutdown takes at most 5 s.
 const stopWait = 4 * time.Second
 
 // server runs a node with its API, its page for phones, its metrics, and either its window
 // or its events on stdout.
 type server struct {
-	mailbox bool // the node is one; announce sets it
+	mailbox bool // the node is a mailbox; set by announce
 
 	env     command.Env
 	desktop Desktop
@@ -38,18 +38,17 @@ type server struct {
 	node    *node.Node
 	log     *slog.Logger
 
-	opened bool // the window, which a process can do once
+	opened bool // the window was opened; possible only once per process
 }
 
-// Run runs everything until ctx ends, the window is closed or the node fails. The API
-// ends first, while the node still holds the lock of its directory. Otherwise it could
-// remove the socket of the next node.
+// run runs everything until ctx ends, the window is closed or the node fails. The API stops first, while the
+// node still holds the directory lock. Otherwise it could remove the socket of the next node.
 func (s *server) run(ctx context.Context) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	nodeCtx, stopNode := context.WithCancel(context.WithoutCancel(ctx))
 	defer stopNode()
-	events := s.node.Events(ctx) // before the node runs, to miss none
+	events := s.node.Events(ctx) // subscribe before the node runs, to miss no event
 	nodeDone := make(chan error, 1)
 	go func() {
 		nodeDone <- s.node.Run(nodeCtx)
@@ -88,7 +87,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	service := api.NewHandler(n, log)
 	handler := http.NewServeMux()
 	handler.Handle("/", s.guard.wrap(service))
-	handler.Handle(api.HookPath, api.NewHookHandler(s.node, log)) // not guarded: each has a token of its own
+	handler.Handle(api.HookPath, api.NewHookHandler(s.node, log)) // not guarded: each webhook has its own token
 	api.HandleHealth(handler, s.node.Check)
 	g.Go(func() error { return api.Serve(ctx, socket.listener, handler) })
 	g.Go(func() error { return api.Serve(ctx, s.node.Guests(), service) })
@@ -119,8 +118,8 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	return err
 }
 
-// tellSystemd tells systemd that the node is ready, then that it lives, and at last that it
-// stops. systemd restarts a node that falls silent.
+// tellSystemd sends systemd the ready, watchdog and stopping notifications. systemd restarts a node that
+// misses the watchdog.
 func (s *server) tellSystemd(ctx context.Context) error {
 	notify := func(state string) {
 		if err := systemd.Notify(state); err != nil {
@@ -136,8 +135,8 @@ func (s *server) tellSystemd(ctx context.Context) error {
 	return nil
 }
 
-// heartbeat calls alive once in every, as long as the node answers. A disk that refuses a write
-// is an answer: a new start would not mend it, and people can still read.
+// heartbeat calls alive at every interval in which check does not time out. A disk error still counts as
+// alive, because a restart would not fix it and users can still read.
 func heartbeat(ctx context.Context, every time.Duration, check func(context.Context) error, alive func()) {
 	ticker := time.NewTicker(every)
 	defer ticker.Stop()
@@ -156,7 +155,7 @@ func heartbeat(ctx context.Context, every time.Duration, check func(context.Cont
 	}
 }
 
-// statusLine is a line about the node.
+// statusLine returns the one-line status that systemd displays.
 func (s *server) statusLine(ctx context.Context) string {
 	view, err := s.node.View(ctx)
 	if err != nil {

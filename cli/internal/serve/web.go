@@ -31,7 +31,7 @@ func (f *webFlags) add(cmd *cobra.Command) {
 	command.PathFlag(cmd, &f.key, "web-key", "", "the key of --web-cert is in this PEM `FILE`")
 }
 
-// configs checks the flags, and returns where the node listens for the page and how that is served.
+// configs validates the flags and returns the listener and server configurations for the phones' web page.
 func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Config, err error) {
 	place, page = node.WebConfig{Listen: f.listen}, web.Config{Log: log}
 	host, port, err := splitWeb(f.listen)
@@ -90,7 +90,7 @@ func publicURL(text string, withCertificate bool) (string, error) {
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
 
-// served is a node as its clients use it.
+// served wraps the node that is exposed to clients, to override OpenPhones.
 type served struct {
 	*node.Node
 	proxied bool // as in web.Config

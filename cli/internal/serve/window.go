@@ -33,8 +33,8 @@ const (
 	raiseRetryTime = 100 * time.Millisecond // between two attempts
 )
 
-// A new process sends a line with a link or nothing, and gets raised as the answer.
-// Tests send askWords and get the texts in the window with their places, as JSON.
+// A second process sends one line, holding a link or nothing, and receives [raised]. Tests send [askWords]
+// and receive the window's texts and their positions as JSON.
 const (
 	raised   = "raised\n"
 	askWords = "words"
@@ -47,24 +47,24 @@ type Desktop struct {
 	ShowError     func(dir string, err error) error
 }
 
-// Window has what OpenWindow needs.
+// Window holds the arguments of OpenWindow.
 type Window struct {
 	Node    *node.Node
 	Dir     string // the data directory on which the node runs
 	Link    string // an invite that the window offers to accept, or ""
-	InTray  bool   // the window is closed at first
+	InTray  bool   // start hidden in the tray
 	Version string
 	Commit  string
-	// Autostart is the command that starts this window with the computer.
+	// Autostart is the command line for starting the program automatically with the computer.
 	Autostart []string
 
-	starts net.Listener // nil if there is none
+	starts net.Listener // socket for later starts of the program; may be nil
 }
 
 // openWindow shows the window of the node until it is closed or ctx ends.
 func (s *server) openWindow(ctx context.Context) error {
 	starts, err := listenWindow(s.dir)
-	if err != nil { // where there are no unix sockets, all else works
+	if err != nil { // not fatal; the system may lack unix sockets
 		s.log.Warn("window cannot be raised from outside", "err", err)
 		starts = &socket{}
 	}
@@ -187,7 +187,7 @@ func raiseWindow(ctx context.Context, dir, link string) (bool, error) {
 	dialer := net.Dialer{Timeout: raiseWait}
 	conn, err := dialer.DialContext(ctx, "unix", path)
 	if err != nil {
-		return false, nil // left behind by a window that is gone
+		return false, nil // stale address from a window that has exited
 	}
 	defer conn.Close()
 	if err := conn.SetDeadline(time.Now().Add(raiseWait)); err != nil {
@@ -236,18 +236,17 @@ func awaitWindow(ctx context.Context, dir, link string) bool {
 	}
 }
 
-// ErrStartAnew says that the program is to start once more, with the backup that was
-// restored.
+// ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.
 var ErrStartAnew = errors.New("cli: to be started anew")
 
-// startAnew starts the program as it was started, in place of this process where the
-// system can do that: a process can open one window.
+// startAnew restarts the program with the same arguments, replacing this process where the system allows.
+// That is needed because a process can open its window only once.
 func startAnew() error {
 	own, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	args := slices.DeleteFunc(slices.Clone(os.Args), func(arg string) bool { return arg == "--tray" }) // the person waits for the window
+	args := slices.DeleteFunc(slices.Clone(os.Args), func(arg string) bool { return arg == "--tray" }) // the user expects the window to appear
 	if runtime.GOOS == "windows" {
 		return exec.Command(own, args[1:]...).Start()
 	}

@@ -18,7 +18,7 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// backupFlags say what is copied, and what opens the copy.
+// backupFlags are the flags of `tertulia backup`.
 type backupFlags struct {
 	data       string
 	phrase     string
@@ -52,7 +52,7 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 	if err := command.CheckData(f.data); err != nil {
 		return err
 	}
-	if file != "-" { // before anybody thinks of a passphrase
+	if file != "-" { // fail before prompting for a passphrase
 		if err := backup.MaySave(file, f.replace); err != nil {
 			return err
 		}
@@ -98,8 +98,8 @@ func backUp(ctx context.Context, env command.Env, f backupFlags, file string) er
 	return err
 }
 
-// copyOf returns a function that writes a copy of the data in dir. A node that runs there
-// makes it, since it has the key already.
+// copyOf returns a function that writes a copy of the data in dir. If a node is running there, the node makes
+// the copy, since it already has the key.
 func copyOf(ctx context.Context, env command.Env, dir string) (func(io.Writer) error, error) {
 	c, err := client.Local(dir)
 	if err == nil {
@@ -142,7 +142,7 @@ start the old data directory again.`,
 		if err != nil {
 			return err
 		}
-		if err := backup.MayRestore(dir); err != nil { // before anybody looks for the passphrase
+		if err := backup.MayRestore(dir); err != nil { // fail before prompting for the passphrase
 			return err
 		}
 		in := env.In
@@ -180,7 +180,7 @@ start the old data directory again.`,
 	return cmd
 }
 
-// backupSecret returns what opens a backup, from a file or from the terminal.
+// backupSecret returns the passphrase or secret key that decrypts a backup, from a file or the terminal.
 func backupSecret(ctx context.Context, env command.Env, from *bufio.Reader, fromInput bool, phrase, identity string) (string, error) {
 	byKey, err := backup.NeedsKey(from)
 	switch {

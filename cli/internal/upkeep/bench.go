@@ -55,8 +55,8 @@ func benchCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// check completes the flags, or says what is wrong with them. killAsked says whether
-// --kill-leader was given.
+// check validates the flags and fills in derived values. killAsked is true if --kill-leader was given
+// explicitly.
 func (f *benchFlags) check(killAsked bool) error {
 	if err := cmp.Or(userfile.NoFolder(f.csv), userfile.NoFolder(f.svg)); err != nil {
 		return err
@@ -127,7 +127,7 @@ func runBench(ctx context.Context, env command.Env, f benchFlags) error {
 	return conclude(env, results, f)
 }
 
-// save writes what there is so far, so that a measurement can be ended early.
+// save writes the results so far, so that they survive an interrupted benchmark.
 func (f benchFlags) save(results []bench.Result, about string) error {
 	var table bytes.Buffer
 	if err := bench.WriteCSV(&table, results); err != nil {
@@ -144,7 +144,7 @@ func (f benchFlags) save(results []bench.Result, about string) error {
 	return nil
 }
 
-// conclude says whether all runs were sound.
+// conclude returns an error if any run lost, repeated or misordered messages, and otherwise prints a summary.
 func conclude(env command.Env, results []bench.Result, f benchFlags) error {
 	var sum bench.Result
 	differ := 0

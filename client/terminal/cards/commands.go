@@ -14,18 +14,18 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// Command opens a card, makes a move on one, or shows cards.
+// Command is a slash command that creates a card, makes a move on one (such as a vote), or shows cards.
 type Command struct {
 	Usage, What string
 
-	of    chat.CardType // "": any
+	of    chat.CardType // card type that the command applies to; "" for any
 	opens func(s *chat.CardSpec, parts []string)
-	title string // if none is given
+	title string // default title
 	do    chat.Action
-	reads func(m *chat.Move, c *chat.Card, n numbers, argument string) error // nil: it takes no argument
+	reads func(m *chat.Move, c *chat.Card, n numbers, argument string) error // parses the argument; nil if there is none
 }
 
-// Commands are all of them, in the order of the help.
+// Commands lists all card commands in the order of the help.
 var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", of: chat.CardPoll, opens: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", of: chat.CardPoll, opens: voters},
@@ -37,7 +37,7 @@ var Commands = slices.Concat([]Command{
 	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
 })
 
-// ofLists returns the commands that the lists describe.
+// ofLists builds the commands for the list-style cards in cardview.Lists.
 func ofLists() (all []Command) {
 	for _, l := range cardview.Lists() {
 		what := "open a " + cardview.Looks[l.Type].Noun + ", or show the open one"
@@ -50,10 +50,10 @@ func ofLists() (all []Command) {
 	return all
 }
 
-// readers has what reads each argument of a cardview.Command.
+// readers maps each argument placeholder of a cardview.Command to its parser.
 var readers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{"NAME": person, "NUMBER": numbered, "TEXT": text, "TIME": seconds}
 
-// Find returns the command with a name, which begins with a slash, or nil.
+// Find returns the command with the given name, including the slash, or nil.
 func Find(name string) *Command {
 	i := slices.IndexFunc(Commands, func(c Command) bool { return c.name() == name })
 	if i < 0 {
@@ -67,8 +67,8 @@ func (c *Command) name() string {
 	return name
 }
 
-// Split returns the card that an argument names, or "", and the rest. The card has a # before it, unless the
-// command takes nothing else.
+// Split splits argument into a leading card reference, or "", and the rest. The reference needs a # prefix,
+// unless the command takes no other argument.
 func (c *Command) Split(argument string) (card, rest string) {
 	first, rest, _ := strings.Cut(argument, " ")
 	if card, marked := strings.CutPrefix(first, "#"); c.opens == nil && card != "" && (marked || c.reads == nil) {
@@ -77,15 +77,16 @@ func (c *Command) Split(argument string) (card, rest string) {
 	return "", argument
 }
 
-// Asked is a command with all that it needs from the node.
+// Asked is a command together with the data that [Command.Ask] fetched for it.
 type Asked struct {
 	*Command
 	argument string
-	cards    []chat.Card // those that it shows, or the one on which it moves
+	cards    []chat.Card // cards to show, or candidates for the move
 	minutes  string
 }
 
-// Ask reads what the command needs, on any goroutine. q has the room and the reader.
+// Ask fetches the data that the command needs, and may be called on any goroutine. q supplies the room and
+// username.
 func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, argument string) (*Asked, error) {
 	id, rest := c.Split(argument)
 	a := &Asked{Command: c, argument: rest}
@@ -118,8 +119,8 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	return a, err
 }
 
-// chooseByOption keeps the polls that have the option which a vote names in words, if there are any. A number never
-// chooses a poll, since it may be a slip.
+// chooseByOption narrows a.cards to the polls with an option whose text matches the vote, if there are any. A
+// number never selects a poll, because it may be a typo.
 func (a *Asked) chooseByOption() {
 	having := slices.DeleteFunc(slices.Clone(a.cards), func(c chat.Card) bool { return optionCalled(&c, a.argument) == 0 })
 	if _, err := numbersIn(a.argument); err != nil && a.argument != "none" && len(having) > 0 {
@@ -127,7 +128,7 @@ func (a *Asked) chooseByOption() {
 	}
 }
 
-// example returns the first of several cards that takes the argument, or else the first.
+// example returns the first candidate card for which the argument is valid, or else the first candidate.
 func (w *Watch) example(a *Asked) *chat.Card {
 	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
 		var m chat.Move
@@ -136,7 +137,8 @@ func (w *Watch) example(a *Asked) *chat.Card {
 	return &a.cards[max(i, 0)]
 }
 
-// mayMean reports whether the command may mean an open card that it does not name. Minutes stay open for good.
+// mayMean reports whether an open card can be the command's implicit target. Minutes stay open forever, so
+// they are excluded for /close and once the user has signed them.
 func (c *Command) mayMean(card *chat.Card) bool {
 	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
 	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
@@ -144,11 +146,11 @@ func (c *Command) mayMean(card *chat.Card) bool {
 
 func (c *Command) noun() string { return cmp.Or(cardview.Looks[c.of].Noun, "poll or list") }
 
-// Answer is what comes of a command: a draft to send, or something to show.
+// Answer is the result of a command: a draft to send, or output to show.
 type Answer struct {
 	Draft *chat.Draft // without its room and its author
-	Cards []chat.Card // for programs
-	Words []string    // for people; for programs too, if there are no Cards
+	Cards []chat.Card // for JSON output
+	Words []string    // text output; also used for JSON if Cards is nil
 }
 
 // Answer carries out a command.
@@ -189,7 +191,8 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 	return Answer{Draft: &chat.Draft{Kind: chat.KindMove, ReplyTo: c.ID, Move: m}}, nil
 }
 
-// spec reads the switches of a new card, and then its parts. The node says which of them do not go together.
+// spec parses the switches and the |-separated parts of a new card. Conflicting switches are left for the
+// node to reject.
 func (a *Asked) spec() (*chat.CardSpec, error) {
 	s, rest := &chat.CardSpec{Type: a.of}, a.argument
 	for strings.HasPrefix(rest, "--") {
@@ -204,7 +207,7 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 	return s, nil
 }
 
-// withoutSwitches sets the switches at the end of a text, and returns the rest. Any other word there is text.
+// withoutSwitches applies any valid switches at the end of text to s, and returns the remaining text.
 func withoutSwitches(s *chat.CardSpec, text string) string {
 	at, tried := strings.LastIndex(text, " "), *s
 	if at < 0 || setSwitch(&tried, text[at+1:]) != nil {
@@ -252,7 +255,7 @@ func voters(s *chat.CardSpec, parts []string) {
 	}
 }
 
-// choices takes the numbers of options, or else their texts, which may be numbers too.
+// choices parses a vote as option numbers or, failing that, as option texts, which may themselves be numeric.
 func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error) {
 	if m.Choices, err = numbersIn(argument); err == nil && hasAll(c, m.Choices) {
 		return nil
@@ -270,7 +273,7 @@ func choices(m *chat.Move, c *chat.Card, _ numbers, argument string) (err error)
 	if argument == "none" {
 		return nil
 	}
-	return err // the node says which numbers there are
+	return err // nil for numbers out of range, which the node rejects
 }
 
 // optionCalled returns the number of the option with a text, or 0.
@@ -297,7 +300,7 @@ func numbersIn(text string) (all []int, err error) {
 	return all, nil
 }
 
-// person takes a name, or a place among those who wait.
+// person parses a speaker, given by name or by position in the queue.
 func person(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	place := 0
 	for _, s := range c.Items {

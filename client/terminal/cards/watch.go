@@ -12,12 +12,12 @@ import (
 )
 
 const (
-	maxKnown = 1000   // cards whose last state is kept; more are shown anew
+	maxKnown = 1000   // cached card states; on overflow, cards are shown in full again
 	maxStale = 10_000 // cards that wait to be read
 )
 
-// Watch follows the cards of one room for one reader. It says which ones have to be read, and what is new in them.
-// It is for one goroutine.
+// Watch tracks the cards of one room for one user. It determines which cards must be fetched and what has
+// changed in them. It is not safe for concurrent use.
 type Watch struct {
 	room  chat.Room
 	name  func(id string) string
@@ -25,36 +25,37 @@ type Watch struct {
 	stale map[string]bool // may have changed since they were read
 	open  bool            // all open cards have to be read
 
-	closing map[string]bool // the reader has closed them, and that is not final yet
-	touched map[string]bool // the reader has opened them, or made a move
+	closing map[string]bool // cards closed by the user, until the close is final
+	touched map[string]bool // cards that the user created or made a move on
 }
 
-// known is a card as it was shown last.
+// known is the state of a card when it was last shown.
 type known struct {
 	line    jsonline.Card
 	gist    gist
 	numbers numbers
-	late    bool // the reader was told
-	read    bool // it is minutes, and the reader has seen them. Later signatures do not change what is signed
+	late    bool // the user was told that their vote was too late
+	// read is set once the user has seen these minutes. Later signatures do not change the signed text.
+	read bool
 }
 
-// News is what has become of a card.
+// News describes a change to a card.
 type News struct {
-	Line  jsonline.Card // for programs
-	Words []string      // for people; none if it is not worth their attention
+	Line  jsonline.Card // for JSON output
+	Words []string      // text output; empty for minor changes
 	Late  bool          // it is now certain that the reader's vote does not count
-	Until time.Time     // the closing time of a card that is new and open; the caller then calls Stale
+	Until time.Time     // closing time of a new, open card; call Stale after it passes
 }
 
-// NewWatch returns the watch of a room. name returns what commands call a card.
+// NewWatch returns a Watch for room. name maps a card's id to the reference used in commands.
 func NewWatch(room chat.Room, name func(id string) string) *Watch {
 	return &Watch{room: room, name: name, known: map[string]*known{}, stale: map[string]bool{}, closing: map[string]bool{}, touched: map[string]bool{}}
 }
 
-// Attached notes that a stream of the room has begun.
+// Attached records that a stream of the room has started, so that all open cards are fetched.
 func (w *Watch) Attached() { w.open = true }
 
-// Came notes a line of the room.
+// Came marks the card that m affects, if any, to be fetched again.
 func (w *Watch) Came(m *chat.Message) {
 	switch {
 	case m.Card != "":
@@ -67,7 +68,7 @@ func (w *Watch) Came(m *chat.Message) {
 // Stale notes that a card has to be read again.
 func (w *Watch) Stale(id string) { note(w.stale, id) }
 
-// Sent notes that the node has taken a draft of the reader under an id.
+// Sent records that the node accepted the user's draft d under the message id.
 func (w *Watch) Sent(d *chat.Draft, id string) {
 	switch {
 	case d.Card != nil:
@@ -86,15 +87,15 @@ func note(set map[string]bool, id string) {
 	}
 }
 
-// Settle has the cards read once more that the reader has touched. It reports whether nothing is left to read,
-// and every close of the reader is final.
+// Settle marks the cards that the user acted on to be fetched once more. It reports whether nothing is left
+// to fetch and all of the user's closes are final.
 func (w *Watch) Settle() bool {
 	maps.Copy(w.stale, w.touched)
 	clear(w.touched)
 	return len(w.stale)+len(w.closing) == 0 && !w.open
 }
 
-// Next returns what has to be read, if anything. Its answer goes to Take before Next is called again.
+// Next returns the query for the cards to fetch, if any. Pass its result to Take before calling Next again.
 func (w *Watch) Next() (q chat.CardQuery, ok bool) {
 	q = chat.CardQuery{Room: w.room.ID, Open: w.open}
 	for id := range w.stale {
@@ -108,7 +109,7 @@ func (w *Watch) Next() (q chat.CardQuery, ok bool) {
 	return q, q.Open || len(q.IDs) > 0
 }
 
-// Take returns what is new in the cards that were read for q.
+// Take records the cards fetched for q and returns their changes.
 func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 	for _, id := range q.IDs {
 		if !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id && c.State != chat.Final }) {
@@ -131,7 +132,7 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 	return all
 }
 
-// of returns what is known of c, with numbers for all its items.
+// of returns the cached state of c, creating it if needed, and numbers any new items.
 func (w *Watch) of(c *chat.Card) *known {
 	k := w.known[c.ID]
 	if k == nil {
@@ -145,15 +146,16 @@ func (w *Watch) of(c *chat.Card) *known {
 	return k
 }
 
-// words shows a card whole the first time, and later in short. live says that a line of the room has told of it.
+// words formats a card in full the first time, and only its changes afterwards. live means that the card was
+// fetched by id after an event, not as one of all open cards.
 func (w *Watch) words(c *chat.Card, k *known, live bool) []string {
 	v := cardview.Of(c, reader())
 	if v == nil {
-		return nil // its message says it in words
+		return nil // unknown card type; its message has a text fallback
 	}
 	was := k.gist
 	if k.gist = gistOf(v); c.Late {
-		v.Warning = "" // News.Late says it
+		v.Warning = "" // reported through News.Late
 	}
 	if was.items != nil {
 		if c.Abandoned && !k.line.Abandoned && c.Type != chat.CardMinutes ||
@@ -169,7 +171,7 @@ func (w *Watch) words(c *chat.Card, k *known, live bool) []string {
 		return nil
 	}
 	if live && c.Type == chat.CardPoll && c.Voted == 0 && !c.Closed {
-		v.Items = nil // its message has just listed them
+		v.Items = nil // the poll's message has just listed the options
 	}
 	return w.full(c, v)
 }

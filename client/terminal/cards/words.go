@@ -1,5 +1,5 @@
-// Package cards has what the terminal does with polls, lists and minutes: its commands, how
-// a card reads, and when it is shown again. It starts no goroutine and writes no output.
+// Package cards implements the terminal's commands for cards (polls, lists and minutes), formats cards as
+// text, and decides when to show them again. It starts no goroutines and writes no output.
 package cards
 
 import (
@@ -12,8 +12,8 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// numbers has the ids of a card's items, in the order of their numbers. An item keeps its number when the list
-// sorts itself, so that a command means what the person saw.
+// numbers lists a card's item ids by display number. An item keeps its number when the list is reordered, so
+// that a command refers to what the user saw.
 type numbers []string
 
 // add numbers the new items of c, the oldest first.
@@ -27,7 +27,7 @@ func (n *numbers) add(c *chat.Card) {
 
 func reader() cardview.Reader { return cardview.Reader{Now: zone.Now(), Plays: true} }
 
-// Head returns a card in one line, which begins with its name.
+// Head returns a one-line summary of c, starting with name.
 func Head(c *chat.Card, name string) string { return head(c, cardview.Of(c, reader()), name) }
 
 // Whole returns all lines of a card that was read with chat.CardQuery.Names.
@@ -80,15 +80,15 @@ func notes(v *cardview.View) (lines []string) {
 	return lines
 }
 
-// marks is what people are told of an item when it changes. The votes of others are not among it.
+// marks is the part of an item's state whose changes are printed. It excludes other people's votes.
 type marks struct{ strong, chosen, faint, asked bool }
 
-// gist is what people are told of a card when it changes.
+// gist is the part of a card's state whose changes are printed.
 type gist struct {
 	kind          string
 	closed, final bool
 	due           bool
-	items         map[string]marks // without those that have none
+	items         map[string]marks // omits items without marks
 }
 
 func gistOf(v *cardview.View) gist {
@@ -101,7 +101,8 @@ func gistOf(v *cardview.View) gist {
 	return g
 }
 
-// news returns the items that are worth a line since was, and reports whether the card is.
+// news compares g with the earlier state was. It returns the items to print, and whether the card should be
+// printed at all.
 func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth bool) {
 	for _, item := range v.Items {
 		m, marked := g.items[item.ID]

@@ -18,7 +18,7 @@ import (
 // Program returns a root command with the commands under test.
 type Program func(command.Env) *cobra.Command
 
-// Of returns the program that has only the commands of one part.
+// Of returns a Program with only the subcommands that part returns.
 func Of(part func(command.Env) []*cobra.Command) Program {
 	return func(env command.Env) *cobra.Command {
 		root := &cobra.Command{Use: "tertulia"}

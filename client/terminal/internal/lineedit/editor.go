@@ -1,5 +1,5 @@
-// Package lineedit is the line that a person types at a terminal: it turns bytes into keys, and keys into text.
-// It draws nothing.
+// Package lineedit is a terminal line editor. It decodes bytes into key presses and applies them to a line of
+// text. It does no drawing.
 package lineedit
 
 import (
@@ -9,25 +9,25 @@ import (
 	"github.com/clipperhouse/uax29/v2/graphemes"
 )
 
-// maxRecalled is how many entered lines the arrow up can bring back.
+// maxRecalled is the size of the input history, in lines.
 const maxRecalled = 500
 
 // Editor is the line being typed.
 type Editor struct {
-	Text []string // its characters, as a person sees them
-	At   int      // the cursor stands before this one
+	Text []string // one grapheme cluster per element
+	At   int      // cursor position, as an index into Text
 
 	// Complete returns the possible completions of word, the text from the last space
 	// to the cursor; before is the text in front of it.
 	Complete func(before, word string) []string
-	offered  []string // completions since Tab was pressed first; the text has the first one
+	offered  []string // completions that Tab cycles through; the first is inserted
 
 	lines []string // entered earlier, newest last
 	back  int      // how many lines back the shown one is; 0 = it is new
 	draft string   // the new line, while an older one is shown
 }
 
-// Press changes the text. It returns the whole text when it was entered.
+// Press applies a key press. On Enter, it returns the line and true.
 func (e *Editor) Press(k Key) (line string, entered bool) {
 	if k.Press != PressTab {
 		e.offered = nil
@@ -94,7 +94,7 @@ func (e *Editor) remove(from, to int) {
 	e.At = from
 }
 
-// enter takes the text out and remembers it.
+// enter returns the line, adds it to the history and clears the editor.
 func (e *Editor) enter() string {
 	line := strings.Join(e.Text, "")
 	if strings.TrimSpace(line) != "" && (len(e.lines) == 0 || e.lines[len(e.lines)-1] != line) {
@@ -106,7 +106,7 @@ func (e *Editor) enter() string {
 	return line
 }
 
-// recall shows the line that was entered so many lines ago; 0 is the new one.
+// recall shows the history entry from back lines ago. 0 restores the line being typed.
 func (e *Editor) recall(back int) {
 	if back < 0 || back > len(e.lines) {
 		return

@@ -28,13 +28,13 @@ const (
 	PressDelete
 	PressDeleteWord  // before the cursor
 	PressDeleteStart // everything before the cursor
-	PressDeleteEnd   // everything after it
+	PressDeleteEnd   // everything after the cursor
 	PressRedraw
 	PressInterrupt // Ctrl-C
 	PressClose     // Ctrl-D
 )
 
-// Key is a press; text belongs to PressText.
+// Key is a decoded key press. text is set only for PressText.
 type Key struct {
 	Press Press
 	text  string
@@ -47,8 +47,7 @@ var controls = map[byte]Press{
 	'N' - '@': PressDown, 'P' - '@': PressUp, 'U' - '@': PressDeleteStart, 'W' - '@': PressDeleteWord, 0x7f: PressBackspace,
 }
 
-// sequences are the keys that arrive as ESC and some more bytes, which are the keys of
-// the map. xterm, the Linux console and tmux send these.
+// sequences maps the bytes after ESC to keys, as sent by xterm, the Linux console and tmux.
 var sequences = map[string]Press{
 	"[A": PressUp, "[B": PressDown, "[C": PressRight, "[D": PressLeft, "[H": PressHome, "[F": PressEnd,
 	"OA": PressUp, "OB": PressDown, "OC": PressRight, "OD": PressLeft, "OH": PressHome, "OF": PressEnd,
@@ -57,7 +56,7 @@ var sequences = map[string]Press{
 	"f": PressWordRight, "b": PressWordLeft, "\x7f": PressDeleteWord, "\b": PressDeleteWord, "\r": PressNewLine, "\n": PressNewLine,
 }
 
-// A terminal puts these around pasted text when it was asked to.
+// The markers around pasted text in bracketed paste mode.
 var pasteBegin, pasteEnd = []byte("\x1b[200~"), []byte("\x1b[201~")
 
 // Keyboard turns the bytes that a terminal sends into keys.
@@ -66,7 +65,8 @@ type Keyboard struct {
 	pasting bool
 }
 
-// Keys returns the keys that typed completes.
+// Keys consumes typed and returns the complete key presses. An incomplete sequence is buffered for the next
+// call.
 func (k *Keyboard) Keys(typed []byte) []Key {
 	k.rest = append(k.rest, typed...)
 	var keys []Key
@@ -167,8 +167,8 @@ func (k *Keyboard) pasted() (*Key, int) {
 	return &Key{PressText, text}, end
 }
 
-// unfinished returns how many bytes at the end of b may belong together with bytes that
-// come later: as the end of the paste, as \r\n, or as one character.
+// unfinished returns how many trailing bytes of b may be the start of the paste end marker, of \r
+// , or of a multi-byte character.
 func unfinished(b []byte) int {
 	for n := min(len(pasteEnd)-1, len(b)); n > 0; n-- {
 		tail := b[len(b)-n:]
