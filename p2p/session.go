@@ -23,62 +23,62 @@ import (
 
 // Limits of a session.
 const (
-	writeWait   = 10 * time.Second // for the peer to take any written bytes; longer than longestPause
-	freeBytes   = 8 << 10          // of bulk, that may always be on their way
-	maxRefusals = 16               // malformed frames, then the stream is closed
+	writeWait   = 10 * time.Second // timeout for a stalled write; longer than longestPause
+	freeBytes   = 8 << 10          // bulk bytes that may always be in flight
+	maxRefusals = 16               // malformed frames tolerated before closing the stream
 )
 
-// session is one long-lived stream. Its reader tells the Handler what comes. Its writer
-// sends what waits, and heartbeats. Its watch judges the silence, also while the writer
-// waits for a peer that takes nothing.
+// session is the long-lived stream to one peer, served by three goroutines. The reader passes incoming frames
+// to the Handler. The writer sends queued frames and heartbeats. The watch goroutine runs the failure
+// detector, even while the writer is blocked.
 type session struct {
 	*conn
 	k       *keeper
 	device  ordering.DeviceKey
-	link    *link // once it is claimed
-	opened  bool  // by this side
+	link    *link // set by [keeper.claim]
+	opened  bool  // this side opened the stream
 	out     *outbox.Queue
 	ctx     context.Context
 	cancel  context.CancelFunc
-	up      chan struct{} // closed when both have said hello
-	ended   chan struct{} // closed when all is over
-	look    wake.Signal   // the watch is to judge at once
-	parting wake.Signal   // the writer is to say goodbye
-	busy    atomic.Bool   // the reader waits for the Handler
-	asked   atomic.Bool   // the peer waits for a heartbeat
-	asks    atomic.Bool   // the next heartbeat asks for one
+	up      chan struct{} // closed when the handshake is complete
+	ended   chan struct{} // closed when the session has ended
+	look    wake.Signal   // triggers an immediate liveness check
+	parting wake.Signal   // makes the writer close the session cleanly
+	busy    atomic.Bool   // the reader is inside a Handler call
+	asked   atomic.Bool   // the peer requested a heartbeat
+	asks    atomic.Bool   // our next heartbeat requests one in reply
 
-	beat    beat        // the writer's
-	unasked bool        // the writer's: bulk was sent since a heartbeat asked for one
-	shared  *wire.Rooms // the reader's: the last that the Handler was told; nil: none
+	beat    beat        // writer only
+	unasked bool        // writer only: bulk was sent since the last heartbeat request
+	shared  *wire.Rooms // reader only: the last list passed to the Handler, or nil
 
-	toldSuspected bool // as the Handler knows it; link.deliver guards it
+	toldSuspected bool // last state reported to the Handler; guarded by link.deliver
 
 	mu       sync.Mutex
 	state    status
 	detector *election.Detector
-	window   bulk.Window   // of the bulk among the messages; heartbeats are its probes
-	idle     time.Duration // the average round trip while this node answered nobody with bulk
-	peerCalm bool          // it said so in its last heartbeat
+	window   bulk.Window   // send window for bulk messages; heartbeats are its probes
+	idle     time.Duration // average RTT while no bulk replies were being sent
+	peerCalm bool          // the peer accepts infrequent heartbeats
 	echo     uint64        // SentNS of the peer's last heartbeat
-	echoAt   time.Time     // when it came
+	echoAt   time.Time     // when that heartbeat arrived
 	told     map[ordering.DeviceKey]telling
 	toldAt   time.Time // when signed addresses were queued last
 }
 
-// status is what is known of the peer.
+// status is a snapshot of a session's information about its peer.
 type status struct {
-	hello     *wire.Hello // nil until the peer has said it
+	hello     *wire.Hello // nil until the peer's hello arrives
 	suspected bool
 	rtt       time.Duration // 0: not measured yet
-	ahead     time.Duration // its wall clock, of ours
+	ahead     time.Duration // how far the peer's clock is ahead of ours
 	health    Health
 	hears     []ordering.DeviceKey
-	down      DownReason // if it ended now
+	down      DownReason // the reason to report if the session ends now
 }
 
 func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened bool) *session {
-	// Its context is no child of Run's: a session outlives that one by its goodbye.
+	// Do not derive this from Run's context. The session must outlive it to send the Leaving frame.
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &session{
 		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: outbox.New(), ctx: ctx, cancel: cancel,
@@ -88,7 +88,7 @@ func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened 
 	}
 	s.w = wire.NewWriter(s)
 	s.came = func(bytes int, _ time.Duration) {
-		if bytes > 0 { // a long frame may take seconds
+		if bytes > 0 { // count partial reads, since a large frame can take seconds
 			s.note((*election.Detector).Alive)
 		}
 	}
@@ -102,8 +102,8 @@ func (s *session) status() status {
 	return s.state
 }
 
-// idleRTT returns the round trip of the empty link, or 0 if it is not known yet. A link gets longer when people walk
-// away from the router, so the shortest one that was ever measured counts only if there is no other.
+// idleRTT returns the round-trip time of the unloaded link, or 0 if it is unknown. Latency grows when a
+// device moves away from its router, so the minimum ever measured is only a fallback.
 func (s *session) idleRTT() time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -119,7 +119,7 @@ func (s *session) over() bool {
 	}
 }
 
-// describe fills in what a session knows of its peer.
+// describe fills in p from the session's state.
 func (s *session) describe(p *Peer) {
 	now := s.status()
 	p.State = Connected
@@ -132,7 +132,7 @@ func (s *session) describe(p *Peer) {
 	p.Addr, p.Near, p.Relayed, p.Via = a.String(), netaddr.IsNear(a), netaddr.IsRelayed(a), relayOf(a)
 }
 
-// serve reads and writes until the stream ends. hello is nil if the peer has not said it yet.
+// serve runs the session until the stream ends. hello is nil if the peer's hello has not been read yet.
 func (s *session) serve(hello *wire.Hello) {
 	var others sync.WaitGroup
 	others.Go(func() {
@@ -150,7 +150,7 @@ func (s *session) serve(hello *wire.Hello) {
 	others.Wait()
 }
 
-// read takes in frames until the stream ends. It returns nil after a goodbye.
+// read handles incoming frames until the stream ends. It returns nil after a Leaving frame.
 func (s *session) read(hello *wire.Hello) (err error) {
 	if hello == nil {
 		if hello, err = s.awaitHello(); err != nil {
@@ -174,7 +174,7 @@ func (s *session) read(hello *wire.Hello) (err error) {
 			err = s.take(f)
 		}
 		switch {
-		case err == nil || errors.Is(err, ordering.ErrUnknown): // of a later version
+		case err == nil || errors.Is(err, ordering.ErrUnknown): // skip frames from newer versions
 		case errors.Is(err, ordering.ErrMalformed) && refusals < maxRefusals:
 			refusals++
 			s.k.refuse(s.device, err)
@@ -184,7 +184,7 @@ func (s *session) read(hello *wire.Hello) (err error) {
 	}
 }
 
-// greet keeps the peer's hello, before the Handler knows of the session.
+// greet records the peer's hello, before the session is reported to the Handler.
 func (s *session) greet(hello *wire.Hello) {
 	s.mu.Lock()
 	s.state.hello = hello
@@ -199,7 +199,7 @@ func (s *session) greet(hello *wire.Hello) {
 	p.renewHears()
 }
 
-// named notes what the peer tells of itself since it shares a room.
+// named records the name and version that a peer reveals once it shares a room with this node.
 func (s *session) named(f *wire.Rooms) {
 	if f.Name == "" {
 		return
@@ -231,7 +231,7 @@ func (s *session) announce(hello *wire.Hello) {
 	s.k.straighten(s)
 }
 
-// take handles one frame. A frame that has no place on this stream is an ErrMalformed.
+// take handles one frame. It returns ErrMalformed for a frame type that is not allowed on a session.
 func (s *session) take(f wire.Frame) error {
 	switch f := f.(type) {
 	case *wire.Heartbeat:
@@ -257,7 +257,7 @@ func (s *session) take(f wire.Frame) error {
 	return nil
 }
 
-// tell calls the Handler, unless it was told that the peer is down.
+// tell calls f with the Handler, but only between this session's PeerUp and PeerDown.
 func (s *session) tell(f func(Handler)) {
 	s.link.deliver.Lock()
 	defer s.link.deliver.Unlock()
@@ -266,8 +266,8 @@ func (s *session) tell(f func(Handler)) {
 	}
 }
 
-// pass is tell for the reader. While the Handler works, nothing is read, so the peer is not
-// suspected for that silence.
+// pass is like [session.tell], for the reader goroutine. It pauses failure detection during the call, because
+// nothing is read from the peer meanwhile.
 func (s *session) pass(f func(Handler)) {
 	s.busy.Store(true)
 	s.tell(f)
@@ -275,8 +275,8 @@ func (s *session) pass(f func(Handler)) {
 	s.busy.Store(false)
 }
 
-// Write writes in steps that the link carries soon. A peer on TCP gets a write only when it is whole, and would
-// hear nothing meanwhile.
+// Write splits b into chunks that the link can deliver quickly. Over TCP, the peer sees a write only once it
+// has arrived completely, so a large write would look like silence.
 func (s *session) Write(b []byte) (written int, err error) {
 	s.mu.Lock()
 	step := s.window.Step(time.Now())
@@ -290,7 +290,7 @@ func (s *session) Write(b []byte) (written int, err error) {
 	return written, nil
 }
 
-// write sends until the stream ends or Run does.
+// write sends frames until the session ends or Run stops.
 func (s *session) write() error {
 	if err := s.w.Send(s.k.helloTo(s.device)); err != nil {
 		return err
@@ -315,7 +315,7 @@ func (s *session) write() error {
 	}
 }
 
-// drain sends all that waits, and a heartbeat whenever one is due.
+// drain sends the queued frames, and a heartbeat whenever one is due.
 func (s *session) drain() error {
 	for {
 		if now := time.Now(); !now.Before(s.beatDue()) {
@@ -341,8 +341,8 @@ func (s *session) drain() error {
 	}
 }
 
-// next takes a frame that waits, once the peer has said hello. Bulk stays in the outbox while the link is
-// full: there, other frames can overtake it.
+// next dequeues the next frame, or returns nil before the peer's hello. While the send window is full, bulk
+// frames stay in the outbox, where other frames can overtake them.
 func (s *session) next() wire.Frame {
 	s.mu.Lock()
 	greeted, full := s.state.hello != nil, s.window.Room(time.Now()) <= 0
@@ -351,7 +351,9 @@ func (s *session) next() wire.Frame {
 	case !greeted:
 		return nil
 	case full:
-		if s.unasked { // the window may have shrunk since, and the next heartbeat may be far
+		// Request an acknowledgement. The window may have shrunk, and the next regular heartbeat may be far
+		// off.
+		if s.unasked {
 			s.asks.Store(true)
 		}
 		return s.out.TakeUrgent()
@@ -359,10 +361,10 @@ func (s *session) next() wire.Frame {
 	return s.out.Take()
 }
 
-// sayGoodbye sends what waits and Leaving, and lets the peer close the stream.
+// sayGoodbye sends the queued frames and Leaving, then waits briefly for the peer to close the stream.
 func (s *session) sayGoodbye() error {
 	s.wait = stopGrace
-	defer time.AfterFunc(2*stopGrace, s.cancel).Stop() // on a slow link, bytes might move for minutes
+	defer time.AfterFunc(2*stopGrace, s.cancel).Stop() // a slow link could otherwise take minutes
 	for f := s.out.Take(); f != nil && s.status().hello != nil; f = s.out.Take() {
 		if err := s.w.Write(f); err != nil {
 			return err

@@ -9,12 +9,15 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Two programs may run with one identity: a copy of a data directory beside the original. A
-// member then talks to the one that came later, and tells both that there is another.
+// Two processes ("twins") share one identity when a copy of a data directory runs beside the original. A
+// member then keeps the session with the newer process, and warns both.
 
 const (
-	twinReturns = 2                // times that a program comes back after it was replaced: once may be an old packet
-	twinLasts   = 90 * time.Second // after the last sign; the one without a connection tries again every 30 s
+	// twinReturns is how often a replaced process must reconnect to count as a twin. A single time could be a
+	// delayed packet.
+	twinReturns = 2
+	// twinLasts is how long the warning lasts after the last evidence. The rejected twin redials every 30 s.
+	twinLasts = 90 * time.Second
 )
 
 var errTwin = errors.New("p2p: the peer is connected with another program of this identity")
@@ -26,10 +29,11 @@ func (s *sighting) note() { s.unixNS.Store(time.Now().UnixNano()) }
 
 func (s *sighting) recent() bool { return time.Since(time.Unix(0, s.unixNS.Load())) < twinLasts }
 
-// HasTwin reports whether another program runs with this node's identity, as members say.
+// HasTwin reports whether a member recently saw another process with this node's identity.
 func (b *base) HasTwin() bool { return b.twin.recent() }
 
-// hearOfTwin notes that the peer says so. Only members are believed: a stranger could raise a false alarm.
+// hearOfTwin records the peer's report that another process uses our identity. Reports from non-members are
+// ignored, because they could be false alarms.
 func (s *session) hearOfTwin() {
 	if !s.k.peers.isMember(s.device) {
 		return
@@ -41,10 +45,10 @@ func (s *session) hearOfTwin() {
 	}
 }
 
-// tellOfTwin answers a peer that is refused because another program has its place.
+// tellOfTwin informs a rejected peer that another process with its identity holds the session.
 func (s *session) tellOfTwin() {
 	if s.w.Send(&wire.Heartbeat{DiskOK: true, Twin: true}) == nil && s.CloseWrite() == nil {
-		_, _ = expect[*wire.Leaving](s.conn, stopGrace) // until the peer has read it and closes the stream
+		_, _ = expect[*wire.Leaving](s.conn, stopGrace) // wait for the peer to read it and close
 	}
 }
 

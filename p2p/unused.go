@@ -10,8 +10,8 @@ import (
 	"tertulia/p2p/internal/netaddr"
 )
 
-// unusedAfter is the age from which a connection is closed if it serves nothing. libp2p would keep it, and
-// send packets to keep it alive.
+// unusedAfter is the minimum age at which an unused connection is closed. libp2p would keep it open and send
+// keep-alive packets.
 const unusedAfter = 20 * time.Second
 
 // closeUnused closes the unused connections with members until Run ends.
@@ -33,13 +33,13 @@ func (k *keeper) closeUnusedAt(now time.Time) {
 		}
 		_ = c.Close() // it may be closed already
 		if !k.cfg.NoDHT && !k.isDirect(c.RemotePeer()) {
-			k.dht.RoutingTable().RemovePeer(c.RemotePeer()) // or the DHT dials it again
+			k.dht.RoutingTable().RemovePeer(c.RemotePeer()) // otherwise the DHT redials it
 		}
 	}
 }
 
-// isSpare reports whether a connection leads to a member that this node does not want to be connected with,
-// or whose session has another direct one: two nodes that dial each other may get several.
+// isSpare reports whether c is a redundant connection to a member: either the member need not stay connected,
+// or its session uses another direct connection. Simultaneous dials can create several.
 func (k *keeper) isSpare(c network.Conn) bool {
 	d, err := deviceOf(c.RemotePeer())
 	k.peers.mu.Lock()
@@ -54,8 +54,8 @@ func (k *keeper) isSpare(c network.Conn) bool {
 	}
 }
 
-// isWork reports whether somebody waits for a stream. Gossip and the DHT keep theirs open for good, and
-// open others when they need them.
+// isWork reports whether a stream should keep its connection open. Gossip and DHT streams do not count,
+// because they stay open indefinitely and are reopened on demand.
 func isWork(s network.Stream) bool {
 	return !slices.Contains(gossipProtocols, s.Protocol()) && !strings.Contains(string(s.Protocol()), "/kad/")
 }

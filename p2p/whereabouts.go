@@ -8,18 +8,19 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// doubtWait is the time, beside two round trips, in which a peer that may have moved has to answer.
+// doubtWait, plus two round trips, is the time in which a peer that may have moved must answer a heartbeat.
 const doubtWait = time.Second
 
-// whereabouts tells a peer that has restarted or moved from one that only pauses. The first has a new
-// connection or a new address, and does not answer on the old connection. The watch of the session owns it.
+// whereabouts distinguishes a peer that restarted or changed networks from one that is only briefly silent.
+// The former has a new connection or address and does not answer on the old connection. Only the session's
+// watch goroutine uses it.
 type whereabouts struct {
 	s       *session
 	known   []ma.Multiaddr // the peer's addresses when it answered last
-	doubted time.Time      // when it was asked for a heartbeat; zero: it has answered
+	doubted time.Time      // when a heartbeat was requested; zero once answered
 }
 
-// hasLeft reports whether the peer has left the session's connection.
+// hasLeft reports whether the peer has abandoned the session's connection.
 func (w *whereabouts) hasLeft(now time.Time) bool {
 	s := w.s
 	addrs, heard, state := s.k.host.Peerstore().Addrs(s.link.id), s.heardAt(), s.status()
@@ -39,7 +40,7 @@ func (w *whereabouts) hasLeft(now time.Time) bool {
 	return state.suspected || now.Sub(w.doubted) > doubtWait+2*state.rtt
 }
 
-// heardAt returns when the peer's silence began.
+// heardAt returns the time of the peer's last sign of life.
 func (s *session) heardAt() time.Time {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -47,7 +48,7 @@ func (s *session) heardAt() time.Time {
 	return now.Add(-s.detector.Silence(now))
 }
 
-// isLater reports whether a connection was opened after the peer was last heard on the session's.
+// isLater reports whether c is another connection, opened after the peer's last sign of life on this session.
 func (s *session) isLater(c network.Conn) bool {
 	return c != s.Conn() && c.Stat().Opened.After(s.heardAt())
 }

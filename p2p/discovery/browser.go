@@ -18,17 +18,17 @@ import (
 	"tertulia/p2p/internal/linklocal"
 )
 
-// Limits of calls.
+// Limits on dial-back requests ("calls"). See [MDNS.Call].
 const (
-	callAgain     = 2 * time.Second // between two calls to one node
-	maxUnanswered = 3               // calls; then the node is taken for gone
+	callAgain     = 2 * time.Second // minimum interval between calls to one node
+	maxUnanswered = 3               // unanswered calls after which a node counts as gone
 )
 
-// Neighbour is a node that was heard on the local network.
+// Neighbour is a node discovered on the local network.
 type Neighbour struct {
 	peer.AddrInfo
-	Arrived bool // it has started or changed its network, or this node has
-	Calls   bool // it cannot dial this node, and asks to be dialled
+	Arrived bool // first sighting since either node started or changed networks
+	Calls   bool // the node cannot dial us and requests a dial-back
 }
 
 // browser keeps track of the nodes of the local network.
@@ -41,15 +41,15 @@ type browser struct {
 	asked time.Time
 }
 
-// sighting is what was heard of a node since it drew its name.
+// sighting holds what a node has announced under its current random mDNS name.
 type sighting struct {
 	name       string
 	addrs      []ma.Multiaddr
-	port       int       // where it listens for TCP at an address that it was heard from; 0: nowhere
-	at         time.Time // when it was heard last
+	port       int       // TCP port at the announcement's source address; 0 if none
+	at         time.Time // time of the last announcement
 	reported   time.Time
 	called     time.Time
-	unanswered int // calls since it was heard last
+	unanswered int // dial-back requests since the last announcement
 }
 
 func newBrowser(self peer.ID, found func(Neighbour)) *browser {
@@ -63,8 +63,8 @@ func (b *browser) forget() {
 	b.asked = time.Time{}
 }
 
-// Heard returns when a node was heard last, and the TCP port at which it should be reached. Both are zero
-// if the node is taken for gone.
+// Heard returns the time of a node's last announcement and its TCP port. Both are zero if the node is unknown
+// or presumed gone.
 func (b *browser) Heard(id peer.ID) (at time.Time, port int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -74,7 +74,7 @@ func (b *browser) Heard(id peer.ID) (at time.Time, port int) {
 	return at, 0
 }
 
-// Announced reports whether a node on this network has named an address as its own.
+// Announced reports whether a node on this network has announced the address a.
 func (b *browser) Announced(a ma.Multiaddr) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -86,7 +86,8 @@ func (b *browser) Announced(a ma.Multiaddr) bool {
 	return false
 }
 
-// noteCall returns the name of a node, if a call to it is due.
+// noteCall records a dial-back request and returns the node's mDNS name. due is false if the limits forbid a
+// request now.
 func (b *browser) noteCall(now time.Time, id peer.ID) (name string, due bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -99,7 +100,7 @@ func (b *browser) noteCall(now time.Time, id peer.ID) (name string, due bool) {
 	return s.name, true
 }
 
-// question reports whether to ask now, and whether for answers to this node alone.
+// question reports whether to send an mDNS query now, and whether to request unicast replies.
 func (b *browser) question(now time.Time) (due, unicast bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -123,7 +124,7 @@ func (b *browser) read(s socket) {
 	}
 }
 
-// handle reports the nodes that a packet names.
+// handle reports the nodes announced in a packet.
 func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
 	var m dns.Msg
 	if m.Unpack(packet) != nil {
@@ -148,7 +149,8 @@ func (b *browser) handle(now time.Time, from netip.Addr, packet []byte) {
 	}
 }
 
-// note completes what was heard of a node, and reports whether that is news.
+// note records an announcement, fills in the rest of n, and reports whether n should be passed to the found
+// callback.
 func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour) (news bool) {
 	port := portAt(from, n.Addrs)
 	if a, ok := linklocal.Addr(from, port); ok {
@@ -179,8 +181,8 @@ func (b *browser) note(now time.Time, from netip.Addr, name string, n *Neighbour
 	return news
 }
 
-// portAt returns the TCP port that a node with these addresses has at the address that it was heard from, or 0.
-// Nodes do not name their link-local addresses: for one of these, it is the port of any IPv6 address.
+// portAt returns the TCP port that addrs lists for the source address from, or 0. Nodes do not announce
+// link-local addresses, so for a link-local source it returns the port of any IPv6 address.
 func portAt(from netip.Addr, addrs []ma.Multiaddr) int {
 	for _, a := range addrs {
 		at, _ := manet.ToNetAddr(a) // nil for QUIC

@@ -23,12 +23,11 @@ import (
 // Limits on addresses.
 const (
 	MaxAddrs     = 256 // full addresses in one list
-	maxPeerAddrs = 32  // of one peer
+	maxPeerAddrs = 32  // addresses per peer
 )
 
-// Infos reads full multiaddrs, which end with /p2p/ and a peer's id, and groups them by
-// peer, in the order they come. It leaves out those that it cannot read and those beyond
-// MaxAddrs: left is their number, and why is the error of the first.
+// Infos parses full multiaddrs, which end with /p2p/ and a peer ID, and groups them by peer in order. It
+// skips invalid addresses and those beyond MaxAddrs. left is the number skipped, and why is the first error.
 func Infos(addrs []string) (infos []peer.AddrInfo, left int, why error) {
 	for i, a := range addrs {
 		info, err := peer.AddrInfoFromString(a)
@@ -51,7 +50,7 @@ func Infos(addrs []string) (infos []peer.AddrInfo, left int, why error) {
 	return infos, left, why
 }
 
-// Relays returns the relays by which addresses go.
+// Relays returns the relays named in the peers' circuit addresses.
 func Relays(infos []peer.AddrInfo) (relays []peer.AddrInfo) {
 	for _, i := range infos {
 		for _, a := range i.Addrs {
@@ -88,8 +87,7 @@ func Remember(h host.Host, infos ...peer.AddrInfo) {
 	}
 }
 
-// Latest returns the addresses that a peer signed last or, if there are none, all that are
-// known of it.
+// Latest returns a peer's latest signed addresses or, if there are none, all its known addresses.
 func Latest(h host.Host, id peer.ID) peer.AddrInfo {
 	if e := signedBook(h).GetPeerRecord(id); e != nil {
 		if r, ok := peerRecord(e); ok {
@@ -99,10 +97,10 @@ func Latest(h host.Host, id peer.ID) peer.AddrInfo {
 	return h.Peerstore().PeerInfo(id)
 }
 
-// Signed has the addresses of a peer, signed by it.
+// Signed is a record of a peer's addresses, signed by that peer.
 type Signed struct {
 	Seq      uint64 // higher in a later record
-	Bytes    []byte // as it travels, at most wire.MaxPeerRecord
+	Bytes    []byte // wire encoding, at most wire.MaxPeerRecord bytes
 	envelope *record.Envelope
 }
 
@@ -150,10 +148,10 @@ func Consume(h host.Host, s Signed) bool {
 }
 
 func signedBook(h host.Host) peerstore.CertifiedAddrBook {
-	return h.Peerstore().(peerstore.CertifiedAddrBook) // libp2p's own always is one
+	return h.Peerstore().(peerstore.CertifiedAddrBook) // always true for libp2p's default peerstore
 }
 
-// peerRecord returns the addresses in an envelope. Its sender may have put in something else.
+// peerRecord returns the address record in an envelope. ok is false if the envelope holds anything else.
 func peerRecord(e *record.Envelope) (r *peer.PeerRecord, ok bool) {
 	rec, err := e.Record()
 	if err != nil {

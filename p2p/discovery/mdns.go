@@ -15,30 +15,30 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// The records are those of libp2p's own mDNS. But there, each node asks every minute, and all answer to
-// all: 60 nodes send 240 multicast packets a second. Here, a node in a crowded network asks seldom, and for
-// answers to itself alone (RFC 6762, section 5.4). Elsewhere it asks as libp2p does, because a firewall may
-// drop such answers.
+// The records are the same as in libp2p's mDNS. But there every node queries each minute and all replies are
+// multicast, so 60 nodes send 240 multicast packets a second. Here, a node in a crowded network queries
+// rarely and requests unicast replies (RFC 6762, section 5.4). In small networks it queries as libp2p does,
+// because a firewall may drop unicast replies.
 
 const (
 	mdnsService = "_tertulia._udp" // keeps our nodes apart from those of other programs
 	mdnsName    = mdnsService + ".local."
 	mdnsPort    = 5353
-	addrPrefix  = "dnsaddr=" // of a text with a full multiaddr
-	callPrefix  = "call="    // of a text with the id of the node that is to dial the sender
-	unicastBit  = 1 << 15    // in the class of a question
+	addrPrefix  = "dnsaddr=" // prefix of a TXT string with a full multiaddr
+	callPrefix  = "call="    // prefix of a TXT string naming the node that should dial back
+	unicastBit  = 1 << 15    // bit in the question class that requests unicast replies
 )
 
-// Limits and waits of mDNS.
+// Limits and intervals of mDNS.
 const (
-	crowd        = 8           // nodes from which a network is crowded
+	crowd        = 8           // node count at which a network counts as crowded
 	maxHeard     = 256         // nodes that are remembered
 	maxPacket    = 9000        // bytes
-	maxAnnounced = 10          // addresses; so many fit into one Ethernet frame
-	askFirst     = time.Second // until the second question; the pause doubles
+	maxAnnounced = 10          // addresses that fit into one Ethernet frame
+	askFirst     = time.Second // initial query interval; doubles
 	askMost      = time.Minute
 	askCrowded   = 8 * time.Minute
-	tellAgain    = time.Minute // before a node is reported again
+	tellAgain    = time.Minute // interval at which an unchanged node is reported again
 )
 
 // MDNS announces a host on the local network, and finds the nodes there.
@@ -46,13 +46,13 @@ type MDNS struct {
 	*browser
 
 	running sync.Mutex // guards what follows
-	stop    func()     // nil while it does not run
-	record  *dns.TXT   // of this host
+	stop    func()     // nil when not running
+	record  *dns.TXT   // this host's announcement
 	sockets []socket
 }
 
-// NewMDNS returns an MDNS that does not run yet. It will call found for each node that it hears,
-// strangers included, and again at least every 10 minutes.
+// NewMDNS returns a stopped MDNS. Once started, it calls found for each node that it discovers, member or
+// not, and again at least every 10 minutes.
 func NewMDNS(self peer.ID, found func(Neighbour)) *MDNS {
 	return &MDNS{browser: newBrowser(self, found)}
 }
@@ -68,8 +68,8 @@ func StartMDNS(h host.Host, found func(peer.AddrInfo)) (stop func(), err error) 
 	return m.Stop, err
 }
 
-// Start announces the first addresses of a list on the interfaces that the computer has now, and asks for
-// nodes. It ends an earlier start and forgets the nodes that were heard.
+// Start announces up to [maxAnnounced] of addrs on the current interfaces and begins querying for nodes. It
+// first stops any previous run and forgets the discovered nodes.
 func (m *MDNS) Start(addrs []ma.Multiaddr) error {
 	m.Stop()
 	if len(addrs) == 0 || len(multicastInterfaces()) == 0 {
@@ -79,8 +79,8 @@ func (m *MDNS) Start(addrs []ma.Multiaddr) error {
 	for _, a := range addrs[:min(len(addrs), maxAnnounced)] {
 		texts = append(texts, addrPrefix+a.String()+"/p2p/"+m.self.String())
 	}
-	name := strings.ToLower(rand.Text())                                                                             // a new name tells the others that this node is new here
-	server, err := zeroconf.RegisterProxy(name, mdnsService, "local", 4001, name, []string{"127.0.0.1"}, texts, nil) // nodes read only the texts
+	name := strings.ToLower(rand.Text())                                                                             // a fresh name signals a new arrival to other nodes
+	server, err := zeroconf.RegisterProxy(name, mdnsService, "local", 4001, name, []string{"127.0.0.1"}, texts, nil) // nodes read only the TXT records
 	if err != nil {
 		return fmt.Errorf("discovery: start mdns: %w", err)
 	}
@@ -117,8 +117,8 @@ func (m *MDNS) Stop() {
 	m.forget()
 }
 
-// Call asks a node that was heard to dial this one, and to say that it is still there. A firewall that
-// lets no connection in usually lets mDNS in.
+// Call asks a discovered node to dial this one and to repeat its announcement. A firewall that blocks
+// incoming connections usually allows mDNS.
 func (m *MDNS) Call(id peer.ID) {
 	name, due := m.noteCall(time.Now(), id)
 	m.running.Lock()
@@ -137,7 +137,7 @@ func (m *MDNS) Call(id peer.ID) {
 	}
 }
 
-// ask asks for nodes until done is closed.
+// ask queries for nodes periodically until done is closed.
 func (m *MDNS) ask(sockets []socket, done <-chan struct{}) {
 	for pause := askFirst; ; pause = min(2*pause, askMost) {
 		if due, unicast := m.question(time.Now()); due {

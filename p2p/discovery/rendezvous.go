@@ -35,8 +35,9 @@ func NewRendezvous(h host.Host, server bool, bootstraps []peer.AddrInfo) (Rendez
 	if server {
 		mode = dht.ModeServer
 	}
-	// A query dials no node of a private network: there, it would connect each with each. An address at
-	// a public relay counts as public: nodes that have met there can go on when the relay fails.
+	// Queries do not dial nodes with only private addresses, because that would connect all nodes of a LAN to
+	// each other. An address at a public relay counts as public, so that nodes that met there can continue if
+	// the relay fails.
 	mayAsk := func(_ any, p peer.AddrInfo) bool {
 		return h.Network().Connectedness(p.ID) == network.Connected || slices.ContainsFunc(p.Addrs, manet.IsPublicAddr)
 	}
@@ -55,7 +56,7 @@ func (r Rendezvous) Provide(ctx context.Context, room ordering.RoomID) error {
 	return nil
 }
 
-// Find returns hosts that provide a room. It ends with the search or with ctx.
+// Find returns hosts that advertise a room. It returns when the search completes or ctx is done.
 func (r Rendezvous) Find(ctx context.Context, room ordering.RoomID) ([]peer.AddrInfo, error) {
 	found, err := routing.NewRoutingDiscovery(r.IpfsDHT).FindPeers(ctx, rendezvousKey(room), coredisc.Limit(maxFound))
 	if err != nil {
@@ -68,7 +69,7 @@ func (r Rendezvous) Find(ctx context.Context, room ordering.RoomID) ([]peer.Addr
 	return infos, nil
 }
 
-// rendezvousKey hides a room's id from those who do not know it.
+// rendezvousKey returns a room's DHT key. It is a hash, so that it does not reveal the room ID.
 func rendezvousKey(room ordering.RoomID) string {
 	h := sha256.Sum256(append([]byte("tertulia rendezvous"), room[:]...))
 	return hex.EncodeToString(h[:])

@@ -9,12 +9,12 @@ import (
 	"golang.org/x/net/ipv6"
 )
 
-// socket sends questions to the group of one IP version, and receives answers.
+// socket sends mDNS queries to the multicast group of one IP version, and receives replies.
 type socket struct {
 	*net.UDPConn
 	multicaster
 	group   *net.UDPAddr
-	unicast bool // it has a port of its own, and asks for answers to that
+	unicast bool // bound to an ephemeral port, for unicast replies
 }
 
 // multicaster is an ipv4.PacketConn or an ipv6.PacketConn.
@@ -23,7 +23,7 @@ type multicaster interface {
 	SetMulticastInterface(on *net.Interface) error
 }
 
-// openSockets returns both kinds of sockets for each IP version that the machine has.
+// openSockets opens a multicast and a unicast socket for each available IP version.
 func openSockets() (sockets []socket) {
 	for version, ip := range map[string]string{"udp4": "224.0.0.251", "udp6": "ff02::fb"} {
 		group := &net.UDPAddr{IP: net.ParseIP(ip), Port: mdnsPort}
@@ -42,8 +42,8 @@ func openSockets() (sockets []socket) {
 	return sockets
 }
 
-// ask asks for all nodes, if the socket is of the wanted kind. An interface may not be ready at first, so
-// errors mean nothing, and the group is joined each time.
+// ask sends a query for all nodes if s.unicast equals unicast. An interface may not be ready at first, so
+// errors are ignored and the multicast group is rejoined each time.
 func (s socket) ask(unicast bool) {
 	if !s.unicast {
 		for _, on := range multicastInterfaces() {
@@ -59,7 +59,7 @@ func (s socket) ask(unicast bool) {
 	}
 }
 
-// send sends a message on every interface that takes it.
+// send sends a message on every multicast interface, ignoring errors.
 func (s socket) send(m *dns.Msg) {
 	packet, err := m.Pack()
 	if err != nil {

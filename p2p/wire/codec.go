@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	bufferSize = 32 << 10 // bytes of a Reader and a Writer
+	bufferSize = 32 << 10 // buffer size of a Reader or Writer
 	lengthSize = 4
 )
 
@@ -22,9 +22,9 @@ type Reader struct{ r *bufio.Reader }
 // NewReader returns a reader of the frames in r.
 func NewReader(r io.Reader) *Reader { return &Reader{bufio.NewReaderSize(r, bufferSize)} }
 
-// Read returns the next frame, or an error: io.EOF between two frames, the stream's
-// own, or one of Decode. After ordering.ErrOversize the stream is not to be read any
-// further; after the other errors of Decode it is sound.
+// Read returns the next frame. The error is io.EOF at a frame boundary, an error of the stream, or an error
+// from Decode. After ordering.ErrOversize the stream is unusable; after other Decode errors, reading can
+// continue.
 func (r *Reader) Read() (Frame, error) {
 	var head [lengthSize]byte
 	if _, err := io.ReadFull(r.r, head[:]); err != nil {
@@ -44,17 +44,17 @@ func (r *Reader) Read() (Frame, error) {
 	return Decode(b)
 }
 
-// Rest returns what follows the frames that were read.
+// Rest returns a reader for the data after the frames read so far.
 func (r *Reader) Rest() io.Reader { return r.r }
 
-// Writer writes frames. They are on their way only after Flush.
+// Writer writes frames to a buffer. Call Flush to send them.
 type Writer struct{ w *bufio.Writer }
 
 // NewWriter returns a writer to w.
 func NewWriter(w io.Writer) *Writer { return &Writer{bufio.NewWriterSize(w, bufferSize)} }
 
-// Write appends a frame to the buffer. It returns ordering.ErrOversize for a frame over a
-// limit, which is our own mistake, and writes nothing.
+// Write appends a frame to the buffer. If the frame exceeds a limit, which is a bug in the caller, Write
+// writes nothing and returns ordering.ErrOversize.
 func (w *Writer) Write(f Frame) error {
 	b, err := Encode(f)
 	if err != nil {
@@ -106,8 +106,8 @@ func sizeHint(f Frame) int {
 	return size
 }
 
-// Decode reads what Encode wrote and keeps its bytes. Its errors wrap
-// ordering.ErrUnknown, ErrMalformed or ErrOversize.
+// Decode parses a frame written by Encode. The frame may alias b. Errors wrap ordering.ErrUnknown,
+// ErrMalformed or ErrOversize.
 func Decode(b []byte) (Frame, error) {
 	if len(b) > MaxFrame {
 		return nil, fmt.Errorf("wire: read a frame of %d bytes: %w", len(b), ordering.ErrOversize)
@@ -127,10 +127,9 @@ func Decode(b []byte) (Frame, error) {
 	return f, nil
 }
 
-// coder goes through the fields of a frame. It writes each to out or, if that is nil, reads
-// it from in, so one method describes a frame for both. It changes a frame only when it
-// reads: others may use the one that is written. It checks limits and shape both ways, and
-// the first error stays in in.Err.
+// coder encodes fields to out or, if out is nil, decodes them from in, so that a single method describes each
+// frame's layout. Encoding never modifies the frame, which may be shared. Limits and validity are checked in
+// both directions, and the first error is kept in in.Err.
 type coder struct {
 	out *ordering.Encoder
 	in  ordering.Decoder
@@ -167,7 +166,7 @@ func (c *coder) vector(v *ordering.Vector) {
 	field(c, v, (*ordering.Encoder).Vector, (*ordering.Decoder).Vector)
 }
 
-// fixed is for a value that always has the same width.
+// fixed encodes or decodes a fixed-width value.
 func (c *coder) fixed(v []byte) {
 	if c.out != nil {
 		c.out.Raw(v)
@@ -192,22 +191,22 @@ func (c *coder) name(v *string) {
 	c.in.Check(*v != "")
 }
 
-// time is for a Unix time in milliseconds.
+// time encodes or decodes a Unix time in milliseconds.
 func (c *coder) time(v *int64) {
 	field(c, v, func(e *ordering.Encoder, t int64) { e.U64(uint64(t)) }, func(d *ordering.Decoder) int64 { return int64(d.U64()) })
 }
 
-// count is for a number up to a limit, 4 bytes.
+// count encodes or decodes a 4-byte number that may not exceed limit.
 func (c *coder) count(v *int, limit int) {
 	field(c, v, func(e *ordering.Encoder, n int) { e.U32(uint32(n)) }, func(d *ordering.Decoder) int { return int(d.U32()) })
-	if *v < 0 { // on a 32-bit machine
+	if *v < 0 { // overflow on a 32-bit machine
 		c.in.Fail(ordering.ErrOversize)
 	}
 	c.limit(*v, limit)
 }
 
-// list is for items that take at least width bytes each: it allocates no more than the
-// bytes that came can fill.
+// list encodes or decodes a list. width is the minimum encoded size of an item, which bounds the allocation
+// by the size of the input.
 func list[T any](c *coder, v *[]T, limit, width int, item func(*T)) {
 	if c.limit(len(*v), limit); c.out != nil {
 		c.out.U32(uint32(len(*v)))
@@ -223,7 +222,7 @@ func (c *coder) keys(v *[]ordering.RoomKey) {
 	list(c, v, MaxRoomKeys, ordering.RoomKeySize, func(k *ordering.RoomKey) { c.fixed(k[:]) })
 }
 
-// rest is for a message that fills the frame. It returns the one that was read.
+// rest encodes or decodes a message that fills the rest of the frame. When decoding, it returns the message.
 func rest[T any](c *coder, m T, encode func(T) []byte, decode func([]byte) (T, error)) (read T) {
 	if c.out != nil {
 		c.out.Raw(encode(m))
@@ -234,7 +233,7 @@ func rest[T any](c *coder, m T, encode func(T) []byte, decode func([]byte) (T, e
 	return read
 }
 
-// pad writes zeros, which readers ignore, until a frame has a number of bytes.
+// pad appends zeros, which readers ignore, until the frame has size bytes.
 func (c *coder) pad(size int) {
 	for c.out != nil && len(c.out.B) < size {
 		c.out.U8(0)

@@ -2,7 +2,7 @@ package wire
 
 import "tertulia/ordering"
 
-// Limits of what the devices of one person tell each other.
+// Limits of the sync messages between a person's linked devices.
 const (
 	MaxFacts     = 1536
 	MaxFactKey   = 140 // bytes
@@ -11,10 +11,11 @@ const (
 	MaxInvites   = 8   // in a DevicesReply
 )
 
-// Fact is something that all devices of a person are to know. Of two with one key, the later one counts.
+// Fact is a key-value pair that is replicated among a person's devices. For each key, the latest timestamp
+// wins.
 type Fact struct {
 	Key, Value string
-	At         int64 // Unix time in milliseconds, or more: it is later than the fact that it replaces
+	At         int64 // Unix milliseconds, raised if needed to exceed the previous value
 }
 
 func (c *coder) facts(facts *[]Fact) {
@@ -25,9 +26,9 @@ func (c *coder) facts(facts *[]Fact) {
 	})
 }
 
-// DevicesRequest tells another device of the same person what the sender knows.
+// DevicesRequest sends a device's facts to another device of the same person.
 type DevicesRequest struct {
-	Secret string // of a link code, from a new device; else ""
+	Secret string // the link code's secret if the sender is new; otherwise ""
 	Facts  []Fact
 	Wanted []ordering.RoomID // rooms of the person that the sender is not in
 }
@@ -43,7 +44,7 @@ type DevicesReply struct {
 	Refused string   // RefusedLink, RefusedRemoved, RefusedBusy, or ""
 	Person  [32]byte // seed of the person's key, for a new device
 	Facts   []Fact
-	Invites []string // to some of the wanted rooms
+	Invites []string // invite links to some of the wanted rooms
 }
 
 func (f *DevicesReply) fields(c *coder) {

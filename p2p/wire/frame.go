@@ -1,12 +1,9 @@
-// Package wire turns the bytes on a stream into typed frames, once, and typed
-// frames into bytes. A frame that Read or Decode returned is within all limits
-// below and of the right shape; runs and signals in it are decoded but not
-// verified.
+// Package wire encodes and decodes the frames that nodes exchange. A frame returned by Read or Decode is
+// well-formed and within all limits. The runs and signals in it are decoded but not verified.
 //
-// On a stream each frame stands behind its length, 4 bytes. It is a byte for its
-// kind and then its fields, in the encoding of package ordering, a list behind the
-// number of its items, 4 bytes. Bytes after the known fields are ignored and frames
-// of an unknown kind are skipped, so that later versions can add fields and frames.
+// On a stream, each frame has a 4-byte length prefix, one byte for its kind, and then its fields in the
+// encoding of package ordering. A list starts with a 4-byte item count. Trailing bytes and frames of unknown
+// kinds are ignored, so that later versions can add fields and frames.
 package wire
 
 import (
@@ -18,8 +15,8 @@ import (
 
 // Limits of frames.
 const (
-	// MaxFrame is the number of bytes of one frame. The largest are PeerRecords (512
-	// KiB), a JoinReply (480 KiB) and a FinalsPage (437 KiB).
+	// MaxFrame is the maximum size of a frame in bytes. The largest frames are PeerRecords (512 KiB),
+	// JoinReply (480 KiB) and FinalsPage (437 KiB).
 	MaxFrame       = 768 << 10
 	MaxVersion     = 64   // bytes of a program version
 	MaxRooms       = 4096 // rooms in a Rooms
@@ -29,21 +26,20 @@ const (
 	MaxRoomKeys    = 1024         // keys in a KeysReply or JoinReply, ids in a KeysRequest
 	MaxRefused     = 64           // bytes of a Refused
 	MaxAdmins      = 8            // names in a JoinReply
-	MaxTitle       = 1 << 10      // bytes of each
+	MaxTitle       = 1 << 10      // bytes of each name in a JoinReply
 	MaxSecret      = 64           // bytes of an AttachRequest's Secret
 	MaxNewest      = 4096         // entries a FetchRequest may ask for from the end
 	MaxBranches    = 64           // Wants of a FetchRequest that have a Tip
-	MaxFinals      = 4096         // places in a FinalsPage
+	MaxFinals      = 4096         // entries in a FinalsPage
 	MaxPiece       = 256<<10 + 16 // bytes of a FilePiece
-	MaxPieces      = 4096         // of a file
+	MaxPieces      = 4096         // pieces per file
 	MaxOffers      = 16           // rooms in a NearbyReply
-	MaxOfferInvite = 8 << 10      // bytes of an invite there
+	MaxOfferInvite = 8 << 10      // bytes of an invite link
 	minHeartbeat   = 64           // bytes; below 43 a restarted QUIC peer sends no stateless reset
 )
 
-// Frame is one of the types of this package with this method.
-// Hello, Heartbeat, Leaving, Rooms, Room and PeerRecords travel on the
-// long-lived stream between two peers, the others on streams of their own.
+// Frame is implemented by the frame types of this package. Hello, Heartbeat, Leaving, Rooms, Room and
+// PeerRecords are sent on the long-lived stream between two peers. The others use one stream per request.
 type Frame interface {
 	fields(c *coder)
 }
@@ -52,8 +48,8 @@ type Frame interface {
 type Hello struct {
 	BootID   uint64 // random, drawn at every start of the process
 	Instance ordering.Instance
-	Name     string // node id; a stranger is told a part of the key instead
-	Version  string // of the program; "" to a stranger
+	Name     string // node ID; non-members get a part of the device key instead
+	Version  string // program version; empty for non-members
 }
 
 func (f *Hello) fields(c *coder) {
@@ -63,22 +59,22 @@ func (f *Hello) fields(c *coder) {
 	c.text(&f.Version, MaxVersion)
 }
 
-// Heartbeat says that its sender lives (B1).
+// Heartbeat is the periodic liveness frame of the failure detector (B1).
 type Heartbeat struct {
 	Counter uint64
 	SentNS  uint64 // the sender's monotonic clock
 	EchoNS  uint64 // SentNS of the last heartbeat the sender had from the receiver; 0: none
-	HeldNS  uint64 // how long the sender had kept that one
-	// HearsChanged says that Hears replaces what the sender told before.
+	HeldNS  uint64 // time between receiving that heartbeat and sending this one
+	// HearsChanged is set if Hears, the members that the sender can reach, replaces the previous list.
 	HearsChanged bool
 	Hears        []ordering.DeviceKey
 	DiskOK       bool
 	Draining     bool
-	Clock        int64 // the sender's Unix time in milliseconds; 0: not told
+	Clock        int64 // the sender's Unix time in milliseconds; 0 if absent
 	Twin         bool  // another program runs with the receiver's identity
-	Calm         bool  // the sender is content with few heartbeats
-	Ask          bool  // the receiver is to answer with a heartbeat at once
-	Idle         bool  // the sender has seen no traffic lately, and is content with a heartbeat a second
+	Calm         bool  // the sender accepts infrequent heartbeats
+	Ask          bool  // requests an immediate heartbeat in reply
+	Idle         bool  // no recent traffic; the sender accepts one heartbeat a second
 }
 
 func (f *Heartbeat) fields(c *coder) {
@@ -91,14 +87,14 @@ func (f *Heartbeat) fields(c *coder) {
 	if c.flag(&f.HearsChanged); f.HearsChanged {
 		list(c, &f.Hears, MaxHears, ordering.DeviceSize, func(d *ordering.DeviceKey) { c.fixed(d[:]) })
 	}
-	if c.out != nil || len(c.in.B) >= 8 { // older programs end before it, or with zeros
+	if c.out != nil || len(c.in.B) >= 8 { // older versions omit this field or send zero padding
 		c.time(&f.Clock)
 	}
 	if c.out != nil || len(c.in.B) > 0 {
 		c.flag(&f.Twin)
 	}
 	if c.out != nil || len(c.in.B) >= 3 {
-		c.flag(new(bool)) // older programs ask here for a calm link with other time-outs
+		c.flag(new(bool)) // obsolete Calm flag of older versions, with other timeouts
 		c.flag(&f.Calm)
 		c.flag(&f.Ask)
 	}
@@ -117,22 +113,21 @@ func (*Leaving) fields(*coder) {}
 // replaces the list before.
 type Rooms struct {
 	IDs     []ordering.RoomID
-	Name    string // as in a Hello; "" if not told
+	Name    string // as in Hello; may be empty
 	Version string
 }
 
 func (f *Rooms) fields(c *coder) {
 	list(c, &f.IDs, MaxRooms, ordering.HashSize, func(r *ordering.RoomID) { c.fixed(r[:]) })
-	if c.out != nil || len(c.in.B) > 0 { // older programs end before it
+	if c.out != nil || len(c.in.B) > 0 { // older versions omit these fields
 		c.text(&f.Name, ordering.MaxName)
 		c.text(&f.Version, MaxVersion)
 	}
 }
 
-// Room carries a message between two replicas of a room. The Room of a Relay is
-// this one and does not travel twice. A Relay that was read is from one device to
-// another, has at most ordering.MaxHops left, and its data decodes as a signal; the
-// receiver has to verify that From signed it.
+// Room carries a message between two replicas of a room. The room ID of a Relay is not encoded separately. A
+// decoded Relay has distinct From and To, at most ordering.MaxHops left, and data that decodes as a signal.
+// The receiver must verify that From signed it.
 type Room struct {
 	Room ordering.RoomID
 	Msg  ordering.Message
@@ -200,11 +195,11 @@ type JoinRequest struct {
 	Origin ordering.Origin // the joiner
 	Name   string          // its node id
 	TimeMS int64           // Unix time
-	Proof  [64]byte        // Ed25519 by the invite's private half, for the member that the joiner asks
-	Person string          // the name of the joiner's person; "" if not told
-	// Declined says that the sender, an administrator, refused the joiner. It tells the others.
+	Proof  [64]byte        // Ed25519 signature by the invite key, bound to the member asked
+	Person string          // the joining person's name; may be empty
+	// Declined is set by an administrator to inform the others that it refused the joiner.
 	Declined bool
-	// Look says that the joiner was refused, and only wants to know whether it is a member by now.
+	// Look is set by a previously refused joiner that only checks whether it has been admitted since.
 	Look bool
 }
 
@@ -215,7 +210,7 @@ func (f *JoinRequest) fields(c *coder) {
 	c.name(&f.Name)
 	c.time(&f.TimeMS)
 	c.fixed(f.Proof[:])
-	if c.out != nil || len(c.in.B) > 0 { // older programs end before it
+	if c.out != nil || len(c.in.B) > 0 { // older versions omit this field
 		c.text(&f.Person, ordering.MaxName)
 	}
 	if c.out != nil || len(c.in.B) > 0 { // likewise
@@ -232,29 +227,29 @@ const (
 	RefusedRevoked       = "revoked"
 	RefusedUsedUp        = "used-up"
 	RefusedUnknownInvite = "unknown-invite"
-	RefusedRemoved       = "removed"       // the creator of the room did not make the invite since
+	RefusedRemoved       = "removed"       // the joiner was removed and needs a newer invite from the creator
 	RefusedNeedsCreator  = "needs-creator" // an administrator must admit the joiner
-	RefusedDeclined      = "declined"      // an administrator does not want to
+	RefusedDeclined      = "declined"      // an administrator refused the joiner
 	RefusedFull          = "full"
-	RefusedNotMember     = "not-member" // the one asked is no member
+	RefusedNotMember     = "not-member" // the node that was asked is not a member
 )
 
-// JoinReply answers a JoinRequest. If Refused is set, only Admins and Away travel with it.
+// JoinReply answers a JoinRequest. If Refused is set, only Admins, Away and Kept are sent with it.
 type JoinReply struct {
 	Refused string   // one of the Refused constants, or "": admitted
-	Admins  []string // RefusedNeedsCreator: what people call the administrators
-	Away    bool     // the member that answers reaches none of them
-	Kept    bool     // RefusedNotMember: a mailbox answers, and keeps the request for a member
+	Admins  []string // with RefusedNeedsCreator: the administrators' display names
+	Away    bool     // the replying member cannot reach any administrator
+	Kept    bool     // with RefusedNotMember: a mailbox stored the request to forward it
 	Genesis ordering.Run
 	Heads   ordering.Vector
 	Keys    []ordering.RoomKey
-	// Answered is how many members refused, if several were asked. It does not travel.
+	// Answered is the number of members that refused, if several were asked. It is not encoded.
 	Answered int
 }
 
 func (f *JoinReply) fields(c *coder) {
 	if c.text(&f.Refused, MaxRefused); f.Refused != "" {
-		if c.out != nil || len(c.in.B) > 0 { // older programs end before it
+		if c.out != nil || len(c.in.B) > 0 { // older versions omit these fields
 			list(c, &f.Admins, MaxAdmins, 4, func(name *string) { c.text(name, MaxTitle) })
 			c.flag(&f.Away)
 		}
@@ -273,13 +268,13 @@ type DirectRequest struct{ Genesis ordering.Run }
 
 func (f *DirectRequest) fields(c *coder) { c.run(&f.Genesis) }
 
-// DirectReply says whether the device has the request on its disk. It does not say why not.
+// DirectReply reports whether the device has stored the request. A refusal gives no reason.
 type DirectReply struct{ Taken bool }
 
 func (f *DirectReply) fields(c *coder) { c.flag(&f.Taken) }
 
-// FetchRequest asks for a room's runs after each of Wants, and for no more than
-// the Newest entries; 0 means all. FetchRuns answer it, then one FetchEnd.
+// FetchRequest asks for a room's runs after each position in Wants, limited to the Newest entries unless that
+// is 0. The reply is a sequence of FetchRun frames and a FetchEnd.
 type FetchRequest struct {
 	Room   ordering.RoomID
 	Wants  []ordering.Want
@@ -329,15 +324,15 @@ type KeysReply struct{ Keys []ordering.RoomKey }
 
 func (f *KeysReply) fields(c *coder) { c.keys(&f.Keys) }
 
-// FileRequest asks a member for some pieces of a file, or for their hashes if Count is 0. A FileHashes or
-// FilePieces answer it, those that the member has, then a FetchEnd.
+// FileRequest asks a member for pieces of a file, or for their hashes if Count is 0. The reply is a
+// FileHashes or the available FilePiece frames, followed by a FetchEnd.
 type FileRequest struct {
 	Room         ordering.RoomID
 	File         ordering.Hash
 	First, Count int
 }
 
-// IfWhole is the First of a request for hashes that only a member with the whole file answers.
+// IfWhole, as FileRequest.First with Count 0, requests the hashes only if the member has the complete file.
 const IfWhole = 1
 
 func (f *FileRequest) fields(c *coder) {
@@ -363,8 +358,8 @@ func (f *FilePiece) fields(c *coder) {
 	c.bytes(&f.Data, MaxPiece)
 }
 
-// FinalsRequest asks which entries a room's final order has after an index.
-// FinalsPages answer it, the last of which has no More.
+// FinalsRequest asks for a room's final order after an index. The reply is a sequence of FinalsPage frames,
+// the last with More unset.
 type FinalsRequest struct {
 	Room  ordering.RoomID
 	After uint64
@@ -376,9 +371,9 @@ func (f *FinalsRequest) fields(c *coder) {
 	c.in.Check(f.After+1 > 0)
 }
 
-// FinalsPage is a part of the final order. It has a List, unless it is the last.
+// FinalsPage is a part of the final order. Only the last page may have an empty List.
 type FinalsPage struct {
-	First uint64            // index of the first of List, at least 1
+	First uint64            // index of List[0]; at least 1
 	List  []ordering.Listed // by index, without a gap
 	More  bool              // another page follows
 }
@@ -391,7 +386,7 @@ func (f *FinalsPage) fields(c *coder) {
 		c.in.Check(l.Seq > 0)
 	})
 	c.in.Check(f.First > 0 && f.First+uint64(len(f.List)) >= f.First && (len(f.List) > 0 || !f.More))
-	for left := f.List; len(left) > 0; { // how many places have the same source, and that source
+	for left := f.List; len(left) > 0; { // the sources are run-length encoded
 		var n int
 		var source ordering.Source
 		if c.out != nil {
@@ -412,7 +407,7 @@ func (f *FinalsPage) fields(c *coder) {
 	}
 }
 
-// alike returns how many places at the front have the same source, and that source.
+// alike returns how many leading entries have the same source, and that source.
 func alike(list []ordering.Listed) (int, ordering.Source) {
 	source := list[0].Source
 	if n := slices.IndexFunc(list, func(l ordering.Listed) bool { return l.Source != source }); n > 0 {
@@ -427,9 +422,9 @@ type NearbyRequest struct{}
 
 func (*NearbyRequest) fields(*coder) {}
 
-// NearbyReply has at most MaxOffers.
+// NearbyReply lists the rooms that a node offers, at most MaxOffers.
 type NearbyReply struct {
-	By     string // the name of the person who offers them, "" = none was chosen
+	By     string // name of the offering person; may be empty
 	Offers []Offer
 }
 
@@ -452,8 +447,8 @@ type Offer struct {
 
 // AttachRequest asks to use a node as a client on another machine.
 type AttachRequest struct {
-	Secret string   // of an attach link
-	Person [32]byte // seed of the key with which the client's person signs; zero: it has none yet
+	Secret string   // secret of an attach link
+	Person [32]byte // seed of the user's signing key; zero if the client has none yet
 }
 
 func (f *AttachRequest) fields(c *coder) {
@@ -463,14 +458,14 @@ func (f *AttachRequest) fields(c *coder) {
 
 // Why an AttachRequest is refused.
 const (
-	RefusedLink = "link" // the node does not know the secret, or not any more
-	RefusedBusy = "busy" // it may work later
+	RefusedLink = "link" // the secret is unknown or no longer valid
+	RefusedBusy = "busy" // a retry may succeed
 )
 
 // AttachReply answers an AttachRequest. If Refused is "", the API follows on the stream.
 type AttachReply struct {
 	Refused string
-	Person  [32]byte // as in the request; the node's own for the name, if that had none
+	Person  [32]byte // the request's seed or, if that was zero, the node's seed for the user
 }
 
 func (f *AttachReply) fields(c *coder) {
@@ -478,8 +473,8 @@ func (f *AttachReply) fields(c *coder) {
 	c.fixed(f.Person[:])
 }
 
-// frames makes an empty frame of each kind. The kind is the first byte of a frame, and
-// no number is used twice. Those below 32 are of the long-lived stream.
+// frames holds a constructor for each frame kind. The kind is a frame's first byte, and numbers are never
+// reused. Kinds below 32 belong to the long-lived stream.
 var frames = [...]func() Frame{
 	1:  func() Frame { return &Hello{} },
 	2:  func() Frame { return &Heartbeat{} },
@@ -517,7 +512,7 @@ var frames = [...]func() Frame{
 	53: func() Frame { return &MailReply{} },
 }
 
-// kinds are the kinds of frames by typeOf.
+// kinds maps the result of typeOf to a frame kind.
 var kinds = func() map[reflect.Type]uint8 {
 	m := map[reflect.Type]uint8{}
 	for kind, empty := range frames {
@@ -528,8 +523,8 @@ var kinds = func() map[reflect.Type]uint8 {
 	return m
 }()
 
-// typeOf returns the type by which frames differ: that of a Room is its message's, and
-// all signals count as one.
+// typeOf returns the type that determines a frame's kind. For a Room it is the message's type, with all
+// signals counting as one.
 func typeOf(f Frame) reflect.Type {
 	r, ok := f.(*Room)
 	if !ok {

@@ -2,13 +2,13 @@ package wire
 
 import "tertulia/ordering"
 
-// MaxMail is the most bytes of the Data of a MailRequest or MailReply.
+// MaxMail is the maximum size of Data in a MailRequest or MailReply.
 const MaxMail = 512 << 10
 
-// MailRequest asks something of a mailbox. What the Data is depends on the Call.
+// MailRequest is a remote procedure call to a mailbox. The format of Data depends on Call.
 type MailRequest struct {
 	Call string
-	Room ordering.RoomID // zero if it concerns none
+	Room ordering.RoomID // zero if the call is not about a room
 	Data []byte
 }
 
@@ -20,7 +20,7 @@ func (f *MailRequest) fields(c *coder) {
 
 // MailReply answers a MailRequest.
 type MailReply struct {
-	Refused string // why; "" if it was done
+	Refused string // reason for a refusal; empty on success
 	Data    []byte
 }
 

@@ -9,42 +9,42 @@ import (
 	"time"
 )
 
-// ProbeSize is the number of bytes of a probe, as libp2p's ping has them.
+// ProbeSize is the size of a probe in bytes, as required by libp2p's ping protocol.
 const ProbeSize = 32
 
-// ErrStalled says that the receiver has confirmed nothing for too long.
+// ErrStalled means that the receiver has acknowledged nothing within the timeout.
 var ErrStalled = errors.New("bulk: nothing arrives")
 
-// Lane paces all bulk streams of one connection by one Window. They take turns.
+// Lane paces all bulk streams of one connection with a shared Window. The streams take turns.
 type Lane struct {
 	open     func() (io.ReadWriteCloser, error)
-	began    time.Time     // the id of a probe is the time since then
-	turn     chan struct{} // one place: held while a writer waits for room
-	answered chan struct{} // one place: the window has changed
+	began    time.Time     // probe IDs are nanoseconds since this time
+	turn     chan struct{} // mutex; held while a writer waits for window space
+	answered chan struct{} // buffered; signals that the window changed
 	readers  sync.WaitGroup
 
 	mu     sync.Mutex
 	window Window
-	id     uint64             // of the last probe
-	echo   io.ReadWriteCloser // nil: the next probe opens one
+	id     uint64             // ID of the last probe
+	echo   io.ReadWriteCloser // probe stream; opened on demand
 }
 
-// NewLane returns a lane that probes on streams from open. Such a stream shares the connection with the
-// bulk, and sends back what it gets. If it ends, another one is opened.
+// NewLane returns a Lane that sends probes on a stream returned by open. The stream must use the same
+// connection as the bulk data and echo what it receives. It is reopened if it ends.
 func NewLane(open func() (io.ReadWriteCloser, error)) *Lane {
 	return &Lane{open: open, began: time.Now(), turn: make(chan struct{}, 1), answered: make(chan struct{}, 1)}
 }
 
-// RoundTrip tells of a round trip that was measured elsewhere; 0 is none. Without one, a lane that begins
-// beside a busy one takes the other's queue for the length of the link, and adds its own.
+// RoundTrip supplies an externally measured round-trip time; 0 is ignored. Without it, a lane that starts
+// beside a busy one mistakes the other's queueing delay for link latency, and adds its own queue on top.
 func (l *Lane) RoundTrip(d time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.window.RoundTrip(d)
 }
 
-// Write writes b to w as fast as the link carries it. It returns ErrStalled if no probe is answered for so
-// long as patience says.
+// Write writes b to w as fast as the link allows. It returns ErrStalled if no probe is answered within the
+// timeout patience.
 func (l *Lane) Write(w io.Writer, b []byte, patience time.Duration) (written int, err error) {
 	for written < len(b) {
 		n, err := l.admit(len(b)-written, patience)
@@ -60,7 +60,7 @@ func (l *Lane) Write(w io.Writer, b []byte, patience time.Duration) (written int
 	return written, nil
 }
 
-// admit waits until some of so many bytes may be sent, and returns how many.
+// admit waits for window space and returns how many of the requested bytes may be sent.
 func (l *Lane) admit(bytes int, patience time.Duration) (int, error) {
 	l.turn <- struct{}{}
 	defer func() { <-l.turn }()
@@ -87,7 +87,8 @@ func (l *Lane) admit(bytes int, patience time.Duration) (int, error) {
 	}
 }
 
-// probeAfterStep sends a probe if one is due. A writer that waits for room sends it anyway.
+// probeAfterStep sends a probe if one is due. It does nothing while another writer waits for window space,
+// because that writer probes anyway.
 func (l *Lane) probeAfterStep() {
 	select {
 	case l.turn <- struct{}{}:
@@ -103,7 +104,7 @@ func (l *Lane) probeAfterStep() {
 	}
 }
 
-// probe sends one. The turn is held.
+// probe sends a probe. The caller must hold l.turn.
 func (l *Lane) probe() {
 	now := time.Now()
 	l.mu.Lock()
@@ -126,16 +127,16 @@ func (l *Lane) probe() {
 	var b [ProbeSize]byte
 	binary.BigEndian.PutUint64(b[:], id)
 	if _, err := echo.Write(b[:]); err != nil {
-		_ = echo.Close() // its reader ends, too
+		_ = echo.Close() // this also stops the reader
 	}
 }
 
-// read takes in answers until the stream ends.
+// read processes probe replies until the stream ends.
 func (l *Lane) read(echo io.ReadWriteCloser) {
 	var b [ProbeSize]byte
 	for worked := false; ; worked = true {
 		if _, err := io.ReadFull(echo, b[:]); err != nil {
-			_ = echo.Close() // it is of no use any more
+			_ = echo.Close() // the stream is already broken
 			l.ended(worked)
 			return
 		}
@@ -150,8 +151,8 @@ func (l *Lane) read(echo io.ReadWriteCloser) {
 	}
 }
 
-// ended notes that a stream for probes is gone. If it has worked, its open probes are sent again. Otherwise
-// the refusal counts as their answer, so a receiver that answers no probes still gets its bytes.
+// ended handles the loss of the probe stream. If the stream ever worked, the outstanding bytes are probed
+// again. Otherwise they count as acknowledged, so that a receiver that answers no probes still gets its data.
 func (l *Lane) ended(worked bool) {
 	l.mu.Lock()
 	if !worked {
@@ -169,13 +170,13 @@ func (l *Lane) wake() {
 	}
 }
 
-// Close ends the probes of a lane on which nobody writes any more.
+// Close closes the probe stream. No writes may be in progress.
 func (l *Lane) Close() {
 	l.mu.Lock()
 	echo := l.echo
 	l.mu.Unlock()
 	if echo != nil {
-		_ = echo.Close() // nothing waits for its answers
+		_ = echo.Close() // nobody needs the remaining replies
 	}
 	l.readers.Wait()
 }

@@ -1,13 +1,15 @@
-// Package bulk keeps files and histories from filling the queues of a slow link, so that text and
-// heartbeats do not wait behind them. The sender does it alone: the receiver only has to answer probes.
+// Package bulk implements delay-based congestion control for files and histories. It keeps them from filling
+// the queues of a slow link, where they would delay chat messages and heartbeats. All logic is in the sender;
+// the receiver only answers probes.
 //
-// A sender may have as many bytes on their way as the receiver confirmed within the last horizon, which is
-// a round trip of the empty link and a short wait. On a link that has room, that amount grows with every
-// round trip. On a full link, it settles where the queue is as long as that wait, whatever the speed is.
-// The idea is that of FAST TCP and LEDBAT (RFC 6817).
+// The sender may have as many bytes in flight as the receiver acknowledged within the last horizon, which is
+// the idle round-trip time plus a target queueing delay. With spare capacity, this window grows on every
+// round trip. On a saturated link of any speed, it settles where the queueing delay equals the target. The
+// idea comes from FAST TCP and LEDBAT (RFC 6817).
 //
-// On a radio link, loss and jitter delay most probes, though there is no queue. A queue delays all of them. So the
-// amount is never less than what the quickest recent probe has shown to fit within the horizon.
+// On a wireless link, loss and jitter delay most probes even without a queue, whereas a queue delays all of
+// them. The window is therefore never smaller than what the fastest recent probe showed to fit within the
+// horizon.
 package bulk
 
 import (
@@ -17,38 +19,39 @@ import (
 )
 
 const (
-	queueWait   = 200 * time.Millisecond // that bulk adds to a round trip, with half of the shortest one
-	longestBase = 600 * time.Millisecond // a round trip that takes longer has waited in a queue
-	proofLasts  = 2 * time.Second        // for so long, a quick probe counts
+	queueWait   = 200 * time.Millisecond // target queueing delay, in addition to half the base RTT
+	longestBase = 600 * time.Millisecond // cap on the base RTT; more is assumed to be queueing
+	proofLasts  = 2 * time.Second        // how long a fast probe sets the minimum window
 
 	// leastStep is the fewest bytes between two probes. With fewer, headers and probes take more than a tenth of the link.
 	leastStep = 4 << 10
 	steps     = 4 // probes in a full window
 )
 
-// Window says how many bytes may be sent. A probe is anything that travels behind the bytes and that the
-// receiver answers. The zero value lets 4 KiB be on their way at first. It is not safe for concurrent use.
+// Window limits the number of unacknowledged bytes in flight. A probe is any message that is sent after the
+// data and that the receiver answers, which acknowledges that data. The zero value starts with a window of 4
+// KiB. Window is not safe for concurrent use.
 type Window struct {
-	Least int // bytes that may always be on their way
+	Least int // minimum window size in bytes
 
 	sent, confirmed int64
-	probes          []probe       // without an answer, the oldest first
+	probes          []probe       // unanswered probes, oldest first
 	base            time.Duration // the shortest round trip; 0: not known
-	credit          float64       // confirmed bytes, which fade with their age
+	credit          float64       // acknowledged bytes, decaying exponentially with age
 	creditAt        time.Time
 	sentAt          time.Time
-	waits           time.Time // since when the oldest bytes on their way have been the oldest
+	waits           time.Time // time of the last acknowledgement, or of the first send after idling
 	proven          float64   // bytes that fit within the horizon, by the best recent probe
 	provenAt        time.Time
 }
 
-// probe travels behind so many bytes.
+// probe is an unanswered probe. Its reply acknowledges all bytes up to the offset sent.
 type probe struct {
 	id    uint64
 	sent  int64
-	late  time.Duration // after the last of them
+	late  time.Duration // delay between the last data and the probe
 	at    time.Time
-	ahead int64 // of these, the bytes that were on their way
+	ahead int64 // bytes in flight when the probe was sent
 }
 
 // Room returns how many more bytes may be sent now. It may be negative.
@@ -57,7 +60,7 @@ func (w *Window) Room(now time.Time) int { return w.size(now) - int(w.sent-w.con
 // Step returns how many bytes to send between two probes.
 func (w *Window) Step(now time.Time) int { return max(leastStep, w.size(now)/steps) }
 
-// Sent notes bytes that are on their way.
+// Sent records that bytes were sent.
 func (w *Window) Sent(now time.Time, bytes int) {
 	if w.sent == w.confirmed {
 		w.waits = now
@@ -65,7 +68,7 @@ func (w *Window) Sent(now time.Time, bytes int) {
 	w.sent, w.sentAt = w.sent+int64(bytes), now
 }
 
-// Unprobed returns how many bytes on their way have no probe behind them.
+// Unprobed returns the number of bytes in flight that were sent after the last probe.
 func (w *Window) Unprobed() int {
 	if n := len(w.probes); n > 0 {
 		return int(w.sent - w.probes[n-1].sent)
@@ -73,14 +76,15 @@ func (w *Window) Unprobed() int {
 	return int(w.sent - w.confirmed)
 }
 
-// Probed notes a probe behind all that was sent. Its id is greater than those before.
+// Probed records that a probe was sent. IDs must increase.
 func (w *Window) Probed(now time.Time, id uint64) {
 	if w.Unprobed() > 0 {
 		w.probes = append(w.probes, probe{id, w.sent, now.Sub(w.sentAt), now, w.sent - w.confirmed})
 	}
 }
 
-// Answered notes that the probe with an id has arrived, and all before it. It reports whether that is news.
+// Answered records the reply to probe id, which also covers all earlier probes. It reports whether any new
+// bytes were acknowledged.
 func (w *Window) Answered(now time.Time, id uint64) bool {
 	before, arrived := w.confirmed, 0.0
 	for ; len(w.probes) > 0 && w.probes[0].id <= id; w.probes = w.probes[1:] {
@@ -95,13 +99,13 @@ func (w *Window) Answered(now time.Time, id uint64) bool {
 	if w.confirmed == before {
 		return false
 	}
-	// A long frame is confirmed at once, but only a part of it has arrived within the horizon.
+	// A large frame is acknowledged all at once, so credit only the part that arrived within the horizon.
 	recent := w.horizon().Seconds() / max(w.horizon(), now.Sub(w.waits)).Seconds()
 	w.credit, w.creditAt, w.waits = w.faded(now)+recent*arrived, now, now
 	return true
 }
 
-// RoundTrip notes a measured round trip; 0 is none.
+// RoundTrip records a measured round-trip time; 0 is ignored.
 func (w *Window) RoundTrip(d time.Duration) {
 	if d > 0 {
 		w.base = min(cmp.Or(w.base, d), d)
@@ -128,7 +132,7 @@ func (w *Window) faded(now time.Time) float64 {
 	return w.credit * w.fade(now.Sub(w.creditAt))
 }
 
-// fade returns the weight of bytes of an age.
+// fade returns the exponential decay factor for the given age.
 func (w *Window) fade(age time.Duration) float64 {
 	return math.Exp(-max(0, age).Seconds() / w.horizon().Seconds())
 }

@@ -1,4 +1,5 @@
-// Package gate bounds the streams that other nodes open. It is told whether a device is known, and knows no protocol.
+// Package gate limits the number and rate of incoming streams. Unknown peers ("strangers") get lower limits;
+// the caller decides who is known. It is independent of any protocol.
 package gate
 
 import (
@@ -10,36 +11,37 @@ import (
 
 // Limits of the streams that other nodes open.
 const (
-	perPeerStreams     = 8  // of one protocol, served at a time
-	totalStreams       = 64 // the same for all peers together
-	perStrangerStreams = 2  // the same for a stranger, which is a peer that is not known
-	strangerStreams    = 32 // the same for all strangers
+	perPeerStreams     = 8  // concurrent streams per known peer and protocol
+	totalStreams       = 64 // concurrent streams per protocol
+	perStrangerStreams = 2  // concurrent streams per unknown peer and protocol
+	strangerStreams    = 32 // concurrent streams of all unknown peers per protocol
 	joinWindow         = 10 * time.Second
-	memberJoins        = 64   // in joinWindow, of a member, which may pass on what newcomers ask
-	maxTurnTakers      = 2048 // devices in joinWindow, beyond which no new stranger gets a turn
+	memberJoins        = 64   // per member and joinWindow; members forward join requests
+	maxTurnTakers      = 2048 // devices per joinWindow, above which new strangers are refused
 )
 
-// JoinsInWindow is how often a stranger passes a Seldom gate in ten seconds.
+// JoinsInWindow is how many streams an unknown peer may open in ten seconds if Gate.Seldom is set.
 const JoinsInWindow = 5
 
-// Gate bounds how many streams of a protocol are served at a time. Strangers get only a
-// part of the places. The first stream of a known peer is always served: there are only as
-// many of them as there are members.
+// Gate limits the concurrent streams of one protocol. Unknown peers may use only part of the capacity. A
+// known peer's first stream is always served, since the number of known peers is bounded.
 type Gate struct {
-	Seldom bool // each stranger may come JoinsInWindow times in joinWindow, each member memberJoins times
+	// Seldom enables rate limiting: JoinsInWindow streams per joinWindow for each unknown peer, and
+	// memberJoins for each member.
+	Seldom bool
 
 	mu        sync.Mutex
 	in        map[ordering.DeviceKey]int
 	total     int
-	strangers int // of total
+	strangers int // the part of total used by unknown peers
 	since     time.Time
-	came      map[ordering.DeviceKey]int // how often, since then
+	came      map[ordering.DeviceKey]int // streams per peer in the current rate window
 }
 
-// New returns a gate through which nobody has come.
+// New returns an empty Gate.
 func New() *Gate { return &Gate{in: map[ordering.DeviceKey]int{}} }
 
-// Enter reports whether a stream of a peer may be served. Then release is to be called.
+// Enter reports whether a peer's stream may be served. If so, the caller must call release when done.
 func (g *Gate) Enter(d ordering.DeviceKey, known bool) (release func(), ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -71,7 +73,7 @@ func (g *Gate) Serving() int {
 	return g.total
 }
 
-// hasPlace is called with mu held.
+// hasPlace checks the concurrency limits. The caller must hold g.mu.
 func (g *Gate) hasPlace(d ordering.DeviceKey, known bool) bool {
 	if !known {
 		return g.in[d] < perStrangerStreams && g.strangers < strangerStreams && g.total < totalStreams
@@ -79,8 +81,8 @@ func (g *Gate) hasPlace(d ordering.DeviceKey, known bool) bool {
 	return g.in[d] == 0 || g.in[d] < perPeerStreams && g.total < totalStreams
 }
 
-// hasTurn takes one of a peer's turns. The number of strangers that have some is bounded
-// too. mu is held.
+// hasTurn counts a stream against a peer's rate limit and reports whether it is allowed. The number of
+// unknown peers per window is limited too. The caller must hold g.mu.
 func (g *Gate) hasTurn(d ordering.DeviceKey, known bool, now time.Time) bool {
 	if now.Sub(g.since) > joinWindow {
 		g.since, g.came = now, map[ordering.DeviceKey]int{}

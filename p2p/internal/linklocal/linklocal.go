@@ -1,7 +1,9 @@
-// Package linklocal lets libp2p dial IPv6 link-local addresses, the only ones on a cable with no router.
+// Package linklocal lets libp2p dial IPv6 link-local addresses, the only addresses on a network without a
+// router.
 //
-// libp2p drops every such address before it dials. So the address book has them in a form of their own: the zone,
-// and the address without its prefix fe80. That form means nothing on another computer, and is never passed on.
+// libp2p filters out such addresses before dialling, so the address book stores them in an encoded form: the
+// zone, and the address without its fe80 prefix. That form is meaningless on other computers and is never
+// sent to them.
 package linklocal
 
 import (
@@ -19,7 +21,8 @@ import (
 
 var prefix = [2]byte{0xfe, 0x80}
 
-// Addr returns the form of a TCP port at a link-local address with its zone. For other addresses, ok is false.
+// Addr returns the encoded multiaddr for a TCP port at a link-local address with a zone. For other addresses,
+// ok is false.
 func Addr(ip netip.Addr, port int) (a ma.Multiaddr, ok bool) {
 	b := ip.As16()
 	if !ip.Is6() || [2]byte(b[:2]) != prefix || ip.Zone() == "" || port == 0 {
@@ -38,7 +41,7 @@ func Is(a ma.Multiaddr) bool {
 
 // Transport dials the addresses that Addr returns. It implements transport.Transport.
 type Transport struct {
-	TCP transport.Transport // also listens for them
+	TCP transport.Transport // the underlying transport, which also does the listening
 }
 
 // Dial connects with the link-local address that a stands for.
@@ -52,7 +55,7 @@ func (t Transport) Dial(ctx context.Context, a ma.Multiaddr, id peer.ID) (transp
 	return t.TCP.Dial(ctx, ma.Multiaddr{a[0], *whole, a[2]}, id)
 }
 
-// CanDial is Is.
+// CanDial reports whether a is an encoded link-local address.
 func (Transport) CanDial(a ma.Multiaddr) bool { return Is(a) }
 
 // Listen fails: the TCP transport listens.
@@ -60,7 +63,7 @@ func (Transport) Listen(ma.Multiaddr) (transport.Listener, error) {
 	return nil, errors.New("linklocal: this transport only dials")
 }
 
-// Protocols returns the one that the TCP transport lacks.
+// Protocols returns ip6zone, which the TCP transport does not claim.
 func (Transport) Protocols() []int { return []int{ma.P_IP6ZONE} }
 
 // Proxy is false: the connections are direct.

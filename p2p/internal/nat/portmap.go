@@ -1,5 +1,5 @@
-// Package nat gets connections through routers: it asks the router for a port, and punches holes. It does not know who is a
-// member, nor when to try.
+// Package nat implements NAT traversal by port mapping and hole punching. The caller decides which peers to
+// connect to, and when.
 package nat
 
 import (
@@ -13,22 +13,22 @@ import (
 	"tertulia/p2p/internal/wake"
 )
 
-// A router that did not answer is looked for again, after a pause that doubles.
+// Bounds of the backoff for repeating a failed router discovery.
 const (
 	routerFirst = time.Minute
 	routerMost  = time.Hour
 )
 
-// PortMap asks the router to let connections in. libp2p's own manager looks for a router once, so this one
-// replaces that manager when the router changes or was not found. It implements basichost.NATManager.
+// PortMap asks the router to forward ports. libp2p's manager discovers the router only once, so PortMap
+// restarts that manager when the router changes or was not found. It implements basichost.NATManager.
 type PortMap struct {
-	again  wake.Signal // the router may be another one
+	again  wake.Signal // signals that the router may have changed
 	now    atomic.Pointer[basichost.NATManager]
 	cancel context.CancelFunc
 	done   chan struct{}
 }
 
-// NewPortMap starts with a first manager that start makes.
+// NewPortMap returns a running PortMap that calls start to create each underlying manager.
 func NewPortMap(start func() basichost.NATManager) *PortMap {
 	ctx, cancel := context.WithCancel(context.Background())
 	p := &PortMap{again: wake.New(), cancel: cancel, done: make(chan struct{})}
@@ -39,13 +39,15 @@ func NewPortMap(start func() basichost.NATManager) *PortMap {
 			p.now.Store(&m)
 			pause = p.wait(ctx, m, pause)
 			p.now.Store(nil)
-			_ = m.Close() // before the next, whose mappings it would remove; a router that is gone forgets them
+			// Close before starting the next manager, whose mappings this would remove. Errors are harmless,
+			// because mappings at an unreachable router expire.
+			_ = m.Close()
 		}
 	}()
 	return p
 }
 
-// wait returns when m is to be replaced, with the pause for the next one.
+// wait blocks until m should be replaced, and returns the backoff for its successor.
 func (p *PortMap) wait(ctx context.Context, m basichost.NATManager, pause time.Duration) time.Duration {
 	for missed := time.After(pause); ; {
 		select {
@@ -61,10 +63,10 @@ func (p *PortMap) wait(ctx context.Context, m basichost.NATManager, pause time.D
 	}
 }
 
-// Renew has the router looked for again: it may be another one.
+// Renew restarts router discovery, for example after a network change.
 func (p *PortMap) Renew() { p.again.Wake() }
 
-// GetMapping returns the address under which the router passes connections on to a, or nil.
+// GetMapping returns the external address that the router forwards to a, or nil.
 func (p *PortMap) GetMapping(a ma.Multiaddr) ma.Multiaddr {
 	if m := p.now.Load(); m != nil {
 		return (*m).GetMapping(a)
@@ -78,7 +80,7 @@ func (p *PortMap) HasDiscoveredNAT() bool {
 	return m != nil && (*m).HasDiscoveredNAT()
 }
 
-// Close gives the ports back.
+// Close removes the port mappings.
 func (p *PortMap) Close() error {
 	p.cancel()
 	<-p.done

@@ -18,16 +18,15 @@ import (
 	"tertulia/p2p/internal/netaddr"
 )
 
-// PunchWait is the time for both routers to let a direct connection in.
+// PunchWait is the timeout of a direct dial during hole punching.
 const PunchWait = 3 * time.Second
 
-// maxObserved is how many of its own public addresses a node keeps, as others saw them.
+// maxObserved limits how many of this node's public addresses, as observed by peers, are kept.
 const maxObserved = 8
 
-// Puncher gets direct connections through two routers: both nodes dial at the same moment, and each
-// router takes the other side's packets for answers. libp2p does this once, when two nodes meet at a
-// relay. A node that has just started may not know its public address by then. So this one can do it
-// again.
+// Puncher performs NAT hole punching: both nodes dial simultaneously, so each NAT treats the other side's
+// packets as replies. libp2p tries this only once, when two nodes meet at a relay, but a node that has just
+// started may not know its public address yet. Puncher allows retries.
 type Puncher struct {
 	service *holepunch.Service
 
@@ -53,7 +52,7 @@ func NewPuncher(h host.Host) (*Puncher, error) {
 	return p, nil
 }
 
-// See notes under which address another node sees this one.
+// See records an address at which a peer observed this node.
 func (p *Puncher) See(own ma.Multiaddr) {
 	if own == nil || !manet.IsPublicAddr(own) || netaddr.IsRelayed(own) {
 		return
@@ -64,14 +63,14 @@ func (p *Puncher) See(own ma.Multiaddr) {
 	p.observed = p.observed[max(0, len(p.observed)-maxObserved):]
 }
 
-// Forget drops the addresses that this node had behind another router.
+// Forget drops the observed addresses, after the router has changed.
 func (p *Puncher) Forget() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.observed = nil
 }
 
-// public returns the addresses at which a router may let another node in.
+// public returns the candidates for hole punching: the public addresses in all, and the observed ones.
 func (p *Puncher) public(all []ma.Multiaddr) []ma.Multiaddr {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -79,8 +78,8 @@ func (p *Puncher) public(all []ma.Multiaddr) []ma.Multiaddr {
 	return slices.DeleteFunc(all, func(a ma.Multiaddr) bool { return !manet.IsPublicAddr(a) })
 }
 
-// Connect looks for a direct way to a node that is connected through a relay. It waits until this one
-// knows a public address of its own, or until ctx ends.
+// Connect tries to connect directly to a relayed peer. It first waits until this node has a known public
+// address, and gives up when ctx is done.
 func (p *Puncher) Connect(ctx context.Context, id peer.ID) error {
 	done := make(chan error, 1)
 	go func() { done <- p.service.DirectConnect(id) }()

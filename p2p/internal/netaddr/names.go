@@ -10,7 +10,8 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// MaxName is the length of the longest DNS name, in bytes, whose addresses fit into a decision about a mailbox.
+// MaxName is the maximum length of a DNS name in bytes. It ensures that the name's addresses fit into the
+// entry that adds a mailbox to a room.
 const MaxName = 77
 
 // hostName matches a host name whose last label is not a number, which excludes IPv4 addresses.

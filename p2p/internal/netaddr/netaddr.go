@@ -1,4 +1,5 @@
-// Package netaddr tells where an address leads, and keeps the addresses of this node. It knows no peer and no connection.
+// Package netaddr classifies multiaddrs, resolves DNS names and tracks this node's own addresses. It has no
+// state of peers or connections.
 package netaddr
 
 import (
@@ -10,14 +11,14 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
-// IsRelayed reports whether an address goes by way of another node.
+// IsRelayed reports whether a is a relay circuit address.
 func IsRelayed(a ma.Multiaddr) bool {
 	_, err := a.ValueForProtocol(ma.P_CIRCUIT)
 	return err == nil
 }
 
-// IsNear reports whether an address is a direct one of this machine or of a network that it is in.
-// Home networks, too, may have public addresses.
+// IsNear reports whether a is a direct address that is private or on a subnet of this machine. The subnet
+// check is needed because home networks can have public addresses.
 func IsNear(a ma.Multiaddr) bool {
 	if IsRelayed(a) || manet.IsPrivateAddr(a) {
 		return !IsRelayed(a)
@@ -45,7 +46,7 @@ func OnlyLoopback(listen []string) bool {
 
 // IP returns the IP address with which a multiaddr begins, or the zero value.
 func IP(a ma.Multiaddr) netip.Addr {
-	raw, _ := manet.ToIP(a) // nil for a name
+	raw, _ := manet.ToIP(a) // nil for a DNS name
 	ip, _ := netip.AddrFromSlice(raw)
 	return ip.Unmap()
 }

@@ -15,17 +15,17 @@ import (
 	"tertulia/p2p/internal/netwatch"
 )
 
-// formerLasts is how long an address that is gone is kept out of the host's list. libp2p reads the
-// interfaces once a minute.
+// formerLasts is how long a removed interface address is filtered out of the host's list, which libp2p
+// refreshes only once a minute.
 const formerLasts = 2 * time.Minute
 
-// Own makes the addresses of this node from the interfaces as they are now.
+// Own derives this node's addresses from the current network interfaces.
 type Own struct {
 	*netwatch.Watcher
 	Name string // the DNS name of the node as SplitName reads it, or ""; set before the host starts
 
 	mu     sync.Mutex
-	listen []ma.Multiaddr           // of the host; nil until it listens
+	listen []ma.Multiaddr           // the host's listen addresses; nil until ListensOn
 	had    map[netip.Addr]time.Time // the addresses of interfaces, and when each was seen last
 }
 
@@ -55,8 +55,8 @@ func (o *Own) Port() int {
 	return 0
 }
 
-// local returns the addresses at which the node listens on interfaces, the most useful first. IPv6 link-local
-// ones mean nothing without the reader's zone, and are left out.
+// local returns the node's listen addresses on each interface, the most useful first. IPv6 link-local
+// addresses are omitted, because they are meaningless without the dialler's zone.
 func (o *Own) local() (addrs []ma.Multiaddr) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -74,8 +74,8 @@ func (o *Own) local() (addrs []ma.Multiaddr) {
 	return addrs
 }
 
-// Announced returns the addresses for mDNS. One on the IPv6 loopback comes early: a node with no other IPv6
-// address tells by it that it listens on its link-local ones.
+// Announced returns the addresses for mDNS. The IPv6 loopback TCP address comes first, because for a node
+// without other IPv6 addresses it reveals the port of the link-local ones.
 func (o *Own) Announced() []ma.Multiaddr {
 	addrs := o.local()
 	if i := slices.IndexFunc(addrs, func(a ma.Multiaddr) bool { return IP(a) == netip.IPv6Loopback() && a[1].Code() == ma.P_TCP }); i > 0 {
@@ -84,9 +84,9 @@ func (o *Own) Announced() []ma.Multiaddr {
 	return addrs
 }
 
-// Renew is the host's address factory. It replaces the addresses of interfaces in libp2p's list by the present
-// ones. Those for containers are left out if there is a better one: elsewhere they lead to the dialler itself.
-// The addresses under the DNS name come first.
+// Renew is the host's address factory. It replaces the interface addresses in libp2p's list with the current
+// ones, and puts DNS addresses first. Container bridge addresses are omitted if there is a better one,
+// because on another computer they lead to the dialler itself.
 func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 	state, now := o.State(), time.Now()
 	named, local := o.named(), o.local()

@@ -12,8 +12,8 @@ import (
 // Limits of name resolution.
 const (
 	lookupTimeout = 15 * time.Second
-	firstWait     = 2 * time.Second        // that a dial waits for a name without an earlier answer
-	renewalWait   = 200 * time.Millisecond // that a dial waits before it uses the earlier answer
+	firstWait     = 2 * time.Second        // how long a dial waits if no answer is cached
+	renewalWait   = 200 * time.Millisecond // how long a dial waits before using the cached answer
 	maxLookups    = 256                    // names whose last answer is kept
 )
 

@@ -1,5 +1,5 @@
-// Package netwatch tells which networks this computer is in, and when that changes. It knows
-// nothing of peers, and sends no packet.
+// Package netwatch reads this computer's network interfaces and routes, and reports changes to them. It sends
+// no packets.
 package netwatch
 
 import (
@@ -12,48 +12,48 @@ import (
 	"github.com/libp2p/go-netroute"
 )
 
-// Kind says what an address is good for. A lower kind is more likely to reach other computers.
+// Kind classifies an interface address. A lower Kind is more likely to reach other computers.
 type Kind int
 
-// The kinds.
+// Address kinds.
 const (
-	Default  Kind = iota // the default route leaves by it
-	Physical             // of a cable or a radio
-	Tunnel               // of a VPN
-	Guests               // of a network for the containers and virtual machines on this computer
+	Default  Kind = iota // the source address of a default route
+	Physical             // Ethernet or Wi-Fi
+	Tunnel               // VPN
+	Guests               // a bridge for local containers or virtual machines
 	Loopback
 )
 
-// Addr is an address of an interface that is switched on.
+// Addr is an address of an interface that is up.
 type Addr struct {
 	netip.Prefix
-	Interface int // its index
+	Interface int // interface index
 	Kind      Kind
-	Tunnelled bool       // its interface is a VPN's, whatever Kind says
-	Running   bool       // the cable is in, or the radio is connected
-	Gateway   netip.Addr // with Default
+	Tunnelled bool       // the interface is a VPN, even if Kind is Default
+	Running   bool       // the cable is plugged in, or Wi-Fi is connected
+	Gateway   netip.Addr // set only if Kind is Default
 }
 
 // State has the addresses of this computer, the most useful first.
 type State []Addr
 
-// Online reports whether the computer is in a network. A VPN or a bridge for containers alone is none.
+// Online reports whether the computer is connected to a network. VPNs and container bridges do not count.
 func (s State) Online() bool {
 	return slices.ContainsFunc(s, func(a Addr) bool { return a.Running && a.Kind <= Physical && !a.Tunnelled })
 }
 
-// Index returns the place of an address in s, or -1.
+// Index returns the index of ip in s, or -1.
 func (s State) Index(ip netip.Addr) int {
 	ip = ip.Unmap().WithZone("")
 	return slices.IndexFunc(s, func(a Addr) bool { return a.Addr() == ip })
 }
 
-// Routes returns the addresses by which the default routes leave.
+// Routes returns the source addresses of the default routes.
 func (s State) Routes() State {
 	return slices.DeleteFunc(slices.Clone(s), func(a Addr) bool { return a.Kind != Default })
 }
 
-// Read returns the present state. It leaves out what the system does not tell.
+// Read returns the current state, omitting anything that the system fails to report.
 func Read() (s State) {
 	interfaces, _ := net.Interfaces()
 	gateways := defaultRoutes()
@@ -65,7 +65,7 @@ func Read() (s State) {
 		addrs, _ := i.Addrs()
 		for _, text := range addrs {
 			p, err := netip.ParsePrefix(text.String())
-			if err != nil || kind > Physical && p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() { // each container brings one
+			if err != nil || kind > Physical && p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() { // every container adds such an address
 				continue
 			}
 			a := Addr{Prefix: p, Interface: i.Index, Kind: kind, Tunnelled: kind == Tunnel, Running: i.Flags&net.FlagRunning != 0}
@@ -81,7 +81,7 @@ func Read() (s State) {
 	return s
 }
 
-// rank orders addresses by their kind, and those without a cable after the others of that kind.
+// rank orders addresses by kind, with disconnected interfaces last within each kind.
 func (a Addr) rank() int {
 	if a.Running {
 		return 2 * int(a.Kind)
@@ -89,14 +89,14 @@ func (a Addr) rank() int {
 	return 2*int(a.Kind) + 1
 }
 
-// defaultRoutes returns the gateways of the default routes, by the address that each route leaves by.
+// defaultRoutes returns the gateways of the default routes, keyed by source address.
 func defaultRoutes() map[netip.Addr]netip.Addr {
 	gateways := map[netip.Addr]netip.Addr{}
 	router, err := netroute.New()
 	if err != nil {
 		return nil
 	}
-	for _, far := range []string{"198.51.100.1", "2001:db8::1"} { // reserved for documents, so no other route leads there
+	for _, far := range []string{"198.51.100.1", "2001:db8::1"} { // documentation addresses match only the default route
 		_, via, from, err := router.Route(net.ParseIP(far))
 		if source, ok := netip.AddrFromSlice(from); ok && err == nil {
 			gateway, _ := netip.AddrFromSlice(via) // a tunnel has none
@@ -106,7 +106,8 @@ func defaultRoutes() map[netip.Addr]netip.Addr {
 	return gateways
 }
 
-// No system tells in a common way what an interface is for, but the programs that make them keep to these names.
+// There is no portable way to query an interface's purpose, so it is guessed from these conventional name
+// prefixes.
 var (
 	guestNames = []string{
 		"docker", "br-", "veth", "virbr", "vnet", "lxcbr", "lxdbr", "incusbr", "podman", "cni", "flannel", "cali", "vboxnet", "vmnet",

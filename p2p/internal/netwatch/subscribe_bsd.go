@@ -12,8 +12,8 @@ func routeSocket() (int, error) {
 	return fd, err
 }
 
-// isChange reports whether a routing message tells of a change. The socket also gets the answers to
-// every question for a route, among them those of Read.
+// isChange reports whether a routing message describes a change. The socket also receives the replies to all
+// route queries, including those made by Read.
 func isChange(message []byte) bool {
 	const typeAt = 3 // after the length and the version
 	if len(message) <= typeAt {

@@ -18,5 +18,5 @@ func routeSocket() (int, error) {
 	return fd, nil
 }
 
-// isChange is true: the socket gets only the groups that it asked for.
+// isChange always returns true, because the socket subscribes only to change notifications.
 func isChange([]byte) bool { return true }

@@ -8,11 +8,11 @@ import (
 )
 
 const (
-	settle    = 200 * time.Millisecond // a change comes in several steps: link, address, route
-	pollEvery = 2 * time.Second        // where the system reports no changes
+	settle    = 200 * time.Millisecond // debounce: link, address and route change separately
+	pollEvery = 2 * time.Second        // fallback if change notifications are unavailable
 )
 
-// Watcher follows the state. It sleeps until the system reports a change.
+// Watcher keeps the network State up to date. It is idle until the system reports a change.
 type Watcher struct {
 	state atomic.Pointer[State]
 	woke  atomic.Bool
@@ -29,7 +29,8 @@ func New() *Watcher {
 // State returns the state that was read last. The caller must not change it.
 func (w *Watcher) State() State { return *w.state.Load() }
 
-// Woke says that the computer slept. It may be in another network with the same addresses.
+// Woke forces a change notification after the computer slept, because it may be on a different network with
+// the same addresses.
 func (w *Watcher) Woke() {
 	w.woke.Store(true)
 	w.wake()

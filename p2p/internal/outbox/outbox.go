@@ -1,5 +1,5 @@
-// Package outbox queues the frames for one peer: it decides which goes next, and which is dropped if there are too many. It
-// knows neither the stream nor the time.
+// Package outbox implements the send queue for one peer. It decides which frame is sent next, and which is
+// dropped on overflow. It does no I/O and uses no clock.
 package outbox
 
 import (
@@ -14,54 +14,57 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// Limits of what waits for one peer. The queues of all peers share the bytes of a run.
+// Limits of one peer's queue. A run that is queued for several peers is in memory only once.
 const (
 	maxQueuedSignals     = 1024    // signals and relays
-	maxQueuedSignalBytes = 4 << 20 // bytes that they carry
+	maxQueuedSignalBytes = 4 << 20 // total payload of signals and relays
 	maxQueuedRooms       = 4096    // rooms with a Digest or Have waiting
 	maxRecordLists       = 16      // PeerRecords frames
 	maxQueuedEphemera    = 256     // Ephemerals, of all rooms
 )
 
-// Limits of the pushes that wait for one peer.
+// Limits of the pushes ("hints") queued for one peer.
 const (
 	MaxQueuedHints = 4096
-	MaxQueuedBytes = 8 << 20 // of their runs
+	MaxQueuedBytes = 8 << 20 // total size of their runs
 )
 
-// fewBytes is the size up to which a Raft message, or all pushes of a room, go before longer ones.
+// fewBytes is the size up to which a Raft message, or a room's whole backlog of pushes, has priority over
+// larger ones.
 const fewBytes = 2 << 10
 
-// Queue is the queue of frames to one peer. Rooms come first, then signals and relays in
-// their order, then signed addresses, then the other messages in their order, and Ephemerals
-// last. Of a room's Digests, of its Haves and of a device's Notices, only the last is kept. If there are too many
-// messages of a kind, the oldest is dropped; of signals, the oldest that is repeated anyway.
-// A line of text in a quiet room overtakes the bulk of other rooms, and long Raft messages.
+// Queue is the priority queue of frames to one peer. The Rooms frame is sent first, then signals and relays
+// in order, then signed addresses, then other messages in order, and Ephemerals last. A small push in a quiet
+// room overtakes other rooms' backlogs and large Raft messages.
+//
+// Only the latest Digest and Have of each room, and the latest Notice of each device, are kept. On overflow
+// the oldest message of the same class is dropped. Among signals, those that the sender retransmits anyway
+// are dropped first.
 type Queue struct {
-	Ready wake.Signal // there is something to take
+	Ready wake.Signal // signals that a frame is available
 
 	mu       sync.Mutex
 	rooms    *wire.Rooms
-	shared   *wire.Rooms // the last that were queued
+	shared   *wire.Rooms // the most recently queued room list
 	records  []*wire.PeerRecords
 	signals  list.List               // of *wire.Room
-	carried  int                     // bytes that the signals carry
-	sending  *wire.Room              // the long Raft message that was taken last, until the link has room again
+	carried  int                     // total payload bytes in signals
+	sending  *wire.Room              // the large Raft message in flight, until the next Take
 	queue    list.List               // of *wire.Room
-	hints    list.List               // of the queue's elements that are pushes
-	bytes    int                     // of the runs in hints
-	bytesOf  map[ordering.RoomID]int // the same for each room that has some
+	hints    list.List               // the elements of queue that are pushes
+	bytes    int                     // total size of the queued pushes
+	bytesOf  map[ordering.RoomID]int // size of the queued pushes per room
 	control  map[controlKey]*list.Element
 	ephemera list.List // of *wire.Room; they go last, and beyond the limit the oldest is dropped
 }
 
-// Dropped counts the messages that were dropped for others.
+// Dropped counts the messages that Put discarded. Hints covers pushes and Ephemerals.
 type Dropped struct{ Hints, Signals int }
 
 type controlKey struct {
 	room   ordering.RoomID
 	digest bool // a Digest, else a Have
-	notice bool // neither, but the Notice of a device
+	notice bool // the key is for a device's Notice instead
 	of     ordering.DeviceKey
 }
 
@@ -120,8 +123,8 @@ func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 	return gone
 }
 
-// isOnItsWay reports whether a long Raft message is the same as one that waits or is being sent. Its sender
-// repeats it sooner than a slow link carries it.
+// isOnItsWay reports whether f duplicates a large Raft message that is queued or in flight. Raft can
+// retransmit faster than a slow link delivers.
 func (o *Queue) isOnItsWay(f *wire.Room) bool {
 	raft, ok := f.Msg.(*ordering.Raft)
 	if !ok || BulkBytes(f) == 0 {
@@ -139,8 +142,8 @@ func (o *Queue) isOnItsWay(f *wire.Room) bool {
 	return o.sending != nil && same(o.sending)
 }
 
-// carries returns the bytes that a signal or relay carries. Other signals are small, and
-// only their number is bounded.
+// carries returns the payload size of a signal or relay. Small signal types count as 0, and are limited only
+// in number.
 func carries(f *wire.Room) int {
 	switch m := f.Msg.(type) {
 	case *ordering.Raft:
@@ -153,8 +156,8 @@ func carries(f *wire.Room) int {
 	return 0
 }
 
-// leastMissed returns the oldest signal that its sender repeats, or if there is none the
-// oldest of all. signals is not empty.
+// leastMissed picks the signal to drop: the oldest that its sender will retransmit, or else the oldest of
+// all. o.signals must not be empty.
 func (o *Queue) leastMissed() *list.Element {
 	for e := o.signals.Front(); e != nil; e = e.Next() {
 		switch e.Value.(*wire.Room).Msg.(type) {
@@ -175,12 +178,12 @@ func (o *Queue) replace(key controlKey, f *wire.Room) {
 	if old, ok := o.control[key]; ok {
 		o.queue.Remove(old)
 	} else if len(o.control) >= maxQueuedRooms {
-		return // anti-entropy says it again
+		return // anti-entropy will resend it
 	}
 	o.control[key] = o.queue.PushBack(f)
 }
 
-// drop removes one of the hints, and returns its push.
+// drop removes a push from the queue and returns it.
 func (o *Queue) drop(hint *list.Element) *wire.Room {
 	f := o.queue.Remove(o.hints.Remove(hint).(*list.Element)).(*wire.Room)
 	size := BulkBytes(f)
@@ -191,7 +194,7 @@ func (o *Queue) drop(hint *list.Element) *wire.Room {
 	return f
 }
 
-// Share replaces the Rooms that wait, unless the peer was told the same.
+// Share queues a list of shared rooms, replacing any pending one. It does nothing if the list is unchanged.
 func (o *Queue) Share(rooms *wire.Rooms) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -202,7 +205,7 @@ func (o *Queue) Share(rooms *wire.Rooms) {
 	o.Ready.Wake()
 }
 
-// Tell appends signed addresses. Beyond the limit they are left out.
+// Tell queues signed addresses, or drops them if too many are pending.
 func (o *Queue) Tell(r *wire.PeerRecords) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -228,7 +231,8 @@ func BulkBytes(f *wire.Room) int {
 // Take removes the next frame, or returns nil.
 func (o *Queue) Take() wire.Frame { return o.next(true) }
 
-// TakeUrgent is Take for a full link. It leaves the bulk, and the messages that must not overtake it.
+// TakeUrgent is like Take, for when the send window is full. It skips bulk messages and those that must not
+// overtake them.
 func (o *Queue) TakeUrgent() wire.Frame { return o.next(false) }
 
 func (o *Queue) next(withBulk bool) wire.Frame {
@@ -272,7 +276,7 @@ func (o *Queue) next(withBulk bool) wire.Frame {
 	return nil
 }
 
-// urgentSignal returns the first signal that is no bulk, or nil. The Raft messages of a room keep their order.
+// urgentSignal returns the first non-bulk signal, or nil. It never reorders the Raft messages of one room.
 func (o *Queue) urgentSignal() *list.Element {
 	var held []ordering.RoomID
 	for e := o.signals.Front(); e != nil; e = e.Next() {
@@ -289,7 +293,7 @@ func (o *Queue) urgentSignal() *list.Element {
 	return nil
 }
 
-// lightPush returns the first of the hints of a room in which only a little waits, or nil.
+// lightPush returns the oldest push from a room with at most [fewBytes] queued, or nil.
 func (o *Queue) lightPush() *list.Element {
 	for _, size := range o.bytesOf {
 		if size <= fewBytes {

@@ -1,5 +1,5 @@
-// Package track carries the bytes of a session from a stream at a relay to a direct one, and loses none. It does not know
-// what they say, nor when to move.
+// Package track migrates a byte stream from a relayed connection to a direct one without losing data. The
+// caller decides when to migrate.
 package track
 
 import (
@@ -15,19 +15,19 @@ import (
 
 var errMoves = errors.New("p2p: the session moves already")
 
-// Track carries bytes over one stream, and then over the next.
+// Track is a byte stream whose underlying libp2p stream can be replaced.
 type Track struct {
 	mu              sync.Mutex
-	in, out         network.Stream // the same, except during a move
-	nextIn, nextOut network.Stream // nil: there is none
+	in, out         network.Stream // identical except during a migration
+	nextIn, nextOut network.Stream // the pending replacement, or nil
 
-	Moved func() // called by Read when it has moved
+	Moved func() // called by Read after it switches streams
 }
 
 // New returns a track that begins on a stream.
 func New(s network.Stream) *Track { return &Track{in: s, out: s} }
 
-// Offer has the track go on over another stream when the peer does.
+// Offer prepares to switch to next once the peer has switched.
 func (t *Track) Offer(next network.Stream) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -38,7 +38,7 @@ func (t *Track) Offer(next network.Stream) error {
 	return nil
 }
 
-// Accept has the track go on over a stream that the peer offers.
+// Accept starts switching to a stream that the peer offered.
 func (t *Track) Accept(next network.Stream) error {
 	if err := t.Offer(next); err != nil {
 		return err
@@ -77,7 +77,7 @@ func (t *Track) Read(b []byte) (int, error) {
 	return t.Read(b)
 }
 
-// WriteBy fails if the peer has not taken b at the deadline.
+// WriteBy writes b with a deadline, first switching streams if a migration is pending.
 func (t *Track) WriteBy(b []byte, deadline time.Time) (int, error) {
 	t.mu.Lock()
 	old := t.out
@@ -104,14 +104,14 @@ func (t *Track) Conn() network.Conn {
 	return t.in.Conn()
 }
 
-// SetReadDeadline holds for the present stream.
+// SetReadDeadline sets the read deadline of the current stream only.
 func (t *Track) SetReadDeadline(at time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.in.SetReadDeadline(at)
 }
 
-// CloseWrite tells the peer that nothing more comes.
+// CloseWrite closes the sending direction.
 func (t *Track) CloseWrite() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -121,7 +121,7 @@ func (t *Track) CloseWrite() error {
 // Close implements io.Closer.
 func (t *Track) Close() error { return t.each(network.Stream.Close) }
 
-// Reset breaks the track off.
+// Reset aborts all underlying streams.
 func (t *Track) Reset() error { return t.each(network.Stream.Reset) }
 
 func (t *Track) each(do func(network.Stream) error) (err error) {

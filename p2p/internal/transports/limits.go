@@ -22,8 +22,8 @@ const (
 	newConnsAtOnce    = 256
 )
 
-// What libp2p is told that a node with many connections may use. The memory is an upper bound for accounting:
-// each TCP stream counts with its whole receive window, which is allocated only while data waits in it.
+// Resource budget of a node that serves many connections. The memory is only an accounting bound: each TCP
+// stream counts with its whole receive window, which is allocated only while it holds data.
 const (
 	manyMemory = 16 << 30
 	manyFiles  = 4096
@@ -36,7 +36,7 @@ const relayPeerMemory = 1 << 20
 type Relay struct {
 	Circuits        int // in total
 	CircuitsPerPeer int
-	BufferBytes     int // of one circuit, in each direction
+	BufferBytes     int // per circuit and direction
 }
 
 // allow replaces libp2p's limits for the relay service, which count a request to renew a reservation against the

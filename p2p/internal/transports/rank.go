@@ -13,16 +13,17 @@ import (
 )
 
 const (
-	quicHandicap  = 200 * time.Millisecond // on private networks
-	linkHandicap  = 100 * time.Millisecond // of link-local addresses
-	relayHandicap = 250 * time.Millisecond // after direct addresses
+	quicHandicap  = 200 * time.Millisecond // dial delay for QUIC on private networks
+	linkHandicap  = 100 * time.Millisecond // dial delay for link-local addresses
+	relayHandicap = 250 * time.Millisecond // dial delay for relay addresses
 )
 
-// RankDials prefers TCP on private networks: the kernel of a killed peer closes
-// its TCP connections at once, while QUIC finds out by a time-out. Across the
-// internet libp2p's own ranking holds, which prefers QUIC for its hole punching. Relays come
-// last, and of them those first that this node is connected with: libp2p dials
-// one relay after the other, and waits long for one that is gone.
+// RankDials assigns a dial delay to each address. On private networks it prefers TCP, because the kernel
+// closes a killed peer's TCP connections immediately, while QUIC needs a timeout. Public addresses use
+// libp2p's ranking, which prefers QUIC for hole punching.
+//
+// Relays come last, starting with those already connected, because libp2p dials relays one at a time and
+// waits long for a dead one.
 func RankDials(addrs []ma.Multiaddr) []network.AddrDelay {
 	var ranked []network.AddrDelay
 	var public []ma.Multiaddr
@@ -35,7 +36,7 @@ func RankDials(addrs []ma.Multiaddr) []network.AddrDelay {
 				after *= 2
 			}
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: after})
-		case linklocal.Is(a): // an address that a router gave outlasts more
+		case linklocal.Is(a): // prefer router-assigned addresses, which are more stable
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: linkHandicap})
 		case !netaddr.IsNear(a):
 			public = append(public, a)

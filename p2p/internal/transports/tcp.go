@@ -12,9 +12,10 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
-// tcpTransport dials the internet from the port on which it listens, as passing a router needs, and a private
-// network from a new port each time. With one pair of ports, two neighbours that dial at once share a connection
-// whose handshake fails, and a firewall that has dropped one dial drops the next ones for minutes.
+// tcpTransport dials public addresses from its listening port, as NAT traversal requires, and private
+// addresses from an ephemeral port. With a fixed port pair, two LAN peers that dial simultaneously would
+// share one connection whose handshake fails, and a firewall that dropped one dial would drop later ones for
+// minutes.
 type tcpTransport struct {
 	*tcp.TcpTransport
 	private *tcp.TcpTransport

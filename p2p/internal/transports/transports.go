@@ -1,5 +1,5 @@
-// Package transports says how hosts connect: over which transports, in which order, and within which limits. It knows none of
-// the protocols that run over the connections.
+// Package transports configures libp2p's transports, dial order and resource limits. It is independent of the
+// application protocols.
 package transports
 
 import (
@@ -17,21 +17,21 @@ import (
 	quic "github.com/libp2p/go-libp2p/p2p/transport/quic"
 )
 
-// streamWindow is the number of bytes that a TCP stream may have sent and the peer
-// has not read. If the sender does not pace them, heartbeats and signals wait behind them:
-// 42 ms at 100 Mbit/s, where libp2p's own 16 MiB would take more than a second. A history
-// is still fetched at 5 MB/s over a round trip of 100 ms.
+// streamWindow is the maximum flow-control window of a stream over TCP, in bytes. Heartbeats and signals can
+// queue behind a full window of unpaced data: 42 ms at 100 Mbit/s, compared with over a second for libp2p's
+// default of 16 MiB. It still allows 5 MB/s at a round-trip time of 100 ms.
 const streamWindow = 512 << 10
 
-// Options are the options for how hosts connect, those of nodes and of clients.
-// A write fails if the peer takes nothing for writeWait.
+// Options returns the libp2p transport options shared by nodes and clients. A write fails if it is stalled
+// for writeWait.
 func Options(writeWait time.Duration) []libp2p.Option {
 	return []libp2p.Option{
 		libp2p.Transport(newTCP),
 		libp2p.Transport(quic.NewTransport, quic.WithTLSIdentityOption(libp2ptls.WithCertTemplate(timeless()))),
-		libp2p.Security(noise.ID, noise.New), // first, because it asks no clock
+		libp2p.Security(noise.ID, noise.New), // preferred, because it does not depend on the clock
 		libp2p.Security(libp2ptls.ID, libp2ptls.New),
-		// Dials to members that are off would make libp2p take UDP and IPv6 for broken, and dial nobody by them.
+		// Disable black hole detection. Failed dials to offline members would make libp2p consider UDP and
+		// IPv6 broken and stop using them.
 		libp2p.UDPBlackHoleSuccessCounter(nil),
 		libp2p.IPv6BlackHoleSuccessCounter(nil),
 		libp2p.Muxer(yamux.ID, newYamux(writeWait)),
@@ -40,8 +40,8 @@ func Options(writeWait time.Duration) []libp2p.Option {
 	}
 }
 
-// timeless returns the form of a certificate that holds by every clock. libp2p's own holds from an hour ago, so
-// two computers whose clocks differ by more refuse each other.
+// timeless returns a certificate template that is valid at any plausible time. libp2p's default is valid from
+// one hour ago, so computers whose clocks differ by more would reject each other.
 func timeless() *x509.Certificate {
 	return &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{SerialNumber: "1"},
@@ -53,7 +53,7 @@ func timeless() *x509.Certificate {
 func newYamux(writeWait time.Duration) network.Multiplexer {
 	t := *yamux.DefaultTransport
 	t.MaxStreamWindowSize = streamWindow
-	t.MeasureRTTInterval = 10 * time.Minute  // its pings would be two fifths of all packets of a calm link
-	t.ConnectionWriteTimeout = 2 * writeWait // it may fire after half of that
+	t.MeasureRTTInterval = 10 * time.Minute  // default pings would be 40% of a quiet link's packets
+	t.ConnectionWriteTimeout = 2 * writeWait // the timeout may fire after half its value
 	return &t
 }

@@ -1,14 +1,14 @@
 // Package wake lets one goroutine wake another without waiting for it.
 package wake
 
-// Signal wakes the goroutine that receives from it. If that one is busy, it sees one wake
-// later.
+// Signal is a buffered channel that wakes its receiver. Wakes that occur while the receiver is busy are
+// coalesced into one.
 type Signal chan struct{}
 
-// New returns a signal that has not been given.
+// New returns a Signal with no pending wake.
 func New() Signal { return make(Signal, 1) }
 
-// Wake gives the signal. It never waits.
+// Wake signals the receiver. It never blocks.
 func (w Signal) Wake() {
 	select {
 	case w <- struct{}{}:
