@@ -1,29 +1,30 @@
 package mutant
 
-// Mistakes in the graph of entries.
+// Deliberate bugs in the entry graph.
 const (
-	// InviteOutlives keeps an invite valid after a removal that has it in its causal past.
-	// H6: the removed device comes back by it.
+	// InviteOutlives keeps earlier invites valid after a removal, so the removed device can rejoin. It breaks
+	// H6.
 	InviteOutlives Mutant = "invite-outlives"
-	// AnyoneReadmits lets every member readmit a removed device. H6.
+	// AnyoneReadmits lets every member readmit a removed device. It breaks H6.
 	AnyoneReadmits Mutant = "anyone-readmits"
-	// AnyoneAdmits lets every member admit newcomers although the room has the rule Ask. H6.
+	// AnyoneAdmits lets every member admit newcomers although the room has the rule Ask. It breaks H6.
 	AnyoneAdmits Mutant = "anyone-admits"
-	// YoungerDecides lets the decision of an administrator count although an elder has taken away
-	// its right meanwhile. H6.
+	// YoungerDecides applies an administrator's decision even though a more senior administrator concurrently
+	// revoked its rights. It breaks H6.
 	YoungerDecides Mutant = "younger-decides"
-	// IgnoreDecisions takes the decisions of administrators for lines of an unknown kind, as the
-	// versions before them do. H6. Worlds also have single members that do so, and bear them.
+	// IgnoreDecisions treats administrator decisions as lines of unknown kind, as older versions do. It
+	// breaks H6. The simulator also uses it for individual members, to model older versions that the room
+	// must tolerate.
 	IgnoreDecisions Mutant = "ignore-decisions"
-	// AnyConsent takes the consent that a device gave to one member for a consent to all. H6.
+	// AnyConsent lets any member use a removal consent that was given to one specific device. It breaks H6.
 	AnyConsent Mutant = "any-consent"
-	// AnyRelease accepts an entry without its body, whoever has signed the release. L2.
+	// AnyRelease accepts an erased entry regardless of who signed the erasure. It breaks L2.
 	AnyRelease Mutant = "any-release"
-	// NoHeir lets nobody recover a room whose creator was removed by a linked device. P11.
+	// NoHeir lets nobody recover a room whose creator was removed by a linked device. It breaks P11.
 	NoHeir Mutant = "no-heir"
-	// SelfRank lets a member of a class vote that gives itself a priority. H5.
+	// SelfRank lets a non-administrator vote under the Class rule by claiming a high priority. It breaks H5.
 	SelfRank Mutant = "self-rank"
-	// HiddenAdmit has a first entry link only to the highest entries. L1: its author can write nothing if
-	// none of them knows of its Admit.
+	// HiddenAdmit links a member's first entry only to the newest entries, so the member cannot write if none
+	// of those depends on its Admit. It breaks L1.
 	HiddenAdmit Mutant = "hidden-admit"
 )

@@ -1,10 +1,12 @@
-// Package mutant names deliberate mistakes, one for each rule that safety or
-// liveness rests on. The simulator must find every one of them: this shows that it
-// guards the rules. Only tests use a mutant; the program runs with None.
+// Package mutant lists deliberate bugs for mutation testing, one for each protocol rule that safety or
+// liveness depends on. The simulator must detect every one of them, which shows that its checks cover the
+// rules. Only tests enable a mutant; the program always runs with None.
+//
+// Codes such as L6, U8 and P-7 refer to the rules and invariants in docs/protocol.md.
 package mutant
 
-// Mutant names one mistake.
+// Mutant identifies one deliberate bug.
 type Mutant string
 
-// None is no mistake.
+// None selects the correct behavior.
 const None Mutant = ""

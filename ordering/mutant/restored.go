@@ -1,11 +1,14 @@
 package mutant
 
-// Mistakes of a replica whose disk was set back (docs/protocol.md#set-back).
+// Deliberate bugs in a replica whose disk was rolled back (docs/protocol.md#set-back).
 const (
-	// EarlyPledge: it shows its pledge before it has met a member, and is taken for a liar. U12.
+	// EarlyPledge sends the signed hard state before the rollback check, so peers consider the replica
+	// malicious. It breaks U12.
 	EarlyPledge Mutant = "early-pledge"
-	// EarlyVector: it says what it holds before it has met a member, and that fetches a fork. U12.
+	// EarlyVector advertises the local entries before the rollback check, so a peer fetches a fork. It breaks
+	// U12.
 	EarlyVector Mutant = "early-vector"
-	// CopyLeads: it knows that its disk is a copy, and leads before it has met a member. P-1.
+	// CopyLeads lets a replica whose disk is known to be a copy become leader before the rollback check. It
+	// breaks P-1.
 	CopyLeads Mutant = "copy-leads"
 )

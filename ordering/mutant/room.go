@@ -1,65 +1,74 @@
 package mutant
 
-// Mistakes in what a replica believes of a member that lies. Each names the rule, then the
-// invariant that it breaks.
+// Deliberate bugs that mostly trust a malicious member. Each comment gives the violated rule, the faulty
+// behavior and the invariant that it breaks.
 const (
-	// HeirOutside has the only voter stop without taking its heir into the view. B9: nothing becomes final any more.
+	// HeirOutside (B9): the only voter shuts down without adding its successor to the view, so nothing more
+	// becomes final.
 	HeirOutside Mutant = "heir-outside"
-	// BelieveClaim (docs/protocol.md#set-back): a replica takes a member's word that it has
-	// written or promised more than its disk has, without a signature of its own. U12.
+	// BelieveClaim (docs/protocol.md#set-back): a replica accepts a peer's claim that it was rolled back,
+	// without requiring its own signature as proof. It breaks U12.
 	BelieveClaim Mutant = "believe-claim"
 	// BelieveFeed (P9): a device without a seat may send records, ask for votes and claim to lead.
 	// P-3.
 	BelieveFeed Mutant = "believe-feed"
 	// WaitForLearner (docs/protocol.md#seats): a learner that never catches up keeps the others
-	// from voting. U8.
+	// from voting. It breaks U8.
 	WaitForLearner Mutant = "wait-for-learner"
-	// AnyoneLeads (P9): any device may have a view sealed. U8.
+	// AnyoneLeads (P9): replicas seal an epoch at the request of any device, not just the leader. It breaks U8.
 	AnyoneLeads Mutant = "anyone-leads"
-	// VoteTwice (docs/protocol.md#twice): nobody compares the votes of others. P-1.
+	// VoteTwice (docs/protocol.md#twice): double votes go undetected. It breaks P-1.
 	VoteTwice Mutant = "vote-twice"
 )
 
-// FeedsOnward (P5): an observer that has missed a record gets it again only when the room pauses. U8.
+// FeedsOnward (P5): a record that an observer missed is resent only once the room is idle. It breaks U8.
 const FeedsOnward Mutant = "feeds-onward"
 
-// StaleStanding (B12): a standing that was long on its way through others replaces a newer one. P-7.
+// StaleStanding (B12): a delayed, relayed status overwrites a newer one. It breaks P-7.
 const StaleStanding Mutant = "stale-standing"
 
-// SparesTheView (L11): a member of the view is not asked for its Ack until it has said that it has caught up. U8.
+// SparesTheView (L11): a view member's Ack is not requested until the member reports that it has caught up.
+// It breaks U8.
 const SparesTheView Mutant = "spares-the-view"
 
-// AsksLate (L12): a replica that has fetched a long history waits its second before it asks for Acks. U8.
+// AsksLate (L12): after fetching a long history, a replica waits the usual second before requesting Acks. It
+// breaks U8.
 const AsksLate Mutant = "asks-late"
 
-// OnlyNearVoters (L10): a leader that reaches most voters only through others cannot drop a member from the view. U8.
+// OnlyNearVoters (L10): a leader that reaches most voters only by relay cannot evict a member from the view.
+// It breaks U8.
 const OnlyNearVoters Mutant = "only-near-voters"
 
-// RestAtOnce (docs/protocol.md#control-log): a leader rests as soon as nothing is pending, and never repeats its last commit. U8.
+// RestAtOnce (docs/protocol.md#control-log): a leader stops ticking as soon as nothing is pending, so it
+// never resends its last commit index. It breaks U8.
 const RestAtOnce Mutant = "rest-at-once"
 
-// ParkCut (H6): a replica keeps the entries of a removed member parked, though the cut of an epoch names them. U8.
+// ParkCut (H6): a replica does not accept a removed member's entries, even though an epoch's cut includes
+// them. It breaks U8.
 const ParkCut Mutant = "park-cut"
 
-// ParkSnapshot (H6): the same, though a snapshot covers them. U8.
+// ParkSnapshot (H6): a replica does not accept a removed member's entries, even though a snapshot covers
+// them. It breaks U8.
 const ParkSnapshot Mutant = "park-snapshot"
 
-// Mistakes about a voter that was removed.
+// Deliberate bugs involving a voter that was removed from the room.
 const (
-	// IgnoreRemoval (B13): a leader goes on as a member while its graph lacks its removal. U8, if it is the only voter.
+	// IgnoreRemoval (B13): a removed leader keeps acting as a member until the removal is in its graph. It
+	// breaks U8 if the leader is the only voter.
 	IgnoreRemoval Mutant = "ignore-removal"
-	// ParkSealed (L9): the voters keep the entries of a removed member parked, though a seal names them. U8.
+	// ParkSealed (L9): voters do not accept a removed member's entries, even though another voter sealed the
+	// epoch with them. It breaks U8.
 	ParkSealed Mutant = "park-sealed"
-	// FormerSeals (L9): the seal of a removed voter counts, though the members have a majority. H6: what it
-	// writes after its removal gets into the cut.
+	// FormerSeals (L9): a removed voter's seal counts even though current members have a quorum, so entries
+	// written after the removal get into the epoch's cut. It breaks H6.
 	FormerSeals Mutant = "former-seals"
 )
 
-// Mistakes in large rooms.
+// Deliberate bugs in large rooms.
 const (
-	// NoSpreading (docs/protocol.md#large-rooms): the leader passes nothing on, though the others count
-	// on it. U8.
+	// NoSpreading (docs/protocol.md#large-rooms): the leader does not forward entries, although the members
+	// rely on it to. It breaks U8.
 	NoSpreading Mutant = "no-spreading"
-	// WideView (L12): members without a seat are in the view, so everybody waits for them. U8.
+	// WideView (L12): members without a seat are in the view, so everybody waits for them. It breaks U8.
 	WideView Mutant = "wide-view"
 )

@@ -13,8 +13,8 @@ import (
 // attestation is a snapshot and an Ack that arrive late, and safety does not depend on when messages arrive.
 type attestations struct {
 	*ledger
-	kept    []*ordering.Attestation     // at a mailbox: the newest of each signer
-	unsaved map[ordering.DeviceKey]bool // the signers of those that are not on disk
+	kept    []*ordering.Attestation     // on a mailbox: the newest attestation from each signer
+	unsaved map[ordering.DeviceKey]bool // signers whose attestation is not yet on disk
 	due     time.Time                   // when this replica has to attest again; zero means never
 }
 
@@ -24,7 +24,8 @@ type attested struct {
 	finalIndex uint64
 }
 
-// forwarded is what a mailbox last forwarded to a member, and in answer to which standing.
+// forwarded records the attestations that a mailbox last forwarded to a member, and the member's status at
+// the time.
 type forwarded struct {
 	list     []*ordering.Attestation
 	standing *ordering.Standing
@@ -43,7 +44,8 @@ func loadAttestations(l *ledger, saved []byte) *attestations {
 	return as
 }
 
-// makeReady adds what is due to the Ready. The standings of this Ready must be in it already.
+// makeReady sends, saves and forwards the attestations that are due. Call it after the status messages have
+// been added to the Ready.
 func (as *attestations) makeReady() {
 	if as.silent {
 		return
@@ -53,8 +55,8 @@ func (as *attestations) makeReady() {
 	as.forward()
 }
 
-// attest sends an attestation to each mailbox without a seat: after each standing, and when the final list has grown.
-// Growth is attested at most once a second, unless this replica is about to stop.
+// attest sends an attestation to each mailbox without a seat, after each status message and when the final
+// list has grown. Growth is attested at most once a second, unless this replica is shutting down.
 func (as *attestations) attest() {
 	if as.due = (time.Time{}); as.frozen() || !as.vouches(as.cfg.Self) {
 		return
@@ -75,7 +77,8 @@ func (as *attestations) attest() {
 	}
 }
 
-// vouches reports whether others need the word of a replica to learn what is final.
+// vouches reports whether v is an authority on what is final: a seat holder, or a member of a Lamport epoch's
+// view.
 func (as *attestations) vouches(v ordering.Origin) bool {
 	return as.status.Conf.Seats(v) || as.isLamport() && slices.Contains(as.list.Epoch().View, v)
 }
@@ -123,8 +126,8 @@ func (as *attestations) keep(a *ordering.Attestation) {
 	as.unsaved[a.From.Device] = true
 }
 
-// save stores the attestations when one of them could not be had again: its signer has disconnected, or this Core is
-// about to end. Saving each as it arrives would cost a write to the database every second.
+// save persists the attestations when one of them could not be obtained again, because its signer has
+// disconnected or this Core is about to end. Saving each on arrival would cost a database write every second.
 func (as *attestations) save() {
 	due := len(as.unsaved) > 0 && (as.peers.own.Draining || as.ready.Install != nil)
 	for signer := range as.unsaved {

@@ -11,13 +11,14 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Observers are fed committed records. A replica that needs records which the log no longer has
-// gets a snapshot, and the final list up to it from any peer.
+// This file brings other replicas up to date. Observers, the members outside the Raft group, are sent
+// committed records. A replica that needs compacted records receives a snapshot instead, and fetches the
+// final list up to the snapshot from any peer.
 
-// Limits of feeding.
+// Limits on sending committed records to observers.
 const (
-	feedAhead = 1024            // records sent to an observer beyond those that it said to have
-	feedRetry = 2 * time.Second // after that, records that were sent count as lost
+	feedAhead = 1024            // records sent beyond an observer's reported commit index
+	feedRetry = 2 * time.Second // timeout after which unconfirmed records are resent
 )
 
 // feed sends committed records to observers (P5).
@@ -38,7 +39,7 @@ func (f *finality) feed() {
 		if has != k.had {
 			k.had, k.hadAt = has, f.now
 		}
-		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && f.cfg.Mutant != mutant.FeedsOnward // while newer records keep coming
+		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && f.cfg.Mutant != mutant.FeedsOnward // no progress, even though newer records were sent
 		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(feedRetry)) {
 			k.fed, k.installs, k.hadAt = has, false, f.now
 		}
@@ -54,16 +55,16 @@ func (f *finality) feed() {
 	}
 }
 
-// feeds reports whether this replica is to feed another. The leader feeds all observers, and other
-// seat holders those that do not hear the leader. The creator also feeds those that follow no leader:
-// nothing proves to them the seats that earlier versions gave, and they believe the creator (P9).
+// feeds reports whether this replica should send committed records to v. The leader serves all observers, and
+// other seat holders serve those that cannot reach the leader. The creator also serves those with no known
+// leader: seats granted by older versions have no certificate, so such observers trust only the creator (P9).
 func (f *finality) feeds(v ordering.Origin, k *known) bool {
 	s := k.standing
 	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.keeps(v.Device) {
 		return false
 	}
 	if f.graph.IsFounder(v.Device) && f.peers.hears(v) && len(f.lostVoters()) > 0 {
-		return true // it may have to go on alone, and must know all (P11)
+		return true // v may have to recover the room and needs every record (P11)
 	}
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && f.cfg.Self != f.graph.Creator() {
 		return false
@@ -71,13 +72,14 @@ func (f *finality) feeds(v ordering.Origin, k *known) bool {
 	lost := s.Leader == (ordering.Origin{}) && f.cfg.Self == f.graph.Creator()
 	p, leads := f.peers.connected[v.Device], f.status.Role == control.Leader
 	if p == nil {
-		return leads && !k.direct // it asked through others
+		return leads && !k.direct // only if v's status arrived through a relay
 	}
 	return p.met && !p.vital.Suspected && (leads || lost || f.status.Leader == ordering.Origin{} || !p.hears[f.status.Leader.Device])
 }
 
-// install brings in a snapshot that the control log holds back (P8). First the graph must hold all
-// entries that it covers; then the final list up to it is fetched from a peer, and checked.
+// install installs a snapshot that the control log has received (P8). It waits until the graph has all the
+// entries that the snapshot covers, then fetches the missing part of the final list from a peer and verifies
+// it.
 type install struct {
 	*ledger
 	snapshot
@@ -85,19 +87,19 @@ type install struct {
 	from ordering.DeviceKey // the peer that was asked last
 }
 
-// snapshot is a snapshot, with the part of its list that is here.
+// snapshot is a pending snapshot and the part of its final list fetched so far.
 type snapshot struct {
 	control.Snapshot
 	state  linear.State
 	base   uint64 // index after which order begins
 	order  []ordering.Listed
-	got    bool               // the last fetch brought something
-	failed ordering.DeviceKey // the peer that brought nothing last
-	again  time.Time          // nothing to do before it
-	done   bool               // it is installed, or of no use
+	got    bool               // the last fetch returned data
+	failed ordering.DeviceKey // the last peer whose fetch failed
+	again  time.Time          // earliest time of the next attempt
+	done   bool               // installed, or unusable
 }
 
-// proceed takes the next step, if there is a snapshot.
+// proceed advances the installation of the pending snapshot, if any.
 func (in *install) proceed() {
 	held := in.log.Held()
 	if held == nil {
@@ -107,11 +109,11 @@ func (in *install) proceed() {
 		state, err := linear.ParseState(held.State)
 		var order []ordering.Listed
 		if err == nil && in.base == in.list.Index() && state.Index >= in.state.Index {
-			order = in.order // a newer snapshot has the same beginning
+			order = in.order // the part already fetched is also valid for a newer snapshot
 		}
 		in.snapshot = snapshot{Snapshot: *held, state: state, base: in.list.Index(), order: order}
-		// No leader makes a snapshot that cannot be read. If the list here went further, in the
-		// open epoch, a newer snapshot will do.
+		// Give up on a snapshot that is unreadable, which no correct leader sends, or that the local list has
+		// overtaken within the open epoch. A newer snapshot can be used instead.
 		in.done = err != nil || state.Index < in.base
 	}
 	switch {
@@ -126,14 +128,14 @@ func (in *install) proceed() {
 	}
 }
 
-// wake ends a wait for entries, or for a peer that has the list.
+// wake cancels the retry delay, unless it is due to a failed fetch of the list.
 func (in *install) wake() {
 	if in.failed == (ordering.DeviceKey{}) {
 		in.again = time.Time{}
 	}
 }
 
-// covers reports whether a run has its place in the snapshot that waits.
+// covers reports whether run is already final in the pending snapshot.
 func (in *install) covers(run ordering.Run) bool {
 	return in.log.Held() != nil && slices.ContainsFunc(in.state.Emitted, func(e ordering.Ref) bool {
 		return e.Origin == run.Origin() && e.Seq >= run.Last().Seq
@@ -166,7 +168,7 @@ func (in *install) fetch() {
 	}
 	if !found {
 		for _, p := range in.peers.all() {
-			p.regained = p.regained || in.isLarge() // it is asked: there, standings may be old
+			p.regained = p.regained || in.isLarge() // request a fresh status; in large rooms it may be stale
 		}
 		in.again = in.now.Add(FetchRetry)
 		return
@@ -175,7 +177,7 @@ func (in *install) fetch() {
 	in.ready.FetchFinals = &FetchFinals{From: from, After: in.base + uint64(len(in.order))}
 }
 
-// pulled takes a part of the list; first is the index of its first entry.
+// pulled appends a fetched part of the final list that starts at index first.
 func (in *install) pulled(from ordering.DeviceKey, first uint64, part []ordering.Listed) {
 	have, want := in.base+uint64(len(in.order)), in.state.Index
 	if !in.busy || in.from != from || first != have+1 || have >= want {
@@ -195,8 +197,8 @@ func (in *install) ended(from ordering.DeviceKey, err error) {
 	}
 }
 
-// finish checks the list and puts it into the Ready. A quorum vouches for the snapshot, and its two
-// hashes for the list: a peer that sends another list causes nothing but another fetch.
+// finish verifies the fetched list against the snapshot's two hashes and adds the installation to the Ready.
+// A quorum agreed on the snapshot, so a peer that sends a wrong list can only cause another fetch.
 func (in *install) finish() {
 	hash, sources := in.list.OrderHash(), in.list.SourceHash()
 	hashes, entries := make([]ordering.Hash, 0, len(in.order)), make([]ordering.Hash, 0, len(in.order))
@@ -224,7 +226,7 @@ func (in *install) finish() {
 	in.done = true
 }
 
-// deadline returns when proceed is to be tried again.
+// deadline returns when proceed should be retried, or zero.
 func (in *install) deadline() time.Time {
 	if in.log.Held() == nil || in.busy || in.done {
 		return time.Time{}

@@ -1,33 +1,31 @@
-// Package room is the pure core of one room at one replica. Its owner hands a Core what happened
-// (somebody wrote, a run arrived, a peer came or went, time passed) and then takes a Ready, as with
-// etcd's raft:
+// Package room is the state machine of one replica of a room. A [Core] has no goroutine, clock or I/O, and is
+// not safe for concurrent use. As with etcd's raft, its owner passes in events (a local write, a received
+// run, a peer connecting, a tick), takes a [Ready], and then must:
 //
-//  1. Make the fields before Send durable, in one commit.
-//  2. Carry out the fields from Send on.
-//  3. Call Advance.
-//  4. Show people what is durable now.
+//   - persist the fields before Send in a single commit;
+//   - perform the requests in the fields from Send onward;
+//   - call Advance;
+//   - show the newly durable state to users.
 //
-// So nothing is sent that could be forgotten, and nothing is shown that could vanish. If step 1
-// fails, the owner throws the Core away and makes another from its disk. A Core has no goroutine,
-// clock or I/O.
+// This order ensures that nothing is sent or shown that a crash could undo. If the commit fails, the owner
+// discards the Core and rebuilds it from disk.
 //
-// Core takes every input and hands it to the part that it concerns:
+// Core dispatches each input to one of four components:
 //
-//	peers      knows who is connected and what replicas said of themselves (peers.go), and
-//	           reaches members that are not connected (relay.go); large.go has the rules of large rooms
-//	exchange   brings every entry to every member (exchange.go, fork.go, holders.go)
-//	standings  tells other replicas how far this one is and what it remembers of them, so that
-//	           a replica that was set back to an older disk learns of it (standing.go, pledge.go)
-//	finality   puts entries in their final order (finality.go), with a leader (election.go,
-//	           leader.go, planning.go) or without (lamport.go, viewchange.go), and helps
-//	           replicas that lack the control log (catchup.go), also through mailboxes (attestations.go)
+//   - [peers] tracks connections and the reported state of each replica (peers.go), and relays messages to
+//     members that are not connected (relay.go). The rules for large rooms are in large.go.
+//   - [exchange] replicates every entry to every member (exchange.go, fork.go, holders.go).
+//   - [standings] sends each peer our progress and our record of the peer's progress, which lets a replica
+//     detect that its disk was rolled back (status.go, hardstate.go).
+//   - [finality] puts entries in their final order (finality.go), with a leader (election.go, leader.go,
+//     planning.go) or without one (lamport.go, viewchange.go). It also updates replicas that lack the control
+//     log, directly (catchup.go) or through mailboxes (attestations.go).
 //
-// A message's way: Say or Receive puts it into the graph, where it is tentative at once, and
-// exchange pushes it on. In an epoch with a leader, the leader proposes it to the control log, and
-// the final list follows the log. In a Lamport epoch, the list takes the entry when all members of
-// the view have acknowledged it.
+// Say or Receive adds a message to the graph, where it has a tentative position at once, and exchange pushes
+// it to peers. In an epoch with a leader, the message becomes final when the leader's proposal commits in the
+// control log. In a Lamport epoch, it becomes final when every member of the view has acknowledged it.
 //
-// The rules that comments name (L6, P2, B4) are those of docs/protocol.md.
+// Rule numbers such as L6, P2 and B4 refer to docs/protocol.md.
 package room
 
 import (
@@ -46,31 +44,31 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Config says who this replica is.
+// Config holds a replica's identity and settings.
 type Config struct {
 	Room     ordering.RoomID
 	Self     ordering.Origin
-	Key      ed25519.PrivateKey // of Self.Device
-	Priority int32              // counts before the name in the rank by which leaders are chosen; NoSeat: it never votes
-	Seed     uint64             // of the jitter in elections; differs between replicas
+	Key      ed25519.PrivateKey // private key of Self.Device
+	Priority int32              // election priority, compared before the name; NoSeat never votes
+	Seed     uint64             // seeds the election jitter; must differ between replicas
 	Waits    Waits              // zero fields mean the defaults
 	Keep     Keep               // zero fields mean the defaults
-	Small    int                // members up to which the room is small; zero means SmallRoom. Only tests set it
-	Mutant   mutant.Mutant      // None but in tests
+	Small    int                // overrides SmallRoom in tests; zero means SmallRoom
+	Mutant   mutant.Mutant      // None except in tests
 
-	Verify func(ordering.Run) (ordering.Verified, error) // a faster ordering.VerifyRun; nil means that one
+	Verify func(ordering.Run) (ordering.Verified, error) // optional faster replacement for ordering.VerifyRun
 }
 
-// NoSeat is the priority of a replica that wants no seat of the control log.
+// NoSeat is the priority of a replica that opts out of being a voter or learner.
 const NoSeat = math.MinInt32
 
-// Waits say how patient a replica is. Safety does not depend on them.
+// Waits holds a replica's timeouts, with the defaults in parentheses. Safety does not depend on them.
 type Waits struct {
-	Stable  time.Duration // a member may vote after being up for so long (10 s)
-	Hold    time.Duration // before a higher rank takes over the lead (10 s)
-	Evict   time.Duration // the view goes on without a member that is suspected for so long (1 s)
-	Readmit time.Duration // it returns after being up for so long (5 s), doubled with each loss
-	Replace time.Duration // a voter that is down for so long is replaced (10 min)
+	Stable  time.Duration // uptime before a member may become a voter (10 s)
+	Hold    time.Duration // delay before a higher-ranking voter takes over as leader (10 s)
+	Evict   time.Duration // time that a member is suspected before it leaves the view (1 s)
+	Readmit time.Duration // uptime before rejoining the view (5 s); doubles per eviction
+	Replace time.Duration // downtime before a voter is replaced (10 min)
 }
 
 func (w Waits) withDefaults() Waits {
@@ -82,11 +80,11 @@ func (w Waits) withDefaults() Waits {
 	return w
 }
 
-// Keep says how much of the control log is kept after it was applied.
+// Keep controls compaction of the control log. The defaults are in parentheses.
 type Keep struct {
-	Records int    // the log is compacted when it has more records (4096)
-	Bytes   int    // or more bytes (8 MiB)
-	Behind  uint64 // records that stay for replicas that lag a little (512)
+	Records int    // record count that triggers compaction (4096)
+	Bytes   int    // log size that triggers compaction (8 MiB)
+	Behind  uint64 // applied records retained for lagging replicas (512)
 }
 
 func (k Keep) withDefaults() Keep {
@@ -102,20 +100,20 @@ type Core struct {
 	peers     *peers
 	exchange  *exchange
 	standings *standings
-	finality  *finality // nil until the genesis is here
-	disk      *stored   // until finality takes it over
+	finality  *finality // nil until the genesis entry arrives
+	disk      *stored   // state loaded from disk; nil once finality is created
 	taken     bool      // a Ready was taken, and Advance not called yet
 }
 
-// shared is what the parts of a Core have in common.
+// shared is the state common to all components of a Core.
 type shared struct {
 	cfg    Config
-	now    time.Time      // of the last input
-	graph  *dag.Graph     // the entries that are held
-	status control.Status // of the control log after its last step; zero while there is none
-	silent bool           // this replica was set back: it says nothing more
+	now    time.Time      // time of the last input
+	graph  *dag.Graph     // all stored entries
+	status control.Status // latest control log status; zero until the log is opened
+	silent bool           // this replica was rolled back and must stop sending
 	opened bool           // an epoch was opened since the last Ready
-	ready  Ready          // what is to be done; every part adds to it
+	ready  Ready          // the next Ready, which all components add to
 }
 
 func (s *shared) send(to ordering.DeviceKey, m ordering.Message) {
@@ -124,7 +122,8 @@ func (s *shared) send(to ordering.DeviceKey, m ordering.Message) {
 
 func (s *shared) tellPeople(e Event) { s.ready.Events = append(s.ready.Events, e) }
 
-// fallSilent ends all messages of this replica. Its owner goes on under a new instance.
+// fallSilent stops this replica from sending and emits a SetBack event, upon which the owner restarts it as a
+// new instance.
 func (s *shared) fallSilent() {
 	if !s.silent {
 		s.silent = true
@@ -132,7 +131,7 @@ func (s *shared) fallSilent() {
 	}
 }
 
-// earliest returns the first of some moments. The zero time means never.
+// earliest returns the earliest nonzero time, or zero if there is none.
 func earliest(moments ...time.Time) (first time.Time) {
 	for _, t := range moments {
 		if !t.IsZero() && (first.IsZero() || t.Before(first)) {
@@ -142,7 +141,7 @@ func earliest(moments ...time.Time) (first time.Time) {
 	return first
 }
 
-// Saved is what the disk gives back, besides the entries.
+// Saved is a room's persisted state, apart from the entries.
 type Saved struct {
 	Control control.Saved
 	Mark    []byte
@@ -155,22 +154,22 @@ type Saved struct {
 	Attestations []byte
 }
 
-// stored is everything that finality goes on from.
+// stored is the state loaded from disk that is needed to create finality.
 type stored struct {
 	Saved
-	mode    ordering.Mode   // with which the room began; 0: the genesis is not here
-	emitted ordering.Vector // Saved.Emitted
-	entries []storedEntry   // not emitted
+	mode    ordering.Mode   // the room's initial mode; 0 until the genesis is seen
+	emitted ordering.Vector // Saved.Emitted as a vector
+	entries []storedEntry   // entries that are not final
 }
 
 type storedEntry struct {
 	*ordering.Entry
-	run    int  // length of the run that ends with it, or 0
-	beside bool // it is of another branch than the one that was held first
+	run    int  // length of the run that this entry ends, or 0
+	beside bool // the entry is on a side branch of a fork
 }
 
-// New returns the core of a room whose graph is empty. Go on with Restore of every entry on disk
-// and Resume, then Receive of the genesis if nothing was restored.
+// New returns a Core with an empty graph. Next, call Restore for every entry on disk, then Resume. If there
+// were no entries, pass the genesis to Receive.
 func New(cfg Config, saved Saved) *Core {
 	cfg.Waits, cfg.Keep = cfg.Waits.withDefaults(), cfg.Keep.withDefaults()
 	cfg.Small = cmp.Or(cfg.Small, SmallRoom)
@@ -187,15 +186,15 @@ func New(cfg Config, saved Saved) *Core {
 	return &Core{shared: s, peers: ps, exchange: x, standings: &standings{shared: s, peers: ps, exchange: x}, disk: disk}
 }
 
-// Found makes the genesis entry of a new room. Its id is the entry's hash.
+// Found creates the genesis entry of a new room. The entry's hash is the room's id.
 func Found(self ordering.Origin, key ed25519.PrivateKey, g ordering.Genesis, wall time.Time) ordering.Verified {
 	return ordering.SignRun(key, ordering.Seal(ordering.Entry{
 		Origin: self, Seq: 1, TS: 1, WallMS: wall.UnixMilli(), Kind: ordering.KindGenesis, Body: g.Encode(),
 	}))
 }
 
-// Restore adds an entry read back from the own disk, in acceptance order. Run is the length of the
-// run that ends with it, or 0; beside says that another entry stands in its place of the chain.
+// Restore adds an entry loaded from disk. Call it in order of acceptance. run is the length of the run that e
+// ends, or 0, and beside marks an entry on a side branch of a fork.
 func (c *Core) Restore(e *ordering.Entry, run int, beside bool) {
 	branch := c.graph.Restore(e, beside)
 	c.exchange.holders.noteDeps(e)
@@ -205,8 +204,8 @@ func (c *Core) Restore(e *ordering.Entry, run int, beside bool) {
 	}
 }
 
-// RestoreOutline is Restore for emitted entries of which the disk has a dag.Outline. It calls restored with
-// those that are whole there.
+// RestoreOutline is like Restore for final entries stored as a [dag.Outline]. It calls restored for each
+// entry that the outline contains in full.
 func (c *Core) RestoreOutline(outline []byte, restored func(*ordering.Entry)) error {
 	c.graph.Reserve(c.disk.emitted)
 	return c.graph.RestoreOutline(outline, func(e *ordering.Entry) {
@@ -215,11 +214,11 @@ func (c *Core) RestoreOutline(outline []byte, restored func(*ordering.Entry)) er
 	})
 }
 
-// RestoreRecent adds one of the newest linear.Window entries of the final list, in any order. The
-// owner has given them all to New or calls it for all.
+// RestoreRecent adds one of the last linear.Window entries of the final list, in any order. The owner must
+// supply all of them, either this way or in Saved.Recent.
 func (c *Core) RestoreRecent(r linear.Recent) { c.disk.Recent = append(c.disk.Recent, r) }
 
-// learnMode learns the room's mode if the entry is the genesis.
+// learnMode records the room's initial mode if e is the genesis.
 func (d *stored) learnMode(e *ordering.Entry) {
 	if e.Kind != ordering.KindGenesis {
 		return
@@ -229,8 +228,7 @@ func (d *stored) learnMode(e *ordering.Entry) {
 	}
 }
 
-// Resume goes on from the disk after all entries were restored. The error says that the disk holds
-// what this program did not write.
+// Resume starts the Core once all entries have been restored. An error means that the saved state is corrupt.
 func (c *Core) Resume(now time.Time) error {
 	c.now = now
 	slices.SortFunc(c.disk.Recent, func(a, b linear.Recent) int { return cmp.Compare(a.Index, b.Index) })
@@ -240,7 +238,7 @@ func (c *Core) Resume(now time.Time) error {
 	return c.begin()
 }
 
-// begin starts finality, if the genesis is here.
+// begin creates c.finality if the genesis entry is available.
 func (c *Core) begin() (err error) {
 	if c.disk.mode == 0 {
 		return nil
@@ -253,10 +251,10 @@ func (c *Core) begin() (err error) {
 	return nil
 }
 
-// Graph gives read access to the entries that are held.
+// Graph returns the room's entry graph. The caller must not modify it.
 func (c *Core) Graph() *dag.Graph { return c.graph }
 
-// Draft is an entry to be written. Plain is the readable payload of a sealed kind.
+// Draft is an entry to be written. If Body is encrypted, Plain is its plaintext.
 type Draft struct {
 	Kind   ordering.Kind
 	Client *ordering.Stamp
@@ -272,12 +270,12 @@ var (
 	ErrSetBack   = errors.New("room: this replica was set back to an older disk")
 )
 
-// NextSeq returns the seq of the next entry that is written here. A sealed body is bound to it.
+// NextSeq returns the seq of the next local entry. The caller needs it to encrypt the body.
 func (c *Core) NextSeq() uint64 { return c.graph.Have()[c.cfg.Self] + 1 }
 
-// Say writes entries as one run (L1): at most MaxRunEntries and MaxRunBytes. It never waits for the
-// network. The caller has checked the stamps. The refs are in the order of the drafts; the entries
-// are durable once their Ready is.
+// Say writes the drafts as one run (L1), limited by MaxRunEntries and MaxRunBytes, and returns their refs in
+// the same order. The caller must have verified the stamps. Say never waits for the network. The entries are
+// durable once the next Ready is persisted.
 func (c *Core) Say(now time.Time, wall time.Time, drafts ...Draft) ([]ordering.Ref, error) {
 	c.now = now
 	refs, accepted, err := c.exchange.write(wall, drafts...)
@@ -287,13 +285,13 @@ func (c *Core) Say(now time.Time, wall time.Time, drafts ...Draft) ([]ordering.R
 	return refs, err
 }
 
-// Receive takes a run that a peer pushed, or that was written here (L2). The error is a
-// *ordering.Refusal; it concerns the run alone.
+// Receive handles a run that was pushed by a peer or written locally (L2). An error is an *ordering.Refusal
+// and concerns only this run.
 func (c *Core) Receive(now time.Time, from ordering.DeviceKey, run ordering.Verified) error {
 	return c.accept(now, from, run, true)
 }
 
-// Pulled takes a run that a fetch brought.
+// Pulled handles a run received in response to a Fetch.
 func (c *Core) Pulled(now time.Time, from ordering.DeviceKey, run ordering.Verified) error {
 	return c.accept(now, from, run, false)
 }
@@ -307,11 +305,11 @@ func (c *Core) accept(now time.Time, from ordering.DeviceKey, run ordering.Verif
 	return err
 }
 
-// enqueue hands runs that the graph took to finality, which begins with the genesis.
+// enqueue passes accepted runs to c.finality, creating it when the genesis arrives.
 func (c *Core) enqueue(accepted []dag.Accepted) {
 	if c.finality == nil && len(accepted) > 0 {
 		c.disk.learnMode(accepted[0].Entries()[0])
-		if err := c.begin(); err != nil { // nothing was on disk, so this is our mistake
+		if err := c.begin(); err != nil { // there is no saved state to be corrupt, so this is a bug
 			panic(fmt.Sprintf("room: begin the final order: %v", err))
 		}
 	}
@@ -320,7 +318,7 @@ func (c *Core) enqueue(accepted []dag.Accepted) {
 	}
 }
 
-// Connect says that a member is connected and shares the room.
+// Connect records that a member has connected for this room.
 func (c *Core) Connect(now time.Time, d ordering.DeviceKey) {
 	c.now = now
 	if d != c.cfg.Self.Device {
@@ -329,18 +327,18 @@ func (c *Core) Connect(now time.Time, d ordering.DeviceKey) {
 	}
 }
 
-// Disconnect says that a member is gone, or no longer shares the room.
+// Disconnect records that a member has disconnected or no longer shares the room.
 func (c *Core) Disconnect(now time.Time, d ordering.DeviceKey) {
 	c.now = now
 	c.peers.disconnect(d)
 	c.exchange.disconnected(d)
 	if v, ok := c.peers.live[d]; ok && c.status.Role == control.Leader {
-		c.finality.log.Unreachable(v) // P13
+		c.finality.log.Unreachable(v) // Raft must be notified of lost peers (P13)
 	}
 	c.wake()
 }
 
-// Connected returns the members that share the room now.
+// Connected returns the members that are currently connected for this room.
 func (c *Core) Connected() []ordering.DeviceKey {
 	list := make([]ordering.DeviceKey, 0, len(c.peers.connected))
 	for _, p := range c.peers.all() {
@@ -349,7 +347,7 @@ func (c *Core) Connected() []ordering.DeviceKey {
 	return list
 }
 
-// Observe says what the failure detector knows of a connected member.
+// Observe updates the failure detector's report on a connected member.
 func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v Vital) {
 	c.now = now
 	if p := c.peers.connected[d]; p != nil {
@@ -358,16 +356,17 @@ func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v Vital) {
 	}
 }
 
-// Health says whether this replica can write, and whether it is about to leave (B2, B9).
+// Health records whether the local disk is writable and whether this replica is shutting down (B2, B9).
 func (c *Core) Health(now time.Time, diskOK, draining bool) {
 	c.now = now
 	c.peers.own.DiskOK, c.peers.own.Draining = diskOK, draining
 	c.wake()
 }
 
-// ShowRemoval says that an entry removes this device, though the graph cannot take it: its past is
-// missing, and members serve a removed device nothing. The caller has checked the author's right to it.
-// Until the graph holds the entry, this replica gives up the lead like any former member (B13).
+// ShowRemoval reports an entry that removes the local device but cannot be added to the graph, because peers
+// no longer serve us its dependencies. The caller must have checked that its author was authorized. The
+// replica then acts as a former member and gives up leadership (B13), until the graph has the entry and takes
+// precedence.
 func (c *Core) ShowRemoval(now time.Time, removal ordering.Ref) {
 	c.now = now
 	if c.cfg.Mutant != mutant.IgnoreRemoval {
@@ -376,14 +375,14 @@ func (c *Core) ShowRemoval(now time.Time, removal ordering.Ref) {
 	}
 }
 
-// wake says that something changed on which elections, seats or the view may depend.
+// wake schedules a re-evaluation of the election, the seats and the view.
 func (c *Core) wake() {
 	if c.finality != nil {
 		c.finality.wake()
 	}
 }
 
-// Woke says that this process slept: the wall clock went on without it (B10).
+// Woke records that the process has resumed from system sleep (B10).
 func (c *Core) Woke(now time.Time) {
 	c.now = now
 	if f := c.finality; f != nil {
@@ -393,8 +392,8 @@ func (c *Core) Woke(now time.Time) {
 	}
 }
 
-// Hear takes a message of a connected member. Pushes go through Receive, once verified. The error
-// is a *ordering.Refusal, for counting.
+// Hear handles a message from a connected member. A Push must instead be verified and passed to Receive. An
+// error is an *ordering.Refusal, intended for metrics.
 func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) error {
 	c.now = now
 	p := c.peers.connected[d]
@@ -419,14 +418,14 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 			return err
 		}
 		return c.handleSignal(m.From, s, false)
-	case *ordering.Ephemeral, *ordering.Notice: // the owner's own affair
-	case *ordering.Push: // not verified: a mistake of the owner
+	case *ordering.Ephemeral, *ordering.Notice: // handled by the owner
+	case *ordering.Push: // unverified; passing it here is a bug in the owner
 		panic("room: a push goes through Receive")
 	}
 	return nil
 }
 
-// handleSignal takes a signal that a member sent, directly or through others.
+// handleSignal handles a direct or relayed signal from d.
 func (c *Core) handleSignal(d ordering.DeviceKey, s ordering.Signal, direct bool) error {
 	if !direct && !c.peers.mayOrder(d) {
 		return ordering.Refuse(ordering.NotMember, ordering.EntryID{})
@@ -435,12 +434,12 @@ func (c *Core) handleSignal(d ordering.DeviceKey, s ordering.Signal, direct bool
 		return c.standings.handle(d, s, direct)
 	}
 	if p := c.peers.connected[d]; p != nil && !p.met || c.finality == nil || c.silent {
-		return nil // a peer first says what it remembers of us
+		return nil // wait for the status handshake, which detects rollbacks
 	}
 	return c.finality.handle(d, s)
 }
 
-// Fetched says that the fetch from a peer ended. All runs that it brought were handed to Pulled before.
+// Fetched records that a fetch has ended. All its runs must already have been passed to Pulled.
 func (c *Core) Fetched(now time.Time, from ordering.DeviceKey, err error) {
 	c.now = now
 	c.exchange.fetched(from, err)
@@ -449,10 +448,11 @@ func (c *Core) Fetched(now time.Time, from ordering.DeviceKey, err error) {
 	}
 }
 
-// FetchesFrom reports whether a fetch from a peer is under way. The owner ends one that gave way to another.
+// FetchesFrom reports whether a fetch from d is in progress. The owner should cancel a fetch once this is
+// false, because another has replaced it.
 func (c *Core) FetchesFrom(d ordering.DeviceKey) bool { return c.exchange.fetch.of(d) != nil }
 
-// Fetching reports whether entries that others have are being brought here. A slow fetch does not count.
+// Fetching reports whether a fetch is scheduled or in progress, ignoring fetches that have become slow.
 func (c *Core) Fetching() bool {
 	return c.exchange.fetch.wants || c.now.Before(c.exchange.fetch.slowAt())
 }
@@ -474,7 +474,7 @@ func (c *Core) CatchUp(now time.Time, d ordering.DeviceKey, since time.Time) boo
 	return !slices.ContainsFunc(wants, func(w ordering.Want) bool { return !c.peers.former(w.Origin.Device) })
 }
 
-// Loaded takes runs from the own disk, in acceptance order, as the answer to Ready.Load.
+// Loaded supplies the runs that Ready.Load requested from disk, in order of acceptance.
 func (c *Core) Loaded(now time.Time, runs []ordering.Run) {
 	c.now = now
 	if c.finality != nil {
@@ -482,7 +482,7 @@ func (c *Core) Loaded(now time.Time, runs []ordering.Run) {
 	}
 }
 
-// FinalsPulled takes a part of a peer's final list. First is the index of its first entry.
+// FinalsPulled supplies a part of a peer's final list, starting at index first, in response to FetchFinals.
 func (c *Core) FinalsPulled(now time.Time, from ordering.DeviceKey, first uint64, part []ordering.Listed) {
 	c.now = now
 	if c.finality != nil {
@@ -490,7 +490,7 @@ func (c *Core) FinalsPulled(now time.Time, from ordering.DeviceKey, first uint64
 	}
 }
 
-// FinalsEnded says that the fetch of finals from a peer ended.
+// FinalsEnded records that a FetchFinals request has ended.
 func (c *Core) FinalsEnded(now time.Time, from ordering.DeviceKey, err error) {
 	c.now = now
 	if c.finality != nil {
@@ -498,7 +498,7 @@ func (c *Core) FinalsEnded(now time.Time, from ordering.DeviceKey, err error) {
 	}
 }
 
-// Tick lets time pass. The owner calls it at Deadline, or more often.
+// Tick advances the time and runs expired timers. The owner calls it at Deadline, or more often.
 func (c *Core) Tick(now time.Time) {
 	c.now = now
 	c.exchange.tick()
@@ -507,7 +507,7 @@ func (c *Core) Tick(now time.Time) {
 	}
 }
 
-// Deadline returns when Tick is next of use. The zero time means never.
+// Deadline returns when Tick should next be called. The zero time means never.
 func (c *Core) Deadline() time.Time {
 	due := earliest(c.exchange.deadline(), c.standings.due)
 	if c.finality != nil {
@@ -516,7 +516,7 @@ func (c *Core) Deadline() time.Time {
 	return due
 }
 
-// Ready returns what is to be done and was not taken yet. Advance follows it.
+// Ready returns the work accumulated since the previous call. Advance must be called before the next Ready.
 func (c *Core) Ready() Ready {
 	if c.taken {
 		panic("room: Ready before the last one was advanced")
@@ -539,7 +539,7 @@ func (c *Core) Ready() Ready {
 	return r
 }
 
-// Advance says that the last Ready is durable and was sent.
+// Advance reports that the last Ready has been persisted and its messages sent.
 func (c *Core) Advance(now time.Time) {
 	c.now, c.taken = now, false
 	if c.finality != nil {

@@ -9,13 +9,13 @@ import (
 	"tertulia/ordering/sequencer"
 )
 
-// elect shows the scene to the election if something changed or a wait is over.
+// elect runs the election logic if its input changed or its deadline passed.
 func (f *finality) elect() {
 	due := f.bully.Deadline()
 	if f.silent || !f.electDue && (due.IsZero() || f.now.Before(due)) {
 		return
 	}
-	for range 4 { // its actions may change the scene
+	for range 4 { // repeat, because the actions may change the input
 		f.electDue = false
 		f.bully.Update(f.scene())
 		if !f.act() {
@@ -24,7 +24,7 @@ func (f *finality) elect() {
 	}
 }
 
-// act does what the election asks for, and reports whether it asked.
+// act performs the election's queued actions and reports whether there were any.
 func (f *finality) act() bool {
 	actions := f.bully.Actions()
 	for _, a := range actions {
@@ -63,7 +63,7 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 	f.electDue = true
 }
 
-// becameLeader announces this replica (B7). All runs that are not final are proposed anew (P2).
+// becameLeader announces the new leadership (B7) and requeues all runs that are not final for proposal (P2).
 func (f *finality) becameLeader() {
 	f.queue.Lead()
 	f.leader.epochAt, f.leader.checked = 0, f.list.Index()
@@ -75,7 +75,7 @@ func (f *finality) becameLeader() {
 	f.wake()
 }
 
-// scene returns everything that the election decides by.
+// scene builds the input for the election logic.
 func (f *finality) scene() election.Scene {
 	st := &f.status
 	s := election.Scene{
@@ -104,7 +104,7 @@ func role(r control.Role) election.Role {
 	return election.Follower
 }
 
-// voter returns what is known of a voter.
+// voter builds the election's description of voter v.
 func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.Voter {
 	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
 	if v == f.cfg.Self {
@@ -119,11 +119,11 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	if p == nil || f.peers.live[v.Device] != v {
 		return x
 	}
-	x.Heard = p.met && !p.vital.Suspected && p.vital.DiskOK // a replica that cannot write does nothing
+	x.Heard = p.met && !p.vital.Suspected && p.vital.DiskOK // a replica with a failed disk cannot take part
 	x.Eligible = p.vital.healthy() && f.peers.liars[v] == nil && majority(voters, func(w ordering.Origin) bool { return w == v || p.hears[w.Device] })
 	x.RTT = p.vital.RTT
 	if g := f.progress(v); g.Origin == v {
-		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // raft waits for the rest before it hands over
+		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // Raft replicates the remainder before a transfer
 		x.CaughtUp = x.CaughtUp && !f.peers.catchingUp(v.Device)
 		x.LastTerm, x.LastIndex = f.status.LastTerm, max(x.LastIndex, g.Match)
 	}
@@ -137,7 +137,7 @@ func (l *ledger) voters() []ordering.Origin {
 	return slices.Compact(all)
 }
 
-// progress returns how much of the log another seat holder has, as far as a leader knows.
+// progress returns the leader's replication progress for v, or the zero value if there is none.
 func (l *ledger) progress(v ordering.Origin) control.Progress {
 	if i := slices.IndexFunc(l.status.Progress, func(g control.Progress) bool { return g.Origin == v }); i >= 0 {
 		return l.status.Progress[i]
@@ -145,7 +145,7 @@ func (l *ledger) progress(v ordering.Origin) control.Progress {
 	return control.Progress{}
 }
 
-// majority reports whether something holds for more than half of the replicas.
+// majority reports whether the predicate holds for more than half of the given replicas.
 func majority(of []ordering.Origin, holds func(ordering.Origin) bool) bool {
 	n := 0
 	for _, v := range of {

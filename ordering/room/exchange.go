@@ -12,51 +12,51 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Limits and waits of exchange.
+// Limits and timeouts of the entry exchange.
 const (
-	DigestInterval = 10 * time.Second      // between digests to each peer
-	calmInterval   = time.Minute           // the same to a calm peer, and once nothing was written for so long
-	FetchDelay     = 20 * time.Millisecond // pushes under way may bring the missing entries
-	FetchRetry     = 2 * time.Second       // after a fetch that failed or brought nothing
-	maxFetch       = 10_000                // entries that count in the choice of a peer to fetch from
-	slowFetch      = 2 * time.Second       // a fetch that lasts longer keeps no other one waiting
-	racePause      = time.Minute           // after two fetches brought the same, one that moves stays alone for so long
-	fetchStands    = 5 * time.Second       // without anything new, after which it does not move
-	maxFetches     = 2                     // under way; the oldest gives way to another one
+	DigestInterval = 10 * time.Second      // interval between digests to each peer
+	calmInterval   = time.Minute           // digest interval for low-priority peers and idle rooms
+	FetchDelay     = 20 * time.Millisecond // delay before a fetch, in case pushes in flight fill the gap
+	FetchRetry     = 2 * time.Second       // retry delay after a failed or empty fetch
+	maxFetch       = 10_000                // cap on a peer's entry count when choosing where to fetch
+	slowFetch      = 2 * time.Second       // age at which a fetch stops blocking other fetches
+	racePause      = time.Minute           // how long to avoid parallel fetches after two returned the same run
+	fetchStands    = 5 * time.Second       // time without new entries after which a fetch is stalled
+	maxFetches     = 2                     // concurrent fetches; a new one replaces the oldest
 )
 
-// exchange brings every entry to every member (docs/protocol.md#exchange): it puts runs into the
-// graph, pushes them on, and fetches missing entries.
+// exchange replicates every entry to every member (docs/protocol.md#exchange). It adds runs to the graph,
+// pushes them to peers and fetches missing entries.
 type exchange struct {
 	*shared
 	peers   *peers
 	holders holders
 	fetch   fetch
-	tips    map[tipOf]bool     // missing entries of other branches
-	proofs  []ordering.EntryID // places with two entries, which sendProofs is to show
-	grown   time.Time          // when the graph last took a run
+	tips    map[tipOf]bool     // missing entries on fork branches
+	proofs  []ordering.EntryID // fork points that sendProofs has yet to broadcast
+	grown   time.Time          // when the graph last accepted a run
 }
 
-// fetch is the state of fetching. One fetch waits for the one before, unless that is slow.
+// fetch schedules the fetches of missing entries. They run one at a time unless the current one is slow.
 type fetch struct {
-	asked []*ask    // the fetches under way, each from another peer; the newest is the last
+	asked []*ask    // fetches in progress, oldest first; at most one per peer
 	wants bool      // entries may be missing
-	due   time.Time // no fetch before it
-	turn  int       // which peer is asked for branches next
-	again time.Time // no fetch for branches before it
-	alone time.Time // until then, no fetch begins beside one that moves
+	due   time.Time // earliest time of the next fetch
+	turn  int       // index of the next peer to ask for fork branches
+	again time.Time // earliest time of the next fetch of fork branches
+	alone time.Time // until then, only a stalled fetch allows a parallel one
 }
 
-// ask is a fetch under way.
+// ask is a fetch in progress.
 type ask struct {
 	from     ordering.DeviceKey
 	began    time.Time
-	moved    time.Time // when it last brought something new
-	got      bool      // it brought something
-	branches bool      // it is for entries of other branches alone
+	moved    time.Time // when the last new run arrived
+	got      bool      // at least one new run has arrived
+	branches bool      // requests specific fork branch entries only
 }
 
-// of returns the fetch from a peer that is under way, or nil.
+// of returns the fetch in progress from d, or nil.
 func (f *fetch) of(d ordering.DeviceKey) *ask {
 	if i := slices.IndexFunc(f.asked, func(a *ask) bool { return a.from == d }); i >= 0 {
 		return f.asked[i]
@@ -68,7 +68,7 @@ func (f *fetch) end(a *ask) {
 	f.asked = slices.DeleteFunc(f.asked, func(b *ask) bool { return a == b })
 }
 
-// slowAt returns from when the newest fetch under way is slow; zero if there is none.
+// slowAt returns when the newest fetch starts to count as slow, or zero if no fetch is in progress.
 func (f *fetch) slowAt() time.Time {
 	if len(f.asked) == 0 {
 		return time.Time{}
@@ -76,7 +76,7 @@ func (f *fetch) slowAt() time.Time {
 	return f.asked[len(f.asked)-1].began.Add(slowFetch)
 }
 
-// freeAt returns when the fetches under way let another one begin. The zero time means now.
+// freeAt returns when the fetches in progress allow another to start. The zero time means now.
 func (f *fetch) freeAt() time.Time {
 	free := f.slowAt()
 	if len(f.asked) == 0 || !f.alone.After(free) {
@@ -109,7 +109,7 @@ func (x *exchange) write(wall time.Time, drafts ...Draft) ([]ordering.Ref, []dag
 	size := 0
 	for _, d := range drafts {
 		next.WallMS, next.Kind, next.Client, next.Body = cmp.Or(d.WallMS, wall.UnixMilli()), d.Kind, d.Client, d.Body
-		e, err := ordering.DecodeEntry(ordering.Seal(next).Bytes()) // nothing is written that others would refuse
+		e, err := ordering.DecodeEntry(ordering.Seal(next).Bytes()) // round-trip, so that we never write what peers would reject
 		if err != nil {
 			return nil, nil, fmt.Errorf("%w: %w", ErrTooMuch, err)
 		}
@@ -128,8 +128,8 @@ func (x *exchange) write(wall time.Time, drafts ...Draft) ([]ordering.Ref, []dag
 	return refs, accepted, err
 }
 
-// accept puts a run into the graph (L2). It returns what the graph took: this run and others that
-// waited for it, or none while something of its past is missing.
+// accept adds a run to the graph (L2). It returns the run and any parked runs that it unblocked, or nothing
+// if the run has missing dependencies.
 func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed bool) ([]dag.Accepted, error) {
 	if from != x.cfg.Self.Device && x.forgot(run.Run()) {
 		x.fallSilent()
@@ -151,7 +151,7 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 	}
 	x.accepted(accepted, pushed)
 	if len(accepted) == 0 {
-		if p != nil { // it holds the past of a run that it sent
+		if p != nil { // the sender must have the run's dependencies
 			for o, seq := range x.graph.Missing(run) {
 				p.holdsUpTo(o, seq)
 			}
@@ -161,8 +161,9 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 	return accepted, nil
 }
 
-// pulled notes what became of a run that a fetch brought. A slow fetch that brings what is here ends if another one
-// is under way, since both may share one slow link, or if its peer has nothing else.
+// pulled updates fetch a with the result of accepting one of its runs. A slow fetch that delivers a duplicate
+// is ended if another fetch is running, since both may share one slow link, or if its peer has nothing else
+// that we lack.
 func (x *exchange) pulled(a *ask, err error) {
 	f, p := &x.fetch, x.peers.connected[a.from]
 	switch {
@@ -179,14 +180,15 @@ func (x *exchange) pulled(a *ask, err error) {
 	}
 }
 
-// forgot reports whether this replica has signed a run that its disk does not have
+// forgot reports whether run was signed by this replica but is missing from its disk, which proves a rollback
 // (docs/protocol.md#set-back).
 func (x *exchange) forgot(run ordering.Run) bool {
 	last := run.Last()
 	return last.Origin == x.cfg.Self && (last.Room == x.cfg.Room || last.Hash() == ordering.Hash(x.cfg.Room)) && !x.graph.HoldsRef(last.Ref())
 }
 
-// accepted adds runs that the graph took to the next commit. It pushes on new runs and forks.
+// accepted adds accepted runs to the next commit. It forwards them to peers if they were pushed to us or
+// reveal a fork.
 func (x *exchange) accepted(runs []dag.Accepted, pushed bool) {
 	for _, a := range runs {
 		x.ready.Persist, x.grown = append(x.ready.Persist, a), x.now
@@ -207,19 +209,20 @@ func refusalOf(err error) ordering.Reason {
 	return ""
 }
 
-// holdsUpTo notes that a peer holds a chain up to an entry.
+// holdsUpTo records that p has o's chain up to seq.
 func (p *peer) holdsUpTo(o ordering.Origin, seq uint64) {
 	if held, ok := p.holds[o]; ok || len(p.holds) < ordering.MaxOrigins {
 		p.holds[o] = max(held, seq)
 	}
 }
 
-// push sends a run to the members that do not get it otherwise, to the leader first (P3). An own
-// run is published too if a member is not connected, unless the leader passes it on.
+// push sends a run to the peers that would not otherwise receive it, the leader first (P3). A local run is
+// also published by gossip if some member is not connected, unless the leader forwards it.
 func (x *exchange) push(a dag.Accepted) {
 	run := a.Run.Run()
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
-	met := slices.ContainsFunc(all, func(p *peer) bool { return p.met }) // until then nothing is published either (docs/protocol.md#set-back)
+	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
+	met := slices.ContainsFunc(all, func(p *peer) bool { return p.met })
 	spreader, spreads := x.peers.spreader()
 	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !spreads {
 		x.ready.Publish = append(x.ready.Publish, run)
@@ -235,9 +238,8 @@ func (x *exchange) push(a dag.Accepted) {
 	}
 }
 
-// needs reports whether a peer lacks a run, and gets it neither from the author, nor from the member
-// that sent it here, nor from the leader of a large room. Spreads says that this replica is that
-// leader. Every peer is to have both branches of a fork.
+// needs reports whether p lacks a run and will not get it from the author, from our sender or from the leader
+// of a large room. spreads is true if this replica is that leader. Fork branches are sent to every peer.
 func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	last := a.Run.Run().Last()
 	_, removes := last.Excludes()
@@ -257,7 +259,8 @@ func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	return !p.calm && !p.hears[author] && (sender == nil || !sender.hears[p.device])
 }
 
-// compare begins an exchange with a peer: one side sends its vector, the other a digest.
+// compare starts comparing stored entries with p. The side with the higher key sends its vector, and the
+// other a digest.
 func (x *exchange) compare(p *peer, answer bool) {
 	if x.opens(p) || p.owed {
 		x.sendVector(p, answer)
@@ -273,8 +276,8 @@ func (x *exchange) sendDigest(p *peer) {
 	x.send(p.device, &ordering.Digest{Hash: have.Hash(), Count: have.Count()})
 }
 
-// sendVector says what this replica holds. It waits until the peer is met: this disk may be
-// an old copy, and the peer would then fetch a fork.
+// sendVector sends p our version vector. It is deferred until the status handshake completes: if our disk was
+// rolled back, the peer would fetch entries that fork our chain.
 func (x *exchange) sendVector(p *peer, answer bool) {
 	if p.owed = !p.met && x.cfg.Mutant != mutant.EarlyVector; p.owed {
 		return
@@ -304,8 +307,8 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	x.scheduleFetch()
 }
 
-// lacksOnlyFormer reports whether a peer lacks entries, and all are those of former members. It will not fetch them, so its
-// clock may stay behind though it has caught up (L11).
+// lacksOnlyFormer reports whether a peer lacks entries and all of them are by former members. The peer will
+// not fetch those, so it counts as caught up even though its clock may stay behind (L11).
 func (x *exchange) lacksOnlyFormer(theirs ordering.Vector) (lacks bool) {
 	for o, seq := range x.graph.Have() {
 		if theirs[o] < seq {
@@ -317,8 +320,8 @@ func (x *exchange) lacksOnlyFormer(theirs ordering.Vector) (lacks bool) {
 	return lacks
 }
 
-// handleTips notes how far a member holds the chains of a view, and schedules a fetch if it has
-// more.
+// handleTips records d's reported tips of the view members' chains, and schedules a fetch if d has entries
+// that we lack.
 func (x *exchange) handleTips(d ordering.DeviceKey, view []ordering.Origin, tips []ordering.Tip) {
 	p := x.peers.connected[d]
 	if p == nil || len(tips) != len(view) {
@@ -366,8 +369,8 @@ func (x *exchange) tick() {
 	}
 }
 
-// digestDue returns when a peer is to get the next digest. The seldom ones go to all peers of all rooms at
-// the same moment, which differs between devices. So they share packets, and an idle node seldom wakes.
+// digestDue returns when to send p the next digest. Low-frequency digests are aligned to one per-device
+// instant across all peers and rooms, so that they share packets and an idle node rarely wakes.
 func (x *exchange) digestDue(p *peer) time.Time {
 	if p.differs || !p.calm && p.digest.Before(x.grown.Add(calmInterval)) {
 		return p.digest.Add(DigestInterval)
@@ -375,10 +378,10 @@ func (x *exchange) digestDue(p *peer) time.Time {
 	phase := calmInterval * time.Duration(x.cfg.Self.Device[0]) / 256
 	soonest := p.digest.Add(DigestInterval)
 	next := soonest.Add(-phase).Truncate(calmInterval).Add(phase + calmInterval)
-	return soonest.Add(next.Sub(soonest)) // next has no monotonic clock
+	return soonest.Add(next.Sub(soonest)) // restore the monotonic clock reading that Truncate dropped
 }
 
-// deadline returns when tick is next of use.
+// deadline returns when tick next has work to do.
 func (x *exchange) deadline() (due time.Time) {
 	for _, p := range x.peers.connected {
 		if p.met {
@@ -399,8 +402,8 @@ func (x *exchange) fetchDue() time.Time {
 	return time.Time{}
 }
 
-// fetchProof asks a peer for an entry of which it says that we wrote it, and reports whether it
-// asked.
+// fetchProof requests an entry that a peer claims we wrote but that we lack. It reports whether it started a
+// fetch.
 func (x *exchange) fetchProof() bool {
 	for _, p := range x.peers.all() {
 		if c := p.claim; c.Seq > 0 && !p.claimSought && x.fetch.of(p.device) == nil {
@@ -412,8 +415,9 @@ func (x *exchange) fetchProof() bool {
 	return false
 }
 
-// fetchChains asks the peer that holds most of the missing entries, but none that failed lately. While
-// another fetch is slow, the peers take turns: a member that lies may have guests that lie, too.
+// fetchChains fetches from the peer that has the most missing entries, skipping peers that failed recently.
+// While another fetch is slow, it picks peers round-robin instead, because a malicious member may have
+// invited accomplices that also overstate what they have.
 func (x *exchange) fetchChains() {
 	var best *peer
 	var missing []ordering.Want
@@ -451,8 +455,8 @@ func (x *exchange) startFetch(f Fetch, branches bool) {
 	x.ready.Fetch = &f
 }
 
-// lacking returns the entries that a holder of v has beyond reach, and their number. Claiming more
-// than one fetch could bring gains nothing.
+// lacking returns requests for the entries in v beyond reach, and their number. The number is capped at
+// maxFetch, so that a peer gains nothing by claiming more.
 func (x *exchange) lacking(reach, v ordering.Vector) (wants []ordering.Want, n uint64) {
 	have := x.graph.Sync()
 	for _, o := range v.Origins() {
@@ -464,12 +468,12 @@ func (x *exchange) lacking(reach, v ordering.Vector) (wants []ordering.Want, n u
 	return wants, min(n, maxFetch)
 }
 
-// fetched ends a fetch. If it brought something, the other peers are told.
+// fetched ends a fetch. If it delivered new entries, they are advertised to the other peers.
 func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 	f := &x.fetch
 	a := f.of(from)
 	if a == nil {
-		return // it gave way to another one
+		return // already replaced by another fetch
 	}
 	f.end(a)
 	f.wants, f.due = true, x.now
@@ -485,7 +489,7 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 		return
 	}
 	if a.branches {
-		f.turn = max(0, f.turn-1) // a peer with one entry of a branch has those before it too
+		f.turn = max(0, f.turn-1) // ask the same peer again: it also has the branch's earlier entries
 	}
 	for _, p := range x.peers.all() {
 		if p.device != from && p.met && (!p.calm || x.status.Leading) {

@@ -14,52 +14,55 @@ import (
 	"tertulia/ordering/sequencer"
 )
 
-// finality puts entries in their final order. The control log agrees on commands; the final list
-// follows from them and from the graph.
+// finality puts entries in their final order. It drives the control log, and derives the final list from the
+// committed commands and the graph.
 type finality struct {
 	*ledger
 	leader  *leader
 	install *install
 	bully   *election.Bully
 	waiting []control.Committed // committed, and not applied to the list yet (P12)
-	members int                 // the graph's MembersVersion when it was last looked at
+	members int                 // last seen value of the graph's MembersVersion
 
 	attestations *attestations
 
-	electDue bool   // something changed on which elections depend
+	electDue bool   // the election's input has changed
 	feedDue  bool   // an observer may lack committed records
-	inReady  bool   // the Ready has records or messages of the log
-	durable  int    // pending entries of the hold-back queue that the Ready has
+	inReady  bool   // the current Ready includes a Ready of the control log
+	durable  int    // number of hold-back queue entries that the current Ready persists
 	marked   bool   // the list changed since the last Ready
-	loading  bool   // runs are being read back from the own disk
-	differs  uint64 // index at which another replica differs, as people were told; 0: none does
+	loading  bool   // a Ready.Load request is outstanding
+	differs  uint64 // index of the divergence reported to the user, or 0
 
 	ackedAll ordering.Ack // the last Ack that went to all members
 
-	recovering time.Time                   // since when this replica tries to go on alone (P11); zero: it does not
-	checkedBy  map[ordering.DeviceKey]bool // while its disk is a copy that waits: who has told what it remembers (restored.go)
+	recovering time.Time // start of the recovery in progress (P11), or zero
+	// checkedBy holds the peers that completed the status handshake. It is non-nil only during the wait of
+	// [Core.AwaitMember].
+	checkedBy map[ordering.DeviceKey]bool
 }
 
-// ledger is the control log, the final list that follows from it, and the entries that wait for
-// both.
+// ledger groups the control log, the final list derived from it, and the queues of entries that are not final
+// yet.
 type ledger struct {
 	*shared
 	peers    *peers
 	exchange *exchange
 	log      *control.Log
 	list     *linear.List
-	queue    *sequencer.Queue // runs that wait for a leader
+	queue    *sequencer.Queue // runs waiting to be ordered by a leader
 	holdback *lamport.Queue   // entries that wait for acknowledgements
-	began    ordering.Mode    // with which the room began
+	began    ordering.Mode    // the room's initial mode
 
-	pledged   *ordering.Pledge // the newest of this replica
+	pledged   *ordering.Pledge // our latest signed hard state
 	pledgedAt time.Time
 }
 
 // isLamport reports whether the open epoch has no leader.
 func (l *ledger) isLamport() bool { return l.list.Epoch().Mode == ordering.Lamport }
 
-// frozen reports whether this replica differs from what a quorum agreed on.
+// frozen reports whether the final list has stopped because it diverged from the order that a quorum agreed
+// on.
 func (l *ledger) frozen() bool {
 	_, frozen := l.list.Diverged()
 	return frozen
@@ -71,8 +74,8 @@ func (l *ledger) sendRaft(m control.Envelope) {
 	l.peers.signal(m.To.Device, &ordering.Raft{Data: m.Data, Pledge: own, Votes: l.votesFor(m.To)})
 }
 
-// newFinality goes on from the disk. A new room begins with the same log at every replica: one
-// snapshot, in which the creator is the only voter.
+// newFinality restores the ordering state from disk. In a new room, every replica starts with the same log: a
+// snapshot in which the creator is the only voter.
 func newFinality(x *exchange, disk *stored) (*finality, error) {
 	s := x.shared
 	list, err := openList(s, disk)
@@ -131,13 +134,13 @@ func openList(s *shared, disk *stored) (*linear.List, error) {
 	return linear.Resume(cfg, disk.Mark, disk.Emitted, disk.Recent, disk.Kept)
 }
 
-// wake says that something changed on which elections, seats or the view may depend.
+// wake schedules a re-evaluation of the election, the seats and the view.
 func (f *finality) wake() {
 	f.electDue = true
 	f.leader.wake()
 }
 
-// add queues runs that the graph took.
+// add queues accepted runs for ordering.
 func (f *finality) add(accepted []dag.Accepted) {
 	for _, a := range accepted {
 		run := a.Run.Run()
@@ -149,7 +152,7 @@ func (f *finality) add(accepted []dag.Accepted) {
 			f.holdback.Add(e, a.Branch != ordering.Hash{}, f.now)
 		}
 		if run.First().Seq <= emitted {
-			f.holdback.Passed(run.Origin(), emitted) // it looks at all that is held
+			f.holdback.Passed(run.Origin(), emitted) // scans the whole queue, so call it only when needed
 		}
 		if provesFork(a) {
 			f.wake()
@@ -162,10 +165,10 @@ func (f *finality) add(accepted []dag.Accepted) {
 	}
 }
 
-// makeReady does all that can be done now, and adds the results to the Ready.
+// makeReady runs every ordering step that can make progress and adds the results to the Ready.
 func (f *finality) makeReady() {
 	f.recover()
-	if f.log.Held() != nil && !f.install.done && f.cfg.Mutant != mutant.ParkSnapshot { // H6: the entries of a removed member may be parked
+	if f.log.Held() != nil && !f.install.done && f.cfg.Mutant != mutant.ParkSnapshot { // the snapshot may cover parked entries of a removed member (H6)
 		f.acceptNamed(f.install.state.Emitted)
 	}
 	if !f.awaitsMember() {
@@ -174,7 +177,7 @@ func (f *finality) makeReady() {
 	f.lead()
 	f.stepLog()
 	f.applyCommitted()
-	f.emitted(f.list.Finalize(f.holdback.Stable(f.graph.Have()))) // L6
+	f.emitted(f.list.Finalize(f.holdback.Stable(f.graph.Have()))) // finalize fully acknowledged entries (L6)
 	f.adopt()
 	f.acknowledge()
 	f.refresh()
@@ -188,7 +191,7 @@ func (f *finality) makeReady() {
 	f.durable = f.holdback.Pending()
 }
 
-// stepLog takes the records and messages that the log has ready, and the records that it committed.
+// stepLog merges the control log's Ready into the room's, and queues its committed records.
 func (f *finality) stepLog() {
 	r, ok := f.log.Ready()
 	if !ok {
@@ -202,7 +205,7 @@ func (f *finality) stepLog() {
 	f.waiting = append(f.waiting, r.Committed...)
 }
 
-// persisted says that the last Ready is durable.
+// persisted is called once the last Ready is durable.
 func (f *finality) persisted() {
 	f.holdback.Persisted(f.durable)
 	f.durable = 0
@@ -251,7 +254,7 @@ func (f *finality) refresh() {
 		f.diverged(f.list.Index())
 	}
 	if f.log.Replaced() {
-		f.fallSilent() // P11
+		f.fallSilent() // a recovery elsewhere replaced our log (P11)
 	}
 }
 
@@ -281,12 +284,12 @@ func (f *finality) applyCommitted() {
 		f.waiting = f.waiting[1:]
 		f.apply(r)
 	}
-	f.waiting = nil // a frozen replica has them in its log
+	f.waiting = nil // if frozen, the unapplied records remain in the log
 }
 
-// takeBatch puts the runs of a batch into the graph, and returns the batch without those that no
-// replica takes. It reports false while a run that the list would emit waits for an entry of
-// another branch.
+// takeBatch adds a batch's runs to the graph, and returns the batch without the runs that every replica
+// rejects. ok is false if a run that would become final must wait for a fetch, such as of an entry on another
+// fork branch.
 func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 	kept, waits := *b, false
 	kept.Runs = slices.DeleteFunc(slices.Clone(b.Runs), func(run ordering.Run) bool {
@@ -306,9 +309,9 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 		//exhaustive:ignore
 		switch refusalOf(err) {
 		case ordering.WrongRoom, ordering.BadKind, ordering.Malformed:
-			return true // every replica judges so; other obstacles may exist here alone
+			return true // all replicas reject these; other refusals may be local
 		case ordering.NoBody:
-			waits = true // for a member that has it
+			waits = true // fetch the body from another member
 		}
 		lacking := f.graph.Awaits(v)
 		if len(lacking) > 0 && !slices.ContainsFunc(lacking, func(r ordering.Ref) bool { return !f.settledBy(b, r) }) {
@@ -322,7 +325,7 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 	return &kept, !waits
 }
 
-// settledBy reports whether the list emits entries that depend on r, now or with the batch.
+// settledBy reports whether the dependency r is satisfied by the final list or by batch b.
 func (f *finality) settledBy(b *ordering.Batch, r ordering.Ref) bool {
 	return f.list.Settled(r) || slices.ContainsFunc(b.Runs, func(run ordering.Run) bool { return run.Origin() == r.Origin && run.Last().Seq >= r.Seq })
 }
@@ -361,7 +364,8 @@ func (f *finality) apply(r control.Committed) {
 	}
 }
 
-// emitted takes entries that got their place in the final order, or lost it to another branch.
+// emitted adds newly final entries, including those skipped on a losing fork branch, to the Ready and removes
+// them from the queues.
 func (f *finality) emitted(finals []linear.Final) {
 	if len(finals) == 0 {
 		return
@@ -385,7 +389,7 @@ func (f *finality) emitted(finals []linear.Final) {
 	}
 }
 
-// diverged tells people, once, that the order of two replicas differs.
+// diverged emits a Diverged event, at most once.
 func (f *finality) diverged(at uint64) {
 	if f.differs == 0 {
 		f.differs = max(at, 1)
@@ -393,7 +397,7 @@ func (f *finality) diverged(at uint64) {
 	}
 }
 
-// load asks for runs from the own disk: for the leader to propose, or as proofs of a fork.
+// load requests runs from the local disk, either for the leader to propose or as proof of a fork.
 func (f *finality) load() {
 	if f.loading {
 		return
@@ -415,7 +419,7 @@ func (f *finality) loaded(runs []ordering.Run) {
 	}
 }
 
-// handle takes a signal about the order.
+// handle dispatches a signal from d.
 func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 	switch s := s.(type) {
 	case *ordering.Raft:
@@ -429,16 +433,16 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 	case *ordering.Votes:
 		f.handleVotes(s.Pledges)
 	case *ordering.Attestation:
-		f.wake() // its proof of a seat may show a recovery
+		f.wake() // its voter certificate may reveal a recovery
 		return f.attestations.handle(d, s)
-	case *ordering.Standing: // see standings
+	case *ordering.Standing: // handled by [standings]
 	}
 	return nil
 }
 
 func (f *finality) handleRaft(d ordering.DeviceKey, m *ordering.Raft) error {
 	if !f.log.MayHaveSeat(d) && f.recovering.IsZero() && f.cfg.Mutant != mutant.BelieveFeed {
-		return nil // P9; members without a seat answer what they are fed
+		return nil // the sender has no seat (P9); not an error, since observers reply to feeds
 	}
 	if err := f.log.Step(d, m.Data); err != nil {
 		return err
@@ -453,7 +457,7 @@ func (f *finality) handleRaft(d ordering.DeviceKey, m *ordering.Raft) error {
 	return nil
 }
 
-// tick lets time pass.
+// tick drives the leader's clock, resends overdue runs and compacts the log.
 func (f *finality) tick() {
 	if f.silent {
 		return
@@ -467,7 +471,7 @@ func (f *finality) tick() {
 	f.compact()
 }
 
-// offerOverdue sends the leader once more the runs that should have their place by now (P3).
+// offerOverdue resends to the leader the runs that should have become final by now (P3).
 func (f *finality) offerOverdue() {
 	if f.status.Leading || f.isLamport() || f.queue.Len() == 0 {
 		return
@@ -484,7 +488,7 @@ func (f *finality) offerOverdue() {
 	}
 }
 
-// deadline returns when tick or makeReady is next of use; zero: not before something happens.
+// deadline returns when tick or makeReady next has work to do, or zero if no timer is pending.
 func (f *finality) deadline() time.Time {
 	if f.silent {
 		return time.Time{}
@@ -505,8 +509,8 @@ func (f *finality) queueDeadline() time.Time {
 	return time.Time{}
 }
 
-// compact shortens a log that is longer than Keep says. It keeps records that connected replicas
-// lack (P8), until the log is four times as long.
+// compact compacts the log once it exceeds the limits in Config.Keep. It retains records that connected
+// replicas still need (P8), until the log reaches four times those limits.
 func (f *finality) compact() {
 	records, bytes := f.log.Size()
 	if records < f.cfg.Keep.Records && bytes < f.cfg.Keep.Bytes {
@@ -520,7 +524,8 @@ func (f *finality) compact() {
 			}
 		}
 	}
-	if first := f.status.LastIndex - min(f.status.LastIndex, uint64(records)); keep > first+f.cfg.Keep.Behind/16 { // else large records have it compact at each step
+	// Require a minimum gain, or large records would trigger a compaction at every step.
+	if first := f.status.LastIndex - min(f.status.LastIndex, uint64(records)); keep > first+f.cfg.Keep.Behind/16 {
 		f.log.Compact(keep)
 	}
 }

@@ -10,16 +10,16 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// An origin that signed two entries for one place of its chain has forked (docs/protocol.md#forks).
-// A replica that holds both shows them to the others, and the leader gives the origin no seat and
-// no place in the view. The final order names one of the branches.
+// An origin has forked if it signed two different entries with the same seq (docs/protocol.md#forks). A
+// replica that has both sends them to its peers as proof, and the leader removes the origin from the voters
+// and the view. Only one of the branches becomes final.
 
-// provesFork reports whether a run shows a fork that was not known here.
+// provesFork reports whether a starts a previously unknown fork branch.
 func provesFork(a dag.Accepted) bool {
 	return a.Branch != ordering.Hash{} && a.Branch == a.Entries()[0].Hash()
 }
 
-// foundFork is called when the graph took a run of another branch than the one that it held first.
+// foundFork handles an accepted run that is on a side branch of a fork.
 func (x *exchange) foundFork(a dag.Accepted) {
 	first := a.Entries()[0]
 	if provesFork(a) {
@@ -29,11 +29,11 @@ func (x *exchange) foundFork(a dag.Accepted) {
 		}
 	}
 	if first.Origin == x.cfg.Self {
-		x.fallSilent() // another program writes as this replica
+		x.fallSilent() // another process is writing under our origin
 	}
 }
 
-// proofWants returns the runs that sendProofs needs from the own disk.
+// proofWants returns the runs to load from disk for sendProofs.
 func (x *exchange) proofWants() []ordering.Want {
 	var wants []ordering.Want
 	for _, id := range x.proofs {
@@ -44,7 +44,7 @@ func (x *exchange) proofWants() []ordering.Want {
 	return wants
 }
 
-// sendProofs sends the runs with two entries for one place to all connected members, once.
+// sendProofs sends the conflicting runs of each newly found fork to all connected members, once.
 func (x *exchange) sendProofs(runs []ordering.Run) {
 	for _, run := range runs {
 		if !slices.ContainsFunc(x.proofs, func(id ordering.EntryID) bool {
@@ -61,13 +61,13 @@ func (x *exchange) sendProofs(runs []ordering.Run) {
 	x.proofs = nil
 }
 
-// tipOf names an entry that another replica holds.
+// tipOf identifies an entry that a peer reported, by origin, seq and hash prefix.
 type tipOf struct {
 	origin ordering.Origin
 	tip    ordering.Tip
 }
 
-// seekTip notes a missing entry of another branch, and schedules a fetch.
+// seekTip records a missing entry on a fork branch and schedules a fetch.
 func (x *exchange) seekTip(o ordering.Origin, t ordering.Tip) {
 	if len(x.tips) < dag.MaxWants {
 		x.tips[tipOf{o, t}] = true
@@ -77,7 +77,7 @@ func (x *exchange) seekTip(o ordering.Origin, t ordering.Tip) {
 	}
 }
 
-// branchWants returns the missing entries of other branches.
+// branchWants returns requests for the missing entries on fork branches.
 func (x *exchange) branchWants() []ordering.Want {
 	var wants []ordering.Want
 	want := func(o ordering.Origin, t ordering.Tip) {
@@ -121,6 +121,6 @@ func (x *exchange) fetchBranches() bool {
 			return true
 		}
 	}
-	f.turn, f.again = 0, x.now.Add(FetchRetry) // nobody has them now
+	f.turn, f.again = 0, x.now.Add(FetchRetry) // all peers were tried; retry later
 	return false
 }

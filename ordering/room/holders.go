@@ -7,14 +7,14 @@ import (
 	"tertulia/ordering"
 )
 
-// holders knows which entries each member holds, from its vectors, pushes and acknowledgements.
-// Entries that were only sent to it do not count. This outlasts connections, and is for people
-// alone.
+// holders tracks which entries each member is known to store, based on its vectors, pushes and
+// acknowledgements. Merely having sent an entry does not count. The data survives disconnects and is used
+// only to display delivery status.
 type holders struct {
 	self    ordering.DeviceKey
 	by      map[ordering.DeviceKey]ordering.Vector
 	linked  []ordering.DeviceKey // the other devices of this device's person
-	version uint64               // grows when others hold more, or less, of what this device or a linked one wrote
+	version uint64               // incremented when the delivery status of our or linked entries changes
 }
 
 // isOwn reports whether a chain is one of this device or of a linked device.
@@ -63,7 +63,7 @@ func (c *Core) noteFinalHolders() {
 // The order does not depend on this.
 func (c *Core) SetLinked(devices []ordering.DeviceKey) { c.exchange.holders.linked = devices }
 
-// upTo notes that a device holds a chain up to an entry.
+// upTo records that d stores o's chain up to seq.
 func (h *holders) upTo(d ordering.DeviceKey, o ordering.Origin, seq uint64) {
 	v := h.by[d]
 	if v == nil {
@@ -81,7 +81,7 @@ func (h *holders) upTo(d ordering.DeviceKey, o ordering.Origin, seq uint64) {
 	}
 }
 
-// replace takes the vector of a device.
+// replace overwrites the record for d with its reported vector.
 func (h *holders) replace(d ordering.DeviceKey, v ordering.Vector) {
 	clear(h.by[d])
 	h.version++
@@ -90,11 +90,12 @@ func (h *holders) replace(d ordering.DeviceKey, v ordering.Vector) {
 	}
 }
 
-// Held counts the members that are known to hold a chain of this device, or of a linked one, up to a seq.
+// Held describes how much of one chain, written by this device or a linked one, the other members are known
+// to store.
 type Held struct {
 	Origin ordering.Origin
-	Seqs   []uint64 // one a member, ascending
-	Mailed uint64   // the highest that a mailbox holds
+	Seqs   []uint64 // highest seq stored by each member, sorted
+	Mailed uint64   // highest seq stored by any mailbox
 }
 
 // By returns how many members hold the entry at seq.
@@ -103,7 +104,7 @@ func (h Held) By(seq uint64) int {
 	return len(h.Seqs) - i
 }
 
-// HeldVersion changes whenever Held or Holds may.
+// HeldVersion returns a counter that changes whenever the results of Held or Holds may have changed.
 func (c *Core) HeldVersion() uint64 { return c.exchange.holders.version }
 
 // Held returns who holds how much of each chain of this device.

@@ -9,10 +9,10 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// In a Lamport epoch nobody leads: an entry is final when all members of the view have acknowledged
-// it. How one epoch follows another is in viewchange.go.
+// This file drives Lamport epochs, in which an entry is final once all members of the view have acknowledged
+// it. The transition between epochs is in viewchange.go.
 
-// openEpoch tells the hold-back queue which epoch is open in the list.
+// openEpoch switches the hold-back queue to the list's current epoch and resets the view change state.
 func (f *finality) openEpoch(seal *lamport.Seal) {
 	e := f.list.Epoch()
 	view := e.View
@@ -23,13 +23,13 @@ func (f *finality) openEpoch(seal *lamport.Seal) {
 	f.leader.change, f.leader.accused, f.leader.ends = nil, nil, false
 }
 
-// closeEpoch emits the natives up to the cut of an Epoch record (L9 step 5). It reports false while
-// some of them are missing here.
+// closeEpoch finalizes the view members' entries up to e.Cut (L9, step 5). It returns false if some of them
+// must be fetched first.
 func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 	if !f.isLamport() || e.Base != f.list.Epoch().N {
 		return true
 	}
-	if f.cfg.Mutant != mutant.ParkCut { // H6: the entries of a removed member may be parked
+	if f.cfg.Mutant != mutant.ParkCut { // the cut may include parked entries of a removed member (H6)
 		f.acceptNamed(e.Cut)
 	}
 	for _, r := range e.Cut {
@@ -43,15 +43,16 @@ func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 	return true
 }
 
-// acceptNamed takes the parked runs that lead to these entries into the graph (H6).
+// acceptNamed accepts the parked runs needed for refs, even if their authors were removed (H6).
 func (f *finality) acceptNamed(refs []ordering.Ref) {
 	named := f.graph.AcceptNamed(refs)
 	f.exchange.accepted(named, false)
 	f.add(named)
 }
 
-// acceptSealed takes the parked runs up to a cut that is not proposed yet. A voter may have accepted
-// entries of a removed member before it knew of the removal, and a majority must hold the cut (L9).
+// acceptSealed accepts the parked runs up to a cut that is not proposed yet. The cut may include a removed
+// member's entries that a voter accepted before it saw the removal, and a majority must store the whole cut
+// (L9).
 func (f *finality) acceptSealed(cut []ordering.Tip) {
 	for i, t := range cut {
 		if r, parked := f.graph.ResolveParked(f.list.Epoch().View[i], t); parked && f.cfg.Mutant != mutant.ParkSealed {
@@ -60,15 +61,15 @@ func (f *finality) acceptSealed(cut []ordering.Tip) {
 	}
 }
 
-// needsSeal reports whether the seal of a voter counts. That of a former member could name entries that
-// nobody gets, so it counts only if the members that are heard have no majority (L9).
+// needsSeal reports whether voter d's seal should count in a view change. A former member's seal could
+// include entries that nobody can fetch, so it counts only if the available members are not a majority (L9).
 func (l *ledger) needsSeal(d ordering.DeviceKey) bool {
 	present := func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.available(v) }
 	return !l.peers.former(d) || !majority(l.status.Conf.Voters, present) || l.cfg.Mutant == mutant.FormerSeals
 }
 
-// acknowledge tells the others which entries are on disk here (L3). A replica outside the view asks
-// members for their acknowledgements instead (L12).
+// acknowledge sends peers an Ack for the entries on the local disk, if one is due (L3). A replica outside the
+// view requests the view members' Acks instead (L12).
 func (f *finality) acknowledge() {
 	if f.silent {
 		return
@@ -88,7 +89,8 @@ func (f *finality) acknowledge() {
 	}
 	a.Pledge = f.pledge()
 	f.holdback.Sent(f.graph.MemberCount() - 1)
-	// A higher clock alone makes nothing final, and the others ask for an Ack that was lost.
+	// In a large room, do not broadcast an Ack that is a repeat or only raises the clock. A higher clock
+	// alone makes nothing final, and peers re-request lost Acks.
 	old := f.ackedAll
 	all := !f.isLarge() || a.Epoch != old.Epoch || !slices.Equal(a.Have, old.Have)
 	if all {
@@ -108,10 +110,12 @@ func (f *finality) acknowledge() {
 	}
 }
 
-// longHistory is by how much the clock of a peer is ahead when its history counts as long.
+// longHistory is how far a peer's Lamport clock must be ahead of ours for catching up to count as a long
+// download.
 const longHistory = 64
 
-// askAfterHistory asks a member of the view for its Ack as soon as its long history is here (L12).
+// askAfterHistory requests a view member's Ack as soon as we have caught up with it after a long download
+// (L12).
 func (f *finality) askAfterHistory() {
 	if !f.isLamport() || f.holdback.Member() || f.cfg.Mutant == mutant.AsksLate {
 		return
@@ -151,7 +155,7 @@ func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 	}
 }
 
-// handleViewChange takes the questions of the leader of a view change, and the answers to them.
+// handleViewChange handles the leader's view change requests and the voters' replies.
 func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 	e, ch := f.list.Epoch(), f.leader.change
 	if !f.isLamport() {
@@ -185,8 +189,8 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 	}
 }
 
-// mayLead reports whether a device leads the control log in a term (P9). A replica without a seat
-// is not told who leads, and obeys every seat holder.
+// mayLead reports whether to accept d as the leader of term (P9). A replica without a seat does not track the
+// leader, so it accepts any seat holder.
 func (l *ledger) mayLead(d ordering.DeviceKey, term uint64) bool {
 	switch st := &l.status; {
 	case l.cfg.Mutant == mutant.AnyoneLeads:
@@ -197,7 +201,7 @@ func (l *ledger) mayLead(d ordering.DeviceKey, term uint64) bool {
 	return l.log.MayHaveSeat(d) && term >= l.status.Term
 }
 
-// seal seals the open epoch here, durably with the next commit (L9 step 1).
+// seal freezes the local Acks for the open epoch and adds the seal to the next commit (L9, step 1).
 func (l *ledger) seal() *lamport.Seal {
 	s := l.holdback.SealNow()
 	if l.cfg.Mutant != mutant.ForgetSeal {
@@ -215,7 +219,7 @@ func (l *ledger) holding(cut []ordering.Tip) []ordering.Tip {
 			continue
 		}
 		if _, held := l.graph.Resolve(view[i], t); held {
-			have[i] = t // on disk before this is sent
+			have[i] = t // will be persisted before the reply is sent
 		} else if have[i].Seq >= t.Seq {
 			have[i] = ordering.Tip{}
 		}
@@ -223,8 +227,8 @@ func (l *ledger) holding(cut []ordering.Tip) []ordering.Tip {
 	return have
 }
 
-// adopt writes an empty entry over entries that no member of the view links to (L8). If the graph
-// refuses it, this replica tries again later.
+// adopt writes an empty entry that links to entries from outside the view, so that they can become final
+// (L8). If the write fails, it is retried later.
 func (f *finality) adopt() {
 	due := f.adoptDue()
 	if due.IsZero() || f.now.Before(due) {
@@ -236,8 +240,8 @@ func (f *finality) adopt() {
 	}
 }
 
-// adoptDue returns when adopt has to write; zero means never. In a large room most authors are outside
-// the view, so the leader does not wait: its entry travels with the one that it passes on.
+// adoptDue returns when adopt should next write, or zero. In a large room most authors are outside the view,
+// so the leader skips the usual delay and sends its empty entry along with the entry that it forwards.
 func (f *finality) adoptDue() time.Time {
 	due := f.holdback.AdoptDue()
 	if due.IsZero() {
@@ -252,7 +256,7 @@ func (f *finality) adoptDue() time.Time {
 	return due.Add(adoptPatience)
 }
 
-// lamportDeadline returns when acknowledge or adopt has something to do though nothing happens.
+// lamportDeadline returns when acknowledge or adopt is next due.
 func (f *finality) lamportDeadline() time.Time {
 	if !f.graph.IsMember(f.cfg.Self.Device) {
 		return f.holdback.AckDue()

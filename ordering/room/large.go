@@ -6,25 +6,25 @@ import (
 	"tertulia/ordering"
 )
 
-// In a large room, the cost of a message must not grow with the square of the members
-// (docs/protocol.md#large-rooms). So the leader passes entries on, only seat holders acknowledge
-// them, and the other members seldom tell how far they are.
+// In a large room, the cost of a message must not grow quadratically with the number of members
+// (docs/protocol.md#large-rooms). The leader therefore forwards entries, only seat holders acknowledge them,
+// and other members report their progress infrequently.
 
-// SmallRoom is the number of members up to which all are connected with each other, and may be in the view.
+// SmallRoom is the largest room size at which all members connect to each other and may be in the view.
 const SmallRoom = ordering.MaxView
 
-// Waits of large rooms.
+// Delays used in large rooms.
 const (
-	adoptPause     = 50 * time.Millisecond  // between two adoptions by the leader (L8)
-	adoptPatience  = time.Second            // that the others wait longer: each adoption makes work for all members
-	calmFetchDelay = 250 * time.Millisecond // FetchDelay of a member that gets most entries by way of the leader
+	adoptPause     = 50 * time.Millisecond  // minimum interval between the leader's empty linking entries (L8)
+	adoptPatience  = time.Second            // extra delay for non-leaders; each such entry costs every member work
+	calmFetchDelay = 250 * time.Millisecond // replaces FetchDelay when the leader forwards entries to us
 )
 
-// isLarge reports whether the room has too many members for all to talk with each other.
+// isLarge reports whether the room has too many members for a full mesh.
 func (s *shared) isLarge() bool { return s.graph.MemberCount() > s.cfg.Small }
 
-// spreader returns the device that passes entries on to all others: the leader of a large room.
-// It returns false if the room is small, or this replica does not hear a leader.
+// spreader returns the leader of a large room, which forwards entries to all members. It returns false if the
+// room is small or no leader is reachable.
 func (ps *peers) spreader() (ordering.DeviceKey, bool) {
 	if !ps.isLarge() {
 		return ordering.DeviceKey{}, false
@@ -33,7 +33,8 @@ func (ps *peers) spreader() (ordering.DeviceKey, bool) {
 	return leader.Device, leader == ps.cfg.Self || ps.hears(leader)
 }
 
-// Spreader returns the member that passes on to all others what concerns them; zero if there is none.
+// Spreader returns the leader of a large room, which forwards messages to all members. It returns zero if the
+// room is small or no leader is reachable.
 func (c *Core) Spreader() ordering.DeviceKey {
 	if d, ok := c.peers.spreader(); ok {
 		return d
@@ -41,8 +42,8 @@ func (c *Core) Spreader() ordering.DeviceKey {
 	return ordering.DeviceKey{}
 }
 
-// markCalm works out which peers need not know soon how far this replica is. That is so while the
-// leader serves both, unless both have a seat. The leader itself has to know it of everybody.
+// markCalm marks the peers that need only infrequent progress updates from us: those that the leader of a
+// large room serves, unless both we and the peer have a seat. The leader itself always gets prompt updates.
 func (ps *peers) markCalm() {
 	spreader, spreads := ps.spreader()
 	leads, seated := spreader == ps.cfg.Self.Device, ps.hasSeat(ps.cfg.Self.Device)
@@ -51,7 +52,7 @@ func (ps *peers) markCalm() {
 	}
 }
 
-// withoutProgress returns a standing without the values that change with every message.
+// withoutProgress returns s with the fields that change on every message cleared.
 func withoutProgress(s ordering.Standing) ordering.Standing {
 	s.Commit, s.LastIndex, s.Applied, s.FinalIndex, s.Clock = 0, 0, 0, 0, 0
 	s.OrderHash, s.Seen.Pledge = ordering.Hash{}, nil

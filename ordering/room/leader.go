@@ -9,34 +9,33 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Waits of a leader.
+// The leader's intervals and timeouts.
 const (
-	tick         = 100 * time.Millisecond  // between ticks of the control log, which only a leader gets
-	restAfter    = 10 * time.Second        // from a change of members, seats or connections until the ticks may end
-	restSoon     = 1500 * time.Millisecond // the same after entries or records were pending; long enough for B11
-	snapshotWait = 5 * time.Second         // for a snapshot to be acknowledged (P13)
+	tick         = 100 * time.Millisecond  // control log tick interval; only the leader ticks
+	restAfter    = 10 * time.Second        // ticking continues this long after a member, seat or connection change
+	restSoon     = 1500 * time.Millisecond // ticking continues this long after pending work; enough to step down (B11)
+	snapshotWait = 5 * time.Second         // timeout for a snapshot to be acknowledged (P13)
 )
 
-// leader holds the duties of a replica that leads the control log. It puts runs in order, plans who
-// votes and who is in the view (planning.go), and moves the room from one Lamport epoch to the next
-// (viewchange.go).
+// leader implements the tasks of the control log's leader. It orders runs, chooses the voters and the view
+// (planning.go), and runs the view changes between Lamport epochs (viewchange.go).
 type leader struct {
 	*ledger
-	epochAt uint64                        // index of an Epoch that was proposed here and is not applied; 0: none
+	epochAt uint64                        // log index of our proposed but unapplied Epoch, or 0
 	checked uint64                        // index of the last Checkpoint proposed
-	sleptTo time.Time                     // this process slept until then, and heard no quorum since (B10); zero: it did
+	sleptTo time.Time                     // when the process woke from sleep; reset once a quorum responds (B10)
 	tickAt  time.Time                     // when the next tick is due
-	restAt  time.Time                     // when the ticks end, unless something is pending
-	rests   bool                          // it does not tick, since nothing is pending
-	snaps   map[ordering.Origin]time.Time // since when a snapshot is on its way to a replica
-	planAt  time.Time                     // when to look at seats and the view; zero: when something changes
-	joint   time.Time                     // since when a joint configuration stands idle
-	flaps   map[ordering.Origin]flap      // how often members fell out of the view
+	restAt  time.Time                     // when ticking stops if nothing is pending
+	rests   bool                          // ticking has stopped because nothing is pending
+	snaps   map[ordering.Origin]time.Time // when each unacknowledged snapshot was sent
+	planAt  time.Time                     // when to re-evaluate the seats and the view; zero if not scheduled
+	joint   time.Time                     // when the joint configuration became idle
+	flaps   map[ordering.Origin]flap      // each member's evictions from the view
 	learns  map[ordering.Origin]learning
-	change  *lamport.Change   // the view change under way; nil: none
-	sealing bool              // our own seal for it is not durable yet
-	accused []ordering.Origin // members of the open view that keep entries from being final at other voters
-	ends    bool              // the open epoch has to end for the sake of a replica without a vote
+	change  *lamport.Change   // the view change in progress, or nil
+	sealing bool              // our seal for the view change is not yet persisted
+	accused []ordering.Origin // view members that other voters report as blocking finality
+	ends    bool              // the epoch must end because a non-voter reports being blocked
 	endedAt time.Time
 }
 
@@ -44,13 +43,13 @@ func newLeader(l *ledger) *leader {
 	return &leader{ledger: l, tickAt: l.now, snaps: make(map[ordering.Origin]time.Time), flaps: make(map[ordering.Origin]flap), learns: make(map[ordering.Origin]learning)}
 }
 
-// wake ends a rest, and makes the leader look at seats and the view.
+// wake resumes ticking and schedules a re-evaluation of the seats and the view.
 func (l *leader) wake() {
 	l.planAt = l.now
 	l.keepTicking(restAfter)
 }
 
-// keepTicking has the ticks go on for some time at least.
+// keepTicking keeps the log ticking for at least d.
 func (l *leader) keepTicking(d time.Duration) {
 	if at := l.now.Add(d); at.After(l.restAt) {
 		l.restAt = at
@@ -58,7 +57,7 @@ func (l *leader) keepTicking(d time.Duration) {
 	l.rests = false
 }
 
-// lead does everything that a leader has to do now.
+// lead runs the leader's pending tasks: planning, view changes and proposals.
 func (f *finality) lead() {
 	l := f.leader
 	if !l.mayPropose() {
@@ -75,19 +74,19 @@ func (f *finality) lead() {
 		f.refresh()
 	}
 	if l.epochAt > 0 || l.isLamport() {
-		return // P2: nothing after an Epoch until it is applied
+		return // no batches in Lamport mode or while an Epoch is pending (P2)
 	}
 	l.proposeBatches()
 	l.proposeCheckpoint()
 	f.refresh()
 }
 
-// mayPropose reports whether this replica leads, and nothing forbids it to go on.
+// mayPropose reports whether this replica is the leader and may currently propose records.
 func (l *leader) mayPropose() bool {
 	return l.status.Leading && !l.silent && l.status.Transferring == (ordering.Origin{}) && l.isAwake()
 }
 
-// isAwake reports whether a quorum was heard since this process last slept (B10).
+// isAwake reports whether a quorum has responded since the process last woke from sleep (B10).
 func (l *leader) isAwake() bool {
 	if !l.sleptTo.IsZero() && majority(l.voters(), func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.heard[v].After(l.sleptTo) }) {
 		l.sleptTo = time.Time{}
@@ -133,7 +132,7 @@ func (l *leader) tick() bool {
 	if len(l.holdback.Late(l.now)) > 0 {
 		l.planAt = l.now
 	}
-	for _, p := range l.status.Progress { // P13: raft waits for a snapshot until it is told that it failed
+	for _, p := range l.status.Progress { // Raft waits for a snapshot until we report its failure (P13)
 		since, known := l.snaps[p.Origin]
 		switch {
 		case !p.SnapshotPending:
@@ -148,8 +147,8 @@ func (l *leader) tick() bool {
 	return true
 }
 
-// restIfIdle ends the ticks when nothing was pending for a while. A seat holder that lacks records
-// keeps the leader from resting only while it is heard, directly or through others.
+// restIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
+// only while it is reachable, directly or by relay.
 func (l *leader) restIfIdle() {
 	pending := l.holdback.Len() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
 	for _, p := range l.status.Progress {
@@ -165,7 +164,7 @@ func (l *leader) restIfIdle() {
 	l.rests = !l.now.Before(l.restAt) || !pending && l.cfg.Mutant == mutant.RestAtOnce
 }
 
-// deadline returns when the leader has something to do though nothing happens.
+// deadline returns when the leader's next timer expires, or zero.
 func (l *leader) deadline() (due time.Time) {
 	if l.status.Role == control.Leader && !l.rests {
 		due = l.tickAt

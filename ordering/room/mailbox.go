@@ -9,9 +9,10 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// A mailbox is a replica that writes nothing. The votes may lie with it (docs/protocol.md#mailboxes).
+// A mailbox is a replica that stores and forwards entries but writes none. It can be designated as a voter
+// (docs/protocol.md#mailboxes).
 
-// keeps reports whether a device is to get the room's entries and records (M1).
+// keeps reports whether d is a member or mailbox, and so should receive the room's entries and records (M1).
 func (s *shared) keeps(d ordering.DeviceKey) bool {
 	return s.graph.IsMember(d) || s.graph.IsMailbox(d) && s.cfg.Mutant != mutant.MailboxUnserved
 }
@@ -21,7 +22,8 @@ func (s *shared) wasMailbox(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(s.graph.Mailboxes(), func(b dag.Mailbox) bool { return b.Device == d })
 }
 
-// settlers returns the devices with which the votes lie. One that was shown its removal is none of them (M5).
+// settlers returns the designated voters. It omits the local device if that is known to have been removed
+// (M5).
 func (ps *peers) settlers() []ordering.DeviceKey {
 	list := ps.graph.Settlers()
 	if self := ps.cfg.Self.Device; slices.Contains(list, self) && ps.former(self) {
@@ -42,7 +44,8 @@ func (ps *peers) entitled(d ordering.DeviceKey) bool {
 	return ps.mayTakePart(d) && (!ps.wasMailbox(d) || ps.cfg.Mutant == mutant.MailboxVotes)
 }
 
-// nextMode returns the mode that the room should have (M4).
+// nextMode returns the mode for the next epoch: Leader if a mailbox has a seat or is designated to vote (M4),
+// and otherwise the requested mode.
 func (l *ledger) nextMode() ordering.Mode {
 	orders := func(b dag.Mailbox) bool {
 		return l.peers.hasSeat(b.Device) || slices.Contains(l.graph.Settlers(), b.Device)
@@ -53,7 +56,8 @@ func (l *ledger) nextMode() ordering.Mode {
 	return cmp.Or(l.list.AskedMode(), l.began)
 }
 
-// waitsForLeader reports whether a replica can get no seat in the open epoch (M4).
+// waitsForLeader reports whether v is a mailbox that cannot get a seat until the room switches to leader mode
+// (M4).
 func (l *ledger) waitsForLeader(v ordering.Origin) bool {
 	return l.isLamport() && l.wasMailbox(v.Device) && l.cfg.Mutant != mutant.MailboxWithoutLeader
 }

@@ -8,7 +8,7 @@ import (
 	"tertulia/ordering/control"
 )
 
-// Order is where the final order stands here, for people. It is a snapshot.
+// Order is a snapshot of the local ordering state, for display.
 type Order struct {
 	Mode         ordering.Mode
 	Epoch        uint64
@@ -18,34 +18,34 @@ type Order struct {
 	Leading      bool // this replica leads, and a record of its term is applied
 	Term         uint64
 	Voters       []ordering.Origin
-	Outgoing     []ordering.Origin // voters too, while seats change
+	Outgoing     []ordering.Origin // the old voters during a joint configuration
 	Learners     []ordering.Origin
 	FinalIndex   uint64
 	OrderHash    ordering.Hash
 	Applied      uint64
-	Tentative    int               // entries that wait for their place
-	WaitingFor   []ordering.Origin // replicas without which nothing becomes final
+	Tentative    int               // number of entries that are not final
+	WaitingFor   []ordering.Origin // replicas that are blocking finality
 	Replicas     []Replica
-	Diverged     uint64 // index at which replicas differ, so that this one is frozen; 0: it is not
-	Differs      uint64 // index at which another replica said to differ; 0: none did
+	Diverged     uint64 // index at which the local list diverged and froze, or 0
+	Differs      uint64 // index at which a peer reported a different order, or 0
 	SetBack      bool
-	Forks        []ordering.Origin // that signed two entries for one place, or two votes in one term: in no view, with no seat
-	Transferring ordering.Origin   // to whom this replica hands the lead over; zero: nobody
+	Forks        []ordering.Origin // origins barred from view and seats for forking or voting twice
+	Transferring ordering.Origin   // target of the current leadership transfer, or zero
 
-	Awaited []ordering.DeviceKey // members that a copy has not heard yet, while it waits (AwaitMember)
+	Awaited []ordering.DeviceKey // members that AwaitMember is still waiting for
 }
 
-// Replica is what another replica said of its final list.
+// Replica is a peer's reported progress in the final list.
 type Replica struct {
 	Origin     ordering.Origin
 	FinalIndex uint64
 	OrderHash  ordering.Hash
 	Clock      uint64
 	Diverged   bool
-	CatchingUp bool // it still fetches what was here when it came
+	CatchingUp bool // still fetching the entries that we had when it connected
 }
 
-// Order returns where the order stands.
+// Order returns the current ordering state.
 func (c *Core) Order() Order {
 	v := Order{SetBack: c.silent, Forks: slices.Concat(c.graph.Forks(), c.peers.accused())}
 	v.Replicas = slices.Grow(v.Replicas, len(c.peers.connected))
@@ -79,8 +79,8 @@ func (c *Core) Order() Order {
 	return v
 }
 
-// missingMembers names the members of the view whose acknowledgement is late. At a replica outside
-// the view that hears none of them, that is the whole view.
+// missingMembers returns the view members whose acknowledgement is overdue. If this replica is outside the
+// view and can reach none of its members, it returns them all.
 func (l *ledger) missingMembers() []ordering.Origin {
 	if late := l.holdback.WaitsFor(); len(late) > 0 && l.now.Sub(l.holdback.Since()) > 500*time.Millisecond {
 		return slices.DeleteFunc(late, func(v ordering.Origin) bool { return v == l.cfg.Self })
@@ -92,8 +92,8 @@ func (l *ledger) missingMembers() []ordering.Origin {
 	return slices.Clone(view)
 }
 
-// missingVoters names the voters that are not heard, if the others are no majority. While seats
-// change, the voters of before count too.
+// missingVoters returns the unreachable voters if there is no quorum without them. In a joint configuration
+// it also checks the outgoing voters.
 func (l *ledger) missingVoters() []ordering.Origin {
 	st := &l.status
 	if st.Role != control.Leader && st.Leader != (ordering.Origin{}) && l.now.Sub(l.peers.heard[st.Leader]) < 2*time.Second {
@@ -102,8 +102,8 @@ func (l *ledger) missingVoters() []ordering.Origin {
 	return l.votersOtherThan(l.peers.hears)
 }
 
-// lostVoters is missingVoters for a recovery (P11). There, a former member is lost even if it is heard,
-// unless a member leads.
+// lostVoters is like missingVoters, but for deciding on a recovery (P11). Unless a current member leads, it
+// also counts reachable former members as lost.
 func (l *ledger) lostVoters() []ordering.Origin {
 	if !l.peers.former(l.status.Leader.Device) && l.status.Leader != (ordering.Origin{}) {
 		return l.missingVoters()
@@ -111,7 +111,8 @@ func (l *ledger) lostVoters() []ordering.Origin {
 	return l.votersOtherThan(func(v ordering.Origin) bool { return l.peers.hears(v) && !l.peers.former(v.Device) })
 }
 
-// votersOtherThan names the voters that are not present, if this replica and the present ones are no majority.
+// votersOtherThan returns the voters for which present is false, if the rest, including this replica, are not
+// a majority.
 func (l *ledger) votersOtherThan(present func(ordering.Origin) bool) []ordering.Origin {
 	var missing []ordering.Origin
 	for _, half := range [][]ordering.Origin{l.status.Conf.Voters, l.status.Conf.Outgoing} {
@@ -124,20 +125,22 @@ func (l *ledger) votersOtherThan(present func(ordering.Origin) bool) []ordering.
 	return slices.Compact(missing)
 }
 
-// HasSeat reports whether a device has a seat of the control log. It need not be a member any more.
+// HasSeat reports whether a device is a voter or learner of the control log. This can be true of a former
+// member.
 func (c *Core) HasSeat(d ordering.DeviceKey) bool { return c.peers.hasSeat(d) }
 
-// Erase is control.Log.Erase.
+// Erase removes the bodies of deleted entries from the control log; see [control.Log.Erase].
 func (c *Core) Erase(released ordering.Released) {
 	if c.finality != nil {
 		c.finality.log.Erase(released)
 	}
 }
 
-// MayLeave reports whether this replica can go without leaving the others without a leader.
+// MayLeave reports whether this replica can shut down now. It is false while leadership, or one of only two
+// votes, can still be handed to a peer.
 func (c *Core) MayLeave() bool {
 	conf := c.status.Conf
-	if c.status.Role != control.Leader && (len(conf.Voters) != 2 || !conf.Votes(c.cfg.Self)) { // one of two voters stays until its seat is gone
+	if c.status.Role != control.Leader && (len(conf.Voters) != 2 || !conf.Votes(c.cfg.Self)) { // with two voters, each is needed for a quorum until it is removed
 		return true
 	}
 	return !slices.ContainsFunc(slices.Concat(conf.Voters, c.peers.instances()), func(v ordering.Origin) bool {

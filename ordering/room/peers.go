@@ -11,88 +11,91 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Vital is what the failure detector (B1) knows of a connected peer.
+// Vital is the failure detector's report on a connected peer (B1).
 type Vital struct {
 	Suspected bool
 	DiskOK    bool
-	Draining  bool // about to leave
+	Draining  bool // shutting down
 	RTT       time.Duration
-	Hears     []ordering.DeviceKey // the members that it hears
+	Hears     []ordering.DeviceKey // the members that the peer can reach
 }
 
-// healthy reports whether a replica can write and is not about to leave.
+// healthy reports whether a replica has a writable disk and is not shutting down.
 func (v Vital) healthy() bool { return v.DiskOK && !v.Draining }
 
-// peers knows who is connected, and what each replica said of itself. The other parts ask it which
-// replicas they can count on, and send signals through it (relay.go).
+// peers tracks the connected peers and each replica's reported status. Other components use it to find
+// available replicas and to send signals (relay.go).
 type peers struct {
 	*shared
-	own       Vital        // of this replica: DiskOK and Draining
-	removal   ordering.Ref // of this device, as it was shown; it counts until the graph holds it
+	own       Vital        // local health; only DiskOK and Draining are used
+	removal   ordering.Ref // set by ShowRemoval; applies until the graph has the entry
 	connected map[ordering.DeviceKey]*peer
-	sorted    []*peer                                // connected, by device; nil: to be sorted anew
-	known     map[ordering.Origin]*known             // connected or not
-	live      map[ordering.DeviceKey]ordering.Origin // the instance under which each device runs, as it said
-	heard     map[ordering.Origin]time.Time          // when each last sent a message of the control log
+	sorted    []*peer                                // cache of connected, sorted by device; nil if stale
+	known     map[ordering.Origin]*known             // all known replicas, connected or not
+	live      map[ordering.DeviceKey]ordering.Origin // each device's current instance, as it reported
+	heard     map[ordering.Origin]time.Time          // time of each replica's last Raft message
 	relays    relays
-	liars     map[ordering.Origin]*ordering.Votes // the proofs of those that voted twice in a term
+	liars     map[ordering.Origin]*ordering.Votes // proofs against replicas that voted twice in a term
 }
 
 // peer is a connected member.
 type peer struct {
 	device   ordering.DeviceKey
 	vital    Vital
-	hears    map[ordering.DeviceKey]bool // vital.Hears
-	since    time.Time                   // up and unsuspected without a break
-	down     time.Time                   // suspected since then; zero: it is not
-	calm     bool                        // it need not know soon how far this replica is (large.go)
-	lacks    uint64                      // our clock when it connected, until its own has reached that; then 0
-	ahead    uint64                      // its clock when it first told it
-	farAhead bool                        // by a long history, and it was not asked for its Ack since (L12)
+	hears    map[ordering.DeviceKey]bool // the members that the peer can reach, as a set
+	since    time.Time                   // start of the peer's current uninterrupted uptime
+	down     time.Time                   // when the peer became suspected; zero if it is not
+	calm     bool                        // needs only infrequent progress updates (large.go)
+	lacks    uint64                      // our Lamport clock at connect time; 0 once the peer reaches it
+	ahead    uint64                      // the first Lamport clock that the peer reported
+	farAhead bool                        // was over longHistory ahead; its Ack is yet to be requested (L12)
 
-	// For standings.
-	met      bool // it told what it remembers of us; until then it hears nothing but our standing
-	told     told // our standing, as it knows it
-	asked    bool // it wants our standing
-	regained bool // it is heard again: messages of both sides may be lost
+	// State of the status exchange.
+	// met is set once the peer has sent its record of our progress and that showed no rollback. Until then we
+	// send the peer only our status.
+	met      bool
+	told     told // the last status that we sent to the peer
+	asked    bool // the peer has requested our status
+	regained bool // reachable again; messages may have been lost in both directions
 
-	// It said that we wrote an entry which our disk lacks.
-	doubted     bool          // it said so since it connected; later claims are ignored
-	claim       ordering.Seen // until the entry comes, or proofWait is over
+	// State for checking the peer's claim that we wrote an entry that our disk lacks.
+	doubted     bool          // a claim was made on this connection; later ones are ignored
+	claim       ordering.Seen // pending until the entry arrives or proofWait expires
 	claimed     time.Time
-	claimSought bool // the entry was asked for
+	claimSought bool // the entry has been requested
 
-	// For exchange.
-	holds   ordering.Vector // the entries that it holds or was sent
-	digest  time.Time       // when it was last sent a digest, or connected
-	differs bool            // since then, it sent a digest that was not ours
-	owed    bool            // it asked for our vector before it was met
-	failed  time.Time       // no fetch from it before then
+	// State of the entry exchange.
+	holds   ordering.Vector // entries that the peer has or that we sent it
+	digest  time.Time       // when we last sent a digest, or the connect time
+	differs bool            // the peer has sent a mismatching digest since our last digest
+	owed    bool            // our vector is deferred until the status handshake completes
+	failed  time.Time       // end of the backoff after a failed fetch
 
 	vectorAt time.Time // when its last vector arrived
 	fetched  time.Time // when the last fetch from it began
-	failures int       // fetches in a row that failed or brought nothing
+	failures int       // consecutive failed or empty fetches
 
 	// For attestations.
 	attested  attested
 	forwarded forwarded
 }
 
-// known is what a replica said of itself, and what we remember of it on disk.
+// known is the state kept for a replica across connections: its last status and our persisted record of its
+// progress.
 type known struct {
-	standing *ordering.Standing // the newest; nil: none since this process started
-	at       time.Time          // when it was last known to be up
-	gone     bool               // its connection ended, and it could not be reached again at once
-	direct   bool               // the standing came without a relay
-	seated   bool               // it may have a seat
-	seen     ordering.Seen      // on disk
-	dirty    bool               // seen is newer than the disk
-	fed      uint64             // up to where it was sent the control log (P5)
+	standing *ordering.Standing // latest status; nil if none arrived since startup
+	at       time.Time          // when the replica was last known to be up
+	gone     bool               // disconnected, and an immediate reconnect failed
+	direct   bool               // the latest status was not relayed
+	seated   bool               // the replica has a seat, according to our log or its certificate
+	seen     ordering.Seen      // persisted record of the replica's progress
+	dirty    bool               // seen has unsaved changes
+	fed      uint64             // index of the last control log record sent (P5)
 	fedAt    time.Time
-	had      uint64    // its commit, when it was last fed
-	hadAt    time.Time // since when records after that one are on their way
-	installs bool      // it was sent a snapshot last, and can take no records before it has installed that
-	shown    uint64    // the term in which it was last shown who voted for this replica
+	had      uint64    // the replica's commit index when we last sent records
+	hadAt    time.Time // when we began sending the records after that index
+	installs bool      // a snapshot was sent; no records follow until it is installed
+	shown    uint64    // last term in which we sent the votes that elected us
 }
 
 func newPeers(s *shared) *peers {
@@ -125,12 +128,12 @@ func (ps *peers) disconnect(d ordering.DeviceKey) {
 	ps.sorted = nil
 }
 
-// observe takes what the failure detector says of a connected member.
+// observe applies the failure detector's report on p.
 func (ps *peers) observe(p *peer, v Vital) {
 	switch {
 	case v.Suspected && !p.vital.Suspected:
 		p.down = ps.now
-		delete(ps.heard, ps.live[p.device]) // only a message from now on is a sign of life
+		delete(ps.heard, ps.live[p.device]) // only newer messages count as signs of life
 	case !v.Suspected && p.vital.Suspected:
 		p.since, p.down, p.regained = ps.now, time.Time{}, true
 	}
@@ -141,7 +144,7 @@ func (ps *peers) observe(p *peer, v Vital) {
 	}
 }
 
-// all returns the connected members, by device.
+// all returns the connected peers, sorted by device.
 func (ps *peers) all() []*peer {
 	if ps.sorted == nil {
 		ps.sorted = slices.SortedFunc(maps.Values(ps.connected), func(a, b *peer) int { return a.device.Compare(b.device) })
@@ -149,7 +152,7 @@ func (ps *peers) all() []*peer {
 	return ps.sorted
 }
 
-// instances returns the origins of the connected members, by device.
+// instances returns the origins of the connected peers, sorted by device.
 func (ps *peers) instances() []ordering.Origin {
 	list := make([]ordering.Origin, 0, len(ps.connected))
 	for _, p := range ps.all() {
@@ -160,7 +163,8 @@ func (ps *peers) instances() []ordering.Origin {
 	return list
 }
 
-// knownOf returns what is known of a replica. Beyond MaxOrigins it is not kept.
+// knownOf returns the record for v, creating it if needed. Beyond MaxOrigins records, a new one is not
+// retained.
 func (ps *peers) knownOf(v ordering.Origin) *known {
 	k := ps.known[v]
 	if k == nil {
@@ -172,7 +176,7 @@ func (ps *peers) knownOf(v ordering.Origin) *known {
 	return k
 }
 
-// standing returns the newest standing of a replica, nil if none came.
+// standing returns the latest status received from v, or nil.
 func (ps *peers) standing(v ordering.Origin) *ordering.Standing {
 	if k := ps.known[v]; k != nil {
 		return k.standing
@@ -180,26 +184,26 @@ func (ps *peers) standing(v ordering.Origin) *ordering.Standing {
 	return nil
 }
 
-// hears reports whether a replica is heard now, without a relay.
+// hears reports whether v is directly connected, past the status handshake and not suspected.
 func (ps *peers) hears(v ordering.Origin) bool {
 	p := ps.connected[v.Device]
 	return p != nil && p.met && !p.vital.Suspected && ps.live[v.Device] == v
 }
 
-// catchingUp reports whether a connected replica still fetches what was here when it came (L11).
+// catchingUp reports whether a peer is still fetching the entries that we had when it connected (L11).
 func (ps *peers) catchingUp(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
 	return p != nil && p.lacks > 0 && ps.cfg.Mutant != mutant.SeatWithoutHistory
 }
 
-// apart reports whether this replica or a connected one still catches up with the other. Their link is
-// needed for that, and neither can use the news of the other yet.
+// apart reports whether either we or d is still downloading the other's history. Progress updates are useless
+// until that ends, and would compete for the link.
 func (ps *peers) apart(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
 	return p != nil && p.lacks > 0 || ps.ahead(d)
 }
 
-// ahead reports whether this replica still catches up with a connected one.
+// ahead reports whether we are still catching up with the connected peer d.
 func (ps *peers) ahead(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
 	return p != nil && ps.graph.Clock() < p.ahead
@@ -223,25 +227,26 @@ func (ps *peers) trusted(v ordering.Origin) bool {
 	return ps.keeps(v.Device) && !ps.graph.Forked(v) && ps.liars[v] == nil
 }
 
-// mayTakePart reports whether the rules of the room let a device be in the view. In a class, that is
-// for administrators (H5), and for devices that settle the order.
+// mayTakePart reports whether the room's rules allow d in the view. The Class rule allows only administrators
+// (H5) and designated voters.
 func (ps *peers) mayTakePart(d ordering.DeviceKey) bool {
 	return !ps.graph.HasRule(ordering.Class) || ps.graph.IsAdmin(d) || slices.Contains(ps.graph.Settlers(), d) ||
 		ps.cfg.Mutant == mutant.SelfRank && ps.priority(ps.live[d]) > 0
 }
 
-// suits reports whether a replica may help this one to lead, or take its place. In a class, only
-// administrators help an administrator.
+// suits reports whether this replica, as leader, may rely on v. v must be trusted and, if the Class rule
+// allows the local device in the view, be allowed too.
 func (ps *peers) suits(v ordering.Origin) bool {
 	return ps.trusted(v) && (ps.mayTakePart(v.Device) || !ps.mayTakePart(ps.cfg.Self.Device))
 }
 
-// available reports whether a replica may take part in ordering, and is able to.
+// available reports whether v is reachable, healthy and trusted.
 func (ps *peers) available(v ordering.Origin) bool {
 	return ps.hears(v) && ps.connected[v.Device].vital.healthy() && ps.trusted(v)
 }
 
-// lastUp returns when a replica that is down was last up: now, if nothing is known of it.
+// lastUp returns when an unreachable replica was last up. If that is unknown, it records and returns the
+// current time.
 func (ps *peers) lastUp(v ordering.Origin) time.Time {
 	k := ps.knownOf(v)
 	if p := ps.connected[v.Device]; p != nil && p.down.After(k.at) {
@@ -253,7 +258,7 @@ func (ps *peers) lastUp(v ordering.Origin) time.Time {
 	return k.at
 }
 
-// priority returns what a replica claims for itself.
+// priority returns v's self-reported election priority.
 func (ps *peers) priority(v ordering.Origin) int32 {
 	if v == ps.cfg.Self {
 		return ps.cfg.Priority
@@ -264,7 +269,7 @@ func (ps *peers) priority(v ordering.Origin) int32 {
 	return 0
 }
 
-// rank returns a place in the order in which replicas are to lead.
+// rank returns v's election rank.
 func (ps *peers) rank(v ordering.Origin) election.Rank {
 	r := election.Rank{Tie: v.Device, Priority: ps.priority(v)}
 	if !ps.entitled(v.Device) {
@@ -283,7 +288,8 @@ func (ps *peers) rank(v ordering.Origin) election.Rank {
 	return r
 }
 
-// leader returns who leads, zero if nobody does. A replica without a seat believes those with one.
+// leader returns the current leader, or zero if there is none. A replica without a seat relies on the
+// statuses of seat holders.
 func (ps *peers) leader() ordering.Origin {
 	if ps.status.Leader != (ordering.Origin{}) || ps.status.Conf.Seats(ps.cfg.Self) {
 		return ps.status.Leader

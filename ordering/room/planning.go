@@ -10,20 +10,20 @@ import (
 	"tertulia/ordering/seats"
 )
 
-// Waits and limits of planning.
+// Delays and limits for planning the seats and the view.
 const (
-	planAgain = time.Second           // after a change, or a reason to wait with one
-	planSoon  = 20 * time.Millisecond // the same, while this replica is about to leave: others wait for its heir
-	jointWait = time.Second           // until an empty record ends an idle joint configuration (P13)
+	planAgain = time.Second           // delay before replanning after a change was made or postponed
+	planSoon  = 20 * time.Millisecond // shorter delay while shutting down, when peers await a successor
+	jointWait = time.Second           // idle time before an empty record ends a joint configuration (P13)
 	nearly    = 16                    // records that a replica may lack and still count as caught up
-	maxFlap   = 10 * time.Minute      // the longest wait of a member that keeps falling out of the view
-	endPause  = 10 * time.Second      // between two epochs that end for the sake of a replica without a vote
-	learnWait = time.Minute           // for a learner to catch up, before others get its seat
-	maxBehind = 1000                  // entries that a replica may lack and still join the view: a second's worth at most
+	maxFlap   = 10 * time.Minute      // maximum backoff before an evicted member rejoins the view
+	endPause  = 10 * time.Second      // minimum interval between epochs ended at a non-voter's request
+	learnWait = time.Minute           // time for a learner to catch up before it is replaced
+	maxBehind = 1000                  // maximum clock lag for joining the view; a second of fetching at most
 )
 
-// plan looks, when something changed or a wait is over, at who should vote and who should be in the
-// view. It begins one change at most, and reports whether it proposed something.
+// plan re-evaluates the voters and the view, if that is due. It starts at most one change and reports whether
+// it proposed a record.
 func (l *leader) plan() (proposed bool) {
 	if l.planAt.IsZero() || l.now.Before(l.planAt) {
 		return false
@@ -34,23 +34,24 @@ func (l *leader) plan() (proposed bool) {
 		return false
 	}
 	if l.status.ConfPending || l.epochAt > 0 {
-		return false // wake is called when that is over
+		return false // wake is called when the pending change is applied
 	}
 	l.joint = time.Time{}
 	if l.planView() {
 		return l.epochAt > 0
 	}
-	return l.change == nil && l.planSeats() // one of either at a time (L9)
+	return l.change == nil && l.planSeats() // view changes and seat changes must not overlap (L9)
 }
 
-// planBy makes plan look again at t, if not before.
+// planBy schedules plan to run no later than t.
 func (l *leader) planBy(t time.Time) {
 	if t.After(l.now) {
 		l.planAt = earliest(l.planAt, t)
 	}
 }
 
-// endJoint proposes an empty record when a joint configuration stands idle.
+// endJoint proposes an empty record if a joint configuration has been idle for jointWait, which makes Raft
+// leave it.
 func (l *leader) endJoint() {
 	if l.joint.IsZero() {
 		l.joint = l.now
@@ -62,7 +63,8 @@ func (l *leader) endJoint() {
 	l.planBy(l.joint.Add(jointWait))
 }
 
-// planSeats proposes the next change of who votes, or hands the lead over for one.
+// planSeats proposes the next configuration change, or transfers leadership if the change requires that. It
+// reports whether it did either.
 func (l *leader) planSeats() bool {
 	conf, waits := l.status.Conf, l.cfg.Waits
 	plan, ok := seats.Next(conf.Voters, conf.Learners, l.cfg.Self, l.candidates(), seats.Waits{Stable: waits.Stable, Replace: waits.Replace, Drop: waits.Stable})
@@ -74,7 +76,7 @@ func (l *leader) planSeats() bool {
 	case plan.Transfer != (ordering.Origin{}):
 		l.log.Transfer(plan.Transfer)
 	case l.isLamport() && !l.viewOutvotes(plan.Change):
-		return false // an Epoch comes first (L9)
+		return false // the view must first include a majority of the new voters (L9)
 	default:
 		l.log.ProposeChange(control.Change{Learn: plan.Change.Learn, Promote: plan.Change.Promote, Remove: plan.Change.Remove})
 	}
@@ -82,7 +84,7 @@ func (l *leader) planSeats() bool {
 	return true
 }
 
-// viewOutvotes reports whether the view has a majority of the voters after a change.
+// viewOutvotes reports whether the current view would contain a majority of the voters after ch.
 func (l *leader) viewOutvotes(ch seats.Change) bool {
 	voters := slices.DeleteFunc(slices.Concat(l.status.Conf.Voters, ch.Promote), func(v ordering.Origin) bool { return slices.Contains(ch.Remove, v) })
 	return majority(voters, func(v ordering.Origin) bool { return slices.Contains(l.list.Epoch().View, v) })
@@ -133,18 +135,18 @@ func (l *leader) candidate(v ordering.Origin) seats.Candidate {
 		l.planBy(l.now.Add(pause))
 	}
 	if l.failsToLearn(v, learner, x.CaughtUp) {
-		x.Draining = true // it may want to keep the others from voting
+		x.Draining = true // drop it: it may be stalling to keep others from voting
 	}
 	return x
 }
 
-// learning is about a learner that has not caught up.
+// learning tracks a learner that has not caught up yet.
 type learning struct {
 	since  time.Time
-	failed time.Time // when it had not caught up within learnWait
+	failed time.Time // when the learner exceeded learnWait
 }
 
-// failsToLearn reports whether a learner does not catch up within learnWait. It may try again after
+// failsToLearn reports whether v failed to catch up within learnWait as a learner. It may try again after
 // maxFlap.
 func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 	is, known := l.learns[v]
@@ -221,14 +223,15 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 	return view
 }
 
-// fitsView reports whether the size of the room lets a replica be in the view (L12). A mailbox needs a seat (M4).
+// fitsView reports whether v's role allows it in the view. Mailboxes (M4) and members of large rooms (L12)
+// need a seat.
 func (l *leader) fitsView(v ordering.Origin) bool {
 	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.Mutant == mutant.WideView) || l.cfg.Mutant == mutant.MailboxWithoutLeader
 }
 
-// heardLate is called when nothing becomes final at another replica, because of some members of the
-// view (L10). A voter is believed. Another replica may lie; for it, the epoch ends, and with that
-// everything in it becomes final.
+// heardLate handles a peer's report that the view members in the bitmask are blocking finality (L10). If a
+// voter reports them, they are evicted. A non-voter may be lying, so its report only ends the epoch, which
+// makes the waiting entries final.
 func (l *leader) heardLate(from ordering.Origin, members uint16) {
 	e := l.list.Epoch()
 	switch {
@@ -272,7 +275,7 @@ func (l *leader) stays(v ordering.Origin) bool {
 	return l.now.Before(until)
 }
 
-// joins reports whether a replica outside the view is to be in it.
+// joins reports whether v, which is outside the view, should be added now.
 func (l *leader) joins(v ordering.Origin) bool {
 	if v == l.cfg.Self {
 		return !l.peers.departs()
@@ -282,12 +285,12 @@ func (l *leader) joins(v ordering.Origin) bool {
 	}
 	if l.cfg.Mutant != mutant.JoinWithoutHistory && (l.peers.catchingUp(v.Device) || l.peers.standing(v).Clock+maxBehind < l.graph.Clock()) {
 		l.planBy(l.now.Add(planAgain))
-		return false // until it has the history, nothing would become final (L11)
+		return false // v would block finality until it has the history (L11)
 	}
 	f := l.flaps[v]
 	wait := l.readmission(f)
 	at := l.peers.connected[v.Device].since
-	if f.last.After(at) { // it was late
+	if f.last.After(at) { // evicted while still connected; wait from the eviction
 		at = f.last
 	}
 	at = at.Add(wait)
@@ -295,19 +298,19 @@ func (l *leader) joins(v ordering.Origin) bool {
 	return !l.now.Before(at)
 }
 
-// flap counts how often a member fell out of the view.
+// flap counts a member's evictions from the view.
 type flap struct {
 	times int
-	epoch uint64 // in which it fell out last: each epoch counts once
+	epoch uint64 // epoch of the last eviction; at most one counts per epoch
 	last  time.Time
 }
 
-// readmission returns how long a member that fell out of the view has to wait.
+// readmission returns the exponential backoff before an evicted member may rejoin the view.
 func (l *leader) readmission(f flap) time.Duration {
 	return min(l.cfg.Waits.Readmit<<min(max(f.times, 1)-1, 16), maxFlap)
 }
 
-// countFlap notes that a member falls out of the view. After maxFlap in it, the count begins anew.
+// countFlap records v's eviction from the view. The count resets once v has stayed in the view for maxFlap.
 func (l *leader) countFlap(v ordering.Origin) {
 	f, epoch := l.flaps[v], l.list.Epoch().N
 	if l.now.Sub(f.last) > maxFlap+l.readmission(f) {
@@ -320,8 +323,9 @@ func (l *leader) countFlap(v ordering.Origin) {
 	l.flaps[v] = f
 }
 
-// withHeir returns the view that the only voter needs before it departs, if its heir is not in the present one. It can
-// promote the heir only while both are in it (B9).
+// withHeir returns view unchanged, unless this replica is the only voter, is departing, and its successor is
+// not in the current view. It then returns just the two, because promoting the successor requires both in the
+// view (B9).
 func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
 	conf := l.status.Conf
 	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.Mutant == mutant.HeirOutside {
@@ -334,8 +338,8 @@ func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
 	return []ordering.Origin{l.cfg.Self, heir}
 }
 
-// withVoters adds voters that are available to a view, however often they fell out of it, until it
-// has a majority of them (L9). It reports whether the view has that majority.
+// withVoters adds available voters to view, ignoring their readmission backoff, until it contains a majority
+// of the voters (L9). It reports whether that succeeded.
 func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough bool) {
 	voters := l.status.Conf.Voters
 	outvotes := func() bool {
@@ -349,7 +353,7 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 		}
 	}
 	over := len(view) - ordering.MaxView
-	view = slices.DeleteFunc(view, func(v ordering.Origin) bool { // voters come first
+	view = slices.DeleteFunc(view, func(v ordering.Origin) bool { // drop non-voters to fit MaxView
 		drop := over > 0 && !slices.Contains(voters, v)
 		if drop {
 			over--
@@ -360,7 +364,8 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 	return view, outvotes()
 }
 
-// helpsFromAfar reports whether a voter answers through others, while the view waits for another member (L10).
+// helpsFromAfar reports whether voter v is reachable only by relay but may join the view anyway, because
+// another member is blocking finality (L10).
 func (l *leader) helpsFromAfar(v ordering.Origin) bool {
 	late := l.holdback.Late(l.now)
 	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.hears(v) && l.peers.suits(v) &&

@@ -8,12 +8,12 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// pledgePause is the time between two pledges because of records and entries alone. A signature for
-// each would delay what becomes final.
+// pledgePause is the minimum interval between signing the hard state when only records or entries were added.
+// Signing for each of them would delay finality.
 const pledgePause = 100 * time.Millisecond
 
-// pledge returns the pledge for a message of the control log or an Ack: nil if there is no new one.
-// What it does not cover yet is in the next Standing.
+// pledge returns the signed hard state to attach to a Raft message or Ack, or nil if it is unchanged or
+// signing is rate-limited. The next status message covers any skipped changes.
 func (l *ledger) pledge() *ordering.Pledge {
 	if old := l.pledged; old != nil && !l.now.Equal(l.pledgedAt) {
 		p := l.promises()
@@ -25,8 +25,8 @@ func (l *ledger) pledge() *ordering.Pledge {
 	return l.fullPledge()
 }
 
-// fullPledge returns the pledge for all that this replica promises with the next Ready. It signs anew
-// only if that has grown. Without a part in the order, a replica promises nothing.
+// fullPledge returns the signed hard state as of the next Ready, signing again only if it has advanced. It
+// returns nil if this replica has no seat and is not in the view.
 func (l *ledger) fullPledge() *ordering.Pledge {
 	if !l.status.Conf.Seats(l.cfg.Self) && !l.holdback.Member() {
 		return nil
@@ -38,8 +38,8 @@ func (l *ledger) fullPledge() *ordering.Pledge {
 	return l.pledged
 }
 
-// promises returns what the disk keeps once the next Ready is on it. All that the log and the graph
-// have taken is in that Ready or before it.
+// promises returns the unsigned hard state that will be on disk once the next Ready is persisted. That Ready
+// covers everything that the log and the graph have accepted.
 func (l *ledger) promises() ordering.Pledge {
 	e := l.list.Epoch()
 	p := ordering.Pledge{Origin: l.cfg.Self, Epoch: e.N}
@@ -54,24 +54,25 @@ func (l *ledger) promises() ordering.Pledge {
 	return p
 }
 
-// forgot reports whether this replica has signed a pledge that its disk does not keep: it was set
-// back (docs/protocol.md#set-back).
+// forgot reports whether p was signed by this replica but is ahead of its disk, which proves a rollback
+// (docs/protocol.md#set-back).
 func (l *ledger) forgot(p *ordering.Pledge) bool {
 	if p == nil || p.Origin != l.cfg.Self {
 		return false
 	}
 	kept := l.promises()
-	kept.Match = max(kept.Match, l.status.LastIndex) // a snapshot may have replaced the last record by others
+	kept.Match = max(kept.Match, l.status.LastIndex) // a snapshot may have replaced the last record
 	return !kept.Covers(p) && (p.Verify(l.cfg.Room) || l.cfg.Mutant == mutant.BelieveClaim)
 }
 
-// remember keeps the newest pledge of a replica. Its signature is checked by those who use it.
+// remember stores a peer's newest signed hard state and checks it for a double vote. The signature is
+// verified only when the state is used as evidence.
 func (f *finality) remember(from ordering.Origin, p *ordering.Pledge) {
 	switch {
 	case p == nil || p.Origin != from || f.cfg.Mutant == mutant.ForgetPledge:
 		return
 	case from != f.peers.live[from.Device] && !slices.Contains(f.list.Epoch().View, from) && !f.status.Conf.Seats(from):
-		return // an instance of which nothing is known may be made up
+		return // an unknown instance may be fabricated
 	}
 	k := f.peers.knownOf(from)
 	if votedTwice(k.seen.Pledge, p) {

@@ -7,31 +7,31 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// LoadBytes is the most that one answer to Ready.Load holds, in bytes of runs.
+// LoadBytes is the maximum total size of the runs in one response to Ready.Load.
 const LoadBytes = 1 << 20
 
 // Ready is what the owner must do now, in the order of the fields.
 type Ready struct {
-	// One durable commit of all that changed, before anything below.
-	Persist []dag.Accepted // in this order
-	Final   []linear.Final // of entries stored before or now, in this order
+	// The fields up to Attestations must be persisted in one commit, before anything is sent.
+	Persist []dag.Accepted // runs to store, in order
+	Final   []linear.Final // newly final entries, in order; stored earlier or in Persist
 	Control control.Save
-	Mark    []byte           // the final list's small state, replaced whole; nil: unchanged
-	Seal    []byte           // what this replica sealed last; nil: unchanged
-	Seen    []ordering.Seen  // what other replicas showed of themselves
-	Install *control.Install // then the owner makes a new Core from its disk
-	// Attestations are those that a mailbox keeps, replaced whole; nil: unchanged.
+	Mark    []byte           // replaces the final list's metadata; nil if unchanged
+	Seal    []byte           // encoded lamport.Seal; nil if unchanged
+	Seen    []ordering.Seen  // updated records of other replicas' progress
+	Install *control.Install // a snapshot; the owner must then rebuild the Core from disk
+	// Attestations replaces the attestations that a mailbox stores. It is nil if they are unchanged.
 	Attestations []byte
-	// Follows says that all of this follows from what is durable, here and at others. So it must survive
-	// the process, but not a power cut.
+	// Follows is set if the commit needs no sync, because it can be rederived from data that is already
+	// durable here and at peers. It must survive a process crash but may be lost in a power cut.
 	Follows bool
 
 	Send        []Envelope
-	Publish     []ordering.Run // by gossip, for members that are not connected
+	Publish     []ordering.Run // runs to gossip to members that are not connected
 	Fetch       *Fetch
 	FetchFinals *FetchFinals
-	Load        []ordering.Want // runs after these, from the own disk; the owner answers with Loaded
-	Events      []Event         // for people
+	Load        []ordering.Want // runs to read from the local disk and pass to Loaded
+	Events      []Event         // events to report to the user
 }
 
 // Durable reports whether there is something to commit.
@@ -64,19 +64,19 @@ type FetchFinals struct {
 	After uint64
 }
 
-// EventKind is what an Event tells.
+// EventKind is the type of an Event.
 type EventKind uint8
 
-// The kinds.
+// The event kinds. The comments name the Event fields that are set.
 const (
 	LeaderChanged EventKind = 1 // Term, Leader (zero: none)
 	EpochOpened   EventKind = 2 // Epoch, Mode, View, Reason
-	Diverged      EventKind = 3 // Index: two replicas differ there; this one froze
-	SetBack       EventKind = 4 // peers remember more of this replica than its disk
-	Forked        EventKind = 5 // Origin signed two entries for one place of its chain, or two votes in one term
+	Diverged      EventKind = 3 // Index: where the final lists of two replicas differ
+	SetBack       EventKind = 4 // the local disk was rolled back to an older state
+	Forked        EventKind = 5 // Origin: it forked its chain or voted twice in a term
 )
 
-// Event is something that people are told.
+// Event is a change in the ordering state to report to the user.
 type Event struct {
 	Kind   EventKind
 	Term   uint64
@@ -85,6 +85,6 @@ type Event struct {
 	Mode   ordering.Mode
 	View   []ordering.Origin
 	Index  uint64
-	Reason string // of an epoch
+	Reason string // why the epoch was opened
 	Origin ordering.Origin
 }

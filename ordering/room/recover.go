@@ -9,12 +9,12 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Waits and limits of a recovery.
+// Timeouts and limits for recovering from quorum loss.
 const (
-	recoverLeast = 5 * time.Second  // in which others can connect and say what they have
-	recoverMost  = 15 * time.Second // for what they have and this replica lacks
-	recoverEnd   = time.Minute      // until it is given up: meanwhile, members without a seat are believed
-	maxTermHeard = 1 << 20          // terms that others may be ahead; whoever says more is not believed
+	recoverLeast = 5 * time.Second  // minimum wait for peers to connect and report their state
+	recoverMost  = 15 * time.Second // maximum wait for records that peers claim to have
+	recoverEnd   = time.Minute      // overall timeout; until then, members without a seat are trusted
+	maxTermHeard = 1 << 20          // a peer whose term is this far ahead of ours is ignored
 )
 
 // Errors of Recover.
@@ -23,8 +23,9 @@ var (
 	ErrNotLost    = errors.New("room: a majority of the voters is here")
 )
 
-// Recover lets the device that made the room, or took the votes back (M5), go on without a majority of the voters (P11). They have to
-// be lost for good: if they are not, they begin anew when they return.
+// Recover starts making this replica the only voter after a majority of the voters is lost (P11). It is
+// allowed on the creator's device, and on a device that revoked the lost designated voters (M5). The loss
+// should be permanent: voters that return must start over as new instances.
 func (c *Core) Recover(now time.Time) error {
 	c.now = now
 	switch f := c.finality; {
@@ -41,8 +42,8 @@ func (c *Core) Recover(now time.Time) error {
 	return nil
 }
 
-// askForEntries has the others say what they hold. Without a leader, entries become final without a record, and the
-// last ones of those who are lost may not have come here.
+// askForEntries requests every peer's vector in a Lamport epoch. In that mode entries become final without a
+// log record, so peers may have final entries by the lost members that we lack.
 func (f *finality) askForEntries() {
 	for _, p := range f.peers.all() {
 		if p.met && f.isLamport() && f.cfg.Mutant != mutant.RecoverBlind {
@@ -51,20 +52,21 @@ func (f *finality) askForEntries() {
 	}
 }
 
-// recover takes the next step of a recovery. First, everything that the others have must be here. Any
-// member may bring it: those with a seat may all be lost.
+// recover advances the recovery in progress, if any. It first collects everything that peers have committed.
+// Any member may supply the records, because all seat holders may be lost.
 func (f *finality) recover() {
 	if f.recovering.IsZero() {
 		return
 	}
 	since := f.now.Sub(f.recovering)
 	for _, p := range f.peers.all() {
-		p.told.owed = true // what this replica lacks is sent when it says how far it is
+		p.told.owed = true // our status prompts peers to send the records that we lack
 	}
 	if since < recoverLeast {
 		return
 	}
-	if len(f.lostVoters()) == 0 || since > recoverEnd || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) { // they are back, something is never here, or another does it
+	// Give up if the quorum is back, the recovery timed out, or we are no longer entitled to it.
+	if len(f.lostVoters()) == 0 || since > recoverEnd || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) {
 		f.recovering = time.Time{}
 		return
 	}
@@ -82,8 +84,8 @@ func (f *finality) recover() {
 	}
 }
 
-// learnFounders looks again at the proofs of connected replicas. The entry that let one of them recover may have
-// come after its standing.
+// learnFounders re-checks the voter certificates of connected peers, because the entry that authorized a
+// peer's recovery may arrive after the peer's status.
 func (f *finality) learnFounders() {
 	if !f.graph.TakenBack() {
 		return
@@ -95,8 +97,9 @@ func (f *finality) learnFounders() {
 	}
 }
 
-// epochAlone returns the next epoch if this replica could not close the open one: no voter would be in
-// its view (L9).
+// epochAlone returns a new epoch with only this replica in the view, or nil if a recovery needs none. It is
+// needed if we are outside the open Lamport view, which would then have no voter and could never be closed
+// (L9).
 func (f *finality) epochAlone() *ordering.Epoch {
 	e := f.list.Epoch()
 	if !f.isLamport() || slices.Contains(e.View, f.cfg.Self) {
@@ -111,7 +114,7 @@ func (f *finality) epochAlone() *ordering.Epoch {
 	return next
 }
 
-// recoverDeadline returns when the next step of a recovery is due, though nothing happens.
+// recoverDeadline returns when the next step of a recovery is due, or zero.
 func (f *finality) recoverDeadline() time.Time {
 	if f.recovering.IsZero() {
 		return time.Time{}

@@ -8,19 +8,19 @@ import (
 
 // Limits of relaying (B12).
 const (
-	relaysKept  = 4096             // ids remembered, so that no relay is passed on twice
-	relayFanout = 2                // members that get a relay, if they hear its receiver
-	floodFresh  = 10 * time.Second // a relay for a member that was heard so lately may always go to everybody
-	floodPause  = time.Second      // between two such relays for another member
+	relaysKept  = 4096             // relay ids kept for deduplication
+	relayFanout = 2                // peers to forward to, among those that can reach the recipient
+	floodFresh  = 10 * time.Second // flooding is not rate-limited for a recipient seen this recently
+	floodPause  = time.Second      // minimum interval between floods for any other recipient
 )
 
-// relays remembers signals that members pass on for each other.
+// relays deduplicates and rate-limits the signals that members forward for each other.
 type relays struct {
-	nonce   uint64 // of our own newest
+	nonce   uint64 // nonce of the last relay that we originated
 	seen    map[relayID]bool
-	ring    []relayID // seen; the oldest is at next
+	ring    []relayID // ring buffer of the keys of seen; the oldest is at next
 	next    int
-	flooded map[ordering.DeviceKey]time.Time // when a relay for a member last went to everybody
+	flooded map[ordering.DeviceKey]time.Time // time of the last flood, by recipient
 }
 
 type relayID struct {
@@ -28,7 +28,7 @@ type relayID struct {
 	nonce uint64
 }
 
-// remember notes a relay in place of the oldest.
+// remember marks id as seen, evicting the oldest id if the buffer is full.
 func (r *relays) remember(id relayID) {
 	r.seen[id] = true
 	if len(r.ring) < relaysKept {
@@ -40,9 +40,8 @@ func (r *relays) remember(id relayID) {
 	r.next = (r.next + 1) % relaysKept
 }
 
-// signal sends a signal to a member: directly if it is connected, else through others. Until a
-// connected member has told what it remembers of us, it hears nothing but our standing
-// (docs/protocol.md#set-back).
+// signal sends s to a member, directly if it is connected and otherwise by relay. Until the status handshake
+// has ruled out a local rollback, a connected peer is sent only our status (docs/protocol.md#set-back).
 func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 	if to == ps.cfg.Self.Device || ps.silent {
 		return
@@ -51,7 +50,7 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 		if _, standing := s.(*ordering.Standing); p.met || standing {
 			ps.send(to, s)
 		}
-		if !p.met || !p.vital.Suspected { // a suspected member may be reached by others
+		if !p.met || !p.vital.Suspected { // a suspected peer also gets a relayed copy
 			return
 		}
 	}
@@ -59,7 +58,7 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 		return
 	}
 	if ps.relays.nonce == 0 {
-		ps.relays.nonce = uint64(ps.now.UnixNano()) // above those of earlier processes
+		ps.relays.nonce = uint64(ps.now.UnixNano()) // start above the nonces used before a restart
 	}
 	if routes, flood := ps.routes(to, ps.cfg.Self.Device, ps.cfg.Self.Device); flood && !ps.mayFlood(to) || !flood && len(routes) == 0 {
 		return
@@ -68,7 +67,8 @@ func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
 	ps.forward(ordering.SignRelay(ps.cfg.Key, ps.cfg.Room, to, ps.relays.nonce, s), ps.cfg.Self.Device)
 }
 
-// mayFlood reports whether a relay may go to everybody, since nobody hears its receiver.
+// mayFlood reports whether the rate limit allows sending a relay to all peers, for a recipient that none of
+// them can reach. If so, it records the flood.
 func (ps *peers) mayFlood(to ordering.DeviceKey) bool {
 	flooded := ps.relays.flooded
 	var heard time.Time
@@ -87,7 +87,7 @@ func (ps *peers) mayFlood(to ordering.DeviceKey) bool {
 	return true
 }
 
-// forward hands a relay to members that hear its receiver, or else to all.
+// forward sends a relay to the peers that routes selects.
 func (ps *peers) forward(r *ordering.Relay, sender ordering.DeviceKey) {
 	routes, _ := ps.routes(r.To, r.From, sender)
 	for _, d := range routes {
@@ -95,8 +95,8 @@ func (ps *peers) forward(r *ordering.Relay, sender ordering.DeviceKey) {
 	}
 }
 
-// routes returns the members that get a relay: those that hear its receiver, or else all (flood). A large
-// room is not flooded: there, all members would do so for one voter that is away.
+// routes returns the next hops for a relay: peers that can reach the recipient or, if there are none, all
+// peers (flood). Large rooms are never flooded, because every member would do so for a single absent voter.
 func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.DeviceKey, flood bool) {
 	var near []ordering.DeviceKey
 	for _, p := range ps.all() {
@@ -114,7 +114,7 @@ func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.
 	return routes, true
 }
 
-// handleRelay returns the signal in a relay if that is for this replica. It passes other relays on.
+// handleRelay returns the signal in r if r is addressed to this replica, and otherwise forwards r.
 func (ps *peers) handleRelay(sender ordering.DeviceKey, r *ordering.Relay) (ordering.Signal, error) {
 	id := relayID{r.From, r.Nonce}
 	switch {

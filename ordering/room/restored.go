@@ -8,18 +8,19 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// AwaitMember tells the only voter that its disk is a copy, which may be older than what it has promised since. It
-// then stands for no election until a member has told what it remembers, or it has no other member. Otherwise it
-// would begin new terms and epochs, which hide that it was set back (docs/protocol.md#set-back).
-// It is called after Resume, before the first Ready.
+// AwaitMember marks the disk of a sole voter as a copy that may be out of date. The replica then starts no
+// election until a member has reported its record of our progress, unless there is no other member. New terms
+// and epochs would otherwise conceal the rollback (docs/protocol.md#set-back). Call it after Resume and
+// before the first Ready.
 func (c *Core) AwaitMember() {
 	if c.finality != nil && c.cfg.Mutant != mutant.CopyLeads {
 		c.finality.checkedBy = make(map[ordering.DeviceKey]bool)
 	}
 }
 
-// awaitsMember reports whether the wait of AwaitMember goes on. A device that settles the order waits for every
-// member (M13): each may be the only one that saw what it made final.
+// awaitsMember reports whether the wait started by AwaitMember is still in effect. A designated voter waits
+// for every member (M13), because any one of them may be the only witness of entries that the original made
+// final.
 func (f *finality) awaitsMember() bool {
 	if f.checkedBy == nil {
 		return false
@@ -40,13 +41,14 @@ func (f *finality) awaitsMember() bool {
 	return waits
 }
 
-// lostRecords reports whether a member has committed records that a waiting copy lacks. Only the original can
-// have made them. The member's word is enough here, since pledges may not cover the last records.
+// lostRecords reports whether, during AwaitMember, a peer has committed records that our copied disk lacks.
+// Only the original can have created them. The unsigned claim is trusted here, because the signed hard state
+// may not cover the last records.
 func (f *finality) lostRecords(s *ordering.Standing) bool {
 	return f.awaitsMember() && s.Commit > f.status.LastIndex
 }
 
-// metAny reports whether a connected member has told what it remembers of this replica.
+// metAny reports whether any connected peer has completed the status handshake.
 func (ps *peers) metAny() bool {
 	for _, p := range ps.connected {
 		if p.met {

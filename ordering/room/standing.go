@@ -8,32 +8,33 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// Waits of standings.
+// Intervals and timeouts of the status exchange.
 const (
-	StandingInterval = time.Second     // between two to the same peer, unless it asked
-	distantInterval  = 5 * time.Second // to voters that are reached only through others
-	proofWait        = 5 * time.Second // for the entry of which a peer says that we wrote it
+	StandingInterval = time.Second     // minimum interval between unrequested statuses to a peer
+	distantInterval  = 5 * time.Second // status interval for voters reachable only by relay
+	proofWait        = 5 * time.Second // timeout for a peer to produce an entry that it claims we wrote
 )
 
-// standings exchanges standings: each replica says how far it is in the control log and the final
-// list, and what it remembers of the other (docs/protocol.md#set-back).
+// standings exchanges status messages with peers. Each reports the sender's progress in the control log and
+// final list, and its record of the receiver's progress. The first exchange on a connection is a handshake
+// that detects disk rollbacks (docs/protocol.md#set-back).
 type standings struct {
 	*shared
 	peers    *peers
 	exchange *exchange
-	finality *finality // nil until the genesis is here
-	due      time.Time // when one is to be sent, as of the last Ready
-	distant  time.Time // when voters that are not connected are told again
+	finality *finality // nil until the genesis entry arrives
+	due      time.Time // when the next status is due, as of the last Ready
+	distant  time.Time // when to next relay our status to unconnected voters
 }
 
-// told is the standing that a peer was told.
+// told is the last status sent to a peer.
 type told struct {
 	standing ordering.Standing
 	at       time.Time
-	owed     bool // it is to be told again though nothing changed
+	owed     bool // resend even if nothing has changed
 }
 
-// of returns our standing for one replica, with what we remember of it.
+// of builds our status for the given replica, including our record of its progress.
 func (st *standings) of(to ordering.Origin) ordering.Standing {
 	s := ordering.Standing{
 		Origin: st.cfg.Self, Priority: st.cfg.Priority, Clock: st.graph.Clock(), Seen: st.seen(to, st.peers.knownOf(to)),
@@ -50,7 +51,7 @@ func (st *standings) of(to ordering.Origin) ordering.Standing {
 	return s
 }
 
-// seen returns what we remember of a replica. The end of its chain is as of now.
+// seen returns our record of v's progress, updated with the current end of its chain.
 func (st *standings) seen(v ordering.Origin, k *known) ordering.Seen {
 	s := k.seen
 	s.Origin, s.Seq = v, st.graph.Have()[v]
@@ -58,7 +59,7 @@ func (st *standings) seen(v ordering.Origin, k *known) ordering.Seen {
 	return s
 }
 
-// send tells a connected peer our standing. It asks for the peer's own if that is missing or old.
+// send sends our status to p. It requests p's status in reply if ask is set or the handshake is incomplete.
 func (st *standings) send(p *peer, ask bool) {
 	to, ok := st.peers.live[p.device]
 	if !ok {
@@ -70,8 +71,8 @@ func (st *standings) send(p *peer, ask bool) {
 	st.shared.send(p.device, st.pledged(s, p.met))
 }
 
-// pledged returns a standing with all that this replica has promised, if it has met a member. Before that, its
-// disk may be set back: then the pledge could contradict one that the member keeps, and pass for a lie.
+// pledged attaches our signed hard state to s, but only after a handshake. Before that our disk may have been
+// rolled back, and the state could contradict one that the peer stores and make us look malicious.
 func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
 	if st.finality != nil && (met || st.cfg.Mutant == mutant.EarlyPledge) {
 		s.Pledge = st.finality.fullPledge()
@@ -79,7 +80,7 @@ func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
 	return &s
 }
 
-// newestOrigin guesses under which instance a device runs: the one whose chain ends latest.
+// newestOrigin guesses d's current instance: the one whose last entry has the highest timestamp.
 func (st *standings) newestOrigin(d ordering.DeviceKey) ordering.Origin {
 	best := ordering.Origin{Device: d}
 	var clock uint64
@@ -91,13 +92,13 @@ func (st *standings) newestOrigin(d ordering.DeviceKey) ordering.Origin {
 	return best
 }
 
-// handle takes the standing of a replica.
+// handle processes a status message from d.
 func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct bool) error {
 	if s.Origin.Device != d {
 		return ordering.Refuse(ordering.Malformed, ordering.EntryID{})
 	}
 	if !direct && st.peers.hears(st.peers.live[d]) && st.cfg.Mutant != mutant.StaleStanding {
-		return nil // B12: it may be older than the one that came directly
+		return nil // a relayed status may be older than the last direct one (B12)
 	}
 	first, ok := st.peers.learn(s, direct)
 	if !ok {
@@ -127,8 +128,8 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 		}
 	}
 	if direct && (s.Ask || p.told.standing.Seen.Origin != s.Origin) {
-		// It did not hear our standing, or we had guessed another instance. At first that comes
-		// before all else; later it waits for the next Ready.
+		// The peer missed our status, or we addressed the wrong instance. During the handshake, reply at once
+		// so that the status precedes all other messages. Afterwards, reply with the next Ready.
 		if p.asked = met; !met {
 			st.send(p, false)
 		}
@@ -140,7 +141,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	return nil
 }
 
-// meet is called when a peer has told what it remembers of us: from now on it hears everything.
+// meet completes the status handshake with p, after which all other messages may be sent.
 func (st *standings) meet(p *peer) {
 	p.met = true
 	st.exchange.compare(p, true)
@@ -154,20 +155,21 @@ func (st *standings) meet(p *peer) {
 	}
 }
 
-// wrote reports whether this disk has what a peer remembers of our chain. If not, it was set back,
-// or the peer lies. So the peer is asked for that entry, which has our signature (exchange.accept).
+// wrote reports whether we store the last entry of ours that a peer has seen. If not, our disk was rolled
+// back or the peer is lying. The caller then fetches the entry, whose signature settles the question (see
+// [exchange.accept]).
 func (st *standings) wrote(seen ordering.Seen) bool {
 	own, held := st.graph.HashOf(ordering.EntryID{Origin: st.cfg.Self, Seq: seen.Seq})
 	return seen.Seq == 0 || held && own == seen.Hash
 }
 
-// brokePromise reports whether a peer has a pledge of this replica that its disk does not keep.
+// brokePromise reports whether s contains a hard state that we signed but that is ahead of our disk.
 func (st *standings) brokePromise(s *ordering.Standing) bool {
 	return st.finality != nil && s.Seen.Origin == st.cfg.Self && st.finality.forgot(s.Seen.Pledge)
 }
 
-// review looks again at standings that came before the genesis. A replica that has just begun has
-// promised nothing, unless its disk was lost.
+// review re-checks the statuses that arrived before the genesis. Peers have no signed hard state for a new
+// replica, unless that replica has lost its disk.
 func (st *standings) review() {
 	for _, k := range st.peers.known {
 		if s := k.standing; s != nil {
@@ -179,7 +181,8 @@ func (st *standings) review() {
 	}
 }
 
-// giveUp drops a claim for which no proof came in time.
+// giveUp drops p's claim that we lost an entry, and completes the handshake, if p has not produced the entry
+// within proofWait.
 func (st *standings) giveUp(p *peer) {
 	if p.claim.Seq == 0 {
 		return
@@ -194,7 +197,8 @@ func (st *standings) giveUp(p *peer) {
 	}
 }
 
-// tick sends the standings that are due. To a commit it adds what was learnt of other replicas.
+// tick sends the statuses that are due. If the Ready needs a commit anyway, it adds our updated records of
+// other replicas.
 func (st *standings) tick() {
 	st.due = time.Time{}
 	for _, p := range st.peers.all() {
@@ -220,9 +224,9 @@ func (st *standings) tick() {
 	slices.SortFunc(st.ready.Seen, func(a, b ordering.Seen) int { return a.Origin.Compare(b.Origin) })
 }
 
-// dueAt returns when a peer is to be told our standing: it changed, or that of the peer did not
-// come, or the peer has committed records that nobody feeds us. A peer that is calm or apart
-// is told of mere progress together with a digest.
+// dueAt returns when to next send p our status, or zero. It is due if it has changed, if the handshake is
+// incomplete, or if we are an observer and lack records that p has committed. If p is low-priority or either
+// side is catching up, mere progress is sent only along with a digest.
 func (st *standings) dueAt(p *peer) time.Time {
 	last := p.told.standing
 	last.Ask = false
@@ -243,8 +247,8 @@ func (st *standings) dueAt(p *peer) time.Time {
 	return time.Time{}
 }
 
-// tellDistant tells our standing to voters that are not connected, so that they feed us (P5). It
-// returns when that is due again.
+// tellDistant relays our status to unconnected voters, so that they send us committed records (P5). It
+// returns when that is next due.
 func (st *standings) tellDistant() time.Time {
 	voters := slices.DeleteFunc(slices.Clone(st.status.Conf.Voters), func(v ordering.Origin) bool {
 		return v.Device == st.cfg.Self.Device || st.peers.connected[v.Device] != nil
@@ -261,8 +265,8 @@ func (st *standings) tellDistant() time.Time {
 	return st.distant
 }
 
-// learn keeps the standing of a replica. First: it is the first since this process started. Not ok:
-// too many replicas are known.
+// learn stores a replica's status. first reports whether it is the replica's first since startup. ok is false
+// if too many replicas are already tracked.
 func (ps *peers) learn(s *ordering.Standing, direct bool) (first, ok bool) {
 	k := ps.knownOf(s.Origin)
 	if ps.known[s.Origin] != k {
@@ -273,17 +277,18 @@ func (ps *peers) learn(s *ordering.Standing, direct bool) (first, ok bool) {
 	old := ps.live[s.Origin.Device]
 	ps.live[s.Origin.Device] = s.Origin
 	if k := ps.known[old]; old != s.Origin && k != nil && k.seen == (ordering.Seen{Origin: old}) && !ps.status.Conf.Seats(old) {
-		delete(ps.known, old) // an instance that left nothing to remember
+		delete(ps.known, old) // the previous instance has no state worth keeping
 	}
 	return first, true
 }
 
-// handleStanding compares the final list of another replica with ours, and feeds the replica.
+// handleStanding checks a peer's order hashes against ours, and schedules sending it the committed records
+// that it lacks.
 func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 	seated := f.learnSeat(s) && !f.log.Outdated()
 	for _, at := range []ordering.Checkpoint{{Index: s.FinalIndex, Hash: s.OrderHash}, {Index: s.CheckIndex, Hash: s.CheckHash}} {
 		if own, kept := f.list.HashAt(at.Index); seated && at.Index > 0 && kept && own != at.Hash {
-			f.diverged(at.Index) // an alarm alone: either may be wrong
+			f.diverged(at.Index) // only warn, since either side may be wrong
 		}
 	}
 	if s.FinalIndex >= f.install.state.Index && !s.Diverged {
@@ -299,7 +304,7 @@ func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 	}
 }
 
-// learnSeat takes the proof of a seat from a standing, and reports whether the sender may have one.
+// learnSeat processes the voter certificates in s and reports whether the sender has a seat.
 func (l *ledger) learnSeat(s *ordering.Standing) bool {
 	l.log.Learn(s.Origin, s.Seat)
 	k := l.peers.knownOf(s.Origin)

@@ -8,10 +8,11 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// A Lamport epoch ends in steps (L9): enough replicas seal it, a majority of the voters gets a copy
-// of everything that these hold, and the leader proposes the next epoch with that as the cut.
+// A Lamport epoch ends in three steps (L9). A quorum seals it by freezing their acknowledgements. The entries
+// that those replicas store, called the cut, are copied to a majority of the voters. Then the leader proposes
+// the next epoch with that cut.
 
-// startChange begins a view change. If one is under way, that one takes the new view.
+// startChange begins a view change, or updates the target view and mode of the one in progress.
 func (l *leader) startChange(mode ordering.Mode, view []ordering.Origin) {
 	e := l.list.Epoch()
 	if ch := l.change; ch != nil && ch.Term == l.status.Term && ch.Epoch == e.N {
@@ -51,8 +52,8 @@ func (l *leader) changeView() (proposed bool) {
 	return l.proposeCut(ch, cut)
 }
 
-// ask asks others to seal the epoch and, once enough did, whether they hold the cut. Those that have not
-// sealed are still asked then: one of the seals may have to be left out.
+// ask asks voters to seal the epoch and, once a quorum has, whether they store the cut. It keeps asking the
+// unsealed voters, in case another voter's seal has to be discarded.
 func (l *leader) ask(ch *lamport.Change, cut []ordering.Tip) {
 	for _, v := range ch.Unsealed() {
 		l.peers.signal(v.Device, &ordering.SealAsk{Epoch: ch.Epoch, Term: ch.Term})
@@ -77,7 +78,7 @@ func (l *leader) copied(ch *lamport.Change, cut []ordering.Tip) bool {
 	return settled && ch.Copied(cut) && ch.HeldBy(l.cfg.Self, cut)
 }
 
-// proposeCut proposes the epoch that follows the open one, cut at the tips.
+// proposeCut proposes the next epoch, ending the open one at tips.
 func (l *leader) proposeCut(ch *lamport.Change, tips []ordering.Tip) bool {
 	var cut []ordering.Ref
 	for i, t := range tips {
@@ -89,8 +90,8 @@ func (l *leader) proposeCut(ch *lamport.Change, tips []ordering.Tip) bool {
 	return ch.Proposed
 }
 
-// cutForks lowers the cut of a forked chain to the part that all members of the view share: more of
-// it is final nowhere. It reports false while a branch is missing here.
+// cutForks lowers the cut of each forked chain to the prefix that all view members share, since nothing
+// beyond it can be final anywhere. It returns false while a branch is missing locally.
 func (l *leader) cutForks(ch *lamport.Change, cut []ordering.Tip) bool {
 	for i, o := range ch.View {
 		tips := ch.SealedTips(i)
@@ -108,14 +109,15 @@ func (l *leader) cutForks(ch *lamport.Change, cut []ordering.Tip) bool {
 		case forked && lacks:
 			return false
 		case forked:
-			ch.Forget() // the answers so far may be about another branch
+			ch.Forget() // earlier replies may refer to another branch
 			cut[i] = l.commonTip(o, tips)
 		}
 	}
 	return true
 }
 
-// commonTip returns where the branches of a chain part. A tip on the longest one does not count.
+// commonTip returns the last entry of o's chain before the tips' branches diverge. A tip that is merely
+// behind on the longest branch is not a divergence.
 func (l *leader) commonTip(o ordering.Origin, tips []ordering.Tip) ordering.Tip {
 	var longest ordering.Ref
 	for _, t := range tips {
@@ -136,7 +138,7 @@ func (l *leader) commonTip(o ordering.Origin, tips []ordering.Tip) ordering.Tip 
 	return ordering.TipOf(shared.Seq, shared.Hash)
 }
 
-// changeDeadline returns when a view change has something to do though nothing happens.
+// changeDeadline returns when the view change's next timer expires, or zero.
 func (l *leader) changeDeadline() time.Time {
 	ch := l.change
 	if ch == nil || ch.Proposed {

@@ -8,12 +8,12 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// A pledge names for whom its replica voted. A leader shows the pledges of its voters, and each replica
-// compares them with those that it knows: two votes in one term prove that a voter lies, or that its disk was
-// set back (docs/protocol.md#twice).
+// This file detects double voting (docs/protocol.md#twice). A replica's signed hard state includes its vote.
+// A leader sends out its voters' signed states, and each replica compares them with its own copies. Two
+// different votes in one term prove that the voter is malicious or was rolled back.
 
-// votesFor returns the votes for this replica, if it leads and has not shown them to the other one since that
-// connected, or since the term began.
+// votesFor returns the current term's signed votes to attach to a leader's message. It returns nil if we do
+// not lead, or have already sent them to this peer in this term and connection.
 func (l *ledger) votesFor(to ordering.Origin) (votes []*ordering.Pledge) {
 	term, leads := l.log.Leads()
 	k := l.peers.knownOf(to)
@@ -33,7 +33,8 @@ func (l *ledger) votesFor(to ordering.Origin) (votes []*ordering.Pledge) {
 	return votes
 }
 
-// handleVotes takes pledges that another replica has kept. Each is verified once.
+// handleVotes checks signed hard states forwarded by a peer for double votes and for a local rollback. States
+// that are already known are not verified again.
 func (f *finality) handleVotes(votes []*ordering.Pledge) {
 	for i, p := range votes {
 		if p.Origin == f.cfg.Self {
@@ -56,13 +57,13 @@ func (f *finality) handleVotes(votes []*ordering.Pledge) {
 	}
 }
 
-// votedTwice reports whether two pledges of a replica have different votes in one term.
+// votedTwice reports whether two states of one replica have different votes in the same term.
 func votedTwice(a, b *ordering.Pledge) bool {
 	return a != nil && a.Term == b.Term && a.Vote != b.Vote && a.Vote != 0 && b.Vote != 0
 }
 
-// convict is called with two votes of a replica in one term. If it has signed both, everybody is told, and
-// it takes no part in the order any more.
+// convict handles two conflicting votes by one replica. If both signatures are valid, it sends the proof to
+// all peers and excludes the replica from ordering.
 func (f *finality) convict(a, b *ordering.Pledge) {
 	if f.peers.liars[b.Origin] != nil || len(f.peers.liars) >= ordering.MaxMembers || f.cfg.Mutant == mutant.VoteTwice || !a.Verify(f.cfg.Room) || !b.Verify(f.cfg.Room) {
 		return
@@ -75,7 +76,7 @@ func (f *finality) convict(a, b *ordering.Pledge) {
 	f.wake()
 }
 
-// accuse tells a replica who has voted twice.
+// accuse sends p every known proof of double voting.
 func (f *finality) accuse(p *peer) {
 	for _, v := range f.peers.accused() {
 		f.peers.signal(p.device, f.peers.liars[v])

@@ -7,21 +7,20 @@ import (
 	"tertulia/ordering/mutant"
 )
 
-// InFlight is how many batches a leader proposes before the first of them is applied
-// (P1).
+// InFlight is the maximum number of batches that are proposed but not yet applied (P1).
 const InFlight = 4
 
 const (
-	batchWait     = 5 * time.Millisecond  // for more runs, while a batch is in flight (P1)
-	proposalRetry = 20 * time.Millisecond // after the log has refused a batch
+	batchWait     = 5 * time.Millisecond  // time to let a batch fill while another is in flight (P1)
+	proposalRetry = 20 * time.Millisecond // retry delay after the log rejects a batch
 )
 
-// proposals is what a leader remembers of its batches.
+// proposals is the leader's state for proposing batches.
 type proposals struct {
-	next      int // in Queue.runs; everything before it is proposed or removed
+	next      int // index into Queue.runs; all earlier runs are proposed or removed
 	inFlight  int
-	resetDue  bool      // Reset waits until no batch is in flight
-	notBefore time.Time // no proposal before
+	resetDue  bool      // a Reset is deferred until no batch is in flight
+	notBefore time.Time // earliest time of the next proposal
 }
 
 // InFlight returns how many batches are proposed and not applied yet.
@@ -37,15 +36,14 @@ func (q *Queue) Lead() {
 	q.proposeAgain()
 }
 
-// Reset has every run that is not final proposed again, once no batch is in flight. Until
-// then, nothing is proposed. Call it after a new epoch, a skipped entry or a transfer
-// (P2).
+// Reset causes every run that is not final to be proposed again. Proposals pause until no batch is in flight.
+// Call it after a new epoch, a skipped entry or a leadership transfer (P2).
 func (q *Queue) Reset() {
 	q.resetDue = true
 	q.resetIfIdle()
 }
 
-// Applied says that a batch which this replica proposed in this term was applied.
+// Applied records that a batch proposed by this replica in the current term was applied.
 func (q *Queue) Applied() {
 	q.inFlight = max(0, q.inFlight-1)
 	q.resetIfIdle()
@@ -108,14 +106,13 @@ func (q *Queue) advance() {
 	}
 }
 
-// Proposed says that the control log took the batch.
+// Proposed records that the control log accepted b.
 func (q *Queue) Proposed(b *ordering.Batch) {
 	q.inFlight++
 	q.markProposed(b)
 }
 
-// Dropped says that the control log refused the batch. Next returns its runs again after
-// a short pause.
+// Dropped records that the control log rejected b. Next returns its runs again after a short delay.
 func (q *Queue) Dropped(b *ordering.Batch, now time.Time) {
 	q.notBefore = now.Add(proposalRetry)
 	if q.cfg.Mutant == mutant.ForwardAndForget {

@@ -1,5 +1,5 @@
-// Package sequencer has the runs of a room that are not final yet: those that a leader
-// proposes next (P1, P2), and those that a follower offers to the leader again (P3).
+// Package sequencer queues a room's runs until they are final. On the leader it groups them into batches to
+// propose (P1, P2). On a follower it decides when to resend them to the leader (P3).
 package sequencer
 
 import (
@@ -12,7 +12,7 @@ import (
 
 const (
 	maxBodies = 16 << 20 // bytes of runs in memory; a run beyond that is read back from disk
-	maxWants  = 64       // runs that one call of Missing looks at
+	maxWants  = 64       // runs examined per call to Missing
 )
 
 // Config has the parameters of a Queue.
@@ -21,23 +21,22 @@ type Config struct {
 	Mutant mutant.Mutant
 }
 
-// Queue has the runs that this replica has accepted and that are not final, in the
-// order in which it accepted them. That order respects causality. Use New.
+// Queue holds the runs that are accepted but not final, in order of acceptance, which is a causal order.
+// Create one with New.
 //
-// A leader calls Next after every change, proposes the batch, and then calls Proposed or
-// Dropped. A follower calls Overdue. If either of them stops at a run that is only on
-// disk, Missing says what to read back.
+// A leader calls Next after every change, proposes the batch, and then calls Proposed or Dropped. A follower
+// calls Overdue. Both stop at a run that is not in memory, and Missing then reports what to load from disk.
 type Queue struct {
 	cfg    Config
-	runs   []*queued                     // in order; the removed ones are dropped later
+	runs   []*queued                     // in order; removed runs stay until compact
 	chains map[ordering.Origin][]*queued // the runs of each origin, without the removed ones
-	byHash map[ordering.Hash]*queued     // the same runs, by their last entries
+	byHash map[ordering.Hash]*queued     // the same runs, by hash of their last entry
 
-	removed int // of runs
-	bodies  int // bytes in memory
+	removed int // number of removed elements in runs
+	bodies  int // total bytes of the runs in memory
 
-	wanted *queued // the run on disk at which Next or Overdue stopped
-	asked  bool    // Missing has asked for it
+	wanted *queued // the unloaded run that blocks Next or Overdue
+	asked  bool    // Missing has already requested wanted
 
 	proposals
 	offers
@@ -46,10 +45,10 @@ type Queue struct {
 // queued is a run in the queue.
 type queued struct {
 	origin      ordering.Origin
-	first, last uint64        // seq
-	hash        ordering.Hash // of the last entry
-	run         ordering.Run  // without entries if it is only on disk
-	size        int           // of run, in bytes
+	first, last uint64        // seqs of the first and last entry
+	hash        ordering.Hash // hash of the last entry
+	run         ordering.Run  // empty if the run is only on disk
+	size        int           // size of run in bytes
 	addedAt     time.Time
 	offerAt     time.Time
 	proposed    bool
@@ -78,8 +77,8 @@ func (q *Queue) Add(run ordering.Run, now time.Time) {
 	}
 }
 
-// Restore appends a run that is only on disk. It is for a restart: call it for every run
-// that is not final, in the order of acceptance, before any Add.
+// Restore appends a run without loading it from disk. After a restart, call it for every run that is not
+// final, in order of acceptance, before any Add.
 func (q *Queue) Restore(last ordering.Ref, first uint64, now time.Time) {
 	q.push(&queued{origin: last.Origin, first: first, last: last.Seq, hash: last.Hash}, now)
 }
@@ -117,8 +116,8 @@ func (q *Queue) Emitted(v ordering.Vector) {
 	q.compact()
 }
 
-// Lost removes the run that ends with the given entry, since the final list has another
-// branch of its chain (docs/protocol.md#forks).
+// Lost removes the run that ends at last, because another branch of its forked chain became final
+// (docs/protocol.md#forks).
 func (q *Queue) Lost(last ordering.Ref) {
 	if lost := q.byHash[last.Hash]; lost != nil {
 		q.removeFrom(lost.origin, func(r *queued) bool { return r == lost })
@@ -167,7 +166,7 @@ func (q *Queue) compact() {
 	q.pending = slices.DeleteFunc(q.pending, func(r *queued) bool { return r.removed })
 }
 
-// find returns the place of a run in the queue, or nil.
+// find returns the queue element for run, or nil.
 func (q *Queue) find(run ordering.Run) *queued {
 	if r := q.byHash[run.Last().Hash()]; r != nil && r.first == run.First().Seq {
 		return r
@@ -181,8 +180,8 @@ func (q *Queue) want(r *queued) {
 	}
 }
 
-// Missing returns what to read back from this replica's disk, in whole runs: for each
-// origin the entries after a seq. It returns each answer once; Loaded then has to follow.
+// Missing returns the runs to load from the local disk, as a starting seq per origin. Each request is
+// returned only once and must be answered with Loaded.
 func (q *Queue) Missing() []ordering.Want {
 	if q.wanted == nil || q.asked {
 		return nil
@@ -199,8 +198,8 @@ func (q *Queue) Missing() []ordering.Want {
 	return wants
 }
 
-// Loaded takes runs that were read back from disk. If there is not enough room for the
-// run at which Next or Overdue stopped, the last runs of the queue make room.
+// Loaded supplies the runs that Missing requested. If the run that blocks Next or Overdue does not fit in
+// memory, the newest runs are evicted for it.
 func (q *Queue) Loaded(runs []ordering.Run) {
 	for _, run := range runs {
 		r := q.find(run)
