@@ -9,55 +9,55 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Shape is what a row measures at one width.
+// Shape is the computed layout of a row at one list width.
 type Shape struct {
 	row    present.Row
-	open   bool           // the message is long, and unfolded
-	words  []string       // lines of a row that is no spoken message
-	Whole  string         // the shown text of a message; its lines were cut from this
-	Lines  []typeset.Line // of a message
-	Size   float32        // of its letters
-	line   float32        // height of a line of words
-	text   float32        // height of the lines
-	blocks []area         // upper and lower edges of the blocks of code, in the text
+	open   bool           // a long message is expanded
+	words  []string       // text lines of a non-message row, such as a date
+	Whole  string         // the message's displayed text, before wrapping
+	Lines  []typeset.Line // the message's wrapped text
+	Size   float32        // font size
+	line   float32        // height of one text line
+	text   float32        // total height of Lines
+	blocks []area         // vertical ranges of code blocks, relative to the text
 	quoted []area         // likewise for quoted lines
-	Fold   string         // the label that unfolds or folds the message; "" for a short one
+	Fold   string         // the expand or collapse label; "" for a short message
 	Height float32
-	Bubble fyne.Size     // of a message; of a merge, of its ground
-	Top    fyne.Position // of the bubble
-	inline bool          // the clock stands on the last line of text
+	Bubble fyne.Size     // size of the bubble, or of a notice's background
+	Top    fyne.Position // top left corner of the bubble
+	inline bool          // the time shares the last line of text
 	quote  float32       // height of the quote above the text, 0 = none
-	file   fyne.Size     // of the file or the pictures above the text
-	lift   float32       // the gap above these
-	filed  float32       // its height with the gaps, 0 = none
+	file   fyne.Size     // size of the attachment or pictures above the text
+	lift   float32       // gap above the attachment
+	filed  float32       // attachment height including gaps; 0 = none
 	Chips  []Chip        // the reactions
-	under  float32       // their height
+	under  float32       // height of the reactions
 
 	tiles    []tile  // the pictures
-	rim      float32 // of the bubble around them
-	bare     bool    // they, or a few emoji, are all that the message shows, and need no bubble
-	overlaid bool    // the clock stands on them
+	rim      float32 // bubble border around the pictures
+	bare     bool    // no bubble: the message is only pictures or a few emoji
+	overlaid bool    // the time is drawn on top of the pictures
 
 	invite present.Invite
-	card   float32 // the height of its card, or of the row's, with the gaps; 0 = none
+	card   float32 // height of the invite or meeting card, including gaps; 0 = none
 
-	cardWidth float32 // of the row's card, 0 = none
+	cardWidth float32 // width of the meeting card; 0 = none
 	cardSpots []cards.Spot
 
-	forwarded float32 // height of the line that says so, 0 = none
+	forwarded float32 // height of the "forwarded from" line; 0 = none
 }
 
-// area is a stretch of a height.
+// area is a vertical range.
 type area struct{ top, bottom float32 }
 
-// Metrics are the heights of one line of each text size, and its base line.
+// Metrics holds the line height for each text size, and the baseline of message text.
 type Metrics struct {
 	body, small, tiny, code float32
-	base                    float32 // of a line of a message
+	base                    float32 // baseline of message text
 	rule                    *typeset.Ruler
 }
 
-// measureMetrics measures the sizes of text that are set now.
+// measureMetrics measures the current text sizes.
 func measureMetrics() Metrics {
 	h := func(size float32) float32 { return fyne.MeasureText("Ég", size, fyne.TextStyle{}).Height }
 	m := Metrics{body: h(kit.TextSizeBody), small: h(kit.TextSizeSmall), tiny: h(kit.TextSizeTiny), rule: typeset.NewRuler(kit.TextSizeBody)}
@@ -68,16 +68,16 @@ func measureMetrics() Metrics {
 
 // Sizes within a row.
 const (
-	clockGap   float32 = 10 // text to clock
-	tickWidth  float32 = 20 // the ticks of an own message, however many
-	quoteInset float32 = 10 // the quote's bar to its text
+	clockGap   float32 = 10 // between the text and the time
+	tickWidth  float32 = 20 // width reserved for delivery ticks
+	quoteInset float32 = 10 // from the quote's bar to its text
 	quoteBar   float32 = 3
 	systemPad  float32 = 3  // above and below the words of a system line
-	mergeInset float32 = 14 // the ground of a merge's words to these
+	mergeInset float32 = 14 // side padding of a merge notice
 	BubbleLeft         = kit.PadEdge + kit.SizeAvatar + 8
 )
 
-// shapeOf measures r in a list of the given width; open unfolds it.
+// shapeOf lays out r for a list of the given width. open expands a long message.
 func shapeOf(r present.Row, width float32, m Metrics, open bool) Shape {
 	s := Shape{row: r}
 	switch r.Kind {
@@ -172,22 +172,23 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 }
 
 const (
-	tagGap       float32 = 6  // name to the tag after it
-	nameMarkGap  float32 = 4  // name to the mark after it
-	sizeNameMark float32 = 12 // of that mark
+	tagGap       float32 = 6  // between the name and its tag
+	nameMarkGap  float32 = 4  // between the name and the verified mark
+	sizeNameMark float32 = 12 // size of the verified mark
 )
 
-// named reports whether the author's name stands above the message. Between two people only a name with a tag does.
+// named reports whether the author's name is shown above the message. Direct chats show it only if it has a
+// tag.
 func (s *Shape) named() bool {
 	return s.row.First && !s.row.Mine && (!s.row.Private || s.row.Tag != "")
 }
 
-// hasHead reports whether a name, a line about forwarding or a quote stands at the top of the bubble.
+// hasHead reports whether the bubble begins with a name, a "forwarded from" line or a quote.
 func (s *Shape) hasHead() bool {
 	return s.named() || s.row.Forwarded != "" || s.row.Quote.ID != ""
 }
 
-// QuoteTop is where the quote begins, below the upper edge of the row.
+// QuoteTop returns the y of the quote within the row.
 func (s *Shape) QuoteTop(m Metrics) float32 {
 	y := s.Top.Y + kit.PadBubbleTop + s.forwarded
 	if s.named() {
@@ -196,7 +197,7 @@ func (s *Shape) QuoteTop(m Metrics) float32 {
 	return y
 }
 
-// textTop is where the lines of a message begin, below the upper edge of the row.
+// textTop returns the y of the message's text within the row.
 func (s *Shape) textTop(m Metrics) float32 {
 	y := s.QuoteTop(m)
 	if s.quote > 0 {
@@ -205,7 +206,7 @@ func (s *Shape) textTop(m Metrics) float32 {
 	return y + s.filed
 }
 
-// onName says that the author's name is at a place in the row, or the mark after it.
+// onName reports whether a point in the row is on the author's name or verified mark.
 func (s *Shape) onName(at fyne.Position, m Metrics) bool {
 	top := s.Top.Y + kit.PadBubbleTop
 	if s.row.Kind != present.RowMessage || !s.named() || at.Y < top || at.Y >= top+m.small {
@@ -215,7 +216,7 @@ func (s *Shape) onName(at fyne.Position, m Metrics) bool {
 	return x >= 0 && x < min(s.nameWidth(), s.Bubble.Width-2*kit.PadBubbleSide)
 }
 
-// nameWidth is how wide the author's name is, with the mark after it.
+// nameWidth returns the width of the author's name, including any verified mark.
 func (s *Shape) nameWidth() float32 {
 	name := typeset.TextWidth(s.row.Name, kit.TextSizeSmall, fyne.TextStyle{Bold: true})
 	if s.row.Verified {

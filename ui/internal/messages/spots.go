@@ -8,10 +8,10 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Spot is what is to be clicked at a place of the list.
+// Spot is a kind of clickable element in the list.
 type Spot int
 
-// The spots.
+// The kinds of clickable elements.
 const (
 	SpotNone Spot = iota
 	SpotLink
@@ -23,14 +23,14 @@ const (
 	SpotName
 	SpotReaction
 	SpotNamedLink
-	SpotSpoiler // that is covered
-	SpotOffer   // a cell of the usual reactions
-	SpotCopy    // the button of a block of code
+	SpotSpoiler // a spoiler that is still hidden
+	SpotOffer   // a cell of the quick reaction bar
+	SpotCopy    // the copy button of a code block
 	SpotCard    // a control of a card
 )
 
-// SpotAt finds it, in row i, whose upper edge is at y; i is -1 where there is
-// no row. A link is an address, the emoji of a reaction, or the ID of the message with a file.
+// SpotAt returns the clickable element at a point, with its row's index i (-1 if none) and top y. Depending
+// on the element, link is a URL, a reaction's emoji, or the ID of the message with the file.
 func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float32) {
 	if l.offer.has(at) {
 		return SpotOffer, l.offer.emoji(l.offer.cellAt(at.X - l.offer.root.Position().X)), l.Find(l.offer.key), 0
@@ -100,8 +100,7 @@ func inside(at, corner fyne.Position, size fyne.Size) bool {
 	return in.X >= 0 && in.X < size.Width && in.Y >= 0 && in.Y < size.Height
 }
 
-// rowAt finds the row at a height of the view, and where its upper edge is; -1
-// when there is none.
+// rowAt returns the index and top of the row at the given y in the view. The index is -1 if there is no row.
 func (l *List) rowAt(at float32) (int, float32) {
 	y := l.Offset
 	for i := l.Anchor; i < l.Last; i++ {

@@ -9,9 +9,9 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Step lights up the message after the one that is lit, or the one before it where
-// by is -1; without any, the last one in view. It returns its key, "" when there is
-// no further one: then none is lit.
+// Step moves the highlight to the next (1) or previous (-1) message and returns its key. With no highlight,
+// stepping back starts at the last visible message. Stepping past the newest message clears the highlight and
+// returns "".
 func (l *List) Step(by int) string {
 	if l.Lit == "" && by > 0 {
 		return ""
@@ -30,7 +30,7 @@ func (l *List) Step(by int) string {
 	}
 	for at < 0 || at >= len(stops) {
 		if i += by; i < 0 {
-			return l.Lit // the first of all
+			return l.Lit // stay on the first message
 		}
 		if i >= len(l.Rows) {
 			l.Unlight()
@@ -45,7 +45,7 @@ func (l *List) Step(by int) string {
 	return l.Lit
 }
 
-// stopsOf returns the messages of a row that can be chosen one by one.
+// stopsOf returns the IDs of the individually selectable messages in a row.
 func stopsOf(r *present.Row) []string {
 	if r.Kind == present.RowSystem {
 		return []string{r.Key}
@@ -53,7 +53,7 @@ func stopsOf(r *present.Row) []string {
 	return slices.Collect(r.IDs())
 }
 
-// reveal scrolls as far as it takes to have row i in view.
+// reveal scrolls just enough to bring row i into view.
 func (l *List) reveal(i int) {
 	y := l.Offset
 	for j := l.Anchor; j < i; j++ {
@@ -73,7 +73,7 @@ func (l *List) reveal(i int) {
 	}
 }
 
-// Corner is where the bubble of a message in view begins, else the zero position.
+// Corner returns the top left corner of a message's bubble, or the zero position if it is not visible.
 func (l *List) Corner(key string) (at fyne.Position) {
 	y := l.Offset
 	for i := l.Anchor; i < l.Last; i++ {

@@ -20,18 +20,17 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Limits of what is shown of a long message before it is unfolded.
+// Limits on how much of a long message is shown until it is expanded.
 const (
 	foldBytes = 4096
-	foldLines = 30 // a message of more is folded,
-	foldShown = 24 // to so many
+	foldLines = 30 // a message with more lines is collapsed
+	foldShown = 24 // lines shown while collapsed
 )
 
-// largeEmoji is how much larger a few emoji are than text.
+// largeEmoji is the font scale for a message that consists of only a few emoji.
 const largeEmoji = 2.6
 
-// layText breaks the message into lines, folds it where it is long, and returns
-// the width of the widest.
+// layText wraps the message into lines, collapses it if it is long, and returns the width of the widest line.
 func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 	r := &s.row
 	s.Size, s.line = kit.TextSizeBody, m.body
@@ -56,7 +55,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 		passages = []markup.Passage{{Text: s.Whole, Spans: []markup.Span{{Text: s.Whole}}}}
 	default:
 		long = len(r.Body) > foldBytes
-		limit := chat.MaxTextBytes // escapes take more room than what they stand for
+		limit := chat.MaxTextBytes // escaping can make the text longer than the original
 		if long && !open {
 			limit = foldBytes
 		}
@@ -92,7 +91,7 @@ func (s *Shape) layText(room float32, m Metrics, open bool) (widest float32) {
 	return widest
 }
 
-// stack puts the lines below each other, and returns the width of the widest.
+// stack assigns each line its y, and returns the width of the widest line.
 func (s *Shape) stack(m Metrics) (widest float32) {
 	var y float32
 	for i := range s.Lines {
@@ -127,7 +126,7 @@ func (s *Shape) stack(m Metrics) (widest float32) {
 	return widest
 }
 
-// alignRight moves lines that are read from the right to the right edge.
+// alignRight aligns right-to-left lines with the right edge.
 func (s *Shape) alignRight(edge float32) {
 	for i := range s.Lines {
 		l := &s.Lines[i]
@@ -141,8 +140,7 @@ func (s *Shape) alignRight(edge float32) {
 	}
 }
 
-// linesBetween are the lines, from the first up to before the second, that
-// meet a stretch of the text's height.
+// linesBetween returns the half-open index range of the lines that overlap a vertical range of the text.
 func (s *Shape) linesBetween(from, to float32) (int, int) {
 	first := sort.Search(len(s.Lines), func(i int) bool { return s.Lines[i].Y > from })
 	last := sort.Search(len(s.Lines), func(i int) bool { return s.Lines[i].Y > to })
@@ -156,13 +154,13 @@ func (s *Shape) lineHeight(l *typeset.Line, m Metrics) float32 {
 	return s.line
 }
 
-// hasText says that there is text of a message at a place in the row.
+// hasText reports whether a point in the row is within the message's text area.
 func (s Shape) hasText(at fyne.Position, m Metrics) bool {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
 	return s.row.Kind == present.RowMessage && y >= 0 && y < s.text && x >= 0 && x < s.Bubble.Width-2*kit.PadBubbleSide
 }
 
-// runAt returns the words at a place in the row, or nil.
+// runAt returns the text run at a point in the row, or nil.
 func (s *Shape) runAt(at fyne.Position, m Metrics) *typeset.Run {
 	x, y := at.X-s.Top.X-kit.PadBubbleSide, at.Y-s.textTop(m)
 	if s.row.Kind != present.RowMessage || y < 0 || y >= s.text {
@@ -179,8 +177,7 @@ func (s *Shape) runAt(at fyne.Position, m Metrics) *typeset.Run {
 	return nil
 }
 
-// bindGrounds draws what is behind the bound lines: the grounds of blocks of
-// code, and bars beside what is quoted.
+// bindGrounds draws the code block backgrounds and quote bars for the lines being drawn.
 func (v *rowView) bindGrounds(s Shape, x, y float32, m Metrics) {
 	if v.from == v.to {
 		return
@@ -246,11 +243,11 @@ func (v *rowView) bindLine(s *Shape, i int, x, y float32, m Metrics, ink color.C
 			}
 		}
 		t := v.word(r.Shown(), s.Size, c, r.Style())
-		v.show(t, x+r.X, y+l.Y+base-r.Base, r.Width, r.Height) // in a higher one the toolkit moves text down
+		v.show(t, x+r.X, y+l.Y+base-r.Base, r.Width, r.Height) // exact height: in a taller box, Fyne shifts the text down
 	}
 }
 
-// bindCover draws dots on a ground in the place of a spoiler.
+// bindCover draws the dotted cover that hides a spoiler.
 func (v *rowView) bindCover(x, y, width float32, m Metrics) {
 	const dot = "•"
 	cover := v.patch(kit.ColorMuted, kit.RadiusCorner)

@@ -12,8 +12,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// The usual reactions are offered in a bar: beside the message under the pointer, and at the top of its menu. The
-// last cell leads to all emoji.
+// The quick reaction bar offers the most common emoji. It appears beside the hovered message and at the top
+// of a message's menu. Its last cell opens the full emoji picker.
 
 const (
 	usualCell  float32 = 28
@@ -22,7 +22,7 @@ const (
 	usualCells         = len(present.UsualReactions) + 1
 )
 
-// usualBar is the cells of the bar.
+// usualBar lays out and draws the cells of the quick reaction bar.
 type usualBar struct {
 	cells int
 	under int // the cell under the pointer, or -1
@@ -32,10 +32,10 @@ func (b usualBar) size() fyne.Size {
 	return fyne.NewSize(float32(b.cells)*usualCell+2*usualPad, usualCell+2*usualPad)
 }
 
-// cellAt returns the cell that is nearest to a place of the bar.
+// cellAt returns the index of the cell nearest to x.
 func (b usualBar) cellAt(x float32) int { return min(max(int((x-usualPad)/usualCell), 0), b.cells-1) }
 
-// emoji returns that of a cell. It is "" for the last.
+// emoji returns a cell's emoji, or "" for the last cell, which opens the picker.
 func (b usualBar) emoji(cell int) string {
 	if cell == b.cells-1 {
 		return ""
@@ -53,15 +53,16 @@ func (b usualBar) draw(k *kit.Sketch) {
 	}
 }
 
-// offer is the bar beside the message under the pointer. It comes when the pointer is on a bubble, so that a click
-// beside one does not react by accident, and stays while the pointer is in that row.
+// offer is the quick reaction bar beside the hovered message. It appears only once the pointer is on the
+// bubble, so that a click beside a bubble does not react by accident. It stays while the pointer is in that
+// row.
 type offer struct {
 	usualBar
 	root *fyne.Container
-	key  string // of the row; "" while the bar is hidden
+	key  string // key of the hovered row; "" while the bar is hidden
 }
 
-// has reports whether the bar is at a place of the list.
+// has reports whether the bar is visible and contains the given point of the list.
 func (o *offer) has(at fyne.Position) bool {
 	return o.key != "" && inside(at, o.root.Position(), o.size())
 }
@@ -73,7 +74,7 @@ func (o *offer) hide() {
 	}
 }
 
-// offerAt shows, keeps or hides the bar for a pointer at a place.
+// offerAt shows, updates or hides the reaction bar for the given pointer position.
 func (l *List) offerAt(at fyne.Position) {
 	const gap = 4
 	o, view := &l.offer, l.Size()
@@ -112,17 +113,17 @@ func (l *List) offerAt(at fyne.Position) {
 	}, 0, 0, size.Width, size.Height)
 	o.draw(k)
 	o.root.Objects, o.root.Hidden = k.Objects, false
-	l.Bar.Refresh() // which makes the toolkit paint
+	l.Bar.Refresh() // triggers a repaint
 }
 
-// UsualItem is the bar as an item of a menu.
+// UsualItem is the quick reaction bar as a menu item.
 type UsualItem struct {
 	kit.Paint
 	bar    usualBar
 	choose func(emoji string)
 }
 
-// NewUsualItem returns a bar that calls choose with the emoji that is clicked, or with "" for the way to all.
+// NewUsualItem returns a bar that calls choose with the clicked emoji, or with "" to request the full picker.
 func NewUsualItem(choose func(emoji string)) *UsualItem {
 	u := &UsualItem{bar: usualBar{cells: usualCells, under: -1}, choose: choose}
 	u.Min = u.bar.size()

@@ -17,16 +17,16 @@ import (
 // maxGraph is how many members the graph shows; all are in the table.
 const maxGraph = 16
 
-// fewMembers have room for all lines and words.
+// fewMembers is the most members for which the graph draws all edges and labels in full.
 const fewMembers = 8
 
-// graphScale is how large members are drawn; the more, the smaller.
+// graphScale holds the graph's dimensions. Members are drawn smaller as their number grows.
 type graphScale struct {
-	height float32   // of the graph
+	height float32   // height of the whole graph
 	face   float32   // diameter of a member's circle
-	box    fyne.Size // that no other member may touch
-	lines  int       // of words beside the circle
-	thick  float32   // of a line
+	box    fyne.Size // a member's bounding box, which must not overlap another
+	lines  int       // lines of label text per member
+	thick  float32   // stroke width of edges
 }
 
 func scaleOf(n int) graphScale {
@@ -39,7 +39,7 @@ func scaleOf(n int) graphScale {
 	case n <= fewMembers:
 		s = graphScale{height: 380, face: 36, box: fyne.NewSize(96, 72), lines: 2, thick: 2}
 	}
-	// Larger text makes all higher. Names that are too wide are cut.
+	// Larger text makes the graph taller. Names that are too wide are truncated.
 	words := kit.TextHeight(kit.TextSizeTiny)
 	if s.lines > 1 {
 		words += kit.TextHeight(kit.TextSizeSmall)
@@ -51,10 +51,10 @@ func scaleOf(n int) graphScale {
 	return s
 }
 
-// seat is where a member is drawn.
+// seat is the position of a member in the graph.
 type seat struct {
-	face  fyne.Position // the centre of its circle
-	words fyne.Position // the middle of the upper edge of its words
+	face  fyne.Position // centre of the circle
+	words fyne.Position // top centre of the label
 	box   rect
 }
 
@@ -64,9 +64,8 @@ func (r rect) touches(o rect) bool {
 	return r.x < o.x+o.w && o.x < r.x+r.w && r.y < o.y+o.h && o.y < r.y+r.h
 }
 
-// seats places n members, 1 to maxGraph, on an ellipse within width and the
-// scale's height, the first at the top; two stand side by side. Words stand
-// outside of the ellipse, where lines do not go.
+// seats places n members (1 to maxGraph) on an ellipse, starting at the top; two members are placed side by
+// side. The ellipse fits width and the scale's height. Labels go outside the ellipse, clear of the edges.
 func seats(n int, width float32) []seat {
 	s := scaleOf(n)
 	middle := fyne.NewPos(width/2, s.height/2)
@@ -93,9 +92,9 @@ func seats(n int, width float32) []seat {
 	return out
 }
 
-// fits says that a card of this width has room for the graph: no member covers another.
+// fits reports whether the graph fits a card of the given width without members overlapping.
 func fits(n *netview.State, width float32) bool {
-	const pad = 28 // of the card
+	const pad = 28 // the card's total side padding
 	at := seats(len(drawn(n)), width-pad)
 	for i := range at {
 		for j := range i {
@@ -107,17 +106,17 @@ func fits(n *netview.State, width float32) bool {
 	return true
 }
 
-// tie is an edge of the graph, between two of its seats.
+// tie is an edge of the graph: a connection between two members, given by index.
 type tie struct {
 	from, to int
-	label    string // a round trip, "" = not measured
+	label    string // round-trip time; "" = not measured
 	relayed  bool
-	steady   bool // both ends can be reached
-	faint    bool // of two others where there are many
+	steady   bool // both members are online
+	faint    bool // dimmed: connects two remote members in a large graph
 }
 
-// labelPlaces finds for each tie with a label where on its line the label's
-// middle can stand without touching a member or another label; NaN = nowhere.
+// labelPlaces returns for each edge a label centre on the edge that overlaps no member or other label. The
+// position is NaN if there is no label or no free spot.
 func labelPlaces(ties []tie, at []seat, sizes []fyne.Size) []fyne.Position {
 	places := make([]fyne.Position, len(ties))
 	taken := make([]rect, 0, len(at)+len(ties))
@@ -166,7 +165,7 @@ func dashes(a, b fyne.Position, piece, gap float32) [][2]fyne.Position {
 	return out
 }
 
-// drawn is the members that the graph shows.
+// drawn returns the members that the graph shows.
 func drawn(n *netview.State) []netview.Member { return n.Members[:min(len(n.Members), maxGraph)] }
 
 // tiesOf returns the links between members that the graph shows.
@@ -193,7 +192,7 @@ func tiesOf(n *netview.State) []tie {
 	return ties
 }
 
-// drawGraph draws who is connected to whom at x, below what is there.
+// drawGraph draws the connection graph at (x, s.Y) and advances s.Y.
 func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 	members, ties := drawn(n), tiesOf(n)
 	if len(members) == 0 {
@@ -218,7 +217,7 @@ func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 		sizes[i] = fyne.NewSize(m.Width+8, m.Height)
 	}
 	for i, p := range labelPlaces(ties, at, sizes) {
-		if p.X != p.X { // nowhere
+		if p.X != p.X { // NaN: the label has no position
 			continue
 		}
 		ground := canvas.NewRectangle(theme.Color(kit.ColorBubble))
@@ -236,7 +235,7 @@ func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 	s.Y += scale.height
 }
 
-// drawTie draws a line: dashed where a relay is between.
+// drawTie draws an edge, dashed if the connection is relayed.
 func drawTie(s *kit.Sketch, t *tie, a, b fyne.Position, thick float32) {
 	c := theme.Color(kit.ColorOffline)
 	switch {
@@ -262,8 +261,7 @@ func faded(c color.Color) color.Color {
 	return color.NRGBA{R: uint8(r >> 8), G: uint8(g >> 8), B: uint8(b >> 8), A: 0x50}
 }
 
-// drawMember draws a circle with an initial, a dot that tells whether it can be
-// reached, a crown on the leader, and words.
+// drawMember draws a member's avatar, presence dot and label, with a crown for the leader.
 func drawMember(s *kit.Sketch, m *netview.Member, at seat, scale graphScale) {
 	half := scale.face / 2
 	x, y := at.face.X-half, at.face.Y-half
@@ -320,7 +318,7 @@ func presenceColor(m *netview.Member) fyne.ThemeColorName {
 	return kit.ColorOffline
 }
 
-// crown has three points and a band.
+// crown returns the shape of the leader's crown.
 func crown() *canvas.ArbitraryPolygon {
 	shape := canvas.NewArbitraryPolygon([]fyne.Position{
 		{X: 0.08, Y: 1}, {X: 0, Y: 0.16}, {X: 0.27, Y: 0.5}, {X: 0.5, Y: 0},

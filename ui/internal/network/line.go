@@ -11,8 +11,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Line says what is the matter with the connection, after a dot in its colour;
-// while nothing is, it is gone.
+// Line shows a connection problem as a coloured dot and a text. It is hidden while there is nothing to
+// report.
 type Line struct {
 	Root fyne.CanvasObject
 	dot  *kit.Ground
@@ -29,7 +29,7 @@ func NewLine() *Line {
 	return n
 }
 
-// Set tells whether the line came, went or changed.
+// Set updates the line from s and reports whether it changed.
 func (n *Line) Set(s *present.Snapshot) bool {
 	text, tone := present.ConnectionText(kit.Lang(), &s.View, &s.Link)
 	dot := ColorOf(tone)

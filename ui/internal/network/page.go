@@ -1,5 +1,5 @@
-// Package network draws a room's connections and replicas as a page, and the state of the node as a line.
-// Its sentences come from netview and present. It calls no node.
+// Package network draws the page about a room's connections and replicas, and the node's status line. The
+// texts come from packages netview and present. It never calls the node.
 package network
 
 import (
@@ -24,8 +24,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Page shows a room's network in the place of its messages. It takes
-// the keys that scroll.
+// Page replaces a room's messages with its network status. It handles the scrolling keys.
 type Page struct {
 	widget.BaseWidget
 	OnClose    func()
@@ -35,14 +34,14 @@ type Page struct {
 	title  *widget.RichText
 	board  *kit.Board
 	Scroll *kit.Scroll
-	Net    *netview.State // nil until the node answered
+	Net    *netview.State // nil until the status has loaded
 
-	delivery string      // how far the person's last message has come, or ""
-	Details  *kit.Button // shows and hides what is for experts
+	delivery string      // delivery status of the user's last message, or ""
+	Details  *kit.Button // toggles the technical details
 	detailed bool
 }
 
-// NewPage returns a page without a network.
+// NewPage returns an empty page.
 func NewPage() *Page {
 	p := &Page{}
 	p.title = kit.Paragraph("", theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
@@ -64,14 +63,14 @@ func NewPage() *Page {
 	return p
 }
 
-// Set shows n, or that it is being asked for.
+// Set shows n, or a loading text if n is nil.
 func (p *Page) Set(room string, n *netview.State) {
 	kit.SetParagraph(p.title, kit.Tr(phrase.Network)+" · "+markup.VisibleLine(room))
 	p.Net = n
 	p.redraw()
 }
 
-// SetDelivery takes the sentence about the person's last message.
+// SetDelivery sets the delivery status text for the user's last message.
 func (p *Page) SetDelivery(text string) {
 	if text == p.delivery {
 		return
@@ -90,7 +89,7 @@ func (p *Page) turn() {
 	p.Details.SetIcon(icon)
 	p.redraw()
 	if c := fyne.CurrentApp().Driver().CanvasForObject(p); c != nil {
-		c.Focus(p) // a click took the keys away
+		c.Focus(p) // the click took the keyboard focus away
 	}
 }
 
@@ -139,8 +138,8 @@ func (p *Page) TypedKey(e *fyne.KeyEvent) {
 // TypedShortcut implements fyne.Shortcutable.
 func (p *Page) TypedShortcut(s fyne.Shortcut) { p.OnShortcut(s) }
 
-// pageLayout puts its second object at the top, the third below it and the
-// first behind both. What the third scrolls is as high as its width makes it.
+// pageLayout lays out a background, a header and a scroll area, in that order. It measures the board first,
+// since its height depends on the width.
 type pageLayout struct{ board *kit.Board }
 
 // Layout implements fyne.Layout.
@@ -159,11 +158,11 @@ func (l pageLayout) MinSize(o []fyne.CanvasObject) fyne.Size {
 
 const (
 	maxNetworkWidth  float32 = 1040
-	wideNetworkWidth float32 = 720 // from here on the graph has words beside it
+	wideNetworkWidth float32 = 720 // minimum width to show the facts beside the graph
 	padNetwork       float32 = 20
 )
 
-// draw draws who is online and whether messages arrive, and then the details if they are wanted.
+// draw draws who is online and the delivery status, followed by the details if they are expanded.
 func (p *Page) draw(s *kit.Sketch, now time.Time) {
 	n := p.Net
 	width := min(s.Width-2*padNetwork, maxNetworkWidth)
@@ -269,7 +268,7 @@ func drawBeside(s *kit.Sketch, x, left, gap, right float32, first, second func(x
 	}
 }
 
-// drawGraphCard draws the members and what its lines mean.
+// drawGraphCard draws the connection graph and its legend.
 func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 	drawGraph(s, n, x, width)
 	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
@@ -300,13 +299,13 @@ func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 	s.Y += small.Height()
 }
 
-// legend is a kind of line and what it means.
+// legend is an entry of the graph's legend.
 type legend struct {
 	tie  tie
 	text string
 }
 
-// drawOrderFacts draws the facts about the order. The first one stands out.
+// drawOrderFacts draws the facts about message ordering, with the first in bold.
 func drawOrderFacts(s *kit.Sketch, n *netview.State, x, width float32) {
 	for i, f := range n.Facts() {
 		value := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForeground, Bold: i == 0}
@@ -327,8 +326,7 @@ func columnWidth(c *netview.Column) float32 {
 	return 17 * kit.TextSizeSmall
 }
 
-// drawMemberTable draws what is known of each member: in columns, or where these have no
-// room, in words below the name.
+// drawMemberTable draws each member's status as a table, or as a list if the columns do not fit.
 func drawMemberTable(s *kit.Sketch, n *netview.State, x, width float32) {
 	const gap = 12
 	columns := n.Columns()
@@ -375,7 +373,7 @@ func drawMemberTable(s *kit.Sketch, n *netview.State, x, width float32) {
 	s.Y -= 6
 }
 
-// drawMemberList is the table without columns.
+// drawMemberList is the narrow form of the member table, with the status below each name.
 func drawMemberList(s *kit.Sketch, n *netview.State, x, width float32) {
 	const indent, gap = 17, 10
 	for i := range n.Members {
@@ -409,7 +407,7 @@ func drawMemberName(s *kit.Sketch, m *netview.Member, x, y, width float32) {
 	s.Word(markup.VisibleLine(m.Title), k, left, y, room)
 }
 
-// drawTurns draws elections and epochs on a line of time, the newest first.
+// drawTurns draws a timeline of leader and epoch changes, newest first.
 func drawTurns(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
 	turns := n.Status.Turns
 	const mark, gap = 9, 10

@@ -19,14 +19,14 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// code shows an address for a camera and for typing, or why there is none.
+// code shows the join address as a QR code and as text, or the reason why there is none.
 type code struct {
 	link string // "" while none is shown
 
 	root    *fyne.Container
 	picture *kit.QrPicture
 	square  *kit.Tappable
-	cover   *kit.Button // in place of the picture
+	cover   *kit.Button // shown instead of the QR code
 	trouble *kit.Remark
 	address fyne.CanvasObject
 	typed   *widget.RichText
@@ -64,7 +64,7 @@ func (c *code) resize(side float32) {
 
 func (c *code) show(link, warning string) { c.set(link, warning, "") }
 
-// withhold takes the code away. The reason and the label of the cover may be "".
+// withhold hides the QR code, and shows an optional reason and an optional button labelled cover.
 func (c *code) withhold(reason, cover string) { c.set("", reason, cover) }
 
 func (c *code) set(link, reason, cover string) {
@@ -82,16 +82,16 @@ func (c *code) set(link, reason, cover string) {
 	kit.SetVisible(c.address, link != "")
 }
 
-// wall is a code over all of the window, for a projector. A click or a key closes it.
+// wall is a full-window QR code, for use with a projector. A click or a key closes it.
 type wall struct {
 	kit.Tappable
 	canvas  fyne.Canvas
 	title   string
 	picture *kit.QrPicture
 	link    string
-	waiting int // people
+	waiting int // number of people waiting for approval
 	shown   bool
-	below   func(*fyne.KeyEvent) // gets the keys once the wall is gone
+	below   func(*fyne.KeyEvent) // the key handler to restore on close
 }
 
 func newWall(c fyne.Canvas, title string) *wall {
@@ -131,7 +131,7 @@ func (w *wall) close() {
 	}
 }
 
-// draw is black on white in every theme. The letters grow with the window.
+// draw draws black on white in every theme. The text scales with the window.
 func (w *wall) draw(size fyne.Size) []fyne.CanvasObject {
 	if size.IsZero() {
 		return nil

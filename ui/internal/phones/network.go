@@ -15,15 +15,16 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// network is the fold with the computer's other addresses, its firewall and the installers.
+// network is the collapsible section with the computer's other addresses, firewall advice and installer
+// downloads.
 type network struct {
 	OnChoose func() // another network was chosen
 
 	dialogs *Dialogs
 	sheet   *kit.Sheet
-	hosts   []string // of the addresses, with their port
-	chosen  string   // one of hosts, or one that may come back
-	folder  string   // of the installers
+	hosts   []string // host:port of each address
+	chosen  string   // the selected host; may be temporarily missing from hosts
+	folder  string   // the folder of installers being served
 
 	fold                 *kit.Fold
 	several              *fyne.Container
@@ -51,7 +52,8 @@ func newNetwork(d *Dialogs, installers bool) *network {
 	return n
 }
 
-// set shows the details of an address. It returns its URL in the chosen network, or "" if there is none.
+// set shows the details of a. It returns the URL for the selected host, or else the first URL, or "" if there
+// is none.
 func (n *network) set(a *chat.PhoneAddress) (link string) {
 	at := &url.URL{}
 	n.hosts, n.folder = nil, a.Installers
@@ -66,7 +68,7 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 	kit.SetVisible(n.several, len(n.hosts) > 1)
 	kit.SetVisible(n.fold.Root, link != "")
 	firewall := ""
-	if at.Port() != "" { // an address behind a proxy has none
+	if at.Port() != "" { // an address behind a proxy has no port
 		firewall = kit.Tr(phrase.PhonesFirewall, locale.Args{"Port": at.Port()})
 	}
 	n.firewall.Say(firewall, false)
@@ -89,7 +91,7 @@ func (n *network) choices() (items []*fyne.MenuItem) {
 	return items
 }
 
-// offer has the page offer the installers in a folder; "" ends that.
+// offer makes the phone page serve the installers in folder, or stops that if folder is "".
 func (n *network) offer(folder string) {
 	present.Fetch(n.dialogs.Calls, func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }, func(names []string, err error) {
 		n.sheet.Notice.Hide()

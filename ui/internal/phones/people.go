@@ -15,12 +15,12 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// people lists those who came by a code.
+// people lists the people who joined with a phone code.
 type people struct {
 	dialogs *Dialogs
 	sheet   *kit.Sheet
-	room    chat.Room       // zero for the person's own browsers
-	welcome []chat.Newcomer // whom all lets in
+	room    chat.Room       // zero when listing the user's own browsers
+	welcome []chat.Newcomer // the newcomers that the "let all in" button admits
 
 	root    fyne.CanvasObject
 	heading *widget.RichText
@@ -41,7 +41,7 @@ func newPeople(d *Dialogs, room chat.Room) *people {
 	return p
 }
 
-// visitors returns each person once, the latest first.
+// visitors returns the people who used any of the addresses, without duplicates, newest first.
 func visitors(addresses []chat.PhoneAddress) (list []chat.Visitor) {
 	at := map[string]int{}
 	for i := range addresses {
@@ -59,7 +59,7 @@ func visitors(addresses []chat.PhoneAddress) (list []chat.Visitor) {
 
 func count(n int) locale.Args { return locale.Args{"Count": kit.Lang().Number(uint64(n))} }
 
-// set lists the people, and returns how many of them wait.
+// set lists the people and returns how many are waiting for approval.
 func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	list := visitors(addresses)
 	cards := make([]kit.CardWords, len(list))
@@ -98,7 +98,7 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	return waiting
 }
 
-// askAbout offers to let a waiting person in. Only an admin's room has newcomers.
+// askAbout offers to admit a waiting person. Room.Newcomers is filled only for admins; others get a notice.
 func (p *people) askAbout(id string) {
 	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
 	if i := slices.IndexFunc(room.Newcomers, func(n chat.Newcomer) bool { return n.PeerID == id }); i >= 0 {

@@ -1,5 +1,6 @@
-// Package phones has the sheet that opens a room, or all of the person's conversations, to phones: the code, who
-// has come by it, and how to end it. It does not know the page that phones show.
+// Package phones provides the dialog that gives phones access to a room, or to all of the user's
+// conversations. The dialog shows the QR code, lists who has joined with it, and can revoke it. The web page
+// that phones load is implemented elsewhere.
 package phones
 
 import (
@@ -26,25 +27,25 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Dialogs are the sheets about phones.
+// Dialogs opens the dialogs for phone access.
 type Dialogs struct {
 	*sheets.Host
 	Node      chat.Phones
-	Elsewhere bool // the node is on another computer, whose folders cannot be chosen here
+	Elsewhere bool // the node is remote, so its folders cannot be browsed
 	Posters   *poster.Files
 
 	LetIn     func(room string, who []chat.Newcomer, done func(error))
 	OnPerson  func(room chat.Room, id, name string)
 	OnWaiting func(room chat.Room, who chat.Newcomer)
 
-	open *view // the sheet that was opened last, or nil
+	open *view // the most recent dialog, or nil
 
-	reading bool                 // FindOpen waits for the node
-	next    func(rooms []string) // who has asked meanwhile
+	reading bool                 // a FindOpen request is in flight
+	next    func(rooms []string) // callback of the latest FindOpen call made meanwhile
 }
 
-// FindOpen hands over the IDs of the rooms that have a valid code. One read runs at a time, and the last
-// who asks meanwhile gets the next.
+// FindOpen calls use with the IDs of the rooms that have a valid phone code. Only one request runs at a time;
+// of the calls made meanwhile, only the last is served, by a follow-up request.
 func (d *Dialogs) FindOpen(use func(rooms []string)) {
 	if d.reading {
 		d.next = use
@@ -52,7 +53,7 @@ func (d *Dialogs) FindOpen(use func(rooms []string)) {
 	}
 	d.reading, d.next = true, nil
 	present.Fetch(d.Calls, d.Node.PhoneAddresses, func(all []chat.PhoneAddress, err error) {
-		if d.reading = false; err == nil { // else the next change asks again
+		if d.reading = false; err == nil { // ignore errors: the next change triggers a retry
 			var rooms []string
 			for i := range all {
 				if !all[i].Mine && !all[i].Projector {
@@ -67,7 +68,7 @@ func (d *Dialogs) FindOpen(use func(rooms []string)) {
 	})
 }
 
-// FollowWindow fits the open sheet to the size that the window has now.
+// FollowWindow fits the open dialog to the window's current size.
 func (d *Dialogs) FollowWindow() {
 	if v := d.open; v != nil && v.Popup.Visible() && v.window != v.Canvas.Size() {
 		v.arrange()
@@ -75,32 +76,33 @@ func (d *Dialogs) FollowWindow() {
 	}
 }
 
-// ShowRoom opens a room to phones, or shows the code by which it is open.
+// ShowRoom shows a room's phone code, creating one if necessary.
 func (d *Dialogs) ShowRoom(room chat.Room) {
 	d.show(kit.Tr(phrase.PhonesIn, locale.Args{"Room": markup.VisibleLine(room.Name)}), room).open(0)
 }
 
-// ShowMine offers a code for all conversations. None is made or shown before a click.
+// ShowMine opens the dialog for using all of the user's conversations on a phone. No code is created or shown
+// until the user clicks.
 func (d *Dialogs) ShowMine() { d.show(kit.Tr(phrase.MyPhoneUse), chat.Room{}).look() }
 
-// view is the sheet of one purpose. Where that has several addresses, it shows the code of the newest, and the
-// people of all.
+// view is the phone access dialog for one room, or for all of the user's conversations (mine). If there are
+// several addresses, it shows the newest one's code and lists the people of all.
 type view struct {
 	*kit.Sheet
 	dialogs *Dialogs
-	room    chat.Room // zero with mine
+	room    chat.Room // zero if mine is set
 	mine    bool
 
 	addresses []chat.PhoneAddress // oldest first
-	opened    bool                // the node has given the code, so it may be shown
+	opened    bool                // OpenPhones succeeded, so the code may be shown
 	opening   bool
-	lost      bool                      // the node did not answer the last read, so the code may be dead
-	look      func()                    // reads the addresses again
+	lost      bool                      // the node was unreachable at the last read, so the code may not work
+	look      func()                    // reloads the addresses
 	paper     struct{ id, link string } // the code as it was first shown, or last printed
-	window    fyne.Size                 // for which the sheet is arranged
+	window    fyne.Size                 // the window size of the current layout
 
 	code       *code
-	access     *kit.Remark // what the code lets people do
+	access     *kit.Remark // explains what access the code grants
 	top, words *fyne.Container
 	expiry     *widget.RichText
 	limit      *fyne.Container
@@ -110,14 +112,14 @@ type view struct {
 	people     *people
 }
 
-// Sizes of the sheet, in points.
+// Sizes of the dialog, in points.
 const (
 	maxWidth  = 680
-	minBeside = 520 // a narrower sheet has the code above the words
+	minBeside = 520 // a narrower dialog shows the code above the text
 	maxCode   = 292
 	minCode   = 160
-	aroundAll = 50  // left and right of the sheet
-	aboveCode = 160 // for the title and the buttons
+	aroundAll = 50  // total side margin around the dialog
+	aboveCode = 160 // height reserved for the title and buttons
 )
 
 func (d *Dialogs) show(title string, room chat.Room) *view {
@@ -141,7 +143,7 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.network.chosen, v.Notice) }))))
 	}
 	v.top, v.words = container.NewStack(), words
-	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // at the right is the bar that scrolls
+	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // leave room for the scroll bar
 	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
 	v.arrange()
 	v.Buttons.Objects = slices.Insert(v.Buttons.Objects, 0, fyne.CanvasObject(v.stop))
@@ -155,7 +157,8 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	return v
 }
 
-// follow keeps the sheet up to date with the node. A failed read is a result, too.
+// follow keeps the dialog in sync with the node. Errors are wrapped in the result, so that a failed read also
+// updates the dialog.
 func (v *view) follow() {
 	type result struct {
 		addresses []chat.PhoneAddress
@@ -172,7 +175,7 @@ func (v *view) follow() {
 	})
 }
 
-// arrange gives the sheet and the code their sizes, and puts the code beside the words or above them.
+// arrange sizes the dialog and the QR code, and puts the code beside or above the text.
 func (v *view) arrange() {
 	v.window = v.Canvas.Size()
 	width := min(v.window.Width-aroundAll, maxWidth)
@@ -185,7 +188,7 @@ func (v *view) arrange() {
 	v.top.Objects = []fyne.CanvasObject{both}
 }
 
-// read returns the addresses of the sheet's purpose.
+// read fetches the phone addresses that belong to this dialog.
 func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
 	all, err := v.dialogs.Node.PhoneAddresses(ctx)
 	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool {
@@ -193,7 +196,7 @@ func (v *view) read(ctx context.Context) ([]chat.PhoneAddress, error) {
 	}), err
 }
 
-// open asks the node for the code. With a life it is a new one, which replaces those before.
+// open requests the code from the node. A non-zero lifetime creates a new code and revokes the earlier ones.
 func (v *view) open(life time.Duration) {
 	v.opening = true
 	v.draw()
@@ -215,7 +218,7 @@ func (v *view) open(life time.Duration) {
 	})
 }
 
-// revoke ends the addresses of the sheet's purpose, except the one with the id keep.
+// revoke revokes all of this dialog's addresses except the one with the ID keep.
 func (v *view) revoke(ctx context.Context, keep string) error {
 	all, err := v.read(ctx)
 	for i := 0; i < len(all) && err == nil; i++ {
@@ -268,7 +271,8 @@ func (v *view) draw() {
 	v.fit()
 }
 
-// moved warns if the code that may be on paper leads here no longer, and else returns "".
+// moved returns a warning if a code that may have been printed no longer points to this computer, and ""
+// otherwise.
 func (v *view) moved(a *chat.PhoneAddress, link string) string {
 	if v.paper.id != a.ID {
 		v.paper.id, v.paper.link = a.ID, link
@@ -279,10 +283,10 @@ func (v *view) moved(a *chat.PhoneAddress, link string) string {
 	return kit.Tr(phrase.PhonesMoved)
 }
 
-// fit lays the sheet out again. The toolkit does that only for parts whose size has changed.
+// fit lays out the whole dialog again. Fyne does that only for parts whose size has changed.
 func (v *view) fit() {
 	v.Fit()
-	for range 2 { // wrapped text knows its height once it has its width
+	for range 2 { // two passes: the height of wrapped text depends on its width
 		layOut(v.body)
 	}
 	v.Fit()
@@ -302,7 +306,7 @@ func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
 	return container.NewBorder(nil, nil, nil, container.NewCenter(b), container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer()))
 }
 
-// limits are the time limits that a new code can have.
+// limits returns the menu of lifetimes for a new code.
 func (v *view) limits() []*fyne.MenuItem {
 	d := v.dialogs
 	item := func(name string, life time.Duration) *fyne.MenuItem {
@@ -331,7 +335,7 @@ func (v *view) askStop() {
 	})
 }
 
-// print opens the sheet to print in the browser.
+// print opens a printable poster with the code in the browser.
 func (v *view) print() {
 	lang, link, expires := kit.Lang(), v.code.link, v.newest().Expires
 	v.paper.link = link
@@ -346,7 +350,7 @@ func (v *view) print() {
 			v.Notice.Warn(kit.Tr(phrase.PhonesPrintFailed), markup.VisibleLine(err.Error()))
 			return
 		}
-		words := kit.Tr(phrase.PhonesPrintFile) // not every system tells whether a browser has opened
+		words := kit.Tr(phrase.PhonesPrintFile) // always show the path: some systems do not report whether a browser opened
 		if v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
 			words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
 		}

@@ -17,11 +17,11 @@ import (
 	"tertulia/ui/internal/poster"
 )
 
-// ShowProjector opens the view of a room for a wall in the browser, and shows its address for another computer.
+// ShowProjector opens a room's projector view in the browser, and shows its URL for use on another computer.
 func (d *Dialogs) ShowProjector(room chat.Room) { d.project(room, "", d.Notice) }
 
-// project says in notice what fails before there is a sheet. It prefers the address at host, because a projector
-// shows the code for the network in which it was opened.
+// project opens the projector view, reporting early failures in notice. It prefers the address on host,
+// because the projector view shows the join code for the network through which it was opened.
 func (d *Dialogs) project(room chat.Room, host string, notice *kit.Notice) {
 	present.Fetch(d.Calls, func(ctx context.Context) (chat.PhoneAddress, error) {
 		return d.Node.OpenPhones(ctx, chat.PhoneOptions{Room: room.ID, Projector: true})

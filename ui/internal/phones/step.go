@@ -2,7 +2,7 @@ package phones
 
 import "tertulia/chat"
 
-// ShowStep is ShowRoom as a step of inviting. back shows the step before.
+// ShowStep is like ShowRoom, with a Back button that calls back to return to the invite dialog.
 func (d *Dialogs) ShowStep(room chat.Room, back func()) {
 	d.ShowRoom(room)
 	d.open.OfferBack(back)

@@ -1,5 +1,5 @@
-// Package pictures reads thumbnails and profile pictures in the background, keeps the last ones used, and moves GIFs.
-// It does not know where they are drawn.
+// Package pictures loads thumbnails and profile pictures in the background, caches the most recently used,
+// and plays GIFs. Drawing them is up to the caller.
 package pictures
 
 import (
@@ -14,32 +14,32 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// readWait is how long the node may take to hand over a picture that it has.
+// readWait is the timeout for reading a stored picture from the node.
 const readWait = time.Minute
 
-// Album keeps the pictures that were asked for last. It reads one at a time, the last first: that one is in view.
-// The toolkit's goroutine owns it.
+// Album is an LRU cache of pictures. It loads one picture at a time, starting with the most recently
+// requested, which is the one in view. It must be used only on the toolkit's goroutine.
 type Album[K comparable] struct {
-	// OnRead is called when Get has another answer for a key.
+	// OnRead is called when a picture has loaded or turned out to be broken.
 	OnRead func(K)
 
 	Calls *present.Calls
-	Most  int // pictures that are kept
+	Most  int // capacity, in pictures
 	Read  func(context.Context, K) (image.Image, error)
 
-	Slots     []*Slot[K] // the one asked for last at the end
+	Slots     []*Slot[K] // most recently requested last
 	busyUntil time.Time
 }
 
-// Slot is the place of one picture in an Album.
+// Slot is an entry of the cache.
 type Slot[K comparable] struct {
 	key     K
-	picture image.Image // nil if it cannot be shown
-	err     error       // why it cannot be shown
+	picture image.Image // nil while loading or if broken
+	err     error       // why the picture is broken
 	done    bool
 }
 
-// Get returns a picture, or nil: then it is being read, or is broken.
+// Get returns a cached picture, or starts loading it. It returns nil if the picture is loading or broken.
 func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
 	s := &Slot[K]{key: key}
 	if i := slices.IndexFunc(a.Slots, func(s *Slot[K]) bool { return s.key == key }); i >= 0 {
@@ -53,7 +53,7 @@ func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
 	return s.picture, s.done && s.picture == nil
 }
 
-// Err returns why a picture is broken, or nil if the album does not know.
+// Err returns why a picture is broken, or nil if no failure is cached.
 func (a *Album[K]) Err(key K) error {
 	if i := slices.IndexFunc(a.Slots, func(s *Slot[K]) bool { return s.key == key }); i >= 0 {
 		return a.Slots[i].err
@@ -61,7 +61,7 @@ func (a *Album[K]) Err(key K) error {
 	return nil
 }
 
-// Trim drops the pictures that are out of view, except for so many that were asked for last.
+// Trim evicts the pictures that are not in view, except for the spare most recently requested ones.
 func (a *Album[K]) Trim(spare int, inView func(K) bool) {
 	for i := len(a.Slots) - 1; i >= 0; i-- {
 		if inView(a.Slots[i].key) {
@@ -73,7 +73,7 @@ func (a *Album[K]) Trim(spare int, inView func(K) bool) {
 	}
 }
 
-// Unread returns what is to be read next, or nil.
+// Unread returns the next slot to load, or nil.
 func (a *Album[K]) Unread() *Slot[K] {
 	for _, s := range slices.Backward(a.Slots) {
 		if !s.done {
@@ -108,7 +108,7 @@ func (a *Album[K]) readNext() {
 	})
 }
 
-// IsNoPicture reports whether err is about what a file has, so that another try would fail too.
+// IsNoPicture reports whether err is caused by the file's content, so that a retry would fail too.
 func IsNoPicture(err error) bool {
 	return errors.Is(err, picture.ErrBroken) || errors.Is(err, picture.ErrTooLarge)
 }

@@ -11,20 +11,21 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// maxPlaying is how many GIFs move at once. Each holds its file and three frames.
+// maxPlaying is how many GIFs play at once. Each keeps its file and three frames in memory.
 const maxPlaying = 8
 
-// MayMove reports whether a file is here, and may be a picture that moves.
+// MayMove reports whether f is a locally stored GIF, which may be animated.
 func MayMove(f *chat.File) bool {
 	return present.IsPicture(f) && f.Type == "image/gif" && f.State == chat.FileHere
 }
 
-// Players moves the GIFs that are in view. Each has one timer, and none is left when it stops. Frames are decoded in
-// the background, and the next one only after the last was shown. The toolkit's goroutine owns it.
+// Players plays the visible GIFs. Each has one timer, which is stopped when playback stops. Frames are
+// decoded in the background, each only after the previous one was delivered. It must be used only on the
+// toolkit's goroutine.
 type Players struct {
-	// OnFrame is called with each frame. That is valid until the next one comes.
+	// OnFrame is called with each frame. The image is valid only until the next frame.
 	OnFrame func(FileRef, *image.RGBA)
-	// Watched reports whether somebody can see the pictures. If not, all stop until the next Play.
+	// Watched reports whether the user can see the pictures. If not, all GIFs stop until the next Play.
 	Watched func() bool
 
 	Calls *present.Calls
@@ -34,12 +35,12 @@ type Players struct {
 }
 
 type player struct {
-	cancel func()      // the reading
+	cancel func()      // cancels reading the file
 	timer  *time.Timer // nil before the file is read, and for a still picture
 	frame  *image.RGBA
 }
 
-// Play moves these GIFs, and stops all others.
+// Play plays the given GIFs and stops all others.
 func (p *Players) Play(files ...FileRef) {
 	if len(files) > 0 && !p.Watched() {
 		files = nil
@@ -60,7 +61,7 @@ func (p *Players) Play(files ...FileRef) {
 	}
 }
 
-// Frame returns what a GIF shows now, or nil if it does not move.
+// Frame returns a GIF's current frame, or nil if it is not playing.
 func (p *Players) Frame(f FileRef) *image.RGBA {
 	if one := p.playing[f]; one != nil {
 		return one.frame
@@ -84,14 +85,14 @@ func (p *Players) start(f FileRef) {
 			moving = picture.FilmOf(file)
 		}
 		return err
-	}, func(error) { // the thumbnail tells of a file that cannot be read
+	}, func(error) { // ignore the error: the thumbnail already shows it
 		if moving != nil {
 			p.advance(f, one, moving, 0)
 		}
 	})
 }
 
-// advance shows the next frame after a wait, and goes on.
+// advance shows the next frame after wait, and schedules the one after it.
 func (p *Players) advance(f FileRef, one *player, moving *picture.Film, wait time.Duration) {
 	one.timer = time.AfterFunc(wait, func() {
 		began := time.Now()

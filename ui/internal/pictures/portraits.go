@@ -16,24 +16,25 @@ import (
 )
 
 const (
-	maxPortraits   = 1024 // kept, of 26 kB each: more than a room has members
-	portraitPixels = 80   // a side
+	maxPortraits   = 1024 // cached, at 26 kB each; more than a room has members
+	portraitPixels = 80   // width and height
 	redrawWait     = 200 * time.Millisecond
 )
 
-// Portraits has the profile pictures. Like the theme, they are the same for every widget. The toolkit's goroutine owns it.
+// Portraits is the global cache of profile pictures, shared by all widgets like the theme. It must be used
+// only on the toolkit's goroutine.
 var Portraits PortraitBook
 
-// PortraitBook reads and keeps profile pictures.
+// PortraitBook loads and caches profile pictures.
 type PortraitBook struct {
 	album   *Album[chat.Portrait]
 	known   []chat.Portrait
 	canvas  fyne.Canvas
-	stale   bool // the window is about to be drawn anew
-	Redraws int  // how often it was
+	stale   bool // a redraw is scheduled
+	Redraws int  // number of redraws so far
 }
 
-// Open begins anew, with the pictures of a node.
+// Open resets the cache, which from now on loads pictures with read.
 func (b *PortraitBook) Open(l *present.Calls, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
 	a := &Album[chat.Portrait]{Calls: l, Most: maxPortraits, Read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
 		file, err := read(ctx, p.Person)
@@ -47,7 +48,7 @@ func (b *PortraitBook) Open(l *present.Calls, read func(ctx context.Context, per
 	kit.PortraitOf = b.Of
 }
 
-// Set notes who has a picture now.
+// Set records which people currently have a profile picture.
 func (b *PortraitBook) Set(known []chat.Portrait) {
 	if !slices.Equal(known, b.known) {
 		b.known = known
@@ -55,7 +56,7 @@ func (b *PortraitBook) Set(known []chat.Portrait) {
 	}
 }
 
-// redrawSoon draws the whole window anew, once for all pictures that come or go within redrawWait.
+// redrawSoon schedules a redraw of the whole window, batching all changes within redrawWait.
 func (b *PortraitBook) redrawSoon() {
 	if b.stale {
 		return
@@ -74,7 +75,7 @@ func (b *PortraitBook) redrawSoon() {
 	})
 }
 
-// Of returns the picture of a person as a disc, nil if there is none yet.
+// Of returns a person's round profile picture, or nil if there is none or it has not loaded yet.
 func (b *PortraitBook) Of(who string, size float32) *canvas.Image {
 	if i := slices.IndexFunc(b.known, func(p chat.Portrait) bool { return p.Person == who }); i >= 0 {
 		if p, _ := b.album.Get(b.known[i]); p != nil {
@@ -84,7 +85,7 @@ func (b *PortraitBook) Of(who string, size float32) *canvas.Image {
 	return nil
 }
 
-// Own returns the id of the window's person, "" if that has no picture.
+// Own returns the user's ID if the user has a profile picture, and "" otherwise.
 func (b *PortraitBook) Own() string {
 	if i := slices.IndexFunc(b.known, func(p chat.Portrait) bool { return p.Mine }); i >= 0 {
 		return b.known[i].Person

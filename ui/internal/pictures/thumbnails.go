@@ -15,30 +15,32 @@ import (
 
 // Sizes of thumbnails.
 const (
-	PixelsAPoint = 2 // for fine screens
+	PixelsAPoint = 2 // for high-DPI screens
 
 	thumbnailPixels = 640 // on the longer side
-	MaxThumbnails   = 48  // kept, of up to 1.6 MB each; others are read again
+	MaxThumbnails   = 48  // cache capacity, at up to 1.6 MB each
 
-	MaxTileSide = 220 // points; a larger tile of an album shows a thumbnail
+	MaxTileSide = 220 // points; a larger album tile uses a full-size thumbnail
 	tilePixels  = 320
-	maxTiles    = 128 // kept, of up to 400 kB each
+	maxTiles    = 128 // cache capacity, at up to 400 kB each
 )
 
-// FileRef names the file of a message. Rooms have messages of equal IDs.
+// FileRef identifies a message's attachment. It includes the room because message IDs are not unique across
+// rooms.
 type FileRef struct{ Room, ID string }
 
-// NewThumbnails returns an album of the pictures of messages.
+// NewThumbnails returns a cache for the thumbnails of pictures in messages.
 func NewThumbnails(l *present.Calls, node PictureNode, onRead func(FileRef)) *Album[FileRef] {
 	return &Album[FileRef]{OnRead: onRead, Calls: l, Most: MaxThumbnails, Read: onWhite(node, thumbnailPixels)}
 }
 
-// NewTiles is NewThumbnails for the small pictures of albums, of which many more are in view.
+// NewTiles is like NewThumbnails for the smaller tiles of albums, of which many more are visible at once.
 func NewTiles(l *present.Calls, node PictureNode, onRead func(FileRef)) *Album[FileRef] {
 	return &Album[FileRef]{OnRead: onRead, Calls: l, Most: maxTiles, Read: onWhite(node, tilePixels)}
 }
 
-// onWhite reads pictures with at most so many pixels on the longer side. They are white where they were transparent.
+// onWhite returns a loader that limits pictures to the given pixels on the longer side and fills transparent
+// areas with white.
 func onWhite(node PictureNode, most int) func(context.Context, FileRef) (image.Image, error) {
 	return func(ctx context.Context, f FileRef) (image.Image, error) {
 		p, err := ReadPicture(ctx, node, f.Room, f.ID, most)
@@ -52,7 +54,7 @@ func onWhite(node PictureNode, most int) func(context.Context, FileRef) (image.I
 	}
 }
 
-// ReadPicture reads the picture of a message, with at most so many pixels on its longer side.
+// ReadPicture reads and decodes a message's picture, limited to the given pixels on its longer side.
 func ReadPicture(ctx context.Context, node PictureNode, room, id string, most int) (*image.RGBA, error) {
 	var file pictureBytes
 	if err := node.ReadFile(ctx, room, id, &file); err != nil {
@@ -62,13 +64,14 @@ func ReadPicture(ctx context.Context, node PictureNode, room, id string, most in
 	return picture.Decode(file, most)
 }
 
-// releaseWait is how long after the last picture the memory for decoding goes back to the system. A photo takes
-// 25 MB or more, which the runtime would keep for minutes.
+// releaseWait is the delay after the last decode before free memory is returned to the OS. Decoding a photo
+// takes 25 MB or more, which the runtime would otherwise keep for minutes.
 const releaseWait = 3 * time.Second
 
 var release = sync.OnceValue(func() *time.Timer { return time.AfterFunc(releaseWait, debug.FreeOSMemory) })
 
-// pictureBytes takes no more than a picture may have: a message can lie about the size of its file.
+// pictureBytes is a buffer limited to picture.MaxBytes, because the file size claimed by a message cannot be
+// trusted.
 type pictureBytes []byte
 
 // Write implements io.Writer.
@@ -80,7 +83,7 @@ func (b *pictureBytes) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// PictureNode is what pictures are read from.
+// PictureNode is the part of a node that pictures are read from.
 type PictureNode interface {
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 }

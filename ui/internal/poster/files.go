@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// fileLife is how long a browser may take to open a page.
+// fileLife is how long a page's file is kept for the browser to open it.
 const fileLife = 2 * time.Minute
 
-// Files keeps pages on the disk for a short time, because they have a secret. The zero value is ready, and any
-// goroutine may use it.
+// Files stores pages in temporary files and deletes them soon, because they contain a secret. The zero value
+// is ready to use, and it is safe for concurrent use.
 type Files struct {
 	paths sync.Map
 }

@@ -1,5 +1,5 @@
-// Package poster makes the sheet that invites phones to a room, as a web page to print. It knows no toolkit
-// and no node.
+// Package poster generates a printable web page that invites phones to a room. It depends on neither the
+// toolkit nor the node.
 package poster
 
 import (
@@ -25,7 +25,8 @@ var source string
 // quietZone is the margin that readers of a QR code need, in modules.
 const quietZone = 4
 
-// Page returns the sheet for the address of a room. It needs no other file. expires is zero for never.
+// Page returns a self-contained HTML poster for a room's address. A zero expires means that the address never
+// expires.
 func Page(lang locale.Language, room, address string, expires time.Time) ([]byte, error) {
 	code, err := qr.Encode(address, qr.M)
 	if err != nil {
@@ -40,7 +41,7 @@ func Page(lang locale.Language, room, address string, expires time.Time) ([]byte
 		}
 	}
 	expiry := lang.Tr(phrase.Always)
-	if t := zone.Local(expires); !expires.IsZero() { // paper is read on other days, so the date is complete
+	if t := zone.Local(expires); !expires.IsZero() { // use the full date, since a printout is read on later days
 		expiry = lang.Tr(phrase.Expires, locale.Args{"When": lang.Date(t, time.Time{}) + ", " + locale.Clock(t)})
 	}
 	var page bytes.Buffer
@@ -52,8 +53,8 @@ func Page(lang locale.Language, room, address string, expires time.Time) ([]byte
 	return page.Bytes(), err
 }
 
-// Typed returns an address as lines to type one after the other. Its code is in groups of four characters, with
-// dashes that the page ignores.
+// Typed splits an address into lines for manual typing. The code after "#" is grouped in fours, with dashes
+// that the phone page ignores.
 func Typed(address string) []string {
 	const group, groupsInLine = 4, 4
 	front, code, _ := strings.Cut(address, "#")

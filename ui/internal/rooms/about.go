@@ -17,7 +17,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// notifies are the choices of Notify.
+// notifies lists the notification levels of a room.
 var notifies = []chat.Notify{chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone}
 
 // ShowRoom shows the details and the settings of a room.
@@ -50,7 +50,7 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 // rights are what the person may do in a room.
 type rights struct{ admin, write, invite bool }
 
-// roomNow returns a room as it is now that it has these members.
+// roomNow returns the latest state of room, with its admin flag and member counts recomputed from members.
 func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	rooms := d.Rooms()
 	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room.ID }); i >= 0 {
@@ -68,7 +68,7 @@ func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
 	return room
 }
 
-// roomControls are what can be set for a room in the sheet s, below its card.
+// roomControls returns the room's card and settings controls for the dialog s.
 func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, members []chat.Member) []fyne.CanvasObject {
 	fold := func(title string, parts ...fyne.CanvasObject) fyne.CanvasObject {
 		f := kit.NewFold(kit.Tr(title), kit.Column(2, parts...))
@@ -129,8 +129,8 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	return append(append(controls, mailbox...), fold(phrase.Advanced, rare, order))
 }
 
-// settingsForm is what this node alone keeps of a room, in three parts. Each change is saved at
-// once; one after the other, so that the last one stays.
+// settingsForm returns the controls for a room's local settings, in three groups. Each change is saved
+// immediately. Saves are serialized, so that the last change wins.
 func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joining, rare fyne.CanvasObject) {
 	var (
 		id            = room.ID
@@ -143,7 +143,7 @@ func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joinin
 		save()
 	}
 	notify := kit.Selection(notifies, wanted.Notify, kit.Lang().NotifyName, func(n chat.Notify) {
-		if n != wanted.Notify { // else it was drawn
+		if n != wanted.Notify { // otherwise draw triggered this call, not the user
 			change(func() { wanted.Notify, wanted.MutedUntil = n, 0 })
 		}
 	})
@@ -151,7 +151,7 @@ func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joinin
 	keep := kit.Selection(times, wanted.KeepDays, sheets.KeepName, func(days int) {
 		keep := func() { change(func() { wanted.KeepDays = days }) }
 		switch {
-		case days == wanted.KeepDays: // it was drawn
+		case days == wanted.KeepDays: // triggered by draw, not by the user
 		case days == 0 || wanted.KeepDays > 0 && days > wanted.KeepDays:
 			keep()
 		default:
@@ -195,7 +195,8 @@ func (d *Dialogs) settingsForm(room *chat.Room, fail func(error)) (usual, joinin
 		kit.Column(2, kit.Setting(kit.Tr(phrase.Keep), keep), kit.Setting(kit.Tr(phrase.FetchAtOnce), atOnce), reading)
 }
 
-// saveSettings keeps the room's place in the list, which may have changed since s was read.
+// saveSettings saves s, but preserves the current pinned, archived and unread flags, which may have changed
+// since s was read.
 func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
 	if now, ok := present.FindRoom(d.Rooms(), room); ok {
 		s.Pinned, s.Archived, s.MarkedUnread = now.Settings.Pinned, now.Settings.Archived, now.Settings.MarkedUnread
@@ -203,7 +204,7 @@ func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error
 	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRoomSettings(ctx, room, s) }, done)
 }
 
-// AskSwitch explains what another order means before it is asked for.
+// AskSwitch explains the other ordering mode and asks whether to switch to it.
 func (d *Dialogs) AskSwitch(room chat.Room) {
 	to := chat.Leader
 	if room.Order == chat.Leader {
@@ -220,20 +221,21 @@ func (d *Dialogs) AskSwitch(room chat.Room) {
 	s.Show()
 }
 
-// stuck reports whether nothing becomes final until others return. Somebody who is alone in a room of two
-// may be the one who decides.
+// stuck reports whether no message can become final until other members return. Being alone online counts
+// only with tentative messages, since in a room of two this member may be the deciding one.
 func stuck(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
 }
 
-// waitsForFormer reports whether nothing becomes final until a mailbox that was removed hands over.
+// waitsForFormer reports whether no message can become final until a removed mailbox hands over its votes.
 func waitsForFormer(r *chat.Room, members []chat.Member) bool {
 	return r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
 		return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
 	})
 }
 
-// askRecover goes on without members whose computers are lost, so that messages keep their places again.
+// askRecover offers to recover the room without the members whose computers are lost, so that messages become
+// final again.
 func (d *Dialogs) askRecover(room chat.Room) {
 	about := phrase.RecoverAbout
 	if room.Waiting.Restored {
@@ -250,14 +252,14 @@ func (d *Dialogs) askRecover(room chat.Room) {
 	s.Show()
 }
 
-// AskRename asks for another name of a room.
+// AskRename asks for a new name for the room.
 func (d *Dialogs) AskRename(room chat.Room) {
 	d.AskName(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint), room.Name, func(ctx context.Context, name string) error {
 		return d.Node.RenameRoom(ctx, room.ID, name)
 	})
 }
 
-// AskLeave asks before a room is left, or taken off the list.
+// AskLeave asks for confirmation to leave a room or, if it is read-only, to remove it from the list.
 func (d *Dialogs) AskLeave(room chat.Room) {
 	if !present.MayWrite(&room) {
 		d.AskRemoveRoom(room)
@@ -268,7 +270,8 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 	})
 }
 
-// AskRemoveRoom takes a room that this computer has no part in off the list.
+// AskRemoveRoom removes a room in which this device does not participate from the list. It asks first if the
+// room has messages.
 func (d *Dialogs) AskRemoveRoom(room chat.Room) {
 	if room.Total == 0 { // there is nothing to lose
 		d.leave(room.ID)
@@ -281,10 +284,10 @@ func (d *Dialogs) AskRemoveRoom(room chat.Room) {
 	d.askGo(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
 }
 
-// askGo asks before a room leaves the list, and offers to free its space.
+// askGo confirms removing a room from the list, with an option to delete its data too.
 func (d *Dialogs) askGo(room chat.Room, title, words, act string) {
 	erase := kit.NewToggle(kit.Tr(phrase.DeleteRoomToo), false)
-	kit.SetVisible(erase, room.State != chat.Archived) // which is always deleted
+	kit.SetVisible(erase, room.State != chat.Archived) // an archive's data is always deleted
 	d.AskSure(title, words, act, func(s *kit.Sheet) {
 		s.Hide()
 		d.OnLeave()
@@ -301,7 +304,8 @@ func (d *Dialogs) leave(room string) {
 	d.Leave(room, d.Notice.Fail)
 }
 
-// DeleteRoom deletes a room that was left. It asks again if some of it may be nowhere else.
+// DeleteRoom deletes the data of a room that was left. It asks again if this may be the only copy of some
+// data.
 func (d *Dialogs) DeleteRoom(room string, force bool, done func(error)) {
 	d.Calls.Do(func(ctx context.Context) error { return d.Node.DeleteRoom(ctx, room, force) }, func(err error) {
 		if chat.CodeOf(err) == chat.CodeConflict {

@@ -15,11 +15,11 @@ var (
 	pinIcon     = kit.PathIcon("pinned", "M7 2h10v2h-1v6l3 3v2h-6v6l-1 1l-1-1v-6H5v-2l3-3V4H7z")
 )
 
-// archiveRow is what the row "Archived" says.
+// archiveRow is the content of the "Archived" row.
 type archiveRow struct {
 	names  string
-	unread int  // rooms
-	inside bool // the list shows the archived rooms, and the row leads back
+	unread int  // number of unread archived rooms
+	inside bool // the list shows the archived rooms, and this row goes back
 }
 
 func (a archiveRow) draw(size fyne.Size) []fyne.CanvasObject {

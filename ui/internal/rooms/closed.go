@@ -13,8 +13,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Closed stands in place of the composer where nobody can write: it says why, and
-// offers what can be done.
+// Closed is the bar that replaces the composer when the user cannot post. It shows the reason and the
+// available actions.
 type Closed struct {
 	OnInvite func()
 	OnRemove func()
@@ -24,7 +24,7 @@ type Closed struct {
 	Buttons *fyne.Container
 	Invite  *kit.Button
 	Remove  *kit.Button
-	Direct  *DirectBar // in place of buttons
+	Direct  *DirectBar // replaces Buttons in a direct chat
 }
 
 // NewClosed returns a bar that is hidden.
@@ -40,7 +40,7 @@ func NewClosed() *Closed {
 	return c
 }
 
-// Set tells whether it came, went or says something else.
+// Set shows text as the reason, or hides the bar if text is empty. It reports whether anything changed.
 func (c *Closed) Set(r *chat.Room, text string) bool {
 	if c.Why.String() == text && c.Root.Visible() == (text != "") {
 		return false
@@ -49,7 +49,7 @@ func (c *Closed) Set(r *chat.Room, text string) bool {
 	kit.SetVisible(c.Invite, r.State != chat.Archived && !present.AwaitsApproval(r) && r.Waiting.Reason != chat.WaitMailbox && !r.Private() && !r.Waiting.Unlinked)
 	c.Remove.SetText(present.LeaveLabel(kit.Lang(), r))
 	kit.Relayout(c.Buttons)
-	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // a moment later one can write
+	kit.SetVisible(c.Buttons, !c.Direct.set(r) && text != kit.Tr(phrase.WaitMoment)) // no buttons during a brief wait
 	kit.SetVisible(c.Root, text != "")
 	return true
 }

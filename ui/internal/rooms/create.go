@@ -14,25 +14,26 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Dialogs are the sheets that make, describe, change and leave a room.
+// Dialogs opens the dialogs that create, describe, configure and leave a room.
 type Dialogs struct {
 	*sheets.Host
 	Node    Node
 	Members *members.Dialogs
 
-	// Leave leaves a room, and calls done with the answer.
+	// Leave leaves a room and calls done with the result.
 	Leave func(room string, done func(error))
-	// OnLeave is called when a room is about to go from the list.
+	// OnLeave is called just before a room is removed from the list.
 	OnLeave func()
 	// OnJoin is called with an invite that was pasted in place of a name.
 	OnJoin func(invite string)
-	// OnImport is called to import a history in place of a new room.
+	// OnImport is called when the user chooses to import a history instead of creating a room.
 	OnImport func()
-	// MailboxPart returns the mailboxes of a room, for the sheet s. It is nil if the node knows none.
+	// MailboxPart returns the mailbox section for a room's dialog s. It is nil if the node does not support
+	// mailboxes.
 	MailboxPart func(s *kit.Sheet, room chat.Room) fyne.CanvasObject
 }
 
-// Node is what the sheets of a room need of a node.
+// Node is the part of a node that the room dialogs use.
 type Node interface {
 	present.MembersNode
 	present.InviteNode
@@ -48,10 +49,10 @@ type Node interface {
 	AnswerRequest(ctx context.Context, room string, accept bool) error
 }
 
-// allOrders are the orders of a room, the usual one first.
+// allOrders lists the ordering modes, default first.
 var allOrders = []chat.Order{chat.Lamport, chat.Leader}
 
-// AskNewRoom asks for a name, and offers the people whom one knows. The rarely needed choices are folded away.
+// AskNewRoom asks for a new room's name and for contacts to invite. Advanced options start collapsed.
 func (d *Dialogs) AskNewRoom() {
 	var s *kit.Sheet
 	order, about := chat.Lamport, kit.Small(present.OrderAbout(kit.Lang(), chat.Lamport))
@@ -66,7 +67,7 @@ func (d *Dialogs) AskNewRoom() {
 		s.Hide()
 		d.OnImport()
 	})
-	const inSight = 3 // people
+	const inSight = 3 // visible rows
 	g := newGuests(inSight)
 	known := kit.Labelled(kit.Tr(phrase.InviteKnown), g.Root)
 	known.Hide()

@@ -14,7 +14,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// DirectBar has the buttons of a direct conversation in which one cannot write.
+// DirectBar holds the buttons for a direct chat in which the user cannot post, such as a pending request or a
+// blocked contact.
 type DirectBar struct {
 	Root                                          *fyne.Container
 	Accept, refuse, block, unblock, again, remove *kit.Button
@@ -34,7 +35,7 @@ func newDirectBar() *DirectBar {
 	return b
 }
 
-// set reports whether the bar is shown.
+// set shows the buttons that apply to r, and reports whether the bar is visible.
 func (b *DirectBar) set(r *chat.Room) bool {
 	why := r.Waiting.Reason
 	for _, x := range []*kit.Button{b.Accept, b.refuse, b.block} {
@@ -48,7 +49,7 @@ func (b *DirectBar) set(r *chat.Room) bool {
 	return present.DirectClosed(r)
 }
 
-// Connect says what the buttons do.
+// Connect sets the buttons' actions.
 func (b *DirectBar) Connect(d *Dialogs, forOpen func(func(chat.Room)) func()) {
 	answer := func(yes bool) func() {
 		return forOpen(func(r chat.Room) {

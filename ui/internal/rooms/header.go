@@ -16,7 +16,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// Header names the open room and says how it stands.
+// Header shows the open room's name, status and toolbar buttons.
 type Header struct {
 	OnInvite func()
 	OnMenu   func(at fyne.Position)
@@ -28,12 +28,12 @@ type Header struct {
 	OnPhones  func()
 
 	Root   *fyne.Container
-	Bar    *fyne.Container // what is in it
+	Bar    *fyne.Container // contains the title and buttons
 	title  *kit.Tappable
 	Invite *kit.Button
 	Room   chat.Room
-	phones []string // as SetPhones got them
-	narrow bool     // the window is
+	phones []string // IDs of the rooms with a valid phone code
+	narrow bool     // the window is narrow
 }
 
 // NewHeader returns a header without a room.
@@ -61,13 +61,13 @@ func NewHeader() *Header {
 	return h
 }
 
-// folding lays out a title and, at its right, buttons. Where the title would have to
-// be cut, buttons go first: the menu at the end has what they do.
+// folding lays out a title with buttons on its right. It hides buttons before it truncates the title; their
+// actions remain available in the menu at the end.
 type folding struct {
 	title   fyne.CanvasObject
-	wanted  func() fyne.Size       // of the title
-	first   []*kit.Button          // to go, one after the other
-	useless func(*kit.Button) bool // one of first that is not wanted, however much room there is
+	wanted  func() fyne.Size       // the title's untruncated size
+	first   []*kit.Button          // the buttons that may be hidden, in that order
+	useless func(*kit.Button) bool // reports whether to hide a button regardless of space
 }
 
 // Layout implements fyne.Layout.
@@ -131,7 +131,7 @@ func (h *Header) redraw(was headline) {
 	h.title.Refresh()
 }
 
-// headline is what the header shows of a room.
+// headline holds the header's displayed values, to detect when it needs redrawing.
 type headline struct {
 	id, name, state, about      string
 	muted, open, invites, urges bool
@@ -142,12 +142,13 @@ func (h *Header) shown() headline {
 	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite(), h.urges()}
 }
 
-// urges reports whether Invite is a large button: while the person is alone, and the window has the space.
+// urges reports whether the Invite button is emphasized, which it is while the user is the only member and
+// the window is wide.
 func (h *Header) urges() bool {
 	return !h.narrow && present.MayWrite(&h.Room) && h.Room.Members+h.Room.Phones <= 1
 }
 
-// SetNarrow says whether the window is narrow.
+// SetNarrow sets whether the window is narrow.
 func (h *Header) SetNarrow(narrow bool) {
 	was := h.shown()
 	h.narrow = narrow
@@ -157,9 +158,9 @@ func (h *Header) SetNarrow(narrow bool) {
 // InviteIcon is a person and a plus.
 var InviteIcon = kit.PathIcon("invite", "M5 8a4 4 0 1 0 8 0a4 4 0 1 0 -8 0zM1 20C1 16 4 14 9 14S17 16 17 20zM18 6h2v3h3v2h-3v3h-2v-3h-3v-2h3z")
 
-const headerText = kit.SizeAvatar + 2 + 12 // where it begins, after the face
+const headerText = kit.SizeAvatar + 2 + 12 // x of the text, to the right of the avatar
 
-// about is the line below the name, and its colour.
+// about returns the subtitle below the name, and its colour.
 func (h *Header) about() (string, fyne.ThemeColorName) {
 	if typing := present.TypingText(kit.Lang(), h.Room.Typing); typing != "" && h.Room.State == chat.Joined {
 		return typing, theme.ColorNamePrimary
@@ -167,7 +168,7 @@ func (h *Header) about() (string, fyne.ThemeColorName) {
 	return h.state(), kit.ColorMuted
 }
 
-// state is that line while nobody is typing.
+// state returns the subtitle shown while nobody is typing.
 func (h *Header) state() string {
 	if h.toPhones() {
 		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
@@ -180,20 +181,20 @@ func (h *Header) state() string {
 
 func (h *Header) toPhones() bool { return slices.Contains(h.phones, h.Room.ID) }
 
-// SetPhones takes the IDs of the rooms that have a valid code for phones.
+// SetPhones sets the IDs of the rooms that have a valid phone code.
 func (h *Header) SetPhones(rooms []string) {
 	was := h.shown()
 	h.phones = rooms
 	h.redraw(was)
 }
 
-// wanted is the size of the title with nothing cut.
+// wanted returns the title's size without truncation.
 func (h *Header) wanted() fyne.Size {
 	name := typeset.TextWidth(markup.VisibleLine(h.Room.Name), kit.TextSizeHeading, fyne.TextStyle{Bold: true})
 	if h.muted() {
 		name += 8 + kit.SizeMark
 	}
-	about := typeset.TextWidth(h.state(), kit.TextSizeSmall, fyne.TextStyle{}) // which stays when somebody stops writing
+	about := typeset.TextWidth(h.state(), kit.TextSizeSmall, fyne.TextStyle{}) // ignore the typing indicator, for a stable layout
 	return fyne.NewSize(headerText+max(name, about)+8, max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6))
 }
 

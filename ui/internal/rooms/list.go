@@ -1,5 +1,5 @@
-// Package rooms shows rooms: their list, the header and the bars of the open one, and the sheets that
-// make, change and leave a room. It does not know the list of messages or the editor.
+// Package rooms provides the room list, the header and bars of the open room, and the dialogs that create,
+// configure and leave a room. It depends on neither the message list nor the editor.
 package rooms
 
 import (
@@ -23,16 +23,16 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// List is the left side: the rooms, and the state of the network in words.
+// List is the sidebar with the rooms and the network status line.
 type List struct {
-	OnOpen  func(room string) // id
+	OnOpen  func(room string) // receives the room ID
 	OnNew   func()
 	OnJoin  func()
 	OnNotes func()
 	OnMenu  func(room chat.Room, at fyne.Position)
-	// OnSettings is called for the settings of the program.
+	// OnSettings is called when the settings button is pressed.
 	OnSettings func()
-	// OnAgain is called, before OnOpen, when the room that is open already is chosen.
+	// OnAgain is called, before OnOpen, when the user chooses the room that is already open.
 	OnAgain func(chat.Room)
 
 	Root    *fyne.Container
@@ -40,17 +40,17 @@ type List struct {
 	List    *kit.Choices
 	Network *network.Line
 	empty   *fyne.Container
-	body    *fyne.Container   // the rooms, or in their place the results of a search
-	results fyne.CanvasObject // of a search in the open room; may be nil
+	body    *fyne.Container   // shows either the rooms or search results
+	results fyne.CanvasObject // results of the in-room search; may be nil
 
-	Rooms   []chat.Room // as they are shown, below the row "Archived" if there is one
+	Rooms   []chat.Room // in display order, without the "Archived" row
 	all     []chat.Room
 	archive archiveRow
 	first   int               // index in List of the first room
 	opened  string            // the room that the session has open
 	lifted  string            // see Lift
-	open    string            // the room that is marked as open
-	drafts  map[string]string // by room, but the open one
+	open    string            // the room highlighted as open
+	drafts  map[string]string // draft text by room ID, except for the open room
 }
 
 // NewList returns an empty list.
@@ -106,13 +106,14 @@ func NewList() *List {
 	return l
 }
 
-// SetResults gives the list the results of the search in the open room.
+// SetResults installs the view with the results of the in-room search.
 func (l *List) SetResults(results fyne.CanvasObject) {
 	l.results = results
 	l.body.Objects[1].(*fyne.Container).Add(results)
 }
 
-// Turn shows the results of the field above the rooms, else those of the open room if they are visible, else the rooms.
+// Turn chooses what the sidebar shows: the global search results if there is a query, else the in-room
+// results if they are visible, else the rooms.
 func (l *List) Turn() {
 	front := 0
 	switch {
@@ -128,7 +129,7 @@ func (l *List) Turn() {
 	kit.Relayout(l.body.Objects[1].(*fyne.Container))
 }
 
-// Set shows the rooms of a snapshot, with the open one marked and the drafts of the others.
+// Set shows the rooms of a snapshot, highlighting the open room and previewing the drafts of the others.
 func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	if l.Network.Set(s) {
 		l.Root.Refresh()
@@ -145,7 +146,7 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	if l.open == open && maps.Equal(l.drafts, drafts) && slices.EqualFunc(l.all, v.Rooms, present.SameRoom) {
 		return
 	}
-	marked, _ := l.Marked() // where the arrow keys go on from
+	marked, _ := l.Marked() // preserve the keyboard highlight
 	if l.open != open {
 		marked.ID = open
 	}
@@ -153,11 +154,11 @@ func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	l.arrange(marked.ID)
 }
 
-// Lift keeps a room at the top of the list while it is open, also if it is empty. An empty room that is chosen in the
-// list stays where it is, so that the list does not move under the pointer or the keys.
+// Lift keeps a room at the top of the list while it is open, even if it has no messages. Rooms that are
+// merely chosen in the list are not lifted, so that the list does not reorder under the pointer or keyboard.
 func (l *List) Lift(room string) { l.lifted = room }
 
-// arrange shows the rooms in their order, with the mark of the keys on one.
+// arrange sorts and displays the rooms, with the keyboard highlight on the room marked.
 func (l *List) arrange(marked string) {
 	listed, archived := present.Arrange(l.all, append(slices.Collect(maps.Keys(l.drafts)), l.lifted)...)
 	l.archive.names, l.archive.unread = present.ArchiveLine(archived)
@@ -172,7 +173,7 @@ func (l *List) arrange(marked string) {
 	}
 }
 
-// ShowArchived turns the list to the archived rooms, or back. It reports whether it has turned.
+// ShowArchived switches between the archived and the normal rooms, and reports whether the view changed.
 func (l *List) ShowArchived(on bool) bool {
 	was := l.archive.inside
 	if was == on {
@@ -184,7 +185,7 @@ func (l *List) ShowArchived(on bool) bool {
 	return l.archive.inside != was
 }
 
-// Marked returns the room that the keys have marked, while the list has the cursor.
+// Marked returns the room with the keyboard highlight. ok is false unless the list is focused.
 func (l *List) Marked() (room chat.Room, ok bool) {
 	if i := l.List.Marked - l.first; l.List.Focused && i >= 0 && i < len(l.Rooms) {
 		return l.Rooms[i], true
@@ -199,7 +200,7 @@ func (l *List) choose(room chat.Room) {
 	l.OnOpen(room.ID)
 }
 
-// index is the place of a room in List, -1 where it is not there.
+// index returns a room's index in List, or -1.
 func (l *List) index(room string) int {
 	if i := slices.IndexFunc(l.Rooms, func(r chat.Room) bool { return r.ID == room }); i >= 0 {
 		return l.first + i
@@ -207,23 +208,23 @@ func (l *List) index(room string) int {
 	return -1
 }
 
-// Distances in a cell of the list: of its texts from the edges, and between things in a line.
+// The left and right text margins of a list cell, and the gap between its elements.
 const cellLeft, cellRight, cellGap = 6 + kit.SizeAvatarRoom + 12, 8, 8
 
-// maxDraftBytes is how much of a draft is read for its line in the list.
+// maxDraftBytes is how much of a draft is used for its preview in the list.
 const maxDraftBytes = 1024
 
-// RoomCell is one room of the list, or the row "Archived". It takes both clicks: the toolkit gives a click
-// to the topmost object that takes any, so that the list would not hear of one.
+// RoomCell is a row of the list: a room, or the "Archived" row. It must handle left clicks as well as right
+// clicks, because Fyne sends both to the topmost object that handles either.
 type RoomCell struct {
 	kit.Paint
 	list    *List
 	Room    chat.Room
-	archive *archiveRow // in place of the room; may be nil
+	archive *archiveRow // non-nil for the "Archived" row
 	open    bool
 	draft   string // the room's draft, while another room is open
-	when    string // of the last message: it changes with the day
-	faces   int    // portraits.redraws when it was drawn
+	when    string // formatted time of the last message; depends on today's date
+	faces   int    // Portraits.Redraws at the last draw
 }
 
 // NewRoomCell returns a cell of list.
@@ -308,13 +309,13 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		room -= kit.SizeMark + gap/2
 	}
 	if present.IsUnread(r) {
-		count := "" // a dot
+		count := "" // an empty badge is a dot
 		if r.Unread > 0 {
 			count = kit.Lang().Unread(r.Unread)
 		}
 		room -= s.Badge(count, muted, left+room, lower) + gap
 	}
-	if r.Mentioned { // in colour also where the room is muted
+	if r.Mentioned { // coloured even if the room is muted
 		room -= s.Badge("@", false, left+room+gap/2, lower) + gap/2
 	}
 	who, text, tone := present.RoomPreview(kit.Lang(), r)
@@ -329,7 +330,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// RoomItem returns a room as an item of a picker. A direct one is named as its person is among contacts.
+// RoomItem returns a picker item for a room. A direct chat uses the contact's title if the contact has a tag.
 func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 	who, text, _ := present.RoomPreview(kit.Lang(), r)
 	item := kit.PickItem{Key: r.ID, Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: present.RoomFace(r), Face: true}

@@ -17,21 +17,22 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Door asks an admin about newcomers, one after the other. It is gone while nobody waits.
+// Door is the bar that asks an admin to admit or refuse newcomers, one at a time. It is hidden while nobody
+// is waiting.
 type Door struct {
 	OnAnswer func(who chat.Newcomer, yes bool, done func())
 	OnAll    func(who []chat.Newcomer, done func())
-	OnResize func() // it wants another height after a click
+	OnResize func() // called when a click may have changed the height
 
 	Root          *fyne.Container
 	Text          *widget.RichText
 	Yes, No, Next *kit.Button
 	All           *kit.Button
 	waiting       []chat.Newcomer
-	asked         int // the one of them that the door asks about
+	asked         int // index in waiting of the displayed newcomer
 }
 
-// NewDoor returns a door that is hidden.
+// NewDoor returns a hidden bar.
 func NewDoor() *Door {
 	d := &Door{Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
 	d.Yes = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() { d.answer(true) })
@@ -52,7 +53,7 @@ func NewDoor() *Door {
 
 func (d *Door) answer(yes bool) { d.OnAnswer(d.waiting[d.asked], yes, d.pause()) }
 
-// pause disables the buttons until its result is called.
+// pause disables the buttons and returns a function that re-enables them.
 func (d *Door) pause() (done func()) {
 	buttons := []*kit.Button{d.Yes, d.No, d.Next, d.All}
 	for _, b := range buttons {
@@ -65,7 +66,7 @@ func (d *Door) pause() (done func()) {
 	}
 }
 
-// Set tells whether the door wants another height.
+// Set shows the newcomers of r, and reports whether the bar's height may have changed.
 func (d *Door) Set(r *chat.Room) bool {
 	if len(r.Newcomers) == 0 {
 		was := d.Root.Visible()
@@ -74,10 +75,10 @@ func (d *Door) Set(r *chat.Room) bool {
 		return was
 	}
 	at := -1
-	if len(d.waiting) > 0 { // the question stays under the hand
+	if len(d.waiting) > 0 { // keep showing the same newcomer, in case the user is about to click
 		at = slices.IndexFunc(r.Newcomers, func(x chat.Newcomer) bool { return x.PeerID == d.waiting[d.asked].PeerID })
 	}
-	if at < 0 { // it was answered: the next one has its place now
+	if at < 0 { // that newcomer was answered; the next now has the same index
 		at = d.asked % len(r.Newcomers)
 	}
 	d.waiting, d.asked = r.Newcomers, at
@@ -92,7 +93,7 @@ func (d *Door) Set(r *chat.Room) bool {
 	return changed
 }
 
-// ask writes the question, and tells whether it is another one.
+// ask sets the question's text and reports whether it changed.
 func (d *Door) ask() bool {
 	words := present.NewcomerText(kit.Lang(), &d.waiting[d.asked])
 	if all := len(d.waiting); all > 1 {
@@ -124,7 +125,7 @@ func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObje
 	return kit.Padded(0, 0, 20, 0, list)
 }
 
-// LetIn lets newcomers into a room, one after the other. It skips those that wait no longer.
+// LetIn admits newcomers one by one, skipping any who are no longer waiting.
 func (d *Dialogs) LetIn(room string, who []chat.Newcomer, done func(error)) {
 	d.Calls.Do(func(ctx context.Context) error {
 		for i := range who {
@@ -136,7 +137,7 @@ func (d *Dialogs) LetIn(room string, who []chat.Newcomer, done func(error)) {
 	}, done)
 }
 
-// Answer lets somebody into a room or does not.
+// Answer admits or refuses a newcomer.
 func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) {
 	answer := d.Node.RefuseNewcomer
 	if yes {
@@ -148,7 +149,7 @@ func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) 
 	})
 }
 
-// AskAbout asks in a sheet whether to let a newcomer in.
+// AskAbout opens a dialog to admit or refuse a newcomer.
 func (d *Dialogs) AskAbout(room chat.Room, who chat.Newcomer) {
 	var s *kit.Sheet
 	answer := func(call func(ctx context.Context, room, id string) error) func() {

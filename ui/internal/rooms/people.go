@@ -20,12 +20,12 @@ func ContactItem(c *present.Contact) kit.PickItem {
 	return kit.PickItem{Key: c.ID, Title: c.Title(), Text: c.Known(kit.Lang()), Who: c.ID, Face: true}
 }
 
-// WithContacts reads the people of some rooms, and hands them to use.
+// WithContacts fetches the people in the given rooms in the background and passes them to use.
 func WithContacts(calls *present.Calls, node present.MembersNode, rooms []chat.Room, use func([]present.Contact, error)) {
 	present.Fetch(calls, func(ctx context.Context) ([]present.Contact, error) { return present.ReadContacts(ctx, node, rooms) }, use)
 }
 
-// TickedText says which items are ticked, since a search may hide them. It is "" if none is.
+// TickedText lists the checked items by name, since a search may hide them. It returns "" if none is checked.
 func TickedText(t *kit.Ticks) string {
 	if len(t.Ticked) == 0 {
 		return ""
@@ -37,16 +37,16 @@ func TickedText(t *kit.Ticks) string {
 	return kit.Tr(phrase.Recipients, locale.Args{"Names": strings.Join(names, ", ")})
 }
 
-// guests is the part of a sheet in which people are ticked for an invite.
+// guests is the picker for the contacts to invite.
 type guests struct{ *kit.Ticks }
 
 func newGuests(inSight int) guests { return guests{kit.NewTicks(kit.Tr(phrase.SearchPeople), inSight)} }
 
-// connect puts g into the sheet s. ticked is called after each tick.
+// connect wires g to the dialog s. ticked is called whenever the selection changes.
 func (g guests) connect(s *kit.Sheet, ticked func()) {
 	names := kit.SmallLine(kit.Tr(phrase.InviteKnownChoose))
 	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
-	g.Root.Add(about) // it scrolls with the list, or a low window would lose the buttons
+	g.Root.Add(about) // scrolls with the list, so that a short window still shows the buttons
 	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
 	g.OnTick = func() {
 		kit.SetParagraph(names, cmp.Or(TickedText(g.Ticks), kit.Tr(phrase.InviteKnownChoose)))
@@ -56,7 +56,7 @@ func (g guests) connect(s *kit.Sheet, ticked func()) {
 	}
 }
 
-// offer lists the contacts that are not in a room, and reports whether there are any.
+// offer lists the contacts who are not in the given room, and reports whether there are any.
 func (g guests) offer(contacts []present.Contact, room string) bool {
 	var items []kit.PickItem
 	for i := range contacts {
@@ -68,7 +68,7 @@ func (g guests) offer(contacts []present.Contact, room string) bool {
 	return len(items) > 0
 }
 
-// people returns those who are ticked. If they are too many, it says so in s and reports false.
+// people returns the checked people. If there are too many, it shows a notice in s and reports false.
 func (g guests) people(s *kit.Sheet) (people []chat.Person, ok bool) {
 	if len(g.Ticked) > present.MaxInvited {
 		s.Notice.Say(kit.Tr(phrase.InviteKnownFull, locale.Args{"Count": present.MaxInvited}), "")
@@ -80,9 +80,9 @@ func (g guests) people(s *kit.Sheet) (people []chat.Person, ok bool) {
 	return people, true
 }
 
-// AskPeople asks which of the people whom one knows are invited to a room.
+// AskPeople asks which contacts to invite to a room.
 func (d *Dialogs) AskPeople(room chat.Room) {
-	const inSight = 5 // people
+	const inSight = 5 // visible rows
 	back := func() { d.Members.OnInvite(room) }
 	WithContacts(d.Calls, d.Node, d.Rooms(), func(contacts []present.Contact, err error) {
 		g := newGuests(inSight)
@@ -112,7 +112,7 @@ func (d *Dialogs) AskPeople(room chat.Room) {
 	})
 }
 
-// invite sends people invites to a room, and says who got one, or who got none and why.
+// invite sends invites to people, and shows who received one, or who did not and why.
 func (d *Dialogs) invite(room string, people []chat.Person) {
 	missed := people
 	d.Calls.Do(func(ctx context.Context) (err error) {

@@ -8,16 +8,16 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// Places changes how rooms stand in the list.
+// Places creates the room list's actions: pin, archive, mute and mark as read.
 type Places struct {
 	Settings *present.Settings
-	MarkRead func(room string) // counts all messages of a room as read, and takes its mark away
+	MarkRead func(room string) // marks all messages as read and clears the manual unread flag
 	Fail     func(error)
 }
 
-// Action is something that can be done with a room.
+// Action is a labelled operation on a room.
 type Action struct {
-	Label string // a phrase
+	Label string // an untranslated constant of package phrase
 	Do    func()
 }
 
@@ -26,7 +26,7 @@ func (p *Places) change(r *chat.Room, label string, change func(*chat.RoomSettin
 	return Action{label, func() { p.Settings.Change(id, change, p.Fail) }}
 }
 
-// Pin pins a room, or ends that.
+// Pin returns the action that pins or unpins r.
 func (p *Places) Pin(r *chat.Room) Action {
 	if r.Settings.Pinned {
 		return p.change(r, phrase.UnpinRoom, func(s *chat.RoomSettings) { s.Pinned = false })
@@ -34,7 +34,7 @@ func (p *Places) Pin(r *chat.Room) Action {
 	return p.change(r, phrase.PinRoom, func(s *chat.RoomSettings) { s.Pinned = true })
 }
 
-// Archive archives a room, which also unpins it, or brings it back.
+// Archive returns the action that archives or unarchives r. It also unpins the room.
 func (p *Places) Archive(r *chat.Room) Action {
 	label, to := phrase.ArchiveRoom, !r.Settings.Archived
 	if !to {
@@ -43,7 +43,7 @@ func (p *Places) Archive(r *chat.Room) Action {
 	return p.change(r, label, func(s *chat.RoomSettings) { s.Archived, s.Pinned = to, false })
 }
 
-// Mute mutes a room, or ends that.
+// Mute returns the action that mutes or unmutes r.
 func (p *Places) Mute(r *chat.Room) Action {
 	if r.Settings.Notify == chat.NotifyNone {
 		return p.change(r, phrase.Unmute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyAll })
@@ -53,7 +53,7 @@ func (p *Places) Mute(r *chat.Room) Action {
 
 func muteForEver(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, 0 }
 
-// MuteTimes returns an action for each time for which a room can be muted.
+// MuteTimes returns an action for each mute duration.
 func (p *Places) MuteTimes(r *chat.Room) []Action {
 	lasting := func(label string, d time.Duration) Action {
 		return p.change(r, label, func(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, time.Now().Add(d).UnixMilli() })
@@ -64,7 +64,7 @@ func (p *Places) MuteTimes(r *chat.Room) []Action {
 	}
 }
 
-// Read marks a room as read if it is unread, and else as unread.
+// Read returns the action that marks r as read if it is unread, and as unread otherwise.
 func (p *Places) Read(r *chat.Room) Action {
 	if !present.IsUnread(r) && !r.Mentioned {
 		return p.change(r, phrase.MarkUnread, func(s *chat.RoomSettings) { s.MarkedUnread = true })
@@ -73,7 +73,7 @@ func (p *Places) Read(r *chat.Room) Action {
 	return Action{phrase.MarkRead, func() { p.MarkRead(id) }}
 }
 
-// Unmark takes away the mark that a room is unread.
+// Unmark clears a room's manual unread flag.
 func (p *Places) Unmark(r chat.Room) {
 	if r.Settings.MarkedUnread {
 		p.Settings.Change(r.ID, func(s *chat.RoomSettings) { s.MarkedUnread = false }, p.Fail)

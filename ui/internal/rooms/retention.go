@@ -15,10 +15,10 @@ func fetchName(below int64) string {
 	if below < 0 {
 		return kit.Tr(phrase.FetchNothing)
 	}
-	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // as a round number
+	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // the default is shown as a round decimal size
 }
 
-// askErase asks before older texts are erased: they are kept for so many days from now on.
+// askErase asks for confirmation to shorten the retention period to days, which erases older texts.
 func (d *Dialogs) askErase(days int, erase func()) *kit.Sheet {
 	return d.AskSure(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
 		erase()

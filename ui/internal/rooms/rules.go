@@ -13,7 +13,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// ruleForm is what admins ask of a room. Others read who invites people, if they may not.
+// ruleForm returns the controls for a room's rules if the user is an admin. Members who may not invite see
+// who can.
 func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
 	case present.IsAdmin(members):
@@ -30,7 +31,7 @@ func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(err
 	return kit.Small(kit.Tr(phrase.Inviters, locale.Args{"Names": kit.Lang().Names(admins)}))
 }
 
-// ruleToggle turns a rule of a room on and off at once.
+// ruleToggle returns a checkbox that immediately turns a room rule on or off.
 func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about string, fail func(error)) fyne.CanvasObject {
 	id, saved := room.ID, slices.Contains(room.Rules, rule)
 	t := kit.NewToggle(kit.Tr(label), saved)
@@ -68,7 +69,7 @@ func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about strin
 	return kit.Column(2, t, kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(about))))
 }
 
-// newcomers are those that wait to be let into a room now.
+// newcomers returns the people currently waiting for approval to join a room.
 func (d *Dialogs) newcomers(room string) []chat.Newcomer {
 	for _, r := range d.Rooms() {
 		if r.ID == room {

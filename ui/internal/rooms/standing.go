@@ -9,10 +9,10 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// drawStanding draws the clock or the ticks that a message has in its bubble. They end at right, and y is their middle.
-// It returns the width that they take.
+// drawStanding draws a message's delivery status icon, a clock or ticks, right-aligned at right and centred
+// on y. It returns the width used.
 func drawStanding(s *kit.Sketch, stand present.Standing, right, y float32) float32 {
-	const radius = 4.5 // of the clock
+	const radius = 4.5 // of the clock icon
 	ink := theme.Color(kit.ColorMuted)
 	strokes := func(from, corner, to fyne.Position, width float32) {
 		s.Objects = append(s.Objects,

@@ -21,7 +21,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// ShowAbout tells what program this is, and helps to report trouble.
+// ShowAbout opens the About dialog, which can copy diagnostics for a bug report.
 func (d *Dialogs) ShowAbout() {
 	icon := canvas.NewImageFromResource(kit.AppIcon())
 	icon.FillMode = canvas.ImageFillContain
@@ -64,7 +64,7 @@ func (d *Dialogs) versionLine() string {
 	return version
 }
 
-// builtWith names what the program stands on.
+// builtWith returns the versions of Go, libp2p and Fyne.
 func builtWith() string {
 	parts := []string{strings.Replace(runtime.Version(), "go", "Go ", 1)}
 	for _, m := range []struct{ name, path string }{
@@ -89,7 +89,7 @@ func moduleVersion(path string) string {
 	return info.Deps[i].Version
 }
 
-// Diagnose makes the diagnostics and hands them to use.
+// Diagnose builds the diagnostics text and passes it to use.
 func (d *Dialogs) Diagnose(use func(string, error)) {
 	present.Fetch(d.Calls, d.Node.Status, func(status chat.Status, err error) { use(d.diagnostics(&status), err) })
 }
@@ -136,7 +136,7 @@ func sortedByCount(counts map[string]uint64) []string {
 	return reasons
 }
 
-// plain lets through only what a word of ours is made of.
+// plain strips everything but ASCII letters, digits, spaces, hyphens and underscores.
 func plain(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r == ' ' || r == '-' || r == '_' || r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' {

@@ -50,8 +50,8 @@ func (d *Dialogs) AskBackup() {
 	s.Show()
 }
 
-// AskRestore asks for a backup that takes the place of the data here, of which there is
-// none worth keeping. The window closes when that is done, and the program starts anew.
+// AskRestore asks for a backup that replaces all local data, so offer it only when there is no data worth
+// keeping. On success the window closes and the program restarts.
 func (d *Dialogs) AskRestore() {
 	var s *kit.Sheet
 	var file *kit.FileField

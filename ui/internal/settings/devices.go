@@ -1,6 +1,6 @@
-// Package settings has the sheets that the settings lead to: devices, profile picture, disk space, passphrase,
-// backup, nodes elsewhere, shortcuts and the program itself. It does not know the look or the language
-// that a person chose: package ui keeps those.
+// Package settings provides the dialogs reached from the settings: devices, profile picture, disk space,
+// passphrase, backup, remote nodes, shortcuts and About. Preferences such as theme and language are in
+// package ui.
 package settings
 
 import (
@@ -23,8 +23,8 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// followDevices hands over the person's devices now and whenever they change, until the sheet s is closed. There are
-// none on a device that was removed.
+// followDevices calls use with the user's devices, now and after each change, until the dialog s is closed.
+// The list is empty if this device was removed.
 func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 	var last []chat.Device
 	look := func() {
@@ -77,7 +77,7 @@ func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 	return container.NewBorder(nil, nil, nil, container.NewCenter(remove), kit.Column(-10, name, kit.Small(kit.Tr(state)+" · "+since)))
 }
 
-// showLinkCode shows a code for a new device, until that has used it.
+// showLinkCode shows a code for linking a new device. The dialog closes once a device has been linked.
 func (d *Dialogs) showLinkCode() {
 	code := widget.NewLabel("")
 	code.Truncation = fyne.TextTruncateEllipsis
@@ -107,7 +107,7 @@ func (d *Dialogs) showLinkCode() {
 	})
 }
 
-// AskLinkCode asks for the code from a device that the person has already.
+// AskLinkCode asks for a link code from one of the user's existing devices.
 func (d *Dialogs) AskLinkCode() {
 	var s *kit.Sheet
 	code, remark := kit.NewEntry(kit.Tr(phrase.DeviceCodeHint)), kit.NewRemark()
@@ -142,12 +142,12 @@ func (d *Dialogs) AskLinkCode() {
 	s.Show()
 }
 
-// Dialogs are the sheets about the person, the data on this computer and the program.
-// A sheet whose functions are nil is not opened.
+// Dialogs opens the dialogs about the user's profile, the local data and the program. Callers must not open a
+// dialog whose functions are nil.
 type Dialogs struct {
 	*sheets.Host
 	Node  Node
-	Shown *present.Snapshot // the snapshot in the window
+	Shown *present.Snapshot // the currently displayed snapshot
 
 	Version, Commit, Dir string
 	// Describe returns the lines of the diagnostics that are about the window.
@@ -159,13 +159,13 @@ type Dialogs struct {
 
 	// Links returns the attach links that were used last. It may be nil.
 	Links func() string
-	// UseLinks shows the conversations of the nodes that attach links name.
+	// UseLinks switches the window to the remote nodes named by the attach links.
 	UseLinks func(wanted context.Context, links string, done func(error))
 	// DeleteRoom deletes a room that was left.
 	DeleteRoom func(room string, force bool, done func(error))
 }
 
-// Node is what the settings need of a node.
+// Node is the part of a node that the settings dialogs use.
 type Node interface {
 	SetPortrait(ctx context.Context, username string, jpeg []byte) error
 	Devices(ctx context.Context) ([]chat.Device, error)

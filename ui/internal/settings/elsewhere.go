@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskElsewhere asks for attach links. Those that were used last are there already.
+// AskElsewhere asks for attach links to remote nodes, prefilled with the last ones used.
 func (d *Dialogs) AskElsewhere() {
 	var s *kit.Sheet
 	wanted, cancel := context.WithCancel(context.Background())
@@ -54,16 +54,16 @@ func (d *Dialogs) AskElsewhere() {
 	remark.OnSize, s.First, s.OnHide = s.Fit, links, cancel
 	if d.Links != nil {
 		if last := d.Links(); last != "" {
-			links.SetText(last + " ") // another one can be added
+			links.SetText(last + " ") // the space lets the user append another link
 			links.CursorColumn = len(links.Text)
 		}
 	}
 	s.Show()
 }
 
-// aboutLinks says whose attach links are in text, or what is wrong with them.
+// aboutLinks returns a text that names the user of the attach links, or explains why they are invalid.
 func aboutLinks(text string) (words string, wrong bool) {
-	links, err := invite.ParseAttachLinks(text, time.Time{}) // the node knows whether they have expired
+	links, err := invite.ParseAttachLinks(text, time.Time{}) // the node checks expiry
 	if err != nil {
 		return kit.Explain(err), true
 	}

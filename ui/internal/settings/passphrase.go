@@ -13,7 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// PassphraseSetting tells whether there is a passphrase, and offers to change it.
+// PassphraseSetting returns a control that shows whether a passphrase is set, with a button to change it.
 func (d *Dialogs) PassphraseSetting() fyne.CanvasObject {
 	now := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	change := kit.NewButton("", nil, nil)
@@ -33,8 +33,8 @@ func (d *Dialogs) PassphraseSetting() fyne.CanvasObject {
 	return container.NewBorder(nil, nil, nil, change, now)
 }
 
-// askPassphrase asks for a new passphrase, and for the current one where there is one.
-// Changed is called once another one, or none, opens the data.
+// askPassphrase asks for a new passphrase, and for the current one if set. It calls changed after the
+// passphrase was changed or removed.
 func (d *Dialogs) askPassphrase(changed func()) {
 	var s *kit.Sheet
 	var now, next, again *kit.SecretField
@@ -70,8 +70,8 @@ func (d *Dialogs) askPassphrase(changed func()) {
 	s.Show()
 }
 
-// askRemovePassphrase says what it means to have no passphrase, and asks for the current
-// one. Removed is called once the data opens without it.
+// askRemovePassphrase warns about removing the passphrase and asks for the current one. It calls removed on
+// success.
 func (d *Dialogs) askRemovePassphrase(removed func()) {
 	var s *kit.Sheet
 	var now *kit.SecretField
@@ -84,14 +84,14 @@ func (d *Dialogs) askRemovePassphrase(removed func()) {
 	s.Show()
 }
 
-// setPassphrase does what the sheet s asks for.
+// setPassphrase changes the passphrase to next and shows any error in the dialog s.
 func (d *Dialogs) setPassphrase(s *kit.Sheet, now *kit.SecretField, next string, changed func()) {
 	if !s.Begin() {
 		return
 	}
 	old := now.Entry.Text
 	d.Calls.Do(func(context.Context) error { return d.SetPassphrase(old, next) }, func(err error) {
-		if code := chat.CodeOf(err); code == chat.CodeForbidden || code == chat.CodeInvalid { // wrong, or none
+		if code := chat.CodeOf(err); code == chat.CodeForbidden || code == chat.CodeInvalid { // the current passphrase is wrong or missing
 			s.Action.Enable()
 			now.Refuse(kit.Explain(err))
 			return

@@ -18,7 +18,8 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// PortraitSetting shows the person's picture, and offers to choose or remove it. The notice tells what fails.
+// PortraitSetting returns a control with the user's profile picture and buttons to choose or remove it.
+// Errors are shown in notice.
 func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 	node, name := d.Node, d.Shown.View.Username
 	var remove *kit.Button
@@ -51,7 +52,7 @@ func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 	return container.NewHBox(shown, kit.NewButton(kit.Tr(phrase.FileChoose), nil, func() { kit.AskFile(d.Win, set) }), remove)
 }
 
-// portraitFrom makes a profile picture of a file, and none of "".
+// portraitFrom converts an image file into a profile picture. It returns nil for an empty path.
 func portraitFrom(path string) ([]byte, error) {
 	if path == "" {
 		return nil, nil

@@ -12,8 +12,7 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// keyHelp is what some keys do. Ctrl stands for the key that a system has for
-// shortcuts.
+// keyHelp describes a keyboard shortcut. "Ctrl" means the platform's shortcut modifier.
 type keyHelp struct{ keys, does string }
 
 var allKeyHelp = []keyHelp{
@@ -54,7 +53,7 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+/", phrase.KeyHelp},
 }
 
-// ShowShortcuts lists the keys of the window.
+// ShowShortcuts opens a dialog that lists the keyboard shortcuts.
 func (d *Dialogs) ShowShortcuts() {
 	kit.NewSheet(d.Win, kit.Tr(phrase.KeyHelp), kit.Tr(phrase.Close), "", kit.Padded(0, 0, 9, 0, kit.NewBoard(drawKeyHelp)), nil).Show()
 }
