@@ -19,11 +19,12 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// maxSought is how many members a mailbox dials, those of the newest rooms first. The others dial it.
+// maxSought limits the members that a mailbox dials, newest rooms first. The other members must dial the
+// mailbox.
 const maxSought = 32
 
-// membersChanged tells the network whom to stay connected with, and each peer
-// which rooms we believe to share with it.
+// membersChanged recomputes which peers the network should stay connected to, and sends each peer the list of
+// rooms shared with it.
 func (n *Node) membersChanged() {
 	if n.host.Net == nil {
 		return // still loading
@@ -32,11 +33,15 @@ func (n *Node) membersChanged() {
 	n.telling.Lock()
 	defer n.telling.Unlock()
 	if n.tiesTold >= change {
-		return // a peer that comes changes all its rooms at once, and one look serves those that waited
+		// A concurrent call already covered this change. That is common, because a connecting peer changes
+		// all its rooms at once.
+		return
 	}
 	n.tiesTold = n.tieChanges.Load()
-	addrs := map[ordering.DeviceKey][]string{} // of mailboxes, as remembered last
-	sharers := map[ordering.DeviceKey]bool{}   // the connected peers, and the mailboxes, whose addresses are passed on even while they are away
+	addrs := map[ordering.DeviceKey][]string{} // mailbox addresses last passed to Remember
+	// sharers has the connected peers and all mailboxes, whose addresses are relayed even while they are
+	// offline.
+	sharers := map[ordering.DeviceKey]bool{}
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
 	ties, sought := map[ordering.DeviceKey]p2p.Tie{}, 0
 	for _, r := range slices.Backward(n.rooms.All()) {
@@ -58,7 +63,7 @@ func (n *Node) membersChanged() {
 				n.host.Net.Remember(b.Device, host.FullAddrs(invite.Peer{Device: b.Device, Addrs: b.Addrs}))
 			}
 		}
-		if !v.Private() && !v.Kept { // all contacts see who has which topic
+		if !v.Private() && !v.Kept { // topic subscriptions are visible to all peers
 			topics[r.ID] = present
 		}
 		for d := range n.directs.Addressees(r) {
@@ -96,7 +101,8 @@ func (n *Node) membersChanged() {
 	n.rooms.ReconcileAll()
 }
 
-// tieWith says how closely this node is connected with a mailbox. Only a voter has to notice at once that another fails.
+// tieWith returns the priority of the link to a mailbox. Fast failure detection is needed only if both ends
+// are voters.
 func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
 	if slices.Contains(v.OtherVoters(), mailbox) {
 		return p2p.Quick
@@ -104,14 +110,14 @@ func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
 	return p2p.Calm
 }
 
-// share tells a peer which rooms we believe to share with it.
+// share sends a peer the list of rooms that this node shares with it.
 func (n *Node) share(d ordering.DeviceKey) {
 	n.telling.Lock()
 	defer n.telling.Unlock()
 	n.shareLocked(d)
 }
 
-// shareLocked is share for callers that hold telling.
+// shareLocked is like share, but the caller must hold [Node.telling].
 func (n *Node) shareLocked(d ordering.DeviceKey) {
 	var rooms []ordering.RoomID
 	for _, r := range n.rooms.All() {
@@ -122,8 +128,8 @@ func (n *Node) shareLocked(d ordering.DeviceKey) {
 	n.host.Net.Share(d, rooms)
 }
 
-// handler is what the network tells a node. Its methods run on the network's
-// goroutines, in order for one peer.
+// handler implements p2p.Handler, the network's callbacks. They run on the network's goroutines, in order for
+// each peer.
 type handler struct{ *Node }
 
 func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
@@ -135,7 +141,7 @@ func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.cache.LookAtLimits()
 }
 
-// tellPeer tells that a node is in another state.
+// tellPeer emits an event for a change in a peer's state.
 func (n *Node) tellPeer(d ordering.DeviceKey, name string, state chat.PeerState) {
 	e := chat.Event{Type: chat.EventPeer, NodeID: name, State: string(state)}
 	if slices.ContainsFunc(n.rooms.All(), func(r *replica.Room) bool { return r.View().Member[d] }) {
@@ -144,7 +150,7 @@ func (n *Node) tellPeer(d ordering.DeviceKey, name string, state chat.PeerState)
 	n.host.Emit(e)
 }
 
-// PeerAddrs notes where a member listens, for the next start. The addresses of a mailbox are also stored with
+// PeerAddrs persists a member's addresses for the next start. A mailbox's addresses are also stored with
 // their signature, without which other members would not accept them.
 func (n handler) PeerAddrs(d ordering.DeviceKey) {
 	n.host.Go(func(ctx context.Context) {
@@ -182,7 +188,8 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 		})
 	}
 	n.observe(d, func(v *core.Vital) { v.Suspected = suspected })
-	if !suspected { // only now, so that the peer is never silent without its grace
+	// End the grace period only after clearing Suspected, so that the peer never appears offline in between.
+	if !suspected {
 		n.host.Connections.Change(d, (*host.Peer).EndGrace)
 	}
 	n.tellPeer(d, n.rooms.NameOf(d), state)
@@ -205,7 +212,7 @@ func (n handler) PeerHealth(d ordering.DeviceKey, health p2p.Health) {
 	n.observe(d, func(v *core.Vital) { v.DiskOK, v.Draining = health.DiskOK, health.Draining })
 }
 
-// observe notes what the failure detector found, and tells the rooms.
+// observe applies a failure detector update to the peer's health and passes it to the rooms.
 func (n *Node) observe(d ordering.DeviceKey, change func(*core.Vital)) {
 	rtt := n.host.Net.RTT(d)
 	p, ok := n.host.Connections.Change(d, func(p *host.Peer) {
@@ -295,7 +302,7 @@ func (n handler) ServeFinals(ctx context.Context, d ordering.DeviceKey, req wire
 }
 
 func (n handler) ServeKeys(_ context.Context, d ordering.DeviceKey, req wire.KeysRequest) wire.KeysReply {
-	if r := n.roomFor(d, req.Room); r != nil && r.View().Member[d] { // M1
+	if r := n.roomFor(d, req.Room); r != nil && r.View().Member[d] { // mailboxes never get keys (M1)
 		return r.ServeKeys(req)
 	}
 	return wire.KeysReply{}
@@ -308,7 +315,8 @@ func (n handler) ServeFile(_ context.Context, d ordering.DeviceKey, req wire.Fil
 	return nil
 }
 
-// roomFor returns the room with an id if a device is a member or a mailbox of it. Otherwise it counts a refusal.
+// roomFor returns the room id if d is one of its members or mailboxes. Otherwise it counts a refusal and
+// returns nil.
 func (n handler) roomFor(d ordering.DeviceKey, id ordering.RoomID) *replica.Room {
 	r := n.rooms.Room(id)
 	if r == nil || !r.View().Keeps(d) {

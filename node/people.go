@@ -13,7 +13,7 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// SetBlocked blocks a person of a room, or of any if room is "", or ends that.
+// SetBlocked blocks or unblocks a person, who is looked up in room, or in all rooms if room is "".
 func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool) error {
 	if keys := n.people.Blocks.Called(person); !blocked && len(keys) == 1 {
 		return n.block(ctx, keys[0], "")
@@ -30,7 +30,7 @@ func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool
 	return n.block(ctx, c.Key, c.Name)
 }
 
-// block blocks a person, who is listed under a name. Without a name it ends that.
+// block blocks p and lists them under name. An empty name unblocks p.
 func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) error {
 	if err := n.people.Blocks.Set(ctx, p, name); err != nil {
 		return err
@@ -39,11 +39,11 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 	return n.rooms.ShowPeopleAnew(ctx)
 }
 
-// Examine returns the error with which Open would refuse the data in dir as damaged, as storage.Examine
-// does, and looks at the device key, too. It changes nothing, and a node may run meanwhile.
+// Examine checks dir for damage that would make Open fail. It runs storage.Examine and also checks the device
+// key. It is read-only and safe to use while a node is running.
 func Examine(ctx context.Context, dir string, access datakey.Access) error {
 	x, err := storage.Examine(ctx, dir, access, host.SettingInstance, host.SettingDevice)
-	if err != nil || x.Settings[host.SettingInstance] == nil { // the first start is still to come
+	if err != nil || x.Settings[host.SettingInstance] == nil { // no node has started here yet
 		return err
 	}
 	if _, _, err := host.ReadSeed(filepath.Join(dir, storage.DeviceKeyFile), x.Key, x.Settings[host.SettingDevice], false); err != nil {
@@ -52,8 +52,8 @@ func Examine(ctx context.Context, dir string, access datakey.Access) error {
 	return nil
 }
 
-// SetUsername chooses the name that this profile's window writes under. The rooms are
-// told: the person stays the same.
+// SetUsername sets the name of the node's own person and announces it in all rooms. The person keeps the same
+// identity.
 func (n *Node) SetUsername(ctx context.Context, name string) error {
 	name, err := naming.Clean("Your name", name)
 	if err != nil {

@@ -10,14 +10,14 @@ import (
 
 // WebConfig says where the page for phones is served.
 type WebConfig struct {
-	Listen string // host:port; "" is all interfaces, and no port or 0 is the one that the node keeps
-	URL    string // under which phones reach the page, behind a proxy or with a certificate
+	Listen string // host:port; an empty host is all interfaces, port 0 or none is the saved port
+	URL    string // public URL of the page, for use with a proxy or certificate
 	TLS    bool   // the scheme is https
 }
 
 var _ chat.Phones = (*Node)(nil)
 
-// OpenPhones returns an address once the node listens there.
+// OpenPhones creates or reuses a web address for phones, and returns it once the node is listening.
 func (n *Node) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
 	return n.phones.Open(ctx, o)
 }
@@ -27,36 +27,39 @@ func (n *Node) PhoneAddresses(ctx context.Context) ([]chat.PhoneAddress, error) 
 	return n.phones.Addresses(ctx)
 }
 
-// RevokePhones ends an address, and the pages that came by it.
+// RevokePhones revokes a web address and ends the sessions that use it.
 func (n *Node) RevokePhones(ctx context.Context, id string) error { return n.phones.Revoke(ctx, id) }
 
-// OfferInstallers has the page offer the installers in a folder; "" ends that. It returns their names.
+// OfferInstallers offers the installers in folder for download on the web page, and returns their names.
+// Passing "" ends the offer.
 func (n *Node) OfferInstallers(ctx context.Context, folder string) ([]string, error) {
 	return n.phones.OfferInstallers(ctx, folder)
 }
 
-// Installers returns the packages of the program that lie in the offered folder now.
+// Installers returns the Tertulia installers currently in the offered folder.
 func (n *Node) Installers() []chat.Installer { return n.phones.Installers() }
 
-// PageListener returns the listener on which pages arrive. Its port is bound only while an address is valid. When
-// the last one ends, the connections are closed a second later.
+// PageListener returns the listener for the web page. Its port is bound only while some address is valid.
+// Connections are closed one second after the last address ends.
 func (n *Node) PageListener() net.Listener { return n.phones.Listener }
 
-// PageKey returns the X25519 key by which pages know this node.
+// PageKey returns the X25519 key that authenticates this node to web pages.
 func (n *Node) PageKey() *ecdh.PrivateKey { return n.phones.Key }
 
-// Door tells a page what its secret opens. The error is of chat.CodeExpired. local says that the page runs on this computer.
+// Door describes what a web address's secret gives access to. An invalid secret yields chat.CodeExpired.
+// local must be true if the browser runs on this computer.
 func (n *Node) Door(_ context.Context, secret string, local bool) (chat.Door, error) {
 	return n.phones.Door(secret, local)
 }
 
-// Visit lets a page in, until ctx ends. While an administrator has to answer, it calls waiting with each new
-// state. It returns when the line that the person has joined is durable.
+// Visit starts a web page's session, which lasts until ctx is done. While an administrator's approval is
+// pending, it calls waiting with each new status. It returns once the person's "joined" line is durable.
 func (n *Node) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
 	return n.phones.Visit(ctx, pass, waiting)
 }
 
-// PageServers returns the other members that serve a room to phones now. Changes.Node tells when they are others.
+// PageServers returns the other members that currently serve a room to phones. Changes.Node signals when the
+// list changes.
 func (n *Node) PageServers(ctx context.Context, roomID string) []chat.PageServer {
 	return n.phones.Servers(ctx, roomID)
 }

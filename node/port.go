@@ -13,24 +13,23 @@ import (
 	"tertulia/p2p"
 )
 
-// A node draws its port from these. They lie below those that systems give to
-// connections, so that no connection takes it while the node is down.
+// A node picks its port at random from this range. It is below the ephemeral ports, so that no outgoing
+// connection takes the port while the node is down.
 const (
 	lowestPort  = 10_000
 	highestPort = 32_767
 	portTries   = 100
 )
 
-// choosePort sets the port of cfg: the one that the user wants, else the node's own.
-// That is the one of its first start, by which members and invites find it, so it is on
-// disk before the network begins. While another program has it, the node takes another
-// until it stops; members learn of that as of every address.
+// choosePort sets cfg.Port to the configured port, or else to the port of the first start. Members and
+// invites rely on that port, so it is persisted before the network starts. If another program is using it,
+// the node takes a temporary port, which members learn like any other address change.
 func (n *Node) choosePort(ctx context.Context, cfg *p2p.Config) error {
 	kept, err := n.host.Store.Get(ctx, host.SettingPort)
 	if err != nil {
 		return err
 	}
-	own, _ := strconv.Atoi(string(kept)) // 0: it has none yet
+	own, _ := strconv.Atoi(string(kept)) // 0 if no port is saved yet
 	cfg.Port = cmp.Or(n.cfg.Port, own, drawPort())
 	for try := 1; ; try++ {
 		refused, is := errors.AsType[*p2p.ListenError](p2p.CheckListen(*cfg))

@@ -10,7 +10,8 @@ import (
 	"tertulia/node/internal/people"
 )
 
-// SetPortrait gives a person of this node a profile picture, or removes it if there is none. picture.Portrait makes one.
+// SetPortrait sets a local user's profile picture, or removes it if jpeg is empty. Use picture.Portrait to
+// prepare the image.
 func (n *Node) SetPortrait(ctx context.Context, username string, jpeg []byte) error {
 	jpeg, err := cleanPortrait(jpeg)
 	if err != nil {

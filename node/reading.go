@@ -12,7 +12,7 @@ import (
 	"tertulia/ordering"
 )
 
-// MarkRead notes how far a room was read on this node. It never goes back.
+// MarkRead advances this node's read position in a room. The position never moves backwards.
 func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {
@@ -22,7 +22,7 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	if err != nil {
 		return err
 	}
-	if g := host.PhoneOf(ctx); g != nil { // what is unread here is the host's
+	if g := host.PhoneOf(ctx); g != nil { // a phone user must not move the host's read position
 		return phones.MarkRead(ctx, r, g, to)
 	}
 	if err := r.KeepRead(ctx, to); err != nil {
@@ -39,8 +39,8 @@ func (n *Node) MarkRead(ctx context.Context, ref, position string) error {
 	return r.NoteRead(ctx, key, name)
 }
 
-// ConfirmRead says that a person has read a room up to a final message. It never
-// goes back.
+// ConfirmRead sends a receipt that a local user has read up to the final message id. The position never moves
+// backwards.
 func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -65,7 +65,8 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	if ok && own.Name == name {
 		return n.MarkRead(ctx, ref, hex.EncodeToString(row.Place()))
 	}
-	if !ok { // no window's person keeps count of what is unread: whoever reads does
+	// The node has no person of its own, so all local users share its read position.
+	if !ok {
 		if err := r.KeepRead(ctx, row.Place()); err != nil {
 			return err
 		}
@@ -76,8 +77,7 @@ func (n *Node) ConfirmRead(ctx context.Context, ref, username, id string) error 
 	return r.ConfirmRead(ctx, key, name, row.Final.Index)
 }
 
-// Typing says that the window's person is writing in a room just now. Members
-// that are connected hear of it once in a while.
+// Typing reports that the caller is typing in a room. Connected members get a rate-limited typing indicator.
 func (n *Node) Typing(ctx context.Context, ref string) error {
 	r, err := n.rooms.FindToWrite(ctx, ref)
 	if err != nil {
@@ -95,7 +95,7 @@ func (n *Node) Typing(ctx context.Context, ref string) error {
 	return nil
 }
 
-// Readers tells how far persons have read a room, by name.
+// Readers returns each person's read position in a room, sorted by name.
 func (n *Node) Readers(ctx context.Context, ref string) ([]chat.Reader, error) {
 	r, err := n.rooms.Find(ctx, ref)
 	if err != nil {

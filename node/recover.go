@@ -12,14 +12,14 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// Waits of a recovery.
+// Polling interval and timeout of RecoverRoom.
 const (
 	recoverLook = 200 * time.Millisecond
 	recoverMost = 30 * time.Second
 )
 
-// RecoverRoom lets the creator of a room, or an administrator who took its votes back, go on without the members whose computers vote and are lost for
-// good (P11). It returns when messages can become final again.
+// RecoverRoom resumes ordering without voters that are permanently lost (P11). Only the room's creator, or an
+// administrator who took its votes back, may call it. It returns when messages can become final again.
 func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -40,7 +40,7 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	for time.Now().Before(until) {
 		done, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
 			o := c.Order()
-			return o.Leading || o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device) // or they are back
+			return o.Leading || o.Leader != n.host.Opened && slices.Contains(o.Voters, o.Leader) && c.Graph().IsMember(o.Leader.Device) // or the lost voters have returned
 		})
 		if err != nil || done {
 			return err

@@ -10,12 +10,12 @@ import (
 	"tertulia/node/internal/host"
 )
 
-const relayWait = 3 * time.Second // for a relay, at the start
+const relayWait = 3 * time.Second // how long startup waits for a relay
 
 var errRelay = chat.Errorf(chat.CodeForbidden, "This node is a relay: it is in no room.").WithHint("Start another node, with another --data, without --relay.")
 
-// chooseRelays returns the relays through which this node is to be found: those that the
-// user names, which it remembers, else those of the start before. An empty name forgets them.
+// chooseRelays returns and persists the configured relays, or returns the saved ones if none is configured.
+// Configuring an empty string clears the saved list.
 func (n *Node) chooseRelays(ctx context.Context) ([]string, error) {
 	if len(n.cfg.UseRelay) == 0 {
 		kept, err := n.host.Store.Get(ctx, host.SettingRelays)
@@ -28,7 +28,7 @@ func (n *Node) chooseRelays(ctx context.Context) ([]string, error) {
 	return relays, n.host.Store.Put(ctx, host.SettingRelays, []byte(strings.Join(relays, " ")))
 }
 
-// awaitRelay waits for a relay, so that the first invite names it.
+// awaitRelay waits up to relayWait for a relay, so that the first invite includes its address.
 func (n *Node) awaitRelay(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, relayWait)
 	defer cancel()

@@ -16,14 +16,14 @@ func (n *Node) Room(ctx context.Context, ref string) (chat.Room, error) {
 	return n.history.RoomOf(ctx, r)
 }
 
-// View returns what a window shows.
+// View returns an overview of the node for front ends: its identity, rooms, peers and warnings.
 func (n *Node) View(ctx context.Context) (chat.View, error) {
 	rooms, err := n.Rooms(ctx)
 	if err != nil {
 		return chat.View{}, err
 	}
 	portraits, err := n.history.Portraits(ctx)
-	if g := host.PhoneOf(ctx); g != nil { // the node's peers and warnings may be those of other rooms
+	if g := host.PhoneOf(ctx); g != nil { // omit peers and warnings, which could reveal other rooms
 		v := chat.View{NodeID: n.host.NodeID, PeerID: n.host.PeerID(), Username: g.Username, Rooms: rooms, Healthy: !n.host.DiskFails(), Portraits: portraits}
 		for i := range rooms {
 			v.Online = max(0, rooms[i].Online-1)

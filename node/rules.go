@@ -12,8 +12,8 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// SetRule turns a rule of a room on or off. Only an administrator can. It returns when that is on
-// this node's disk.
+// SetRule turns a room's rule on or off. Only an administrator may call it. It returns once the change is
+// persisted locally.
 func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
@@ -37,13 +37,13 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		if err := r.SayAndWait(ctx, s); err != nil {
 			return err
 		}
-		return r.Refresh(ctx) // for a caller that looks at once
+		return r.Refresh(ctx) // so that the caller's next read sees the change
 	}
 	return chat.Errorf(chat.CodeInvalid, "No room has the rule %q.", rule)
 }
 
-// endRules turns the rules of a room off if its last administrators are among the devices that are about to lose the
-// right. A room without administrators has no rules in any case, but a decision gives all members a line that says so.
+// endRules turns off a room's rules if all its administrators are in losing, the devices about to lose that
+// role. The rules would lapse anyway, but an explicit change gives members a history line about it.
 func (n *Node) endRules(ctx context.Context, r *replica.Room, losing []ordering.DeviceKey) {
 	v := r.View()
 	stays := func(m dag.Member) bool { return m.Admin > 0 && !slices.Contains(losing, m.Device) }

@@ -18,22 +18,22 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// SavedRoom is a room in a file, or in a data directory that no node uses.
+// SavedRoom is a room in an exported file or in the data directory of a stopped node.
 type SavedRoom struct {
-	Name string // of a room in a directory
-	ID   string // "" where nothing is signed
-	// Differs is the first message at which another member has another order; 0 = none is known.
+	Name string // set only for a room in a data directory
+	ID   string // "" for an unsigned history
+	// Differs is the index of the first message at which another member's order is known to differ, or 0.
 	Differs uint64
 	lines   func(context.Context) iter.Seq2[portable.SavedLine, error]
 }
 
-// OpenSaved returns the rooms of a data directory or of a file. The caller calls done at the end.
+// OpenSaved returns the rooms in a data directory or exported file. The caller must call done when finished.
 func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms []*SavedRoom, done func() error, err error) {
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, chat.Errorf(chat.CodeNotFound, "There is no file or directory %s.", path)
 	}
-	if err == nil && !info.IsDir() { // else an unreadable file would pass for one that is not sound
+	if err == nil && !info.IsDir() { // so that an unreadable file is not reported as corrupt
 		var f *os.File
 		if f, err = os.Open(path); err == nil {
 			f.Close()
@@ -88,7 +88,7 @@ func OpenSaved(ctx context.Context, path string, access datakey.Access) (rooms [
 	return rooms, store.Close, nil
 }
 
-// identify finds the id of the room that an archive is of. Check says if something is wrong with it.
+// identify sets r.ID from the first signed line. It ignores errors, which Check reports.
 func (r *SavedRoom) identify(ctx context.Context) {
 	next, stop := iter.Pull2(r.lines(ctx))
 	defer stop()
@@ -97,14 +97,14 @@ func (r *SavedRoom) identify(ctx context.Context) {
 	}
 }
 
-// Checked is what a check of a room has found.
+// Checked is the result of verifying a room.
 type Checked struct {
-	Messages  uint64 // that are sound
-	OrderHash string // of the last final one; "" where nothing is signed
-	Err       error  // the first mistake; nil if the room is sound
+	Messages  uint64 // number of valid messages
+	OrderHash string // at the last final message; "" for an unsigned history
+	Err       error  // the first problem found, or nil
 }
 
-// Check checks a room. It calls tell with the number of each message.
+// Check verifies the room's history. It reports progress by calling tell with each message's number.
 func (r *SavedRoom) Check(ctx context.Context, tell func(uint64)) Checked {
 	w := walk(ctx, r)
 	defer w.stop()
@@ -120,8 +120,8 @@ type Difference struct {
 	A, B  *archive.Record
 }
 
-// Compare checks two rooms and compares their messages. Without a difference it returns nil, also
-// if one has more messages than the other.
+// Compare verifies two rooms and returns their first difference. The difference is nil if one history equals
+// the other or is a prefix of it.
 func Compare(ctx context.Context, a, b *SavedRoom, tell func(uint64)) (Checked, Checked, *Difference) {
 	var d *Difference
 	wa, wb := walk(ctx, a), walk(ctx, b)
@@ -139,7 +139,7 @@ func Compare(ctx context.Context, a, b *SavedRoom, tell func(uint64)) (Checked, 
 	}
 }
 
-// walker goes through the lines of a room until the first mistake.
+// walker iterates over a room's lines and stops at the first error.
 type walker struct {
 	Checked
 	next func() (portable.SavedLine, error, bool)
@@ -166,9 +166,9 @@ func (w *walker) step() *archive.Record {
 	return &l.Record
 }
 
-// Import makes an archive of the history in a file, and returns how many messages were new. If the
-// file does not name its room, the archive gets the name given. When a file is imported again,
-// only messages that were added to it since are new. A file with a mistake makes no archive.
+// Import imports a history file as a read-only archive and returns the number of new messages. name is used
+// if the file does not name its room. Importing a file again adds only the messages that are new. An invalid
+// file creates no archive.
 func (n *Node) Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error) {
 	r, added, err := n.archives.ImportFile(ctx, name, file)
 	if err != nil {

@@ -10,27 +10,28 @@ import (
 	"tertulia/ordering"
 )
 
-// Send takes a message. It returns when the message is on this node's disk, and
-// waits on nobody else unless the draft says UntilFinal.
+// Send posts a message. It returns once the message is persisted locally, and waits for no peer unless
+// d.UntilFinal is set.
 func (n *Node) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 	o := n.SendAll(ctx, []chat.Draft{d})[0]
 	return o.Sent, o.Err
 }
 
-// JoinUser writes that a person joined a room, the first time. While this device asks to be let
-// in, it says from then on that this person asks, and writes that they joined once they have.
+// JoinUser writes a local user's "joined" line, unless the user has joined before. If the device is still
+// joining the room, its join requests carry the user's name, and the line is written after admission.
 func (n *Node) JoinUser(ctx context.Context, room, username string) error {
 	return n.announce(ctx, room, username, ordering.LineJoined, replica.JoinedID(ctx))
 }
 
-// LeaveUser writes that a person left a room. The device stays a member.
+// LeaveUser writes a local user's "left" line. The device stays a member.
 func (n *Node) LeaveUser(ctx context.Context, room, username string) error {
 	return n.announce(ctx, room, username, ordering.LineLeft, entrytext.ClientLeft)
 }
 
 func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind, id string) error {
 	r, err := n.rooms.Find(ctx, ref)
-	if err != nil || r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() { // people may read there, and nobody hears of it
+	// In these cases, opening or closing the room is not announced.
+	if err != nil || r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() {
 		return err
 	}
 	name, err := n.people.Author(ctx, username)

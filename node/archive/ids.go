@@ -8,16 +8,16 @@ import (
 	"tertulia/ordering"
 )
 
-// seqBits is the size of the numbers of messages of other programs.
+// seqBits is the width of the sequence numbers given to messages imported from other programs.
 const seqBits = 61
 
-// DeviceCalled returns the key that stands for a node of which only the name is known.
+// DeviceCalled derives a placeholder device key from the name of an imported node.
 func DeviceCalled(node string) ordering.DeviceKey {
 	return sha256.Sum256([]byte("tertulia node v1\x00" + node))
 }
 
-// EntryOf returns the id that a message of r's Conversation has in an archive. It follows from the
-// msg_id alone, so an answer finds its message without a table, even one that is imported later.
+// EntryOf returns the archive's entry id for a msg_id in r's Conversation. The mapping is deterministic, so a
+// reply can refer to its target without a lookup table, even if the target is imported later.
 func (r *Record) EntryOf(id string) ordering.EntryID {
 	seq, err := strconv.ParseUint(id, 10, seqBits)
 	if err != nil || id[0] == '0' {
@@ -27,7 +27,7 @@ func (r *Record) EntryOf(id string) ordering.EntryID {
 	return ordering.EntryID{Origin: ordering.Origin{Device: DeviceCalled(r.Node)}, Seq: seq}
 }
 
-// FileIn returns the id of r's message in its room, and the name of its file. The name is "" if it has none.
+// FileIn returns the message's id within its room and the name of its attachment, or "" for no attachment.
 func (r *Record) FileIn() (id, name string) {
 	if r.Conversation != "" {
 		return r.EntryOf(r.ID).String(), r.File

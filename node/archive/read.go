@@ -14,8 +14,8 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// Limits of a file, in bytes. The longest text, with every byte escaped, and the largest run are far below maxString.
-// An object can have many runs.
+// Size limits for one JSON object and one string, in bytes. The longest message text, fully escaped, and the
+// largest run are far below maxString. An object may contain many runs.
 const (
 	maxObject = 32 << 20
 	maxString = 1 << 20
@@ -24,12 +24,12 @@ const (
 // Line is a record and the object that it was read from.
 type Line struct {
 	Record
-	Object []byte // without spaces around its fields
+	Object []byte // the record's JSON, compacted
 }
 
-// Read yields the lines of a file: of an array, or one after the other. The file may be in UTF-8
-// or UTF-16, with a byte-order mark or without. An error says in which line of the file the
-// mistake is, and ends the reading.
+// Read yields the records of a file that contains a JSON array or a sequence of JSON objects. The file may be
+// UTF-8 or UTF-16, with or without a byte-order mark. The first error ends the iteration and names the line
+// number.
 func Read(file io.Reader) iter.Seq2[Line, error] {
 	return func(yield func(Line, error) bool) {
 		r, err := newReader(file)
@@ -45,7 +45,7 @@ func Read(file io.Reader) iter.Seq2[Line, error] {
 	}
 }
 
-// Decode returns the line of an object.
+// Decode parses one JSON object into a Line.
 func Decode(object []byte) (Line, error) {
 	line := Line{Object: object}
 	err := json.Unmarshal(object, &line.Record)
@@ -56,10 +56,10 @@ type reader struct {
 	text    *lineCounter
 	objects *json.Decoder
 	array   bool
-	read    int // objects
+	read    int // number of objects read
 }
 
-// wrapped finds the beginning of an object that has all messages in it, as Telegram and others write it.
+// wrapped matches the start of a file that wraps all messages in one object, as Telegram's export does.
 var wrapped = regexp.MustCompile(`"(messages|chats)"\s*:\s*[\[{]`)
 
 func newReader(file io.Reader) (*reader, error) {
@@ -70,7 +70,7 @@ func newReader(file io.Reader) (*reader, error) {
 	if errors.Is(err, io.EOF) {
 		err = nil
 	}
-	if err != nil && chat.CodeOf(err) != chat.CodeInvalid { // an error of the text comes again at its place
+	if err != nil && chat.CodeOf(err) != chat.CodeInvalid { // an encoding error recurs when parsing reaches it
 		return nil, fmt.Errorf("archive: read: %w", err)
 	}
 	begin = bytes.TrimLeft(begin, " \t\r\n")
@@ -105,7 +105,7 @@ func withFormats(err error) error {
 // next returns the next line, or io.EOF when there is none.
 func (r *reader) next() (Line, error) {
 	r.text.limit = r.objects.InputOffset() + maxObject
-	r.line() // forgets the line breaks that were passed
+	r.line() // discard the offsets of line breaks already passed
 	if !r.objects.More() {
 		return Line{}, r.end()
 	}
@@ -135,7 +135,7 @@ func (r *reader) next() (Line, error) {
 	return Line{}, r.wrong("is not a message", "A message is a JSON object with type, sender, message, timestamp and msg_id.")
 }
 
-// end checks that nothing is missing at the end of the file.
+// end checks that the file is properly terminated, and returns io.EOF if so.
 func (r *reader) end() error {
 	if r.array {
 		if _, err := r.objects.Token(); err != nil {
@@ -146,7 +146,7 @@ func (r *reader) end() error {
 			return r.wrong("is not the last thing in the file", "The file goes on after the end of its array.")
 		}
 	}
-	if _, err := r.objects.Token(); !errors.Is(err, io.EOF) { // More hides errors, and a stray bracket
+	if _, err := r.objects.Token(); !errors.Is(err, io.EOF) { // More reports neither errors nor a stray bracket
 		return r.mistake(err)
 	}
 	return io.EOF
@@ -159,7 +159,7 @@ func (r *reader) wrong(what, hint string) error {
 	return chat.Errorf(chat.CodeInvalid, "Message %d (line %d) %s.", r.read, r.line(), what).WithHint("%s", hint)
 }
 
-// mistake says where the file cannot be read.
+// mistake converts a decoding error into a message for users, with the position in the file.
 func (r *reader) mistake(err error) error {
 	if limit, ok := errors.AsType[tooLarge](err); ok {
 		return chat.Errorf(chat.CodeInvalid, "Message %d (after line %d) has more than %d MB.", r.read+1, r.line(), int(limit>>20)).
@@ -182,18 +182,18 @@ func (r *reader) mistake(err error) error {
 	return fmt.Errorf("archive: read: %w", err)
 }
 
-// tooLarge is the limit that an object or a string has passed, in bytes.
+// tooLarge is the error for an oversized object or string. Its value is the exceeded limit in bytes.
 type tooLarge int
 
 func (tooLarge) Error() string { return "archive: a part of the file is too large" }
 
-// lineCounter finds the line of an offset, and ends a file whose objects or strings are too large.
+// lineCounter is a reader that maps offsets to line numbers and fails on oversized objects or strings.
 type lineCounter struct {
 	from  io.Reader
 	read  int64
-	limit int64   // 0: none yet
-	ends  []int64 // offsets of line breaks that were read and not passed
-	line  int     // of those that were passed
+	limit int64   // offset beyond which Read fails; 0 for no limit
+	ends  []int64 // offsets of the line breaks not yet counted
+	line  int     // number of line breaks counted
 
 	quoted  int  // bytes of the string that is being read, with its quote; 0 outside of strings
 	escaped bool // the last byte was a backslash that escapes the next
@@ -222,7 +222,7 @@ func (c *lineCounter) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// at returns the line of an offset, from 1. The offsets asked for ascend.
+// at returns the 1-based line number of offset. Offsets must not decrease between calls.
 func (c *lineCounter) at(offset int64) int {
 	passed := 0
 	for passed < len(c.ends) && c.ends[passed] < offset {

@@ -1,8 +1,9 @@
-// Package archive has the files that keep the history of a room outside of Tertulia: an array
-// of JSON objects, or one object a line.
+// Package archive defines the file format for exported room histories: a JSON array of records, or one JSON
+// object per line.
 //
-// The two programs that Tertulia replaces wrote the first fields of a Record. Their files are
-// read too. Their readers need other types than ours: see package transcript.
+// It also reads the files of Tertulia's two predecessor programs, which have only the first fields of
+// [Record]. Those programs expect different Type values; see package transcript for writing files that they
+// can read.
 package archive
 
 import (
@@ -15,16 +16,16 @@ import (
 	"tertulia/chat"
 )
 
-// Chat is the Type of a message that a person wrote. Any other line has its chat.Kind.
+// Chat is the Record.Type of a chat message. Other lines use their chat.Kind as the type.
 const Chat = "chat"
 
-// Types of other programs. The earlier programs wrote these, and Chat, in capitals.
+// Record types used by other programs. The predecessor programs wrote these and Chat in upper case.
 const (
 	System      = "system"       // the program wrote the line itself; Message is the whole sentence
 	ReadConfirm = "read_confirm" // somebody has read a message
 )
 
-// Record is one line of a history, as an object of a file.
+// Record is the JSON form of one history line.
 type Record struct {
 	Type      string  `json:"type"`
 	Sender    string  `json:"sender"`
@@ -33,35 +34,37 @@ type Record struct {
 	ID        string  `json:"msg_id"`
 	Lamport   uint64  `json:"lamport_ts,omitempty"`
 	Node      string  `json:"origin_node,omitempty"`
-	SeqNumber uint64  `json:"seq_number,omitempty"` // only where a leader gave the place
+	SeqNumber uint64  `json:"seq_number,omitempty"` // set only if a leader ordered the line
 	Leader    string  `json:"leader_id,omitempty"`
 
-	// The files of the earlier programs do not have the fields below.
+	// Files of the predecessor programs lack the fields below.
 	Room       string `json:"room,omitempty"`
 	ReplyTo    string `json:"reply_to,omitempty"`   // msg_id of the message that this one answers
-	Bot        bool   `json:"bot,omitempty"`        // a program wrote it
+	Bot        bool   `json:"bot,omitempty"`        // written by a bot
 	Unreadable bool   `json:"unreadable,omitempty"` // the exporting node has no key to the text, or has erased it
-	Tentative  bool   `json:"tentative,omitempty"`  // it is not final, and has no Index
+	Tentative  bool   `json:"tentative,omitempty"`  // not final yet, so Index is unset
 	Index      uint64 `json:"index,omitempty"`
 	OrderHash  string `json:"order_hash,omitempty"` // at Index
 	Epoch      uint64 `json:"epoch,omitempty"`
 	Late       bool   `json:"late,omitempty"`
 
-	// Only conversations of other programs have the fields below. Their Node is the program.
-	Conversation string `json:"conversation_key,omitempty"` // the same in every export of it
-	SenderID     string `json:"person,omitempty"`           // tells two senders of one name apart
+	// The next three fields are set only for conversations from other chat programs. Node then names the
+	// program.
+	Conversation string `json:"conversation_key,omitempty"` // identifies the conversation across exports
+	SenderID     string `json:"person,omitempty"`           // distinguishes senders with the same name
 	File         string `json:"file_name,omitempty"`        // the name of the file that came with the message
 
-	// Signed is what the author signed of an encrypted line, without the text: that is in
-	// Message alone, so that a person who deletes it there has deleted it.
+	// Signed is the signed payload of an encrypted line, with the text removed. The text is only in Message,
+	// so deleting it there removes it from the file.
 	Signed []byte `json:"signed,omitempty"`
-	// Runs has the author's entries since the author's line before, with their signatures.
+	// Runs has the author's encoded, signed runs of entries since that author's previous line.
 	Runs [][]byte `json:"runs,omitempty"`
 	// Digest is the SHA-256 of all other fields. It covers those that nobody signs.
 	Digest string `json:"digest,omitempty"`
 }
 
-// isOfAHistory reports whether an object is a record, and not any JSON. After the first, a type is enough.
+// isOfAHistory reports whether r looks like a history record and not like unrelated JSON. After the first
+// record, any non-empty Type is enough.
 func (r *Record) isOfAHistory(first bool) bool {
 	switch strings.ToLower(r.Type) {
 	case Chat, System, ReadConfirm, "join", "leave":
@@ -75,7 +78,8 @@ func (r *Record) isOfAHistory(first bool) bool {
 	return r.Digest != "" || r.Timestamp != 0 && r.Sender != "" && r.Message != ""
 }
 
-// CheckLimits refuses a record whose text is longer than that of a message may be. number is its place in the file.
+// CheckLimits returns an error if the record's text exceeds chat.MaxTextBytes. number is the record's
+// position in the file, for the error message.
 func (r *Record) CheckLimits(number int) error {
 	if len(r.Message) > chat.MaxTextBytes {
 		return chat.Errorf(chat.CodeInvalid, "Message %d has %d bytes of text. A message may have %d.", number, len(r.Message), chat.MaxTextBytes).
@@ -84,7 +88,7 @@ func (r *Record) CheckLimits(number int) error {
 	return nil
 }
 
-// Seconds returns a time in milliseconds as Record.Timestamp has it.
+// Seconds converts Unix milliseconds to the unit of Record.Timestamp.
 func Seconds(ms int64) float64 { return float64(ms) / 1000 }
 
 // Encode returns the record as an object on one line, with its Digest.
@@ -100,8 +104,8 @@ func (r Record) Encode() ([]byte, error) {
 	return encode(r)
 }
 
-// DigestOf returns the digest of an object, whatever its layout and the order of its fields: the
-// SHA-256 of the object without its digest, on one line without spaces, with its fields sorted.
+// DigestOf returns the SHA-256 of a JSON object in canonical form: compact, with sorted fields and without
+// the digest field. So the result does not depend on formatting or field order.
 func DigestOf(object []byte) (string, error) {
 	fields := json.NewDecoder(bytes.NewReader(object))
 	fields.UseNumber()

@@ -1,5 +1,6 @@
-// Package devicebook has what the devices of one person know together: who they are, which rooms the
-// person is in, and what the person has chosen. Each device keeps a Book, and any two merge theirs.
+// Package devicebook holds the state that one person's linked devices share: the list of devices, the
+// person's rooms and the person's settings, called choices. Each device keeps a [Book], a last-writer-wins
+// map that it merges with those of the other devices.
 package devicebook
 
 import (
@@ -15,25 +16,28 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// The facts about devices. All other keys are choices of the person.
+// Key prefixes for facts about devices. All other keys are user settings.
 const (
-	keyDevice  = "device/"  // + its key: its node id; "" once it was removed
-	keyConsent = "consent/" // + the key of the device that gave it + that of the one that got it
+	keyDevice  = "device/"  // + device key; the value is the node id, or "" once removed
+	keyConsent = "consent/" // + consenting device's key + authorized device's key
 )
 
 const (
-	maxChoices = wire.MaxFacts - 256        // the rest is kept for devices
-	maxAhead   = 100 * 365 * 24 * time.Hour // of this clock, that a fact may be; so a later one is always possible
+	maxChoices = wire.MaxFacts - 256 // 256 entries are reserved for device facts
+	// maxAhead limits how far in the future a fact's timestamp may be, so that a later timestamp always
+	// exists.
+	maxAhead = 100 * 365 * 24 * time.Hour
 )
 
-// Book has facts by their keys. The zero value is that of a device that is not linked. Only a Clone may be changed.
+// Book maps keys to facts. The zero value is the book of an unlinked device. Clone a Book before modifying
+// it.
 type Book map[string]Entry
 
-// Entry is a fact as one device keeps it.
+// Entry is the locally stored form of a fact.
 type Entry struct {
 	Value   string
-	At      int64 // as in wire.Fact
-	Pending bool  // it is a choice from another device, and not yet in force here
+	At      int64 // time of the change in Unix milliseconds, as in wire.Fact
+	Pending bool  // a setting from another device, not yet applied locally
 }
 
 // Clone returns a copy that can be changed.
@@ -43,28 +47,28 @@ func (b Book) Clone() Book {
 	return c
 }
 
-// Set notes something that was decided on this device.
+// Set records a local change, with a timestamp later than that of the old value.
 func (b Book) Set(key, value string, now time.Time) {
 	if old := b[key]; old.Value != value && b.hasPlace(key) {
 		b[key] = Entry{Value: value, At: max(now.UnixMilli(), old.At+1)}
 	}
 }
 
-// Observe notes how a choice stands on this device, unless one from another device is about to replace it.
+// Observe records a setting's current local value, unless a value from another device is pending.
 func (b Book) Observe(key, value string, now time.Time) {
 	if !b[key].Pending {
 		b.Set(key, value, now)
 	}
 }
 
-// Settle notes that a choice is in force here, unless a later one has come.
+// Settle marks the pending entry e as applied, unless a newer one has replaced it.
 func (b Book) Settle(key string, e Entry) {
 	if b[key] == e {
 		b[key] = Entry{Value: e.Value, At: e.At}
 	}
 }
 
-// Facts returns what another device merges, by key.
+// Facts returns the book's contents, sorted by key, for another device to merge.
 func (b Book) Facts() (list []wire.Fact) {
 	for _, key := range slices.Sorted(maps.Keys(b)) {
 		list = append(list, wire.Fact{Key: key, Value: b[key].Value, At: b[key].At})
@@ -72,7 +76,8 @@ func (b Book) Facts() (list []wire.Fact) {
 	return list
 }
 
-// Merge takes the facts that are later than those here. No device can take back a consent, or its removal.
+// Merge adopts the facts that are newer than the local ones. A consent or the removal of a device can never
+// be undone.
 func (b Book) Merge(facts []wire.Fact, now time.Time) {
 	for _, f := range facts {
 		old := b[f.Key]
@@ -105,24 +110,24 @@ func isSound(f wire.Fact) bool {
 	return ok && ok2 && consentIn(f.Value).Verify(of, to)
 }
 
-// ID reads the key of a device or a person, or the id of a room, as the key of a fact has it.
+// ID parses a hex-encoded device key, person key or room id from a fact's key.
 func ID(digits string) (id [32]byte, ok bool) {
 	b, err := hex.DecodeString(digits)
 	copy(id[:], b)
 	return id, err == nil && hex.EncodeToString(id[:]) == digits
 }
 
-// Device is one that is linked, or was.
+// Device is a currently or formerly linked device.
 type Device struct {
 	Key   ordering.DeviceKey
 	Name  string // "" once it was removed
 	Since time.Time
 }
 
-// Linked returns the devices of the person, the first one first.
+// Linked returns the person's linked devices, oldest first.
 func (b Book) Linked() []Device { return b.devices(true) }
 
-// Removed returns those that the person has removed.
+// Removed returns the devices that the person has unlinked.
 func (b Book) Removed() []Device { return b.devices(false) }
 
 func (b Book) devices(linked bool) (list []Device) {
@@ -140,7 +145,7 @@ func (b Book) devices(linked bool) (list []Device) {
 // NameOf returns the node id of a device, "" unless it is linked.
 func (b Book) NameOf(d ordering.DeviceKey) string { return b[deviceKey(d)].Value }
 
-// WasRemoved reports whether a device was linked, and is not.
+// WasRemoved reports whether d was once linked and has been removed.
 func (b Book) WasRemoved(d ordering.DeviceKey) bool {
 	return b[deviceKey(d)].At > 0 && b.NameOf(d) == ""
 }
@@ -148,23 +153,24 @@ func (b Book) WasRemoved(d ordering.DeviceKey) bool {
 // Link adds a device.
 func (b Book) Link(d ordering.DeviceKey, name string, now time.Time) { b.Set(deviceKey(d), name, now) }
 
-// Remove takes a device away.
+// Remove marks a device as unlinked.
 func (b Book) Remove(d ordering.DeviceKey, now time.Time) { b.Set(deviceKey(d), "", now) }
 
 func deviceKey(d ordering.DeviceKey) string { return keyDevice + hex.EncodeToString(d[:]) }
 
-// Consent returns what lets the device to remove the device of from rooms.
+// Consent returns the signature with which the first device authorizes the second to remove it from rooms.
 func (b Book) Consent(of, to ordering.DeviceKey) (c ordering.Consent, given bool) {
 	e, given := b[consentKey(of, to)]
 	return consentIn(e.Value), given
 }
 
-// KeepConsent notes a consent that was verified.
+// KeepConsent stores a consent, which the caller must have verified.
 func (b Book) KeepConsent(of, to ordering.DeviceKey, c ordering.Consent, now time.Time) {
 	b.Set(consentKey(of, to), hex.EncodeToString(c[:]), now)
 }
 
-// GiveConsent lets the device to remove the one that has the key.
+// GiveConsent signs and stores a consent that lets the given device remove the device that owns key from
+// rooms.
 func (b Book) GiveConsent(key ed25519.PrivateKey, to ordering.DeviceKey, now time.Time) {
 	of := ordering.DeviceKey(key.Public().(ed25519.PublicKey))
 	if _, given := b.Consent(of, to); !given && of != to {
@@ -177,7 +183,7 @@ func consentKey(of, to ordering.DeviceKey) string {
 }
 
 func consentIn(value string) (c ordering.Consent) {
-	b, _ := hex.DecodeString(value) // what is none does not verify
+	b, _ := hex.DecodeString(value) // an invalid value fails verification later
 	copy(c[:], b)
 	return c
 }

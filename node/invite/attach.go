@@ -13,15 +13,15 @@ import (
 const (
 	attachVersion  = 1
 	attachScheme   = "tertulia-attach:"
-	maxAttachLinks = 16 // read at once
+	maxAttachLinks = 16 // per call of ParseAttachLinks
 )
 
-// Attach is the link by which a client on another machine uses a node.
+// Attach is a link that gives a client on another machine access to a node.
 type Attach struct {
 	Node     Peer
 	Secret   string
-	Username string    // under which the client acts
-	Expires  time.Time // zero: never; whole milliseconds
+	Username string    // the name that the client posts under
+	Expires  time.Time // zero for never; millisecond precision
 }
 
 // String returns the link. Addresses beyond MaxAddrs are left out.
@@ -52,15 +52,15 @@ func ParseAttach(s string, now time.Time) (Attach, error) {
 	return a, err
 }
 
-// ParseAttachLinks reads all attach links in s, as ParseAttach reads one. There is at least
-// one, and all are for the same person; else the code of the error is chat.CodeConflict.
+// ParseAttachLinks is like ParseAttach but returns all attach links in s. It fails if there is none, and with
+// chat.CodeConflict if they are for different people.
 func ParseAttachLinks(s string, now time.Time) ([]Attach, error) {
 	return orWithoutInitials(s, func(s string) ([]Attach, error) { return parseAttachLinks(s, now) })
 }
 
 func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 	texts := after(attachScheme, s)
-	if len(texts) == 0 { // initials may stand within the scheme
+	if len(texts) == 0 { // a quote prefix such as "AB> " may split the scheme
 		texts = after(attachScheme, initials.ReplaceAllString(s, "\n"))
 	}
 	if len(texts) == 0 {
@@ -77,7 +77,7 @@ func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 		case err != nil && isShortened(text, texts):
 		case err != nil:
 			return nil, err
-		case !slices.ContainsFunc(links, func(l Attach) bool { return l.String() == link.String() }): // a page names a link as text and as target
+		case !slices.ContainsFunc(links, func(l Attach) bool { return l.String() == link.String() }): // HTML may have a link twice, as text and as href
 			links = append(links, link)
 		}
 	}
@@ -90,7 +90,7 @@ func parseAttachLinks(s string, now time.Time) ([]Attach, error) {
 	return links, nil
 }
 
-// isShortened reports whether text, up to an ellipsis, is the beginning of a whole link among all.
+// isShortened reports whether text is a truncated copy, possibly ending in "...", of a valid link in all.
 func isShortened(text string, all []string) bool {
 	text, _, _ = strings.Cut(text, "...")
 	return slices.ContainsFunc(all, func(other string) bool {

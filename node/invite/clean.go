@@ -12,19 +12,20 @@ import (
 	"tertulia/chat"
 )
 
-// maxEscapings is how often a text may have been escaped: once by each service that it passed.
+// maxEscapings is the number of layers of escaping that clean undoes. Each service that a link passes through
+// may add one.
 const maxEscapings = 4
 
 var (
-	breaks        = regexp.MustCompile(`(?i)=\s|\\[nrt\s]|</?(w?br|p|div|span)( [^<>]*)?/?>`) // of quoted-printable, JSON, shells and HTML
+	breaks        = regexp.MustCompile(`(?i)=\s|\\[nrt\s]|</?(w?br|p|div|span)( [^<>]*)?/?>`) // line breaks in quoted-printable, JSON, shells and HTML
 	quotedByte    = regexp.MustCompile(`=[0-9A-F]{2}`)
 	initials      = regexp.MustCompile(`(^|\s)([>\pL]{1,16}>[ \t]+)+`)
 	percentedByte = regexp.MustCompile(`%[0-9A-Fa-f]{2}`)
 )
 
-// clean undoes what mail programs and web pages do to a link: wrapping, quoting, escaping and
-// typography. The result is printable ASCII in lower case, without spaces. Cleaning cannot make
-// a wrong link of a right one, because each link has a checksum.
+// clean undoes the wrapping, quoting, escaping and typography that mail programs and web pages apply to a
+// link. The result is lower-case printable ASCII without spaces. The link's checksum catches any damage that
+// cleaning causes.
 func clean(s string) string {
 	for range maxEscapings {
 		before := s
@@ -38,8 +39,8 @@ func clean(s string) string {
 	return strings.Map(plain, s)
 }
 
-// orWithoutInitials reads s. If that fails, it reads s without quote marks such as "AB> ". They do not
-// go at once, because the end of a wrapped link in angle brackets looks the same.
+// orWithoutInitials calls read on s and, if that fails, retries without email quote prefixes such as "AB> ".
+// They are not removed up front, because the end of a wrapped link in angle brackets looks the same.
 func orWithoutInitials[T any](s string, read func(string) (T, error)) (T, error) {
 	link, err := read(s)
 	if chat.CodeOf(err) == chat.CodeInvalid && initials.MatchString(s) {
@@ -54,7 +55,7 @@ func unescapeByte(escape string) string {
 	return string([]byte{byte(b)})
 }
 
-// plain returns a character as it may stand in a link, or -1 to drop it.
+// plain normalizes a character of a link, or returns -1 to drop it.
 func plain(r rune) rune {
 	switch {
 	case unicode.Is(unicode.Dash, r):

@@ -8,14 +8,14 @@ import (
 
 const deviceScheme = "tertulia-device:"
 
-// Device is the code by which a new device is linked to one that a person has already.
+// Device is a link code, which links a new device to a person's existing one.
 type Device Attach
 
 // String returns the code.
 func (d Device) String() string { return Attach(d).write(deviceScheme) }
 
-// ParseDevice reads the first link code in s, as Parse reads an invite. The device that made it knows
-// whether it has expired.
+// ParseDevice reads the first link code in s, as Parse reads an invite. It does not check expiry; the issuing
+// device does that.
 func ParseDevice(s string) (Device, error) {
 	const hint = "A link code begins with %q. On your other device, make one with: tertulia devices link"
 	a, err := find(s, form[Attach]{scheme: deviceScheme, version: attachVersion, article: "a", name: "link code", read: readAttach, none: hint})

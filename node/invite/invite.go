@@ -1,6 +1,6 @@
-// Package invite reads and writes links: those that invite people to a room, and those
-// by which a client attaches to a node (attach.go). Each is one line of text that can be
-// read aloud, wrapped by a mail program or typed in capitals.
+// Package invite encodes and parses Tertulia's links: room invites, attach links for remote clients, device
+// link codes and mailbox links. Each is one line of text that survives being read aloud, wrapped by a mail
+// program or typed in capitals.
 //
 //	tertulia:<base32 of version, room, secret, expiry, name, addresses, checksum>
 //	tertulia-attach:<base32 of version, device, secret, expiry, name, addresses, checksum>
@@ -20,17 +20,17 @@ import (
 // Limits of a link.
 const (
 	MaxPeers = 4
-	MaxAddrs = 8 // of one peer
+	MaxAddrs = 8 // per peer
 	version  = 1
 	scheme   = "tertulia:"
 )
 
-// Link is what an invite says.
+// Link is the decoded form of a room invite.
 type Link struct {
 	Room    ordering.RoomID
-	Name    string    // the room's, for showing before it is joined
+	Name    string    // the room's name, for display before joining
 	Secret  [32]byte  // seed of the invite's Ed25519 key
-	Expires time.Time // zero: never; whole milliseconds
+	Expires time.Time // zero for never; millisecond precision
 	Peers   []Peer    // members that may be reachable, at most MaxPeers
 }
 
@@ -40,10 +40,10 @@ type Peer struct {
 	Addrs  []string // multiaddrs without the peer's id, at most MaxAddrs
 }
 
-// Key returns the invite's private key; the public half stands in the room.
+// Key returns the invite's private key. The public key is recorded in the room's history.
 func (l Link) Key() ed25519.PrivateKey { return ed25519.NewKeyFromSeed(l.Secret[:]) }
 
-// PublicKey returns the public half, which members know.
+// PublicKey returns the invite's public key, which members use to verify join requests.
 func (l Link) PublicKey() (k ordering.InviteKey) {
 	copy(k[:], l.Key().Public().(ed25519.PublicKey))
 	return k
@@ -65,10 +65,9 @@ func (l Link) String() string {
 	return write(scheme, e)
 }
 
-// Parse reads the first invite in s, however it was wrapped, quoted or escaped and
-// whatever was written around it. The error is a *chat.Error that tells a typo
-// (CodeInvalid) from an expired invite (CodeExpired); with the latter the link is
-// returned as well.
+// Parse returns the first invite in s, tolerating wrapping, quoting, escaping and surrounding text. The error
+// is a *chat.Error with CodeInvalid for a malformed invite or CodeExpired for an expired one. An expired link
+// is returned together with the error.
 func Parse(s string, now time.Time) (Link, error) {
 	l, err := find(s, form[Link]{
 		scheme: scheme, version: version, name: "invite", read: read,
@@ -91,7 +90,7 @@ func Parse(s string, now time.Time) (Link, error) {
 	return l, err
 }
 
-// read decodes what stands between version and checksum, and returns what follows.
+// read decodes the fields between version and checksum, and returns the remaining bytes.
 func read(b []byte) (l Link, rest []byte, ok bool) {
 	d := ordering.Decoder{B: b}
 	d.Fill(l.Room[:])

@@ -10,7 +10,7 @@ import (
 
 const mailboxScheme = "tertulia-mailbox:"
 
-// Mailbox is the link by which people use a mailbox. Its Username is the mailbox's name.
+// Mailbox is a link that gives access to a mailbox. Its Username is the mailbox's name.
 type Mailbox Attach
 
 // String returns the link.

@@ -15,7 +15,7 @@ import (
 	"tertulia/ordering"
 )
 
-// How all links are written.
+// Parameters of the encoding shared by all links.
 
 const (
 	maxText   = 255                                // bytes of a name or an address
@@ -26,14 +26,14 @@ const (
 
 var encoding = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// write returns a link with what e has.
+// write appends a checksum to e's bytes and returns them as a base32 link with the given scheme.
 func write(scheme string, e ordering.Encoder) string {
 	sum := sha256.Sum256(e.B)
 	e.Raw(sum[:checksize])
 	return scheme + strings.ToLower(encoding.EncodeToString(e.B))
 }
 
-// addText writes the length of a text in one byte: a link is to be short.
+// addText appends s, truncated to maxText. The length prefix is a single byte to keep links short.
 func addText(e *ordering.Encoder, s string) {
 	for len(s) > maxText {
 		_, n := utf8.DecodeLastRuneInString(s)
@@ -89,20 +89,20 @@ func readPeer(d *ordering.Decoder) Peer {
 type form[T any] struct {
 	scheme  string
 	version byte
-	name    string                                        // as people call it
-	article string                                        // before the name; "": an
-	none    string                                        // the hint for a text without one, given the scheme
-	read    func(b []byte) (link T, rest []byte, ok bool) // what stands behind the version
+	name    string                                        // name used in error messages
+	article string                                        // indefinite article for name; defaults to "an"
+	none    string                                        // hint if no link is found; a format for the scheme
+	read    func(b []byte) (link T, rest []byte, ok bool) // decodes the bytes after the version
 }
 
-// find reads the first link of a form in s.
+// find returns the first valid link of the kind f in s.
 func find[T any](s string, f form[T]) (T, error) {
 	return orWithoutInitials(s, f.first)
 }
 
 func (f form[T]) first(s string) (link T, err error) {
 	err = chat.Errorf(chat.CodeInvalid, "This is not %s %s.", cmp.Or(f.article, "an"), f.name).WithHint(f.none, f.scheme)
-	const most = 8 // mentions of the scheme that are looked at
+	const most = 8 // occurrences of the scheme to try
 	texts := after(f.scheme, s)
 	for _, text := range texts[:min(len(texts), most)] {
 		if link, err = parse(text, f); err == nil {
@@ -112,11 +112,11 @@ func (f form[T]) first(s string) (link T, err error) {
 	return link, err
 }
 
-// after returns the cleaned text behind each mention of a scheme in s, up to the next mention.
+// after returns the cleaned text that follows each occurrence of scheme in s, up to the next occurrence.
 func after(scheme, s string) []string { return strings.Split(clean(s), scheme)[1:] }
 
-// parse reads the cleaned text that follows the scheme. The link itself says where it ends, so
-// punctuation is skipped: it may be left of a wrapped line.
+// parse decodes the cleaned text after the scheme. The encoding is self-delimiting, so parse can skip
+// punctuation, which line wrapping may have inserted.
 func parse[T any](s string, f form[T]) (link T, err error) {
 	var letters []byte
 	for _, r := range strings.ToUpper(s) {
@@ -128,7 +128,7 @@ func parse[T any](s string, f form[T]) (link T, err error) {
 		}
 		letters = append(letters, byte(r))
 	}
-	if len(letters)*5%8 >= 5 { // a letter too many for the last byte
+	if len(letters)*5%8 >= 5 { // the last letter contributes to no complete byte
 		letters = letters[:len(letters)-1]
 	}
 	b, err := encoding.DecodeString(string(letters))
@@ -150,7 +150,7 @@ func parse[T any](s string, f form[T]) (link T, err error) {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// hasChecksum reports whether some beginning of b is followed by its checksum.
+// hasChecksum reports whether some prefix of b is followed by its checksum.
 func hasChecksum(b []byte) bool {
 	hash := sha256.New()
 	for i := range len(b) - checksize {
@@ -161,13 +161,13 @@ func hasChecksum(b []byte) bool {
 	return false
 }
 
-// checks says that rest begins with the checksum of b.
+// checks reports whether rest begins with the checksum of b.
 func checks(b, rest []byte) bool {
 	sum := sha256.Sum256(b)
 	return bytes.HasPrefix(rest, sum[:checksize])
 }
 
-// expired returns an error if a link has ended.
+// expired returns an error if the expiry time end is set and has passed.
 func expired(name string, end, now time.Time) error {
 	if end.IsZero() || now.Before(end) {
 		return nil

@@ -8,47 +8,47 @@ import (
 	"tertulia/chat"
 )
 
-// Films (MP4, MOV) and the pictures of many telephones (HEIC, AVIF) are made of boxes, which name places in the file.
-// So no byte moves: a box that is dropped becomes a free one that is full of zeros, unless it stands at the end.
-// The boxes that hold coded data keep only the bytes that a needed track (movie.go) or item (item.go) names.
+// MP4 and MOV videos and HEIC and AVIF images consist of boxes that contain file offsets, so no byte may
+// move. A dropped box is turned into a zero-filled "free" box, or cut off if it is at the end. In media data
+// boxes, only the bytes referenced by a kept track (movie.go) or item (item.go) are preserved.
 
 const (
-	boxHead = 8 // bytes: its size and its name
-	version = 4 // bytes with which the content of many boxes begins: a version and flags
+	boxHead = 8 // bytes in a box header: size and type
+	version = 4 // bytes of version and flags at the start of many boxes
 
-	maxBoxes = 1 << 18 // in one box, or at the top
-	maxSpans = 1 << 21 // of coded data in one file
+	maxBoxes = 1 << 18 // per parent box, and at the top level
+	maxSpans = 1 << 21 // ranges of media data per file
 )
 
-// box is a part of a file that has a name.
+// box is a box of the ISO base media file format. name is its four-character type.
 type box struct {
 	name string
-	at   int64 // where its head begins
-	span       // its content
+	at   int64 // offset of the header
+	span       // the content, without the header
 }
 
-// container is the examination of a file of boxes.
+// container holds the state for analysing a box-structured file.
 type container struct {
 	*Plan
-	err    error            // the first reason to give up
-	stores []span           // the content of the boxes that hold coded data
-	needed []span           // of that
-	others []int64          // where the chunks of dropped tracks begin
-	exifs  []span           // Exif data in them
-	opaque bool             // it is not known which coded data is needed, so all of it stays
+	err    error            // the first error
+	stores []span           // contents of the media data boxes
+	needed []span           // ranges within stores to keep
+	others []int64          // chunk offsets of dropped tracks
+	exifs  []span           // Exif data within stores
+	opaque bool             // the needed ranges are unknown, so all media data is kept
 	tracks map[int64]*track // by id; nil for one that is dropped
 }
 
 func (c *container) fail(err error) { c.err = cmp.Or(c.err, err) }
 
-// check gives up if some fields were not all there.
+// check marks the file as damaged if a read from f failed.
 func (c *container) check(f *fields) {
 	if f.bad {
 		c.fail(errDamaged)
 	}
 }
 
-// boxAt returns the box that begins a span. It may be longer than the span.
+// boxAt returns the box at the start of within. The box may extend beyond that span.
 func (c *container) boxAt(within span) (b box, ok bool) {
 	f := c.file.fields(within)
 	size, name := f.next(4), f.name()
@@ -89,7 +89,7 @@ func (s span) after(n int64) span { return span{min(s.from+n, s.to), s.to} }
 // first returns the first n bytes of a span.
 func (s span) first(n int64) span { return span{s.from, min(s.from+n, s.to)} }
 
-// free drops a box.
+// free turns b into a zero-filled "free" box.
 func (c *container) free(b box) {
 	c.replace(span{b.at + 4, b.at + boxHead}, []byte("free"))
 	c.overwrite(b.span, nil)
@@ -104,7 +104,7 @@ func (c *container) keep(list []box, wanted map[string]bool) {
 	}
 }
 
-// need notes that coded data stays.
+// need marks a range of media data to be kept.
 func (c *container) need(s span) {
 	switch last := len(c.needed) - 1; {
 	case s.from == s.to:
@@ -117,20 +117,21 @@ func (c *container) need(s span) {
 	}
 }
 
-// handler returns what kind of data a box hdlr announces.
+// handler returns the handler type of an hdlr box, which identifies the kind of media.
 func (c *container) handler(hdlr box) string { return c.file.fields(hdlr.after(version + 4)).name() }
 
-// forgetMaker empties the rest of a box hdlr, which names a maker or a program.
+// forgetMaker zeroes the end of an hdlr box, which names the manufacturer or software.
 func (c *container) forgetMaker(hdlr box) { c.overwrite(hdlr.after(version+8), nil) }
 
-// selfContained reports whether a box dinf names no other file. The name of one would be a path on a computer.
+// selfContained reports whether a dinf box references no external file. Such a reference would reveal a local
+// path.
 func (c *container) selfContained(dinf box) bool {
 	references := c.boxes(find(c.boxes(dinf.span), "dref").after(version + 4))
 	return !slices.ContainsFunc(references, func(b box) bool { return c.file.fields(b.span).next(version)&1 == 0 })
 }
 
-// topBoxes returns the boxes at the top of the file. The last one may be cut short. Some cameras append
-// bytes that are no box.
+// topBoxes returns the top-level boxes, of which the last may be truncated. It ignores the trailing non-box
+// data that some cameras append.
 func (c *container) topBoxes() (list []box) {
 	for at := int64(0); at < c.file.size; at = list[len(list)-1].to {
 		b, ok := c.boxAt(span{at, c.file.size})
@@ -150,11 +151,11 @@ func examineBoxes(p *Plan) error {
 	c := &container{Plan: p, tracks: make(map[int64]*track)}
 	top := c.topBoxes()
 	var dropped []box
-	var end int64 // of the last box that stays
+	var end int64 // end offset of the last kept box
 	var fragmented, filmed, pictured bool
 	for i, b := range top {
 		switch {
-		case b.name == "ftyp" && i == 0, b.name == "sidx", b.name == "mfra": // the last two say where fragments are
+		case b.name == "ftyp" && i == 0, b.name == "sidx", b.name == "mfra": // sidx and mfra are fragment indexes
 		case b.name == "mdat":
 			c.stores = append(c.stores, b.span)
 		case b.name == "moov" && !filmed:
@@ -196,9 +197,9 @@ func examineBoxes(p *Plan) error {
 	return c.err
 }
 
-// wipeStores puts zeros in the place of all coded data that is not needed.
+// wipeStores zeroes all media data that is not needed.
 func (c *container) wipeStores() {
-	if len(c.needed) == 0 { // it is no film or picture as we know them
+	if len(c.needed) == 0 { // no recognizable video or image
 		c.fail(errDamaged)
 	}
 	byPlace := func(a, b span) int { return cmp.Compare(a.from, b.from) }
@@ -233,8 +234,8 @@ func (c *container) wipeStores() {
 	}
 }
 
-// wipe puts zeros in the place of a span of coded data. Exif data within it keeps what says how the picture is shown.
-// Calls come in the order of the file.
+// wipe zeroes a range of media data, except that Exif data in it keeps its display fields. Calls must be in
+// file order.
 func (c *container) wipe(s span) {
 	for ; len(c.exifs) > 0 && c.exifs[0].from < s.to; c.exifs = c.exifs[1:] {
 		if exif := c.exifs[0]; exif.from >= s.from && exif.to <= s.to {

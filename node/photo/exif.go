@@ -8,16 +8,16 @@ import (
 // Exif data is a TIFF file without a picture: directories of fields, some of which point to further directories.
 
 const (
-	exifHead     = "Exif\x00\x00" // stands before the data in a JPEG, and sometimes elsewhere
-	maxExifBytes = 1 << 20        // that are looked at
-	fieldBytes   = 12             // tag, type, count, and the value or where it is
+	exifHead     = "Exif\x00\x00" // precedes the data in JPEG and sometimes in other formats
+	maxExifBytes = 1 << 20        // data beyond this size is ignored
+	fieldBytes   = 12             // tag, type, count, and value or offset
 )
 
-// exifField is a field that says how a picture is shown.
+// exifField describes an Exif field that affects how the image is displayed.
 type exifField struct {
 	tag, kind uint16
 	count     uint32
-	directory []exifField // that it points to
+	directory []exifField // fields of the subdirectory that this field points to
 }
 
 // Types of fields.
@@ -25,7 +25,7 @@ const exifText, exifShort, exifLong, exifRatio, exifRaw = 2, 3, 4, 5, 7
 
 var exifBytes = map[uint16]uint32{exifText: 1, exifShort: 2, exifLong: 4, exifRatio: 8, exifRaw: 1}
 
-// shown lists these fields, by their tags.
+// shown lists the Exif fields that are kept because they affect display, sorted by tag.
 var shown = []exifField{
 	{0x0112, exifShort, 1, nil}, // Orientation
 	{0x011a, exifRatio, 1, nil}, // XResolution
@@ -57,7 +57,7 @@ type byteOrder interface {
 	binary.AppendByteOrder
 }
 
-// exif returns new Exif data with only those fields of a span that say how the picture is shown, nil if it has none.
+// exif returns a copy of the Exif data in part with only the display fields, or nil if there are none.
 func (s *source) exif(part span) []byte {
 	c := exifCopy{from: bytes.TrimPrefix(s.bytes(part.from, min(part.to-part.from, maxExifBytes)), []byte(exifHead))}
 	switch {
@@ -83,14 +83,14 @@ type exifCopy struct {
 	order byteOrder
 }
 
-// exifValue is what a field has: bytes, or a directory.
+// exifValue is a field with its value: either bytes or a subdirectory.
 type exifValue struct {
 	exifField
 	bytes  []byte
 	values []exifValue
 }
 
-// at returns n bytes, nil if the data does not have them.
+// at returns the n bytes at offset, or nil if they are out of range.
 func (c *exifCopy) at(offset, n uint32) []byte {
 	if uint64(offset)+uint64(n) > uint64(len(c.from)) {
 		return nil
@@ -120,7 +120,7 @@ func (c *exifCopy) read(directory uint32, wanted []exifField) (values []exifValu
 			continue
 		}
 		v, kind := exifValue{exifField: w}, c.order.Uint16(f[2:])
-		if w.kind == exifShort && kind == exifLong { // some programs write it so, and viewers take it
+		if w.kind == exifShort && kind == exifLong { // some programs write LONG for SHORT, and viewers accept it
 			v.kind = kind
 		}
 		switch size := exifBytes[v.kind] * v.count; {
@@ -143,7 +143,7 @@ func (c *exifCopy) read(directory uint32, wanted []exifField) (values []exifValu
 func (c *exifCopy) write(to []byte, values []exifValue) []byte {
 	to = c.order.AppendUint16(to, uint16(len(values)))
 	first := len(to)
-	to = append(to, make([]byte, len(values)*fieldBytes+4)...) // no directory follows: that would be a thumbnail's
+	to = append(to, make([]byte, len(values)*fieldBytes+4)...) // the next-directory offset stays zero, so there is no thumbnail
 	for i, v := range values {
 		f := to[first+i*fieldBytes:]
 		c.order.PutUint16(f, v.tag)

@@ -4,13 +4,14 @@ import "slices"
 
 // A GIF is a list of images and extensions. The data of each is a list of blocks that begin with their length.
 
-// What stands first in each part of a GIF, and second in an extension.
+// GIF block introducers and extension labels.
 const (
 	gifExtension, gifImage, gifEnd      = 0x21, 0x2c, 0x3b
-	gifText, gifControl, gifApplication = 0x01, 0xf9, 0xff // text is drawn onto the picture; control has the pause after an image
+	gifText, gifControl, gifApplication = 0x01, 0xf9, 0xff // text is rendered in the image; control has the frame delay
 )
 
-// gifApplications has the first blocks of the applications that stay: two that repeat an animation, and a colour profile.
+// gifApplications identifies the application extensions to keep: two for looping an animation, and the colour
+// profile.
 var gifApplications = []string{"\x0bNETSCAPE2.0", "\x0bANIMEXTS1.0", "\x0bICCRGBG1012"}
 
 func examineGIF(p *Plan) error {
@@ -25,7 +26,7 @@ func examineGIF(p *Plan) error {
 		case kind == gifImage:
 			pictured = true
 			p.settle()
-			f.skip(8) // its place and size
+			f.skip(8) // the image's position and size
 			f.skip(paletteBytes(f.next(1)) + 1)
 			skipBlocks(f)
 		case kind == gifExtension:
@@ -35,13 +36,13 @@ func examineGIF(p *Plan) error {
 			if skipBlocks(f); !needed {
 				p.replace(span{start, f.from}, nil)
 			}
-		default: // also after the end of the file
+		default: // also reached if the file is truncated
 			return errDamaged
 		}
 	}
 }
 
-// paletteBytes returns the length of the palette that some flags announce.
+// paletteBytes returns the size of the colour table that a descriptor's flags declare.
 func paletteBytes(flags int64) int64 {
 	if flags&0x80 == 0 {
 		return 0

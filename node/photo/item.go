@@ -6,12 +6,12 @@ import (
 	"tertulia/chat"
 )
 
-// The box meta of a HEIC or an AVIF describes items: pictures, their tiles, and what programs have written about them.
-// Properties say how an item is shown.
+// The meta box of a HEIC or AVIF file describes items: images, their tiles, and metadata. Item properties
+// control how an item is displayed.
 
 var (
 	itemBoxes = names("hdlr dinf pitm iloc iinf iref iprp idat grpl")
-	// pictureItems lists the kinds of items that are coded pictures, or that put others together.
+	// pictureItems lists the item types that are coded images or are derived from other images.
 	pictureItems = names("hvc1 lhv1 hvt1 avc1 vvc1 av01 unci mski grid iden iovl tmap sato")
 	properties   = names(
 		"hvcC lhvC avcC vvcC av1C uncC cmpd mskC a1op a1lx lsel oinf tols", // for the decoder
@@ -23,7 +23,7 @@ var (
 
 const maxItems = 1 << 16
 
-// fate says what becomes of an item.
+// fate is how an item is treated during cleaning.
 type fate int
 
 const (
@@ -32,13 +32,13 @@ const (
 	itemExif
 )
 
-// hasItems reports whether a box meta is that of a picture. In a film it has texts.
+// hasItems reports whether a meta box describes images. In a video, it holds text metadata instead.
 func (c *container) hasItems(meta box) bool {
 	hdlr, ok := c.boxAt(meta.after(version))
 	return ok && hdlr.name == "hdlr" && c.handler(hdlr) == "pict"
 }
 
-// idBytes returns how many bytes the id of an item has in a box. They are 4 from a version on.
+// idBytes returns the size of an item id in b: 4 if the box's version is at least from, or else 2.
 func (c *container) idBytes(b box, from byte) int64 {
 	if c.file.byte(b.from) >= from {
 		return 4
@@ -60,7 +60,7 @@ func (c *container) items(meta box) {
 	c.itemProperties(find(list, "iprp"), fates)
 }
 
-// shownItems returns the main picture, and the items of which pictures are made.
+// shownItems returns the ids of the primary image, the auxiliary images, and the inputs of derived images.
 func (c *container) shownItems(meta []box) map[int64]bool {
 	pitm, iref := find(meta, "pitm"), find(meta, "iref")
 	shown := map[int64]bool{c.file.fields(pitm.after(version)).next(c.idBytes(pitm, 1)): true}
@@ -77,11 +77,12 @@ func (c *container) shownItems(meta []box) map[int64]bool {
 	return shown
 }
 
-// itemFates decides which items stay. All lose their names. The others get a kind that no viewer reads.
+// itemFates decides which items to keep and erases item names. Dropped items get the type "free", which
+// viewers ignore.
 func (c *container) itemFates(iinf box, shown map[int64]bool) map[int64]fate {
 	fates := make(map[int64]fate)
 	for _, infe := range c.boxes(iinf.after(version + c.idBytes(iinf, 1))) {
-		if infe.name != "infe" || c.file.byte(infe.from) < 2 || len(fates) == maxItems { // early versions have no kinds
+		if infe.name != "infe" || c.file.byte(infe.from) < 2 || len(fates) == maxItems { // versions before 2 have no item type
 			c.fail(errUnknown)
 		}
 		f := c.file.fields(infe.after(version))
@@ -91,7 +92,7 @@ func (c *container) itemFates(iinf box, shown map[int64]bool) map[int64]fate {
 		switch name := f.name(); {
 		case pictureItems[name]:
 			fates[id] = itemKept
-		case shown[id]: // a JPEG, for one, may have Exif data of its own
+		case shown[id]: // unknown format, such as JPEG, that may embed Exif data
 			fates[id] = itemKept
 			c.doubt(chat.UncleanedPart)
 			continue
@@ -106,9 +107,9 @@ func (c *container) itemFates(iinf box, shown map[int64]bool) map[int64]fate {
 	return fates
 }
 
-// itemPlaces notes where the data of the items is that stay.
+// itemPlaces reads the iloc box and records the data ranges of kept items and Exif items.
 func (c *container) itemPlaces(iloc, idat box, fates map[int64]fate) {
-	const inIdat = 1 // where an item is; 0 is the file
+	const inIdat = 1 // construction method; 0 means a file offset
 	f := c.file.fields(iloc.after(version))
 	later, idBytes := int64(min(c.file.byte(iloc.from), 1)), c.idBytes(iloc, 2) // later versions have two more fields
 	sizes := f.next(2)
@@ -120,7 +121,7 @@ func (c *container) itemPlaces(iloc, idat box, fates map[int64]fate) {
 		if where == inIdat {
 			base += idat.from
 		}
-		if lengthBytes == 0 || where > inIdat && item == itemKept { // to the end of the file, or within another item
+		if lengthBytes == 0 || where > inIdat && item == itemKept { // the data extends to the end of the file, or is in another item
 			c.fail(errUnknown)
 		}
 		for i := int64(0); i < extents && !f.bad && c.err == nil; i++ {
@@ -128,7 +129,7 @@ func (c *container) itemPlaces(iloc, idat box, fates map[int64]fate) {
 			from := base + f.next(offsetBytes)
 			switch s := (span{from, from + f.next(lengthBytes)}); {
 			case item == itemKept && s.from == s.to:
-				c.fail(errUnknown) // to the end of the file, too
+				c.fail(errUnknown) // a zero length also means "to the end of the file"
 			case item == itemKept:
 				c.need(s)
 			case item == itemExif && i == 0 && where <= inIdat && len(c.exifs) < maxItems:
@@ -139,9 +140,10 @@ func (c *container) itemPlaces(iloc, idat box, fates map[int64]fate) {
 	c.check(f)
 }
 
-// exifItem returns what stays of an item with Exif data. It begins with the number of bytes before that data.
+// exifItem returns the cleaned content of an Exif item, which starts with the offset of the Exif data. It
+// returns nil if nothing fits.
 func (c *container) exifItem(item span) []byte {
-	const empty = "MM\x00*\x00\x00\x00\x08\x00\x00\x00\x00\x00\x00" // viewers refuse a picture whose Exif data is none
+	const empty = "MM\x00*\x00\x00\x00\x08\x00\x00\x00\x00\x00\x00" // viewers reject an image with invalid Exif data
 	f := c.file.fields(item)
 	f.skip(f.next(4))
 	for _, exif := range [][]byte{c.file.exif(f.span), []byte(empty)} {
@@ -154,11 +156,11 @@ func (c *container) exifItem(item span) []byte {
 	return nil
 }
 
-// itemProperties drops the properties that are not known, unless an item that stays cannot do without them.
+// itemProperties drops unknown properties, unless a kept item marks them as essential.
 func (c *container) itemProperties(iprp box, fates map[int64]fate) {
 	list := c.boxes(iprp.span)
 	c.keep(list, propertyBoxes)
-	essential := make(map[int64]bool) // by the place in ipco, from 1 on
+	essential := make(map[int64]bool) // by 1-based index in ipco
 	for _, ipma := range list {
 		if ipma.name != "ipma" {
 			continue

@@ -6,28 +6,30 @@ import (
 	"slices"
 )
 
-// A JPEG is a list of segments, each with a marker and a length. The coded picture follows the segments that are scans.
+// A JPEG is a list of segments, each with a marker and a length. Compressed image data follows each
+// start-of-scan segment.
 
 // Markers of a JPEG.
 const (
-	markerFrame, markerLastFrame = 0xc0, 0xcf // with the next two among them
+	markerFrame, markerLastFrame = 0xc0, 0xcf // this range also includes the next two markers
 	markerHuffman, markerCoding  = 0xc4, 0xcc
 
 	markerRestart, markerLastRestart = 0xd0, 0xd7
 	markerEnd, markerScan            = 0xd9, 0xda
-	markerLastTable                  = 0xdf // tables and sizes stand between markerScan and this
+	markerLastTable                  = 0xdf // markers after markerScan up to this one are tables and sizes
 
 	markerJFIF, markerExif, markerICC, markerAdobe, markerLastApp = 0xe0, 0xe1, 0xe2, 0xee, 0xef
 	markerComment                                                 = 0xfe
 )
 
-// examineJPEG keeps the first picture. Telephones put others and films after its end, with all that they know.
+// examineJPEG plans the cleaning of a JPEG. It keeps only the first image, because phones append further
+// images and videos with full metadata.
 func examineJPEG(p *Plan) error {
 	var framed, scanned, turned bool // a frame, a scan and Exif data were seen
 	for at, coded := int64(2), false; ; {
 		start := p.file.nextMarker(at)
 		if !coded {
-			p.replace(span{at, start}, nil) // viewers skip what stands between segments
+			p.replace(span{at, start}, nil) // drop bytes between segments, which viewers skip
 		}
 		marker := p.file.byte(start + 1)
 		if marker == markerEnd && scanned {
@@ -51,9 +53,9 @@ func examineJPEG(p *Plan) error {
 			p.replace(whole, segment(marker, []byte(exifHead), p.file.exif(data)))
 		case marker == markerICC && p.file.begins(data, "ICC_PROFILE\x00"):
 		case marker == markerJFIF && p.file.begins(data, "JFIF\x00") && data.to-data.from >= 12:
-			p.replace(whole, segment(marker, p.file.bytes(data.from, 12), []byte{0, 0})) // the shape of a pixel, and no thumbnail
+			p.replace(whole, segment(marker, p.file.bytes(data.from, 12), []byte{0, 0})) // keep the pixel aspect ratio, drop the thumbnail
 		case marker == markerAdobe && p.file.begins(data, "Adobe") && data.to-data.from >= 12:
-			p.replace(whole, segment(marker, nil, p.file.bytes(data.from, 12))) // how the colours are coded
+			p.replace(whole, segment(marker, nil, p.file.bytes(data.from, 12))) // keep the colour transform
 		case marker >= markerJFIF && marker <= markerLastApp, marker == markerComment:
 			p.replace(whole, nil)
 		default:
@@ -70,7 +72,8 @@ func segment(marker byte, head, data []byte) []byte {
 	return slices.Concat(binary.BigEndian.AppendUint16([]byte{0xff, marker}, uint16(2+len(head)+len(data))), head, data)
 }
 
-// nextMarker returns where the next marker begins that is no part of a coded picture, or the end of the file.
+// nextMarker returns the offset of the next marker, skipping stuffed bytes and restart markers, or the file
+// size if there is none.
 func (s *source) nextMarker(at int64) int64 {
 	const step = 512 // bytes that are searched at once
 	for at < s.size {

@@ -6,10 +6,10 @@ import (
 	"tertulia/chat"
 )
 
-// The box moov describes the tracks of a film. Those of pictures and sound stay. The others hold time codes, chapters,
-// and what the sensors of the camera measured, positions among it.
+// The moov box describes a video's tracks. Picture and sound tracks are kept. Tracks with time codes,
+// chapters and sensor data, including GPS positions, are dropped.
 
-// The boxes that stay in each box of a film.
+// The child boxes to keep in each kind of parent box.
 var (
 	movieBoxes  = names("mvhd trak mvex")
 	extendBoxes = names("mehd trex")
@@ -20,28 +20,29 @@ var (
 	codingBoxes = names(
 		"avcC hvcC lhvC vvcC av1C vpcC esds d263 glbl dvcC dvvC dvwC hvcE btrt", // for the decoder
 		"colr gama chrm mdcv clli cclv amve SmDm CoLL logs",                     // colours
-		"pasp clap fiel ccst auxi almo st3d sv3d vexu hfov",                     // shape, transparency, two eyes
+		"pasp clap fiel ccst auxi almo st3d sv3d vexu hfov",                     // geometry, transparency, stereoscopy
 	)
 )
 
 var (
-	// pictureCodings lists the ways to code pictures whose frames carry no Exif data, as those of Motion JPEG may.
+	// pictureCodings lists the video codecs whose frames carry no Exif data, unlike Motion JPEG.
 	pictureCodings = names("avc1 avc3 hvc1 hev1 vvc1 vvi1 dvh1 dvhe dva1 dvav av01 vp08 vp09 mp4v s263 h263 apch apcn apcs apco ap4h ap4x")
-	// neededReferences lists what a track may be for another one: its transparency, its depth, a layer, a fallback.
+	// neededReferences lists the track reference types needed for playback, such as alpha, depth, layers and
+	// fallbacks.
 	neededReferences = names("auxl prem vdep vplx sbas scal fall folw forc")
-	// sphereID begins the box that says how a film is wrapped around its viewer, and also what made it.
+	// sphereID is the UUID of the spherical video box, which has the projection but also names the software.
 	sphereID = "\xff\xcc\x82\x63\xf8\x55\x4a\x93\x88\x14\x58\x7a\x02\x52\x1f\xdd"
 )
 
-// track is what the fragments of a film need to know of a track that stays.
+// track holds the defaults of a kept track that are needed to parse fragments.
 type track struct {
-	sampleBytes int64 // of a sample for which a fragment gives no size
+	sampleBytes int64 // default sample size
 }
 
 // movie examines the box moov, and reports whether fragments may follow it.
 func (c *container) movie(moov box) (fragmented bool) {
 	list := c.boxes(moov.span)
-	if find(list, "cmov").name != "" { // it is compressed
+	if find(list, "cmov").name != "" { // compressed movie header
 		c.fail(errUnknown)
 	}
 	c.keep(list, movieBoxes)
@@ -75,7 +76,7 @@ func (c *container) movie(moov box) (fragmented bool) {
 	return mvex.name != ""
 }
 
-// times returns where a header has the times at which something was made and changed.
+// times returns the span of the creation and modification times in a header box.
 func (c *container) times(header box) span {
 	return header.after(version).first(8 << min(c.file.byte(header.from), 1))
 }
@@ -93,7 +94,8 @@ func (c *container) track(trak box, chapters map[int64]bool) {
 		c.fail(errDamaged)
 	case kind == "vide" && !chapters[id], kind == "pict", kind == "auxv", kind == "soun":
 	case !chapters[id] && (kind == "sbtl" || kind == "subt" || kind == "text" || kind == "clcp"):
-		c.doubt(chat.UncleanedPart) // people need subtitles, but drones and dashboard cameras write positions into them
+		// Subtitles are kept, but drones and dashcams write positions into them.
+		c.doubt(chat.UncleanedPart)
 	default:
 		c.free(trak)
 		c.dropChunks(table)
@@ -128,7 +130,7 @@ func (c *container) track(trak box, chapters map[int64]bool) {
 	c.samples(table, kind == "soun")
 }
 
-// coding examines the box that says how the samples of a track are coded.
+// coding cleans a sample description, the box that identifies a track's codec.
 func (c *container) coding(b box, kind string) {
 	const vendorAt, compressorAt, compressorBytes, boxesAt = 12, 42, 32, 78
 	switch {

@@ -1,10 +1,10 @@
-// Package photo takes out of pictures and films what they tell of their author: the place, the time and the camera.
+// Package photo strips identifying metadata, such as location, time and camera, from images and videos.
 //
-// It keeps the parts that are known to be needed, and drops all others. Needed are the coded picture and sound, the
-// orientation, the colour space and the animation. Coded data is copied, never decoded.
+// It keeps only the parts known to be needed: the encoded image and sound, the orientation, the colour space
+// and the animation. Media data is copied, never decoded.
 //
-// Cleaning takes two passes, since a film may say at its end which of its bytes are needed. Examine reads the
-// structure of a file and makes a Plan. The plan then streams the clean file.
+// Cleaning takes two passes, because a video's index may be at its end. [Examine] parses the file's structure
+// and returns a [Plan], which then streams the cleaned file.
 package photo
 
 import (
@@ -18,9 +18,9 @@ import (
 	"tertulia/chat/picture"
 )
 
-const maxEdits = 1 << 19 // of one file
+const maxEdits = 1 << 19 // per file
 
-// Why the examination of a file ends early.
+// Errors that stop the analysis of a file.
 var (
 	errDamaged = errors.New("photo: the file is damaged")
 	errUnknown = errors.New("photo: the file has a needed part that is not understood")
@@ -38,28 +38,29 @@ func examinerOf(head []byte) func(*Plan) error {
 	return examiners[picture.MediaType(head)]
 }
 
-// Plan says how a file is cleaned.
+// Plan is the list of edits that clean a file.
 type Plan struct {
-	// Uncleaned says why the file may still tell of its author. It is "" for a clean file, and for one that is no
-	// picture or film. An uncleaned file loses only parts that were understood.
+	// Uncleaned is the reason why metadata may remain. It is "" if the file is fully cleaned or is not an
+	// image or video. Otherwise, only the parts that were understood are removed.
 	Uncleaned chat.Uncleaned
 
 	file    source
 	edits   []edit
-	settled int // so many edits are right even if the rest of the file is not understood
+	settled int // number of edits that stay valid if later parsing fails
 }
 
-// span is a part of a file, without the byte at to.
+// span is the byte range [from, to) of a file.
 type span struct{ from, to int64 }
 
-// edit puts other bytes in the place of a span.
+// edit replaces a span with other bytes.
 type edit struct {
 	span
 	with []byte
-	fill bool // zeros follow them, so that no byte of the file moves
+	fill bool // pad with zeros to the span's length, preserving offsets
 }
 
-// Examine plans the cleaning of a file. Its errors are those of reading the file.
+// Examine plans the cleaning of a file. It returns only read errors; a malformed file is reported in
+// Plan.Uncleaned.
 func Examine(file io.ReaderAt, size int64) (*Plan, error) {
 	p := &Plan{file: source{file: file, size: size}}
 	head := p.file.bytes(0, min(size, picture.HeadBytes))
@@ -72,7 +73,8 @@ func Examine(file io.ReaderAt, size int64) (*Plan, error) {
 	return p, p.file.err
 }
 
-// conclude puts the edits in order, after an examination that ended with err.
+// conclude sorts the edits and checks them for overlap. If the analysis failed with err, it keeps only those
+// known to be safe.
 func (p *Plan) conclude(err error) {
 	if len(p.edits) == maxEdits {
 		err, p.settled = errUnknown, 0
@@ -97,43 +99,44 @@ func (p *Plan) add(e edit) {
 	}
 }
 
-// replace puts other bytes in the place of a span. With none, it drops the span.
+// replace plans to replace s with the given bytes. If there are none, s is removed.
 func (p *Plan) replace(s span, with []byte) {
 	if int64(len(with)) != s.to-s.from || !bytes.Equal(with, p.file.bytes(s.from, s.to-s.from)) {
 		p.add(edit{span: s, with: with})
 	}
 }
 
-// overwrite puts other bytes, and zeros after them, in the place of a span that is at least as long. Like replace,
-// it avoids edits that change nothing, so that a clean file is not copied.
+// overwrite is like replace, but pads the new bytes with zeros to the length of s. Both skip edits that
+// change nothing, so that a clean file need not be copied.
 func (p *Plan) overwrite(s span, with []byte) {
 	if n := s.to - s.from; n > windowBytes || n > 0 && !bytes.Equal(bytes.TrimRight(p.file.bytes(s.from, n), "\x00"), bytes.TrimRight(with, "\x00")) {
 		p.add(edit{s, with, true})
 	}
 }
 
-// settle notes that a needed part stands where it should. So the file was read right up to there.
+// settle marks the edits so far as safe. It is called when an expected part is found, which shows that
+// parsing was correct up to there.
 func (p *Plan) settle() { p.settled = len(p.edits) }
 
-// doubt notes that the file stays uncleaned, though its examination goes on.
+// doubt records that metadata may remain, without stopping the analysis.
 func (p *Plan) doubt(why chat.Uncleaned) { p.Uncleaned = cmp.Or(p.Uncleaned, why) }
 
-// Changes reports whether the plan has anything to do.
+// Changes reports whether the plan modifies the file.
 func (p *Plan) Changes() bool { return len(p.edits) > 0 }
 
-// Reader returns the file as the plan makes it.
+// Reader returns a reader of the cleaned file.
 func (p *Plan) Reader() io.Reader {
 	return &edited{file: p.file.file, size: p.file.size, edits: p.edits}
 }
 
-// edited reads a file with edits.
+// edited is a reader that applies edits to a file.
 type edited struct {
 	file  io.ReaderAt
 	size  int64
-	at    int64  // in file
-	edits []edit // that are still to come
-	with  []byte // the rest of the present edit
-	zeros int64  // that follow it
+	at    int64  // current offset in file
+	edits []edit // edits not yet applied
+	with  []byte // unread bytes of the current edit
+	zeros int64  // unread padding of the current edit
 }
 
 // Read implements io.Reader.
@@ -165,24 +168,24 @@ func (r *edited) Read(b []byte) (int, error) {
 	}
 	n, err := r.file.ReadAt(b[:min(int64(len(b)), next-r.at)], r.at)
 	if r.at += int64(n); r.at == next {
-		err = nil // the file may end there, and an edit follow
+		err = nil // ignore io.EOF, as an edit may still follow
 	}
 	return n, err
 }
 
-// Clean returns a file without what it tells of its author. The type is taken from its first bytes.
+// Clean returns the content of r without identifying metadata. The format is detected from the first bytes.
 //
-// Deprecated: Clean holds the file in memory, and does not say whether it could be cleaned. Use Examine.
+// Deprecated: Clean holds the file in memory and does not report whether cleaning succeeded. Use Examine.
 func Clean(r io.Reader, _ string) io.ReadCloser {
 	file, err := io.ReadAll(r)
 	if err != nil {
 		return io.NopCloser(failing{err})
 	}
-	p, _ := Examine(bytes.NewReader(file), int64(len(file))) // memory can always be read
+	p, _ := Examine(bytes.NewReader(file), int64(len(file))) // reading from memory cannot fail
 	return io.NopCloser(p.Reader())
 }
 
-// failing is a reader that has only an error.
+// failing is a reader that always returns err.
 type failing struct{ err error }
 
 func (f failing) Read([]byte) (int, error) { return 0, f.err }

@@ -8,7 +8,7 @@ import (
 
 // A PNG is a list of chunks, each with a length, a name, data and a checksum.
 
-// pngChunks lists the chunks that stay.
+// pngChunks lists the chunk types to keep.
 var pngChunks = names(
 	"IHDR PLTE IDAT IEND CgBI tRNS bKGD pHYs sTER",      // the picture
 	"iCCP sRGB gAMA cHRM sBIT cICP mDCV mDCv cLLI cLLi", // its colours
@@ -42,7 +42,7 @@ func examinePNG(p *Plan) error {
 			return nil
 		case pngChunks[name]:
 			pictured = pictured || name == "IDAT"
-		case name[0] <= 'Z': // a capital says that the picture needs the chunk
+		case name[0] <= 'Z': // an upper-case first letter marks a critical chunk
 			return errUnknown
 		case name == "eXIf" && !turned && p.file.exif(data) != nil:
 			turned = true

@@ -2,10 +2,10 @@ package photo
 
 // A track is a list of samples. Tables in the box moov, or in fragments after it, say where they are.
 
-// untilNext is the end of a span that lasts until the next chunk of any track begins.
+// untilNext, as the end of a span, means that the span extends to the next chunk of any track.
 const untilNext = -1
 
-// chunkPlaces returns the box that says where the chunks of a track begin, and the size of its numbers.
+// chunkPlaces returns a track's chunk offset box and the size of each offset in bytes.
 func chunkPlaces(table []box) (places box, size int64) {
 	if places = find(table, "stco"); places.name != "" {
 		return places, 4
@@ -25,17 +25,18 @@ func (c *container) dropChunks(table []box) {
 	}
 }
 
-// samples notes the coded data that the tables of a track name. Samples lie one after another in chunks.
+// samples marks the media data referenced by a track's sample tables as needed. The samples of a chunk are
+// contiguous.
 func (c *container) samples(table []box, sound bool) {
 	places, placeBytes := chunkPlaces(table)
-	if find(table, "stz2").name != "" { // a short form of sizes that hardly any program writes
+	if find(table, "stz2").name != "" { // compact sample sizes, which are rare and unsupported
 		c.opaque = true
 		return
 	}
-	// Each table has a source of its own, so that reading them in turn reads each once.
+	// Give each table its own read buffer, so that alternating between them does not reread the file.
 	open := func(b box) *fields { return c.file.another().fields(b.after(version)) }
 	chunks, runs, sizes := open(places), open(find(table, "stsc")), open(find(table, "stsz"))
-	same, left := sizes.next(4), sizes.next(4) // the size of all samples, or 0; their number
+	same, left := sizes.next(4), sizes.next(4) // common sample size (0 if it varies), and sample count
 	runsLeft := runs.next(4)
 	var perChunk, nextRun int64
 	if runsLeft > 0 {
@@ -51,7 +52,7 @@ func (c *container) samples(table []box, sound bool) {
 		}
 		from, n := chunks.next(placeBytes), min(perChunk, left)
 		left -= n
-		if sound && same == 1 { // QuickTime counts so for plain sound, whatever its size
+		if sound && same == 1 { // QuickTime uses size 1 for all uncompressed audio
 			c.need(span{from, untilNext})
 		} else {
 			c.need(span{from, from + sum(sizes, n, same, 0, 0)})
@@ -65,8 +66,8 @@ func (c *container) samples(table []box, sound bool) {
 	}
 }
 
-// sum returns the size of n samples. Each has the same size if that is not 0. Else a table has their sizes,
-// with other bytes before and after each.
+// sum returns the total size of n samples. If same is not 0, each has that size. Otherwise the sizes are read
+// from table. before and after are the bytes to skip around each size.
 func sum(table *fields, n, same, before, after int64) (size int64) {
 	if same > 0 {
 		table.skip(n * (before + after))
@@ -81,7 +82,7 @@ func sum(table *fields, n, same, before, after int64) (size int64) {
 	return size
 }
 
-// Flags that say which fields the head of a track's fragment has, and which a run of its samples has.
+// Flags for the optional fields of a track fragment header (tfhd) and a track run (trun).
 const (
 	hasBase, hasCoding, hasDuration, hasSize, baseIsFragment = 0x1, 0x2, 0x8, 0x10, 0x20000
 
@@ -94,7 +95,7 @@ var (
 	trackFragmentBoxes = names("tfhd tfdt trun sdtp sbgp sgpd subs")
 )
 
-// bytesIf returns size if flags has a flag, else 0. A field of no bytes reads as 0.
+// bytesIf returns size if flag is set in flags, or else 0. Reading a field of size 0 yields 0.
 func bytesIf(flags, flag, size int64) int64 {
 	if flags&flag == 0 {
 		return 0
@@ -109,7 +110,7 @@ func (c *container) fragment(moof box) {
 		return
 	}
 	c.keep(list, fragmentBoxes)
-	at, known := moof.at, true // where the data of the track before ends
+	at, known := moof.at, true // end of the previous track's data
 	for _, traf := range list {
 		if traf.name != "traf" {
 			continue
@@ -131,7 +132,7 @@ func (c *container) fragment(moof box) {
 			base = moof.at
 		case known:
 			base = at
-		default: // players would look for its data in the wrong place
+		default: // the offset is relative to a dropped track, so playback would break
 			c.settled = 0
 			c.fail(errUnknown)
 		}
@@ -148,7 +149,8 @@ func (c *container) fragment(moof box) {
 	}
 }
 
-// run notes the coded data of a box trun, and returns where it ends. It begins at an offset from base, or else at at.
+// run marks the media data of a trun box as needed and returns its end. The data starts at base plus the
+// box's offset or, without an offset, at the position at.
 func (c *container) run(trun box, base, at, same int64) int64 {
 	f := c.file.fields(trun.span)
 	flags, n := f.next(version), f.next(4)

@@ -5,20 +5,20 @@ import (
 	"io"
 )
 
-const windowBytes = 64 << 10 // that are read from a file at once
+const windowBytes = 64 << 10 // size of the read buffer
 
-// source reads the file that is examined. It reads zeros outside the file and after an error, and no format takes
-// zeros for a sound structure.
+// source is a buffered random-access reader. It returns zeros beyond the end of the file and after an error,
+// which no format accepts as valid structure.
 type source struct {
 	file io.ReaderAt
 	size int64
 	err  error // of the first read that failed
 
 	window []byte // the bytes that were read last
-	from   int64  // where that begins
+	from   int64  // file offset of window
 }
 
-// bytes returns n bytes. The caller has limited n, and does not change them.
+// bytes returns n bytes from the offset at. The caller must bound n and must not modify the result.
 func (s *source) bytes(at, n int64) []byte {
 	if at < s.from || at+n > s.from+int64(len(s.window)) {
 		s.window, s.from = make([]byte, max(n, windowBytes)), at
@@ -39,18 +39,18 @@ func (s *source) begins(part span, text string) bool {
 	return part.to-part.from >= n && string(s.bytes(part.from, n)) == text
 }
 
-// fields reads the numbers of a span one after another. Their most significant byte comes first.
+// fields reads consecutive big-endian integers from a span.
 type fields struct {
 	file *source
-	span      // that is left
-	bad  bool // there was less than was read, or a number was larger than any file
+	span      // the unread part
+	bad  bool // a read passed the end, or a value exceeded maxNumber
 }
 
 func (s *source) fields(part span) *fields { return &fields{file: s, span: part} }
 
 const maxNumber = 1 << 48 // so that sums of numbers do not overflow
 
-// next reads a number of up to 8 bytes. After a bad one, all are 0.
+// next reads an integer of size bytes, at most 8. Once a read has failed, it always returns 0.
 func (f *fields) next(size int64) int64 {
 	if f.skip(size); f.bad || size > 8 {
 		f.bad = true
@@ -66,7 +66,7 @@ func (f *fields) next(size int64) int64 {
 	return int64(n)
 }
 
-// name reads four letters.
+// name reads a four-character code.
 func (f *fields) name() string {
 	if f.skip(4); f.bad {
 		return ""

@@ -5,26 +5,27 @@ import (
 	"slices"
 )
 
-// A WebP is a chunk of chunks, each with a name, a length and data that is filled up to an even length. The frames of
-// an animation have chunks, too.
+// A WebP file is a RIFF container of chunks, each with a name, a length and data padded to an even length.
+// Animation frames contain nested chunks.
 
 const (
 	chunkHead = 8  // bytes
 	riffHead  = 12 // bytes before the first chunk
 	frameHead = 16 // bytes before the first chunk of a frame
 
-	flagExif, flagXMP = 0x08, 0x04 // in the chunk VP8X: the file has these
+	flagExif, flagXMP = 0x08, 0x04 // VP8X flags for the presence of Exif and XMP data
 )
 
-// webp is the examination of a WebP.
+// webp holds the state for analysing a WebP file.
 type webp struct {
 	*Plan
-	flags    int64 // where VP8X has them; 0 = nowhere
+	flags    int64 // offset of the VP8X flags, or 0 if absent
 	pictured bool  // a coded picture was seen
-	turned   bool  // Exif data stays
+	turned   bool  // an Exif chunk is kept
 }
 
-// examineWebP changes nothing of a damaged file, since the lengths of its chunks would not fit any more.
+// examineWebP plans the cleaning of a WebP file. A damaged file is left unchanged, because partial edits
+// would invalidate the chunk lengths.
 func examineWebP(p *Plan) error {
 	w := webp{Plan: p}
 	end := chunkHead + int64(binary.LittleEndian.Uint32(p.file.bytes(4, 4)))
@@ -45,7 +46,8 @@ func examineWebP(p *Plan) error {
 	return nil
 }
 
-// chunks examines the chunks within the chunk that begins at parent, and returns by how many bytes that shrinks.
+// chunks cleans the children of the chunk at the offset parent, updates its length, and returns the number of
+// bytes removed.
 func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
 	for at := within.from; at < within.to; {
 		name, size := string(w.file.bytes(at, 4)), int64(binary.LittleEndian.Uint32(w.file.bytes(at+4, 4)))

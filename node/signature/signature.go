@@ -1,8 +1,9 @@
-// Package signature verifies Ed25519 signatures faster for keys that sign often.
+// Package signature speeds up Ed25519 verification for keys that sign often.
 //
-// All members must judge a signature alike, also one that was made to be doubtful. Verifying in batches
-// accepts some that crypto/ed25519 refuses. So this package computes the same equation as crypto/ed25519 for
-// each signature by itself. It only takes the multiples of the key from a table.
+// All members must agree on whether a signature is valid, even a maliciously crafted one, and batch
+// verification accepts some signatures that crypto/ed25519 rejects. So this package checks each signature
+// separately, with the same equation as crypto/ed25519. The speedup comes from precomputed tables of the
+// key's multiples.
 package signature
 
 import (
@@ -19,16 +20,17 @@ import (
 
 // Limits of a Verifier.
 const (
-	often     = 64          // valid signatures of a key until it gets a table, which costs as much as forty
-	maxTables = 64          // of 490 kB each
-	maxKeys   = 4096        // whose signatures are counted
-	keptFor   = time.Minute // then all tables and counts are dropped
+	// A key gets a table after this many valid signatures. Building one costs about 40 verifications.
+	often     = 64
+	maxTables = 64          // each table takes 490 kB
+	maxKeys   = 4096        // keys whose signatures are counted
+	keptFor   = time.Minute // all tables and counts are dropped after this long
 )
 
-// Bits of a scalar that one addition covers. They lie within two bytes.
+// Window sizes: the bits of a scalar that one table lookup covers. A window must fit within two bytes.
 const (
 	keyBits  = 8
-	baseBits = 10 // its table has 1.6 MB
+	baseBits = 10 // the base point's table takes 1.6 MB
 )
 
 var base = sync.OnceValue(func() *table { return newTable(edwards25519.NewGeneratorPoint(), baseBits) })
@@ -39,26 +41,27 @@ type key = [ed25519.PublicKeySize]byte
 type Verifier struct {
 	mu     sync.Mutex
 	counts map[key]int
-	tables map[key]*table // of the negated key
+	tables map[key]*table // multiples of each negated public key
 }
 
-// Verify returns what ed25519.Verify does.
+// Verify is equivalent to ed25519.Verify.
 func (v *Verifier) Verify(public ed25519.PublicKey, message, sig []byte) bool {
 	var c claims
 	return v.begin(&c, public, message, sig) && c.hold()
 }
 
-// VerifyRun returns what ordering.VerifyRun does. The signatures share the division that each needs at its end.
+// VerifyRun is equivalent to ordering.VerifyRun. The run's signatures share a single field inversion.
 func (v *Verifier) VerifyRun(run ordering.Run) (ordering.Verified, error) {
 	c := claims{make([]point, 0, len(run.Entries)+1), make([][32]byte, 0, len(run.Entries)+1)}
 	verified, err := ordering.VerifyRunBy(func(public ed25519.PublicKey, message, sig []byte) bool { return v.begin(&c, public, message, sig) }, run)
 	if !c.hold() {
-		return ordering.VerifyRunBy(v.Verify, run) // which tells where
+		return ordering.VerifyRunBy(v.Verify, run) // verify one by one to locate the bad signature
 	}
 	return verified, err
 }
 
-// begin reports whether a signature is valid, provided that c holds afterwards.
+// begin starts verifying a signature. If the key has a table, the last step is deferred to c, so a true
+// result counts only if [claims.hold] succeeds.
 func (v *Verifier) begin(c *claims, public, message, sig []byte) bool {
 	v.mu.Lock()
 	t := v.tables[key(public)]
@@ -73,7 +76,7 @@ func (v *Verifier) begin(c *claims, public, message, sig []byte) bool {
 	return valid
 }
 
-// count notes a valid signature, and makes the key's table when that pays.
+// count counts a valid signature by k, and builds k's table when the threshold is reached.
 func (v *Verifier) count(k key) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -95,7 +98,7 @@ func (v *Verifier) forget() {
 	v.counts, v.tables = nil, nil
 }
 
-// tableOf returns nil for a key that is no point of the curve.
+// tableOf builds the table for the negation of k. It returns nil if k is not a curve point.
 func tableOf(k key) *table {
 	a, err := new(edwards25519.Point).SetBytes(k[:])
 	if err != nil {
@@ -104,7 +107,8 @@ func tableOf(k key) *table {
 	return newTable(a.Negate(a), keyBits)
 }
 
-// claims are signatures that are valid if each point [S]B - [k]A has the encoding R (RFC 8032, 5.1.7, without the cofactor).
+// claims holds deferred signature checks. Each signature is valid if its point [S]B - [k]A encodes to R (RFC
+// 8032, 5.1.7, without the cofactor).
 type claims struct {
 	points      []point
 	commitments [][32]byte
@@ -125,7 +129,7 @@ func (c *claims) add(minusA *table, public, message, sig []byte) bool {
 	h.Write(message)
 	k, err := edwards25519.NewScalar().SetUniformBytes(h.Sum(make([]byte, 0, sha512.Size)))
 	if err != nil {
-		panic(err) // of the length alone
+		panic(err) // unreachable: only a wrong length fails
 	}
 	r := identity()
 	base().addTimes(&r, s)
@@ -134,7 +138,7 @@ func (c *claims) add(minusA *table, public, message, sig []byte) bool {
 	return true
 }
 
-// hold reports whether every claim holds. It may be called once.
+// hold reports whether all deferred checks pass. It may be called only once.
 func (c *claims) hold() bool {
 	if len(c.points) > 0 {
 		normalize(c.points)

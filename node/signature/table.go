@@ -5,7 +5,7 @@ import (
 	"filippo.io/edwards25519/field"
 )
 
-// The time of all this depends on its input, which is no secret.
+// The code in this file is not constant-time. That is safe because its inputs are public.
 
 // point has the extended coordinates of RFC 8032, 5.1.4.
 type point struct{ x, y, z, t field.Element }
@@ -41,7 +41,8 @@ func (p *point) add(q *addend, negated bool) {
 	p.t.Multiply(&e, &h)
 }
 
-// normalize divides x and y of all points by their z, with one inversion. It leaves z and t useless.
+// normalize divides x and y of all points by their z, using a single inversion. Afterwards z and t are
+// invalid.
 func normalize(points []point) {
 	var all, inverse field.Element
 	all.One()
@@ -59,7 +60,7 @@ func normalize(points []point) {
 	}
 }
 
-// encoding is that of a normalized point.
+// encoding returns the 32-byte encoding of p, which must be normalized.
 func (p *point) encoding() [32]byte {
 	b := [32]byte(p.y.Bytes())
 	b[31] |= byte(p.x.IsNegative() << 7)
@@ -100,7 +101,7 @@ func newTable(p *edwards25519.Point, bits int) *table {
 func (t *table) addTimes(sum *point, s *edwards25519.Scalar) {
 	var b [33]byte
 	copy(b[:], s.Bytes())
-	var chosen [256/keyBits + 1]addend // fetched first, so that the waits for memory overlap
+	var chosen [256/keyBits + 1]addend // load all addends first, so that the cache misses overlap
 	var negated [len(chosen)]bool
 	n, carry := 0, 0
 	for i, row := range t.rows {
