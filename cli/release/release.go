@@ -35,9 +35,9 @@ var (
 	ErrUnlisted  = errors.New("release: not in the sums")
 )
 
-// Sums are the sums of a release whose signature is right.
+// Sums holds a release's checksums, after their signature was verified.
 type Sums struct {
-	Title string // signed with them, as "Tertulia 0.2.0"
+	Title string // the signature's trusted comment, such as "Tertulia 0.2.0"
 	KeyID string // as minisign prints it
 	lines string
 }
@@ -61,8 +61,7 @@ func Open(key string, sums, signature []byte) (Sums, error) {
 	return Sums{signed.TrustedComment, fmt.Sprintf("%016X", public.ID()), string(sums)}, nil
 }
 
-// Find returns the name that a download has in the release. It goes by the content, because
-// browsers rename files.
+// Find returns the name of a download in the release. It matches by checksum, because browsers rename files.
 func (s Sums) Find(download io.Reader) (string, error) {
 	hash := sha256.New()
 	if _, err := io.Copy(hash, download); err != nil {

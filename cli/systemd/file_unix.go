@@ -12,8 +12,8 @@ import (
 	"syscall"
 )
 
-// IsJournal reports whether what is written to f goes to the journal. JOURNAL_STREAM alone
-// does not say so: programs that a service starts have it, too, and may write elsewhere.
+// IsJournal reports whether f is connected to the systemd journal. The presence of JOURNAL_STREAM is not
+// enough, because a service's child processes inherit it and may write elsewhere.
 func IsJournal(f *os.File) bool {
 	info, err := f.Stat()
 	if err != nil {
@@ -23,15 +23,15 @@ func IsJournal(f *os.File) bool {
 	return ok && os.Getenv("JOURNAL_STREAM") == fmt.Sprintf("%d:%d", s.Dev, s.Ino)
 }
 
-// HandBack gives the files that root has made in dir to the user that dir belongs to. Otherwise a service could not
-// start after `sudo tertulia restore`. It does nothing for other users, or if there is no dir.
+// HandBack changes the owner of root's files in dir to the owner of dir. Otherwise the service could not
+// start after `sudo tertulia restore`. It does nothing if the caller is not root or dir does not exist.
 func HandBack(dir string) error {
 	info, err := os.Stat(dir)
 	if err != nil || os.Geteuid() != 0 || info.Sys().(*syscall.Stat_t).Uid == 0 {
 		return nil // most computers have no service
 	}
 	owner := info.Sys().(*syscall.Stat_t)
-	root, err := os.OpenRoot(dir) // the user may have put links there
+	root, err := os.OpenRoot(dir) // keeps the owner's symlinks from escaping dir
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func handBack(root *os.Root, name string, to *syscall.Stat_t) error {
 	if err != nil {
 		return err
 	}
-	// A file with a second name may be one of the system.
+	// Skip files with several hard links, which could be links to system files.
 	if s := info.Sys().(*syscall.Stat_t); s.Uid != 0 || !info.IsDir() && s.Nlink > 1 {
 		return nil
 	}

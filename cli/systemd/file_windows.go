@@ -5,11 +5,11 @@ import (
 	"os"
 )
 
-// IsJournal reports whether what is written to f goes to the journal: there is none.
+// IsJournal always returns false on Windows.
 func IsJournal(*os.File) bool { return false }
 
-// HandBack does nothing: there is no service.
+// HandBack does nothing on Windows.
 func HandBack(string) error { return nil }
 
-// Owner is not known here.
+// Owner is not supported on Windows.
 func Owner(string) (string, error) { return "", errors.ErrUnsupported }

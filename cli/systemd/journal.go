@@ -2,13 +2,13 @@ package systemd
 
 import "io"
 
-// Journal returns a writer for lines that begin with their level, as WRN. It puts before each
-// the priority that the journal reads, see sd-daemon(3).
+// Journal returns a writer for log lines that start with their level, such as WRN. It prefixes each line with
+// the matching journal priority; see sd-daemon(3).
 func Journal(w io.Writer) io.Writer { return journal{w} }
 
 type journal struct{ io.Writer }
 
-// priorities are those of syslog, by level.
+// priorities maps log levels to syslog priority prefixes.
 var priorities = map[string]string{"DBG": "<7>", "INF": "<6>", "WRN": "<4>", "ERR": "<3>"}
 
 func (j journal) Write(line []byte) (int, error) {

@@ -1,5 +1,5 @@
-// Package systemd has what a program and systemd say to each other: whether the program is
-// ready and lives, its log, and the unit by which it is started. Elsewhere Notify does nothing.
+// Package systemd integrates the program with systemd: readiness and watchdog notifications, journal logging,
+// and the unit file. Outside systemd, Notify does nothing.
 package systemd
 
 import (
@@ -9,8 +9,7 @@ import (
 	"time"
 )
 
-// Notify tells systemd of a change, such as "READY=1", if systemd asked for that. See
-// sd_notify(3) for what there is to tell.
+// Notify sends a state such as "READY=1" to systemd, if NOTIFY_SOCKET is set. See sd_notify(3).
 func Notify(state string) error {
 	path := os.Getenv("NOTIFY_SOCKET")
 	if path == "" {
@@ -25,8 +24,8 @@ func Notify(state string) error {
 	return err
 }
 
-// Watchdog returns after how long without a "WATCHDOG=1" systemd restarts this process, 0
-// if never.
+// Watchdog returns how long systemd waits for "WATCHDOG=1" before it restarts this process, or 0 if there is
+// no watchdog.
 func Watchdog() time.Duration {
 	usec, err := strconv.ParseInt(os.Getenv("WATCHDOG_USEC"), 10, 64)
 	if pid := os.Getenv("WATCHDOG_PID"); err != nil || pid != "" && pid != strconv.Itoa(os.Getpid()) {

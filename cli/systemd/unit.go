@@ -13,31 +13,33 @@ const Name = "tertulia.service"
 
 // Unit says how systemd starts a node.
 type Unit struct {
-	System   bool     // for the machine; else for one user
+	System   bool     // a system unit rather than a user unit
 	Command  []string // the program and its arguments
-	Packaged bool     // it comes with the package for servers
-	// Of a unit for the machine: the data directory and the user that has it. Without a
-	// user, systemd makes one. Without Data, it makes StateDirectory.
+	Packaged bool     // shipped in the server package
+	// For a system unit, Data is the data directory and User is its owner. If User is empty, systemd
+	// allocates a user. If Data is empty, systemd creates StateDirectory.
 	User, Data string
-	Passphrase string // a file that only root can read, or "". Its copy is PassphraseCopy.
+	// Passphrase is the path of a passphrase file that only root can read, or "". systemd copies it to
+	// PassphraseCopy.
+	Passphrase string
 }
 
 const (
-	// StateDirectory is where systemd keeps data of a unit for the machine.
+	// StateDirectory is the default data directory of the system unit.
 	StateDirectory = "/var/lib/tertulia"
-	// PackagedFile is the unit for the machine that the package for servers has.
+	// PackagedFile is the path of the system unit that the server package installs.
 	PackagedFile = "/usr/lib/systemd/system/" + Name
-	// PassphraseCopy is what Command calls the passphrase's file.
+	// PassphraseCopy is the path by which Command refers to systemd's copy of the passphrase file.
 	PassphraseCopy = "${CREDENTIALS_DIRECTORY}/passphrase"
 )
 
-// HasFailed reports whether the last run of the unit for the machine has ended with an error.
+// HasFailed reports whether the system unit's last run failed.
 func HasFailed(ctx context.Context) bool {
 	result, err := exec.CommandContext(ctx, "systemctl", "show", "--property=Result", "--value", Name).Output()
 	return err == nil && strings.TrimSpace(string(result)) != "success"
 }
 
-// Packaged returns a unit of the package for servers: the one for the machine, or the one for any user.
+// Packaged returns the server package's system unit or user unit.
 func Packaged(system bool) Unit {
 	u := Unit{System: system, Packaged: true, Command: []string{"/usr/bin/tertulia", "--headless"}}
 	if system {
@@ -51,16 +53,16 @@ var unitText string
 
 var unit = template.Must(template.New(Name).Funcs(template.FuncMap{"quote": quote, "argument": argument}).Parse(unitText))
 
-// String returns the unit as its file has it.
+// String returns the content of the unit file.
 func (u Unit) String() string {
 	var b strings.Builder
 	if err := unit.Execute(&b, u); err != nil {
-		panic(err) // the template is ours
+		panic(err) // a bug in the embedded template
 	}
 	return b.String()
 }
 
-// argument writes a word of a command.
+// argument escapes one command-line argument for a unit file.
 func argument(word string) string {
 	if word != PassphraseCopy {
 		word = strings.ReplaceAll(word, `$`, `$$`)
@@ -68,7 +70,7 @@ func argument(word string) string {
 	return quote(word)
 }
 
-// quote writes a word of a list.
+// quote escapes one element of a space-separated list in a unit file.
 func quote(word string) string {
 	word = strings.NewReplacer(`\`, `\\`, `"`, `\"`, `%`, `%%`).Replace(word)
 	if strings.ContainsAny(word, " \t'\"\\;") || word == "" {

@@ -9,20 +9,20 @@ import (
 	"tertulia/cli/internal/command"
 )
 
-// bundle is a report for strangers. It has only what is listed here, and nothing that people
-// wrote or chose: a new field must be a number or one of our own words.
+// bundle is a diagnostic report that is safe to share. It must contain no user-supplied data: every new field
+// must be a number or a string defined by this program.
 type bundle struct {
 	Time    time.Time       `json:"time"`
 	Version string          `json:"version"`
 	Commit  string          `json:"commit"`
 	Build   string          `json:"build"`
 	System  string          `json:"system"`
-	Checks  map[string]bool `json:"checks"` // false: something is wrong
+	Checks  map[string]bool `json:"checks"` // whether each check passed
 	Key     string          `json:"key"`
 	Used    uint64          `json:"disk_used_bytes"`
 	Free    uint64          `json:"disk_free_bytes"`
 	Write   float64         `json:"durable_write_ms"`
-	Node    *bundleNode     `json:"node"` // null: none answers
+	Node    *bundleNode     `json:"node"` // null if no node responds
 }
 
 type bundleNode struct {
@@ -56,7 +56,7 @@ type bundleRoom struct {
 	Parked     int      `json:"parked"`
 	Diverged   uint64   `json:"diverged"`
 	Forked     int      `json:"forked"`
-	Replicas   []uint64 `json:"replicas"` // their final indexes, this node's first
+	Replicas   []uint64 `json:"replicas"` // each replica's final index, this node's first
 }
 
 func bundleOf(env command.Env, x *examination) bundle {

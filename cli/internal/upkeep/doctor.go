@@ -30,19 +30,19 @@ const (
 	doctorWait  = 10 * time.Second       // for the node to answer
 	durableSize = 4 << 10                // bytes of a write that is timed
 	durableRuns = 9                      // writes that are timed; the median counts
-	slowDisk    = 100 * time.Millisecond // a durable write that holds up a conversation
-	lostAfter   = time.Hour              // that a node has run before members that it does not reach may be lost
+	slowDisk    = 100 * time.Millisecond // a slower synced write is reported as a problem
+	lostAfter   = time.Hour              // uptime before suggesting that unreachable members are lost
 )
 
-// finding is what the doctor says of one thing.
+// finding is the result of one check by `tertulia doctor`.
 type finding struct {
 	Check   string `json:"check"`
 	OK      bool   `json:"ok"`
 	Message string `json:"message"`
 	Hint    string `json:"hint,omitempty"`
-	Skipped bool   `json:"skipped,omitempty"` // it could not be looked at; OK is set
+	Skipped bool   `json:"skipped,omitempty"` // the check could not run; OK is also set
 
-	advice bool // everything works, though OK is not set
+	advice bool // only a note, not a fault, although OK is false
 }
 
 func (f finding) mark() string {
@@ -95,21 +95,21 @@ func doctorCommand(env command.Env, m machine) *cobra.Command {
 			}
 		}
 		if slices.ContainsFunc(x.findings, func(f finding) bool { return !f.OK }) {
-			return terminal.ErrRefused // it was said already
+			return terminal.ErrRefused // the failure was already printed
 		}
 		return nil
 	})
 	return cmd
 }
 
-// examination is all that the doctor looked at.
+// examination collects the findings and measurements of `tertulia doctor`.
 type examination struct {
 	machine  machine
 	findings []finding
 	key      datakey.Place
 	used     uint64        // bytes
 	free     uint64        // bytes
-	write    time.Duration // a durable one; 0: the disk took none
+	write    time.Duration // latency of a synced write; 0 if writing failed
 	status   *chat.Status  // nil: no node answers
 }
 
@@ -121,7 +121,7 @@ func (x *examination) wrong(check, message, hint string) {
 	x.findings = append(x.findings, finding{Check: check, Message: message, Hint: hint})
 }
 
-// failed is wrong with the words of an error.
+// failed records a failed check with the message and hint of err.
 func (x *examination) failed(check string, err error) {
 	message, hint := terminal.Words(err)
 	x.wrong(check, message, hint)
@@ -167,7 +167,7 @@ func (x *examination) examineDisk(dir string) {
 	x.well("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
 }
 
-// durableWrite returns how long a small write takes until it would survive a power cut.
+// durableWrite returns the median latency of a small write and fsync in dir.
 func durableWrite(dir string) (time.Duration, error) {
 	f, err := os.CreateTemp(dir, "doctor-")
 	if err != nil {
@@ -190,7 +190,7 @@ func durableWrite(dir string) (time.Duration, error) {
 	return took[len(took)/2], nil
 }
 
-// examineNetwork looks for a way out of this computer.
+// examineNetwork checks that this computer has a network address.
 func (x *examination) examineNetwork() {
 	all := x.machine.addrs()
 	var addrs []string
@@ -210,7 +210,7 @@ func (x *examination) examineNetwork() {
 	}
 }
 
-// examineNode asks the node, if one runs, for what only it knows.
+// examineNode queries the running node, if any, to check ports, members and warnings.
 func (x *examination) examineNode(ctx context.Context, dir string) {
 	ctx, cancel := context.WithTimeout(ctx, doctorWait)
 	defer cancel()
@@ -245,22 +245,23 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	default:
 		x.well("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
 	}
-	rooms, _ := c.Rooms(ctx) // without them, a join that is stuck goes unnamed
+	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
 }
 
-// adviceKinds are the warnings that tell of no fault.
+// adviceKinds are the warnings that are informational, not faults.
 var adviceKinds = []chat.WarningKind{chat.WarnLoneAdmin, chat.WarnNewcomer, chat.WarnOlder, chat.WarnNewer, chat.WarnUpload}
 
 func (x *examination) examineWarnings(s *chat.Status) {
 	for _, w := range s.Warnings {
 		if w.Kind == chat.WarnNoNetwork {
-			continue // examineNetwork has said it
+			continue // already reported by examineNetwork
 		}
 		message, hint := terminal.WarningWords(w)
 		waits := w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway
-		if w.Kind == chat.WarnMajority && s.Uptime < lostAfter || waits && reach.NamesCause(s.Warnings) { // nothing says that they are lost
+		// Do not suggest recovery while there is no sign that the voters are lost for good.
+		if w.Kind == chat.WarnMajority && s.Uptime < lostAfter || waits && reach.NamesCause(s.Warnings) {
 			hint = "People can go on writing. Their messages become final then."
 		}
 		x.findings = append(x.findings, finding{
@@ -276,7 +277,7 @@ func inRoom(w chat.Warning) string {
 	return "(" + w.Room + ")"
 }
 
-// mailboxesOf returns the mailboxes of the person and of all rooms, as far as the node tells them.
+// mailboxesOf returns the user's personal mailboxes and those of all rooms, ignoring errors.
 func mailboxesOf(ctx context.Context, c *client.Client) []chat.Mailbox {
 	all, _ := c.Mailboxes(ctx, "")
 	rooms, _ := c.Rooms(ctx)
@@ -286,11 +287,12 @@ func mailboxesOf(ctx context.Context, c *client.Client) []chat.Mailbox {
 	return all
 }
 
-// membersAmong returns the members and mailboxes: the peers without the strangers of the local network.
+// membersAmong returns the peers that are members or mailboxes, omitting unrelated nodes on the local
+// network.
 func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers []chat.Peer) {
 	states := make(map[string]chat.PeerState) // by peer id
 	for _, r := range s.Rooms {
-		members, _ := c.Members(ctx, r.ID) // a room that is gone meanwhile has none
+		members, _ := c.Members(ctx, r.ID) // the room may have been deleted meanwhile
 		for _, m := range members {
 			states[m.PeerID] = m.State
 		}
@@ -303,16 +305,18 @@ func membersAmong(ctx context.Context, c *client.Client, s *chat.Status) (peers 
 	for _, p := range s.Peers {
 		state, member := states[p.PeerID]
 		if member && p.State == chat.PeerSuspected {
-			p.State = state // connected, if the silence is brief
+			p.State = state // a member counts as connected during a brief outage
 		}
-		if member || p.State != chat.PeerConnected && p.State != chat.PeerSuspected { // a node misses only members
+		// The node lists an absent peer only if it is a member.
+		if member || p.State != chat.PeerConnected && p.State != chat.PeerSuspected {
 			peers = append(peers, p)
 		}
 	}
 	return peers
 }
 
-// examinePeers tells which members are reached, and how. ports are those of this node.
+// examinePeers reports which members are connected, and how. ports lists this node's ports, for the firewall
+// hint.
 func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []chat.Peer, ports string) {
 	reached, away := []string{}, 0
 	for _, p := range members {
@@ -334,7 +338,7 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	case len(members) == 0 && asking >= 0:
 	case len(members) == 0:
 		x.well("members", "nobody else is in a room of this node yet")
-	case len(reached) == 0 && reach.NamesCause(s.Warnings): // another line says why
+	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
 		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
 			"Look whether they run, and whether this computer is online. "+firewall)
@@ -364,7 +368,7 @@ func portsOf(addrs []string) (ports []string) {
 	return ports
 }
 
-// writeBundle writes a report that may be shown to strangers, for the owner to read first.
+// writeBundle writes the shareable diagnostic report to a new file that only its owner can read.
 func writeBundle(env command.Env, name string, x *examination) error {
 	name, err := filepath.Abs(name)
 	if err != nil {

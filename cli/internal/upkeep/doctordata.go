@@ -17,16 +17,17 @@ import (
 	"tertulia/storage/datakey"
 )
 
-// doctorAccess returns what the doctor opens the data with. At a terminal it asks for a passphrase that is needed.
+// doctorAccess returns the credentials for checking the data. On a terminal, it prompts for the passphrase if
+// one is needed.
 func doctorAccess(ctx context.Context, env command.Env, data, file string, json bool) (datakey.Access, error) {
 	access, err := env.Access(file)
 	if place, _ := datakey.Where(data); place == datakey.Passphrase && file == "" && !json && command.IsTerminal(env.In) {
-		access.Passphrase, _ = env.ReadPassphrase(ctx, "Passphrase of the data (Enter skips its check): ") // the findings say that none was given
+		access.Passphrase, _ = env.ReadPassphrase(ctx, "Passphrase of the data (Enter skips its check): ") // on error, the check is reported as skipped
 	}
 	return access, err
 }
 
-// examineOwner looks at who may read the data. It returns false if this user may not.
+// examineOwner checks the owner and permissions of dir. It returns false if the current user cannot read it.
 func (x *examination) examineOwner(dir string) bool {
 	info, err := os.Stat(dir)
 	if err != nil {
@@ -49,14 +50,14 @@ func (x *examination) examineOwner(dir string) bool {
 	return true
 }
 
-// examineData judges key, database and journal as a node does.
+// examineData checks the key, database and journal by the same rules as a starting node.
 func (x *examination) examineData(ctx context.Context, dir string, access datakey.Access) {
-	x.key, _ = datakey.Where(dir) // Examine has the error
+	x.key, _ = datakey.Where(dir) // node.Examine reports the error
 	err := node.Examine(ctx, dir, access)
 	switch ofKey := errors.Is(err, storage.ErrKey); {
 	case ofKey && x.key == datakey.Passphrase && access.Passphrase == "":
 		x.skipped("It was not checked for damage: that needs its passphrase.", "Name the file that has it with --passphrase-file FILE.")
-	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the node has opened the keyring
+	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the running node could open the keyring
 		x.skipped("It was not checked for damage: its keyring does not open here.", "Run this with the program for desktops, on the desktop where the node runs.")
 	case ofKey:
 		x.wrong("data", "A node cannot start with it, because of a key.", "")
@@ -64,7 +65,7 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 		return
 	case err != nil:
 		x.failed("data", err)
-	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // it is open to others
+	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // examineOwner has reported loose permissions
 	case x.key == "" && !storage.Exists(dir):
 		x.well("data", "%s, closed to others; there is no database yet", dir)
 	default:
@@ -82,7 +83,7 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	}
 }
 
-// skipped says that the data could not be looked into.
+// skipped records that the data check could not run.
 func (x *examination) skipped(message, hint string) {
 	x.findings = append(x.findings, finding{Check: "data", OK: true, Skipped: true, Message: message, Hint: hint})
 }

@@ -17,8 +17,9 @@ import (
 	"tertulia/internal/meeting/minutes"
 )
 
-// isMinutes reports whether a file is a page of minutes, from its size and its beginning. It leaves a file that cannot
-// be opened to the check of exports.
+// isMinutes reports whether path is an HTML page of minutes, judging by its first bytes. It fails for PDFs
+// and oversized pages. For a file that cannot be opened, it returns false and leaves the error to the export
+// check.
 func isMinutes(path string) (bool, error) {
 	info, err := os.Stat(path)
 	if err != nil || !info.Mode().IsRegular() {
@@ -44,7 +45,7 @@ func isMinutes(path string) (bool, error) {
 	return true, nil
 }
 
-// verifyMinutes prints what a page of minutes proves, or where it was changed.
+// verifyMinutes verifies a page of minutes, and prints either a summary or where the page was altered.
 func verifyMinutes(env command.Env, path string, asJSON bool) error {
 	page, err := os.Open(path)
 	if err != nil {
@@ -58,7 +59,7 @@ func verifyMinutes(env command.Env, path string, asJSON bool) error {
 		if err := jsonline.Write(env.Out, faultLine{false, fault.Line, fault.Message, fault.Part, fault.Reason}); err != nil {
 			return err
 		}
-		return terminal.ErrRefused // it was said already
+		return terminal.ErrRefused // the failure was already printed
 	case refused:
 		fmt.Fprintln(env.Out, terminal.Escape(fmt.Sprintf("%s: not sound. %v", path, fault)))
 		return terminal.ErrRefused
@@ -94,7 +95,7 @@ type faultLine struct {
 	Reason  string `json:"reason"`
 }
 
-// minutesLine is sound minutes as JSON.
+// minutesLine is the JSON output for minutes that passed verification.
 type minutesLine struct {
 	Sound     bool         `json:"sound"`
 	Version   int          `json:"version"`
@@ -133,7 +134,7 @@ type resultLine struct {
 	Verdict  chat.Verdict  `json:"verdict,omitempty"`
 
 	Author     keyLine `json:"author"`
-	Unofficial bool    `json:"unofficial,omitempty"` // no administrator opened it, so it has no verdict
+	Unofficial bool    `json:"unofficial,omitempty"` // not created by an administrator, so there is no verdict
 }
 
 func lineOfMinutes(m *minutes.Minutes) minutesLine {

@@ -79,7 +79,7 @@ func setPassphrase(ctx context.Context, env command.Env, dir string, remove bool
 	return nil
 }
 
-// newPassphrase reads a passphrase, from a terminal twice.
+// newPassphrase reads a new passphrase. On a terminal, it asks a second time to confirm.
 func newPassphrase(ctx context.Context, env command.Env, prompt string) (string, error) {
 	next, err := env.ReadPassphrase(ctx, prompt)
 	if err != nil || !command.IsTerminal(env.In) {

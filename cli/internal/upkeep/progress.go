@@ -14,17 +14,17 @@ import (
 
 const (
 	progressEvery = 200 * time.Millisecond
-	tidyWait      = 5 * time.Second // for an interrupted command to remove what it has begun
+	tidyWait      = 5 * time.Second // time allowed for an interrupted command to clean up
 )
 
-// progress tells a person at a terminal how far a long command is.
+// progress shows a progress line on the terminal during a long command.
 type progress struct {
-	out  io.Writer // nil: nobody looks
+	out  io.Writer // nil if stderr is not a terminal
 	last time.Time
-	size int64 // bytes that went through copying
+	size int64 // bytes copied so far
 }
 
-// newProgress says at once what is done now.
+// newProgress starts a progress line with the text what.
 func newProgress(env command.Env, what string) *progress {
 	now := &progress{}
 	if command.IsTerminal(env.Err) {
@@ -47,22 +47,22 @@ func (p *progress) checked(messages uint64) {
 	}
 }
 
-// Write counts the bytes of a copy, and tells how many there were.
+// Write counts the bytes copied and updates the progress line.
 func (p *progress) Write(b []byte) (int, error) {
 	p.size += int64(len(b))
 	p.tell("%.1f MB copied", float64(p.size)/1e6)
 	return len(b), nil
 }
 
-// end removes what tell has written.
+// end erases the progress line.
 func (p *progress) end() {
 	if p.out != nil {
 		fmt.Fprint(p.out, "\r\x1b[K")
 	}
 }
 
-// withCleanup runs a command that removes what it has begun when ctx ends. Until that is done,
-// another signal does not kill it.
+// withCleanup runs do, which must clean up after itself when ctx ends. It waits up to [tidyWait] for that,
+// ignoring further interrupt signals.
 func withCleanup(ctx context.Context, do func() error) error {
 	more := make(chan os.Signal, 1)
 	signal.Notify(more, os.Interrupt, syscall.SIGTERM)
@@ -77,7 +77,7 @@ func withCleanup(ctx context.Context, do func() error) error {
 	select {
 	case err := <-done:
 		return err
-	case <-time.After(tidyWait): // it may read from a pipe, which nothing interrupts
+	case <-time.After(tidyWait): // do may be blocked reading a pipe
 		return ctx.Err()
 	}
 }

@@ -23,7 +23,7 @@ import (
 	"tertulia/internal/file/userfile"
 )
 
-// serviceFlags say which unit is meant, and what it starts.
+// serviceFlags select the systemd unit and the settings of its node.
 type serviceFlags struct {
 	system, user bool
 	data         string
@@ -69,7 +69,7 @@ func serviceCommand(env command.Env) *cobra.Command {
 	add("uninstall", "Stop the node and remove the unit; the data stays", func(ctx context.Context, s service) error { return s.uninstall(ctx) })
 	add("status", "Show what systemd knows of the node, and the end of its log", func(ctx context.Context, s service) error {
 		if s.systemctl(ctx, "status", systemd.Name) != nil {
-			return terminal.ErrRefused // it does not run, and systemctl has said so
+			return terminal.ErrRefused // not running; systemctl has printed that
 		}
 		return nil
 	})
@@ -80,10 +80,10 @@ func serviceCommand(env command.Env) *cobra.Command {
 type service struct {
 	env command.Env
 	*serviceFlags
-	file string // of the unit
+	file string // path of the unit file
 }
 
-// newService settles for whom the service is.
+// newService chooses between the system unit and the user unit, and checks permissions.
 func newService(env command.Env, f *serviceFlags) (service, error) {
 	if f.system && f.user {
 		return service{}, chat.Errorf(chat.CodeInvalid, "--system and --user exclude each other.")
@@ -103,7 +103,7 @@ func newService(env command.Env, f *serviceFlags) (service, error) {
 	return s, nil
 }
 
-// packaged reports whether systemd uses the unit of the package for servers.
+// packaged reports whether systemd uses the unit installed by the server package.
 func (s service) packaged() bool {
 	_, ofPackage := os.Stat(systemd.PackagedFile)
 	_, own := os.Stat(s.file)
@@ -167,7 +167,7 @@ func (s service) install(ctx context.Context) error {
 	return nil
 }
 
-// unit returns the unit for the program and the data as they are.
+// unit builds the systemd unit from the flags and the path of this executable.
 func (s service) unit() (systemd.Unit, error) {
 	u := systemd.Unit{System: s.system}
 	own, err := os.Executable()
@@ -256,7 +256,7 @@ func (s service) uninstall(ctx context.Context) error {
 	return s.systemctl(ctx, "daemon-reload")
 }
 
-// systemctl runs systemctl, and says so.
+// systemctl prints a systemctl command and runs it.
 func (s service) systemctl(ctx context.Context, args ...string) error {
 	if !s.system {
 		args = append([]string{"--user"}, args...)

@@ -1,5 +1,5 @@
-// Package upkeep has the commands that look after a node and its data: backups, passphrase, checks,
-// the service, measurements and the version. It knows no window, and writes in no room of a person.
+// Package upkeep implements the maintenance commands: backup, restore, passphrase, verify, doctor, service,
+// bench and version. They open no window and never write to the user's rooms.
 package upkeep
 
 import (
@@ -13,7 +13,7 @@ import (
 	"tertulia/storage"
 )
 
-// Commands returns the commands that look after a node.
+// Commands returns the maintenance commands.
 func Commands(env command.Env) []*cobra.Command {
 	return commandsOn(env, machine{p2p.NetworkAddrs, durableWrite, storage.HasPermissions})
 }
@@ -25,7 +25,7 @@ func commandsOn(env command.Env, m machine) []*cobra.Command {
 	}
 }
 
-// machine is what the doctor measures of this computer.
+// machine holds the system probes of `tertulia doctor`, so that tests can replace them.
 type machine struct {
 	addrs          func() []netip.Addr
 	durableWrite   func(dir string) (time.Duration, error)

@@ -34,7 +34,7 @@ changed. That needs no node and no data.`,
 	}
 	command.PathFlag(cmd, &phrase, "passphrase-file", "", "open a data directory with the passphrase in this `FILE`")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print what minutes prove as JSON")
-	cmd.PreRun = func(*cobra.Command, []string) { askedJSON = asJSON } // and not by the environment
+	cmd.PreRun = func(*cobra.Command, []string) { askedJSON = asJSON } // runs before the environment can set the flag
 	cmd.RunE = env.Action(func(ctx context.Context, args []string) error {
 		for _, path := range args {
 			switch isPage, err := isMinutes(path); {
@@ -105,7 +105,7 @@ func verify(ctx context.Context, env command.Env, path string, rooms []*node.Sav
 		}
 	}
 	if !sound {
-		return terminal.ErrRefused // it was said already
+		return terminal.ErrRefused // the failure was already printed
 	}
 	return nil
 }
@@ -113,8 +113,8 @@ func verify(ctx context.Context, env command.Env, path string, rooms []*node.Sav
 // nameOf returns the name of a room, or of the file that it is in.
 func nameOf(r *node.SavedRoom, path string) string { return terminal.Escape(cmp.Or(r.Name, path)) }
 
-// report prints what a check has found, and reports whether the room is sound. A file without
-// signatures is not: anybody could have written it. An archive of such a file is as it was imported.
+// report prints the result of a check and reports whether the room passed. An unsigned file fails, because
+// anybody could have written it. An archive imported from such a file passes.
 func report(env command.Env, name string, found node.Checked, isFile bool) bool {
 	switch {
 	case found.Err != nil:
@@ -129,7 +129,7 @@ func report(env command.Env, name string, found node.Checked, isFile bool) bool 
 	return true
 }
 
-// compare compares the rooms that are in both places.
+// compare compares the histories of the rooms that both paths contain.
 func compare(ctx context.Context, env command.Env, paths []string, saved [][]*node.SavedRoom) error {
 	compared, equal := 0, true
 	for _, a := range saved[0] {
@@ -151,7 +151,7 @@ func compare(ctx context.Context, env command.Env, paths []string, saved [][]*no
 		fmt.Fprintf(env.Out, "%s and %s have no room in common.\n", paths[0], paths[1])
 	}
 	if compared == 0 || !equal {
-		return terminal.ErrRefused // it was said already
+		return terminal.ErrRefused // the failure was already printed
 	}
 	return nil
 }
@@ -185,7 +185,7 @@ func reportBoth(env command.Env, paths []string, names [2]string, found [2]node.
 	return sound
 }
 
-// recordWords names a message to a person: who wrote it, when, and its text.
+// recordWords formats a message's author, time and text.
 func recordWords(r *archive.Record) string {
 	at := time.UnixMilli(int64(r.Timestamp * 1000)).Format("2 January 2006 15:04:05")
 	if r.Type != archive.Chat && r.OrderHash != "" {

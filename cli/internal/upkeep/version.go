@@ -34,7 +34,8 @@ func versionCommand(env command.Env) *cobra.Command {
 		switch {
 		case check != "":
 			return checkDownload(env, check, key, json)
-		case cmd.Flags().Changed("check") || cmd.Flags().Changed("key"): // a script must not take the version for a yes
+		// Fail, so that a script with an empty file name does not take the exit status for a passed check.
+		case cmd.Flags().Changed("check") || cmd.Flags().Changed("key"):
 			return chat.Errorf(chat.CodeInvalid, "The file to check is missing.").WithHint("Write: tertulia version --check FILE")
 		}
 		if json {
@@ -50,10 +51,11 @@ func versionCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// maxSumsBytes limits the sums of a release, and their signature.
+// maxSumsBytes limits the size of a release's checksum and signature files.
 const maxSumsBytes = 1 << 20
 
-// checkDownload is `tertulia version --check`. key is a public key, a file that has one, or "" for that of this program.
+// checkDownload implements `tertulia version --check`. key is a public key, the path of a key file, or "" for
+// the built-in key.
 func checkDownload(env command.Env, file, key string, json bool) error {
 	download, err := command.OpenFile(file)
 	if err != nil {
@@ -84,7 +86,7 @@ func checkDownload(env command.Env, file, key string, json bool) error {
 	return err
 }
 
-// openSums returns the sums in dir, if key has signed them.
+// openSums reads the checksums in dir and verifies their signature with key.
 func openSums(dir, key string) (release.Sums, error) {
 	public, err := releaseKey(key)
 	if err != nil {
@@ -125,8 +127,8 @@ func releaseKey(given string) (string, error) {
 	return given, nil
 }
 
-// readBeside reads a file that belongs beside a download. Of one that is too long it reads the beginning, which
-// no signature matches.
+// readBeside reads the checksum or signature file next to a download. An oversized file is truncated, so that
+// verification fails.
 func readBeside(dir, name string) ([]byte, error) {
 	f, err := command.OpenFile(filepath.Join(dir, name))
 	if e, ok := errors.AsType[*chat.Error](err); ok && e.Code == chat.CodeNotFound {

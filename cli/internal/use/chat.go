@@ -13,8 +13,8 @@ import (
 	"tertulia/client/terminal"
 )
 
-// defaultWait is how long `chat` waits until a room is joined, unless a person sits at a terminal,
-// and at the end of its input until every message is sent or, with --until final, final.
+// defaultWait is the default of --wait. It limits how long a non-interactive `chat` waits for a join, and how
+// long `chat` waits after its input ends for messages to be sent (or final, with --until final).
 const defaultWait = 10 * time.Second
 
 func chatCommand(env command.Env) *cobra.Command {
@@ -84,7 +84,8 @@ func chatCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// tellCauses says why messages do not arrive in a room, as far as that is known. It says nothing if the node does not answer.
+// tellCauses prints the warnings that may explain why a room's messages are not delivered. It prints nothing
+// if the node is unreachable.
 func tellCauses(ctx context.Context, env command.Env, c *client.Client, room string) {
 	view, _ := c.View(ctx)
 	for _, w := range view.Warnings {

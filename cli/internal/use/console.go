@@ -19,11 +19,11 @@ import (
 // sizeChanged is SIGWINCH, a name that package syscall lacks on Windows.
 const sizeChanged = syscall.Signal(28)
 
-// sizePause is the time between two looks at the size of a console of Windows.
+// sizePause is the interval for polling the console's size on Windows.
 const sizePause = 200 * time.Millisecond
 
-// console returns the terminal at which a person sits. It returns nil when stdin or
-// stdout is no terminal, or the terminal cannot move its cursor.
+// console returns the interactive terminal. It returns nil if stdin or stdout is not a terminal, or if TERM
+// is "dumb".
 func console(env command.Env) *terminal.Console {
 	in, _ := env.In.(*os.File)
 	out, _ := env.Out.(*os.File)
@@ -55,8 +55,8 @@ func console(env command.Env) *terminal.Console {
 	}
 }
 
-// watchSize sends a signal after each change of the size, until stop is called. Windows has no such
-// signal, and its events about the size are lost when keys are read as text. So there it polls.
+// watchSize signals resized whenever the terminal's size changes, until stop is called. On Windows it polls,
+// because there is no SIGWINCH and resize events are lost when input is read as text.
 func watchSize(system string, size func() (columns, rows int), resized chan<- os.Signal) (stop func()) {
 	if system != "windows" {
 		signal.Notify(resized, sizeChanged)
@@ -76,7 +76,7 @@ func watchSize(system string, size func() (columns, rows int), resized chan<- os
 				columns, rows = c, r
 				select {
 				case resized <- sizeChanged:
-				default: // one waits already
+				default: // a signal is already pending
 				}
 			}
 		}

@@ -14,7 +14,7 @@ import (
 
 const whereUsage = "`NAME` of a room in which the person writes; empty = any"
 
-// directCommands are those of `rooms` for direct conversations and notes.
+// directCommands returns the subcommands of `rooms` for direct conversations and notes.
 func directCommands(env command.Env) []*cobra.Command {
 	var room string
 	direct := openCommand(env, "direct MEMBER", "Open the conversation with one person; you can write there at once", &room)
@@ -67,7 +67,7 @@ func requestCommand(env command.Env, use, short, done string, accept bool) *cobr
 	return cmd
 }
 
-// blockCommands are those of `members` for blocking.
+// blockCommands returns the subcommands of `members` for blocking people.
 func blockCommands(env command.Env) []*cobra.Command {
 	list := &cobra.Command{Use: "blocked", Short: "List the people whom you have blocked"}
 	flags := addClientFlags(list)

@@ -47,7 +47,7 @@ without signatures. With --output, the files that this node has go into a folder
 			return chat.Errorf(chat.CodeInvalid, "--format is `json`, `jsonl`, `txt`, `html` or `history`, not `%s`.", format)
 		}
 		if err, ok := errors.AsType[*chat.Error](userfile.NoFolder(output)); ok {
-			err.Code = chat.CodeDisk // as for every output that cannot be written
+			err.Code = chat.CodeDisk // same code as for any other unwritable output
 			return err
 		}
 		c, err := flags.open(ctx)
@@ -84,18 +84,18 @@ without signatures. With --output, the files that this node has go into a folder
 	return cmd
 }
 
-// export says what is exported.
+// export holds the parameters and state of one export.
 type export struct {
 	node      *client.Client
 	room      chat.Room
 	tentative bool
-	folder    string       // for the files; "" for none
-	files     *folder.List // of the messages that were read
+	folder    string       // destination of attached files; "" to skip them
+	files     *folder.List // files attached to the messages read so far
 }
 
 func exportFiles(ctx context.Context, env command.Env, x export, f transcript.Format) (err error) {
 	var saved, missing int
-	if f == transcript.JSON || f == transcript.JSONLines { // the node wrote these, so no message was read
+	if f == transcript.JSON || f == transcript.JSONLines { // the node encodes these formats, so x.files is empty
 		saved, missing, err = folder.Save(ctx, x.node, x.room.ID, x.tentative, x.folder)
 	} else {
 		saved, missing, err = x.files.Save(ctx, x.node, x.folder)
@@ -112,7 +112,7 @@ func exportFiles(ctx context.Context, env command.Env, x export, f transcript.Fo
 	return err
 }
 
-// formatOf returns the format that the ending of a file's name stands for.
+// formatOf returns the format for a file name's extension, defaulting to JSON.
 func formatOf(name string) string {
 	if f, known := transcript.FormatOf(name); known {
 		return string(f)
@@ -150,8 +150,8 @@ func transcribe(ctx context.Context, x export, out io.Writer, page bool) error {
 	return err
 }
 
-// writeTo has write write to the file called name, or to stdout if name is "". The file gets its
-// name only when it is complete and on the disk.
+// writeTo calls write with the named file, or with stdout if name is "". The file is replaced atomically,
+// once it is complete and synced.
 func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 	if name == "" {
 		out := bufio.NewWriter(env.Out)
@@ -161,7 +161,7 @@ func writeTo(env command.Env, name string, write func(io.Writer) error) error {
 	if err != nil {
 		return cannotWrite(name, err)
 	}
-	defer os.Remove(f.Name()) // if it is still there
+	defer os.Remove(f.Name()) // no-op after the rename
 	out := bufio.NewWriter(f)
 	err = write(out)
 	if err == nil {

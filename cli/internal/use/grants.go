@@ -77,7 +77,7 @@ func webhookCommand(env command.Env) *cobra.Command {
 			"to Slack. Whoever has the address can post there, under one name, and do nothing else.",
 	}
 	flags := addClientFlags(cmd)
-	cmd.Flags().Lookup("connect").Hidden = true // it is refused below, with the reason
+	cmd.Flags().Lookup("connect").Hidden = true // --connect is rejected below, with an explanation
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().StringVar(&o.Username, "username", "webhook", "the `NAME` under which the program posts")
 	cmd.Flags().Var(&expires, "expires", "`TIME` the address is good for, as 24h or 30d; 0 = for ever")
@@ -102,7 +102,7 @@ func webhookCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, struct {
 				ID      string `json:"id"`
 				URL     string `json:"url"`
-				Socket  string `json:"socket,omitempty"` // where url is served, if that is no port
+				Socket  string `json:"socket,omitempty"` // unix socket, if the API has no TCP port
 				Expires string `json:"expires,omitempty"`
 			}{granted.ID, url, socket, terminal.GrantLines([]chat.Grant{granted})[0].Expires})
 		}
@@ -123,11 +123,11 @@ func webhookCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// hookPort is where a node serves webhooks that has no port yet, but gets one as we say.
+// hookPort is the --api address suggested for a node that has no TCP port yet.
 const hookPort = "127.0.0.1:8080"
 
-// hookURL returns the address of a webhook at a node whose API is served there. If that is
-// a unix socket, the address is the one at hookPort, and the socket answers to it, too.
+// hookURL returns a webhook's URL for a node whose API address is served. For a unix socket, it returns a URL
+// on hookPort, which also works through the socket, and the socket's path.
 func hookURL(served, token string) (url, socket string) {
 	if path, ok := strings.CutPrefix(served, "unix:"); ok {
 		return "http://" + hookPort + api.HookPath + token, path

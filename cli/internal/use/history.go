@@ -69,10 +69,10 @@ func historyCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// tellTentative says how many of the lines that a person sees in a room were left out, if any.
+// tellTentative prints how many visible messages were omitted because they are not final yet, if any.
 func tellTentative(ctx context.Context, env command.Env, c *client.Client, room string) {
 	switch tail, err := transcript.Tentative(ctx, c, room); {
-	case err != nil: // the command has done its work, also without the number
+	case err != nil: // the command has succeeded even without the count
 		env.Tell("Messages that are not final yet were left out, if there are any. --tentative includes them.", "")
 	case len(tail) > 0:
 		env.Tell(fmt.Sprintf("Messages left out since they are not final yet: %d. --tentative includes them.", len(tail)), "")

@@ -17,7 +17,7 @@ import (
 	"tertulia/internal/convert/chatexport"
 )
 
-// importedDay is how a day is written that must not be misread.
+// importedDay is a date layout that leaves no doubt about day and month.
 const importedDay = "2 January 2006"
 
 func importCommand(env command.Env) *cobra.Command {
@@ -93,7 +93,8 @@ func openExport(ctx context.Context, env command.Env, name string) (x *chatexpor
 	return nil, &chat.Error{Code: chat.CodeForbidden, Message: fmt.Sprintf("%s cannot be read.", name), Hint: command.ReadHint(err), Err: err}
 }
 
-// askOrder asks until the answer is one of the two readings.
+// askOrder asks the user to choose between two interpretations of an ambiguous date, until the answer is
+// valid.
 func askOrder(ctx context.Context, env command.Env, d *chatexport.Doubt) (chatexport.Order, error) {
 	for {
 		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), d.Readings[0].Day.Format(importedDay), d.Readings[1].Day.Format(importedDay))
@@ -116,7 +117,7 @@ func tellDoubt(env command.Env, d *chatexport.Doubt, room chat.Room) {
 		fmt.Sprintf("If it is %s, import again with --date-order %s, and delete this archive: tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))
 }
 
-// printImport prints the archives, and tells what a person would miss in them.
+// printImport prints the imported archives, and notes anything that was skipped or adjusted.
 func printImport(env command.Env, json bool, report chatexport.Report) error {
 	var rooms []chat.Room
 	for _, a := range report.Archives {

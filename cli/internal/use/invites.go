@@ -77,8 +77,8 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 
 const minuteLayout = "2 January 2006 at 15:04"
 
-// tellEnd says when something ends that was just made; the zero time is never. Scripts read
-// stdout, so this goes to stderr.
+// tellEnd prints when a new invite, link or address expires; the zero time means never. It writes to stderr,
+// because scripts read stdout.
 func tellEnd(env command.Env, what string, end time.Time, life time.Duration) {
 	if end.IsZero() {
 		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")

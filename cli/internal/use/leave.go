@@ -31,7 +31,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 		if err != nil && was.Admin {
 			return err
 		}
-		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // scripts rely on the command to succeed
+		asks := !sure && command.IsTerminal(env.In) && command.IsTerminal(env.Err) // never prompt in scripts, which expect success
 		lastAdmin, servesPhones := was.Admin && chat.IsLastAdmin(members), present.MayWrite(&was) && present.ServesPhones(&was, members)
 		if servesPhones {
 			env.Tell("People on phones take part through your computer. When you leave, they are disconnected and need another member's code.", "")
@@ -53,7 +53,7 @@ func roomLeaveCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// warnUndelivered warns if only this node has a message or a file of the room with an id.
+// warnUndelivered warns if the room has a message or file that has reached no other node.
 func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id string) {
 	view, _ := c.View(ctx) // a missing warning must not prevent leaving
 	room, ok := present.FindRoom(present.Undelivered(&view), id)
@@ -67,7 +67,8 @@ func warnUndelivered(ctx context.Context, env command.Env, c *client.Client, id 
 	}
 }
 
-// warnLastAdmin says what a room loses with its only administrator. If a question follows, it also says how to avoid that.
+// warnLastAdmin explains the consequences of the only administrator leaving. If asks is set, a confirmation
+// prompt follows, so it also suggests promoting someone first.
 func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	warning := fmt.Sprintf("You are the only administrator of %s. Without you, nobody can rename it, remove members or close the votes that you leave open, and no more group decisions are possible. You do not get the right back if you return.", room.Name)
 	if slices.Contains(room.Rules, chat.RuleAsk) {
@@ -83,7 +84,7 @@ func warnLastAdmin(env command.Env, room *chat.Room, asks bool) {
 	env.Tell(warning, fmt.Sprintf("To hand the room over first: tertulia members promote %.12s MEMBER", room.ID))
 }
 
-// confirmLeaving asks the person at the terminal, and returns an error if the room is not to be left.
+// confirmLeaving prompts for confirmation, and returns an error unless the user agrees.
 func confirmLeaving(ctx context.Context, env command.Env) error {
 	fmt.Fprint(env.Err, "Leave all the same? [y/N] ")
 	answer, err := command.ReadLine(ctx, env.In)

@@ -17,7 +17,7 @@ import (
 	"tertulia/node/invite"
 )
 
-// personal names what a mailbox keeps without --room.
+// personal describes what a personal mailbox (one added without --room) stores.
 const personal = "your direct conversations, notes and devices"
 
 func mailboxCommand(env command.Env) *cobra.Command {
@@ -33,8 +33,8 @@ limits and drop.`
 	return cmd
 }
 
-// inRoomOrPersonal adds the flags of a client and --room to cmd, and has it run do. Without --room, do gets a
-// room that has no id.
+// inRoomOrPersonal adds the client flags and --room to cmd, and sets do as its action. Without --room, do
+// gets a zero room, which selects the user's personal mailboxes.
 func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxUser, args []string) error) {
 	var ref string
 	flags := addClientFlags(cmd)
@@ -57,18 +57,19 @@ func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.C
 	})
 }
 
-// mailboxUser is a command about the mailboxes of a room, or of the person.
+// mailboxUser is the context of a command on a room's mailboxes, or on the user's personal ones.
 type mailboxUser struct {
 	env  command.Env
 	node *client.Client
-	room chat.Room // without an ID: the person's
+	room chat.Room // zero for the personal mailboxes
 	json bool
 }
 
-// about returns what the mailboxes keep, for a sentence.
+// about names the command's room, or the personal scope, for use in a sentence.
 func (m *mailboxUser) about() string { return roomCalled(&m.room) }
 
-// roomCalled returns a room for a sentence. A direct conversation has the name of a person.
+// roomCalled names a room for use in a sentence. A direct room is called "the conversation with" the other
+// person.
 func roomCalled(r *chat.Room) string {
 	if r.Kind == chat.Direct {
 		return "the conversation with " + r.Name
@@ -76,7 +77,7 @@ func roomCalled(r *chat.Room) string {
 	return cmp.Or(r.Name, personal)
 }
 
-// printResult prints what a command did: a line of JSON, or words.
+// printResult prints a command's result: line in JSON mode, otherwise the formatted text.
 func printResult(env command.Env, json bool, line any, format string, args ...any) error {
 	if json {
 		return jsonline.Write(env.Out, line)
@@ -85,7 +86,7 @@ func printResult(env command.Env, json bool, line any, format string, args ...an
 	return err
 }
 
-// mailboxLine is a mailbox of a room as JSON. The person's has no room.
+// mailboxLine is a mailbox as JSON. The room fields are empty for a personal mailbox.
 type mailboxLine struct {
 	Name    string        `json:"name"`
 	PeerID  string        `json:"peer_id"`
@@ -97,7 +98,7 @@ type mailboxLine struct {
 	Full    chat.Fullness `json:"full"`
 	Dropped bool          `json:"dropped"`
 
-	stopped string // why it settles nothing, though it has the votes
+	stopped string // remark if the mailbox is a voter but makes nothing final
 }
 
 func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) {
@@ -107,8 +108,8 @@ func mailboxLines(room *chat.Room, boxes ...chat.Mailbox) (lines []mailboxLine) 
 	return lines
 }
 
-// markDropped marks the mailboxes that warnings say keep their room no more, or settle nothing. The line of a
-// mailbox of the person stands for the private ones among rooms.
+// markDropped uses warnings to mark the mailboxes that have dropped their room or stopped making messages
+// final. A personal mailbox's line covers all private rooms.
 func markDropped(lines []mailboxLine, warnings []chat.Warning, rooms []chat.Room) []mailboxLine {
 	for i, l := range lines {
 		for _, w := range warnings {
@@ -134,12 +135,14 @@ var stoppedWords = map[chat.WarningKind]string{
 	chat.WarnMailboxWaits: ", makes nothing final for now", chat.WarnMailboxRestored: ", was restored from an older backup",
 }
 
-// stopped reports whether a warning says that the node which settles a room makes nothing final.
+// stopped reports whether a warning shows that the room's settler (the always-on node that holds its votes)
+// has stopped making messages final.
 func stopped(warnings []chat.Warning, room string) bool {
 	return slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.RoomID == room && w.StopsSettling() })
 }
 
-// tellStopped says why a node that settles the order of a room makes nothing final, and what helps. "" is every room.
+// tellStopped prints the warnings about settlers that have stopped making messages final, for one room, or
+// for all if room is "".
 func tellStopped(env command.Env, warnings []chat.Warning, room string) {
 	for _, w := range warnings {
 		if w.StopsSettling() && (room == "" || w.RoomID == room) {
@@ -210,7 +213,7 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 		default:
 			env.Tell(cmp.Or(m.room.Name, "This node")+" uses no mailbox.", "Add one: tertulia mailbox add LINK --room ROOM. Without --room, it is for "+personal+".")
 		}
-		view, _ := m.node.View(ctx) // without it, one that has dropped the room seems away
+		view, _ := m.node.View(ctx) // on error, a mailbox that dropped the room is shown as away
 		lines = markDropped(lines, view.Warnings, rooms)
 		if !m.json {
 			defer tellMoved(env, lines)
@@ -222,14 +225,14 @@ func mailboxListCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// tellMoved says how to find the first mailbox that is away, in case it has moved.
+// tellMoved prints a hint for the first unreachable mailbox, in case its address has changed.
 func tellMoved(env command.Env, lines []mailboxLine) {
 	if i := slices.IndexFunc(lines, func(l mailboxLine) bool { return !l.Online && !l.Dropped }); i >= 0 {
 		env.Tell(lines[i].Name+" cannot be reached.", "If it has moved, paste its new link: tertulia mailbox add LINK"+roomInHint(lines[i].RoomID))
 	}
 }
 
-// roomInHint returns the flag that names a room in a hint, or "" for the person's mailboxes.
+// roomInHint returns the --room flag for a suggested command, or "" for personal mailboxes.
 func roomInHint(id string) string {
 	if id == "" {
 		return ""
@@ -237,7 +240,7 @@ func roomInHint(id string) string {
 	return fmt.Sprintf(" --room %.12s", id)
 }
 
-// tellSettlers names the members that settle the order of some rooms.
+// tellSettlers prints which members, as opposed to mailboxes, settle the order of each room.
 func tellSettlers(env command.Env, rooms []chat.Room) {
 	for _, r := range rooms {
 		for _, name := range r.Settlers {
@@ -298,7 +301,8 @@ member then find the mailbox too.`,
 	return cmd
 }
 
-// removeLostCopy goes on without the mailbox of a link, so that it can be added anew.
+// removeLostCopy removes the link's mailbox as lost and recovers without its vote, so that it can be added
+// again.
 func (m *mailboxUser) removeLostCopy(ctx context.Context, link string) error {
 	l, err := invite.ParseMailbox(link)
 	if err != nil {
@@ -362,7 +366,8 @@ type removedLine struct {
 	Recovered bool   `json:"recovered"`
 }
 
-// removeAndRecover removes a mailbox and, if it is lost, lets the rooms go on without its vote.
+// removeAndRecover removes a mailbox. If lost is set, it also recovers the affected rooms without the
+// mailbox's vote.
 func (m *mailboxUser) removeAndRecover(ctx context.Context, name string, lost bool) (was chat.Mailbox, recovered bool, err error) {
 	was, private, err := m.remove(ctx, name, lost)
 	switch {
@@ -377,8 +382,8 @@ func (m *mailboxUser) removeAndRecover(ctx context.Context, name string, lost bo
 	return was, recovered, err
 }
 
-// remove removes a mailbox, and returns how it was. One that is lost may have been removed before, and still vote.
-// For a lost one of the person, private has the rooms in which it votes.
+// remove removes a mailbox and returns its previous state. With lost, it accepts a mailbox that was already
+// removed but is still a voter. For a lost personal mailbox, private lists the rooms in which it votes.
 func (m *mailboxUser) remove(ctx context.Context, name string, lost bool) (was chat.Mailbox, private []string, err error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	if err != nil {

@@ -136,7 +136,7 @@ func keptWords(r chat.KeptRoom, warnings []chat.Warning) string {
 	return text
 }
 
-// statusMailbox is the part of the status that a mailbox has.
+// statusMailbox is the mailbox section of `status --json`.
 type statusMailbox struct {
 	limitsLine
 	Rooms []keptLine `json:"rooms"`
@@ -164,7 +164,7 @@ func isMailbox(ctx context.Context, c *client.Client) bool {
 	return err == nil
 }
 
-// linkID returns the id of the link that has ref as its id, or of the only one that has it as its label.
+// linkID resolves ref, a mailbox link's id or unique label, to the id.
 func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 	links, err := c.MailboxLinks(ctx)
 	if err != nil || slices.ContainsFunc(links, func(l chat.MailboxLink) bool { return l.ID == ref }) {
@@ -180,7 +180,7 @@ func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 	return "", chat.Errorf(chat.CodeAmbiguous, "%d links have the label %q.", len(links), ref).WithHint(hint)
 }
 
-// kept returns what the node keeps as a mailbox.
+// kept returns the mailbox's limits and stored rooms. It fails if the node is not a mailbox.
 func kept(ctx context.Context, c *client.Client) (*chat.MailboxStatus, error) {
 	status, err := mailboxStatus(ctx, c)
 	return status.Mailbox, err
@@ -195,7 +195,7 @@ func mailboxStatus(ctx context.Context, c *client.Client) (chat.Status, error) {
 	return status, err
 }
 
-// keptRoom returns the room of a mailbox that ref names. An id goes first, because strangers choose the names.
+// keptRoom finds a room stored on the mailbox. Ids take precedence over names, which untrusted users choose.
 func keptRoom(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
 	box, err := kept(ctx, c)
 	if err != nil {
@@ -281,7 +281,7 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// printOwnLimits lists the rooms whose limits differ from those of all others.
+// printOwnLimits lists the rooms whose limits differ from the mailbox's defaults.
 func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) error {
 	box, err := kept(ctx, c)
 	if err != nil {
@@ -293,7 +293,7 @@ func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) erro
 	}, keptLines)
 }
 
-// limited returns the room that ref names. For "", the result has only the limits of all others.
+// limited returns the stored room that ref names. If ref is "", the result holds only the default limits.
 func limited(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
 	if ref != "" {
 		return keptRoom(ctx, c, ref)

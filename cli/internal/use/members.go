@@ -54,8 +54,8 @@ func membersCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// memberCommand returns a command by which an administrator decides about a member. Done says that it
-// did, with the member's name and node id.
+// memberCommand returns a command that applies the admin action decide to a member. done is the format of the
+// success message, and takes the member's name and node id.
 func memberCommand(env command.Env, use, short, done string, decide func(c *client.Client, ctx context.Context, room, member string) error) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)
@@ -66,7 +66,7 @@ func memberCommand(env command.Env, use, short, done string, decide func(c *clie
 		}
 		called := chat.MembersCalled(members, args[0])
 		if len(called) != 1 {
-			return decide(c, ctx, room, args[0]) // the node says what is wrong with the name
+			return decide(c, ctx, room, args[0]) // let the node resolve the name or report the error
 		}
 		if err := decide(c, ctx, room, called[0].PeerID); err != nil || flags.json {
 			return err
@@ -101,8 +101,8 @@ func removeCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// toRemove returns the id of the member or the person on a phone that name means, and the words for the removal.
-// A name that means nobody, or several members, comes back as it is: the node says what is wrong with it.
+// toRemove resolves name to the id of a member or phone user, and returns the success message. A name that
+// matches nobody, or several members, is returned unchanged for the node to handle.
 func toRemove(members []chat.Member, name string) (id, done string, err error) {
 	devices := chat.MembersCalled(members, name)
 	var phones []chat.Person
@@ -128,7 +128,7 @@ func toRemove(members []chat.Member, name string) (id, done string, err error) {
 	return "", "", chat.Errorf(chat.CodeAmbiguous, "%d people are called %q: %s.", len(ids), name, strings.Join(ids, ", ")).WithHint("Name one by its id.")
 }
 
-// phonesCalled returns the people on phones that name may mean, each once. An id means one person only.
+// phonesCalled returns the distinct phone users that match name. A match by id returns only that person.
 func phonesCalled(members []chat.Member, name string) (called []chat.Person) {
 	for _, m := range members {
 		for _, p := range m.People {
@@ -163,7 +163,8 @@ func requestsCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// answerCommand returns a command by which an administrator answers a newcomer. Done says that it did.
+// answerCommand returns a command that accepts or refuses a join request. done is the format of the success
+// message.
 func answerCommand(env command.Env, use, short, done string, answer func(c *client.Client, ctx context.Context, room, newcomer string) error) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)

@@ -50,7 +50,8 @@ type minutesLine struct {
 	Text string `json:"text,omitempty"`
 }
 
-// withMinutes returns an action on the minutes that the arguments name by room and id. Without an id, they are the newest.
+// withMinutes returns an action that calls do with the minutes selected by the arguments ROOM and ID. Without
+// an ID, it uses the newest minutes.
 func withMinutes(env command.Env, f *clientFlags, do func(context.Context, *client.Client, *chat.Card) error) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := roomID(ctx, env, c, append(args, "")[0])

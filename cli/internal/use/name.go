@@ -42,9 +42,9 @@ this node. They are told of the change. Without NAME, the command prints the nam
 	return cmd
 }
 
-// rename gives the node's person a name. If the name is new, the person keeps their key, and with
-// it their messages. If somebody has written under the name on this node, that person takes over,
-// and the previous person leaves the rooms that list the node by the previous name.
+// rename sets the name of the node's user. With a new name, the user keeps their key, and thus their
+// messages. If the name was already used on this node, that identity takes over, and the previous one leaves
+// the rooms that list it as the node's owner.
 func rename(ctx context.Context, c *client.Client, name string) error {
 	view, err := c.View(ctx)
 	if err != nil {
@@ -73,7 +73,8 @@ func rename(ctx context.Context, c *client.Client, name string) error {
 			}
 		}
 	}
-	if !taken && view.Username == "" && previous != "" { // only a chosen name passes its key on
+	// SetUsername carries the key over only from an explicitly set name, so set the previous name first.
+	if !taken && view.Username == "" && previous != "" {
 		if err := c.SetUsername(ctx, previous); err != nil {
 			return err
 		}
@@ -91,10 +92,10 @@ func rename(ctx context.Context, c *client.Client, name string) error {
 	return nil
 }
 
-// tellOfSystemName tells a person who first writes in a room under a name that the members list
-// this node by the name of the system's account, and how to change that.
+// tellOfSystemName warns, the first time username is used in a room, if members see this node under the
+// operating system's account name. It explains how to change that.
 func tellOfSystemName(ctx context.Context, env command.Env, c *client.Client, room, username string) {
-	view, _ := c.View(ctx) // the chat reports a node that does not answer
+	view, _ := c.View(ctx) // the chat session reports an unreachable node
 	names, _ := humansHere(ctx, c, room)
 	if listed := append(names, username)[0]; view.Username == "" && listed == command.SystemUsername() && !slices.Contains(names, username) {
 		env.Tell("The members list this node as "+terminal.Escape(listed)+", the name of your account.", "To change that: tertulia name NAME")

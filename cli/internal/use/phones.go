@@ -40,7 +40,7 @@ func phonesCommand(env command.Env) *cobra.Command {
 	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
 	cmd.Flags().BoolVar(&o.Projector, "projector", false, "for a wall: the address shows the code to join, the open poll, the speakers and the questions")
 	command.PathFlag(cmd, &folder, "installers", "", "the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
-	var named bool // the command line has a room; that of the environment is only a default
+	var named bool // a room was given on the command line, not by the environment
 	takeRoom := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
 		named = len(args) > 0 || flags.given("room")
@@ -84,7 +84,8 @@ func phonesCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// offerInstallers has the page offer the installers in folder, or none if that is "". It says which they are.
+// offerInstallers makes the web page offer the installers in folder, or none if folder is "", and prints
+// their names.
 func offerInstallers(ctx context.Context, env command.Env, c *client.Client, folder string, json bool) (err error) {
 	if folder != "" {
 		if folder, err = filepath.Abs(folder); err != nil { // the node has another working directory
@@ -108,7 +109,7 @@ func offerInstallers(ctx context.Context, env command.Env, c *client.Client, fol
 	return nil
 }
 
-// showAddress prints an address with its QR code. The words that only the owner needs go to stderr.
+// showAddress prints an address with its QR code. Notes for the node's owner go to stderr.
 func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if a.URL == "" {
 		return chat.Errorf(chat.CodeUnreachable, "The node's computer is on no network, so no phone can reach it.").
@@ -221,8 +222,8 @@ func addressLines(all []chat.PhoneAddress) []addressLine {
 	return lines
 }
 
-// addressWords describes an address, with a line for each person who came by it. It omits the secret of
-// an address that opens all conversations.
+// addressWords describes an address, with one line for each person who joined through it. It omits the secret
+// URL of an address that opens all conversations.
 func addressWords(a chat.PhoneAddress) string {
 	opens, end := a.Room, "never ends"
 	switch {

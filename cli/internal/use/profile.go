@@ -125,7 +125,8 @@ JPEG, PNG or GIF, made small, and says nothing of the place or the camera.`,
 	return cmd
 }
 
-// portraitCommand sets the picture that its argument names, or removes it if it takes none.
+// portraitCommand returns a command that sets the profile picture from its FILE argument or, without an
+// argument, removes it.
 func portraitCommand(env command.Env, use, short, done string) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short}
 	flags := addClientFlags(cmd)

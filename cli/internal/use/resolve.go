@@ -23,7 +23,7 @@ func roomFlag(cmd *cobra.Command, ref *string) {
 	cmd.Flags().StringVar(ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; empty = the only room, else the lobby")
 }
 
-// roomArgument has a command take the room as its argument, too: most people write it so.
+// roomArgument adds --room and also accepts the room as a positional argument, which is what most users type.
 func roomArgument(cmd *cobra.Command, ref *string) {
 	roomFlag(cmd, ref)
 	cmd.Use += " [ROOM]"
@@ -38,7 +38,7 @@ func roomArgument(cmd *cobra.Command, ref *string) {
 	}
 }
 
-// inRoom returns an action that concerns the room that the flag ref names. do gets its id.
+// inRoom returns an action that resolves the room in the flag value ref and calls do with its id.
 func inRoom(env command.Env, f *clientFlags, ref *string, do func(ctx context.Context, c *client.Client, id string, args []string) error) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		id, err := roomID(ctx, env, c, *ref)
@@ -49,8 +49,8 @@ func inRoom(env command.Env, f *clientFlags, ref *string, do func(ctx context.Co
 	})
 }
 
-// withRoom returns an action that concerns the room that the first argument names. do
-// gets the other arguments.
+// withRoom returns an action that resolves the room in the first argument, and calls do with its id and the
+// remaining arguments.
 func withRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *client.Client, room string, args []string) error) func(*cobra.Command, []string) error {
 	return withClient(env, f, func(ctx context.Context, c *client.Client, args []string) error {
 		room, err := roomID(ctx, env, c, args[0])
@@ -61,9 +61,8 @@ func withRoom(env command.Env, f *clientFlags, do func(ctx context.Context, c *c
 	})
 }
 
-// roomID returns the id of the room that ref names. If ref is "", that is the only room,
-// else the lobby. When several rooms match, roomID asks a person at a terminal, and
-// returns an error that lists them to a script.
+// roomID resolves ref to a room id. An empty ref means the only room, or else the lobby. If several rooms
+// match, it prompts on a terminal, and otherwise returns an error that lists them.
 func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) (string, error) {
 	rooms, err := c.Rooms(ctx)
 	if err != nil {
@@ -84,7 +83,7 @@ func roomID(ctx context.Context, env command.Env, c *client.Client, ref string) 
 		return "", chat.Errorf(chat.CodeAmbiguous, "This node is in %d rooms: %s.", len(meant), idsOf(meant)).
 			WithHint("Name one with --room.")
 	}
-	room, err := c.Room(ctx, ref) // the node says what is wrong with ref
+	room, err := c.Room(ctx, ref) // let the node report what is wrong with ref
 	return room.ID, err
 }
 
@@ -108,7 +107,7 @@ func onlyRoomID(ctx context.Context, env command.Env, c *client.Client, ref stri
 	meant := matching(rooms, ref)
 	switch len(meant) {
 	case 0:
-		return roomID(ctx, env, c, ref) // for its error
+		return roomID(ctx, env, c, ref) // produces the not-found error
 	case 1:
 		return meant[0].ID, nil
 	}
@@ -148,7 +147,7 @@ func matching(rooms []chat.Room, ref string) []chat.Room {
 	if ref == "" {
 		return rooms
 	}
-	const shortest = 6 // characters of an id that may stand for it
+	const shortest = 6 // minimum length of an id prefix
 	return slices.DeleteFunc(slices.Clone(rooms), func(r chat.Room) bool {
 		return len(ref) < shortest || !strings.HasPrefix(r.ID, strings.ToLower(ref))
 	})
@@ -192,8 +191,8 @@ func askRoom(ctx context.Context, in io.Reader, out io.Writer, rooms []chat.Room
 	}
 }
 
-// speaker returns the name under which a person writes who gives username: "" for the one chosen in the window,
-// else that of the only human on the node, else the system's.
+// speaker returns the name to write under. If username is "", it falls back to the node's configured
+// username, then to the only human user on the node, then to the system account's name.
 func speaker(ctx context.Context, c *client.Client, username string) (string, error) {
 	if username != "" {
 		return username, nil
@@ -227,8 +226,8 @@ func humansHere(ctx context.Context, c *client.Client, room string) (names []str
 	return names, err
 }
 
-// writer returns the name under which a person who gives username writes in a room. Without a username it is
-// the usual one or, if nobody wrote under that, the only one on the node.
+// writer is like [speaker], but for one room. If the default name has not written there, it returns the only
+// local user who has, and fails if there are several.
 func writer(ctx context.Context, c *client.Client, room, username string) (string, error) {
 	usual, err := speaker(ctx, c, username)
 	if err != nil || username != "" {
@@ -245,7 +244,8 @@ func writer(ctx context.Context, c *client.Client, room, username string) (strin
 		WithHint("Say who you are, with --username.")
 }
 
-// speakerIn is speaker, but a private room has one person on this node, and a bot does not take the name of the only person.
+// speakerIn is like [speaker], with two exceptions. A private room ignores username and uses its one local
+// participant, and a bot never defaults to the name of the only human user.
 func speakerIn(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
 	if r, err := c.Room(ctx, room); err == nil && r.Private() {
 		return writer(ctx, c, room, "")

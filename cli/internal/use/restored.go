@@ -12,10 +12,13 @@ import (
 	"tertulia/chat"
 )
 
-// settleAgainWait bounds the call that gives the role back, which also an interrupted command makes.
+// settleAgainWait is the timeout for giving the settler role back, which is done even if the command was
+// interrupted.
 const settleAgainWait = 10 * time.Second
 
-// settleAnew lets the room, or all private ones, go on without the old self of a settling node that was restored.
+// settleAnew handles a settler (a node that holds a room's votes) that was restored from a backup. It
+// recovers the room, or all private rooms, without the node's earlier instance, and makes the node a settler
+// again.
 func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 	view, err := m.node.View(ctx)
 	if err != nil {
@@ -58,13 +61,15 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 	return printResult(m.env, m.json, line, "Messages become final again. %s gets back the votes of %s.", name, m.about())
 }
 
-// errLacks says how rooms get back to a mailbox that has nothing of them.
+// errLacks returns the error for rooms that are missing from a restored mailbox, with a hint on adding them
+// again.
 func (m *mailboxUser) errLacks(name string, rooms []string) error {
 	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.", name, strings.Join(rooms, ", ")).
 		WithHint("Take its votes back and add it again: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
 }
 
-// leaveOldSelf recovers a room. Only its creator may do so without taking the votes back first.
+// leaveOldSelf recovers one room without the settler's earlier instance, then gives it the role again. Anyone
+// but the room's creator must withdraw the role before recovering.
 func (m *mailboxUser) leaveOldSelf(ctx context.Context, room, name string) error {
 	err := m.node.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
@@ -73,7 +78,7 @@ func (m *mailboxUser) leaveOldSelf(ctx context.Context, room, name string) error
 		}
 		err = m.node.RecoverRoom(ctx, room)
 	}
-	if chat.CodeOf(err) == chat.CodeInvalid { // another member was quicker
+	if chat.CodeOf(err) == chat.CodeInvalid { // another member has already recovered the room
 		err = nil
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), settleAgainWait)

@@ -31,11 +31,11 @@ func roomsCommand(env command.Env) *cobra.Command {
 			}
 			if !flags.json {
 				defer tellJoinCauses(ctx, env, c, rooms) // below the list
-				view, _ := c.View(ctx)                   // without it, the list says what it knows
+				view, _ := c.View(ctx)                   // on error, list the rooms without warnings
 				defer tellStopped(env, view.Warnings, "")
 				for i, r := range rooms {
 					if r.Waiting.Reason == chat.WaitAnswer && stopped(view.Warnings, r.ID) {
-						rooms[i].Waiting = chat.Waiting{} // no answer would help
+						rooms[i].Waiting = chat.Waiting{} // misleading here; tellStopped prints the real cause
 					}
 				}
 			}
@@ -192,7 +192,7 @@ An administrator who took the votes back from a lost mailbox can do it, too.
 		case i < 0:
 			return chat.Errorf(chat.CodeInvalid, "The room does not need this: enough computers can be reached to make messages final.")
 		case !sure:
-			status.Warnings[i].Time = words.LostAfter // the person asks how to go on
+			status.Warnings[i].Time = words.LostAfter // selects the wording that explains recovery
 			message, hint := terminal.WarningWords(status.Warnings[i])
 			if w := status.Warnings[i]; w.Creator && w.Kind != chat.WarnOldVoter {
 				hint = fmt.Sprintf("If too many of these computers are lost for good, go on without them: tertulia rooms recover %.12s --yes", room)
@@ -225,7 +225,7 @@ func roomRenameCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// tellIfLater says that a change of a room takes effect later, if messages do not become final now.
+// tellIfLater prints that a change to a room is delayed, if the room is waiting for members.
 func tellIfLater(ctx context.Context, env command.Env, c *client.Client, room, what string) {
 	rooms, err := c.Rooms(ctx)
 	if i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == room }); err == nil && i >= 0 && len(rooms[i].Waiting.Members) > 0 {
@@ -248,12 +248,12 @@ func roomDeleteCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// printRooms prints a line for each room, with commands that work here.
+// printRooms prints one line per room, adapting suggested commands to this invocation.
 func printRooms(env command.Env, json bool, rooms ...chat.Room) error {
 	return printAll(env, json, rooms, func(r chat.Room) string { return env.Adapt(terminal.RoomWords(r)) }, terminal.RoomLines)
 }
 
-// tellJoinCauses says why rooms that are being joined do not get on, as far as that is known.
+// tellJoinCauses prints any known reasons why joins are stalled.
 func tellJoinCauses(ctx context.Context, env command.Env, c *client.Client, rooms []chat.Room) {
 	if !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State == chat.Joining }) {
 		return
@@ -264,7 +264,8 @@ func tellJoinCauses(ctx context.Context, env command.Env, c *client.Client, room
 	}
 }
 
-// ruleWords is how a command tells of a rule. On and off say what holds in the room %s.
+// ruleWords holds the texts of a rule's command. on and off describe the rule's state, with %s for the room's
+// name.
 type ruleWords struct{ short, long, on, off string }
 
 func roomAskCommand(env command.Env) *cobra.Command {
@@ -288,7 +289,7 @@ administrator can change this.`,
 	})
 }
 
-// ruleCommand returns a command that turns a rule of a room on or off, or says which.
+// ruleCommand returns a command that sets or shows one rule of a room.
 func ruleCommand(env command.Env, rule chat.Rule, words ruleWords) *cobra.Command {
 	cmd := &cobra.Command{Use: string(rule) + " NAME [on|off]", Short: words.short, Long: words.long}
 	flags := addClientFlags(cmd)

@@ -17,15 +17,15 @@ import (
 )
 
 const (
-	votesWait = 15 * time.Second       // by default; a node votes only after --leader-stability
-	votesLook = 250 * time.Millisecond // between two looks at the votes
+	votesWait = 15 * time.Second       // default --wait; a node votes only after --leader-stability
+	votesLook = 250 * time.Millisecond // interval for polling the voters
 
-	recoveriesNow = 16 // rooms at a time; each takes seconds
+	recoveriesNow = 16 // rooms recovered concurrently; each takes seconds
 
 	lostUsage = "it is lost for good: go on without it, as tertulia rooms recover does"
 )
 
-// settleFlags are the flags of the commands that move a room's votes.
+// settleFlags are the flags of the commands that change a room's voters.
 type settleFlags struct {
 	force bool
 	wait  time.Duration
@@ -106,8 +106,8 @@ old self, and it settles again. What became final after the backup may get anoth
 	return cmd
 }
 
-// settler returns how the mailbox or member with a name or peer id stands now. A member has Votes only
-// once no member votes that does not settle. An unknown name comes back alone.
+// settler returns the current state of the mailbox or member with the given name or peer id. For a member,
+// Votes is set only once every voting member is a settler. For an unknown name, only Name is set.
 func (m *mailboxUser) settler(ctx context.Context, name string) (chat.Mailbox, error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	box, known := mailboxCalled(boxes, name)
@@ -139,12 +139,13 @@ func (m *mailboxUser) voters(ctx context.Context) ([]string, error) {
 	return nil, err
 }
 
-// tellCost says what settling costs.
+// tellCost warns that nothing becomes final while the settling nodes are unreachable.
 func (m *mailboxUser) tellCost() {
 	m.env.Tell("While the nodes that settle cannot be reached, people write and read, and nothing becomes final.", "")
 }
 
-// awaitVotes reports whether a peer has the votes within wait. If not, it says why.
+// awaitVotes waits up to wait for peer to become a voter, and reports whether it did. If not, it prints the
+// reason.
 func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
 	if m.room.ID == "" {
 		return false, nil
@@ -154,7 +155,7 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 		return false, err
 	}
 	votes := func(name string) bool {
-		who, _ := m.settler(ctx, name) // the next look returns the error
+		who, _ := m.settler(ctx, name) // the polling loop reports errors
 		return who.Votes && who.PeerID != peer
 	}
 	for until := time.Now().Add(wait); ; {
@@ -182,12 +183,13 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 	return false, nil
 }
 
-// recoverOrder lets the room go on without a voter that is lost, and reports whether the room needed that.
+// recoverOrder recovers the room without a lost voter, and reports whether recovery was needed.
 func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, error) {
 	return m.tellRecovery(name, m.node.RecoverRoom(ctx, m.room.ID))
 }
 
-// tellRecovery says what came of a recovery that returned err.
+// tellRecovery prints the outcome of a RecoverRoom call that returned err, and reports whether a recovery
+// took place.
 func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 	subject := cmp.Or(m.room.Name, "Each private conversation")
 	if m.room.Kind == chat.Direct {
@@ -206,13 +208,15 @@ func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 	return false, err
 }
 
-// tellAway says that a voter cannot hand back its vote. again is the command that takes --lost.
+// tellAway warns that an unreachable voter cannot hand back its vote. again is the subcommand to repeat with
+// --lost.
 func (m *mailboxUser) tellAway(name, again string) {
 	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
 		"If it is lost for good: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
 }
 
-// privateRoomsOf returns the notes and direct conversations in which a mailbox votes, also one that was removed.
+// privateRoomsOf returns the ids of the notes and direct rooms in which box is a voter, even if it has been
+// removed.
 func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids []string, err error) {
 	rooms, err := m.node.Rooms(ctx)
 	if err != nil {
@@ -239,14 +243,15 @@ func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids
 	return ids, err
 }
 
-// recoverPrivate lets the notes and direct conversations go on without a mailbox that is lost. takeBack ends its role in one.
+// recoverPrivate recovers the given private rooms without a lost mailbox. takeBack withdraws the mailbox's
+// role in one room.
 func (m *mailboxUser) recoverPrivate(ctx context.Context, name string, rooms []string, takeBack func(room string) error) (bool, error) {
 	var all errgroup.Group
 	var recovered atomic.Bool
 	all.SetLimit(recoveriesNow)
 	for _, id := range rooms {
 		all.Go(func() error {
-			err := takeBack(id) // the node does so too, but maybe later
+			err := takeBack(id) // the node also does this, but possibly later
 			if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 				return err
 			}

@@ -186,7 +186,7 @@ their texts.`,
 	return cmd
 }
 
-// parseKeep reads a time in whole days. 0 stands for ever.
+// parseKeep parses a retention period in whole days. It returns 0 for "forever".
 func parseKeep(text string) (days int, err error) {
 	if userinput.Forever(text) {
 		return 0, nil

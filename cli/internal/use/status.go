@@ -21,8 +21,8 @@ import (
 
 // How often `status --watch` prints.
 const (
-	watchPause = 500 * time.Millisecond // at least, between two prints
-	watchIdle  = 5 * time.Second        // at most, when nothing changes
+	watchPause = 500 * time.Millisecond // minimum interval
+	watchIdle  = 5 * time.Second        // interval when nothing changes
 )
 
 func statusCommand(env command.Env) *cobra.Command {
@@ -51,7 +51,7 @@ func statusCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// printStatus prints the status once, as text after the text before.
+// printStatus prints the status once. In text mode, it writes the prefix before first.
 func printStatus(ctx context.Context, env command.Env, c *client.Client, json bool, before string) error {
 	status, err := c.Status(ctx)
 	if err != nil {
@@ -99,7 +99,7 @@ type statusWarning struct {
 
 type statusPeer struct {
 	NodeID  string  `json:"node_id"`
-	Name    string  `json:"name"` // what people call it
+	Name    string  `json:"name"` // display name
 	PeerID  string  `json:"peer_id"`
 	State   string  `json:"state"`
 	RTT     float64 `json:"rtt_ms"`
@@ -108,7 +108,7 @@ type statusPeer struct {
 
 	Near    bool     `json:"near"`     // on the local network
 	Via     string   `json:"via"`      // the member that relays
-	HeardBy []string `json:"heard_by"` // not connected: members that are connected with it
+	HeardBy []string `json:"heard_by"` // for a disconnected peer, the members that are connected to it
 }
 
 type statusRoom struct {
@@ -149,7 +149,7 @@ type statusLink struct {
 	Relayed bool    `json:"relayed"`
 }
 
-// newStatusLine writes empty lists as [] and {}, never as null.
+// newStatusLine converts s for JSON output, with empty collections as [] and {} instead of null.
 func newStatusLine(s chat.Status) statusLine {
 	line := statusLine{
 		NodeID:   s.NodeID,
@@ -219,8 +219,8 @@ func dict(counts map[string]uint64) map[string]uint64 {
 	return counts
 }
 
-// roomWords says how a room stands, several lines long. It names nodes by their ids, since
-// several people may use one. Of a room that removed this device it says only that.
+// roomWords prints a room's status on several lines. It identifies nodes by id, because several people may
+// share a node. A room that removed this device gets only a short notice.
 func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting chat.Waiting) {
 	if waiting.Reason == chat.WaitRemoved {
 		say("  %s (%.12s), %s, removed: %d final, %d not yet", r.Name, r.ID, r.Order, r.FinalIndex, r.Tentative)
@@ -228,7 +228,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 		return
 	}
 	about := string(r.State)
-	if r.State != chat.Joining && r.Order != "" { // else its order is not known yet
+	if r.State != chat.Joining && r.Order != "" { // otherwise the ordering mode is not known yet
 		about = string(r.Order) + ", " + about
 	}
 	say("  %s (%.12s), %s: %d final, %d not yet", r.Name, r.ID, about, r.FinalIndex, r.Tentative)
@@ -255,7 +255,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 	if len(r.View) > 0 {
 		say("    epoch %d, view: %s", r.Epoch, strings.Join(r.View, ", "))
 	}
-	if r.FinalIndex > 0 && len(r.Replicas) == 0 { // else it is in the list of replicas
+	if r.FinalIndex > 0 && len(r.Replicas) == 0 { // otherwise the replica list shows the hash
 		say("    order %.12s", r.OrderHash)
 	}
 	for _, o := range r.Replicas {
@@ -272,7 +272,7 @@ func roomWords(say func(format string, args ...any), r chat.RoomStatus, waiting 
 	}
 }
 
-// sayWarnings says those that are about a room, or about none.
+// sayWarnings prints the warnings for a room id, or the node-wide warnings if room is "".
 func sayWarnings(say func(format string, args ...any), indent string, warnings []chat.Warning, room string) {
 	for _, w := range warnings {
 		if w.RoomID == room {
@@ -332,7 +332,7 @@ type statusRelay struct {
 	Bytes       uint64 `json:"bytes"`
 }
 
-// reachWords says how each peer is reached. If one is not, it says why and what to do.
+// reachWords prints how each peer is connected, with causes and hints for unreachable peers.
 func reachWords(say func(format string, args ...any), s chat.Status, rooms []chat.Room) {
 	say("peers: %d", len(s.Peers))
 	alone, apart := len(s.Peers) > 0, false

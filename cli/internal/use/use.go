@@ -1,5 +1,5 @@
-// Package use has the commands that talk to a running node, here or on another machine. They
-// know the node only through a client.
+// Package use implements the commands that call a running node, local or remote. They access the node only
+// through a client.Client.
 package use
 
 import (
@@ -28,7 +28,7 @@ type clientFlags struct {
 	data    string
 	connect string
 	json    bool
-	remote  *attach.Remote // once open was called, if there is --connect
+	remote  *attach.Remote // set by open if the node is remote
 	given   func(flag string) bool
 }
 
@@ -41,7 +41,7 @@ func addClientFlags(cmd *cobra.Command) *clientFlags {
 func (f *clientFlags) add(cmd *cobra.Command) {
 	command.NodeFlags(cmd, &f.data, &f.json)
 	cmd.Flags().StringVar(&f.connect, "connect", "", "nodes on other machines instead, by their attach `LINKS`, separated by commas; or @FILE")
-	other := f.given // of another command with these flags
+	other := f.given // set if another command shares these flags
 	f.given = func(flag string) bool { return cmd.Flags().Changed(flag) || other != nil && other(flag) }
 }
 
@@ -78,7 +78,7 @@ func withClient(env command.Env, f *clientFlags, do func(context.Context, *clien
 	})
 }
 
-// printAll prints a line for each item of a list: words, or JSON.
+// printAll prints one line per item, as text or as JSON.
 func printAll[T, L any](env command.Env, json bool, all []T, words func(T) string, lines func([]T) []L) error {
 	if !json {
 		for _, x := range all {
