@@ -5,7 +5,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Explain says what went wrong, and what to do or "". Both are safe to show.
+// Explain returns the localized message for err and a hint on what to do, which may be "". Both are safe to
+// display.
 func (l Language) Explain(err error) (message, hint string) {
 	if l != Portuguese {
 		l = English

@@ -11,14 +11,14 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// maxNamed is how many persons a sentence names; it counts the others.
+// maxNamed is the number of names listed before the rest are summarized as a count.
 const maxNamed = 3
 
-// Enough names those whom a room waits for, and says how many of them have to return.
+// Enough formats the members that a room is waiting for, and returns how many of them must come online.
 func (l Language) Enough(w *chat.Waiting) (names string, some int) {
 	all := len(w.Members)
 	switch {
-	case w.Enough == 1 && all > 1: // any of them
+	case w.Enough == 1 && all > 1: // any one of them is enough
 		last := min(all, maxNamed) - 1
 		before := markup.VisibleLine(strings.Join(w.Members[:last], ", "))
 		return l.Tr(phrase.EitherName, Args{"Names": before, "Last": markup.VisibleLine(w.Members[last])}), 1
@@ -28,7 +28,7 @@ func (l Language) Enough(w *chat.Waiting) (names string, some int) {
 	return l.Names(w.Members), all
 }
 
-// Names joins names as a sentence does, and counts what is too many to name.
+// Names formats a list such as "A, B and C". Long lists end in "and N more".
 func (l Language) Names(names []string) string {
 	named := names
 	if len(names) > maxNamed+1 { // "1 more" is no shorter than a name
@@ -48,7 +48,7 @@ func (l Language) Names(names []string) string {
 	return l.Tr(phrase.LastName, Args{"Names": strings.Join(shown[:last], ", "), "Last": shown[last]})
 }
 
-// Expiry says until when an invite is valid.
+// Expiry formats the expiry time of an invite. A zero t means that it never expires.
 func (l Language) Expiry(t, now time.Time) string {
 	if t.IsZero() {
 		return l.Tr(phrase.Always)
@@ -56,17 +56,17 @@ func (l Language) Expiry(t, now time.Time) string {
 	return l.Tr(phrase.Expires, Args{"When": l.Time(t, now)})
 }
 
-// Members counts the members of a room.
+// Members returns "n members", localized.
 func (l Language) Members(n int) string {
 	return l.Plural(phrase.PluralMembers, n, Args{"Count": l.Number(uint64(n))})
 }
 
-// NewMessages counts unread messages.
+// NewMessages returns "n new messages", localized.
 func (l Language) NewMessages(n int) string {
 	return l.Plural(phrase.PluralNew, n, Args{"Count": l.Unread(n)})
 }
 
-// Unread writes a number of unread messages, which is not counted to its end.
+// Unread formats an unread count. Counting stops at chat.MaxUnread, so that value is shown with a "+".
 func (l Language) Unread(n int) string {
 	if n >= chat.MaxUnread {
 		return l.Number(chat.MaxUnread-1) + "+"
@@ -74,17 +74,18 @@ func (l Language) Unread(n int) string {
 	return l.Number(uint64(n))
 }
 
-// Typing says how many people are writing.
+// Typing returns the typing indicator for n people.
 func (l Language) Typing(n int) string {
 	return l.Plural(phrase.PluralTyping, n, Args{"Count": l.Number(uint64(n))})
 }
 
-// BytesLeft says how much text still fits.
+// BytesLeft returns a label for the number of bytes that still fit in a message.
 func (l Language) BytesLeft(bytes int) string {
 	return l.Plural(phrase.PluralLeft, bytes, Args{"Count": l.Number(uint64(bytes))})
 }
 
-// Merge describes a separation that ended. A time has its date unless it is on the given day.
+// Merge describes the messages merged in after a network partition, and its time span. The date is omitted if
+// it equals day.
 func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
 	from, to := zone.Local(m.From), zone.Local(m.To)
 	begin, end := Clock(from), Clock(to)
@@ -100,7 +101,7 @@ func (l Language) Merge(m *chat.Merge, day string, now time.Time) string {
 	return l.Plural(phrase.PluralMerge, m.Count, Args{"When": begin, "Count": l.Number(uint64(max(m.Count, 0)))})
 }
 
-// Number writes n with a mark between thousands.
+// Number formats n with thousands separators.
 func (l Language) Number(n uint64) string {
 	s := strconv.FormatUint(n, 10)
 	if len(s) <= 3 {
@@ -113,21 +114,21 @@ func (l Language) Number(n uint64) string {
 	return s
 }
 
-// Size writes the size of a text, in whole kilobytes.
+// Size formats a size in kilobytes, rounded up.
 func (l Language) Size(bytes int) string { return l.Number(uint64((bytes+1023)/1024)) + " KB" }
 
-// FileSize writes the size of a file.
+// FileSize formats a file size with a suitable unit.
 func (l Language) FileSize(bytes int64) string {
 	return strings.Replace(chat.SizeText(bytes), ".", l.Tr(phrase.Decimal), 1)
 }
 
-// Clock writes the hour and the minute of t.
+// Clock formats t as "15:04".
 func Clock(t time.Time) string {
 	hour, minute, _ := t.Clock()
 	return string([]byte{'0' + byte(hour/10), '0' + byte(hour%10), ':', '0' + byte(minute/10), '0' + byte(minute%10)})
 }
 
-// Day names the day of t as seen from now.
+// Day returns "Today", "Yesterday" or the date of t, relative to now.
 func (l Language) Day(t, now time.Time) string {
 	switch DayOf(t) {
 	case DayOf(now):
@@ -138,7 +139,7 @@ func (l Language) Day(t, now time.Time) string {
 	return l.Date(t, now)
 }
 
-// Time is a moment to be kept or missed: the clock today, else with its day.
+// Time formats the time of day of t, preceded by its date unless that is today.
 func (l Language) Time(t, now time.Time) string {
 	if DayOf(t) == DayOf(now) {
 		return Clock(zone.Local(t))
@@ -146,7 +147,7 @@ func (l Language) Time(t, now time.Time) string {
 	return l.Date(zone.Local(t), now) + ", " + Clock(zone.Local(t))
 }
 
-// Date names the day of t, with its year unless that is the year of now.
+// Date formats the date of t, omitting the year if it is the year of now.
 func (l Language) Date(t, now time.Time) string {
 	parts := Args{"Weekday": l.Tr(t.Weekday().String()), "Day": t.Day(), "Month": l.Tr(t.Month().String()), "Year": t.Year()}
 	if t.Year() != zone.Local(now).Year() {
@@ -155,12 +156,13 @@ func (l Language) Date(t, now time.Time) string {
 	return l.Tr(phrase.Day, parts)
 }
 
-// FullTime is a moment in full, to the second.
+// FullTime formats the full date and time of t, including seconds.
 func (l Language) FullTime(t time.Time) string {
 	return l.Date(zone.Local(t), time.Time{}) + ", " + zone.Local(t).Format("15:04:05")
 }
 
-// Moment is short: the clock today, the weekday within a week, else the date.
+// Moment formats t compactly: the time if it is today, the weekday within the last week, and otherwise the
+// date.
 func (l Language) Moment(t, now time.Time) string {
 	switch {
 	case t.IsZero():
@@ -173,7 +175,7 @@ func (l Language) Moment(t, now time.Time) string {
 	return t.Format("02/01/06")
 }
 
-// Absence says when somebody who is offline was last seen, if that is known.
+// Absence returns "last seen …" for an offline person, or "offline" if seen is zero.
 func (l Language) Absence(seen, now time.Time) string {
 	if seen.IsZero() {
 		return l.Tr(phrase.Away)
@@ -187,10 +189,10 @@ func SameDay(a, b time.Time) bool {
 	return a.YearDay() == b.YearDay() && a.Year() == b.Year()
 }
 
-// DayOf is the local calendar day of t, as a key that sorts.
+// DayOf returns the local date of t as a sortable "2006-01-02" string.
 func DayOf(t time.Time) string { return zone.Local(t).Format("2006-01-02") }
 
-// Days counts days.
+// Days returns "n days", localized.
 func (l Language) Days(n int) string {
 	return l.Plural(phrase.PluralDays, n, Args{"Count": l.Number(uint64(n))})
 }

@@ -1,6 +1,6 @@
-// Package locale says things in a person's language: the texts of package phrase, plurals, numbers,
-// dates and lists of names. A Language is a value, so readers with different languages can share a
-// program. The package knows no toolkit and no node.
+// Package locale translates the texts of package phrase, and formats plurals, numbers, dates and lists of
+// names. A [Language] is a plain value, so one process can serve users with different languages. The package
+// depends on no UI toolkit or node.
 package locale
 
 import (
@@ -19,8 +19,8 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Language is a language that has texts, named by its IETF tag. The zero value is English.
-// Its methods may be called from any goroutine.
+// Language is a supported language, identified by its IETF tag. The zero value is English. Its methods are
+// safe for concurrent use.
 type Language string
 
 // The languages.
@@ -48,12 +48,12 @@ func (l Language) Catalog() []byte {
 	}
 	data, err := translations.ReadFile(name)
 	if err != nil {
-		panic(err) // the file is part of the program
+		panic(err) // the file is embedded
 	}
 	return data
 }
 
-// catalog has the texts of a language. It is read only.
+// catalog holds the translations of one language. It is read-only.
 type catalog struct {
 	texts   map[string]string // without plural forms
 	plurals *i18n.Localizer
@@ -76,7 +76,7 @@ func (l Language) load() *catalog {
 	for _, name := range names {
 		file, err := bundle.LoadMessageFileFS(translations, name)
 		if err != nil {
-			panic(err) // the file is part of the program
+			panic(err) // the file is embedded
 		}
 		for _, m := range file.Messages {
 			c.texts[m.ID] = m.Other
@@ -85,11 +85,11 @@ func (l Language) load() *catalog {
 	return c
 }
 
-// Args fill the blanks of a text, by name.
+// Args holds the values for the placeholders of a text, by name.
 type Args map[string]any
 
-// Tr returns a text of package phrase in the language, with its blanks filled.
-// A text that the language lacks stays English.
+// Tr translates a text of package phrase and fills in its placeholders. It falls back to English if there is
+// no translation.
 func (l Language) Tr(text string, blanks ...Args) string {
 	text = cmp.Or(l.catalog().texts[text], text)
 	if len(blanks) == 0 {
@@ -98,7 +98,8 @@ func (l Language) Tr(text string, blanks ...Args) string {
 	return fill(text, blanks[0])
 }
 
-// fill puts values into the blanks of a text. A session does so hundreds of times for each change, and templates are slow.
+// fill replaces the {{.Name}} placeholders in text. It avoids text/template, which is too slow for the
+// hundreds of calls that a session makes per change.
 func fill(text string, blanks Args) string {
 	var filled strings.Builder
 	filled.Grow(2 * len(text))
@@ -118,11 +119,11 @@ func fill(text string, blanks Args) string {
 
 // Plural returns the form of a text that fits the number n.
 func (l Language) Plural(key string, n int, blanks Args) string {
-	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateParser: template.IdentityParser{}}) // a test finds a missing form
+	text, _ := l.catalog().plurals.Localize(&i18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateParser: template.IdentityParser{}}) // missing forms are caught by a test
 	return fill(cmp.Or(text, key), blanks)
 }
 
-// OrderName names an order of a room.
+// OrderName returns the label of a room's ordering mode.
 func (l Language) OrderName(o chat.Order) string {
 	switch o {
 	case chat.Lamport:
@@ -133,7 +134,7 @@ func (l Language) OrderName(o chat.Order) string {
 	return string(o)
 }
 
-// NotifyName names a choice of which messages cause a notification.
+// NotifyName returns the label of a notification level.
 func (l Language) NotifyName(n chat.Notify) string {
 	switch n {
 	case chat.NotifyAll:

@@ -11,7 +11,8 @@ import (
 	"tertulia/desktop"
 )
 
-// The tray library makes the icon with these values. A test compares them with its source.
+// These values must match those with which the tray library creates its icon. A test checks them against the
+// library's source.
 const (
 	trayClass   = "SystrayClass"
 	trayIconID  = 100
@@ -52,16 +53,17 @@ type notifyIconData struct {
 	balloonIcon      uintptr
 }
 
-// balloon is the notification of the icon in the tray, which Windows 10 and 11 show as a toast. Its
-// title and text are plain strings. An icon has one balloon, so a click opens the room of the newest.
+// balloon is the tray icon's notification, which Windows 10 and 11 show as a toast. Its title and text are
+// plain strings. An icon has only one balloon, so a click opens the room of the newest notification.
 type balloon struct {
 	onClick func(room string)
 
-	window uintptr      // that owns the icon; 0 before the first notification
-	room   atomic.Value // string, of the newest notification
+	window uintptr      // window that owns the icon; 0 before the first notification
+	room   atomic.Value // room id (a string) of the newest notification
 }
 
-// show shows n, or removes the balloon if n has no text and is about its room. It may wait for Explorer.
+// show displays n. If n has no text, show removes the balloon, provided that it is for the same room. It may
+// block on Explorer.
 func (b *balloon) show(n desktop.Note) error {
 	if n.Text == "" && b.room.Load() != n.Room {
 		return nil
@@ -82,13 +84,13 @@ func (b *balloon) show(n desktop.Note) error {
 	return nil
 }
 
-// attach finds the window of the icon, and looks at its messages before the tray library does.
+// attach finds the tray icon's window and subclasses it, to intercept clicks on the balloon.
 func (b *balloon) attach() error {
 	window := trayWindow()
 	if window == 0 {
 		return errors.New("shell: no icon in the tray")
 	}
-	if err := setWindowLongPtr.Find(); err != nil { // 32-bit Windows lacks it
+	if err := setWindowLongPtr.Find(); err != nil { // not available on 32-bit Windows
 		return err
 	}
 	library, _, _ := getWindowLongPtr.Call(window, gwlpWndProc)
@@ -106,7 +108,8 @@ func (b *balloon) attach() error {
 	return nil
 }
 
-// trayWindow returns the window of this process's icon, or 0. Other programs use the same library.
+// trayWindow returns the window of this process's tray icon, or 0. It checks the process id, because other
+// programs use the same window class.
 func trayWindow() (window uintptr) {
 	class := windows.StringToUTF16Ptr(trayClass)
 	for {

@@ -1,5 +1,5 @@
-// Package shell joins the window to the desktop around it: notifications, the tray and the Dock.
-// Each system has its own Join, which is called once, before the toolkit makes a window.
+// Package shell integrates the window with the desktop environment: notifications, the tray and the Dock.
+// Each platform implements [Join], which must be called once, before the toolkit creates a window.
 package shell
 
 import (
@@ -8,19 +8,20 @@ import (
 	"tertulia/desktop"
 )
 
-// Events are what the desktop asks of the window. They are called on any goroutine, and must not block.
+// Events holds the callbacks for desktop events. They may be called on any goroutine, and must not block.
 type Events struct {
 	OnRaise func()            // a click on the icon in the tray or the Dock
 	OnOpen  func(room string) // a click on a notification
-	OnTray  func()            // a tray has come or gone
+	OnTray  func()            // a tray has appeared or disappeared
 }
 
-// Shell is what the desktop offers.
+// Shell provides the desktop features of the current platform.
 type Shell struct {
-	// Notify shows a notification soon. Its title and text stay text. It never blocks.
+	// Notify shows a notification asynchronously, and never blocks. The title and text are treated as plain
+	// text.
 	Notify func(desktop.Note)
-	// HasTray reports whether there is a tray now. It is nil where none can come.
+	// HasTray reports whether a tray is currently available. It is nil if there can never be one.
 	HasTray func() bool
-	// Run is started when the toolkit runs. It returns when ctx ends, or earlier.
+	// Run must be started once the toolkit is running. It returns when ctx is done, or earlier.
 	Run func(ctx context.Context)
 }

@@ -10,8 +10,9 @@ import (
 	"tertulia/desktop"
 )
 
-// Join uses the toolkit's notifications. In an application bundle, they go to the notification center.
-// Otherwise the toolkit calls osascript, and escapes the two characters that have a meaning in its strings.
+// Join returns the macOS integration, which uses the toolkit's notifications. In an application bundle, they
+// go to the notification center. Otherwise the toolkit calls osascript, and escapes the two characters that
+// are special in AppleScript strings.
 func Join(a fyne.App, on Events) Shell {
 	if !onReopen(on.OnRaise) {
 		slog.Warn("the dock cannot open the window")
@@ -27,13 +28,14 @@ func Join(a fyne.App, on Events) Shell {
 	}
 }
 
-// onReopen has f called when a person clicks on the icon in the Dock, or starts the application again.
-// macOS tells that to the application's delegate. The toolkit's delegate lacks the method, so it is added.
+// onReopen arranges for f to be called when the user clicks the Dock icon or launches the application again,
+// and reports whether that succeeded. macOS sends this event to the application delegate, so onReopen adds
+// the missing method to the toolkit's delegate.
 func onReopen(f func()) bool {
 	delegate := objc.GetClass("GLFWApplicationDelegate")
 	reopen := objc.NewIMP(func(_ objc.ID, _ objc.SEL, _ objc.ID, _ bool) bool {
 		f()
-		return true // macOS goes on as usual, and brings back a window that is minimized
+		return true // keep the default behaviour of restoring a minimized window
 	})
 	return delegate != 0 && delegate.AddMethod(objc.RegisterName("applicationShouldHandleReopen:hasVisibleWindows:"), reopen, "B@:@B")
 }

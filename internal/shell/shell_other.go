@@ -12,7 +12,8 @@ import (
 	"tertulia/desktop"
 )
 
-// Join uses the session bus. Without one, there are no notifications and no tray.
+// Join returns a Shell that uses the D-Bus session bus. Without a bus, there are no notifications and no
+// tray.
 func Join(_ fyne.App, on Events) Shell {
 	bus, err := desktop.Connect()
 	if err != nil {

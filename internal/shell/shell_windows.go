@@ -10,10 +10,10 @@ import (
 	"tertulia/desktop"
 )
 
-const maxNotes = 32 // notifications that wait to be shown
+const maxNotes = 32 // capacity of the notification queue
 
-// Join shows notifications at the icon in the tray. It does not use those of the toolkit, which
-// runs their text as a PowerShell script.
+// Join returns a Shell that shows notifications at the tray icon. It avoids the toolkit's notifications,
+// which run their text as part of a PowerShell script.
 func Join(a fyne.App, on Events) Shell {
 	systray.SetOnTapped(on.OnRaise)
 	notes := make(chan desktop.Note, maxNotes)

@@ -5,13 +5,13 @@ import (
 	"unicode/utf16"
 )
 
-// putText writes s into an empty field of Windows, which ends with a zero. A text that is too long
-// is cut between two characters, and ends with "…".
+// putText copies s into a zeroed UTF-16 buffer, leaving a terminating NUL. Text that is too long is cut at a
+// character boundary and ends with "…".
 func putText(field []uint16, s string) {
 	units := utf16.Encode([]rune(strings.ReplaceAll(s, "\x00", " ")))
 	if len(units) >= len(field) {
 		units = units[:len(field)-2]
-		if last := units[len(units)-1]; last >= 0xd800 && last < 0xdc00 { // the first half of a pair
+		if last := units[len(units)-1]; last >= 0xd800 && last < 0xdc00 { // do not split a surrogate pair
 			units = units[:len(units)-1]
 		}
 		units = append(units, '…')

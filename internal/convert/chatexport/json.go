@@ -13,24 +13,24 @@ import (
 	"tertulia/internal/text/charset"
 )
 
-// maxDepth limits how deep the values that are skipped lie in each other.
+// maxDepth limits the nesting depth of skipped values.
 const maxDepth = 1000
 
-// jsonReader walks through a JSON file of any size. It holds one value at a time, of at most maxRowBytes.
+// jsonReader streams a JSON file of any size. It keeps only one value in memory, of at most maxRowBytes.
 type jsonReader struct {
 	name    string
 	decoder *json.Decoder
 	text    io.Reader
-	failure error // of text
-	read    int64 // bytes that the decoder has got
-	limit   int64 // of read
-	lines   int   // ends of lines that the decoder has got
+	failure error // sticky error from reading text
+	read    int64 // bytes passed to the decoder
+	limit   int64 // value of read beyond which the current value is too large
+	lines   int   // newlines passed to the decoder
 	raw     json.RawMessage
 }
 
 var errRow = errors.New("chatexport: a value is too large")
 
-// readJSON has read take the one value of a file.
+// readJSON opens a file and calls read to consume its top-level value. Trailing data is an error.
 func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 	f, err := s.Open(name)
 	if err != nil {
@@ -52,7 +52,8 @@ func (s *source) readJSON(name string, read func(*jsonReader) error) error {
 	return nil
 }
 
-// Read serves the decoder. It fills b, because the decoder scans white space again after each read.
+// Read implements io.Reader for the decoder. It avoids short reads, because the decoder rescans white space
+// after each read.
 func (j *jsonReader) Read(b []byte) (n int, err error) {
 	if j.read > j.limit && j.failure == nil {
 		j.failure = errRow
@@ -77,7 +78,7 @@ func (j *jsonReader) more() bool {
 	return j.decoder.More()
 }
 
-// next returns the first sign of what follows, or 0 at the end of the file.
+// next peeks at the next non-space byte. It returns 0 at the end of the file.
 func (j *jsonReader) next() byte {
 	j.more()
 	rest, _ := io.ReadAll(j.decoder.Buffered())
@@ -93,7 +94,8 @@ func (j *jsonReader) token() (json.Token, error) {
 	return t, j.explain(err)
 }
 
-// object calls each for every key. each takes the value. Anything but an object is skipped.
+// object calls each for every key of the next object, and each must consume the key's value. A value that is
+// not an object is skipped.
 func (j *jsonReader) object(each func(key string) error) error {
 	return j.items('{', func() error {
 		t, err := j.token()
@@ -105,7 +107,7 @@ func (j *jsonReader) object(each func(key string) error) error {
 	})
 }
 
-// array calls each to take every item. Anything but an array is skipped.
+// array calls each to consume every element of the next array. A value that is not an array is skipped.
 func (j *jsonReader) array(each func() error) error { return j.items('[', each) }
 
 func (j *jsonReader) items(opening json.Delim, each func() error) error {
@@ -125,7 +127,7 @@ func (j *jsonReader) items(opening json.Delim, each func() error) error {
 	return err
 }
 
-// skip passes over a value of any size.
+// skip discards the next value, whatever its size.
 func (j *jsonReader) skip() error {
 	t, err := j.token()
 	if err != nil {
@@ -134,7 +136,7 @@ func (j *jsonReader) skip() error {
 	return j.skipAfter(t)
 }
 
-// skipAfter passes over the rest of the value that begins with t.
+// skipAfter discards the rest of the value that begins with t.
 func (j *jsonReader) skipAfter(t json.Token) (err error) {
 	for depth := 0; err == nil; t, err = j.token() {
 		switch t {
@@ -153,7 +155,7 @@ func (j *jsonReader) skipAfter(t json.Token) (err error) {
 	return err
 }
 
-// decode takes a value into v, or only checks it if v is nil.
+// decode decodes the next value into v, or only validates it if v is nil.
 func (j *jsonReader) decode(v any) error {
 	j.limit = j.decoder.InputOffset() + maxRowBytes
 	if err := j.decoder.Decode(&j.raw); err != nil {
@@ -169,13 +171,13 @@ func (j *jsonReader) decode(v any) error {
 	return nil
 }
 
-// line returns the line of the file up to which the values were taken.
+// line returns the line number of the decoder's current position.
 func (j *jsonReader) line() int {
 	rest, _ := io.ReadAll(j.decoder.Buffered())
 	return j.lines - bytes.Count(rest, []byte("\n")) + 1
 }
 
-// explain makes a sentence of an error of the decoder.
+// explain converts a decoder error to a user-facing error.
 func (j *jsonReader) explain(err error) error {
 	if errors.Is(err, errRow) {
 		rest, _ := io.ReadAll(j.decoder.Buffered())
@@ -187,7 +189,8 @@ func (j *jsonReader) explain(err error) error {
 	if _, ok := errors.AsType[*json.SyntaxError](err); !ok {
 		return err
 	}
-	// The mistake is here or inside the value that begins here. Its offset leaves out the tokens.
+	// The error is at the current position or inside the next value. Its Offset omits bytes read through
+	// Token, so decode the buffer again to locate it.
 	rest, _ := io.ReadAll(j.decoder.Buffered())
 	line := j.line()
 	if bad, ok := errors.AsType[*json.SyntaxError](json.NewDecoder(bytes.NewReader(rest)).Decode(new(json.RawMessage))); ok {
@@ -204,14 +207,15 @@ func (j *jsonReader) notMessage() error {
 	return chat.Errorf(chat.CodeInvalid, "%s has something that is not a message with a time, up to line %d.", j.name, j.line()).WithHint(formatsHint)
 }
 
-// hexEscapes makes \u0001 of \x01. Telegram writes control characters so, although JSON has no such escape.
+// hexEscapes rewrites escapes such as \x01 to \u0001. Telegram writes control characters that way, although
+// it is invalid JSON.
 type hexEscapes struct{ transform.NopResetter }
 
 func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	for read < len(src) {
 		from, _, _ := bytes.Cut(src[read:], []byte(`\`))
 		if from = from[:min(len(from), len(dst)-written)]; len(from) == 0 {
-			from = src[read:min(read+2, len(src))] // an escape
+			from = src[read:min(read+2, len(src))] // a backslash and the escaped character
 		}
 		to := from
 		if string(from) == `\x` {
@@ -228,8 +232,8 @@ func (hexEscapes) Transform(dst, src []byte, atEOF bool) (written, read int, err
 	return written, read, nil
 }
 
-// scalar is a JSON string or number as text. Exports of different years have either for one field.
-// Any other value is "".
+// scalar decodes a JSON string or number as text, because the type of some fields varies between export
+// versions. Any other value becomes "".
 type scalar string
 
 func (s *scalar) UnmarshalJSON(b []byte) error {

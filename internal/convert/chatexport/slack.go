@@ -16,23 +16,23 @@ import (
 )
 
 const (
-	maxNames    = 200_000 // of people and channels that are remembered
-	sortedBytes = 2 << 20 // of the rows of a day that are sorted at a time
+	maxNames    = 200_000 // names of people and channels kept in memory
+	sortedBytes = 2 << 20 // size of the batches in which a day's messages are sorted
 )
 
-// Slack's export has these lists, and beside them a folder for each conversation with a file for each day.
+// A Slack export consists of these metadata files and one folder per conversation, with one file per day.
 var (
 	slackPeople   = []string{"users.json", "org_users.json"}
 	slackChannels = []string{"channels.json", "groups.json", "mpims.json", "dms.json"}
 	slackDay      = regexp.MustCompile(`^\d{4}-\d\d-\d\d\.json$`)
 )
 
-// slackExport is a day, a conversation or a whole workspace.
+// slackExport reads a Slack export of one day, one conversation or a whole workspace.
 type slackExport struct {
 	source   *source
-	root     string // the folder of the lists
+	root     string // folder that contains the metadata files
 	names    slack.Names
-	listed   map[string]importstream.Conversation // by the name of the folder
+	listed   map[string]importstream.Conversation // keyed by folder name
 	channels []slackChannel
 }
 
@@ -54,8 +54,8 @@ func (s *source) isSlackChannel(dir string) bool {
 	return slices.ContainsFunc(files, s.isSlackDay)
 }
 
-// slackRoot returns the folder with the lists: dir, or the one above. If that is outside the
-// source, it becomes the source, and prefix leads from it to the former one.
+// slackRoot returns the folder with the metadata files, which is dir or its parent. If the parent is outside
+// s, s is re-rooted there, and prefix is the path from the new root to the old one.
 func (s *source) slackRoot(dir string) (root, prefix string) {
 	in := func(has func(string) bool) bool {
 		return slices.ContainsFunc(slices.Concat(slackPeople, slackChannels), has)
@@ -112,20 +112,20 @@ type slackProfile struct {
 	Real    scalar `json:"real_name"`
 	Display scalar `json:"display_name"`
 	Name    scalar `json:"name"`
-	BotID   scalar `json:"bot_id"` // of a bot that is listed as a person
+	BotID   scalar `json:"bot_id"` // set if the user is a bot
 }
 
 func (p slackProfile) name() string { return string(cmp.Or(p.Real, p.Display, p.Name)) }
 
-// learn remembers the first name that is given for an id.
+// learn records the name for id, unless one is already known.
 func (x *slackExport) learn(id scalar, name string) {
-	const maxBytes = 512 // of an id with its name
+	const maxBytes = 512 // combined length of id and name
 	if _, known := x.names[string(id)]; !known && id != "" && name != "" && len(x.names) < maxNames && len(id)+len(name) <= maxBytes {
 		x.names[string(id)] = name
 	}
 }
 
-// readLists learns the names of people and conversations.
+// readLists loads the names of people and conversations from the metadata files.
 func (x *slackExport) readLists() error {
 	for _, list := range slices.Concat(slackPeople, slackChannels) {
 		file := path.Join(x.root, list)
@@ -142,7 +142,8 @@ func (x *slackExport) readLists() error {
 	return nil
 }
 
-// readListed reads a person or a conversation. The members of a channel can be too many for one value.
+// readListed reads one person or conversation. It decodes key by key, because a channel's member list can
+// exceed maxRowBytes.
 func (x *slackExport) readListed(j *jsonReader, list string) error {
 	var own, profile slackProfile
 	var id scalar
@@ -179,9 +180,9 @@ func (x *slackExport) readListed(j *jsonReader, list string) error {
 	return nil
 }
 
-// slackHead is what the first reading needs of a row.
+// slackHead holds the fields of a message that the first pass needs.
 type slackHead struct {
-	TS      scalar       `json:"ts"` // the time, and the id in its conversation
+	TS      scalar       `json:"ts"` // timestamp, which is also the id within the conversation
 	Subtype scalar       `json:"subtype"`
 	User    scalar       `json:"user"`
 	Profile slackProfile `json:"user_profile"`
@@ -193,12 +194,14 @@ type slackHead struct {
 // have the name of a bot nowhere else.
 var slackService = regexp.MustCompile(`/services/(B\w+)\|([^<>]+)>`)
 
-// isRecord reports whether a row only records a change of another one, which has the result.
+// isRecord reports whether the row only logs a change to another message, whose own row already reflects the
+// change.
 func (h *slackHead) isRecord() bool {
 	return h.Subtype == "message_changed" || h.Subtype == "message_deleted" || h.Subtype == "message_replied"
 }
 
-// add checks the days of a conversation, and learns the names in them.
+// add validates a conversation's day files, collects the names in them, and appends the conversation to
+// x.channels.
 func (x *slackExport) add(dir string, days []string) error {
 	var first string
 	for _, day := range days {
@@ -250,7 +253,8 @@ func (x *slackExport) add(dir string, days []string) error {
 	return nil
 }
 
-// hasOnlyDays tells the folder of a conversation from one that a day was merely saved in.
+// hasOnlyDays reports whether dir contains only day files. That distinguishes a conversation's folder from an
+// arbitrary folder in which a day file was saved.
 func (x *slackExport) hasOnlyDays(dir string) bool {
 	files, _, _ := x.source.list(dir)
 	return !slices.ContainsFunc(files, func(file string) bool { return !slackDay.MatchString(path.Base(file)) })
@@ -273,9 +277,10 @@ func (x *slackExport) conversations(_ Order, take func(importstream.Conversation
 	return nil
 }
 
-// day emits the messages of a file in the order of their times. The file may have replies beside their thread.
+// day emits the messages of one day file sorted by time, because the file may group replies with their
+// thread.
 func (x *slackExport) day(file string, emit func(importstream.Message) error) error {
-	const rowBytes = 256 // what a message takes beside its text
+	const rowBytes = 256 // estimated memory per message, excluding its text
 	var waiting []importstream.Message
 	size := 0
 	flush := func() error {
@@ -321,7 +326,7 @@ type slackRow struct {
 	} `json:"comment"`
 }
 
-// slackFile is a file of a message. Its address for downloads has a token, and is not kept.
+// slackFile is an attachment. Its download URL contains an access token, so it is not imported.
 type slackFile struct {
 	ID, Name, Title, Permalink scalar
 }
@@ -368,7 +373,8 @@ func (x *slackExport) messages(row *slackRow, dir string) []importstream.Message
 	return all
 }
 
-// file looks where the programs that download the files of an export put them. Slack itself only links to them.
+// file looks for an attachment in the places where third-party download tools store it. Slack's own export
+// contains only links.
 func (x *slackExport) file(f slackFile, dir string) *importstream.File {
 	id, name := string(f.ID), string(f.Name)
 	if name == "" {

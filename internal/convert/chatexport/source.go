@@ -22,34 +22,37 @@ import (
 	"tertulia/internal/convert/importstream"
 )
 
-// Limits of a zip. Beyond freeBytes, it unpacks to at most maxRatio times its own size.
+// Limits that protect against zip bombs. A zip may unpack to freeBytes or maxRatio times its size, whichever
+// is larger, but never to more than maxUnpackedBytes.
 const (
 	maxUnpackedBytes = 8 << 30
 	freeBytes        = 1 << 30
 	maxRatio         = 100
 	maxEntries       = 250_000
-	maxIndexBytes    = 32 << 20 // of its list of entries
+	maxIndexBytes    = 32 << 20 // size of the central directory
 )
 
-// maxFileBytes is the largest file that a node takes.
+// maxFileBytes is the size of the largest attachment that a node accepts.
 const maxFileBytes = 1 << 30
 
-// streamName is what the copy of a stream is called.
+// streamName is the file name of the temporary copy of a stream.
 const streamName = "chat"
 
-// source is the folder or the zip that an export lies in. No name leads out of it.
+// source is the folder or zip file that contains an export. Paths cannot escape from it.
 type source struct {
-	ctx     context.Context // ends each reading
+	ctx     context.Context // cancels reads
 	files   fs.FS
-	name    string // of the folder, or of the zip without its ending
-	dir     string // where the folder is on this computer; "" for a zip or a stream
+	name    string // folder name, or zip name without its extension
+	dir     string // path of the folder on disk; "" for a zip or a stream
 	cleanup []func() error
 
-	attachedBytes, maxAttachedBytes int64 // messages can name one file many times
+	// The total size of attachments has its own limit, because many messages can refer to the same file.
+	attachedBytes, maxAttachedBytes int64
 	report                          Report
 }
 
-// openSource returns the source of a path, and what the path is called in it.
+// openSource opens the source that contains the path name, and returns the corresponding path within the
+// source.
 func openSource(ctx context.Context, name string) (*source, string, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -76,10 +79,10 @@ func openSource(ctx context.Context, name string) (*source, string, error) {
 	if info.IsDir() {
 		return nil, "", err
 	}
-	return copySource(ctx, f) // a pipe, or a file in a folder that is closed to us
+	return copySource(ctx, f) // a pipe, or a file whose folder cannot be opened
 }
 
-// copySource returns a source that has only a copy of r.
+// copySource copies r to a temporary folder and returns that as a source.
 func copySource(ctx context.Context, r io.Reader) (*source, string, error) {
 	dir, err := os.MkdirTemp("", "tertulia-import-")
 	if err != nil {
@@ -87,7 +90,7 @@ func copySource(ctx context.Context, r io.Reader) (*source, string, error) {
 	}
 	s := &source{ctx: ctx, cleanup: []func() error{func() error { return os.RemoveAll(dir) }}}
 	copied := make(chan error, 1)
-	go func() { copied <- copyTo(filepath.Join(dir, streamName), r) }() // a read cannot be interrupted
+	go func() { copied <- copyTo(filepath.Join(dir, streamName), r) }() // in a goroutine, because ctx cannot interrupt a read
 	select {
 	case err = <-copied:
 	case <-ctx.Done():
@@ -123,7 +126,7 @@ func cannotCopy(err error) error {
 	return chat.Errorf(chat.CodeDisk, "The export cannot be copied to %s.", os.TempDir()).WithHint("Save the export as a file, and import that.").WithCause(err)
 }
 
-// enter makes a folder of this computer the source.
+// enter roots s at the local folder dir.
 func (s *source) enter(dir string) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -140,7 +143,7 @@ func (s *source) close() {
 	}
 }
 
-// unzipped makes a file the source if it is a zip. It returns what to read in the source.
+// unzipped roots s at the file name if that is a zip. It returns the path to read within s.
 func (s *source) unzipped(name string) (*source, string, error) {
 	if name == "." {
 		return s, name, nil
@@ -169,7 +172,8 @@ func tooMuchUnpacked(limit int64) error {
 	return chat.Errorf(chat.CodeInvalid, "The zip unpacks to more than %d GB.", limit>>30).WithHint(unpackHint)
 }
 
-// enterZip makes a zip the source. It trusts the sizes in the zip's list: archive/zip stops an entry that has more.
+// enterZip roots s at a zip file. It can trust the sizes in the central directory, because archive/zip
+// rejects an entry that exceeds its declared size.
 func (s *source) enterZip(f fs.File, name string) error {
 	info, err := f.Stat()
 	at, ok := f.(io.ReaderAt)
@@ -181,7 +185,7 @@ func (s *source) enterZip(f fs.File, name string) error {
 	if index.left < 0 || err == nil && len(z.File) > maxEntries {
 		return errEntries
 	}
-	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // as an fs.FS, it has only names inside itself
+	if err != nil && !errors.Is(err, zip.ErrInsecurePath) { // the zip's fs.FS sanitizes insecure paths
 		return unreadable(name, err)
 	}
 	index.left = math.MaxInt64
@@ -195,7 +199,7 @@ func (s *source) enterZip(f fs.File, name string) error {
 		case entry.Flags&encrypted != 0 || entry.Method != zip.Store && entry.Method != zip.Deflate:
 			return chat.Errorf(chat.CodeInvalid, "The zip has a password, or is packed in a way that cannot be read.").WithHint(unpackHint)
 		case !utf8.ValidString(entry.Name):
-			entry.Name, _ = charmap.CodePage437.NewDecoder().String(entry.Name) // it has every byte
+			entry.Name, _ = charmap.CodePage437.NewDecoder().String(entry.Name) // cannot fail: CP437 maps every byte
 		}
 		left -= entry.UncompressedSize64
 		entry.Name = norm.NFC.String(entry.Name)
@@ -217,7 +221,8 @@ func (l *limitedReaderAt) ReadAt(b []byte, offset int64) (int, error) {
 	return l.from.ReadAt(b, offset)
 }
 
-// unreadable does not wrap its cause, which may look like the end of a file.
+// unreadable returns the error for a file that cannot be read. It wraps only permission errors, because
+// callers could mistake other causes for a normal io.EOF.
 func unreadable(name string, cause error) error {
 	if errors.Is(cause, fs.ErrPermission) {
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be read.", name).WithCause(cause)
@@ -225,7 +230,7 @@ func unreadable(name string, cause error) error {
 	return chat.Errorf(chat.CodeInvalid, "%s is damaged or not complete.", name).WithHint("It was not copied whole. Copy or export it again.")
 }
 
-// size returns the size of an ordinary file, and whether there is one of this name.
+// size returns the size of the named file. found is false unless it is a regular file.
 func (s *source) size(name string) (size int64, found bool) {
 	info, err := s.Stat(name)
 	if err != nil || !info.Mode().IsRegular() {
@@ -242,13 +247,13 @@ func (s *source) has(name string) bool {
 // Stat implements [fs.StatFS].
 func (s *source) Stat(name string) (fs.FileInfo, error) {
 	info, err := fs.Stat(s.files, name)
-	if err != nil { // also a link that leads outside
+	if err != nil { // includes symlinks that point outside the source
 		return nil, fs.ErrNotExist
 	}
 	return info, nil
 }
 
-// Open returns a file whose errors are sentences.
+// Open implements [fs.FS]. Errors from opening and reading are user-facing.
 func (s *source) Open(name string) (fs.File, error) {
 	f, err := s.files.Open(name)
 	if err != nil {
@@ -274,8 +279,8 @@ func (f *sourceFile) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// attach returns the file of a message: the first of the places that has one. It counts a file
-// that is missing.
+// attach returns an attachment that reads from the first path in places that exists. It counts the file in
+// the report as found, too large or missing.
 func (s *source) attach(name string, places ...string) *importstream.File {
 	file := &importstream.File{Name: name}
 	for _, place := range places {
@@ -304,7 +309,7 @@ func (s *source) attach(name string, places ...string) *importstream.File {
 	return file
 }
 
-// below returns the path of a name in a folder, or "" if the name is absolute or leads out of the folder.
+// below joins dir and name, or returns "" if name is absolute or escapes dir.
 func below(dir, name string) string {
 	if name = path.Clean(strings.ReplaceAll(name, `\`, "/")); !fs.ValidPath(name) {
 		return ""
@@ -312,7 +317,7 @@ func below(dir, name string) string {
 	return path.Join(dir, name)
 }
 
-// within returns the path of a file that lies right in a folder, or "" if name is more than the name of a file.
+// within is like below, but returns "" if name contains a path separator.
 func within(dir, name string) string {
 	if strings.ContainsAny(name, `/\`) {
 		return ""
@@ -320,7 +325,7 @@ func within(dir, name string) string {
 	return below(dir, name)
 }
 
-// folderName returns what a folder of the source is called.
+// folderName returns the base name of a folder in the source.
 func (s *source) folderName(dir string) string {
 	if dir == "." {
 		return s.name
@@ -328,7 +333,7 @@ func (s *source) folderName(dir string) string {
 	return path.Base(dir)
 }
 
-// stem returns the name of a file without its folder and its ending.
+// stem returns the base name of a file without its extension.
 func stem(name string) string {
 	name = path.Base(name)
 	return cmp.Or(strings.TrimSuffix(name, path.Ext(name)), name)

@@ -20,19 +20,19 @@ const maxChats = 20_000
 
 var errChats = chat.Errorf(chat.CodeInvalid, "The export has more than %d conversations.", maxChats).WithHint("Export fewer at a time.")
 
-// deletedAccount is Telegram's name for a person whose own is gone.
+// deletedAccount is Telegram's display name for a deleted user.
 const deletedAccount = "Deleted Account"
 
 // telegram is the result.json of Telegram Desktop: one chat, or an account with lists of chats.
 type telegram struct {
 	source *source
 	file   string
-	chats  []telegramChat // one for each list of messages, in the order of the file
+	chats  []telegramChat // one per "messages" array, in file order
 }
 
 type telegramChat struct {
 	id, name, kind scalar
-	begins         time.Time // zero if it has no messages
+	begins         time.Time // time of the first message; zero if there is none
 }
 
 func openTelegram(s *source, file string) (*telegram, error) {
@@ -48,7 +48,7 @@ func openTelegram(s *source, file string) (*telegram, error) {
 			at := row.time()
 			switch {
 			case at.IsZero() && row.Type != "unsupported" && len(t.chats) == 0 && begins.IsZero():
-				return errUnknown // other programs have "messages" too
+				return errUnknown // other programs' exports also have a "messages" key
 			case at.IsZero() && row.Type != "unsupported":
 				return j.notMessage()
 			case begins.IsZero():
@@ -69,7 +69,8 @@ func openTelegram(s *source, file string) (*telegram, error) {
 	return t, err
 }
 
-// walk has list take the messages of each chat, and calls end after the last key of that chat.
+// walk calls list to consume each chat's "messages" array, and end after the chat's whole object has been
+// read.
 func (t *telegram) walk(list func(*jsonReader) error, end func(telegramChat) error) error {
 	var object func(j *jsonReader, top bool) error
 	object = func(j *jsonReader, top bool) error {
@@ -109,7 +110,7 @@ func (t *telegram) walk(list func(*jsonReader) error, end func(telegramChat) err
 func (t *telegram) conversations(_ Order, take func(importstream.Conversation, messages) error) error {
 	chats := t.chats
 	return t.walk(func(j *jsonReader) error {
-		if len(chats) == 0 { // the file has changed since
+		if len(chats) == 0 { // the file has changed since the first pass
 			return j.notMessage()
 		}
 		c := chats[0]
@@ -141,7 +142,8 @@ func (c *telegramChat) conversation() importstream.Conversation {
 	default:
 		name = "Telegram"
 	}
-	// People, groups and channels are numbered apart. A group or a channel can become public.
+	// Users, groups and channels have separate id spaces, so the key includes the kind. It omits the
+	// visibility, which can change.
 	key := strings.NewReplacer("private_", "", "public_", "").Replace(string(c.kind)) + " " + string(c.id)
 	if c.id == "" {
 		key += fmt.Sprint(name, c.begins.Unix())
@@ -149,11 +151,11 @@ func (c *telegramChat) conversation() importstream.Conversation {
 	return importstream.Conversation{Source: "telegram", Key: key, Name: name}
 }
 
-// telegramHead is what every message has.
+// telegramHead holds the fields common to all messages.
 type telegramHead struct {
 	ID   scalar `json:"id"`
 	Type scalar `json:"type"`
-	Date scalar `json:"date"` // by the clock of the computer that exported; older exports have only this
+	Date scalar `json:"date"` // exporter's local time; the only time in older exports
 	Unix scalar `json:"date_unixtime"`
 }
 
@@ -168,7 +170,7 @@ func (h *telegramHead) time() time.Time {
 	return t
 }
 
-// unixTime returns the time of seconds since 1970, with a fraction or without, or zero.
+// unixTime parses Unix seconds with an optional fraction. It returns the zero time if they are invalid.
 func unixTime(seconds scalar) time.Time {
 	const year3000 = 32_503_680_000
 	f, err := strconv.ParseFloat(string(seconds), 64)
@@ -183,7 +185,7 @@ type telegramRow struct {
 	From      scalar          `json:"from"`
 	FromID    scalar          `json:"from_id"`
 	ReplyTo   scalar          `json:"reply_to_message_id"`
-	ReplyChat scalar          `json:"reply_to_peer_id"` // the answered message is in that other chat
+	ReplyChat scalar          `json:"reply_to_peer_id"` // set if the reply refers to a message in another chat
 	Forwarded json.RawMessage `json:"forwarded_from"`
 	Text      any             `json:"text"`
 	Entities  json.RawMessage `json:"text_entities"`
@@ -271,7 +273,7 @@ func (r *telegramRow) text() string {
 	return join("\n", marked(text), richText(r.Rich))
 }
 
-// content returns all that a message says, as text.
+// content renders the whole message as text, including any location, poll or buttons.
 func (r *telegramRow) content() string {
 	var forwarded, location string
 	if r.Forwarded != nil {
@@ -287,7 +289,7 @@ func (r *telegramRow) content() string {
 		r.Poll.text(), r.Tasks.text(), buttons(r.Buttons, "\n"))
 }
 
-// buttons returns the labels of a bot's buttons, a line for each row, with the addresses of those that open one.
+// buttons renders a bot's buttons, one line per row. Link buttons include their URL.
 func buttons(v any, between string) string {
 	switch v := v.(type) {
 	case []any:
@@ -314,7 +316,7 @@ func (l *telegramList) text() string {
 	return join("\n", lines...)
 }
 
-// telegramEvents has the sentences for the usual actions, after the name of the actor.
+// telegramEvents maps common service actions to the text that follows the actor's name.
 var telegramEvents = map[scalar]string{
 	"create_group":          "created the group",
 	"create_channel":        "created the channel",
@@ -363,7 +365,7 @@ func (r *telegramRow) event() string {
 	return join(" ", actor, words, cmp.Or(title, members))
 }
 
-// marked returns a text in our markup. The text is a string, an entity, or a list of both.
+// marked converts Telegram text to Tertulia's markup. text is a string, an entity, or a list of both.
 func marked(text any) string {
 	switch v := text.(type) {
 	case string:
@@ -385,10 +387,11 @@ func marked(text any) string {
 					s = texts[i]
 				}
 			case "spoiler":
-				if splits[i] { // marks inside a word have no effect, and the text must stay covered
+				// Delimiters inside a word have no effect, so add spaces to keep the spoiler hidden.
+				if splits[i] {
 					s = " " + s + " "
 				}
-			case "pre", "blockquote": // these have lines of their own
+			case "pre", "blockquote": // these need separate lines
 				if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
 					b.WriteByte('\n')
 				}
@@ -407,7 +410,8 @@ func marked(text any) string {
 	return ""
 }
 
-// ownText returns the text of a part without marks. It is "" for nested parts, and a line break for a part with lines of its own.
+// ownText returns the plain text of a part. It returns "" for nested parts, and a line break for code blocks
+// and quotes.
 func ownText(part any) string {
 	if entity, ok := part.(map[string]any); ok {
 		if entity["type"] == "pre" || entity["type"] == "blockquote" {
@@ -419,7 +423,7 @@ func ownText(part any) string {
 	return s
 }
 
-// beginsLine reports whether a part of a text is empty or begins with the end of a line.
+// beginsLine reports whether a part is empty or starts with a newline.
 func beginsLine(part any) bool {
 	if entity, ok := part.(map[string]any); ok {
 		part = entity["text"]
@@ -452,7 +456,7 @@ func entity(kind, text, address string) string {
 	return text
 }
 
-// richText returns the words of a message that is made of blocks, a line for each.
+// richText returns the text of a block-based message, one line per block.
 func richText(block any) string {
 	var lines []string
 	switch v := block.(type) {

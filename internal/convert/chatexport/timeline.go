@@ -9,13 +9,13 @@ import (
 	"tertulia/chat"
 )
 
-// maxJump is how far a change of the time zone can put a message of WhatsApp out of order.
+// maxJump is the largest jump in timestamps that a change of time zone can explain.
 const maxJump = 24 * time.Hour
 
 // datedLine is a line of WhatsApp's export.
 type datedLine struct {
 	number     int
-	text, rest string    // rest follows the stamp
+	text, rest string    // the whole line, and the part after the timestamp
 	wall       time.Time // zero unless the line begins a message
 }
 
@@ -29,12 +29,12 @@ type timeline struct {
 	*whatsApp
 	each func(datedLine) error
 
-	order    Order     // of the dates at this place of the file
-	previous stamp     // of the last message
-	last     time.Time // of the last message
+	order    Order     // date order at the current position in the file
+	previous stamp     // timestamp of the previous message
+	last     time.Time // time of the previous message
 	spoken   bool      // the last message is a person's, not a system line
 
-	held      []datedLine // a possible agenda, until the time of the next message decides
+	held      []datedLine // possible agenda lines, buffered until the next message
 	heldBytes int
 }
 
@@ -48,7 +48,7 @@ func (w *whatsApp) datedLines(order Order, each func(datedLine) error) error {
 	return t.release(time.Time{})
 }
 
-// add takes the next line. at is nil unless the line begins with a stamp.
+// add processes the next line. at is nil unless the line begins with a timestamp.
 func (t *timeline) add(number int, line string, at *stamp, rest string) error {
 	l := datedLine{number: number, text: line, rest: rest}
 	if at == nil {
@@ -75,9 +75,10 @@ func (t *timeline) add(number int, line string, at *stamp, rest string) error {
 	return t.each(l)
 }
 
-// read returns the time of a stamp and the order of its date, or the zero time if the date makes no sense.
-// The order can change within a file that was joined from several exports. That shows in a date which is
-// senseless in the present order, or in another spelling. The reading nearest to the last message is taken then.
+// read returns the time of a timestamp and its date order, or the zero time if the date is invalid. The order
+// can change in a file concatenated from several exports, which shows as a different format or as a date that
+// is invalid in the current order. In that case read picks the interpretation closest to the previous
+// message.
 func (t *timeline) read(at *stamp) (time.Time, Order) {
 	wall, order := at.wall(t.order), t.order
 	respelled := at.style != t.previous.style || at.fullYear != t.previous.fullYear
@@ -87,7 +88,7 @@ func (t *timeline) read(at *stamp) (time.Time, Order) {
 	}
 	for _, o := range Orders() {
 		other := at.wall(o)
-		if other.IsZero() || o == YearFirst && !respelled && !at.fullYear { // 31/02/23 is a mistake, and not in 2031
+		if other.IsZero() || o == YearFirst && !respelled && !at.fullYear { // 31/02/23 is invalid, not a date in 2031
 			continue
 		}
 		if wall.IsZero() || other.Sub(t.last).Abs() < wall.Sub(t.last).Abs() {
@@ -97,9 +98,9 @@ func (t *timeline) read(at *stamp) (time.Time, Order) {
 	return wall, order
 }
 
-// isPasted reports whether a line with a stamp in another style than the file's was pasted into a message.
-// A pasted message is older than the one that quotes it, while an appended export continues the chat with its people.
-// A style that has more lines than the first is the file's own, too.
+// isPasted reports whether a line whose timestamp style differs from the file's was pasted into a message.
+// Pasted lines are older than the message that contains them, whereas an appended export has later times and
+// the same senders. A style that is more frequent than the file's first style never counts as pasted.
 func (t *timeline) isPasted(at *stamp, sender string, wall time.Time) bool {
 	if at.style == t.style || at.style == t.previous.style || t.styles[at.style] > t.styles[t.style] {
 		return false
@@ -110,10 +111,10 @@ func (t *timeline) isPasted(at *stamp, sender string, wall time.Time) bool {
 // phoneNumber matches how WhatsApp names people who are not among the contacts.
 var phoneNumber = regexp.MustCompile(`\+\d[\d ()-]{6}`)
 
-// mayBeAgenda reports whether a line with a stamp can be an item of an agenda in a person's message, such as
-// "20/11/2023, 18:00 - General meeting". An item is at a full quarter of an hour, and unlike a system line it has
-// none of WhatsApp's words and names nobody in the chat. Only a later item can have a colon, as in "Dinner: pizza",
-// and only if no other line has that as its sender.
+// mayBeAgenda reports whether a timestamped line could be an agenda item inside a person's message, such as
+// "20/11/2023, 18:00 - General meeting". Its time must be a multiple of 15 minutes and, unlike a system
+// notice, it must contain no WhatsApp keyword or participant name. An item with a colon, such as "Dinner:
+// pizza", qualifies only if it is not the first item and no other line has the same apparent sender.
 func (t *timeline) mayBeAgenda(at *stamp, sender, text string) bool {
 	if !t.spoken || at.clock[1]%15 != 0 || at.clock[2] != 0 || isMarked(text) {
 		return false
@@ -131,7 +132,7 @@ func (t *timeline) mayBeAgenda(at *stamp, sender, text string) bool {
 	return !noticeWords.MatchString(text) && !phoneNumber.MatchString(text)
 }
 
-// keep passes on a line that continues the one before it.
+// keep emits a continuation line, or buffers it if a possible agenda is pending.
 func (t *timeline) keep(l datedLine) error {
 	if len(t.held) > 0 {
 		return t.hold(l)
@@ -139,7 +140,8 @@ func (t *timeline) keep(l datedLine) error {
 	return t.each(l)
 }
 
-// hold adds a line to the possible agenda. What is too long for one message is no agenda.
+// hold buffers a line of a possible agenda. If the buffer exceeds the maximum message size, its lines are
+// released as ordinary messages.
 func (t *timeline) hold(l datedLine) error {
 	if t.held, t.heldBytes = append(t.held, l), t.heldBytes+len(l.text)+1; t.heldBytes > chat.MaxTextBytes {
 		return t.release(time.Time{})
@@ -147,8 +149,9 @@ func (t *timeline) hold(l datedLine) error {
 	return nil
 }
 
-// release passes on the held lines. next is the time of the message after them, or zero if it is not known.
-// They are an agenda as long as they lie outside the time between the messages around them.
+// release emits the buffered lines. next is the time of the following message, or zero if unknown. The lines
+// are treated as agenda text for as long as their times fall outside the interval between the surrounding
+// messages.
 func (t *timeline) release(next time.Time) error {
 	agenda := !next.IsZero() && !next.Before(t.last)
 	for _, l := range t.held {

@@ -14,8 +14,8 @@ import (
 	"tertulia/node/archive"
 )
 
-// ImportFile imports the file of package archive that has a name among files, and the files in the folder beside it.
-// The archive is named after the file unless the file names its room.
+// ImportFile imports the named history file, in the format of package archive, together with the attachments
+// in the folder next to it. The archive is named after the file unless the file specifies a room name.
 func ImportFile(ctx context.Context, n Node, files fs.FS, name string) (room chat.Room, added uint64, err error) {
 	file, err := files.Open(name)
 	if err != nil {
@@ -40,7 +40,7 @@ func ImportFile(ctx context.Context, n Node, files fs.FS, name string) (room cha
 	if !errors.Is(err, errOldNode) {
 		return room, added, err
 	}
-	again, err := files.Open(name) // that node takes the messages alone
+	again, err := files.Open(name) // retry without attachments for an old node
 	if err != nil {
 		return room, 0, err
 	}
@@ -48,7 +48,7 @@ func ImportFile(ctx context.Context, n Node, files fs.FS, name string) (room cha
 	return n.Import(ctx, title, again)
 }
 
-// fileOf returns what opens the file of a record, nil if dir lacks it.
+// fileOf returns a function that opens the record's attachment, or nil if it is not in dir.
 func fileOf(r *archive.Record, files fs.FS, dir string) func() (io.ReadCloser, error) {
 	id, own := r.FileIn()
 	if own == "" {

@@ -1,5 +1,6 @@
-// Package importstream carries a conversation of another program, with its files, to a node's Import. It
-// owns the stream between the two. It knows no program's export, and nothing of how a node keeps an archive.
+// Package importstream defines the stream in which an imported conversation and its attachments are passed to
+// a node's Import method, and implements both ends. It is independent of the export formats and of how the
+// node stores archives.
 package importstream
 
 import (
@@ -18,43 +19,43 @@ import (
 	"tertulia/node/archive"
 )
 
-// WhatsApp is the Source whose exports do not say which conversation they are. Two conversations
-// that begin alike have one Key, and a node tells them apart by their messages.
+// WhatsApp is the [Conversation.Source] of WhatsApp exports. They have no conversation id, so two chats that
+// begin alike share a Key, and the node distinguishes them by their messages.
 const WhatsApp = "whatsapp"
 
-// Conversation says whose messages follow.
+// Conversation identifies the conversation being imported.
 type Conversation struct {
-	Source string // the program, in small letters: "whatsapp"
-	Key    string // the same in every export of the conversation, and in no other of that Source
+	Source string // exporting program, in lower case, such as "whatsapp"
+	Key    string // stable across exports, and unique within Source
 	Name   string
 }
 
-// Message is a message of another program.
+// Message is a message exported from another program.
 type Message struct {
-	ID       string // the same in every export; "" if the source has none
+	ID       string // stable across exports; "" if the source has no ids
 	ReplyTo  string // ID of an earlier message, or ""
-	Sender   string // a name; a longer one than chat.MaxNameRunes is shown cut
-	SenderID string // tells two people of one name apart; "" if the source has none
+	Sender   string // display name; truncated to chat.MaxNameRunes when shown
+	SenderID string // distinguishes people with the same name; may be ""
 	Time     time.Time
 	Text     string // at most chat.MaxTextBytes
-	System   bool   // the program wrote it, and Text is the whole sentence
+	System   bool   // a system notice; Text is the complete sentence
 	Bot      bool
 	File     *File
 }
 
-// File comes with a message.
+// File is an attachment of a message.
 type File struct {
 	Name string
 	Open func() (io.ReadCloser, error) // nil if the export lacks the file
 }
 
-// Node makes archives.
+// Node is the part of a node that imports archives.
 type Node interface {
 	Import(ctx context.Context, name string, file io.Reader) (room chat.Room, added uint64, err error)
 }
 
-// Import makes an archive of a conversation, or adds to it. The messages come in their order, the
-// oldest first. An error among them ends the import, and is returned as it is.
+// Import creates or extends the archive of a conversation. messages must be ordered oldest first. If the
+// sequence yields an error, Import stops and returns it unchanged.
 func Import(ctx context.Context, n Node, c Conversation, messages iter.Seq2[Message, error]) (room chat.Room, added uint64, err error) {
 	return send(ctx, n, c.Name, func(w *writer) error { return c.write(w, messages) })
 }
@@ -94,11 +95,12 @@ func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error
 	return nil
 }
 
-// namer makes ids for messages that have none, of all that they say. So no message is taken for another, and
-// one that was edited counts as new. The ids are numbers that rise with the time, which a node stores fastest.
+// namer derives ids from time, sender and text for messages that have none. Different messages get different
+// ids, so an edited message counts as new. The ids are numbers that increase with time, which the node stores
+// fastest.
 type namer struct {
 	time   time.Time
-	counts map[[sha256.Size]byte]int // of equal messages at that time
+	counts map[[sha256.Size]byte]int // occurrences of each message at the current time
 }
 
 func (n *namer) next(m *Message) string {
@@ -108,10 +110,10 @@ func (n *namer) next(m *Message) string {
 	}
 	said := sha256.Sum256([]byte(m.Sender + "\x00" + m.Text))
 	n.counts[said]++
-	_, offset := m.Time.Zone()                                                                                            // the export has the time on the wall, which is the same in whatever zone it is read
+	_, offset := m.Time.Zone()                                                                                            // use wall-clock time, so ids do not depend on the importer's zone
 	wall := uint64(uint32(m.Time.Unix() + int64(offset)))                                                                 //nolint:gosec // it may wrap
 	return strconv.FormatUint(wall<<hashBits|(binary.BigEndian.Uint64(said[:])+uint64(n.counts[said]))%(1<<hashBits), 10) //nolint:gosec // a count
 }
 
-// maxAtOneTime is how many different messages of one time a namer remembers.
+// maxAtOneTime is the maximum number of distinct messages tracked for one timestamp.
 const maxAtOneTime = 4096

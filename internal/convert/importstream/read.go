@@ -12,22 +12,24 @@ import (
 	"tertulia/node/archive"
 )
 
-// maxRecord limits a record of a stream, in bytes. Only the signatures of an export come near it.
+// maxRecord is the maximum size of a record, in bytes. Only records with the signatures of an export get
+// close to it.
 const maxRecord = 32 << 20
 
 var errBroken = chat.Errorf(chat.CodeInvalid, "The file broke off before its end.").WithHint("Send it again.")
 
-// Reader reads what a node's Import is given: a stream of this package, or a file of package archive.
+// Reader parses the input of a node's Import, which is either a stream of this package or a file of package
+// archive.
 type Reader struct {
 	in     *bufio.Reader
-	inFile bool  // the file of the last record has not ended
-	rest   int64 // bytes of its current part
+	inFile bool  // the current record's attachment has unread data
+	rest   int64 // bytes left in the current chunk of the attachment
 }
 
 // NewReader returns a Reader of r.
 func NewReader(r io.Reader) *Reader { return &Reader{in: bufio.NewReaderSize(r, partBytes)} }
 
-// Lines yields the records. An error ends them.
+// Lines yields the records, and stops after the first error.
 func (r *Reader) Lines(yield func(archive.Line, error) bool) {
 	begin, err := r.in.Peek(len(magic))
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -38,7 +40,7 @@ func (r *Reader) Lines(yield func(archive.Line, error) bool) {
 		archive.Read(r.in)(yield)
 		return
 	}
-	_, _ = r.in.Discard(len(magic)) // it is in the buffer
+	_, _ = r.in.Discard(len(magic)) // cannot fail after Peek
 	for {
 		line, err := r.next()
 		if errors.Is(err, io.EOF) || !yield(line, err) || err != nil {
@@ -47,7 +49,7 @@ func (r *Reader) Lines(yield func(archive.Line, error) bool) {
 	}
 }
 
-// File returns the file of the record that was yielded last, or nil. It is valid until the next record.
+// File returns the attachment of the most recently yielded record, or nil. It is valid until the next record.
 func (r *Reader) File() io.Reader {
 	if !r.inFile {
 		return nil
@@ -76,7 +78,7 @@ func (r *Reader) next() (archive.Line, error) {
 	return line, early(err)
 }
 
-// line returns the next line, without its end.
+// line returns the next line without its newline.
 func (r *Reader) line() (line []byte, _ error) {
 	for len(line) <= maxRecord {
 		part, err := r.in.ReadSlice('\n')
@@ -90,7 +92,7 @@ func (r *Reader) line() (line []byte, _ error) {
 	return nil, errBroken
 }
 
-// early returns an error of the source. A stream has an end of its own, so that of the source is early.
+// early converts EOF to errBroken. A stream has an explicit end marker, so EOF always means truncation.
 func early(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return errBroken
@@ -98,7 +100,7 @@ func early(err error) error {
 	return err
 }
 
-// parts reads the file of a record.
+// parts reads the chunks of the current record's attachment.
 type parts Reader
 
 // Read implements io.Reader.

@@ -10,21 +10,21 @@ import (
 	"tertulia/chat"
 )
 
-// A stream is the line magic, the records, and the line end. A record is an object of package
-// archive on one line. Its file follows in parts: a line "+N", then N bytes. The last part is empty.
-// Version 0.2.0 refuses the first line, since it is not JSON.
+// A stream consists of the magic line, the records and the end line. Each record is a JSON object of package
+// archive on one line. An attachment follows its record in chunks, each a line "+N" and then N bytes, ending
+// with an empty chunk. Version 0.2.0 rejects the magic line, because it is not JSON.
 const (
 	magic     = "tertulia feed 1\n"
 	end       = "end\n"
 	partBytes = 64 << 10
 )
 
-// refusal is what version 0.2.0 answers to a stream.
+// refusal is the error message with which version 0.2.0 rejects a stream.
 const refusal = "This is not the history of a room."
 
 var errOldNode = chat.Errorf(chat.CodeInvalid, "The node is too old to import this.").WithHint("Update Tertulia there, and start it again.")
 
-// send calls Import with the stream that write makes.
+// send pipes the stream that write produces into n.Import.
 func send(ctx context.Context, n Node, name string, write func(*writer) error) (room chat.Room, added uint64, err error) {
 	r, pipe := io.Pipe()
 	written := make(chan error, 1)
@@ -50,7 +50,7 @@ func send(ctx context.Context, n Node, name string, write func(*writer) error) (
 	return room, added, err
 }
 
-// writer writes the records of a stream. out keeps its first error, and returns it from every later call.
+// writer writes the records of a stream. Errors of out are sticky, so not every write needs to be checked.
 type writer struct {
 	out  *bufio.Writer
 	part []byte

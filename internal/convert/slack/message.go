@@ -10,11 +10,10 @@ import (
 	"time"
 )
 
-// maxDepth limits how deep blocks lie in each other. Slack's own go five deep.
+// maxDepth limits the nesting of blocks. Slack itself nests up to five levels.
 const maxDepth = 12
 
-// Message has the fields of a Slack message that have words. It can be embedded in a struct
-// with the others.
+// Message holds the content fields of a Slack message. Embed it in a struct to decode other fields too.
 type Message struct {
 	Text        Value `json:"text"`
 	Mrkdwn      Value `json:"mrkdwn"`
@@ -22,8 +21,8 @@ type Message struct {
 	Attachments Value `json:"attachments"`
 }
 
-// Value is any JSON. Programs send numbers for texts, "" for lists, and blocks of kinds
-// that are new; none of that is an error.
+// Value holds any JSON value. It is lenient, because senders use numbers for strings, "" for lists, and
+// unknown block types.
 type Value struct{ v any }
 
 // UnmarshalJSON keeps numbers as they are written.
@@ -33,7 +32,7 @@ func (v *Value) UnmarshalJSON(data []byte) error {
 	return d.Decode(&v.v)
 }
 
-// String returns a text, a number or a truth value, and "" for anything else.
+// String returns a string, number or boolean as text, and "" for any other value.
 func (v Value) String() string {
 	switch s := v.v.(type) {
 	case string:
@@ -53,7 +52,7 @@ func (v Value) field(name string) Value {
 
 func (v Value) text(name string) string { return v.field(name).String() }
 
-// each returns the text of each item of a list. The list may also be JSON in a string.
+// each applies text to every element of a list. The list may also be a string that contains JSON.
 func (v Value) each(text func(Value) string) (texts []string) {
 	if s, ok := v.v.(string); ok && v.UnmarshalJSON([]byte(s)) != nil {
 		return nil
@@ -65,8 +64,8 @@ func (v Value) each(text func(Value) string) (texts []string) {
 	return texts
 }
 
-// Words returns what Slack would show of m, in our markup. Beside blocks that say something,
-// the text is only for notifications.
+// Words returns what Slack would display for m, in Tertulia's markup. If the blocks have text, m.Text is
+// omitted, because Slack then uses it only for notifications.
 func (n Names) Words(m Message) string {
 	text := n.Text
 	if m.Mrkdwn.String() == "false" {
@@ -103,7 +102,7 @@ func (n Names) attachment(a Value) string {
 	text := join("\n", n.Text(a.text("pretext")), linked("author_name", "author_link"), body, n.blocksOr(fallback, a.field("blocks")),
 		a.text("image_url"), n.blocks(a.field("actions"), "\n", 0), n.plain(a.text("footer")))
 	if text != "" && (a.text("is_share") == "true" || a.text("is_msg_unfurl") == "true") {
-		return quoted(text) // another message
+		return quoted(text) // a shared message is shown as a quote
 	}
 	return text
 }
@@ -129,14 +128,14 @@ func (n Names) block(b Value, depth int) string {
 	case "header":
 		return Marked("**", part("text"))
 	case "divider":
-		return "" // lines are apart anyway
+		return "" // blocks are already on separate lines
 	case "context":
 		return join(" ", b.field("elements").each(func(e Value) string { return n.block(withoutIcon(e), depth+1) })...)
 	case "image", "video":
 		return link(cmp.Or(part("title"), b.text("alt_text")), cmp.Or(b.text("image_url"), b.text("title_url"), b.text("video_url")))
 	case "button":
 		if b.text("url") == "" {
-			return "" // only Slack can press it
+			return "" // buttons without a URL work only in Slack
 		}
 		return link(part("text"), b.text("url"))
 	case "table":
@@ -150,12 +149,12 @@ func (n Names) block(b Value, depth int) string {
 	case "rich_text_list":
 		return n.list(b)
 	}
-	// A section, actions, rich text, and the kinds that Slack adds.
+	// Generic handling for section, actions and rich_text blocks, and for unknown types.
 	return join("\n", part("title"), part("subtitle"), part("text"), part("body"), parts("fields"),
 		parts("elements"), parts("child_blocks"), parts("actions"), n.block(withoutIcon(b.field("accessory")), depth+1))
 }
 
-// withoutIcon returns e unless it is an image: beside a text, that is an ornament.
+// withoutIcon returns e, or the zero Value if e is an image. Images next to text are decorative.
 func withoutIcon(e Value) Value {
 	if e.text("type") == "image" {
 		return Value{}
@@ -164,7 +163,7 @@ func withoutIcon(e Value) Value {
 }
 
 func (n Names) list(b Value) string {
-	const deepest = 4 // of our markup
+	const deepest = 4 // deepest list level that Tertulia's markup supports
 	indent, _ := strconv.Atoi(b.text("indent"))
 	number, _ := strconv.Atoi(b.text("offset"))
 	return join("\n", b.field("elements").each(func(item Value) string {
@@ -176,7 +175,7 @@ func (n Names) list(b Value) string {
 	})...)
 }
 
-// inline returns the elements of a passage of rich text. These have no escapes.
+// inline renders the elements of a rich text section. Their text is not escaped, unlike mrkdwn.
 func (n Names) inline(b Value) string {
 	texts := b.field("elements").each(n.element)
 	splits, i := SplitWords(texts), -1
@@ -210,7 +209,8 @@ func (n Names) element(e Value) string {
 	return cmp.Or(e.text("text"), e.text("value"), e.text("url"))
 }
 
-// Marked puts mark around the words of each line, because our marks neither span lines nor touch spaces.
+// Marked wraps the trimmed text of each line in the delimiter mark. In Tertulia's markup, emphasis cannot
+// span lines or begin or end with a space.
 func Marked(mark, text string) string {
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
@@ -221,7 +221,7 @@ func Marked(mark, text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// fromCodePoints returns the emoji that is written as 1f44d-1f3fb, or "".
+// fromCodePoints converts hex code points such as "1f44d-1f3fb" to an emoji, or returns "".
 func fromCodePoints(points string) string {
 	var emoji []rune
 	for point := range strings.SplitSeq(points, "-") {
@@ -234,7 +234,7 @@ func fromCodePoints(points string) string {
 	return string(emoji)
 }
 
-// date returns a Unix time for readers in any time zone.
+// date formats Unix seconds in UTC, because readers may be in any time zone.
 func date(seconds string) string {
 	s, err := strconv.ParseInt(seconds, 10, 64)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package slack turns what is written for Slack into the text of a message: mrkdwn, blocks and
-// attachments. It knows neither where that comes from nor how long a message may be.
+// Package slack converts Slack's mrkdwn, blocks and attachments to Tertulia's message markup. It does no I/O
+// and applies no length limit.
 package slack
 
 import (
@@ -14,25 +14,26 @@ import (
 	"tertulia/chat/emoji/catalog"
 )
 
-// Names has the names of people, channels and groups by their ids. It may be nil.
+// Names maps the ids of people, channels and groups to their names. It may be nil.
 type Names map[string]string
 
 var (
-	// unescape undoes Slack's three escapes. It has no others: "&copy=2" is part of an address.
+	// unescape reverses Slack's three escapes. Other HTML entities must stay, because "&copy=2" can be part
+	// of a URL.
 	unescape = strings.NewReplacer("&amp;", "&", "&lt;", "<", "&gt;", ">").Replace
 
-	// literal matches what has no emphasis inside: code, <references> and addresses.
+	// literal matches the parts in which emphasis does not apply: code, <references> and URLs.
 	literal   = regexp.MustCompile("(?s)```.+?```|`[^`\n]+`|" + `<[^<>\n]+>|https?://[^\s<>]*[^\s<>*_~]`)
 	reference = regexp.MustCompile(`<([@#!][^<>|\n]+|(?:[a-zA-Z][a-zA-Z0-9+.-]*://|mailto:|tel:)[^<>|\s]+|\|)(?:\|?([^<>\n]*))>`)
 	codes     = regexp.MustCompile(`(?::[a-z0-9_+-]+:)+`)
 
-	emphasis = map[byte]string{'*': "**", '_': "*", '~': "~~"} // our mark for each of Slack's
+	emphasis = map[byte]string{'*': "**", '_': "*", '~': "~~"} // Slack's delimiter → Tertulia's
 )
 
-// Text returns mrkdwn in our markup.
+// Text converts mrkdwn to Tertulia's markup.
 func (n Names) Text(mrkdwn string) string { return n.plain(Emphasis(mrkdwn)) }
 
-// Emphasis returns a text with our marks in the place of *bold*, _italic_ and ~struck~, and changes nothing else.
+// Emphasis converts *bold*, _italic_ and ~struck~ to Tertulia's delimiters, and changes nothing else.
 func Emphasis(mrkdwn string) string {
 	if !strings.ContainsAny(mrkdwn, "*_~") {
 		return mrkdwn
@@ -49,7 +50,7 @@ func Emphasis(mrkdwn string) string {
 	return b.String()
 }
 
-// plain returns a text that has references, emoji codes and escapes, but no emphasis.
+// plain resolves the references, emoji codes and escapes in text. It does not convert emphasis.
 func (n Names) plain(text string) string {
 	return unescape(reference.ReplaceAllStringFunc(outside(literal, text, withEmoji), n.resolve))
 }
@@ -65,8 +66,9 @@ func outside(skip *regexp.Regexp, text string, change func(string) string) strin
 	return b.String() + change(text[done:])
 }
 
-// emphasized tells for each byte of text whether it is one of a pair of marks. A pair
-// stands in one line, around whole words. Doubled marks are Markdown's, which are ours.
+// emphasized reports for each byte of text whether it is a matched emphasis delimiter. A pair must be on one
+// line and enclose whole words. Doubled delimiters are skipped, because they are already valid in Tertulia's
+// markup.
 func emphasized(text string) []bool {
 	marks := make([]bool, len(text))
 	text = literal.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat(".", len(s)) })
@@ -91,7 +93,7 @@ func emphasized(text string) []bool {
 	return marks
 }
 
-// around returns the characters before and after a part of text; a space at its ends.
+// around returns the characters before and after text[from:to], using a space at either end of text.
 func around(text string, from, to int) (before, after rune) {
 	before, _ = utf8.DecodeLastRuneInString(cmp.Or(text[:from], " "))
 	after, _ = utf8.DecodeRuneInString(cmp.Or(text[to:], " "))
@@ -100,8 +102,8 @@ func around(text string, from, to int) (before, after rune) {
 
 func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// SplitWords tells for each part of a text whether it begins or ends inside a word. Marks of
-// emphasis there would hide the word from a search. Scripts without spaces have no such places.
+// SplitWords reports for each part of a text whether it begins or ends inside a word. Emphasis delimiters
+// there would keep a search from finding the word. Scripts without spaces are exempt.
 func SplitWords(parts []string) []bool {
 	spaced := func(r rune) bool {
 		return (inWord(r) || unicode.IsMark(r) && !unicode.Is(unicode.Variation_Selector, r)) &&
@@ -119,7 +121,7 @@ func SplitWords(parts []string) []bool {
 	return splits
 }
 
-// resolve returns a reference such as <@U123>, <!here> or <https://example.org|label> as people read it.
+// resolve converts a reference such as <@U123>, <!here> or <https://example.org|label> to display text.
 func (n Names) resolve(ref string) string {
 	target, label, _ := strings.Cut(ref[1:len(ref)-1], "|")
 	label = withEmoji(label)
@@ -147,7 +149,7 @@ func (n Names) mention(sign, id, label string) string {
 	return sign + cmp.Or(n[id], strings.TrimPrefix(label, sign), id)
 }
 
-// link returns a label and its address. Our markup hides no address behind a label.
+// link returns the label followed by the URL, so that the URL is never hidden. Redundant parts are dropped.
 func link(label, address string) string {
 	scheme, bare, _ := strings.Cut(address, ":")
 	switch {
@@ -159,8 +161,8 @@ func link(label, address string) string {
 	return strings.TrimSpace(label + " " + address)
 }
 
-// ownCodes has a line for each code of Slack that the catalog lacks, or has for another emoji: the code, a space
-// and the emoji. These are the short names of the package emoji-datasource 16.0.0, and Slack's own simple_smile.
+// ownCodes lists the Slack emoji codes that the catalog lacks or maps differently, one "code emoji" pair per
+// line. They are the short names from the package emoji-datasource 16.0.0, plus Slack's own simple_smile.
 //
 //go:embed emoji.txt
 var ownCodes string
@@ -181,7 +183,7 @@ var emojiByCode = sync.OnceValue(func() map[string]string {
 	return all
 })
 
-// withEmoji replaces the codes that it knows, such as :fire:, unless they are part of a word.
+// withEmoji replaces known emoji codes such as :fire:, unless they are part of a word.
 func withEmoji(text string) string {
 	var b strings.Builder
 	done := 0
@@ -204,7 +206,7 @@ var (
 	heading      = regexp.MustCompile(`(?m)^#{1,6} +(.+)$`)
 )
 
-// markdown returns Markdown in our markup, which lacks its links and headings.
+// markdown converts Markdown to Tertulia's markup. Links become "label URL", and headings become bold.
 func markdown(text string) string {
 	return outside(code, text, func(s string) string {
 		return heading.ReplaceAllString(markdownLink.ReplaceAllString(s, "$1 $2"), "**$1**")

@@ -11,14 +11,14 @@ import (
 // escaper replaces the characters that html/template replaces in text and in quoted attributes.
 var escaper = strings.NewReplacer("\x00", "\ufffd", `"`, "&#34;", "&", "&amp;", "'", "&#39;", "+", "&#43;", "<", "&lt;", ">", "&gt;")
 
-// tags is HTML of our own. A string variable does not convert to it by itself, so people's text cannot pass for it.
+// tags is trusted HTML. Only constants convert to it implicitly, so user text cannot be passed by accident.
 type tags string
 
-// article writes the messages of a page. A template would take most of an export's time, so templates write only the
-// elements that have an address. A test compares the result with that of testdata/article.html.
+// article renders one message as HTML. A full template would dominate the export time, so templates are used
+// only for elements that contain a URL. A test compares the output with that of testdata/article.html.
 type article struct {
 	buf bytes.Buffer
-	err error // the first of a template
+	err error // first template error
 }
 
 func (a *article) write(out io.Writer, l *line) error {

@@ -10,33 +10,35 @@ import (
 	"tertulia/chat/jsonline"
 )
 
-// Format is a kind of export. It is also the ending of its file, without the dot.
+// Format is an export format. Its value is also the file extension, without the dot.
 type Format string
 
 // The formats.
 const (
-	Page      Format = "html"  // for people: a browser shows and prints it
-	Text      Format = "txt"   // for people
+	Page      Format = "html"  // for reading and printing in a browser
+	Text      Format = "txt"   // plain text for reading
 	JSON      Format = "json"  // for programs: an array of signed objects
 	JSONLines Format = "jsonl" // the same objects, each on its own line
 )
 
-// History is the JSON of the two older programs. It has no ending of its own, and is not among Formats.
+// History is the JSON format of the two legacy programs that Tertulia replaces. It has no file extension and
+// is not listed by Formats.
 const History Format = "history"
 
-// Formats returns the formats, those for people first.
+// Formats returns the formats, human-readable ones first.
 func Formats() []Format { return []Format{Page, Text, JSON, JSONLines} }
 
-// FormatOf returns the format that the ending of a file's name stands for, if any.
+// FormatOf returns the format that corresponds to the extension of name, if any.
 func FormatOf(name string) (f Format, known bool) {
 	f = Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(name), ".")))
 	return f, slices.Contains(Formats(), f)
 }
 
-// ForPeople reports whether a Writer writes the format. WriteObjects writes the others.
+// ForPeople reports whether f is a human-readable format, written by [Writer]. [WriteObjects] writes the
+// others.
 func (f Format) ForPeople() bool { return f == Page || f == Text }
 
-// WriteObjects writes the objects that export hands over, as JSON or JSONLines.
+// WriteObjects writes the objects that export yields, as JSON or JSONLines.
 func WriteObjects(out io.Writer, f Format, export func(each func(object []byte) error) error) error {
 	begin, between, end := "", "\n", "\n"
 	if f == JSON {
@@ -51,7 +53,7 @@ func WriteObjects(out io.Writer, f Format, export func(each func(object []byte) 
 	if err != nil {
 		return err
 	}
-	if separator == begin { // there was none
+	if separator == begin { // no objects were written
 		end = begin + end
 	}
 	_, err = io.WriteString(out, end)

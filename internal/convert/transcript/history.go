@@ -23,11 +23,12 @@ type row struct {
 	ID        string  `json:"msg_id"`
 	Lamport   uint64  `json:"lamport_ts"`
 	Node      string  `json:"origin_node"`
-	SeqNumber uint64  `json:"seq_number"` // counts the rows, since their readers wait at a gap
+	SeqNumber uint64  `json:"seq_number"` // consecutive, because the legacy reader stalls at a gap
 	Leader    string  `json:"leader_id"`
 }
 
-// WriteHistory writes the messages that read hands over in the format History. It leaves out those that have no words.
+// WriteHistory writes the messages that read yields in the [History] format. It skips messages that have no
+// displayable text.
 func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Message) error) error) error {
 	var rows uint64
 	return WriteObjects(out, JSON, func(each func([]byte) error) error {
@@ -40,7 +41,7 @@ func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Messag
 			if m.Kind.Said() {
 				r.Type, r.Sender, r.Message = "CHAT", m.Author(), withFile(&m)
 			}
-			if room.State == chat.Archived && m.ClientID != "" { // the id that it came with
+			if room.State == chat.Archived && m.ClientID != "" { // keep the original id of an imported message
 				r.ID = m.ClientID
 			}
 			object, err := json.Marshal(r)
@@ -52,7 +53,7 @@ func WriteHistory(out io.Writer, room chat.Room, read func(each func(chat.Messag
 	})
 }
 
-// withFile returns the text of a message, behind the name of its file if that fits.
+// withFile returns the text of m, prefixed with the attachment's name if that fits in the size limit.
 func withFile(m *chat.Message) string {
 	if m.File != nil {
 		if text := strings.TrimSpace("[" + m.File.Name + "] " + m.Text); len(text) <= chat.MaxTextBytes {
@@ -62,7 +63,8 @@ func withFile(m *chat.Message) string {
 	return m.Text
 }
 
-// inASCII escapes all other characters of an object, as the older programs did. They read a file in the system's encoding.
+// inASCII escapes the non-ASCII characters in a JSON object, as the legacy programs did, because they read
+// files in the system's encoding.
 func inASCII(object []byte) []byte {
 	var b bytes.Buffer
 	for _, r := range string(object) {

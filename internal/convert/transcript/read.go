@@ -6,15 +6,16 @@ import (
 	"tertulia/chat"
 )
 
-// Node has the messages.
+// Node is the part of a node that provides messages.
 type Node interface {
 	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 }
 
-// Read calls each for every message that a person sees in a room, the final ones first, until it returns
-// an error. A message that becomes final meanwhile comes once.
+// Read calls each for every visible message of a room, final ones first, and stops at the first error. A
+// message that becomes final during the call is reported only once.
 func Read(ctx context.Context, n Node, room string, each func(chat.Message) error) error {
-	tail, err := Tentative(ctx, n, room) // first, since messages only move from there to the final list
+	// Read the tentative messages first. Messages only move from tentative to final, so none can be missed.
+	tail, err := Tentative(ctx, n, room)
 	if err != nil {
 		return err
 	}
@@ -37,7 +38,7 @@ func Read(ctx context.Context, n Node, room string, each func(chat.Message) erro
 	return err
 }
 
-// Tentative returns the messages of a room that are not final, in the order that they would get now.
+// Tentative returns the messages of a room that are not final, in their current order.
 func Tentative(ctx context.Context, n Node, room string) (tail []chat.Message, _ error) {
 	err := pages(ctx, n, room, chat.BeforeTentative, func(m chat.Message) (bool, error) {
 		tail = append(tail, m)
@@ -46,7 +47,7 @@ func Tentative(ctx context.Context, n Node, room string) (tail []chat.Message, _
 	return tail, err
 }
 
-// pages calls each for the messages after a position, as long as it wants more.
+// pages calls each for the messages after a position, until each returns false or an error.
 func pages(ctx context.Context, n Node, room, after string, each func(chat.Message) (more bool, _ error)) error {
 	for {
 		page, err := n.Page(ctx, chat.PageQuery{Room: room, After: after, Limit: chat.MaxPage})

@@ -1,5 +1,5 @@
-// Package transcript writes the history of a room to a file. It lays the messages out; the terminal and
-// the window bring the words, each in its language.
+// Package transcript exports the history of a room as HTML, plain text or JSON. It does the layout, and the
+// caller supplies the localized wording through [Words].
 package transcript
 
 import (
@@ -19,47 +19,47 @@ import (
 )
 
 const (
-	quotable   = 10_000          // newest messages that a Writer can quote in answers to them
-	quoteRunes = 80              // of a quoted text
-	keptBytes  = 1024            // of a text that is kept whole until it is quoted
-	sameBreath = 5 * time.Minute // between two messages that stand under one name
+	quotable   = 10_000          // recent messages kept so that replies can quote them
+	quoteRunes = 80              // maximum length of a quote
+	keptBytes  = 1024            // longer texts are cut to a quote at once instead of on demand
+	sameBreath = 5 * time.Minute // maximum gap between messages grouped under one name
 )
 
-// pictureTypes are those that every browser shows, and in which nothing runs.
+// pictureTypes lists the image types that every browser displays and that cannot contain scripts.
 var pictureTypes = []string{"image/jpeg", "image/png", "image/gif", "image/webp"}
 
-// Words are the sentences of a transcript.
+// Words holds the localized strings and formatters of a transcript.
 type Words struct {
-	Language string // as in pt-BR
-	Bot      string // after the name of a program
-	Earlier  string // in place of a quoted message that is not known
-	NotFinal string // at each message that is not final
-	Legend   string // on a page, above the first of those
+	Language string // language tag, such as "pt-BR"
+	Bot      string // label after a bot's name
+	Earlier  string // placeholder for an unavailable quoted message
+	NotFinal string // label on each tentative message
+	Legend   string // HTML only: note above the first tentative message
 
 	Day    func(time.Time) string
 	Tell   func(*chat.Message) Told
-	Escape func(string) string // makes one harmless line of plain text
+	Escape func(string) string // sanitizes text to a single line
 }
 
-// Told is a message in words.
+// Told is the localized text of a message.
 type Told struct {
-	Name   string // of its author
+	Name   string // author's name
 	Text   string
-	Remark string // about the message, below it; may be ""
+	Remark string // optional note shown below the message
 }
 
-// Writer writes the history of a room for people to keep: as plain text, or as a page for a browser.
+// Writer writes a human-readable transcript of a room, as plain text or HTML.
 type Writer struct {
-	Folder    string // beside the transcript, with the files that the node has; "" for none
-	Tentative int    // how many of the messages so far are not final
+	Folder    string // attachment folder next to the transcript, or ""
+	Tentative int    // number of tentative messages written so far
 
 	out   io.Writer
 	page  bool
 	words Words
-	day   string // of the last message
+	day   string // date heading of the previous message
 	last  chat.Message
-	said  map[string]func() string // makes the quote of a message, by its id
-	order []string                 // its keys, the oldest first
+	said  map[string]func() string // lazily computed quotes, by message id
+	order []string                 // ids of the stored quotes, oldest first, for eviction
 
 	article article
 }
@@ -104,18 +104,19 @@ func (w *Writer) Add(m chat.Message) error {
 	return err
 }
 
-// isLine reports whether people read a message in a line of its own.
+// isLine reports whether m is displayed as a separate message, unlike an edit or a hidden message.
 func isLine(m *chat.Message) bool {
 	return !m.Kind.Changes() && !m.Implied && !m.Hidden && m.Kind != chat.KindPortrait
 }
 
-// zoneOf names the time zone of t, as "JST, UTC+09:00". Each day's heading has it, since summer time changes it.
+// zoneOf formats the time zone of t, such as "JST, UTC+09:00". Every date heading includes it, because
+// daylight saving time can change it.
 func zoneOf(t time.Time) string {
 	name, offset := t.Zone()
 	switch {
 	case name == "UTC" && offset == 0:
 		return name
-	case name == "" || strings.ContainsAny(name, "+-"): // many zones have only a number
+	case name == "" || strings.ContainsAny(name, "+-"): // many zones have no abbreviation
 		return "UTC" + t.Format("-07:00")
 	}
 	return name + ", UTC" + t.Format("-07:00")
@@ -124,7 +125,7 @@ func zoneOf(t time.Time) string {
 // End writes the end of the transcript.
 func (w *Writer) End() error { return w.write("end", nil, "") }
 
-// write writes a part of the page, or its text.
+// write executes the named template for HTML output, or writes text for plain-text output.
 func (w *Writer) write(part string, data any, text string) error {
 	if w.page {
 		return pageParts.ExecuteTemplate(w.out, part, data)
@@ -137,14 +138,14 @@ func (w *Writer) write(part string, data any, text string) error {
 type line struct {
 	Told
 	ID, Time       string
-	Bot, NotFinal  string // the marks; "" where they do not apply
-	Hue            uint32 // 0 to 359, of the sender's name
+	Bot, NotFinal  string // labels; "" if they do not apply
+	Hue            uint32 // colour of the sender's name, 0 to 359
 	System         bool
-	Follows        bool   // it stands under the name of the message before
-	ReplyTo        string // id of the message that it answers
+	Follows        bool   // grouped under the previous message's name
+	ReplyTo        string // id of the message being replied to
 	Quote          string
-	File, FileLink string // where its file is, as a path and as an address
-	Picture        bool   // a page shows the file
+	File, FileLink string // relative path and URL of the attachment
+	Picture        bool   // show the attachment inline in HTML
 }
 
 func (w *Writer) line(m *chat.Message) line {
@@ -175,7 +176,8 @@ func (w *Writer) line(m *chat.Message) line {
 	return l
 }
 
-// remember keeps a message for the answers to it. Most messages get none, so a quote is made when it is needed.
+// remember stores a message so that later replies can quote it. Most messages get no reply, so the quotes of
+// short ones are computed lazily.
 func (w *Writer) remember(l *line) {
 	if l.System {
 		return
@@ -205,7 +207,7 @@ func (w *Writer) quote(name, text string) string {
 	return name + ": " + string(runes)
 }
 
-// text returns the message as lines of plain text. Only the first begins at the left margin.
+// text renders the message as plain text. All lines but the first are indented.
 func (l line) text(escape func(string) string) string {
 	const indent = "\n       "
 	var b strings.Builder
@@ -213,7 +215,7 @@ func (l line) text(escape func(string) string) string {
 	if l.System {
 		b.WriteString("* " + escape(l.Text))
 	} else {
-		b.WriteString(strings.ReplaceAll(escape(l.Name), ":", `\x3a`)) // a colon ends the name
+		b.WriteString(strings.ReplaceAll(escape(l.Name), ":", `\x3a`)) // escaped, because a colon marks the end of the name
 		if l.Bot != "" {
 			b.WriteString(" [" + l.Bot + "]")
 		}
@@ -240,17 +242,18 @@ func (l line) text(escape func(string) string) string {
 	return b.String() + "\n"
 }
 
-// part is a piece of a text on a page.
+// part is a uniformly styled piece of a message in HTML output.
 type part struct {
 	Text, Link string
-	Class      string // for its emphasis
+	Class      string // CSS classes for the emphasis
 	Code       bool
 }
 
-// classes are those of the page's style sheet, in the order of the bits of markup.Emphasis.
+// classes lists the CSS class for each bit of markup.Emphasis.
 var classes = []string{"bold", "italic", "struck", "spoiler"}
 
-// Parts returns the text without its marks. A line of the program has none, whatever the names in it are.
+// Parts parses the markup of the text. System notices are not parsed, because names in them could look like
+// markup.
 func (l line) Parts() (parts []part) {
 	if l.System {
 		return []part{{Text: l.Text}}

@@ -4,5 +4,5 @@ package savefile
 
 import "os"
 
-// mark does nothing: these systems have no such mark.
+// mark does nothing, because these systems have no marker for downloaded files.
 func mark(*os.File) error { return nil }

@@ -1,5 +1,5 @@
-// Package savefile saves the files that others send: under a name that does no harm, and with
-// the mark by which the system knows that they come from elsewhere.
+// Package savefile saves received files safely. It sanitizes their names, marks them as downloaded so that
+// the operating system treats them as untrusted, and detects executable files.
 package savefile
 
 import (
@@ -12,15 +12,16 @@ import (
 const maxNameBytes = 200
 
 var (
-	// Windows takes these for devices, with any ending and with spaces before the ending.
+	// Windows treats these names as devices, even if spaces or an extension follow.
 	device = regexp.MustCompile(`(?i)^(CON|PRN|AUX|NUL|(COM|LPT)[0-9¹²³]|CONIN\$|CONOUT\$|CLOCK\$) *(\.|$)`)
-	// Windows obeys these files when it shows their folder, which can make it log in at another computer.
+	// Windows processes these files when it displays their folder, which can make it authenticate to a remote
+	// host.
 	folderSettings = regexp.MustCompile(`(?i)^(desktop\.ini|autorun\.inf)$`)
 	shortcut       = regexp.MustCompile(`(?i)\.(lnk|url|scf|library-ms|searchConnector-ms|\{[^.]*\})$`)
 )
 
-// Name returns a name under which a file can be saved everywhere, and which reads as what it is.
-// No system takes it for a path, a device or an option. A safe name stays as it is.
+// Name sanitizes a file name so that it is valid on all systems and cannot disguise its extension. The result
+// is never interpreted as a path, a device or a command-line option. A safe name is returned unchanged.
 func Name(name string) string {
 	name = path.Base(strings.ReplaceAll(strings.ToValidUTF8(name, ""), `\`, "/"))
 	name = strings.Map(func(r rune) rune {
@@ -38,7 +39,7 @@ func Name(name string) string {
 	case len(name) > maxNameBytes:
 		end := path.Ext(name)
 		end = end[:min(len(end), maxNameBytes/2)]
-		return Name(name[:maxNameBytes-len(end)] + end) // this drops a character that was split
+		return Name(name[:maxNameBytes-len(end)] + end) // the recursive call drops a split UTF-8 sequence
 	case name[0] == '-', device.MatchString(name), folderSettings.MatchString(name):
 		return Name("_" + name)
 	case shortcut.MatchString(name):

@@ -11,8 +11,8 @@ import (
 	"unicode"
 )
 
-// programEndings has the endings of files that run, install or change something when they are opened. A file is
-// judged for all systems, since it may be passed on.
+// programEndings lists the extensions of files that run, install or change something when opened. It covers
+// all operating systems, because a file may be passed on.
 var programEndings = strings.Fields(`
 	ade adp appcontent-ms appinstaller application appref-ms appx appxbundle bas bat cab cdxml chm cmd cnt com cpl crt cer
 	der deskthemepack diagcab diagcfg diagpkg dll drv exe fxp gadget grp hlp hta inf ins inx isp isu its job js jse
@@ -34,29 +34,30 @@ var programEndings = strings.Fields(`
 
 	htm html mht mhtml shtml svg svgz xht xhtml`)
 
-// programHeads has the first bytes of programs: of Windows, ELF, Mach-O (Java's classes begin as its bundles do),
-// scripts, and shortcuts of Windows.
+// programHeads lists the magic numbers of executables: Windows PE, ELF, Mach-O (whose universal binaries
+// share theirs with Java classes), scripts and Windows shortcuts.
 var programHeads = []string{
 	"MZ", "\x7fELF", "\xfe\xed\xfa\xce", "\xfe\xed\xfa\xcf", "\xce\xfa\xed\xfe", "\xcf\xfa\xed\xfe", "\xca\xfe\xba\xbe", "\xca\xfe\xba\xbf",
 	"#!", "L\x00\x00\x00\x01\x14\x02\x00",
 }
 
-const headBytes = 4096 // of a file, in which a program is looked for
+const headBytes = 4096 // length of the prefix that IsProgram examines
 
-// NamesProgram reports whether a file that is saved under a name may run when it is opened: a program, script,
-// installer or launcher, a disk image, a document with macros or a web page.
+// NamesProgram reports whether the extension of name indicates a file that may run code when opened: a
+// program, script, installer, launcher, disk image, document with macros or web page.
 func NamesProgram(name string) bool {
 	name = strings.Map(func(r rune) rune {
-		if unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) { // nobody sees them, and a system may ignore them
+		if unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) { // invisible, and possibly ignored by the system
 			return -1
 		}
 		return unicode.ToLower(unicode.ToUpper(r))
 	}, Name(name))
-	name = strings.TrimSuffix(strings.TrimRight(name, "."), ".download") // as Name leaves a shortcut
+	name = strings.TrimSuffix(strings.TrimRight(name, "."), ".download") // Name appends this suffix to shortcuts
 	return slices.Contains(programEndings, strings.TrimPrefix(path.Ext(name), "."))
 }
 
-// IsProgram is NamesProgram for a saved file, whose first bytes count, too. One that cannot be read may be a program.
+// IsProgram is like [NamesProgram] for a saved file, but also examines its first bytes. It returns true if
+// the file cannot be read.
 func IsProgram(file string) bool {
 	f, err := os.Open(file)
 	if err != nil {

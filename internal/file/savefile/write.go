@@ -7,10 +7,10 @@ import (
 	"os"
 )
 
-// Write marks the new file f as one from elsewhere, has content fill it, syncs it and closes it.
-// If any of that fails, it removes the file. The mark stays when the file is renamed.
+// Write marks the new file f as downloaded, calls content to fill it, and syncs and closes it. On any error
+// it removes the file. The mark survives a rename.
 func Write(f *os.File, content func(io.Writer) error) error {
-	err := mark(f) // first, so that no part of the file is ever there without it
+	err := mark(f) // mark first, so that unmarked content never exists
 	if err != nil {
 		err = &fs.PathError{Op: "mark", Path: f.Name(), Err: err}
 	} else if err = content(f); err == nil {

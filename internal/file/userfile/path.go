@@ -8,8 +8,9 @@ import (
 
 var shellEscape = regexp.MustCompile(`\\([^\pL\pN])`)
 
-// Typed returns the path that a person typed, pasted or dropped where no shell reads it. It takes
-// away the quotes and backslashes that file managers and terminals add, unless a file has that very name.
+// Typed normalizes a path that was typed, pasted or dropped without passing through a shell. It expands ~,
+// and removes the quotes and backslashes that file managers and terminals add, unless a file with the literal
+// name exists.
 func Typed(text string) string {
 	if _, err := os.Lstat(FromHome(text)); err != nil {
 		text = unquote(text, os.PathSeparator == '/')
@@ -31,7 +32,7 @@ func unquote(text string, unix bool) string {
 	return text
 }
 
-// FromHome returns a path that may begin with ~, as people know it from the shell.
+// FromHome expands a leading ~ in path to the home directory.
 func FromHome(path string) string {
 	home, err := os.UserHomeDir()
 	if rest, ok := strings.CutPrefix(path, "~"); err == nil && ok && (rest == "" || os.IsPathSeparator(rest[0])) {

@@ -1,5 +1,5 @@
-// Package userfile finds a file that a person names, and checks it before any of it is read: that it is no
-// folder, and not too large to send. It does not know what is in the file.
+// Package userfile resolves file paths entered by the user, and checks that a file is not a folder or too
+// large to send. It never reads the contents.
 package userfile
 
 import (
@@ -9,7 +9,7 @@ import (
 	"tertulia/chat"
 )
 
-// MaxBytes limits a file that is sent.
+// MaxBytes is the maximum size of a file that can be sent.
 const MaxBytes = 1 << 30
 
 // NoFolder returns an error if path is a folder.
@@ -40,7 +40,7 @@ func MaySend(name string, info os.FileInfo) error {
 	return nil
 }
 
-// MaySendFrom is MaySend for a reader. It knows only of an open file that is at its beginning.
+// MaySendFrom is like [MaySend] for a reader. It returns nil unless r is an *os.File positioned at its start.
 func MaySendFrom(name string, r io.Reader) error {
 	f, ok := r.(*os.File)
 	if !ok {

@@ -1,4 +1,4 @@
 package phrase
 
-// Album stands in one line for a picture that was sent with others.
+// Album is the one-line preview of a picture that is part of an album.
 const Album = "Album"

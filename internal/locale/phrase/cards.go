@@ -1,6 +1,6 @@
 package phrase
 
-// What a card is.
+// Labels of card types.
 const (
 	CardPoll      = "Poll"
 	CardQuiz      = "Quiz"
@@ -38,7 +38,7 @@ const (
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."
 )
 
-// How far a card is.
+// Status of a card, and closing it.
 const (
 	CardCloses         = "Closes: {{.When}}"
 	CardClosed         = "Closed"
@@ -131,7 +131,7 @@ const (
 	MinutesOpenMany = "The votes {{.Titles}} are still open, so these minutes do not have their results."
 )
 
-// Counts.
+// Keys of texts with plural forms.
 const (
 	PluralVotes      = "votes cast"
 	PluralHands      = "hands up"

@@ -1,6 +1,6 @@
 package phrase
 
-// Opening the files of messages. ../translations/files.LANGUAGE.json translates it.
+// Texts for opening attachments, translated in ../translations/files.LANGUAGE.json.
 const (
 	ProgramTitle  = "Open {{.Name}}?"
 	ProgramWarn   = "This file can run code on your computer. Open it only if you trust whoever sent it."

@@ -1,6 +1,6 @@
 package phrase
 
-// Files that wait, albums, the list of pins and the days of an export.
+// Texts for queued files, albums, the list of pins and the date range of an export.
 const (
 	FilesNext        = "Files that wait for their turn: {{.Count}}"
 	FilesNotHere     = "The files were not sent."

@@ -17,7 +17,7 @@ const (
 	MeetCSVAbout = "The file opens in a spreadsheet."
 )
 
-// What a meeting says in the window and on the page.
+// Meeting texts shared by the window and the web page.
 const (
 	MeetUnsent    = "Your vote waits to be sent. Nobody else has it yet."
 	MeetNoQuorum  = "The quorum is not reached: {{.Some}} of the {{.All}} votes needed."
@@ -27,7 +27,7 @@ const (
 	MeetAtLeast   = "at least {{.Count}} online"
 )
 
-// The forms that open cards.
+// Forms for creating cards.
 const (
 	MeetNewPoll     = "New poll"
 	MeetNewDecision = "New decision"

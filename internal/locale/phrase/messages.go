@@ -1,6 +1,6 @@
 package phrase
 
-// What the list of messages says. ../translations/messages.LANGUAGE.json translates it.
+// Texts of the message list, translated in ../translations/messages.LANGUAGE.json.
 const (
 	ManyJoined      = "{{.Names}} joined"
 	ManyJoinedPhone = "{{.Names}} joined on their phones"

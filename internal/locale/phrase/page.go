@@ -1,6 +1,6 @@
 package phrase
 
-// Texts that only the page for phones has. ../translations/page.LANGUAGE.json translates them.
+// Texts used only by the web page, translated in ../translations/page.LANGUAGE.json.
 const (
 	PageScan          = "Scan the code to join the conversation."
 	PageScript        = "This page needs JavaScript."

@@ -1,9 +1,9 @@
-// Package phrase names the texts that people read in the window. locale.Language translates them.
+// Package phrase defines the user interface strings of the window and the web page. locale.Language
+// translates them.
 package phrase
 
-// The English text is both what is shown and the key under which
-// ../translations/LANGUAGE.json holds another language. Plural forms are in the
-// file of every language, English included.
+// Each constant is both the English text and its key in ../translations/LANGUAGE.json. Plural forms are
+// defined in those files for every language, including English.
 const (
 	AppName = "Tertulia"
 
@@ -694,7 +694,7 @@ const (
 	PluralLeft           = "bytes left"
 )
 
-// Why messages do not arrive, or do not get their place.
+// Explanations of why messages are not delivered or do not become final.
 const (
 	NoNetwork       = "This computer has no network."
 	NoNetworkWait   = "Not delivered yet: this computer has no network. Keep Tertulia open, and your messages go out once it has one."
@@ -712,7 +712,7 @@ const (
 	NoApproval      = "This group has no admin any more, so new members need no approval. Whoever has an invite can join."
 )
 
-// People on phones, and the addresses by which they come.
+// Texts about phone users and the addresses through which they join.
 const (
 	OnPhone          = "on a phone"
 	OnPhoneAt        = "on a phone, through the computer of {{.Owner}}"

@@ -1,6 +1,6 @@
 package phrase
 
-// The projector, and what only the page says of cards.
+// Texts of the projector, and card texts used only by the web page.
 const (
 	ProjectorJoin   = "Scan to join"
 	ProjectorCamera = "Use the Camera app"

@@ -1,6 +1,6 @@
 package phrase
 
-// Muting a room, and the ways into it.
+// Texts for muting a room and controlling how people can join it.
 const (
 	MuteHour      = "For 1 hour"
 	MuteHours     = "For 8 hours"

@@ -24,7 +24,7 @@ const (
 	HitsIn      = "Found in {{.Room}}"
 )
 
-// People whom one knows.
+// Contacts, and inviting them.
 const (
 	KnownFrom         = "In {{.Rooms}}"
 	KnownDirectly     = "You have a direct conversation"
@@ -40,7 +40,7 @@ const (
 	InviteKnownMissed = "Not invited: {{.Names}}."
 )
 
-// The line that names the forwarded messages.
+// Summary of the messages being forwarded.
 const (
 	ForwardOne  = "Forwarding “{{.First}}”"
 	ForwardMany = "Forwarding {{.Count}} messages"

@@ -1,6 +1,6 @@
 package phrase
 
-// Choosing, deleting, searching and joining. ../translations/steps.LANGUAGE.json translates it.
+// Texts for selecting, deleting, searching and joining, translated in ../translations/steps.LANGUAGE.json.
 const (
 	TicksEnter    = "Add more, or press Enter to finish"
 	Done          = "Done"

@@ -1,4 +1,4 @@
 package phrase
 
-// PluralMentions is on the button that leads to the messages which name or answer the person.
+// PluralMentions labels the button that jumps to unseen mentions of, and replies to, the user.
 const PluralMentions = "mentions unseen"

@@ -1,6 +1,6 @@
 package phrase
 
-// Advice for admins, and the ways through a conversation.
+// Advice for admins, and texts for navigating within a conversation.
 const (
 	LoneAdmin      = "You are the only admin. Add another, so that the group still has one if you lose this computer."
 	LargeRoom      = "Every member can invite people. You can allow only admins to do that."

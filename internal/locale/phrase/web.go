@@ -1,6 +1,6 @@
 package phrase
 
-// What the server of the page says. ../translations/web.LANGUAGE.json translates it.
+// Texts sent by the web server, translated in ../translations/web.LANGUAGE.json.
 const (
 	WebTooFast     = "You are writing too fast."
 	WebTooMuch     = "You have sent too much in the last hour."

@@ -1,6 +1,6 @@
 package phrase
 
-// The menu of a field in which a message is written. ../translations/writing.LANGUAGE.json translates it.
+// Texts of the composer's menu, translated in ../translations/writing.LANGUAGE.json.
 const (
 	EditUndo      = "Undo"
 	EditRedo      = "Redo"

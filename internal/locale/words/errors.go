@@ -19,18 +19,18 @@ import (
 //go:embed errors/*.json
 var errorFiles embed.FS
 
-// catalog maps the key of a [chat.Phrase] to what a window says. The English catalog has only
-// the texts that differ from the terminal's. A text names the arguments by number:
+// catalog maps the key of a [chat.Phrase] to the text shown in graphical front ends. The English catalog
+// contains only the texts that differ from the terminal's. A text refers to its arguments by number:
 //
-//	{1}        the first argument as it is
-//	{1:words}  English words, which are a key themselves
-//	{1:or}     names with " or " between them
+//	{1}        the first argument, verbatim
+//	{1:words}  English text that is itself a catalog key
+//	{1:or}     names separated by " or "
 //	{1:time}   a time in the layout [timeInErrors]
 type catalog map[string]string
 
 const timeInErrors = "2 January 2006 at 15:04"
 
-// Keys of what a language puts between names, and of its layout of a time.
+// Catalog keys for the localized " or " separator and time layout.
 const (
 	keyOr   = " or "
 	keyTime = timeInErrors
@@ -53,14 +53,14 @@ func readCatalog(lang Language) (c catalog) {
 		err = json.Unmarshal(data, &c)
 	}
 	if err != nil {
-		panic(err) // the file is part of the program
+		panic(err) // the file is embedded
 	}
 	return c
 }
 
-// Error returns what a window says of err: what happened, and what to do or "". A hint that
-// names a command or a flag is reworded or left out. A sentence that this version does not
-// know stays English. Names and other texts of people are not changed, nor made safe to show.
+// Error returns the localized message and optional hint that a graphical front end shows for err. Hints that
+// mention a command or flag are reworded or omitted, and unknown messages stay in English. User-supplied
+// text, such as names, is not sanitized for display.
 func Error(lang Language, err error) (message, hint string) {
 	e, ok := errors.AsType[*chat.Error](err)
 	if !ok {
@@ -82,8 +82,8 @@ func keyOf(text string, p *chat.Phrase) string {
 	return p.Key
 }
 
-// translate returns the catalog's text for an English one that was made from p, which may be
-// nil. It returns the English text if the catalog has none, or if an argument is missing.
+// translate returns the translation of english, which was formatted from p, if p is not nil. It returns
+// english and false if there is no translation or an argument is missing.
 func (c catalog) translate(english string, p *chat.Phrase) (text string, ok bool) {
 	text, ok = c[keyOf(english, p)]
 	text = placeholder.ReplaceAllStringFunc(text, func(found string) string {
@@ -105,7 +105,7 @@ func (c catalog) argument(arg, kind string) string {
 	switch kind {
 	case "words":
 		var p *chat.Phrase
-		if words, quote, ok := strings.Cut(arg, "“"); ok { // words may end in somebody's text
+		if words, quote, ok := strings.Cut(arg, "“"); ok { // the argument may end in quoted user text
 			p = &chat.Phrase{Key: words + "“%s”", Args: []string{strings.TrimSuffix(quote, "”")}}
 		}
 		arg, _ = c.translate(arg, p)

@@ -1,6 +1,6 @@
 package words
 
-// Language is a language that people read, by its BCP 47 tag.
+// Language is a BCP 47 language tag.
 type Language string
 
 // The languages.

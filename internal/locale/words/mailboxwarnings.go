@@ -9,12 +9,12 @@ import (
 	"tertulia/chat"
 )
 
-// LostAfter is how long a node that settles the order has to be out of reach before people are told how to go on
-// without it. Going on can change the order, so a restart must not lead anybody to it.
+// LostAfter is how long a node that settles the order must be unreachable before the hint explains how to
+// recover without it. Recovery can reorder messages, so a mere restart must not trigger the hint.
 const LostAfter = 5 * time.Minute
 
-// MailboxWarning says in English what a warning about mailboxes means, and what to do about it. first is the first of
-// its members, as a word for a shell.
+// MailboxWarning returns the English message and hint for a mailbox warning. first is the first of w.Members,
+// quoted for the shell.
 func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	names := List(w.Members)
 	remove := fmt.Sprintf("tertulia mailbox remove %s --room %.12s", first, w.RoomID)
@@ -68,7 +68,7 @@ func MailboxWarning(w chat.Warning, first string) (message, hint string) {
 	return "Nothing becomes final until " + names + " can be reached, where the order is settled.", hint
 }
 
-// movedHint says how to find a mailbox that may have another address.
+// movedHint explains how to reconnect to a mailbox whose address may have changed.
 func movedHint(w chat.Warning) string {
 	paste := fmt.Sprintf("ask its owner for its new link. Any member can paste that, and those who meet the member then find the mailbox too: "+
 		"tertulia mailbox add LINK --room %.12s", w.RoomID)
@@ -78,7 +78,7 @@ func movedHint(w chat.Warning) string {
 	return "If it has moved to another address, " + paste
 }
 
-// fullMessage says what a full mailbox refuses, why, and whether that stops the order.
+// fullMessage explains what a full mailbox rejects, why, and whether that keeps messages from becoming final.
 func fullMessage(w chat.Warning) string {
 	message := "This mailbox"
 	if len(w.Members) > 0 {

@@ -7,7 +7,7 @@ import (
 	"tertulia/chat"
 )
 
-// Network says with how many members a node is connected.
+// Network summarizes the node's connectivity in English.
 func Network(v chat.View) string {
 	switch {
 	case !v.Healthy:

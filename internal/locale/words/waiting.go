@@ -1,5 +1,6 @@
-// Package words turns facts and errors into sentences. The terminal and the API share the English
-// ones; a window names its language in each call. It knows no toolkit and no node.
+// Package words formats node states, warnings and errors as sentences. The terminal and the API share the
+// English ones, and graphical front ends pass their language to [Error]. The package depends on no UI toolkit
+// or node.
 package words
 
 import (
@@ -10,11 +11,11 @@ import (
 	"tertulia/chat"
 )
 
-// Waiting says what the room with the id room waits for and what to do about it, ""
-// if it waits for nothing.
+// Waiting explains what a room is waiting for and what the user can do, or returns "" if it is not waiting.
+// room is the room's id.
 func Waiting(room string, w chat.Waiting) string {
 	const (
-		newInvite = " Ask an administrator for a new invite." // in a class, nobody else can make one
+		newInvite = " Ask an administrator for a new invite." // under the class rule, only administrators can invite
 		continues = " Joining continues when "
 	)
 	switch w.Reason {
@@ -86,11 +87,11 @@ func Waiting(room string, w chat.Waiting) string {
 	case chat.WaitDisk:
 		return "The room could not be saved on the disk. Free some space, then join again."
 	}
-	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // by a newer member
+	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // unknown reason from a newer version
 }
 
-// OldVoter says that nothing becomes final because the votes lie with earlier copies of some members or, without any,
-// of this node.
+// OldVoter explains that nothing becomes final because the voting rights still belong to earlier instances of
+// the given members. If members is empty, it refers to this node.
 func OldVoter(members []string) string {
 	who := "This node"
 	if len(members) > 0 {
@@ -99,7 +100,7 @@ func OldVoter(members []string) string {
 	return who + " was restored or moved, and its earlier copy still has the vote on the order. Nothing becomes final."
 }
 
-// RoomWaiting is Waiting for a room whose mailboxes and last message are known.
+// RoomWaiting is like [Waiting], but also uses the room's mailboxes and last message for a more precise text.
 func RoomWaiting(r *chat.Room) string {
 	if r.Waiting.Reason != chat.WaitConsent {
 		return Waiting(r.ID, r.Waiting)
@@ -120,7 +121,7 @@ func RoomWaiting(r *chat.Room) string {
 	return text + "What you write goes to the mailbox " + List(names) + "."
 }
 
-// direct is Waiting for the reasons of a direct conversation.
+// direct implements Waiting for the reasons specific to direct conversations.
 func direct(room string, w chat.Waiting) string {
 	other := List(w.Members)
 	//exhaustive:ignore
@@ -135,12 +136,13 @@ func direct(room string, w chat.Waiting) string {
 	return other + " has refused or left this conversation. After a refusal, requests are ignored for a week. To begin another: tertulia rooms direct MEMBER"
 }
 
-// Request says that somebody asks for the direct conversation with the id room, and how to answer.
+// Request announces a request for a direct conversation, and explains how to answer it. room is the
+// conversation's id.
 func Request(room, name string) string {
 	return fmt.Sprintf("%s would like to write with you. Answer with `tertulia rooms accept %.12s` or `tertulia rooms refuse %.12[2]s`.", strconv.Quote(name), room)
 }
 
-// approval says who must let the person in, and whether they are there.
+// approval names the administrators who can admit the user, and says if they are offline.
 func approval(w chat.Waiting) string {
 	switch {
 	case len(w.Members) == 0:
@@ -167,9 +169,9 @@ func List(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
 
-// Returned says that enough of some members are back; 0 means all.
+// Returned returns a clause such as "A or B is back". enough is the number of members required, or 0 for all.
 func Returned(names []string, enough int) string {
-	const most = 3 // named, where any of them will do
+	const most = 3 // names listed if any one member is enough
 	switch {
 	case len(names) == 1:
 		return names[0] + " is back"

@@ -5,17 +5,17 @@ import (
 	"time"
 )
 
-// maxNamed is how many zones of readers elsewhere are known by their names. There are about 600.
+// maxNamed limits the cache of remote readers' time zones. About 600 named zones exist.
 const maxNamed = 1024
 
 var (
 	naming  sync.Mutex
-	named   = make(map[any]*time.Location) // by name, or by offset
-	readers sync.Map                       // has the values of named
+	named   = make(map[any]*time.Location) // keyed by zone name or by offset
+	readers sync.Map                       // set of the locations in named
 )
 
-// OfReader returns the time zone of a reader at another computer: by its name if that is known here, else by its
-// offset in minutes east of UTC. [Local] leaves a time in such a zone as it is.
+// OfReader returns the time zone of a remote reader. It looks the zone up by name, and falls back to offset,
+// in minutes east of UTC. [Local] does not convert times in such a zone.
 func OfReader(name string, offset int) *time.Location {
 	const day = 24 * 60
 	naming.Lock()
@@ -30,7 +30,7 @@ func OfReader(name string, offset int) *time.Location {
 		if key = offset; named[key] != nil {
 			return named[key]
 		}
-		place = time.FixedZone("reader", offset*60) // zones without a name are shared
+		place = time.FixedZone("reader", offset*60) // needs a name: package time shares unnamed fixed zones
 	}
 	named[key] = place
 	readers.Store(place, true)

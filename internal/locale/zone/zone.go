@@ -1,6 +1,6 @@
-// Package zone knows the system's time zone as it is now. [time.Local] is read once, and cannot be
-// changed while other goroutines run. This package asks the system again when a time is shown, so
-// it has no goroutine and no timer.
+// Package zone tracks the system's current time zone. [time.Local] is loaded only once and cannot safely be
+// changed while other goroutines run. This package re-reads the zone on demand, so it needs no goroutine or
+// timer.
 package zone
 
 import (
@@ -8,15 +8,15 @@ import (
 	"time"
 )
 
-// maxAge is how long an answer of the system is used.
+// maxAge is how long the system's zone is cached.
 const maxAge = time.Second
 
 var system = cache{ask: follow()}
 
-// Here returns the time zone. It is the same pointer until the zone changes.
+// Here returns the system's current time zone. The pointer stays the same until the zone changes.
 func Here() *time.Location { return system.at(time.Now()) }
 
-// Local returns t in the time zone, unless it is in that of a reader elsewhere.
+// Local converts t to the system's time zone, unless its location came from [OfReader].
 func Local(t time.Time) time.Time {
 	if _, elsewhere := readers.Load(t.Location()); elsewhere {
 		return t
@@ -24,11 +24,11 @@ func Local(t time.Time) time.Time {
 	return t.In(Here())
 }
 
-// Now returns the time in the time zone. It has no monotonic reading.
+// Now returns the current time in the system's time zone, without a monotonic clock reading.
 func Now() time.Time { return Local(time.Now()) }
 
 type cache struct {
-	ask func() *time.Location // is called under mu
+	ask func() *time.Location // reads the system's zone; called with mu held
 
 	mu    sync.Mutex
 	zone  *time.Location

@@ -13,15 +13,15 @@ import (
 
 func follow() func() *time.Location { return followFile("/etc/localtime") }
 
-// followFile returns a function that returns the zone in the file name, unless TZ names another.
-// Until the file changes, that is time.Local.
+// followFile returns a function that loads the zone from the named file. The function returns time.Local
+// until the file changes, or always if TZ selects another zone.
 func followFile(name string) func() *time.Location {
 	zone := time.Local
 	if tz, set := os.LookupEnv("TZ"); set && strings.TrimPrefix(tz, ":") != name {
 		return func() *time.Location { return zone }
 	}
 	last, _ := os.ReadFile(name)
-	_, _ = time.Now().Zone() // time.Local is read at its first use, which must not be after a change
+	_, _ = time.Now().Zone() // force time.Local to load now, before the zone can change
 	return func() *time.Location {
 		data, err := os.ReadFile(name)
 		if bytes.Equal(data, last) {
@@ -29,7 +29,7 @@ func followFile(name string) func() *time.Location {
 		}
 		if errors.Is(err, fs.ErrNotExist) {
 			zone, last = time.UTC, nil
-		} else if next, err := time.LoadLocationFromTZData("Local", data); err == nil { // else it is being written
+		} else if next, err := time.LoadLocationFromTZData("Local", data); err == nil { // on error, the file may be half written
 			zone, last = next, data
 		}
 		return zone

@@ -6,13 +6,14 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// follow returns a function that returns time.Local while the system has the zone of the start.
-// Of another zone it knows only the present offset: package time cannot be given its rules.
+// follow returns a function that reports the system's zone. That is time.Local while the zone is the same as
+// at startup. Otherwise it is a fixed zone with the current offset, because package time cannot be given the
+// new zone's rules.
 func follow() func() *time.Location {
 	const summer = 2 // TIME_ZONE_ID_DAYLIGHT
 	var first windows.Timezoneinformation
 	_, _ = windows.GetTimeZoneInformation(&first)
-	_, _ = time.Now().Zone() // time.Local is read at its first use, which must not be after a change
+	_, _ = time.Now().Zone() // force time.Local to load now, before the zone can change
 	fixed := map[int32]*time.Location{}
 	return func() *time.Location {
 		var now windows.Timezoneinformation

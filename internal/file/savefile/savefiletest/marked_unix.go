@@ -1,6 +1,6 @@
 //go:build linux || darwin
 
-// Package savefiletest lets tests see the mark on a saved file.
+// Package savefiletest lets tests check that a saved file is marked as downloaded.
 package savefiletest
 
 import (
@@ -12,7 +12,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// WantMark fails the test unless the file is marked as one from elsewhere, or its disk keeps no marks.
+// WantMark fails the test if the file is not marked as downloaded, unless its file system does not support
+// the mark.
 func WantMark(t *testing.T, path string) {
 	t.Helper()
 	name, want := "user.xdg.origin.url", "tertulia:"

@@ -8,7 +8,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// WantMark fails the test unless the file is marked as one from elsewhere, or its disk keeps no marks.
+// WantMark fails the test if the file is not marked as downloaded, unless its file system does not support
+// the mark.
 func WantMark(t *testing.T, path string) {
 	t.Helper()
 	f, err := os.Open(path)
