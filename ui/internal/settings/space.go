@@ -19,9 +19,9 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-const sizeSpace = 480 // points that the page is wide
+const sizeSpace = 480 // width of the dialog, in points
 
-// spacePage shows what takes the disk, and clears it.
+// spacePage is the dialog that shows disk usage and frees space.
 type spacePage struct {
 	*Dialogs
 	sheet  *kit.Sheet
@@ -30,7 +30,7 @@ type spacePage struct {
 	limits chat.FileLimits
 }
 
-// ShowSpace shows what takes the disk, and offers to clear it.
+// ShowSpace opens the dialog that shows disk usage and offers to free space.
 func (d *Dialogs) ShowSpace() {
 	present.Fetch(d.Calls, d.Node.Space, func(s chat.Space, err error) {
 		if err != nil {
@@ -49,7 +49,7 @@ func (d *Dialogs) ShowSpace() {
 func (p *spacePage) limitsForm() fyne.CanvasObject {
 	var days, bytes *kit.Dropdown
 	save := func() {
-		days.Disable() // one change at a time, so that the last one stays
+		days.Disable() // allow one change at a time, so that the last one wins
 		bytes.Disable()
 		l := p.limits
 		present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
@@ -84,7 +84,8 @@ func (p *spacePage) showTotal(s chat.Space) {
 	kit.SetParagraph(p.total, total)
 }
 
-// followConversion reads the total each second while messages are converted and the page is open.
+// followConversion polls the total usage every second while stored messages are being converted and the
+// dialog is open.
 func (p *spacePage) followConversion(s chat.Space, err error) {
 	if err != nil || !p.sheet.Popup.Visible() {
 		return
@@ -133,7 +134,7 @@ func (p *spacePage) addRow(words kit.CardWords, b *kit.Button) {
 	p.list.Add(kit.Padded(0, 0, 8, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b), kit.NewCard(words))))
 }
 
-// reload shows the disk as it is after a change, which may have failed.
+// reload refreshes the disk usage after a change, and shows failed if it is not nil.
 func (p *spacePage) reload(failed error) {
 	present.Fetch(p.Calls, p.Node.Space, func(s chat.Space, err error) {
 		if err == nil {
@@ -150,14 +151,14 @@ func (p *spacePage) clearButton(what chat.Clearing, name string) (b *kit.Button)
 		p.AskSure(kit.Tr(phrase.SpaceSure), name, kit.Tr(phrase.SpaceClear), func(s *kit.Sheet) {
 			s.Hide()
 			b.Disable()
-			p.sheet.Canvas.Focus(p.sheet.Dismiss) // the row is about to go
+			p.sheet.Canvas.Focus(p.sheet.Dismiss) // move the focus, since the row is about to be removed
 			p.clear(what)
 		}, kit.Small(kit.Tr(phrase.SpaceAgain)))
 	})
 	return b
 }
 
-// clear clears the files that others have, and asks about the rest.
+// clear deletes the local copies of files that other members also have, and asks before deleting the rest.
 func (p *spacePage) clear(what chat.Clearing) {
 	present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.ClearFiles(ctx, what) }, func(c chat.Cleared, err error) {
 		p.reload(err)

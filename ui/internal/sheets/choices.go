@@ -7,10 +7,10 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// KeepTimes are the choices of how many days something is kept; 0 is for ever.
+// KeepTimes returns the retention periods to offer, in days, including the current one. 0 means forever.
 func KeepTimes(now int) []int { return Including(now, 0, 365, 90, 30, 7, 1) }
 
-// Including returns the usual choices, and the one that is in force now.
+// Including returns the usual choices, with the current value appended if it is not among them.
 func Including[T comparable](now T, usual ...T) []T {
 	if slices.Contains(usual, now) {
 		return usual
@@ -18,7 +18,7 @@ func Including[T comparable](now T, usual ...T) []T {
 	return append(usual, now)
 }
 
-// KeepName names one of KeepTimes.
+// KeepName returns the label for a retention period.
 func KeepName(days int) string {
 	switch days {
 	case 0:

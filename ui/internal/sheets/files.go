@@ -15,13 +15,14 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskFile asks for a file, a new one if there is a name for it, and has use do something with
-// it. trouble has words for an error that another file may mend, else "".
+// AskFile asks for a file path and passes it to use. A non-empty name is the suggested name for a new file.
+// trouble returns the text to show below the field for errors that a different path could fix, and "" for
+// others.
 func (d *Host) AskFile(title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
 	d.AskFileBelow(nil, title, about, act, name, trouble, use)
 }
 
-// AskFileBelow is AskFile with another field above that of the file, unless above is nil.
+// AskFileBelow is like AskFile, with optional extra controls above the file field.
 func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title, about, act, name string, trouble func(error) string, use func(path string, done func(error))) {
 	var s *kit.Sheet
 	var file *kit.FileField
@@ -53,7 +54,7 @@ func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title,
 	s.Show()
 }
 
-// ShowSaved says where a new file is, and what to know of it.
+// ShowSaved shows the path of a saved file with the note about, and offers to open its folder.
 func (d *Host) ShowSaved(title, path, about string) {
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.OpenFolder), kit.Column(2, kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(about)), func() {
@@ -64,7 +65,8 @@ func (d *Host) ShowSaved(title, path, about string) {
 	s.Show()
 }
 
-// pathError returns the error of a file of this computer, or nil if err is none or has a sentence already.
+// pathError returns the fs.PathError in err. It returns nil if there is none, or if err is a chat.Error,
+// which already has a user-facing message.
 func pathError(err error) *fs.PathError {
 	if _, told := errors.AsType[*chat.Error](err); told {
 		return nil
@@ -73,7 +75,7 @@ func pathError(err error) *fs.PathError {
 	return file
 }
 
-// ReadError gives a sentence to the error of a file that cannot be read. It returns other errors unchanged.
+// ReadError converts a file read error into a user-facing chat.Error. It returns other errors unchanged.
 func ReadError(err error) error {
 	switch file := pathError(err); {
 	case file == nil:
@@ -85,7 +87,7 @@ func ReadError(err error) error {
 	}
 }
 
-// WriteTrouble says why a file cannot be written, and what to do. It returns "" for other errors.
+// WriteTrouble returns a user-facing explanation and hint for a file write error, and "" for other errors.
 func WriteTrouble(err error) string {
 	switch file := pathError(err); {
 	case file == nil:

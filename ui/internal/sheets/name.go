@@ -17,8 +17,8 @@ import (
 
 // NameField asks for a name, of a person or a room.
 type NameField struct {
-	OnSubmit func(name string) // gets a good name, without space around it
-	OnInvite func(text string) // gets what was pasted with an invite in it; nil where none is expected
+	OnSubmit func(name string) // receives the valid, trimmed name
+	OnInvite func(text string) // receives text that contains an invite or mailbox link; may be nil
 
 	Root   fyne.CanvasObject
 	Entry  *kit.Entry
@@ -46,7 +46,7 @@ func IsMailboxLink(text string) bool {
 	return err == nil
 }
 
-// Submit hands the name over, or says what is wrong with it.
+// Submit validates the name, and either calls OnSubmit or shows the error.
 func (f *NameField) Submit() {
 	name := strings.TrimSpace(f.Entry.Text)
 	var wrong string
@@ -62,5 +62,5 @@ func (f *NameField) Submit() {
 		return
 	}
 	f.Remark.Say(wrong, true)
-	kit.Focus(f.Entry) // a click on the button took it away
+	kit.Focus(f.Entry) // clicking the submit button took the focus away
 }

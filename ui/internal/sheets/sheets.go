@@ -1,5 +1,6 @@
-// Package sheets is what the sheets of all views share: the window that they open over, the calls to the
-// node, and common questions such as a name, a file, a day or a confirmation. It knows no view.
+// Package sheets holds what all dialogs ("sheets") share. [Host] gives access to the window and to background
+// node calls, and provides common prompts for a name, a file, a day or a confirmation. The package depends on
+// no view.
 package sheets
 
 import (
@@ -18,7 +19,7 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskName asks for another name in place of the one there is.
+// AskName opens a rename dialog, prefilled with the current name.
 func (d *Host) AskName(label, hint, now string, save func(ctx context.Context, name string) error) {
 	name := NewNameField(label, hint)
 	name.Entry.SetText(now)
@@ -34,7 +35,7 @@ func (d *Host) AskName(label, hint, now string, save func(ctx context.Context, n
 	name.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
-// AskSure asks before something is done that cannot be taken back.
+// AskSure asks for confirmation of an irreversible action.
 func (d *Host) AskSure(title, words, act string, do func(*kit.Sheet), more ...fyne.CanvasObject) *kit.Sheet {
 	body := kit.Column(2, kit.Paragraph(words, theme.SizeNameText, kit.ColorMuted, false))
 	body.Objects = append(body.Objects, more...)
@@ -46,7 +47,7 @@ func (d *Host) AskSure(title, words, act string, do func(*kit.Sheet), more ...fy
 	return s
 }
 
-// Host opens sheets over a window. Views share one.
+// Host opens dialogs over a window. All views share one Host.
 type Host struct {
 	// OnEnter is called with the ID of a room that was made or joined.
 	OnEnter func(room string)
@@ -56,18 +57,19 @@ type Host struct {
 	App    fyne.App
 	Win    fyne.Window
 	Calls  *present.Calls
-	Notice *kit.Notice // the window's own
+	Notice *kit.Notice // the window's notice
 
 	followers []follower
 }
 
-// WatchMembers has look called whenever members may have changed, until the sheet s is closed.
+// WatchMembers calls look whenever members may have changed, until the dialog s is closed.
 func (d *Host) WatchMembers(s *kit.Sheet, look func()) {
 	d.followers = append(d.followers, follower{s, look})
 }
 
-// Follow hands over what read returns whenever members may have changed, until the sheet s is closed. One read runs
-// at a time, so a crowd that joins fills no queue. The result asks for another read.
+// Follow calls read and passes the result to use whenever members may have changed, until the dialog s is
+// closed. Requests made during a read are merged into one, so a burst of joins builds no backlog. The
+// returned function requests another read.
 func Follow[T any](d *Host, s *kit.Sheet, read func(context.Context) (T, error), use func(T)) (look func()) {
 	var reading, again bool
 	look = func() {
@@ -79,7 +81,7 @@ func Follow[T any](d *Host, s *kit.Sheet, read func(context.Context) (T, error),
 			if reading = false; !s.Popup.Visible() {
 				return
 			}
-			if err == nil { // an error is told by what the person does next
+			if err == nil { // ignore errors: the user's next action will report them
 				use(got)
 			}
 			if again {
@@ -112,13 +114,13 @@ func (d *Host) ChooseDay(title string, at time.Time, use func(time.Time)) {
 	s.Show()
 }
 
-// follower is a sheet that shows members.
+// follower is a dialog that subscribes to member changes.
 type follower struct {
 	sheet *kit.Sheet
-	look  func() // reads them again
+	look  func() // reloads the dialog's data
 }
 
-// MembersChanged brings the sheets that show members up to date.
+// MembersChanged refreshes the open dialogs that show members.
 func (d *Host) MembersChanged() {
 	d.followers = slices.DeleteFunc(d.followers, func(f follower) bool { return !f.sheet.Popup.Visible() })
 	for _, f := range d.followers {
@@ -126,7 +128,7 @@ func (d *Host) MembersChanged() {
 	}
 }
 
-// AskOnlyCopy asks before data is deleted that may be nowhere else.
+// AskOnlyCopy asks for confirmation to delete what may be the only copy of some data.
 func (d *Host) AskOnlyCopy(words string, anyway func()) *kit.Sheet {
 	return d.AskSure(kit.Tr(phrase.SpaceOnly), words, kit.Tr(phrase.SpaceAnyway), func(s *kit.Sheet) {
 		s.Hide()
@@ -134,7 +136,7 @@ func (d *Host) AskOnlyCopy(words string, anyway func()) *kit.Sheet {
 	})
 }
 
-// HideMembers closes all sheets that show members.
+// HideMembers closes all dialogs that show members.
 func (d *Host) HideMembers() {
 	for _, f := range slices.Backward(d.followers) {
 		f.sheet.Hide()

@@ -1,5 +1,5 @@
-// Package sheetstest is for tests of views. It reads and presses the sheets over a window, and has a
-// stage on which a view opens its sheets without the rest of the program.
+// Package sheetstest provides helpers for testing views. [Screen] inspects and operates a window's dialogs,
+// and [Stage] lets a view open its dialogs without the rest of the program.
 package sheetstest
 
 import (
@@ -22,10 +22,10 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Screen is a window whose toolkit goroutine is that of the test.
+// Screen is a test window. The test's goroutine acts as the toolkit's goroutine.
 type Screen struct {
 	T     *testing.T
-	Posts chan func() // for the toolkit's goroutine; Until runs them
+	Posts chan func() // functions posted to the toolkit's goroutine; Until runs them
 
 	win fyne.Window
 }
@@ -35,10 +35,10 @@ func NewScreen(t *testing.T, win fyne.Window) *Screen {
 	return &Screen{T: t, Posts: make(chan func(), 1024), win: win}
 }
 
-// Top returns the sheet or the menu on top, or nil.
+// Top returns the topmost dialog or menu, or nil.
 func (s *Screen) Top() fyne.CanvasObject { return s.win.Canvas().Overlays().Top() }
 
-// Until runs what is posted until ok returns true.
+// Until runs posted functions until ok returns true, and fails the test after a timeout.
 func (s *Screen) Until(what string, ok func() bool) {
 	s.T.Helper()
 	deadline := time.After(20 * time.Second)
@@ -46,14 +46,14 @@ func (s *Screen) Until(what string, ok func() bool) {
 		select {
 		case f := <-s.Posts:
 			f()
-		case <-time.After(10 * time.Millisecond): // a call to the node may cause no snapshot
+		case <-time.After(10 * time.Millisecond): // also poll, since a node call may post no snapshot
 		case <-deadline:
 			s.T.Fatalf("never came: %s", what)
 		}
 	}
 }
 
-// Press taps a button of the sheet on top.
+// Press taps the button with the given text in the topmost dialog.
 func (s *Screen) Press(text string) {
 	s.T.Helper()
 	b := s.Button(text)
@@ -63,13 +63,13 @@ func (s *Screen) Press(text string) {
 	test.Tap(b)
 }
 
-// Said waits until the calls of n that begin with prefix are those wanted.
+// Said waits until the calls recorded by n that begin with prefix equal want.
 func (s *Screen) Said(n *fakenode.Node, prefix string, want ...string) {
 	s.T.Helper()
 	s.Until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
 }
 
-// Words returns the paragraphs of the sheet on top.
+// Words returns the text of all paragraphs in the topmost dialog.
 func (s *Screen) Words() string {
 	var out []string
 	for _, t := range OnTop[*widget.RichText](s) {
@@ -78,7 +78,7 @@ func (s *Screen) Words() string {
 	return strings.Join(out, "\n")
 }
 
-// Button returns the button with a text in the sheet on top, or nil.
+// Button returns the button with the given text in the topmost dialog, or nil.
 func (s *Screen) Button(text string) *kit.Button {
 	for _, b := range OnTop[*kit.Button](s) {
 		if b.Text == text {
@@ -93,16 +93,16 @@ func (s *Screen) Button(text string) *kit.Button {
 	return nil
 }
 
-// SheetOpen reports whether a sheet or a menu is open.
+// SheetOpen reports whether a dialog or menu is open.
 func (s *Screen) SheetOpen() bool { return s.Top() != nil }
 
-// Reads reports whether the sheet on top has a text.
+// Reads reports whether the topmost dialog contains text.
 func (s *Screen) Reads(text string) bool { return strings.Contains(s.Words(), text) }
 
-// Selects returns the dropdowns of the sheet on top.
+// Selects returns the dropdowns of the topmost dialog.
 func (s *Screen) Selects() []*kit.Dropdown { return OnTop[*kit.Dropdown](s) }
 
-// OnTop returns the visible objects of a type in the sheet on top.
+// OnTop returns the visible objects of type T in the topmost dialog.
 func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) (found []T) {
 	var walk func(fyne.CanvasObject)
 	walk = func(o fyne.CanvasObject) {
@@ -122,13 +122,13 @@ func OnTop[T fyne.CanvasObject](s interface{ Top() fyne.CanvasObject }) (found [
 	return found
 }
 
-// Stage is an empty window, and a session with a furnished node.
+// Stage is a test fixture: an empty window, and a session with a fake node that holds sample data.
 type Stage struct {
 	*Screen
 	Host    *sheets.Host
 	Node    *fakenode.Node
 	Session *present.Session
-	Shown   present.Snapshot // the last one
+	Shown   present.Snapshot // the latest snapshot
 	entered []string         // the rooms that were made or joined
 }
 
@@ -172,7 +172,7 @@ func (s *Stage) Room(id string) *chat.Room {
 	return &r
 }
 
-// CloseSheets presses Escape until no sheet is open.
+// CloseSheets presses Escape until no dialog is open.
 func (s *Stage) CloseSheets() {
 	for s.SheetOpen() {
 		s.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})

@@ -1,5 +1,6 @@
-// Package textedit is a text that is being written: its caret, its selection and the steps to undo.
-// It edits whole characters, as people see them. It knows no toolkit, font or line width.
+// Package textedit implements an editable text buffer with a caret, a selection and undo. It edits whole
+// grapheme clusters, called characters here, and all positions are byte offsets. It is independent of the
+// toolkit, fonts and line wrapping.
 package textedit
 
 import (
@@ -20,7 +21,7 @@ type state struct {
 	anchor, caret int
 }
 
-// Gesture says how a change was made. Undo takes back a series of typed or erased characters at once.
+// Gesture is the kind of an edit. Consecutive Typed or Erased edits are merged into one undo step.
 type Gesture int
 
 // The gestures.
@@ -30,22 +31,22 @@ const (
 	Erased
 )
 
-// Buffer is a text with a caret and a selection, which always end between characters.
+// Buffer is a text with a caret and a selection, which are always on character boundaries.
 type Buffer struct {
 	state
 	limitBytes int
-	borders    []int // between characters, with both ends of the text
+	borders    []int // character boundaries, including both ends of the text
 	undo, redo []state
-	last       Gesture // Other after the caret was moved
+	last       Gesture // kind of the last edit; Other after a caret move
 }
 
-// New returns an empty text that can grow to limitBytes.
+// New returns an empty buffer that can grow to limitBytes.
 func New(limitBytes int) *Buffer { return &Buffer{limitBytes: limitBytes, borders: []int{0}} }
 
-// Text returns all that is written.
+// Text returns the buffer's content.
 func (b *Buffer) Text() string { return b.text }
 
-// Caret returns where the next character goes.
+// Caret returns the offset of the insertion point.
 func (b *Buffer) Caret() int { return b.caret }
 
 // Anchor returns the end of the selection that stays when the caret moves.
@@ -54,12 +55,12 @@ func (b *Buffer) Anchor() int { return b.anchor }
 // Selection returns the ends of the selection in order. Both are the caret if nothing is selected.
 func (b *Buffer) Selection() (from, to int) { return min(b.anchor, b.caret), max(b.anchor, b.caret) }
 
-// Select sets anchor and caret. A place within a character becomes the end of that character.
+// Select sets the anchor and the caret. An offset inside a character is rounded up to its end.
 func (b *Buffer) Select(anchor, caret int) {
 	b.anchor, b.caret, b.last = b.Next(anchor-1), b.Next(caret-1), Other
 }
 
-// Reset replaces the text, and forgets the steps to undo. It reports whether all of text fitted.
+// Reset replaces the text and clears the undo history. It reports whether all of text fitted.
 func (b *Buffer) Reset(text string) (whole bool) {
 	b.restore(state{})
 	whole = b.Replace(0, 0, text, Other)
@@ -67,12 +68,13 @@ func (b *Buffer) Reset(text string) (whole bool) {
 	return whole
 }
 
-// Replace puts as much of text as fits between two borders, and the caret behind it. It reports whether all fitted.
+// Replace replaces the range [from, to) with as much of text as the limit allows, and puts the caret after
+// it. It reports whether all of text fitted.
 func (b *Buffer) Replace(from, to int, text string, how Gesture) (whole bool) {
 	text = strings.ToValidUTF8(strings.ReplaceAll(text, "\r\n", "\n"), "\ufffd")
 	fits := markup.Cut(text, b.limitBytes-len(b.text)+to-from)
 	if !slices.Contains(append(markup.Characters(text[:min(len(text), len(fits)+utf8.UTFMax)]), len(text)), len(fits)) {
-		fits = "" // not even the first character
+		fits = "" // not even the first character fits
 	}
 	if from == to && fits == "" {
 		return text == ""
@@ -98,10 +100,10 @@ func (b *Buffer) CanUndo() bool { return len(b.undo) > 0 }
 // CanRedo reports whether Redo would change something.
 func (b *Buffer) CanRedo() bool { return len(b.redo) > 0 }
 
-// Undo takes back the last change.
+// Undo reverts the last change.
 func (b *Buffer) Undo() { b.travel(&b.undo, &b.redo) }
 
-// Redo takes back the last Undo.
+// Redo reverts the last Undo.
 func (b *Buffer) Redo() { b.travel(&b.redo, &b.undo) }
 
 func (b *Buffer) travel(from, to *[]state) {
@@ -112,19 +114,19 @@ func (b *Buffer) travel(from, to *[]state) {
 	}
 }
 
-// Next returns the first border behind at, or the end of the text.
+// Next returns the first character boundary after at, or the end of the text.
 func (b *Buffer) Next(at int) int {
 	i, _ := slices.BinarySearch(b.borders, at+1)
 	return b.borders[min(i, len(b.borders)-1)]
 }
 
-// Previous returns the last border before at, or 0.
+// Previous returns the last character boundary before at, or 0.
 func (b *Buffer) Previous(at int) int {
 	i, _ := slices.BinarySearch(b.borders, at)
 	return b.borders[max(i-1, 0)]
 }
 
-// class tells the characters that make one word.
+// class is a category of characters. A word is a sequence of characters of one class.
 type class int
 
 const (
@@ -133,7 +135,7 @@ const (
 	sign
 )
 
-// classAt returns the class of the character that begins at a border.
+// classAt returns the class of the character at an offset.
 func (b *Buffer) classAt(at int) class {
 	switch r, _ := utf8.DecodeRuneInString(b.text[at:]); {
 	case unicode.IsSpace(r):
@@ -144,7 +146,7 @@ func (b *Buffer) classAt(at int) class {
 	return sign
 }
 
-// end returns where the characters of a class that begin at a border end.
+// end skips forward over characters of class c and returns the offset reached.
 func (b *Buffer) end(at int, c class) int {
 	for at < len(b.text) && b.classAt(at) == c {
 		at = b.Next(at)
@@ -152,7 +154,7 @@ func (b *Buffer) end(at int, c class) int {
 	return at
 }
 
-// start returns where the characters of a class that end at a border begin.
+// start skips backward over characters of class c and returns the offset reached.
 func (b *Buffer) start(at int, c class) int {
 	for at > 0 && b.classAt(b.Previous(at)) == c {
 		at = b.Previous(at)
@@ -160,25 +162,25 @@ func (b *Buffer) start(at int, c class) int {
 	return at
 }
 
-// NextWord returns the end of the first word behind a border.
+// NextWord returns the end of the first word after at.
 func (b *Buffer) NextWord(at int) int {
 	at = b.end(at, space)
 	return b.end(at, b.classAt(at))
 }
 
-// PreviousWord returns the start of the last word before a border.
+// PreviousWord returns the start of the last word before at.
 func (b *Buffer) PreviousWord(at int) int {
 	at = b.start(at, space)
 	return b.start(at, b.classAt(b.Previous(at)))
 }
 
-// Word returns the word of the character that begins at a border, or the last word.
+// Word returns the range of the word at an offset, or of the last word at the end of the text.
 func (b *Buffer) Word(at int) (from, to int) {
 	at = min(at, b.Previous(len(b.text)))
 	return b.start(at, b.classAt(at)), b.end(at, b.classAt(at))
 }
 
-// Paragraph returns the stretch between the line breaks around a border.
+// Paragraph returns the range between the line breaks that surround at.
 func (b *Buffer) Paragraph(at int) (from, to int) {
 	rest, _, _ := strings.Cut(b.text[at:], "\n")
 	return strings.LastIndexByte(b.text[:at], '\n') + 1, at + len(rest)

@@ -8,7 +8,7 @@ import (
 	"tertulia/chat/emoji"
 )
 
-// Part is where the bytes of r between two places of the message are drawn.
+// Part returns the x and width of the part of r that falls within the message's byte range [begin, end).
 func (r *Run) Part(begin, end int, size float32) (left, width float32) {
 	begin, end = max(begin-r.At, 0), min(end-r.At, len(r.Text))
 	if begin >= end {
@@ -18,7 +18,7 @@ func (r *Run) Part(begin, end int, size float32) (left, width float32) {
 	return r.X + min(a, b), max(a, b) - min(a, b)
 }
 
-// Edge is where the border before byte n of r is drawn.
+// Edge returns the x, relative to the run, of the boundary before byte n of r.
 func (r *Run) Edge(n int, size float32) float32 {
 	x := r.Width
 	if n < len(r.Text) {
@@ -38,7 +38,7 @@ func joined(s string, n int) string {
 	return s[:n]
 }
 
-// Nearest is the border between characters of r that is nearest to x.
+// Nearest returns the byte offset in r of the character boundary nearest to x.
 func (r *Run) Nearest(x, size float32) int {
 	ends := []int{0}
 	for n := 0; n < len(r.Text); {

@@ -7,22 +7,20 @@ import (
 	"golang.org/x/text/unicode/bidi"
 )
 
-// level tells how deep a letter is nested in text of the other direction: even
-// ones are read from the left, odd ones from the right.
+// level is a bidirectional embedding level. Even levels are left-to-right, and odd levels are right-to-left.
 type level int8
 
 func (l level) Right() bool { return l%2 == 1 }
 
-// levelsOf finds the level of each byte of a paragraph, and that of the
-// paragraph itself, by Unicode's annex 9. The rules for characters that set a
-// direction are left out: markup.Visible leaves none in a text. Levels is nil where all
-// is read from the left.
+// levelsOf returns the embedding level of each byte of a paragraph, and of the paragraph itself, following
+// the Unicode Bidirectional Algorithm (UAX #9). It omits the rules for explicit direction characters, because
+// markup.Visible leaves none in a text. levels is nil for purely left-to-right text.
 func levelsOf(text string) (levels []level, paragraph level) {
 	classes, right := classesOf(text)
 	if !right {
 		return nil, 0
 	}
-	for _, c := range classes { // rules P2 and P3
+	for _, c := range classes { // UAX #9, rules P2 and P3
 		if isStrong(c) {
 			if c != bidi.L {
 				paragraph = 1
@@ -47,8 +45,7 @@ func levelsOf(text string) (levels []level, paragraph level) {
 	return levels, paragraph
 }
 
-// classesOf are the classes of the letters of text, and whether some are read
-// from the right.
+// classesOf returns the bidi class of each rune, and whether any is right-to-left.
 func classesOf(text string) (classes []bidi.Class, right bool) {
 	classes = make([]bidi.Class, 0, len(text))
 	for _, r := range text {
@@ -67,8 +64,8 @@ func isStrong(c bidi.Class) bool { return c == bidi.L || c == bidi.R || c == bid
 
 func isNumber(c bidi.Class) bool { return c == bidi.EN || c == bidi.AN }
 
-// resolveWeak gives marks, numbers and what belongs to them their class: rules
-// W1 to W7. Outer is the direction of the paragraph.
+// resolveWeak resolves the classes of combining marks, numbers and number separators (UAX #9, W1 to W7).
+// outer is the paragraph's direction.
 func resolveWeak(classes []bidi.Class, outer bidi.Class) {
 	before, strong := outer, outer
 	for i, c := range classes {
@@ -118,14 +115,14 @@ func resolveWeak(classes []bidi.Class, outer bidi.Class) {
 	}
 }
 
-// resolveBrackets gives both brackets of a pair one direction: rule N0.
+// resolveBrackets gives both brackets of a pair the same direction (UAX #9, N0).
 func resolveBrackets(text string, classes []bidi.Class, outer bidi.Class) {
-	const deepest = 63 // as the annex asks
+	const deepest = 63 // nesting limit set by UAX #9
 	type opened struct {
 		at      int
 		closing rune
-		before  bidi.Class // direction before it
-		in, out bool       // letters of the paragraph's direction within, and of the other
+		before  bidi.Class // direction of the text before the bracket
+		in, out bool       // the pair encloses text in the paragraph's direction; in the opposite one
 	}
 	var stack []opened
 	last, i := outer, -1
@@ -168,11 +165,10 @@ func resolveBrackets(text string, classes []bidi.Class, outer bidi.Class) {
 	}
 }
 
-// brackets are those that people write, by the one that opens.
+// brackets maps the common opening brackets to their closing brackets.
 var brackets = map[rune]rune{'(': ')', '[': ']', '{': '}'}
 
-// directionOf takes numbers for letters that are read from the right, as the
-// rules for what is between letters do.
+// directionOf reduces a class to L, R or neutral. Numbers count as R, as the rules for neutrals require.
 func directionOf(c bidi.Class) bidi.Class {
 	switch {
 	case c == bidi.L:
@@ -183,8 +179,8 @@ func directionOf(c bidi.Class) bidi.Class {
 	return bidi.ON
 }
 
-// resolveNeutral gives spaces and signs the direction of what is on both sides
-// of them, else that of the paragraph: rules N1 and N2.
+// resolveNeutral gives spaces and punctuation the direction of the surrounding text if both sides agree, and
+// otherwise the paragraph's (UAX #9, N1 and N2).
 func resolveNeutral(classes []bidi.Class, outer bidi.Class) {
 	before := outer
 	for i := 0; i < len(classes); i++ {
@@ -214,7 +210,7 @@ func fill(classes []bidi.Class, c bidi.Class) {
 	}
 }
 
-// levelOf is the level of a letter of a resolved class: rules I1 and I2.
+// levelOf returns the embedding level for a resolved class (UAX #9, I1 and I2).
 func levelOf(c bidi.Class, paragraph level) level {
 	switch {
 	case isNumber(c) && !paragraph.Right():
@@ -225,8 +221,7 @@ func levelOf(c bidi.Class, paragraph level) level {
 	return paragraph + 1
 }
 
-// inOrder puts runs, each of one level, into the order in which they are drawn:
-// rule L2.
+// inOrder reorders single-level runs from logical to visual order (UAX #9, L2).
 func inOrder(runs []Run) {
 	deepest := level(0)
 	for i := range runs {

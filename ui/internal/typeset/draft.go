@@ -8,21 +8,23 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Draft is a message that is being written, in lines. It is set like the message that it will be, but its marks
-// are drawn too. The methods take and return offsets in the written text; the runs have offsets in the visible one.
+// Draft is the line layout of a message being edited. It is styled like the sent message, but also shows the
+// markup delimiters. Its methods use offsets in the raw text, whereas its runs use offsets in the visible
+// text, in which invisible characters are escaped.
 type Draft struct {
-	Lines []Line // the X of their runs includes the alignment
+	Lines []Line // each run's X includes the line's alignment
 
 	size, room       float32
-	written, visible []int        // the borders between characters, in both texts
-	starts           []int        // of the lines, in the visible text
-	marks            map[int]bool // the bytes of the visible text that are marks
+	written, visible []int        // character boundaries in the raw and the visible text
+	starts           []int        // offset of each line in the visible text
+	marks            map[int]bool // offsets of markup delimiters in the visible text
 }
 
-// Caret is a place in a draft. At a line's end, or where the direction changes, one offset is drawn in two places.
+// Caret is a position in a draft. An offset alone is ambiguous at a line wrap or a change of direction, where
+// it has two screen positions.
 type Caret struct {
 	At     int
-	Behind bool // it stands with the character before At
+	Behind bool // draw the caret next to the character before At
 }
 
 // Draft breaks text into lines no wider than room.
@@ -36,7 +38,7 @@ func (u *Ruler) Draft(text string, room float32) *Draft {
 	for _, p := range d.passages(visible.String()) {
 		lines, _ := u.Flow([]markup.Passage{p}, room)
 		for i, l := range lines {
-			start := p.At + len(p.Text) // of a line without runs, which follows spaces that did not fit
+			start := p.At + len(p.Text) // default for an empty line, which follows spaces that did not fit
 			for j := range l.Runs {
 				if start = min(start, l.Runs[j].At); l.Right {
 					l.Runs[j].X += room - l.Width
@@ -51,7 +53,7 @@ func (u *Ruler) Draft(text string, room float32) *Draft {
 	return d
 }
 
-// passages returns the lines of text as they were written, with spans for the marks too.
+// passages splits text at its line breaks, and includes spans for the markup delimiters.
 func (d *Draft) passages(text string) (out []markup.Passage) {
 	var spans []markup.Span
 	done := 0
@@ -89,10 +91,10 @@ func (d *Draft) passages(text string) (out []markup.Passage) {
 	return out
 }
 
-// IsMark reports whether the message will not show r as it is.
+// IsMark reports whether r is markup syntax, which the sent message will not show literally.
 func (d *Draft) IsMark(r *Run) bool { return d.marks[r.At] }
 
-// convert returns the border in one text for the first border in the other that is not before at.
+// convert maps an offset between the raw and the visible text, rounding up to a character boundary.
 func convert(at int, from, to []int) int {
 	i, _ := slices.BinarySearch(from, at)
 	return to[min(i, len(to)-1)]
@@ -135,7 +137,7 @@ func (d *Draft) Ends(line int) (start, end Caret) {
 	return Caret{At: convert(d.starts[line], d.visible, d.written)}, Caret{convert(d.end(line), d.visible, d.written), true}
 }
 
-// Hit returns the caret of a line that is nearest to x. It stands with the character at x.
+// Hit returns the caret in a line that is nearest to x, attached to the character at x.
 func (d *Draft) Hit(line int, x float32) Caret {
 	runs := d.Lines[line].Runs
 	if len(runs) == 0 {
@@ -148,7 +150,7 @@ func (d *Draft) Hit(line int, x float32) Caret {
 	return Caret{convert(r.At+n, d.visible, d.written), n == len(r.Text) || n > 0 && passed}
 }
 
-// Part returns where the written text between two borders is drawn in a run.
+// Part returns the x and width of the part of r that falls within the raw text range [from, to).
 func (d *Draft) Part(r *Run, from, to int) (left, width float32) {
 	return r.Part(convert(from, d.written, d.visible), convert(to, d.written, d.visible), d.size)
 }

@@ -10,7 +10,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Around shortens a long line to the part around the first hit of a query. It measures nothing.
+// Around shortens a long line to the part around the first match of query. It counts bytes and does not
+// measure text.
 func Around(line, query string) string {
 	const reach = 400 // bytes on each side
 	hit := firstHit(line, query)
@@ -44,8 +45,8 @@ func firstHit(line, query string) search.Hit {
 	return search.Hit{}
 }
 
-// beginWhere drops the characters of line before the first offset that is late enough, and the rest
-// of that word. It keeps all from the offset keep on.
+// beginWhere replaces the start of line with "…", up to the first offset that lateEnough accepts and on to
+// the next word. It never removes text at or after the offset keep.
 func beginWhere(line string, keep int, lateEnough func(at int) bool) string {
 	starts := markup.Characters(line)
 	last := sort.SearchInts(starts, keep+1) - 1
@@ -59,7 +60,8 @@ func beginWhere(line string, keep int, lateEnough func(at int) bool) string {
 	return "…" + line[at:]
 }
 
-// endAtWord drops line from the offset end on, and the beginning of that word. It keeps all before the offset keep.
+// endAtWord truncates line at end and appends "…". It backs up to a word boundary, unless that is before the
+// offset keep.
 func endAtWord(line string, end, keep int) string {
 	if space := strings.LastIndexByte(line[:end+1], ' '); space > 0 && space >= keep {
 		end = space

@@ -1,5 +1,6 @@
-// Package typeset breaks the passages of package markup into lines, in both directions of writing.
-// It measures text with the toolkit, and knows no widget, colour or message.
+// Package typeset wraps the passages of package markup into lines, with support for bidirectional text. A
+// [Ruler] produces a [Line] of positioned runs for each line. The package uses Fyne only to measure text, and
+// does not deal with widgets or colours.
 package typeset
 
 import (
@@ -15,16 +16,16 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// Sizes of a message's text, beside those of letters.
+// Spacing within a message's text.
 const (
-	CodePad   float32 = 3  // code to the edge of its ground, within a line
-	BlockPad  float32 = 7  // the same, of a block
-	BlockGap  float32 = 3  // block to the text around it
-	quotedPad float32 = 10 // a quoted line to the edge, where a bar stands
+	CodePad   float32 = 3  // padding around inline code
+	BlockPad  float32 = 7  // padding around a code block
+	BlockGap  float32 = 3  // between a code block and the surrounding text
+	quotedPad float32 = 10 // indent of a quoted line, for the quote bar
 	itemGap   float32 = 6  // between a list marker and its text
-	minFlow   float32 = 40 // of words, however far they are moved in
+	minFlow   float32 = 40 // minimum text width, however large the indent
 	maxRuled          = 4096
-	wideSlack float32 = 1 // by which a line may exceed its room: kerning
+	wideSlack float32 = 1 // tolerated overflow of a line, for kerning
 	leftMark          = "\u200e"
 	RightMark         = "\u200f"
 )
@@ -33,30 +34,29 @@ const (
 type Line struct {
 	Runs   []Run
 	Width  float32
-	Block  bool    // of a block of code
-	First  bool    // first of its block
-	Last   bool    // last of it
-	Quoted bool    // a bar stands beside it
-	Right  bool    // its paragraph is read from the right, and stands there
-	At     int     // where its paragraph begins in the message
-	Y      float32 // of its upper edge, below that of the text
+	Block  bool    // part of a code block
+	First  bool    // first line of its code block
+	Last   bool    // last line of its code block
+	Quoted bool    // part of a quotation
+	Right  bool    // the paragraph is right-to-left and right-aligned
+	At     int     // offset of the line's paragraph in the message
+	Y      float32 // top of the line, relative to the top of the text
 }
 
-// Run is a stretch of a line that is drawn at once. The runs of a line stand in
-// the order in which they are drawn.
+// Run is a part of a line that is drawn as one text object. A line's runs are in visual order.
 type Run struct {
 	markup.Span
-	item   bool // it begins an item of a list
+	item   bool // the run is a list item's marker
 	Level  level
-	Token  markup.Token // in a block of code
+	Token  markup.Token // syntax highlighting class, in a code block
 	X      float32
 	Width  float32
 	Height float32
-	Base   float32 // upper edge to base line
+	Base   float32 // distance from the top to the baseline
 }
 
-// Shown is what is drawn of r. A mark that has no shape keeps the toolkit from
-// moving signs at the ends of a run that is read from the right.
+// Shown returns the text to draw for r. A right-to-left run gets an invisible direction mark, so that Fyne
+// does not move the punctuation at its ends.
 func (r *Run) Shown() string {
 	switch {
 	case r.item:
@@ -67,14 +67,14 @@ func (r *Run) Shown() string {
 	return r.Text
 }
 
-// Style is that of the span; letters that are read from the right have no italics.
+// Style returns the text style of r. Right-to-left text is never italic.
 func (r *Run) Style() fyne.TextStyle {
 	style := styleOf(&r.Span)
 	style.Italic = style.Italic && !r.Level.Right()
 	return style
 }
 
-// text is the line as it was written, without the spaces at its end.
+// text returns the line in logical order, without trailing spaces.
 func (l *Line) text() string {
 	runs := slices.Clone(l.Runs)
 	slices.SortFunc(runs, func(a, b Run) int { return a.At - b.At })
@@ -85,16 +85,15 @@ func (l *Line) text() string {
 	return strings.TrimRight(b.String(), " ")
 }
 
-// Ruler breaks text of one size into lines. It breaks them by the widths of
-// single characters, which it learns, and measures only what it made: measuring
-// a word at a time takes long for long texts.
+// Ruler wraps text of one font size into lines. It estimates line breaks from cached character widths and
+// measures only the resulting runs, because measuring every word is slow for long texts.
 type Ruler struct {
 	size  float32
 	ascii [typefaces][utf8.RuneSelf]float32
 	other [typefaces]map[rune]float32
 }
 
-const typefaces = 5 // regular, bold, italic, both, and that of code
+const typefaces = 5 // regular, bold, italic, bold italic and monospace
 
 func typeface(style fyne.TextStyle) (n int) {
 	if style.Monospace {
@@ -109,7 +108,7 @@ func typeface(style fyne.TextStyle) (n int) {
 	return n
 }
 
-// NewRuler returns a ruler for letters of a size.
+// NewRuler returns a ruler for the given font size.
 func NewRuler(size float32) *Ruler {
 	u := &Ruler{size: size}
 	for i := range u.other {
@@ -118,7 +117,7 @@ func NewRuler(size float32) *Ruler {
 	return u
 }
 
-// advance is about how far r moves the text on.
+// advance returns the approximate width of r.
 func (u *Ruler) advance(r rune, style fyne.TextStyle) float32 {
 	face := typeface(style)
 	if r < utf8.RuneSelf {
@@ -140,7 +139,7 @@ func (u *Ruler) advance(r rune, style fyne.TextStyle) float32 {
 	return w
 }
 
-// rough is about the width of s, or something beyond limit.
+// rough estimates the width of s. It stops early once the width exceeds limit.
 func (u *Ruler) rough(s string, style fyne.TextStyle, limit float32) (w float32) {
 	for _, r := range s {
 		if w += u.advance(r, style); w > limit {
@@ -150,8 +149,8 @@ func (u *Ruler) rough(s string, style fyne.TextStyle, limit float32) (w float32)
 	return w
 }
 
-// fit returns how many bytes of s fit in width, at least one character. No mark
-// is parted from its letter.
+// fit returns how many bytes of s fit in width, but at least one character. It avoids separating a combining
+// mark from its letter.
 func (u *Ruler) fit(s string, width float32, style fyne.TextStyle) int {
 	n := len(s)
 	var w float32
@@ -191,19 +190,19 @@ func (u *Ruler) Flow(passages []markup.Passage, room float32) (lines []Line, wid
 	return f.lines, f.widest
 }
 
-// flow is text on its way into lines.
+// flow is the state of one line wrapping operation.
 type flow struct {
 	ruler  *Ruler
 	room   float32
 	lines  []Line
 	widest float32
 
-	inset float32 // of the paragraph
-	runs  []Run   // of the line being filled
+	inset float32 // indent of the current paragraph
+	runs  []Run   // runs of the current line
 	used  float32
 }
 
-// passage adds the lines of p, which is no block.
+// passage adds the lines of p, which must not be a code block.
 func (f *flow) passage(p *markup.Passage) {
 	f.inset = 0
 	if p.Quoted {
@@ -237,8 +236,8 @@ func (f *flow) passage(p *markup.Passage) {
 	}
 }
 
-// passageLevels are those of the bytes of p. Addresses and code are read from the left,
-// whatever is in them. Marks that are not drawn have no direction.
+// passageLevels returns the bidi level of each byte of p, and of p as a whole. URLs and code are always
+// left-to-right, and hidden markup delimiters have no direction.
 func passageLevels(p *markup.Passage) ([]level, level) {
 	const firstRight = 0x590
 	if strings.IndexFunc(p.Text, func(r rune) bool { return r >= firstRight }) < 0 {
@@ -255,10 +254,10 @@ func passageLevels(p *markup.Passage) ([]level, level) {
 	return levelsOf(string(text))
 }
 
-// isWords reports whether s is neither code nor an address.
+// isWords reports whether s is ordinary text, as opposed to code or a URL.
 func isWords(s *markup.Span) bool { return s.Manner == markup.MannerPlain || s.Named }
 
-// place finds where the runs of l stand.
+// place measures the runs of l and sets their X.
 func (f *flow) place(l *Line) {
 	if !l.Right {
 		l.Width = f.inset
@@ -280,13 +279,13 @@ func (f *flow) measure(r *Run) {
 	r.Width, r.Height, r.Base = size.Width, size.Height, base
 }
 
-// end closes the line being filled.
+// end finishes the current line.
 func (f *flow) end() {
 	f.lines = append(f.lines, Line{Runs: f.runs})
 	f.runs, f.used = nil, 0
 }
 
-// padOf is the room that a span with a ground has on both sides.
+// padOf returns the padding on each side of a span that has a background.
 func padOf(s *markup.Span) float32 {
 	switch {
 	case s.Manner == markup.MannerCode:
@@ -297,11 +296,11 @@ func padOf(s *markup.Span) float32 {
 	return 0
 }
 
-// fill adds a span to the line being filled, and to further ones.
+// fill adds a span to the current line, wrapping as needed.
 func (f *flow) fill(s *markup.Span) {
 	text, style, pads := s.Text, styleOf(s), 2*padOf(s)
 	room := max(f.room-f.inset, minFlow)
-	begin := 0 // of what the line has taken in, and is not in runs yet
+	begin := 0 // start of the text on this line that is not yet in f.runs
 	f.used += pads
 	next := func(at int) {
 		f.put(s, begin, at)
@@ -322,7 +321,7 @@ func (f *flow) fill(s *markup.Span) {
 		case at > begin || len(f.runs) > 0:
 			next(at)
 			begin, at = word, word
-		case word == len(text): // spaces alone
+		case word == len(text): // only spaces remain
 			begin, at = word, word
 		default:
 			begin = word
@@ -343,7 +342,7 @@ func (f *flow) put(s *markup.Span, from, to int) {
 	f.runs = append(f.runs, r)
 }
 
-// block adds lines of code. A long line is broken after a space, if it has one behind its indentation.
+// block adds the lines of a code block. A long line wraps at a space if there is one after its indentation.
 func (f *flow) block(p *markup.Passage) {
 	from, at, tokens := len(f.lines), 0, p.Tokens()
 	for text := range strings.SplitSeq(p.Text, "\n") {
@@ -376,9 +375,8 @@ func (f *flow) codeLine(text string, at int, tokens []markup.Token) {
 	f.lines, f.widest = append(f.lines, l), max(f.widest, l.Width)
 }
 
-// arranged cuts the runs of a line, which stand as they were written, so that
-// each is of one level, and puts them into the order in which they are drawn.
-// Levels begins at a place of the message.
+// arranged splits runs in logical order so that each has one bidi level, and returns them in visual order.
+// levels[0] belongs to the message offset at.
 func arranged(runs []Run, at int, levels []level) []Run {
 	var out []Run
 	for _, r := range runs {
@@ -406,8 +404,8 @@ func arranged(runs []Run, at int, levels []level) []Run {
 	return out
 }
 
-// InParts cuts one line of plain text into what is drawn at once, leftmost first. What
-// follows who wrote it has a direction of its own, and the words that a query finds there are bold.
+// InParts splits a line of plain text that starts with the author prefix who into runs, from left to right.
+// The text after the prefix has its own direction, and its matches of query are bold.
 func InParts(who, line, query string) []Run {
 	text, whole := strings.CutPrefix(line, who)
 	hits := Hits(text, query)
@@ -433,9 +431,9 @@ func InParts(who, line, query string) []Run {
 	return append([]Run{{Span: markup.Span{Text: who}}}, parts...)
 }
 
-// InOne returns a line of plain text as one piece that the toolkit draws in order: it
-// finds the stretches of one direction by itself, and puts each to the right of the one
-// before. Marks without a shape part them.
+// InOne rearranges a line of plain text into a single string that Fyne draws correctly. Fyne detects
+// directional runs but always places them left to right, so InOne emits them in visual order, separated by
+// invisible direction marks.
 func InOne(line string) string {
 	levels, _ := levelsOf(line)
 	if levels == nil {
@@ -451,8 +449,8 @@ func InOne(line string) string {
 	return b.String() + leftMark
 }
 
-// sameFont is how much of s, which is read from the right, the toolkit draws in
-// order: it knows none between scripts and between fonts.
+// sameFont returns the length of the prefix of the right-to-left text s that uses one script and font. Fyne
+// does not order text correctly across such changes.
 func sameFont(s string) int {
 	var script *unicode.RangeTable
 	for i := 0; i < len(s); {
@@ -477,12 +475,12 @@ func sameFont(s string) int {
 	return len(s)
 }
 
-// FitLine returns what to draw of s, a line of plain text, in width.
+// FitLine truncates a line of plain text to width and prepares it for drawing with [InOne].
 func FitLine(s string, width, size float32, bold bool) string {
 	return InOne(CutLine(s, width, size, bold))
 }
 
-// CutLine cuts s to width, with an ellipsis where something is missing.
+// CutLine truncates s to width, adding an ellipsis if it was shortened.
 func CutLine(s string, width, size float32, bold bool) string {
 	style := fyne.TextStyle{Bold: bold}
 	if s == "" || TextWidth(s, size, style) <= width {

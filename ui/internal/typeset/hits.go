@@ -10,15 +10,16 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// escaped matches what markup.Visible writes for a character without a shape.
+// escaped matches the escape that markup.Visible writes for an invisible character.
 var escaped = regexp.MustCompile(`\\u[0-9a-f]{4}`)
 
-// Hits returns what a query finds in a result of markup.Visible. An escape counts as the character that it stands for.
+// Hits returns the matches of query in the output of markup.Visible. An escape counts as the character that
+// it represents.
 func Hits(visible, query string) []search.Hit {
 	if query == "" {
 		return nil
 	}
-	return search.Hits(escaped.ReplaceAllStringFunc(visible, func(escape string) string { // by as many bytes
+	return search.Hits(escaped.ReplaceAllStringFunc(visible, func(escape string) string { // replacements have the same length, to preserve offsets
 		switch r, _ := strconv.ParseInt(escape[len(`\u`):], 16, 32); {
 		case !markup.IsHidden(rune(r)):
 			return escape

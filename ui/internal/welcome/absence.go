@@ -10,14 +10,15 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Absence is in the window while no node elsewhere has ever answered.
+// Absence is the page shown until a remote node answers for the first time.
 type Absence struct {
 	Root  fyne.CanvasObject
 	Title *widget.RichText
 	About *widget.RichText
 }
 
-// Set reports whether s shows that no node has answered yet.
+// Set updates the page from s and reports whether it is shown, which means that no remote node has answered
+// yet.
 func (a *Absence) Set(s *present.Snapshot) bool {
 	title, about := phrase.NodeMissing, phrase.NodeMissingAll
 	switch s.Link.Lost { //nolint:exhaustive // in all other cases none answers

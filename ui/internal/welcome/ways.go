@@ -8,12 +8,13 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Ways lead to conversations that the person has on another computer or in a backup. One that is nil is not offered.
+// Ways holds the actions that let a returning user reach existing conversations, on another computer or in a
+// backup. Nil actions are not offered.
 type Ways struct {
 	Link, Restore, Elsewhere, Own func()
 }
 
-// Show offers the ways on a sheet.
+// Show opens a dialog that lists the actions.
 func (w Ways) Show(win fyne.Window) {
 	list := kit.Column(0)
 	s := kit.NewSheet(win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Close), "", list, nil)

@@ -1,5 +1,5 @@
-// Package welcome has the pages before the first room: the name, the first room, and the wait for a node
-// elsewhere. They report through callbacks, and call no node.
+// Package welcome provides the onboarding pages, which ask for a name and a first room, and the page that
+// waits for a remote node. The pages report through callbacks and never call the node.
 package welcome
 
 import (
@@ -21,16 +21,15 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// Page asks for a name, then for a first room: one nearby, a new one, or
-// one that somebody sent an invite to.
+// Page asks for the user's name, and then for a first room: a nearby room, a new room or an invite.
 type Page struct {
 	OnName     func(name string)
 	OnCreate   func(room string)
 	OnJoin     func(invite string)
-	OnFocus    func(fyne.Focusable) // the field to be typed into now
-	OnReturn   func()               // offers the ways back to conversations that the person has already
+	OnFocus    func(fyne.Focusable) // called with the widget to focus
+	OnReturn   func()               // shows the options for returning users
 	OnSettings func()
-	OnImport   func() // has the person choose the export of another chat
+	OnImport   func() // opens the dialog that imports another chat's export
 
 	Root      *fyne.Container
 	greeting  *widget.RichText
@@ -40,7 +39,7 @@ type Page struct {
 	Next      *kit.Button
 	Return    *kit.Button
 	Language  *kit.Button
-	Languages func() []*fyne.MenuItem // its menu
+	Languages func() []*fyne.MenuItem // returns the menu of the Language button
 	Near      *invites.NearbyList
 	Room      *sheets.NameField
 	Create    *kit.Button
@@ -51,7 +50,7 @@ type Page struct {
 	Busy      bool
 }
 
-// New returns the page at its first step. languages returns the items of the menu that chooses one.
+// New returns the page at its first step. languages returns the items of the language menu.
 func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	o := &Page{network: network.NewLine()}
 	o.Naming, o.Starting = o.buildNaming(), o.buildStarting(now)
@@ -100,9 +99,9 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 			o.OnCreate(room)
 		}
 	}
-	o.Room.OnInvite = func(text string) { // it is the first field there is
+	o.Room.OnInvite = func(text string) { // invites get pasted here, since this is the first field
 		o.Invite.SetText(text)
-		o.Invite.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) // where one goes on typing
+		o.Invite.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd}) // move the cursor to the end
 		o.Focus()
 	}
 	o.Create = kit.NewButton(kit.Tr(phrase.Start), nil, o.Room.Submit)
@@ -121,7 +120,7 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 		kit.Padded(8, 0, 0, 0, o.Import))
 }
 
-// Set shows the step that v calls for, with the cursor in its first field.
+// Set shows the step that s calls for, and focuses its first field when the step appears.
 func (o *Page) Set(s *present.Snapshot) {
 	v := &s.View
 	o.network.Set(s)
@@ -137,7 +136,7 @@ func (o *Page) Set(s *present.Snapshot) {
 		return
 	}
 	if first || o.Naming.Visible() {
-		defer o.Focus() // once it is shown
+		defer o.Focus() // after the step has become visible
 	}
 	kit.SetParagraph(o.greeting, kit.Tr(phrase.Greeting, locale.Args{"Name": markup.VisibleLine(v.Username)}))
 	o.Naming.Hide()
@@ -145,7 +144,8 @@ func (o *Page) Set(s *present.Snapshot) {
 	o.Root.Refresh()
 }
 
-// Focus goes to the next step: an invite that is filled in needs only a click.
+// Focus focuses the Join button if a valid invite is filled in, the invite field if it has other text, and
+// otherwise the room name.
 func (o *Page) Focus() {
 	switch {
 	case o.Invite.Link != "":
@@ -157,7 +157,7 @@ func (o *Page) Focus() {
 	}
 }
 
-// Work disables the buttons while an answer is awaited.
+// Work disables the buttons while busy is true.
 func (o *Page) Work(busy bool) {
 	o.Busy = busy
 	kit.SetEnabled(o.Next, !busy)
@@ -166,7 +166,7 @@ func (o *Page) Work(busy bool) {
 	o.allow()
 }
 
-// allow lets an invite that is filled in be used, and gives its button the colour.
+// allow enables Join and makes it the primary button if the invite is valid.
 func (o *Page) allow() {
 	o.Create.Importance, o.Join.Importance = widget.HighImportance, widget.MediumImportance
 	if o.Invite.Link != "" {
