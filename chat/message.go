@@ -2,122 +2,131 @@ package chat
 
 import "time"
 
-// State says whether a message has its place in the final order.
+// State indicates whether a message's position in the room is final.
 type State string
 
-// A message is shown at once as tentative. A final one never changes again.
+// A new message is shown immediately as Tentative. Once it is Final, its position never changes.
 const (
 	Tentative State = "tentative"
 	Final     State = "final"
 )
 
-// Kind tells the messages of people from the system lines of a room.
+// Kind is the type of a Message: text, a system message, or a change to another message.
 type Kind string
 
-// The kinds of message. This version does not know the kind of a KindUnknown: it keeps
-// its place and is shown as "needs a newer version".
+// The message kinds. KindUnknown is any kind that this version does not recognize; such a message keeps its
+// position and is shown as "needs a newer version".
 const (
 	KindText     Kind = "text"
 	KindJoined   Kind = "joined"   // a person joined the room for the first time
 	KindLeft     Kind = "left"     // a person left the room
-	KindRenamed  Kind = "renamed"  // a person has another name
+	KindRenamed  Kind = "renamed"  // a person changed their name
 	KindRemoved  Kind = "removed"  // a person was removed from the room
-	KindOrdering Kind = "ordering" // the room has another Order
-	KindTitle    Kind = "title"    // the room has another name
+	KindOrdering Kind = "ordering" // the room's Order changed
+	KindTitle    Kind = "title"    // the room was renamed
 	KindPromoted Kind = "promoted" // a person became an administrator
-	KindDemoted  Kind = "demoted"  // a person is no administrator any more
-	KindRevoked  Kind = "revoked"  // an administrator ended an invite
-	KindRule     Kind = "rule"     // the room has another Rule, or has lost one
-	KindPortrait Kind = "picture"  // a person chose or removed a profile picture; on no page
-	KindNotice   Kind = "notice"   // a system line of another program, in an archive; Text is its sentence
+	KindDemoted  Kind = "demoted"  // a person is no longer an administrator
+	KindRevoked  Kind = "revoked"  // an administrator revoked an invite
+	KindRule     Kind = "rule"     // a Rule was turned on or off
+	KindPortrait Kind = "picture"  // a profile picture changed; never in a Page
+	KindNotice   Kind = "notice"   // an imported system message of another program, in Text
 	KindUnknown  Kind = "unknown"
 
 	KindMailboxAdded   Kind = "mailbox-added"   // an administrator added the mailbox Change.Who
-	KindMailboxRemoved Kind = "mailbox-removed" // and removed it
-	KindSettles        Kind = "settles"         // the votes are to lie with the mailbox or member Change.Who
-	KindUnsettled      Kind = "unsettled"       // and no longer
+	KindMailboxRemoved Kind = "mailbox-removed" // an administrator removed the mailbox Change.Who
+	KindSettles        Kind = "settles"         // Change.Who was designated as a voter; see SettleOptions
+	KindUnsettled      Kind = "unsettled"       // Change.Who is no longer a designated voter
 )
 
-// These change the message ReplyTo. Pages have only what came of them; Since and Finals return each.
+// These kinds modify the message ReplyTo. A Page shows only their effect, whereas Since and Finals return
+// them individually.
 const (
-	KindEdited    Kind = "edited"    // Text takes the place of what it said
-	KindDeleted   Kind = "deleted"   // it is gone for everybody
-	KindReacted   Kind = "reacted"   // a person puts the emoji Text under it
-	KindUnreacted Kind = "unreacted" // and takes it away
-	KindPinned    Kind = "pinned"    // it is pinned for everybody
-	KindUnpinned  Kind = "unpinned"  // and no longer
-	KindMove      Kind = "move"      // it is a card, and may read otherwise: see Cards
+	KindEdited    Kind = "edited"    // replaces its text with Text
+	KindDeleted   Kind = "deleted"   // deletes it for everybody
+	KindReacted   Kind = "reacted"   // adds the emoji reaction Text
+	KindUnreacted Kind = "unreacted" // removes the emoji reaction Text
+	KindPinned    Kind = "pinned"    // pins it for everybody
+	KindUnpinned  Kind = "unpinned"  // unpins it
+	KindMove      Kind = "move"      // acts on a card, e.g. votes in a poll; see Cards
 )
 
-// Said reports whether a message is what a person said, and no system line.
+// Said reports whether k is an ordinary message, as opposed to a system message or a change.
 func (k Kind) Said() bool { return k == KindText }
 
-// Changes reports whether a message only changes another one.
+// Changes reports whether messages of kind k modify another message.
 func (k Kind) Changes() bool {
 	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins() || k == KindMove
 }
 
-// Written reports whether a person wrote a message or changed one, as its sender asks for.
+// Written reports whether k is an ordinary message or a change to one, as opposed to a system message.
 func (k Kind) Written() bool { return k.Said() || k.Changes() }
 
 // Message is one line of a room's history.
 type Message struct {
-	ID         string // opaque, unique for good, equal on every node
-	Room       string // name, for display
-	RoomID     string // 64 hex digits
-	Kind       Kind
-	Origin     string   // node that wrote it, NAME or NAME~TAG
-	Sender     string   // name of the person
-	SenderID   string   // 16 hex digits of the person's key
-	Text       string   // of a KindText, as it was last corrected, of a KindNotice, and of what changes another message, else ""; see Forgotten
-	Change     Change   // of any other Kind
-	ReplyTo    string   // ID of the message that this one answers or changes, or ""
-	Bot        bool     // a program wrote it
-	Verified   bool     // as Person.Verified, of the sender
-	Blocked    bool     // as Person.Blocked, of the sender in a group: people see it only if they ask
-	Implied    bool     // a system line that people are not shown: one of two has joined their own conversation, or follows the other's choice of mailbox
-	Namesake   Namesake // as Person.Namesake, of the sender, in the first line under that name alone
-	Tag        string   // the first 8 digits of SenderID where another has that name, or one like it, with a better claim
-	File       *File    // that comes with it, or nil
-	Album      string   // the same in messages whose pictures one person sent together, else ""
-	Card       CardType // "" unless it is a card, which Text says in words
-	Result     *Card    // of a posted result: the card ReplyTo as this node counts it. Text is made from that count, too
-	Edited     bool     // its author has corrected it: Info.Earlier has what it said before
-	DeletedBy  Person   // who deleted it for everybody; nobody while it is there
+	ID       string // opaque, permanently unique, the same on every node
+	Room     string // name, for display
+	RoomID   string // 64 hex digits
+	Kind     Kind
+	Origin   string // node that wrote it, NAME or NAME~TAG
+	Sender   string // name of the person
+	SenderID string // 16 hex digits of the person's key
+	// Text is the latest text of a KindText, the text of a KindNotice, or the content of a change to another
+	// message. Otherwise it is empty. See also Forgotten.
+	Text     string
+	Change   Change // details of a system message
+	ReplyTo  string // ID of the message that this one answers or changes, or ""
+	Bot      bool   // written by a program
+	Verified bool   // the local user has verified the sender
+	Blocked  bool   // in a group, the sender is blocked; shown only on request
+	// Implied marks a redundant system message that is not displayed: in a direct conversation, one of the
+	// two people joined, or adopted the other's mailbox.
+	Implied  bool
+	Namesake Namesake // name clash warning; set only on the first message under that name
+	// Tag is the first 8 digits of SenderID. It is set only if someone else has a better claim to the same or
+	// a similar name.
+	Tag   string
+	File  *File    // attachment, or nil
+	Album string   // shared by pictures that were sent together, else ""
+	Card  CardType // set for a card; Text is then its plain-text description
+	// Result is set if the message announces the result of the card ReplyTo. Both Result and Text come from
+	// this node's own count.
+	Result     *Card
+	Edited     bool   // the author edited it; Info.Earlier has the old versions
+	DeletedBy  Person // who deleted it for everybody; zero if not deleted
 	Reactions  []Reaction
 	Pinned     bool
-	PinnedBy   Person // who pinned it last; nobody unless it is Pinned
-	Forwarded  string // the name of its first author, as the sender claims; "" unless it was forwarded
-	Hidden     bool   // it only keeps its place: it was deleted on this node alone, or changes a message that is gone
+	PinnedBy   Person // who pinned it last; zero unless Pinned
+	Forwarded  string // if forwarded, the original author's name as the sender claims it
+	Hidden     bool   // a placeholder: deleted locally, or a change to a deleted message
 	State      State
-	Index      uint64 // place in the final order, from 1; 0 while tentative
+	Index      uint64 // position in the final order, from 1; 0 while tentative
 	Hash       string // order_hash at Index, 64 hex digits; "" while tentative
 	Epoch      uint64
 	Leader     string // node that sequenced it; "" in leaderless epochs
 	Late       bool   // became final after messages that were written later
-	Lamport    uint64 // lamport_ts
+	Lamport    uint64 // Lamport timestamp (lamport_ts)
 	Time       time.Time
 	ClientID   string
-	Mine       bool // written by a person of this node
+	Mine       bool // written by a local user
 	Unreadable bool // the room key for it has not arrived yet, so Text is empty
-	// Position is the place in the room's present order, a key of hex digits that
-	// compares bytewise. It changes once, when the message becomes final.
+	// Position is the message's sort key in the room, a hex string that compares bytewise. It changes once,
+	// when the message becomes final.
 	Position string
 	// Arrival numbers a room's messages in the order in which this node stored them,
 	// from 1.
 	Arrival uint64
-	// Received is how many of Room.Members are known to have the message, this node
-	// included; 0 unless it is Mine, or a removal that this node made. A message with a
-	// file counts only where the file is complete, too.
+	// Received is how many of Room.Members are known to have the message and its complete file, including
+	// this node. It is set only for Mine messages and for removals made by this node.
 	Received int
-	// Mailed says that a mailbox is known to have the message. It is set only where Received is.
+	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
+	// Received.
 	Mailed bool
 }
 
-// Author returns how people are told of the person that wrote m.
+// Author returns the sender's display name.
 func (m *Message) Author() string { return Called(m.Sender, m.Tag) }
 
-// Forgotten reports whether the node keeps the text no longer (RoomSettings.KeepDays).
+// Forgotten reports whether the text was erased by the retention limit RoomSettings.KeepDays.
 func (m *Message) Forgotten() bool {
 	return m.Kind.Said() && m.Text == "" && !m.Unreadable && !m.Deleted() && !m.Hidden && m.File == nil
 }
@@ -125,79 +134,79 @@ func (m *Message) Forgotten() bool {
 // Deleted reports whether a message was deleted for everybody.
 func (m *Message) Deleted() bool { return m.DeletedBy.Name != "" }
 
-// AsDrafted reports whether Text is that of the Draft.
+// AsDrafted reports whether m.Text is still the Draft.Text that was sent.
 func (m *Message) AsDrafted() bool {
 	return !m.Edited && !m.Deleted() && !m.Hidden && m.Forwarded == "" && m.Card == "" && m.Result == nil
 }
 
-// Positions that no message has.
+// Sentinel values of Position, for paging.
 const (
 	BeforeAll       = "00" // before every message
 	BeforeTentative = "01" // after every final message, before every tentative one
 )
 
-// Change says what happened in a system line. Which fields it has depends on the Kind.
+// Change holds the details of a system message. The Kind determines which fields are set.
 type Change struct {
-	Who string // the person that joined, left, was removed, promoted or demoted, or has another name
-	By  string // the administrator that decided it; "" if it was the person that made the room, or nobody had to
-	Old string // the name or Order before, if it is known, or the Rule that the room has lost
-	New string // the name, Order or Rule now
-	At  string // KindJoined: whose computer the person writes at, "" if it is the person's own
-	// Overruled: it has no effect, because another administrator had decided otherwise, or because it is a
-	// pin that only administrators may set.
+	Who string // who joined, left, or was removed, promoted, demoted or renamed
+	By  string // the acting administrator; "" for the creator or if none was needed
+	Old string // previous name or Order, if known, or the Rule turned off
+	New string // new name or Order, or the Rule turned on
+	At  string // KindJoined: whose computer the person uses; "" for their own
+	// Overruled reports that the change has no effect, because a conflicting decision by another
+	// administrator won, or because only administrators may pin.
 	Overruled bool
-	// OwnDevice: Who has linked a further device, made it an administrator, or removed it.
+	// OwnDevice reports that Who linked, promoted or removed one of their own devices.
 	OwnDevice bool
 	Phone     bool // Who is a person on a phone
-	Moved     bool // KindMailboxAdded: the room had the mailbox Who already, and only its address has changed
+	Moved     bool // KindMailboxAdded: only an existing mailbox's address changed
 }
 
 // Draft is a message that a person wants to send.
 type Draft struct {
 	Room     string // name, id, or unique prefix of an id with 6 or more characters
 	Username string
-	Kind     Kind // what it does to the message ReplyTo; KindText, or nothing: it is a message itself
+	Kind     Kind // the change to apply to ReplyTo; KindText or "" for a new message
 	Text     string
 	ReplyTo  string
-	File     string    // as AddFile of the node returned it; "" for none
-	Album    string    // with a picture: any name that those sent together share, at most MaxAlbum of them
-	Forward  Source    // the message that it repeats; then it has no Text, File or ReplyTo
-	Card     *CardSpec // the card that it opens; then it has no Text, File or Forward
-	Move     *Move     // of a KindMove: what it does on the card ReplyTo
-	Bot      bool      // a program writes it
-	ClientID string    // unique for the person; the node makes one if it is empty
-	// Written is when the person wrote it, which may be long before a node takes it. A time
-	// that is zero, in the future or more than MaxWaited ago counts as now.
+	File     string    // attachment, as returned by AddFile; "" for none
+	Album    string    // any name shared by up to MaxAlbum pictures sent together
+	Forward  Source    // message to forward; excludes Text, File and ReplyTo
+	Card     *CardSpec // card to create; excludes Text, File and Forward
+	Move     *Move     // with KindMove, the action on the card ReplyTo
+	Bot      bool      // written by a program
+	ClientID string    // idempotency key, unique per person; generated if empty
+	// Written is when the message was composed, which may be long before a node accepts it. A time that is
+	// zero, in the future or more than MaxWaited ago means now.
 	Written time.Time
-	// UntilFinal has the node answer when the message is final, or after FinalWait. It is for the plain
-	// form of the API; other clients follow the room.
+	// UntilFinal delays the reply until the message is final, for at most FinalWait. It is meant for callers
+	// of the plain API; other clients follow the room instead.
 	UntilFinal bool
 }
 
 // MaxAlbum is how many pictures are shown as one album.
 const MaxAlbum = 10
 
-// Source names a message that is forwarded.
+// Source identifies a message to forward.
 type Source struct {
-	Room string // as Draft.Room
+	Room string // same format as Draft.Room
 	ID   string // "" for none
 }
 
 // FinalWait is how long a node waits for a Draft with UntilFinal.
 const FinalWait = 30 * time.Second
 
-// MaxWaited is how long a message may wait for a node and keep the time when it was written.
+// MaxWaited is the maximum age of a Draft.Written time that a node preserves.
 const MaxWaited = 30 * 24 * time.Hour
 
-// Sent says that the node has a message on its disk.
+// Sent confirms that the node has persisted a message.
 type Sent struct {
 	ID        string
 	ClientID  string
 	Duplicate bool   // the same client id and text were sent before
-	Index     uint64 // with Draft.UntilFinal, its place in the final list; 0 if it has none yet
+	Index     uint64 // with Draft.UntilFinal, the final index; 0 if still tentative
 }
 
-// Outcome is what became of one of several drafts: Sent, unless there is an Err.
+// Outcome is the result for one draft of SendAll. Sent is valid if Err is nil.
 type Outcome struct {
 	Sent
 	Err error
@@ -209,13 +218,13 @@ type Outcome struct {
 type PageQuery struct {
 	Room   string
 	Before string    // Position, BeforeAll or BeforeTentative: the page ends just before it
-	After  string    // the same: the page begins just after it
-	Around string    // message ID: the page has it near the middle, or the final message that it repeats
+	After  string    // like Before, but the page begins just after it
+	Around string    // ID of the message to center on; a duplicate selects its final copy
 	At     time.Time // the page begins with the first message written then or later
 	Limit  int       // 1 to MaxPage; 0 = 100
 }
 
-// Page is some messages of a room, oldest first.
+// Page is a range of a room's messages, oldest first.
 type Page struct {
 	Messages []Message
 	Older    bool // there are messages before the first
@@ -223,28 +232,28 @@ type Page struct {
 	Total    uint64
 }
 
-// Confirmation says who has read a message, apart from its sender.
+// Confirmation lists who has read a message, other than its sender.
 type Confirmation struct {
 	Message Message
-	Readers []Person // by name
+	Readers []Person // sorted by name
 }
 
-// Info explains one message: which members have it, and why it has its place.
+// Info holds the delivery and ordering details of one message.
 type Info struct {
 	Message Message
 	Author  Member    // the device that wrote it
-	Parents []Parent  // the newest messages that the author had then, at most 20
+	Parents []Parent  // the newest messages the author had when writing, at most 20
 	Arrived time.Time // when this node stored it; zero if that is not known
 	Holders []string  // members known to have it, by Member.Title
 	Missing []string  // the other members
 	Readers []Person  // people who are known to have read it
-	Earlier []Version // what it said before its author corrected it, the first first
-	Signed  bool      // the author's signature covers it; false only if it was imported from another program
-	Seq     uint64    // number among the author's entries
-	Term    uint64    // of the leader that sequenced it; 0 in leaderless epochs and while tentative
+	Earlier []Version // versions before edits, oldest first
+	Signed  bool      // signed by the author; false only if imported from another program
+	Seq     uint64    // sequence number among the author's entries
+	Term    uint64    // Raft term in which it was ordered; 0 if leaderless or tentative
 }
 
-// Version is what a message said at a time.
+// Version is one version of an edited message.
 type Version struct {
 	Text string
 	Time time.Time // when it was written, by its author's clock
@@ -253,6 +262,6 @@ type Version struct {
 // Parent is a message, or another entry, on which a message depends.
 type Parent struct {
 	ID   string
-	Name string // of the member that wrote it, as Member.Title
-	Text string // its beginning; "" if it is not a message
+	Name string // the author's Member.Title
+	Text string // start of the text; "" if the entry is not a message
 }

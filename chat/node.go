@@ -5,7 +5,7 @@ import (
 	"io"
 )
 
-// Node is all that a front end can ask of a node, in this process or another.
+// Node is the API that front ends use to access a node, in this process or another.
 type Node interface {
 	Interactive
 
@@ -25,12 +25,12 @@ type Node interface {
 	Events(ctx context.Context) <-chan Event
 }
 
-// Interactive is the part of a [Node] that a person at a window uses.
+// Interactive is the subset of [Node] that a graphical front end needs.
 type Interactive interface {
 	// View returns an immutable snapshot.
 	View(ctx context.Context) (View, error)
-	// Changes returns a channel with one place, for what reads otherwise since the
-	// reader took something from there. It is closed when ctx ends.
+	// Changes returns a buffered channel that reports which data has changed since the last receive. It is
+	// closed when ctx ends.
 	Changes(ctx context.Context) <-chan Changes
 	Status(ctx context.Context) (Status, error)
 	// Nearby returns the rooms that nodes on the same network offer.
@@ -39,24 +39,25 @@ type Interactive interface {
 	Page(ctx context.Context, q PageQuery) (Page, error)
 	// Search returns the newest messages that match, newest first.
 	Search(ctx context.Context, q SearchQuery) ([]Message, error)
-	// Info tells all that is known of one message.
+	// Info returns the delivery and ordering details of a message.
 	Info(ctx context.Context, room, id string) (Info, error)
 	// Pins returns the pinned messages of a room, oldest first.
 	Pins(ctx context.Context, room string) ([]Message, error)
 	Send(ctx context.Context, d Draft) (Sent, error)
-	// Typing says that the person is writing in a room just now. It may be called
-	// with every key: the node tells others once in a while.
+	// Typing signals that the user is typing in a room. It may be called on every keystroke; the node
+	// rate-limits the notifications.
 	Typing(ctx context.Context, room string) error
-	// MarkRead notes that a room was read up to a position; it never goes back.
+	// MarkRead marks a room as read up to position. The read position never moves backwards.
 	MarkRead(ctx context.Context, room, position string) error
-	// Hide deletes messages on the node alone.
+	// Hide deletes messages on this node only.
 	Hide(ctx context.Context, room string, ids []string) error
 	// Export calls each with the JSON object of every final message of a room, oldest first.
 	Export(ctx context.Context, room string, tentative bool, each func(object []byte) error) error
-	// Import makes an archive of an exported history, and returns how many messages were new.
+	// Import creates a read-only archive room from an exported history and returns how many messages were
+	// new.
 	Import(ctx context.Context, name string, file io.Reader) (room Room, added uint64, err error)
 
-	// Room returns one of the rooms that View has, by id or by name.
+	// Room looks up one of View.Rooms by ID or name.
 	Room(ctx context.Context, ref string) (Room, error)
 	CreateRoom(ctx context.Context, name string, order Order) (Room, error)
 	JoinRoom(ctx context.Context, invite string) (Room, error)
@@ -67,47 +68,50 @@ type Interactive interface {
 	SetRule(ctx context.Context, room string, rule Rule, on bool) error
 	SwitchOrder(ctx context.Context, room string, order Order) error
 	RecoverRoom(ctx context.Context, room string) error
-	// OpenDirect returns the conversation with a person, by id; without one, the notes.
+	// OpenDirect returns the direct conversation with the person whose ID is given, or the user's notes if
+	// person is empty.
 	OpenDirect(ctx context.Context, room, username, person string) (Room, error)
 	AnswerRequest(ctx context.Context, room string, accept bool) error
 
 	Members(ctx context.Context, room string) ([]Member, error)
-	// RemoveMember ends a membership. Only an administrator can, and only an administrator
-	// can let the member in again.
+	// RemoveMember removes a member. Only administrators can remove or readmit members.
 	RemoveMember(ctx context.Context, room, member string) error
-	// PromoteMember makes a member an administrator, and DemoteMember takes that back.
+	// PromoteMember makes a member an administrator. DemoteMember revokes that role.
 	PromoteMember(ctx context.Context, room, member string) error
 	DemoteMember(ctx context.Context, room, member string) error
 	// AcceptNewcomer and RefuseNewcomer answer one of Room.Newcomers, by peer id.
 	AcceptNewcomer(ctx context.Context, room, newcomer string) error
 	RefuseNewcomer(ctx context.Context, room, newcomer string) error
 	Invite(ctx context.Context, o InviteOptions) (string, error)
-	// Invites lists the invites by which somebody can come into a room now.
+	// Invites lists a room's currently valid invites.
 	Invites(ctx context.Context, room string) ([]Invite, error)
 	RevokeInvite(ctx context.Context, room, id string) error
 
 	SetUsername(ctx context.Context, name string) error
-	// SetPortrait gives a person a profile picture, or none. Portrait returns one that View lists.
+	// SetPortrait sets or removes a user's profile picture. Portrait returns the picture of a person in
+	// View.Portraits.
 	SetPortrait(ctx context.Context, username string, jpeg []byte) error
 	Portrait(ctx context.Context, person string) ([]byte, error)
-	// Compare returns the code by which a person of a room, named by id, and username can be
-	// sure of each other. No username is that of View.
+	// Compare returns the safety code for username and the person with the given ID. An empty username means
+	// View.Username.
 	Compare(ctx context.Context, room, username, person string) (Comparison, error)
-	// SetVerified notes that the codes match, or takes that back.
+	// SetVerified records whether the user has confirmed a person's safety code.
 	SetVerified(ctx context.Context, room, person string, verified bool) error
 	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	// Devices lists the person's devices. A LinkCode of one is what LinkDevice of a new one takes.
+	// Devices lists the user's linked devices. To add one, call LinkCode on an existing device and pass the
+	// code to LinkDevice on the new one.
 	Devices(ctx context.Context) ([]Device, error)
 	LinkCode(ctx context.Context, username string) (string, error)
 	LinkDevice(ctx context.Context, code string) error
 	RemoveDevice(ctx context.Context, device string) error
 
-	// AddFile gives the node a file. A Draft names it by what this returns.
+	// AddFile uploads a file to the node and returns the value for Draft.File.
 	AddFile(ctx context.Context, name string, file io.Reader, o FileOptions) (string, error)
-	// FetchFile has the file of a message fetched, without waiting. ReadFile writes it once it is here.
+	// FetchFile starts downloading a message's file in the background. ReadFile writes the file to w once it
+	// is downloaded.
 	FetchFile(ctx context.Context, room, id string) error
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
-	// CancelFile ends a fetch. The file then waits until somebody asks for it again.
+	// CancelFile stops a download until the file is requested again.
 	CancelFile(ctx context.Context, room, id string) error
 	Space(ctx context.Context) (Space, error)
 	ClearFiles(ctx context.Context, what Clearing) (Cleared, error)

@@ -6,34 +6,36 @@ import (
 	"time"
 )
 
-// Phones has the calls that open conversations to phones, and to any other browser. A node has them beside
-// those of [Node], and so has its client. Guests without an owner's link are refused.
+// Phones manages the web page through which phones and other browsers access conversations. Nodes and their
+// clients implement it in addition to [Node]. Guests need owner rights.
 type Phones interface {
-	// OpenPhones returns an address once the node listens there. Without Expires, that is the newest valid
-	// address for the same purpose, if there is one that has not admitted MaxPhonePeople yet: a printed code stays the same.
+	// OpenPhones returns an address for the page once the node is listening on it. If o.Expires is zero, it
+	// reuses the newest valid address with the same purpose that has not reached MaxPhonePeople, so that a
+	// printed code stays the same.
 	OpenPhones(ctx context.Context, o PhoneOptions) (PhoneAddress, error)
-	// PhoneAddresses lists the valid addresses of this node, oldest first. Changes.Node tells when they, or
-	// their people, have changed.
+	// PhoneAddresses lists this node's valid addresses, oldest first. Changes.Node signals changes to them or
+	// their visitors.
 	PhoneAddresses(ctx context.Context) ([]PhoneAddress, error)
-	// RevokePhones ends an address, and the pages that came by it.
+	// RevokePhones invalidates an address and disconnects the pages opened with it.
 	RevokePhones(ctx context.Context, id string) error
-	// OfferInstallers has the page offer the installers in a folder of the node's computer; "" ends that.
-	// It returns their names. Only a client on that computer may call it.
+	// OfferInstallers makes the installers in folder downloadable from the page and returns their names. An
+	// empty folder argument turns this off. Only clients on the node's computer may call it.
 	OfferInstallers(ctx context.Context, folder string) ([]string, error)
 }
 
-// MaxPhonePeople is how many people can come by one address.
+// MaxPhonePeople limits how many people can join through one address.
 const MaxPhonePeople = 1024
 
-// PhoneOptions say what an address opens: one Room, or with Mine all conversations as the node's own person.
+// PhoneOptions specifies what an address gives access to: one Room or, with Mine, all conversations as the
+// node's own user.
 type PhoneOptions struct {
 	Room    string
 	Mine    bool
-	Local   bool          // with Mine: for a browser on the node's computer. Each call lets one browser in.
-	Expires time.Duration // 0: InviteLife for a room, and never for Mine; NeverExpires
+	Local   bool          // with Mine: admit one browser on the node's own computer
+	Expires time.Duration // may be NeverExpires; 0 means InviteLife, or never for Mine
 
-	// Projector, with Room, opens a view for a wall: the code to join and the open cards. It joins nobody, can write
-	// nothing, and is sent no messages.
+	// Projector, with Room, opens a read-only display of the join code and the open cards. It does not join
+	// the room and receives no messages.
 	Projector bool
 }
 
@@ -41,19 +43,20 @@ type PhoneOptions struct {
 type PhoneAddress struct {
 	ID         string   // 12 hex digits
 	URL        string   // its fragment is a [PhoneCode]; "" while the computer has no network
-	Others     []string // the same on the computer's other networks
+	Others     []string // equivalent URLs on the computer's other networks
 	Room       string   // name; "" with Mine
 	RoomID     string
 	Mine       bool
 	Local      bool
 	Expires    time.Time // zero: never
-	People     []Visitor // who came by it, the first one first
+	People     []Visitor // who joined through this address, oldest first
 	Installers string    // the folder of OfferInstallers, or ""
-	Projector  bool      // it opens the view for a wall, and has no People
-	Full       bool      // it admits no more people; those who came by it can still return
+	Projector  bool      // see PhoneOptions.Projector; People is empty
+	Full       bool      // admits no new people; existing visitors can still return
 }
 
-// Visitor is a person who came by a [PhoneAddress]. With Mine, it is one browser of the node's own person.
+// Visitor is a person who joined through a [PhoneAddress]. With Mine, it is one browser of the node's own
+// user.
 type Visitor struct {
 	Person
 	Came    time.Time
@@ -61,41 +64,41 @@ type Visitor struct {
 	Waiting bool // an administrator has not let the person in yet
 }
 
-// PhoneCodeKey is how many characters at the beginning of a PhoneCode name the node's key.
+// PhoneCodeKey is the length of the PhoneCode prefix that identifies the node's key.
 const PhoneCodeKey = 16
 
 // PhoneCode is the fragment of an address, in lower-case base32 without padding. It begins with the first 80 bits
 // of the SHA-256 of the node's public X25519 key. The rest is the secret: 16 characters for a room, and 26 for Mine.
 type PhoneCode string
 
-// Pass is what a page shows to come in.
+// Pass holds the credentials that a browser presents to log in.
 type Pass struct {
-	Secret string                 // of a PhoneCode of this node, or of another member that serves the same room
-	Seed   [ed25519.SeedSize]byte // of the person's key. With Mine it only tells one browser from another.
-	Name   string                 // another one than before renames the person; "" keeps it
+	Secret string                 // from a PhoneCode of this node or another member serving the room
+	Seed   [ed25519.SeedSize]byte // seed of the person's key; with Mine, only identifies the browser
+	Name   string                 // a new value renames the person; "" keeps the name
 	Local  bool                   // the page runs on the node's computer
 }
 
-// Door tells a page what its secret opens.
+// Door describes what a PhoneCode's secret gives access to.
 type Door struct {
 	Room   string // name; "" with Mine
 	RoomID string
-	Host   string // as Member.Title of this node
+	Host   string // this node's Member.Title
 	Mine   bool
-	Name   string // with Mine: the name of the node's person, "" if it has none yet
+	Name   string // with Mine: the name of the node's user, if set
 
-	Projector bool // its Visit has no Person, and a Guest without a key
+	Projector bool // if set, the Visit has no Person and its Guest has no key
 }
 
-// Visit is the time for which a page is in.
+// Visit is the session of a logged-in browser.
 type Visit struct {
 	Door
-	Person Person // the same for each visit of one person; with Mine, its ID tells the browsers apart
-	Guest  *Guest // as whom the page calls the node; nil with Mine
-	// Ended ends with the context of the call, or when the address or the person's right does. Then its cause
-	// is an [Error]: CodeExpired for the address, and CodeForbidden for a removal.
+	Person Person // stable across visits; with Mine, the ID identifies the browser
+	Guest  *Guest // identity for the page's calls to the node; nil with Mine
+	// Ended is canceled when the caller's context ends or access is lost. In the latter case its cause is an
+	// [Error]: CodeExpired if the address became invalid, or CodeForbidden if the person was removed.
 	Ended context.Context
-	// Presence takes the reports on whether the page can be reached. It is nil for a projector.
+	// Presence receives updates on whether the page is reachable. It is nil for a projector.
 	Presence Presence
 }
 
@@ -109,7 +112,7 @@ type Presence interface {
 // PageServer is another member that serves a room to phones.
 type PageServer struct {
 	Origin string // as in "http://192.168.1.7:23456"
-	Key    string // as the beginning of a PhoneCode
+	Key    string // key hash, as in the prefix of a PhoneCode
 	Host   string // as Member.Title
 }
 

@@ -6,9 +6,9 @@ const (
 	MaxPortraitBytes = 16 << 10
 )
 
-// Portrait says that a person has a profile picture.
+// Portrait identifies the current version of a person's profile picture.
 type Portrait struct {
 	Person  string // as Person.ID
-	Version int64  // rises with each picture that the person chooses
+	Version int64  // increases with each new picture
 	Mine    bool   // the person is View.Username
 }

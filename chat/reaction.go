@@ -9,15 +9,14 @@ import (
 // maxReactions is how many different emoji are shown under a message.
 const maxReactions = 20
 
-// Reaction is an emoji under a message, and who put it there, the first one first.
+// Reaction is an emoji reaction to a message and the people who added it, earliest first.
 type Reaction struct {
-	Emoji string // in the form of [emoji.Qualified], however each person spelled it
+	Emoji string // normalized with [emoji.Qualified]
 	By    []Person
-	Mine  bool // a person of this node is among them
+	Mine  bool // By includes a local user
 }
 
-// Take makes m read as it does since another message has changed it. Those that change a message are taken in
-// their order.
+// Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order.
 func (m *Message) Take(c *Message) {
 	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}
 	switch {
@@ -38,7 +37,7 @@ func (m *Message) Take(c *Message) {
 	}
 }
 
-// Hide makes m a message that only keeps its place.
+// Hide clears m's content, leaving a hidden placeholder.
 func (m *Message) Hide() {
 	m.empty()
 	m.Hidden = true
@@ -54,7 +53,7 @@ func (m *Message) react(sign string, by Person, mine bool) {
 	switch {
 	case i >= 0 && slices.ContainsFunc(m.Reactions[i].By, func(p Person) bool { return p.ID == by.ID }):
 	case i >= 0:
-		m.Reactions = slices.Clone(m.Reactions) // nobody changes a value that was handed over
+		m.Reactions = slices.Clone(m.Reactions) // copy on write: the slice may be shared
 		r := &m.Reactions[i]
 		r.By, r.Mine = append(slices.Clone(r.By), by), r.Mine || mine
 	case len(m.Reactions) < maxReactions:
@@ -67,7 +66,7 @@ func (m *Message) unreact(sign string, by Person, mine bool) {
 	for _, r := range m.Reactions {
 		if r.Emoji == sign {
 			r.By = slices.DeleteFunc(slices.Clone(r.By), func(p Person) bool { return p.ID == by.ID })
-			r.Mine = r.Mine && !mine // one person writes at most nodes
+			r.Mine = r.Mine && !mine // assumes one local user, as on most nodes
 		}
 		if len(r.By) > 0 {
 			left = append(left, r)

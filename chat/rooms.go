@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// ByNewest orders rooms: that with the newest message comes first, and before all stand
-// new ones, in which nothing was said yet. An archive comes after the room that it is of.
+// ByNewest is a comparison function that sorts rooms by their last message, newest first. Rooms without
+// messages come before all others. An archive comes after the room it was exported from.
 func ByNewest(a, b Room) int {
 	newest := func(r *Room) int64 {
 		if r.Last == nil {
@@ -19,7 +19,7 @@ func ByNewest(a, b Room) int {
 	return cmp.Or(cmp.Compare(newest(&b), newest(&a)), rank(&a)-rank(&b))
 }
 
-// rank tells an archive from other rooms whose newest message has the same time.
+// rank is the tiebreaker that sorts archives after other rooms.
 func rank(r *Room) int {
 	if r.State == Archived {
 		return 1
@@ -30,7 +30,7 @@ func rank(r *Room) int {
 // HasTentative reports whether a message of the room is not final.
 func (r *Room) HasTentative() bool { return r.Last != nil && r.Last.State == Tentative }
 
-// Equal reports whether two rooms read the same.
+// Equal reports whether r and o have the same contents.
 func (r *Room) Equal(o *Room) bool {
 	return r.ID == o.ID && r.Name == o.Name && r.Order == o.Order && r.State == o.State && r.Progress == o.Progress &&
 		r.Members == o.Members && r.Online == o.Online && r.Phones == o.Phones && r.PhonesHere == o.PhonesHere && r.Unread == o.Unread && r.Mentioned == o.Mentioned && r.Total == o.Total && r.UndeliveredFiles == o.UndeliveredFiles &&

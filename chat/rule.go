@@ -2,16 +2,16 @@ package chat
 
 import "slices"
 
-// Rule is what administrators may ask of a room beyond the usual.
+// Rule is an optional restriction that administrators can turn on for a room.
 type Rule string
 
 // The rules.
 const (
-	RuleAsk   Rule = "ask"   // an administrator lets newcomers in
-	RuleClass Rule = "class" // only administrators invite people, and only their devices settle the order
+	RuleAsk   Rule = "ask"   // joining needs an administrator's approval
+	RuleClass Rule = "class" // only administrators invite people and vote on the order
 )
 
-// ManyMembers is from how many members on administrators are advised to have RuleClass.
+// ManyMembers is the room size at which RuleClass is recommended.
 const ManyMembers = 17
 
 // MayInvite reports whether the rules of the room let people at this node invite others.
@@ -19,14 +19,14 @@ func (r *Room) MayInvite() bool {
 	return !r.Private() && (r.Admin || !slices.Contains(r.Rules, RuleClass))
 }
 
-// Newcomer asks to join a room with RuleAsk.
+// Newcomer is a request to join a room that has RuleAsk.
 type Newcomer struct {
-	Name      string // of the person, else NodeID
+	Name      string // the person's name, or else NodeID
 	NodeID    string
 	PeerID    string
 	InvitedBy string // who made the invite; "" if that is not known
 	Namesake  Namesake
-	RemovedBy string // who removed it from the room before; "" if nobody did
-	RefusedBy string // of Room.Refused: who did not let it in
+	RemovedBy string // who previously removed the newcomer, if anyone
+	RefusedBy string // in Room.Refused, who refused the request
 	Phone     bool   // a person on a phone. PeerID is then the person's id, and InvitedBy the member that serves the page.
 }

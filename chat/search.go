@@ -4,14 +4,14 @@ import "time"
 
 // SearchQuery asks for messages that meet all of its conditions.
 type SearchQuery struct {
-	Text  string    // words, or their beginnings, in the text or in the name of the file
+	Text  string    // words or prefixes to find in the text or file name
 	Room  string    // "" = all rooms
 	From  string    // a person: an id, a name, or the beginning of a name
 	Since time.Time // written then or later, by the author's clock
 	Until time.Time // written before
 	Has   Content
-	// Before asks for the next page: it is the Arrival of the last hit. A message that is only
-	// found since it was corrected has the Arrival of that correction.
+	// Before is the paging cursor: the Arrival of the previous page's last hit. A message that matches only
+	// because of an edit has the Arrival of that edit.
 	Before uint64
 	Limit  int // 1 to MaxPage; 0 = 50
 }
@@ -21,14 +21,14 @@ func (q *SearchQuery) Empty() bool {
 	return q.Text == "" && q.From == "" && q.Since.IsZero() && q.Until.IsZero() && q.Has == ""
 }
 
-// Content is something that a message has besides words.
+// Content is a kind of attachment or link that a search can filter by.
 type Content string
 
 // The contents that can be searched for.
 const (
 	HasFile     Content = "file" // a picture or a document
 	HasPicture  Content = "picture"
-	HasDocument Content = "document" // a file that is no picture
+	HasDocument Content = "document" // any file other than a picture
 	HasLink     Content = "link"
 )
 

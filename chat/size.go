@@ -2,11 +2,12 @@ package chat
 
 import "fmt"
 
-// SizeText says how large a file is, with three digits: "177 kB". The window and the terminal say it alike.
+// SizeText formats a size with three significant digits, such as "177 kB". Both the window and the terminal
+// use it.
 func SizeText(bytes int64) string {
 	size, unit := float64(bytes), "bytes"
 	for _, larger := range []string{"kB", "MB", "GB", "TB"} {
-		if size < 999.5 { // more is rounded to four digits
+		if size < 999.5 { // anything larger would round to 1000
 			break
 		}
 		size, unit = size/1000, larger

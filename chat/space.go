@@ -1,19 +1,19 @@
 package chat
 
-// Space says what takes the disk of a node. All sizes are in bytes.
+// Space describes a node's disk usage. All sizes are in bytes.
 type Space struct {
 	Used, Free int64
 	Rooms      []RoomSpace // the largest first
 	Largest    []KeptFile  // at most MaxLargest, the largest first
 	Limits     FileLimits
 
-	Unconverted int // percent of the work that is left while the messages of an earlier version are converted
+	Unconverted int // percent remaining of the conversion of an earlier version's data
 }
 
 // MaxLargest is how many files a Space lists.
 const MaxLargest = 20
 
-// RoomSpace is what one room takes. A file that was sent to several rooms counts in each.
+// RoomSpace is the disk usage of one room. A file sent to several rooms counts in each.
 type RoomSpace struct {
 	ID, Name string
 	Left     bool  // this node has left the room, so it can be deleted
@@ -21,31 +21,31 @@ type RoomSpace struct {
 	Files    int64
 }
 
-// KeptFile is a file that is on the disk.
+// KeptFile is a locally stored attachment.
 type KeptFile struct {
 	Room, RoomID string
-	Message      string // the ID of the message that it comes with
+	Message      string // ID of the message it is attached to
 	Name         string
 	Size         int64
 }
 
-// FileLimits say when a node clears files by itself. It keeps those that it has sent, and those that no connected
-// member has.
+// FileLimits controls the automatic eviction of files. A node never evicts files that it sent or that no
+// connected member has.
 type FileLimits struct {
-	Days  int   // since a file came or was last read; 0: no limit
-	Bytes int64 // of all files; the one that was unused for longest goes first; 0: no limit
+	Days  int   // maximum days since download or last use; 0: no limit
+	Bytes int64 // maximum total size, evicting the least recently used; 0: no limit
 }
 
-// Clearing says which files are taken off the disk. Their messages stay, and they can be fetched again.
+// Clearing selects files to delete locally. Their messages remain, and the files can be downloaded again.
 type Clearing struct {
 	Room    string
-	Message string // only the file of this one; "": all
-	Force   bool   // also those that no connected member has
+	Message string // only this message's file; "" for all
+	Force   bool   // include files that no connected member has
 }
 
-// Cleared is what has come of clearing files.
+// Cleared reports how much was deleted when clearing files.
 type Cleared struct {
 	Files int
 	Bytes int64
-	Kept  int // files that stay since no connected member has them
+	Kept  int // files kept because no connected member has them
 }

@@ -2,24 +2,24 @@ package chat
 
 import "time"
 
-// BriefSilence is how long a suspected node still counts as online for people. On a bad Wi-Fi, most answer again
-// within a second. The states in events and in Status.Peers do not wait for it.
+// BriefSilence is how long a suspected peer is still displayed as online. On poor Wi-Fi, most respond again
+// within a second. Events and Status.Peers report the state without this delay.
 const BriefSilence = 5 * time.Second
 
-// View is what a window shows of a node.
+// View is a snapshot of the node state that the user interface displays.
 type View struct {
 	NodeID   string
 	PeerID   string
-	Username string // of the node's person; "" until one was chosen
-	Rooms    []Room // the one with the newest message first
+	Username string // the node's own user; "" until a name is chosen
+	Rooms    []Room // sorted by last message, newest first
 	Peers    []Peer
-	Online   int  // members of our rooms that are connected, apart from this node
-	Healthy  bool // the disk takes writes
+	Online   int  // connected members across all rooms, excluding this node
+	Healthy  bool // the disk is writable
 
-	Portraits []Portrait // without those of namesakes
-	Blocked   []Person   // by name
+	Portraits []Portrait // excludes people flagged as a Namesake
+	Blocked   []Person   // sorted by name
 
-	// Warnings are those of Status that say why messages do not arrive or do not become final.
+	// Warnings is the subset of Status.Warnings that explains why messages do not arrive or become final.
 	Warnings []Warning
 }
 
@@ -35,27 +35,27 @@ type Status struct {
 	Relay    Relaying
 	Refused  map[string]uint64 // how many entries were refused, by reason
 	Disk     string            // "ok", or what is wrong and what to do
-	Used     uint64            // bytes that the data directory takes
-	Free     uint64            // bytes that its disk still has
+	Used     uint64            // size of the data directory, in bytes
+	Free     uint64            // free disk space, in bytes
 	Outside  Outside
-	Warnings []Warning      // of the node, then of each room
-	Mailbox  *MailboxStatus // nil unless the node is one
+	Warnings []Warning      // node-wide warnings first, then per room
+	Mailbox  *MailboxStatus // nil unless the node is a mailbox
 
-	Unconverted int // as in Space
+	Unconverted int // see Space.Unconverted
 }
 
-// Relaying tells what a node passes on between others that do not reach each other directly.
+// Relaying holds statistics on the traffic that a node relays for peers that cannot connect directly.
 type Relaying struct {
-	Places      int    // nodes that can be found through it
-	Connections int    // between two nodes
-	Bytes       uint64 // since the start
+	Places      int    // peers that are reachable through this relay
+	Connections int    // relayed connections
+	Bytes       uint64 // bytes relayed since the node started
 }
 
 // Outside says whether nodes in other networks can connect with this one directly. It is ""
 // until one of them has tried.
 type Outside string
 
-// The answers.
+// The values of Outside.
 const (
 	OutsideYes Outside = "yes"
 	OutsideNo  Outside = "no"
@@ -79,16 +79,18 @@ type RoomStatus struct {
 	WaitingFor []string
 	Clocks     map[string]uint64 // highest lamport_ts known of each member
 	Replicas   []Replica
-	TailHash   string            // equal on two nodes if and only if they have the same entries
-	Parked     int               // entries whose past is not complete yet
-	Diverged   uint64            // first index at which the final order differs from another member's; 0 = none. The room is frozen since.
-	Forked     []string          // members that signed two entries for one place, and take no part in the order
-	Titles     map[string]string // Member.Title by node id
-	Links      []Link            // known connections between members
-	Turns      []Turn            // since this node started, newest last, at most MaxTurns
+	TailHash   string // equal on two nodes if and only if they have the same entries
+	Parked     int    // entries waiting for missing dependencies
+	// Diverged is the first index at which the final order differs from another member's, or 0. A diverged
+	// room is frozen.
+	Diverged uint64
+	Forked   []string          // members excluded from ordering for signing two entries with one seq
+	Titles   map[string]string // Member.Title by node id
+	Links    []Link            // known connections between members
+	Turns    []Turn            // leader and epoch changes since startup, newest last, at most MaxTurns
 }
 
-// Replica is what another member last said about its final order.
+// Replica is the last reported state of another member's final order.
 type Replica struct {
 	NodeID     string
 	FinalIndex uint64
@@ -96,17 +98,17 @@ type Replica struct {
 	Diverged   bool // its order hash differs from ours at the same index
 }
 
-// Link is a connection between two members. Each has one Link, with A before B.
+// Link is a connection between two members. Each pair appears once, with A sorting before B.
 type Link struct {
 	A, B    string        // node ids
 	RTT     time.Duration // 0 = not measured here
 	Relayed bool
 }
 
-// MaxTurns is how many turns a RoomStatus has at most.
+// MaxTurns limits the length of RoomStatus.Turns.
 const MaxTurns = 64
 
-// Turn is a new leader or a new epoch of a room.
+// Turn records a change of leader or epoch in a room.
 type Turn struct {
 	Time   time.Time
 	Type   EventType // EventLeader or EventEpoch
@@ -122,7 +124,7 @@ type Turn struct {
 type Event struct {
 	Type    EventType
 	NodeID  string // EventPeer and EventNewcomer
-	Title   string // the same: what people call it; "" if it is in no room of this node
+	Title   string // display name for NodeID; "" if it shares no room with this node
 	State   string // EventPeer: a PeerState; EventRoom: a RoomState or StateRemoved
 	Room    string
 	RoomID  string
@@ -132,15 +134,15 @@ type Event struct {
 	Epoch   uint64   // EventEpoch
 	Order   Order    // EventLeader and EventEpoch
 	View    []string // EventEpoch
-	// RemovedBy is the same as of a Newcomer: EventNewcomer.
+	// RemovedBy is Newcomer.RemovedBy, for EventNewcomer.
 	RemovedBy string
-	PersonID  string // EventRequest, and EventNewcomer of a phone: of the person whom Title names
+	PersonID  string // EventRequest, or EventNewcomer for a phone: the person's ID
 }
 
 // StateRemoved is the State of an EventRoom when this device was removed from the room.
 const StateRemoved = "removed"
 
-// EventType names an Event.
+// EventType is the kind of an Event.
 type EventType string
 
 // The events of a node.

@@ -2,85 +2,105 @@ package chat
 
 import "time"
 
-// Warning is something at a node that an administrator should know. The terminal puts it
-// into words.
+// Warning is a condition that the node's operator should know about. Front ends turn it into text.
 type Warning struct {
 	Kind    WarningKind
-	Room    string   // "" if it is not about a room
-	RoomID  string   //
-	Members []string // names for people
+	Room    string // "" if it is not about a room
+	RoomID  string
+	Members []string // display names
 	Enough  int      // WarnMajority: how many of Members have to return; 0 = all
-	Creator bool     // WarnMajority, WarnOldVoter: this node made the room, and can go on without them
-	Bytes   uint64   // WarnDiskLow: that are free
+	Creator bool     // WarnMajority, WarnOldVoter: this node created the room and can recover it
+	Bytes   uint64   // WarnDiskLow: free space
 	Index   uint64   // WarnOrder: the first position at which the orders differ
 	Time    time.Duration
-	Port    int    // WarnFirewall: of the first that is not reached
-	OwnPort int    // WarnFirewall: of this node
-	File    string // WarnUpload: its name
+	Port    int    // WarnFirewall: port of the first unreachable peer
+	OwnPort int    // WarnFirewall: this node's port
+	File    string // WarnUpload: the file's name
 
-	OnlyFiles bool // WarnMailboxFull: messages still have space
-	Admin     bool // WarnMailboxAway, WarnMailboxRestored, WarnNeedsMailbox: this node is an administrator, and can change that
-	Member    bool // WarnMailboxAway, WarnMailboxRestored: the first of Members is a member, not a mailbox
+	OnlyFiles bool // WarnMailboxFull: messages are still accepted
+	// Admin reports that this node is an administrator and can fix the problem. It is set for
+	// WarnMailboxAway, WarnMailboxRestored and WarnNeedsMailbox.
+	Admin  bool
+	Member bool // WarnMailboxAway, WarnMailboxRestored: Members[0] is not a mailbox
 
-	PeerID   string   // WarnMailboxAway, WarnMailboxUnreached, WarnMailboxDropped: of the first of Members
-	DNSName  string   // WarnMailboxAway, WarnMailboxUnreached: of the first of Members; "" if only addresses are known
+	// PeerID identifies Members[0], for WarnMailboxAway, WarnMailboxUnreached and WarnMailboxDropped.
+	PeerID string
+	// DNSName is the host name of Members[0], if known, for WarnMailboxAway and WarnMailboxUnreached.
+	DNSName  string
 	Shortage Shortage // WarnMailboxFull
 }
 
-// StopsSettling reports whether the warning says that a node which has the votes of a room makes nothing final,
-// although it can be reached.
+// StopsSettling reports whether w means that a room's voter is reachable but is not making messages final.
 func (w Warning) StopsSettling() bool {
 	return w.Kind == WarnRestored || w.Kind == WarnMailboxWaits || w.Kind == WarnMailboxRestored ||
 		(w.Kind == WarnMailboxDropped || w.Kind == WarnMailboxFull) && w.Enough > 0
 }
 
-// WarningKind says what a Warning is about. docs/reference.md tells what to do.
+// WarningKind is the type of a Warning. docs/reference.md lists the remedies.
 type WarningKind string
 
-// The kinds.
+// The warning kinds. Capitalized names in the comments are fields of Warning.
 const (
-	WarnOrder       WarningKind = "order"       // another member has another order
-	WarnDisk        WarningKind = "disk"        // the disk takes no writes
+	WarnOrder       WarningKind = "order"       // the final order differs from another member's
+	WarnDisk        WarningKind = "disk"        // the disk is not writable
 	WarnDiskLow     WarningKind = "disk-low"    // the disk is nearly full
 	WarnMajority    WarningKind = "majority"    // nothing becomes final until Enough of Members are back
-	WarnFork        WarningKind = "fork"        // Members signed two messages for one place
-	WarnStray       WarningKind = "stray"       // Members came in by an invite that had ended
-	WarnOutsider    WarningKind = "outsider"    // Members are the Outsiders of a Room
+	WarnFork        WarningKind = "fork"        // Members signed two entries with one sequence number
+	WarnStray       WarningKind = "stray"       // Members joined with an invite that was no longer valid
+	WarnOutsider    WarningKind = "outsider"    // Members are third parties in a private room; see Room.Outsiders
 	WarnWrongPiece  WarningKind = "wrong-piece" // Members sent wrong pieces of a file within the last day
-	WarnTwin        WarningKind = "twin"        // a copy of this node's data runs elsewhere, or the original
-	WarnBehind      WarningKind = "behind"      // Members are connected, but lack what is final here since Time
+	WarnTwin        WarningKind = "twin"        // another node runs with the same data as this one
+	WarnBehind      WarningKind = "behind"      // Members are connected but have lacked final messages for Time
 	WarnClock       WarningKind = "clock"       // the clock here is Time ahead of those of Members; negative: behind
 	WarnUnreachable WarningKind = "unreachable" // others rely on this node, and other networks cannot reach it
 	WarnOlder       WarningKind = "older"       // Members have an older version of the program
-	WarnName        WarningKind = "name"        // Members have the names of others who were known here before
-	WarnOwnName     WarningKind = "own-name"    // Members have the name of the person here
-	WarnNewer       WarningKind = "newer"       // Members have a newer one
-	WarnLoneAdmin   WarningKind = "lone-admin"  // nobody but this node is an administrator of a room: see Room.LoneAdmin
+	WarnName        WarningKind = "name"        // Members use the names of previously known people
+	WarnOwnName     WarningKind = "own-name"    // Members use the local user's name
+	WarnNewer       WarningKind = "newer"       // Members have a newer version of the program
+	WarnLoneAdmin   WarningKind = "lone-admin"  // this node is a room's only administrator; see Room.LoneAdmin
 	WarnNewcomer    WarningKind = "newcomer"    // Members ask to join a room: see Room.Newcomers
-	WarnNoApproval  WarningKind = "no-approval" // a room has lost its last administrator, and thereby the approval of newcomers
-	WarnOldVoter    WarningKind = "old-voter"   // Members, or without any this node, were restored or moved, and their earlier copies have the votes
-	WarnNoNetwork   WarningKind = "no-network"  // this computer is in no network
-	WarnFirewall    WarningKind = "firewall"    // Members, or with a Room the inviters, are heard on the local network but not reached
-	WarnTooOld      WarningKind = "too-old"     // the program of Members is too old to talk with this one
-	WarnTooNew      WarningKind = "too-new"     // this one is too old to talk with theirs
-	WarnStalled     WarningKind = "stalled"     // a majority is present, and nothing has become final for Time; Members has the leader, if it is another node
-	WarnUpload      WarningKind = "upload"      // File was sent from here, and no other member or mailbox has all of it yet
+	WarnNoApproval  WarningKind = "no-approval" // a room lost its last administrator, so joins need no approval
+	// WarnOldVoter means that Members (or this node, if there are none) were restored or moved, and their old
+	// instances are still the voters.
+	WarnOldVoter  WarningKind = "old-voter"
+	WarnNoNetwork WarningKind = "no-network" // this computer has no network connection
+	// WarnFirewall means that Members (or the inviters, if Room is set) were discovered on the local network
+	// but cannot be connected to.
+	WarnFirewall WarningKind = "firewall"
+	WarnTooOld   WarningKind = "too-old" // Members run an incompatible older version
+	WarnTooNew   WarningKind = "too-new" // Members run an incompatible newer version
+	// WarnStalled means that nothing has become final for Time although a majority is online. Members holds
+	// the leader, if that is another node.
+	WarnStalled WarningKind = "stalled"
+	WarnUpload  WarningKind = "upload" // File was sent from here, and no other member or mailbox has all of it yet
 
-	WarnMailboxFull  WarningKind = "mailbox-full"  // Members are mailboxes without space; none: this node is the mailbox. With Enough above 0, nothing becomes final
-	WarnMailboxAway  WarningKind = "mailbox-away"  // nothing becomes final until Members, which settle the order, can be reached; the first is missing since Time
-	WarnNeedsMailbox WarningKind = "needs-mailbox" // a room has waited for a majority for a day; a mailbox that settles would end that
+	// WarnMailboxFull means that the mailboxes in Members (or this node, if there are none) are out of space.
+	// If Enough > 0, nothing becomes final.
+	WarnMailboxFull WarningKind = "mailbox-full"
+	// WarnMailboxAway means that nothing becomes final until the designated voters in Members are reachable.
+	// The first has been unreachable for Time.
+	WarnMailboxAway WarningKind = "mailbox-away"
+	// WarnNeedsMailbox means that a room has lacked a majority for a day, which a voting mailbox would
+	// prevent.
+	WarnNeedsMailbox WarningKind = "needs-mailbox"
 
-	// WarnMailboxUnreached says that Members has a mailbox that was not reached for Time. It is given once for a
-	// mailbox, with one of its rooms, and not beside a WarnMailboxAway about the same mailbox.
+	// WarnMailboxUnreached means that the mailbox in Members has been unreachable for Time. It is reported
+	// once per mailbox, with one of its rooms, and only if there is no WarnMailboxAway for that mailbox.
 	WarnMailboxUnreached WarningKind = "mailbox-unreached"
 
-	// WarnMailboxDropped says that Members are mailboxes that are connected, and keep the room no more. With Enough
-	// above 0, nothing becomes final without their votes.
+	// WarnMailboxDropped means that the mailboxes in Members are connected but no longer store the room. If
+	// Enough > 0, nothing becomes final without their votes.
 	WarnMailboxDropped WarningKind = "mailbox-dropped"
 
-	WarnRestored        WarningKind = "restored"         // this node was restored or moved, and settles the order again when Members have been online
-	WarnMailboxWaits    WarningKind = "mailbox-waits"    // Members has the only voter, which is connected and settles nothing; empty at a mailbox that lacks its vote
-	WarnMailboxRestored WarningKind = "mailbox-restored" // Members settle the order and came back from an older backup: the room waits for their old selves
+	// WarnRestored means that this node was restored or moved, and resumes making messages final once Members
+	// have been online.
+	WarnRestored WarningKind = "restored"
+	// WarnMailboxWaits means that the only voter, in Members, is connected but makes nothing final. Members
+	// is empty if this node is a mailbox that lacks its vote.
+	WarnMailboxWaits WarningKind = "mailbox-waits"
+	// WarnMailboxRestored means that the designated voters in Members were restored from an older backup, so
+	// the room is waiting for their old instances.
+	WarnMailboxRestored WarningKind = "mailbox-restored"
 )
 
 // WarningKinds lists all kinds.

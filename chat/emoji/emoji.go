@@ -1,4 +1,4 @@
-// Package emoji tells emoji from letters, and where a character ends as people see it.
+// Package emoji recognizes emoji and finds the boundaries of user-perceived characters.
 package emoji
 
 import (
@@ -7,11 +7,11 @@ import (
 	"unicode/utf8"
 )
 
-// MaxBytes is how long one emoji may be. Families and flags have some 30 bytes.
+// MaxBytes is the maximum length of one emoji. Family and flag sequences take about 30 bytes.
 const MaxBytes = 64
 
-// oldEmoji are those that stand among the symbols: the font of text leaves them
-// to that of emoji. The others have a plane of their own.
+// oldEmoji lists the emoji in the symbol blocks of the Basic Multilingual Plane, which the text font leaves
+// to the emoji font. Newer emoji start at U+1F000.
 const oldEmoji = "⌚⌛⌨⏏⏩⏪⏫⏬⏭⏮⏯⏰⏱⏲⏳⏸⏹⏺Ⓜ▪▫▶◀◻◼◽◾☀☁☂☃☄☎☑☔☕☘☝☠☢☣☦☪☮☯☸☹☺♀♂♈♉♊♋♌♍♎♏♐♑♒♓♟♠♣♥♦♨♻♾" +
 	"♿⚒⚓⚔⚕⚖⚗⚙⚛⚜⚠⚡⚧⚪⚫⚰⚱⚽⚾⛄⛅⛈⛎⛏⛑⛓⛔⛩⛪⛰⛱⛲⛳⛴⛵⛷⛸⛹⛺⛽✂✅✈✉✊✋✌✍✏✒✔✖✝✡✨✳✴❄❇❌❎❓❔❕❗❣❤➕➖➗" +
 	"➡➰➿⤴⤵⬅⬆⬇⬛⬜⭐⭕〰〽㊗㊙"
@@ -21,16 +21,16 @@ func Is(r rune) bool {
 	return r >= 0x1f000 && r <= 0x1faff || r >= 0x2300 && r < 0x3300 && strings.ContainsRune(oldEmoji, r)
 }
 
-// IsMark reports whether r changes the letter before it.
+// IsMark reports whether r is a combining mark.
 func IsMark(r rune) bool { return r >= 0x300 && unicode.In(r, unicode.Mn, unicode.Me) }
 
-// Parts of emoji that stand behind what they belong to.
+// These runes extend the emoji that precedes them.
 func isSkin(r rune) bool     { return r >= 0x1f3fb && r <= 0x1f3ff }
 func isFlagHalf(r rune) bool { return r >= 0x1f1e6 && r <= 0x1f1ff }
 func isFlagTag(r rune) bool  { return r >= 0xe0020 && r <= 0xe007f }
 
-// JoinsOn reports whether after goes on with the last character of before, as people
-// see characters: a letter with its marks, an emoji with all it is joined from.
+// JoinsOn reports whether after continues the last user-perceived character of before, such as a letter with
+// combining marks or an emoji sequence.
 func JoinsOn(before, after string) bool {
 	const joiner = '\u200d'
 	next, _ := utf8.DecodeRuneInString(after)
@@ -47,13 +47,13 @@ func JoinsOn(before, after string) bool {
 	return next == joiner || last == joiner || IsMark(next) || isSkin(next) && Is(last) || isFlagTag(next)
 }
 
-// LastStart returns where the last letter of s begins.
+// LastStart returns the byte offset of the last rune in s.
 func LastStart(s string) int {
 	_, n := utf8.DecodeLastRuneInString(s)
 	return len(s) - n
 }
 
-// FirstEnd returns where the first character of s ends.
+// FirstEnd returns the length in bytes of the first user-perceived character in s.
 func FirstEnd(s string) int {
 	_, end := utf8.DecodeRuneInString(s)
 	for end < len(s) && JoinsOn(s[:end], s[end:]) {
@@ -77,7 +77,7 @@ func Few(s string) bool {
 	n := 0
 	for ; s != ""; n++ {
 		end := FirstEnd(s)
-		if first, _ := utf8.DecodeRuneInString(s); !Is(first) && !strings.HasSuffix(s[:end], "\u20e3") { // a key around a digit
+		if first, _ := utf8.DecodeRuneInString(s); !Is(first) && !strings.HasSuffix(s[:end], "\u20e3") { // keycap sequence
 			return false
 		}
 		s = s[end:]

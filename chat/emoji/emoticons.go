@@ -1,6 +1,7 @@
 package emoji
 
-// emoticons leaves out those that are also ordinary text, such as "8)" and "B)" in a list.
+// emoticons maps emoticons to emoji. It omits those that occur in ordinary text, such as "8)" and "B)" in a
+// list.
 var emoticons = map[string]string{
 	":)": "🙂", ":-)": "🙂", ":(": "🙁", ":-(": "🙁", ":D": "😃", ":-D": "😃", ";)": "😉", ";-)": "😉",
 	":P": "😛", ":-P": "😛", ":p": "😛", ":O": "😮", ":-O": "😮", ":'(": "😢", ":|": "😐", ":-/": "😕", ":-*": "😘",

@@ -12,22 +12,22 @@ import (
 	"tertulia/internal/file/savefile"
 )
 
-// Node has the messages and their files.
+// Node is the subset of chat.Node needed to read messages and their files.
 type Node interface {
 	Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	ReadFile(ctx context.Context, room, id string, w io.Writer) error
 }
 
-// Beside returns the folder that belongs to an export.
+// Beside returns the path of the attachment folder for the export file export.
 func Beside(export string) string { return strings.TrimSuffix(export, filepath.Ext(export)) + "_files" }
 
-// Name returns what the file of a message is called in the folder: the id of the message, then its own name.
+// Name returns the name of m's file in the folder: the message ID followed by the original file name.
 func Name(m *chat.Message) string {
 	return savefile.Name(strings.NewReplacer("/", "-", `\`, "-").Replace(m.ID + "_" + m.File.Name))
 }
 
-// Save writes the files of a room's final messages into dir, with tentative those of all messages. It makes dir when it
-// needs it. It fetches nothing: missing counts the files that the node does not have.
+// Save writes the files of a room's final messages to dir, creating it if needed. If tentative is set, it
+// includes tentative messages. It downloads nothing; missing counts the files that the node does not have.
 func Save(ctx context.Context, n Node, room string, tentative bool, dir string) (saved, missing int, err error) {
 	var list List
 	q := chat.PageQuery{Room: room, After: chat.BeforeAll, Limit: chat.MaxPage}
@@ -47,9 +47,9 @@ func Save(ctx context.Context, n Node, room string, tentative bool, dir string) 
 	}
 }
 
-// List collects the files of messages. An export that reads the messages anyway need not read them again for their files.
+// List collects the files of messages, so that an export can save them without a second pass over the room.
 type List struct {
-	here    []chat.Message // without their texts
+	here    []chat.Message // messages whose file is stored locally, without their texts
 	missing int
 }
 
@@ -80,7 +80,7 @@ func (l *List) Save(ctx context.Context, n Node, dir string) (saved, missing int
 	return saved, missing, nil
 }
 
-// save writes one file, which gets its name when it is whole.
+// save writes m's file to dir atomically, through a temporary file.
 func save(ctx context.Context, n Node, m *chat.Message, dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
@@ -89,7 +89,7 @@ func save(ctx context.Context, n Node, m *chat.Message, dir string) error {
 	if err != nil {
 		return err
 	}
-	defer os.Remove(f.Name()) // if it is still there
+	defer os.Remove(f.Name()) // no-op after a successful rename
 	if err := savefile.Write(f, func(w io.Writer) error { return n.ReadFile(ctx, m.RoomID, m.ID, w) }); err != nil {
 		return err
 	}

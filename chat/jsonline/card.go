@@ -6,7 +6,8 @@ import (
 	"tertulia/chat"
 )
 
-// Card is a card as one person reads it. It has no field index: programs take that for the place of a line.
+// Card is the JSON form of a chat.Card. It deliberately has no "index" field, which consumers would take for
+// a position in the final order.
 type Card struct {
 	Event      string `json:"event,omitempty"` // its chat.CardType
 	ID         string `json:"id"`
@@ -21,10 +22,10 @@ type Card struct {
 	Unofficial bool   `json:"unofficial,omitempty"` // no administrator opened it
 
 	Options    []string   `json:"options,omitempty"`
-	Counts     []int      `json:"counts,omitempty"` // none while they are hidden
-	Names      [][]string `json:"names,omitempty"`  // of those who chose each option
+	Counts     []int      `json:"counts,omitempty"` // omitted while the counts are hidden
+	Names      [][]string `json:"names,omitempty"`  // the voters for each option
 	Voted      *int       `json:"voted,omitempty"`
-	Chosen     []int      `json:"chosen,omitempty"` // by the reader
+	Chosen     []int      `json:"chosen,omitempty"` // the viewer's choices
 	Several    bool       `json:"several,omitempty"`
 	HideCounts bool       `json:"hide_counts,omitempty"`
 	Quiz       bool       `json:"quiz,omitempty"`
@@ -36,7 +37,7 @@ type Card struct {
 	Missing  []string      `json:"missing,omitzero"`
 	Verdict  chat.Verdict  `json:"verdict,omitempty"`
 
-	Items   []cardItem `json:"items,omitzero"` // of every type but a poll
+	Items   []cardItem `json:"items,omitzero"` // not set for polls
 	Seconds int        `json:"seconds,omitempty"`
 	First   string     `json:"first,omitempty"`
 	Last    string     `json:"last,omitempty"`
@@ -67,7 +68,7 @@ type cardItem struct {
 	Done   bool   `json:"done,omitempty"`
 }
 
-// CardOf returns the line of c, which is in the room with that name.
+// CardOf converts c to its JSON form. room is the name of its room.
 func CardOf(c *chat.Card, room string) Card {
 	l := Card{
 		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
@@ -111,7 +112,7 @@ func (l *Card) poll(c *chat.Card) {
 	}
 }
 
-// namesOf never returns nil.
+// namesOf returns the display names of people. The result is never nil.
 func namesOf(people []chat.Person) []string { return append([]string{}, chat.NamesOf(people)...) }
 
 func timeOrNone(t time.Time) string {

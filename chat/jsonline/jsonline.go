@@ -1,5 +1,5 @@
-// Package jsonline has the JSON lines in which programs read a conversation. `tertulia
-// chat --json` prints them, and the API sends them to bots.
+// Package jsonline defines the JSON Lines format in which programs follow a conversation. `tertulia chat
+// --json` prints it, and the API sends it to bots.
 package jsonline
 
 import (
@@ -14,7 +14,7 @@ import (
 	"tertulia/chat"
 )
 
-// Write writes event as one line, as Escape returns it.
+// Write writes event as one line of JSON, escaped with Escape.
 func Write(w io.Writer, event any) error {
 	var b bytes.Buffer
 	encoder := json.NewEncoder(&b)
@@ -26,8 +26,8 @@ func Write(w io.Writer, event any) error {
 	return err
 }
 
-// Escape returns JSON in which characters that could act on a terminal are \u escapes, which
-// stand for the same text.
+// Escape makes JSON text safe to print on a terminal by replacing control characters with equivalent Unicode
+// escapes.
 func Escape(text []byte) []byte {
 	ascii := 0
 	for ascii < len(text) && text[ascii] < 0x7f {
@@ -47,15 +47,16 @@ func Escape(text []byte) []byte {
 	return escaped.Bytes()
 }
 
-// unsafe reports whether r could act on a terminal. JSON escapes those below 0x20 itself.
+// unsafe reports whether r is a control or bidi character that could affect a terminal. Those below 0x20 are
+// already escaped in JSON.
 func unsafe(r rune) bool {
 	return r >= 0x7f && (unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r))
 }
 
-// Time returns t as the lines have it: RFC 3339 with milliseconds.
+// Time formats t in UTC as RFC 3339 with milliseconds.
 func Time(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z07:00") }
 
-// Message is a message or a system line. A tentative one lacks what only final ones have.
+// Message is the JSON form of a chat.Message. Index and the fields after it are set only for final messages.
 type Message struct {
 	Event     string `json:"event,omitempty"` // message, system, edited, deleted, reaction, pin or move
 	ID        string `json:"id"`
@@ -76,20 +77,21 @@ type Message struct {
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 	Album     string     `json:"album,omitempty"`
-	Card      string     `json:"card,omitempty"`   // its type, if it is one
-	Result    *Card      `json:"result,omitempty"` // of a posted result: the node's own count
+	Card      string     `json:"card,omitempty"`   // card type, if the message is a card
+	Result    *Card      `json:"result,omitempty"` // for a posted result, this node's own count
 
-	// Of edited, deleted, reaction, pin and move. ID is the message that is changed.
+	// These are set for edited, deleted, reaction, pin and move events, in which ID identifies the modified
+	// message.
 	ChangeID string `json:"change_id,omitempty"`
 	By       string `json:"by,omitempty"`
 	Emoji    string `json:"emoji,omitempty"`
 	On       *bool  `json:"on,omitempty"`
-	Ignored  bool   `json:"ignored,omitempty"` // a pin without the right to it
+	Ignored  bool   `json:"ignored,omitempty"` // the sender was not allowed to pin
 
-	Bot        bool    `json:"bot,omitempty"`      // a program wrote it
+	Bot        bool    `json:"bot,omitempty"`      // written by a program
 	Verified   bool    `json:"verified,omitempty"` // see chat.Message
-	Namesake   string  `json:"namesake,omitempty"` // the same
-	Blocked    bool    `json:"blocked,omitempty"`  // the same
+	Namesake   string  `json:"namesake,omitempty"` // see chat.Message
+	Blocked    bool    `json:"blocked,omitempty"`  // see chat.Message
 	Phone      bool    `json:"phone,omitempty"`    // the system line is about a person on a phone
 	Mailed     bool    `json:"mailed,omitempty"`   // see chat.Message
 	Tag        string  `json:"sender_tag,omitempty"`
@@ -120,10 +122,10 @@ type file struct {
 type reaction struct {
 	Emoji string   `json:"emoji"`
 	By    []string `json:"by"`     // names
-	ByIDs []string `json:"by_ids"` // as SenderID
+	ByIDs []string `json:"by_ids"` // same format as SenderID
 }
 
-// MessageOf returns the line of m.
+// MessageOf converts m to its JSON form.
 func MessageOf(m chat.Message) Message {
 	l := Message{
 		Event:      "message",
@@ -169,7 +171,7 @@ func MessageOf(m chat.Message) Message {
 	if m.Kind.Changes() {
 		l.change(&m)
 	} else if !m.Kind.Said() {
-		if m.Tag = ""; m.Change.At != "" { // how people are called depends on who reads
+		if m.Tag = ""; m.Change.At != "" { // omit tags and titles, which differ between nodes
 			m.Change.At = m.Origin
 		}
 		l.Event, l.Kind, l.Text, l.Phone = "system", string(m.Kind), ChangeWords(&m), m.Change.Phone
@@ -183,7 +185,7 @@ func MessageOf(m chat.Message) Message {
 	return l
 }
 
-// change makes l the line of m, which changes another message.
+// change fills in l for m, which modifies another message.
 func (l *Message) change(m *chat.Message) {
 	l.ID, l.ChangeID, l.ReplyTo, l.By, l.Event = m.ReplyTo, m.ID, "", m.Sender, string(m.Kind)
 	if m.Kind == chat.KindReacted || m.Kind == chat.KindUnreacted {
@@ -195,7 +197,7 @@ func (l *Message) change(m *chat.Message) {
 	}
 }
 
-// ChangeWords describes what a system line says, or one that changes a message.
+// ChangeWords returns an English description of a system message or of a change to a message.
 func ChangeWords(m *chat.Message) string {
 	if m.Kind.Changes() {
 		return ChangeWordsOf(m, "a message")
@@ -213,7 +215,7 @@ var ownDeviceWords = map[chat.Kind]string{
 func changed(m *chat.Message) string {
 	c := &m.Change
 	who := chat.Called(c.Who, m.Tag)
-	by := chat.Called(cmp.Or(c.By, "an administrator"), m.Tag) // earlier versions do not say who it was
+	by := chat.Called(cmp.Or(c.By, "an administrator"), m.Tag) // earlier versions did not record the administrator
 	if words, known := ownDeviceWords[m.Kind]; known && c.OwnDevice {
 		return who + " " + words
 	}
@@ -270,7 +272,7 @@ func changed(m *chat.Message) string {
 	return "this line needs a newer version"
 }
 
-// ChangeWordsOf describes what m does to another message, with words that name that one.
+// ChangeWordsOf describes the change m in English, referring to the modified message with the phrase message.
 func ChangeWordsOf(m *chat.Message, message string) string {
 	//exhaustive:ignore
 	switch m.Kind {
@@ -291,41 +293,41 @@ func ChangeWordsOf(m *chat.Message, message string) string {
 	return m.Author() + " took " + m.Text + " away from " + message
 }
 
-// ruleWords says what holds after a rule was turned on or off.
+// ruleWords describes the effect of turning each rule on or off.
 var ruleWords = map[chat.Rule]struct{ on, off string }{
 	chat.RuleAsk:   {"an administrator lets newcomers in", "every member may let newcomers in"},
 	chat.RuleClass: {"only administrators invite people", "every member may invite people"},
 }
 
-// Attached says that a stream of a room's messages begins.
+// Attached is the event that starts a stream of a room's messages.
 type Attached struct {
 	Event      string `json:"event"` // attached
 	NodeID     string `json:"node_id"`
 	PeerID     string `json:"peer_id"`
 	Room       string `json:"room"`
 	RoomID     string `json:"room_id"`
-	FinalIndex uint64 `json:"final_index"` // of the newest final message that the node has
-	Index      uint64 `json:"index"`       // the final messages after this one come
+	FinalIndex uint64 `json:"final_index"` // index of the node's newest final message
+	Index      uint64 `json:"index"`       // the stream continues after this final index
 }
 
-// Said is a line by which a program says something, or changes a message.
+// Said is an input line with which a program posts or modifies a message.
 type Said struct {
 	Text     string `json:"text"`
 	Username string `json:"username"`
 	ReplyTo  string `json:"reply_to"`
 	ClientID string `json:"client_id"`
-	Edit     string `json:"edit"`   // the id of a message that says Text from now on
-	Delete   string `json:"delete"` // or that is deleted
-	React    string `json:"react"`  // or that gets the Emoji, or loses it if On is false
+	Edit     string `json:"edit"`   // ID of a message whose text is replaced with Text
+	Delete   string `json:"delete"` // ID of a message to delete
+	React    string `json:"react"`  // ID of a message to add Emoji to, or remove it if On is false
 	Emoji    string `json:"emoji"`
 	On       *bool  `json:"on"`
-	Pin      string `json:"pin"`     // the id of a message that is pinned, or unpinned if On is false
-	Forward  string `json:"forward"` // or that is forwarded
-	To       string `json:"to"`      // to this room
-	Album    string `json:"album"`   // with a picture: any name that those sent together share
+	Pin      string `json:"pin"`     // ID of a message to pin, or unpin if On is false
+	Forward  string `json:"forward"` // ID of a message to forward
+	To       string `json:"to"`      // room to forward to
+	Album    string `json:"album"`   // any name shared by pictures sent together
 }
 
-// Draft returns what s says. One that has nothing to say has no text.
+// Draft converts s to a chat.Draft. Text is ignored for deletions, pins and reactions.
 func (s *Said) Draft() chat.Draft {
 	d := chat.Draft{Username: s.Username, Text: s.Text, ReplyTo: s.ReplyTo, ClientID: s.ClientID, Album: s.Album}
 	switch {
@@ -347,7 +349,7 @@ func (s *Said) Draft() chat.Draft {
 	return d
 }
 
-// Sent says that the node has a message on its disk.
+// Sent confirms that the node has persisted a message.
 type Sent struct {
 	Event     string `json:"event"` // sent
 	ClientID  string `json:"client_id"`
@@ -355,26 +357,25 @@ type Sent struct {
 	Duplicate bool   `json:"duplicate,omitempty"`
 	Index     uint64 `json:"index,omitempty"`
 
-	Uncleaned chat.Uncleaned `json:"uncleaned,omitempty"` // of its file
-	Unmailed  string         `json:"unmailed,omitempty"`  // why no mailbox of the room has its file: full or pending
+	Uncleaned chat.Uncleaned `json:"uncleaned,omitempty"` // why the file's metadata could not be removed
+	Unmailed  string         `json:"unmailed,omitempty"`  // why no mailbox has the file: "full" or "pending"
 }
 
-// SentOf returns the line of s.
+// SentOf converts s to its JSON form.
 func SentOf(s chat.Sent) Sent {
 	return Sent{Event: "sent", ClientID: s.ClientID, ID: s.ID, Duplicate: s.Duplicate, Index: s.Index}
 }
 
-// Error says what could not be done, and what to do.
+// Error is the JSON form of a user-facing error.
 type Error struct {
 	Event    string `json:"event"` // error
 	Code     string `json:"code,omitempty"`
 	Message  string `json:"message"`
 	Hint     string `json:"hint,omitempty"`
-	ClientID string `json:"client_id,omitempty"` // of the message that the error is about, if there is one
+	ClientID string `json:"client_id,omitempty"` // the message that failed, if any
 }
 
-// Ping says nothing. It comes when nothing else does, so that a client notices a dead
-// connection.
+// Ping is a keepalive sent on an idle stream, so that clients can detect a dead connection.
 type Ping struct {
 	Event string `json:"event"` // ping
 }

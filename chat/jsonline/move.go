@@ -12,19 +12,20 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-// verb is a field that opens a card, and has its title, or makes a move, and has the id of its card.
+// verb describes a JSON field that acts as a card command. It either creates a card, with the title as its
+// value, or makes a move, with the card's ID as its value.
 type verb struct {
-	opens chat.CardType // "" for a move, whose chat.Action is the name of the field
-	needs string        // a field that must come with it
-	takes string        // others that may
+	opens chat.CardType // type of card created; "" for a move, named by its chat.Action
+	needs string        // required companion field
+	takes string        // optional companion fields, space-separated
 }
 
 const (
-	anyLine = "client_id clientId username until" // the plain form of the API reads these
+	anyLine = "client_id clientId username until" // fields of the plain API, allowed on any line
 	anyCard = "closes_in language reply_to replyTo"
 )
 
-// verbs has the name of each type and of each action.
+// verbs maps the name of each card type and action to its verb.
 var verbs = func() map[string]verb {
 	all := map[string]verb{
 		"poll":     {chat.CardPoll, "options", "several hide_counts hide_names answer"},
@@ -45,11 +46,11 @@ var verbs = func() map[string]verb {
 	return all
 }()
 
-// object is a line whose fields are not read yet. It has none that are null.
+// object is a JSON object with undecoded values. Null fields have been removed.
 type object map[string]json.RawMessage
 
-// OfCard reads a JSON object that opens a card or makes a move on one. It returns neither a draft nor an error for
-// any other line. The draft lacks what [Said] has: the username, the client id, and the message that a card answers.
+// OfCard parses a JSON line that creates a card or makes a move on one. It returns nil, nil for any other
+// line. The caller must fill in the username, the client ID and a new card's ReplyTo from [Said].
 func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 	var o object
 	_ = json.Unmarshal(line, &o) // a line that is not an object names no action
@@ -84,8 +85,9 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 	return &chat.Draft{Card: s}, err
 }
 
-// verbs returns those that o has. Programs may send messages with fields of their own, such as the time. So beside
-// what Said takes, only a string can be a verb, and time needs its seconds.
+// verbs returns the card commands in o. Programs may add their own fields, such as "time", to ordinary
+// messages. So if o also has a message field such as "text", only non-empty strings count as commands, and
+// "time" counts only together with "seconds".
 func (o object) verbs() (names []string) {
 	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file get hide cancel"), func(name string) bool { return o[name] != nil })
 	for _, name := range slices.Sorted(maps.Keys(o)) {
@@ -98,7 +100,7 @@ func (o object) verbs() (names []string) {
 	return names
 }
 
-// check refuses fields that do not go with a verb: a card cannot be corrected once it is open.
+// check rejects missing or unexpected fields. It is strict because a card cannot be edited after creation.
 func (o object) check(name string, v verb) *chat.Error {
 	own := strings.Fields(v.needs + " " + v.takes)
 	if v.opens != "" {
@@ -119,7 +121,7 @@ func (o object) check(name string, v verb) *chat.Error {
 	return nil
 }
 
-// read stores fields by their names.
+// read decodes each field of o into the destination of the same name in into.
 func (o object) read(into map[string]any) *chat.Error {
 	for _, name := range slices.Sorted(maps.Keys(into)) {
 		if o[name] == nil || json.Unmarshal(o[name], into[name]) == nil {
@@ -148,13 +150,14 @@ func wrongValue(name, like string) *chat.Error {
 // maxOpen limits closes_in.
 const maxOpen = 10 * 365 * 24 * time.Hour
 
-// hasEnd reports whether until is a time. Its values sent and final say how long a request waits.
+// hasEnd reports whether "until" holds a closing time. Its other values, "sent" and "final", control how long
+// the request waits.
 func (o object) hasEnd() bool {
 	until := string(o["until"])
 	return until != "" && until != `"sent"` && until != `"final"`
 }
 
-// end returns when a card closes by itself.
+// end returns the card's automatic closing time from "until" or "closes_in", or zero if neither is set.
 func (o object) end(now time.Time) (end time.Time, problem *chat.Error) {
 	if o.hasEnd() && json.Unmarshal(o["until"], &end) != nil {
 		return end, wrongValue("until", `"2030-01-31T18:00:00Z"`)

@@ -1,4 +1,4 @@
-// Package lookalike tells apart names that a person may take for one another.
+// Package lookalike detects names that are visually confusable.
 package lookalike
 
 import (
@@ -8,9 +8,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// lookalikes are letters that look like a Latin one, after case is folded; a
-// choice of Unicode's confusables (UTS 39) in the scripts people's names here
-// are written in.
+// lookalikes maps case-folded characters to the Latin ones they resemble. It is a subset of the Unicode
+// confusables (UTS 39), for the scripts common in users' names.
 var lookalikes = map[rune]string{
 	'а': "a", 'в': "b", 'е': "e", 'ё': "e", 'з': "3", 'к': "k", 'м': "m", 'н': "h", 'о': "o", 'р': "p", 'с': "c",
 	'т': "t", 'у': "y", 'х': "x", 'ѕ': "s", 'і': "l", 'ї': "l", 'ј': "j", 'ԁ': "d", 'һ': "h", 'ԛ': "q", 'ԝ': "w", 'ь': "b",
@@ -23,13 +22,12 @@ var lookalikes = map[rune]string{
 	'i': "l", '1': "l", '|': "l", '!': "l", 'ǀ': "l", '׀': "l", '0': "o", '5': "s", '$': "s", '@': "a",
 }
 
-const fillers = "\u115f\u1160\u3164\uffa0" // letters without a shape
+const fillers = "\u115f\u1160\u3164\uffa0" // invisible Hangul filler letters
 
 var lookalikePairs = strings.NewReplacer("rn", "m", "vv", "w", "cl", "d")
 
-// Outline is equal for names that a person may take for one another: without
-// case, marks, spaces, signs and what cannot be seen, and with one letter for
-// all that look like it.
+// Outline returns a skeleton of name that is equal for confusable names. It ignores case, accents, spaces,
+// punctuation and invisible characters, and maps similar-looking letters to the same letter.
 func Outline(name string) string {
 	var b strings.Builder
 	for _, r := range norm.NFKD.String(name) {

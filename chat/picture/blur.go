@@ -7,7 +7,7 @@ import (
 	"golang.org/x/image/draw"
 )
 
-// MaxBlurSide is the longer side, in pixels, of the largest picture that Unblur returns. More would show nothing new.
+// MaxBlurSide limits the longer side of an image from Unblur, in pixels. A larger image would add no detail.
 const MaxBlurSide = 64
 
 // Blur returns a blurred preview of a picture, as a BlurHash of at most 44 bytes. It is "" for an empty picture.
@@ -23,15 +23,15 @@ func Blur(img image.Image) string {
 	if small.Rect.Dy() > small.Rect.Dx() {
 		across, down = down, across
 	}
-	blur, _ := blurhash.Encode(min(across, small.Rect.Dx()), min(down, small.Rect.Dy()), opaque) // 1 to 9 are allowed
+	blur, _ := blurhash.Encode(min(across, small.Rect.Dx()), min(down, small.Rect.Dy()), opaque) // fails only for counts outside 1 to 9
 	return blur
 }
 
-// IsBlur reports whether Unblur draws a string.
+// IsBlur reports whether blur is a valid BlurHash.
 func IsBlur(blur string) bool { return Unblur(blur, 1, 1) != nil }
 
-// Unblur draws a blurred preview in the shape of width and height, with at most MaxBlurSide pixels on the longer side.
-// It returns nil if blur is no BlurHash, or a side is not positive.
+// Unblur renders a BlurHash with the aspect ratio width:height and at most MaxBlurSide pixels on the longer
+// side. It returns nil if blur is invalid or a dimension is not positive.
 func Unblur(blur string, width, height int) image.Image {
 	if width <= 0 || height <= 0 {
 		return nil

@@ -10,36 +10,36 @@ import (
 	"time"
 )
 
-// Limits of a GIF that moves. Any other stays a still picture.
+// Limits for animating a GIF. A larger GIF is shown as a still picture.
 const (
 	maxFrames      = 2000
 	maxFramePixels = 1280 * 1024
-	pixelTime      = 50 * time.Nanosecond // a frame lasts at least so long for each pixel and each byte of it
+	pixelTime      = 50 * time.Nanosecond // minimum frame duration per pixel and per encoded byte
 )
 
-// The signs that begin the blocks of a GIF, and the label of the extension that controls a frame.
+// GIF block introducers, and the label of the graphic control extension.
 const (
 	gifExtension, gifImage = 0x21, 0x2c
 	gifControl             = 0xf9
 )
 
-// Film decodes a GIF one frame at a time, so that its length costs no memory. Package gif decodes all frames or the
-// first, so it gets each frame as a file of its own.
+// Film decodes an animated GIF one frame at a time, so long animations need no extra memory. Package gif can
+// decode only all frames or the first, so each frame is passed to it as a separate file.
 type Film struct {
-	head   []byte // of the file, with its colours
+	head   []byte // file header and global color table
 	bounds image.Rectangle
 	frames []frame
-	at     int // the frame that comes next
+	at     int // index of the next frame
 
-	canvas *image.RGBA    // what the next frame is drawn on
-	shown  [2]*image.RGBA // one is on the screen while the other is drawn
+	canvas *image.RGBA    // background for the next frame
+	shown  [2]*image.RGBA // double buffer
 }
 
-// frame is the blocks of one picture in a GIF.
+// frame holds the encoded blocks of one GIF frame.
 type frame struct{ control, pixels []byte }
 
-// FilmOf returns the film in a file, or nil if that is no GIF, has only one frame, or is beyond the limits.
-// It decodes no frame.
+// FilmOf indexes the frames of a GIF without decoding them. It returns nil if file is not a GIF, has only one
+// frame or exceeds the limits.
 func FilmOf(file []byte) *Film {
 	const screen, descriptor, control = 13, 10, 8 // bytes
 	c, err := gif.DecodeConfig(bytes.NewReader(file))
@@ -58,7 +58,7 @@ func FilmOf(file []byte) *Film {
 			continue
 		}
 		if at = skipBlocks(file, at+descriptor+paletteBytes(file[at+descriptor-1])+1); at > len(file) {
-			break // the file is cut short
+			break // truncated file
 		}
 		if len(f.frames) == maxFrames {
 			return nil
@@ -72,10 +72,11 @@ func FilmOf(file []byte) *Film {
 	return f
 }
 
-// paletteBytes returns the length of the colours that a byte of flags announces.
+// paletteBytes returns the size of the color table described by a GIF flags byte.
 func paletteBytes(flags byte) int { return int(flags>>7) * 3 << (flags&7 + 1) }
 
-// skipBlocks returns where the chain of blocks that begins at a place ends: beyond the file, if that is cut short.
+// skipBlocks returns the offset after the data sub-blocks that start at offset at. The result exceeds
+// len(file) if the file is truncated.
 func skipBlocks(file []byte, at int) int {
 	for at < len(file) && file[at] != 0 {
 		at += int(file[at]) + 1
@@ -83,8 +84,8 @@ func skipBlocks(file []byte, at int) int {
 	return at + 1
 }
 
-// Next returns the next picture and how long it lasts, or nil if that frame is broken. After the last comes the
-// first. The picture stays as it is during one more call.
+// Next returns the next frame and its duration, looping at the end, or nil if the frame is corrupt. The image
+// stays valid until the second following call.
 func (f *Film) Next() (*image.RGBA, time.Duration) {
 	if f.canvas == nil {
 		f.canvas, f.shown = image.NewRGBA(f.bounds), [2]*image.RGBA{image.NewRGBA(f.bounds), image.NewRGBA(f.bounds)}
@@ -114,7 +115,7 @@ func (f *Film) Next() (*image.RGBA, time.Duration) {
 	if disposal == gif.DisposalBackground {
 		draw.Draw(f.canvas, part.Bounds(), image.White, image.Point{}, draw.Src)
 	}
-	if hundredths < 2 { // as browsers have it
+	if hundredths < 2 { // treat very short delays as 100 ms, like browsers
 		hundredths = 10
 	}
 	return p, max(time.Duration(hundredths)*10*time.Millisecond, time.Duration(p.Rect.Dx()*p.Rect.Dy()+len(now.pixels))*pixelTime)

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// HeadBytes is how many of the first bytes of a file say what it is.
+// HeadBytes is the number of leading bytes needed to detect a file's type.
 const HeadBytes = 512
 
-// brands has the media types of files of boxes, by the brands that they name.
+// brands maps the "ftyp" brands of ISO base media files to media types.
 var brands = map[string]string{
 	"heic": "image/heic", "heix": "image/heic", "heim": "image/heic", "heis": "image/heic",
 	"hevc": "image/heic-sequence", "hevx": "image/heic-sequence",
@@ -17,12 +17,12 @@ var brands = map[string]string{
 	"qt  ": "video/quicktime",
 }
 
-// HasBoxes reports whether a file that begins so is made of boxes, as MP4, MOV, HEIC and AVIF are.
+// HasBoxes reports whether head is the start of an ISO base media file, such as MP4, MOV, HEIC or AVIF.
 func HasBoxes(head []byte) bool {
 	return len(head) >= 12 && head[0] == 0 && string(head[4:8]) == "ftyp"
 }
 
-// MediaType returns the type of a file that begins so, as in "image/png".
+// MediaType detects a file's media type, such as "image/png", from its first bytes.
 func MediaType(head []byte) string {
 	mediaType, _, _ := strings.Cut(http.DetectContentType(head), ";")
 	if !HasBoxes(head) {
@@ -32,7 +32,7 @@ func MediaType(head []byte) string {
 		switch brand := string(head[at : at+4]); {
 		case brands[brand] != "":
 			return brands[brand]
-		case brand == "mif1", brand == "msf1": // a later brand may say how it is coded
+		case brand == "mif1", brand == "msf1": // generic HEIF; a later brand may name the codec
 			mediaType = "image/heif"
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"image"
 )
 
-const markerExif, markerScan = 0xe1, 0xda // of a JPEG
+const markerExif, markerScan = 0xe1, 0xda // JPEG segment markers
 
 // orientationOf returns the Orientation of a JPEG, a PNG or a WebP, and 0 for other files.
 func orientationOf(file []byte) uint16 {
@@ -27,9 +27,9 @@ func orientationOf(file []byte) uint16 {
 	return 0
 }
 
-// pngChunk returns the data of the first chunk of a name, nil if there is none.
+// pngChunk returns the data of the first chunk with the given name, or nil.
 func pngChunk(chunks []byte, name string) []byte {
-	const sum = 4 // bytes after the data
+	const sum = 4 // size of the CRC that follows the data
 	for len(chunks) >= chunkHead {
 		end := chunkHead + int64(binary.BigEndian.Uint32(chunks))
 		if end+sum > int64(len(chunks)) {
@@ -43,7 +43,7 @@ func pngChunk(chunks []byte, name string) []byte {
 	return nil
 }
 
-// Orientation returns which side of a photo is up by its Exif data, from 1 to 8. It is 0 if they do not say.
+// Orientation returns the orientation tag (1 to 8) in Exif data, or 0 if there is none.
 func Orientation(tiff []byte) uint16 {
 	const tag, fieldBytes = 0x0112, 12
 	var order binary.ByteOrder = binary.BigEndian
@@ -65,7 +65,8 @@ func Orientation(tiff []byte) uint16 {
 	return 0
 }
 
-// turns has what puts each orientation right: mirroring from side to side and from top to bottom, then swapping the axes.
+// turns maps each Exif orientation to the transform that makes the image upright: flip horizontally (x), flip
+// vertically (y), then transpose (swap).
 var turns = map[uint16]struct{ x, y, swap bool }{
 	2: {x: true}, 3: {x: true, y: true}, 4: {y: true},
 	5: {swap: true}, 6: {y: true, swap: true}, 7: {x: true, y: true, swap: true}, 8: {x: true, swap: true},

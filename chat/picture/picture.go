@@ -1,4 +1,4 @@
-// Package picture reads pictures that anybody may have made, within limits of memory and time.
+// Package picture decodes untrusted images with bounded memory and time.
 package picture
 
 import (
@@ -15,23 +15,24 @@ import (
 	"golang.org/x/image/draw"
 )
 
-// Limits of a picture that is read.
+// Limits on decoded pictures.
 const (
 	MaxBytes  = 20 << 20
-	maxPixels = 64_000_000 // of 8 bits a colour; half as many of 16
-	maxScans  = 64         // of a progressive JPEG: each may go over all pixels, and takes only a few bytes
+	maxPixels = 64_000_000 // at 8 bits per channel; half as many at 16
+	maxScans  = 64         // in a progressive JPEG; a tiny scan can cost a pass over all pixels
 )
 
-// Why a file is not shown.
+// Errors for files that cannot be displayed.
 var (
 	ErrTooLarge = errors.New("picture: too large")
 	ErrBroken   = errors.New("picture: no JPEG, PNG, GIF or still WebP")
 )
 
-// decoding is held while a picture is decoded, since a large one takes hundreds of MB for a moment.
+// decoding serializes decodes, since a large picture briefly takes hundreds of MB.
 var decoding sync.Mutex
 
-// Decode returns the picture in a file with the right side up, and with at most so many pixels on its longer side.
+// Decode decodes a picture, applies its Exif orientation, and shrinks it so that its longer side does not
+// exceed most pixels.
 func Decode(file []byte, most int) (*image.RGBA, error) {
 	orientation := orientationOf(file)
 	if _, err := check(file); err != nil {
@@ -46,7 +47,7 @@ func Decode(file []byte, most int) (*image.RGBA, error) {
 	return upright(Shrink(whole, image.Pt(most, most)), orientation), nil
 }
 
-// Size returns the size of the picture in a file with the right side up. It decodes no pixels.
+// Size returns a picture's dimensions after applying its Exif orientation, without decoding the pixels.
 func Size(file []byte) (image.Point, error) {
 	size, err := check(file)
 	if turns[orientationOf(file)].swap {
@@ -55,10 +56,10 @@ func Size(file []byte) (image.Point, error) {
 	return size, err
 }
 
-// IsSize reports whether a picture that Decode reads can have a size.
+// IsSize reports whether the dimensions are positive and within Decode's pixel limit.
 func IsSize(width, height int) bool { return width > 0 && height > 0 && width <= maxPixels/height }
 
-// check refuses a picture before it takes memory, or returns its size as it is stored.
+// check enforces the limits before any pixels are allocated. It returns the dimensions, ignoring orientation.
 func check(file []byte) (image.Point, error) {
 	c, format, err := image.DecodeConfig(bytes.NewReader(file))
 	if err != nil {
@@ -77,7 +78,7 @@ func check(file []byte) (image.Point, error) {
 	return image.Pt(c.Width, c.Height), nil
 }
 
-// Shrink returns a copy of p that fits into a box.
+// Shrink returns a copy of p, scaled down if needed to fit box, with the same aspect ratio.
 func Shrink(p image.Image, box image.Point) *image.RGBA {
 	size := p.Bounds().Size()
 	if size.X > box.X {
@@ -86,13 +87,13 @@ func Shrink(p image.Image, box image.Point) *image.RGBA {
 	if size.Y > box.Y {
 		size = image.Pt(max(size.X*box.Y/size.Y, 1), box.Y)
 	}
-	if p.Bounds().Dx() > 2*size.X { // one step would look at too few of the pixels
+	if p.Bounds().Dx() > 2*size.X { // a single step would sample too few pixels
 		p = Scale(p, size.Mul(2))
 	}
 	return Scale(p, size)
 }
 
-// Scale returns a copy of p that has a size.
+// Scale returns a copy of p resized to size.
 func Scale(p image.Image, size image.Point) *image.RGBA {
 	to := image.NewRGBA(image.Rectangle{Max: size})
 	draw.ApproxBiLinear.Scale(to, to.Rect, p, p.Bounds(), draw.Src, nil)

@@ -5,8 +5,9 @@ import (
 	"slices"
 )
 
-// telling has the marks of formats that can hold a place, and that package photo does not clean.
-var telling = map[int][]string{ // by where they stand
+// telling lists the magic numbers of formats that can contain location metadata and that package photo cannot
+// clean.
+var telling = map[int][]string{ // by file offset
 	0: {
 		"II*\x00", "MM\x00*", "II+\x00", "MM\x00+", // TIFF, and most raw photos
 		"IIRO", "IIRS", "MMOR", "IIU\x00", "II\x1a\x00", "FUJIFILM", "FOVb", "\x00MRM", // other raw photos
@@ -17,7 +18,8 @@ var telling = map[int][]string{ // by where they stand
 	8: {"AVI "},
 }
 
-// KeepsPlace reports whether a file that begins so is a picture or film whose place and camera cannot be taken out.
+// KeepsPlace reports whether head is the start of a picture or video whose location and camera metadata
+// cannot be removed.
 func KeepsPlace(head []byte) bool {
 	for at, marks := range telling {
 		if slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(head[min(at, len(head)):], []byte(mark)) }) {
@@ -27,8 +29,8 @@ func KeepsPlace(head []byte) bool {
 	return inPackets(head, 0, 188) || inPackets(head, 4, 192)
 }
 
-// inPackets reports whether a file begins with three packets of an MPEG transport stream, as camcorders write it.
-// A text may have the same letters there, but no zero.
+// inPackets reports whether head starts with three packets of an MPEG transport stream, as camcorders write.
+// It also requires a zero byte, to rule out text that has the sync byte ('G') at the same offsets.
 func inPackets(head []byte, at, size int) bool {
 	const sync = 0x47
 	return len(head) > at+2*size && head[at] == sync && head[at+size] == sync && head[at+2*size] == sync && bytes.IndexByte(head, 0) >= 0

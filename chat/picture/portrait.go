@@ -10,9 +10,9 @@ import (
 	"tertulia/chat"
 )
 
-// Portrait makes a profile picture of the middle of a picture. Nothing but pixels is taken from the file.
+// Portrait crops a picture to its central square and encodes it as a profile picture, without any metadata.
 func Portrait(r io.Reader) ([]byte, error) {
-	const side, best, step = chat.MaxPortraitSide, 88, 15 // pixels; qualities of JPEG
+	const side, best, step = chat.MaxPortraitSide, 88, 15 // pixels; initial JPEG quality and its decrement
 	file, err := io.ReadAll(io.LimitReader(r, MaxBytes+1))
 	if err != nil {
 		return nil, err
@@ -26,7 +26,7 @@ func Portrait(r io.Reader) ([]byte, error) {
 	draw.Draw(square, square.Rect, image.White, image.Point{}, draw.Src)
 	draw.Draw(square, square.Rect, p, p.Rect.Max.Sub(square.Rect.Max).Div(2), draw.Over)
 	square = Shrink(square, image.Pt(side, side))
-	for quality := best; ; quality -= step { // even noise fits in the end
+	for quality := best; ; quality -= step { // terminates: even noise fits at low quality
 		var out bytes.Buffer
 		if err := jpeg.Encode(&out, square, &jpeg.Options{Quality: quality}); err != nil || out.Len() <= chat.MaxPortraitBytes {
 			return out.Bytes(), err
@@ -34,7 +34,7 @@ func Portrait(r io.Reader) ([]byte, error) {
 	}
 }
 
-// IsPortrait reports whether a file is within the limits of a profile picture. It reads only the head.
+// IsPortrait reports whether file is within the limits of a profile picture. It decodes only the header.
 func IsPortrait(file []byte) bool {
 	c, err := jpeg.DecodeConfig(bytes.NewReader(file))
 	return err == nil && len(file) <= chat.MaxPortraitBytes && c.Width == c.Height && c.Width <= chat.MaxPortraitSide

@@ -9,7 +9,7 @@ import (
 	"tertulia/internal/text/fold"
 )
 
-// Matches reports whether m has the words, the time and the content that q asks for.
+// Matches reports whether m satisfies the Text, Since, Until and Has conditions of q.
 func Matches(q *chat.SearchQuery, m *chat.Message) bool {
 	text := m.Text
 	if m.File != nil {
@@ -35,11 +35,12 @@ func has(m *chat.Message, c chat.Content) bool {
 // IsPicture reports whether a file of a media type counts as a picture.
 func IsPicture(mediaType string) bool { return strings.HasPrefix(mediaType, "image/") }
 
-// HasWords reports whether each word of query begins a word of text, or is in a text without spaces, such as Chinese.
-// Words that query joins by a sign, as in "12:30", must follow each other.
+// HasWords reports whether every word of query is a prefix of a word in text, or a substring for scripts
+// without spaces, such as Chinese. Query words joined by punctuation, as in "12:30", must be adjacent.
 func HasWords(text, query string) bool { return fold.ParseQuery(query).In(text) }
 
-// Begin reports whether each of beginnings begins one of words, or is in a word of a script without spaces.
+// Begin reports whether every string in beginnings is a prefix of one of words, or a substring for scripts
+// without spaces.
 func Begin(words, beginnings []string) bool {
 	for _, b := range beginnings {
 		if !slices.ContainsFunc(words, func(w string) bool { return fold.Finds(b, w) }) {
@@ -49,13 +50,14 @@ func Begin(words, beginnings []string) bool {
 	return true
 }
 
-// Words returns the words of a text in small letters and without the marks and forms that do not matter to a search.
+// Words splits text into words normalized for searching: lower case, without insignificant accents or variant
+// forms.
 func Words(text string) []string { return fold.Words(text) }
 
-// Hit is a part of a text, in bytes.
+// Hit is the byte range of a match.
 type Hit struct{ From, To int }
 
-// Hits returns the parts of text that query asks for, in their order.
+// Hits returns the ranges of text that match query, in order.
 func Hits(text, query string) (hits []Hit) {
 	for _, h := range fold.ParseQuery(query).Hits(text) {
 		hits = append(hits, Hit(h))

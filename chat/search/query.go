@@ -1,4 +1,4 @@
-// Package search reads what people type to find messages, and tells whether and where a message matches.
+// Package search parses search queries and finds whether and where a message matches.
 package search
 
 import (
@@ -16,7 +16,7 @@ var (
 	nextWord = regexp.MustCompile(`[^\s\p{Z}]+`)
 )
 
-// Parse adds a typed line to q. The line has words, and filters such as has:file or from:"Ana Maria".
+// Parse parses a search string into q. It may contain words and filters such as has:file or from:"Ana Maria".
 func Parse(q *chat.SearchQuery, line string, now time.Time) error {
 	var words strings.Builder
 	for {
@@ -37,8 +37,8 @@ func Parse(q *chat.SearchQuery, line string, now time.Time) error {
 	}
 }
 
-// dayEnd returns where the value of a filter ends that is line[from:to] so far. A day may have more
-// words, as in on:14 de novembro de 2023.
+// dayEnd returns the end offset of a date filter's value, whose first word is line[from:to]. A date may span
+// several words, as in on:14 de novembro de 2023.
 func dayEnd(line string, from, to int, now time.Time) int {
 	const moreWords = 4
 	for _, word := range slices.Backward(nextWord.FindAllStringIndex(line[to:], moreWords)) {
@@ -49,8 +49,8 @@ func dayEnd(line string, from, to int, now time.Time) int {
 	return to
 }
 
-// Filter sets one of the filters from, has, since, until and on. The last three name a day in the
-// time zone of now, and include it.
+// Filter sets the filter "from", "has", "since", "until" or "on" in q. The last three take an inclusive date
+// in now's time zone.
 func Filter(q *chat.SearchQuery, name, value string, now time.Time) error {
 	switch name {
 	case "from":

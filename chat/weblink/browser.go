@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// ForBrowser returns a web address in the form in which another program may get it. It refuses all
-// schemes but http and https. The result is ASCII without spaces and double quotes: Windows replaces
-// some letters in a command with the marks that they look like, such as U+02BA with a double quote.
+// ForBrowser returns link as a URL that is safe to pass to another program. It accepts only http and https.
+// The result is ASCII without spaces or double quotes, because Windows maps some characters in a command line
+// to similar ASCII punctuation, such as U+02BA to a double quote.
 func ForBrowser(link string) (*url.URL, error) {
 	var b strings.Builder
 	for i, c := range []byte(link) {

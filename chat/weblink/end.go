@@ -70,21 +70,21 @@ func followsLink(link string, r rune) bool {
 		return strings.Count(link, "]") >= strings.Count(link, "[")
 	case r < utf8.RuneSelf:
 		return strings.ContainsRune(sentenceMarks, r)
-	case unicode.Is(unicode.Join_Control, r): // it is part of an emoji, unless it follows the mark of a letter
+	case unicode.Is(unicode.Join_Control, r): // part of an emoji, unless it follows a combining mark
 		before, _ := utf8.DecodeLastRuneInString(link)
 		return !unicode.IsMark(before) || unicode.Is(unicode.Variation_Selector, before)
 	}
 	return unicode.In(r, unicode.P, unicode.S, unicode.Variation_Selector) && !closesQuote(r)
 }
 
-// withoutItalics returns link without a "__" at its end that closes italics which the text before it has opened.
-// Other underscores belong to the address, as in the ids of videos.
+// withoutItalics strips a trailing "__" from link if it closes italics opened in before. Other underscores
+// are part of the address, as in video IDs.
 func withoutItalics(before, link string) string {
 	bare, closes := strings.CutSuffix(link, "__")
 	if !closes {
 		return link
 	}
-	before = before[max(len(before)-maxLinkBytes, 0):] // keeps the time for a text with many links linear
+	before = before[max(len(before)-maxLinkBytes, 0):] // avoid quadratic time on a text with many links
 	if strings.Count(before[strings.LastIndexByte(before, '\n')+1:], "__")%2 == 0 {
 		return link
 	}

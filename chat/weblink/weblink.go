@@ -1,4 +1,4 @@
-// Package weblink finds the addresses in a text that are safe to click on.
+// Package weblink finds the URLs in a text that are safe to make clickable.
 package weblink
 
 import (
@@ -10,7 +10,7 @@ import (
 // maxLinkBytes is the longest address that can be clicked.
 const maxLinkBytes = 2048
 
-// InviteScheme begins a link that asks to join a room.
+// InviteScheme is the URL scheme of room invites.
 const InviteScheme = "tertulia:"
 
 // In returns the addresses in a text.
@@ -24,7 +24,7 @@ func In(text string) (all []string) {
 	return all
 }
 
-// At returns the address that begins at byte i of text, or "". The next one may begin length bytes further on.
+// At returns the URL that starts at byte i of text, or "". The caller should continue scanning at i+length.
 func At(text string, i int) (length int, address string) {
 	if !isWordByte(text[i]) {
 		return 1, ""
@@ -39,9 +39,8 @@ func At(text string, i int) (length int, address string) {
 	return length - (len(address) - len(link)), link
 }
 
-// linkAt finds the address that s, which begins with a word, begins with. It is
-// "" when there is none that can be clicked; then length is how much of s is not
-// to be looked at again.
+// linkAt returns the clickable URL at the start of s, which must start with a letter or digit. If there is
+// none, address is "" and length is the number of bytes to skip.
 func linkAt(s string) (length int, address string) {
 	for _, scheme := range []string{"https://", "http://", InviteScheme} {
 		if len(s) > len(scheme) && strings.EqualFold(s[:len(scheme)], scheme) {
@@ -51,9 +50,8 @@ func linkAt(s string) (length int, address string) {
 	return bareLink(s)
 }
 
-// schemeLink finds an address that names its scheme. One that names a user
-// before the host, or whose host has letters beyond ASCII, can pass for another
-// and cannot be clicked.
+// schemeLink parses a URL with an explicit scheme. It rejects user info and non-ASCII hosts, which could be
+// used to spoof another site.
 func schemeLink(s, scheme string) (length int, address string) {
 	length = max(linkEnd(s, len(scheme)), len(scheme))
 	rest := s[len(scheme):length]
@@ -61,7 +59,7 @@ func schemeLink(s, scheme string) (length int, address string) {
 		return length, ""
 	}
 	if scheme == InviteScheme {
-		const leastInvite = 8 // fewer letters are somebody's words
+		const leastInvite = 8 // anything shorter is probably ordinary text
 		if len(rest) < leastInvite {
 			return length, ""
 		}
@@ -77,9 +75,8 @@ func schemeLink(s, scheme string) (length int, address string) {
 	return length, s[:length]
 }
 
-// Endings of hosts. Those that also end names of files, or are words that may
-// follow a full stop without a space, need more to tell a link: www. in front or
-// a path behind.
+// Top-level domains recognized in links without a scheme. The second set could also be file extensions, or
+// words typed right after a period, so they need a "www." prefix or a path.
 var (
 	surely  = endings("com org net edu gov de uk fr br nl ch dk cz jp cn kr ru ua mx au nz")
 	perhaps = endings("app ai at be ca cc cl cloud co dev es eu fi fm gg gr ie il in info io is it me no page pl pt rs se sh site so to tv us za")
@@ -127,8 +124,8 @@ func cutLast(s, sep string) (before, after string, found bool) {
 	return s, "", false
 }
 
-// mayPrecedeLink says that an address can begin behind r: r belongs to no other
-// word, and to no address.
+// mayPrecedeLink reports whether a URL can start after r, that is, r is not part of a word or another
+// address.
 func mayPrecedeLink(r rune) bool {
 	return r == utf8.RuneError || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(`@/\.-_=&%`, r)
 }

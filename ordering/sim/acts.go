@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering/room"
 )
 
-// play runs the acts. A panic counts as a failure.
+// play runs the phases ("acts") of the simulation in order. A panic counts as a failure.
 func (w *World) play() {
 	defer func() {
 		if p := recover(); p != nil {
@@ -25,7 +25,7 @@ func (w *World) play() {
 	}
 }
 
-// foundRoom is the first act.
+// foundRoom is the first phase: it creates the room and admits the initial members.
 func (w *World) foundRoom() {
 	creator := w.creator()
 	creator.start()
@@ -51,7 +51,7 @@ func (w *World) creator() *node {
 	return w.nodes[slices.IndexFunc(w.nodes, func(n *node) bool { return n.creator })]
 }
 
-// admit has the creator admit n, and tries again until that is durable.
+// admit makes the creator admit n, retrying every second until the admission is persisted.
 func (w *World) admit(n *node) {
 	c := w.creator()
 	switch {
@@ -63,7 +63,7 @@ func (w *World) admit(n *node) {
 	w.after(time.Second, func() { w.admit(n) })
 }
 
-// writeUnderFaults is the second act.
+// writeUnderFaults is the second phase: nodes post messages while faults are injected.
 func (w *World) writeUnderFaults() {
 	w.act++
 	w.planFaults()
@@ -75,7 +75,8 @@ func (w *World) writeUnderFaults() {
 	w.run(w.plan.safety, nil)
 }
 
-// talk has one node write a run of 1 to 8 messages. Some are also handed to another node.
+// talk makes a random node post 1 to 8 messages. Sometimes they are also submitted to a second node, to test
+// deduplication.
 func (w *World) talk() {
 	n := w.nodes[w.load.IntN(len(w.nodes))]
 	other := w.nodes[w.load.IntN(len(w.nodes))]
@@ -96,13 +97,13 @@ func (w *World) talk() {
 	}
 }
 
-// draft returns the message with the given number, as a client hands it to the node.
+// draft returns test message number, stamped by a client for submission to n.
 func (w *World) draft(n *node, number int) room.Draft {
 	text := fmt.Sprintf("word %d", number)
 	return room.Draft{Kind: ordering.LineMessage, Body: []byte(text), Client: w.lab.stamp(w.room, n.self.Device, number%3, text)}
 }
 
-// healSome is the third act.
+// healSome is the third phase: it repairs only a majority of the nodes and checks that they converge (U8).
 func (w *World) healSome() {
 	w.act++
 	w.atHandOver = nil
@@ -120,11 +121,11 @@ func (w *World) healSome() {
 		return
 	}
 	writers, lingering := healed, w.lingering()
-	if len(lingering) > 0 { // a message of each would bring all entries of removed members to everybody (H6)
+	if len(lingering) > 0 { // if all wrote, the removed members' entries would reach everyone (H6)
 		writers = healed[:1]
 	}
 	w.isolate(r, slices.Concat(healed, lingering))
-	w.run(time.Second, nil) // the healed nodes start
+	w.run(time.Second, nil) // let the healed nodes start
 	for _, n := range writers {
 		w.messages++
 		n.say("after", w.draft(n, w.messages))
@@ -133,7 +134,7 @@ func (w *World) healSome() {
 	w.stats.Healed = w.await("U8", 30*time.Second+2*w.hold()+2*w.stable(), func() string { return w.disagreement(healed) })
 }
 
-// healAll is the last act.
+// healAll repairs all nodes and links, then checks that the nodes converge and elect the right leader.
 func (w *World) healAll() {
 	w.act++
 	for _, n := range w.lingering() {
@@ -153,8 +154,8 @@ func (w *World) healAll() {
 	w.stats.Led = w.await("P-7", w.maxTakeover(), func() string { return w.wrongLeader(all) })
 }
 
-// await lets time pass until missing returns "", and returns how long that took. After
-// most, the world fails.
+// await runs the simulation until missing returns "" and returns the elapsed time. If that takes longer than
+// most, it reports a violation of invariant.
 func (w *World) await(invariant string, most time.Duration, missing func() string) time.Duration {
 	began := w.now
 	if !w.run(most, func() bool { return missing() == "" }) && w.fail == nil {

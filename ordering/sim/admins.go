@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering/room"
 )
 
-// chooseOlder chooses members whose program does not know the decisions of administrators. The
-// others must bear them: they have the same order, and nothing that older members say is lost.
+// chooseOlder picks nodes to simulate an older version that ignores administrators' decisions. All nodes must
+// still reach the same order and lose no messages.
 func (w *World) chooseOlder() {
 	r := dice(w.opt.Seed, ofOlder)
 	if !w.faults.Has(Admins) || w.faults.Has(Class) || r.IntN(3) > 0 {
@@ -21,7 +21,7 @@ func (w *World) chooseOlder() {
 	}
 }
 
-// mistake returns the mistake that a node makes.
+// mistake returns the deliberate bug injected into n's core, if any.
 func (n *node) mistake() mutant.Mutant {
 	if n.older {
 		return mutant.IgnoreDecisions
@@ -29,7 +29,7 @@ func (n *node) mistake() mutant.Mutant {
 	return n.w.opt.Mutant
 }
 
-// anyOlder reports whether a node has an older program.
+// anyOlder reports whether any node simulates an older version.
 func (w *World) anyOlder() bool {
 	for _, n := range w.nodes {
 		if n.older {
@@ -39,7 +39,7 @@ func (w *World) anyOlder() bool {
 	return false
 }
 
-// admins returns the nodes that run and are administrators, as far as they know.
+// admins returns the running nodes that are administrators according to their own graph.
 func (w *World) admins() (list []*node) {
 	for _, n := range w.nodes {
 		if n.runs() && n.core != nil && !n.leaving && n.isAdmin(n) {
@@ -49,15 +49,15 @@ func (w *World) admins() (list []*node) {
 	return list
 }
 
-// isAdmin reports whether a node knows another one as an administrator.
+// isAdmin reports whether m is an administrator according to n's graph.
 func (n *node) isAdmin(m *node) bool { return n.core.Graph().IsAdmin(m.self.Device) }
 
-// decides has an administrator write a decision about a member.
+// decides makes n write an admin decision that targets the node about.
 func (n *node) decides(deed ordering.Deed, about *node) {
 	n.decidesOn(ordering.Decision{Deed: deed, Device: about.self.Device, Name: about.name()})
 }
 
-// unlinks has a member remove another one with the consent that this one gave to holder.
+// unlinks makes n remove gone as a linked device, using a consent that gone signed for holder.
 func (n *node) unlinks(gone, holder *node) {
 	consent := ordering.SignConsent(n.w.lab.devices[gone.i], holder.self.Device)
 	n.decidesOn(ordering.Decision{Deed: ordering.Expel, Device: gone.self.Device, Name: gone.name(), Consent: consent})
@@ -71,8 +71,8 @@ func (n *node) decidesOn(d ordering.Decision) {
 		room.Draft{Kind: ordering.LineDecision, Body: d.Encode(), Client: stamp})
 }
 
-// decide has an administrator decide something. Sometimes the other one strikes back before it
-// can know.
+// decide makes an administrator take a random action. Sometimes a demoted target concurrently demotes that
+// administrator too.
 func (s *strike) decide() {
 	admins := s.admins()
 	if len(admins) == 0 {
@@ -98,7 +98,7 @@ func (s *strike) decide() {
 	case 5:
 		s.expel(n, m)
 	case 6:
-		if s.opt.Ordering == Mixed && !s.anyOlder() { // an older leader would not know of it
+		if s.opt.Ordering == Mixed && !s.anyOlder() { // an older leader would ignore the mode change
 			n.decidesOn(ordering.Decision{Deed: ordering.Reorder, Mode: ordering.Mode(1 + s.k%2)})
 		}
 	case 7:
@@ -110,8 +110,8 @@ func (s *strike) decide() {
 	}
 }
 
-// expel has m removed by the administrator n, or by another device of its person. Of the creator, that one shows
-// a consent which n got.
+// expel removes m, either through the administrator n or through a linked device. If m is the creator, the
+// linked device presents a consent issued to n instead of to itself.
 func (s *strike) expel(n, m *node) {
 	linked := s.nodes[(m.i+1+s.k%2)%len(s.nodes)]
 	unlinks := s.k%3 == 0 && linked != m && linked.runs() && linked.core != nil && !linked.older && !linked.leaving &&
@@ -129,8 +129,8 @@ func (s *strike) expel(n, m *node) {
 	}
 }
 
-// readmitter returns the node that readmits removed members: the creator or, in some worlds, another
-// administrator. Older programs only know the creator's right.
+// readmitter returns the node that should readmit n: an administrator that has seen the removal, or else the
+// creator. Older versions accept readmissions only from the creator.
 func (w *World) readmitter(n *node) *node {
 	if admins := w.admins(); len(admins) > 0 && !w.anyOlder() {
 		a := admins[n.i%len(admins)]
@@ -141,7 +141,7 @@ func (w *World) readmitter(n *node) *node {
 	return w.creator()
 }
 
-// checkAdmins checks what the creator decides about administrators: it always counts (H6).
+// checkAdmins checks that the creator's decisions about administrators always prevail on n (H6).
 func (c *canon) checkAdmins(n *node) {
 	w := n.w
 	if n.older || !w.faults.Has(Admins) {
@@ -165,7 +165,8 @@ func (c *canon) checkAdmins(n *node) {
 	}
 }
 
-// ruling is a decision about a member. The creator's removals count as such, too.
+// ruling is an admin decision with its entry and causal past. The creator's Remove entries are treated as
+// decisions too.
 type ruling struct {
 	ordering.Decision
 	*ordering.Entry
@@ -196,8 +197,7 @@ func (c *canon) decisions(n *node) (r rulings) {
 	return r
 }
 
-// against reports whether the creator took away a member's rights without knowledge of an entry
-// that did not know of that either.
+// against reports whether the creator removed or demoted d concurrently with the decision of.
 func (r *rulings) against(d ordering.DeviceKey, of *ruling) bool {
 	for _, x := range r.all {
 		takes := x.Deed == ordering.Expel || x.Deed == ordering.Withdraw
@@ -208,8 +208,8 @@ func (r *rulings) against(d ordering.DeviceKey, of *ruling) bool {
 	return false
 }
 
-// justify reports whether there is such a decision about a device, by the creator or by a member
-// to which the creator did not object meanwhile.
+// justify reports whether some decision applies deed to d without being overridden by a concurrent decision
+// of the creator.
 func (r *rulings) justify(d ordering.DeviceKey, deed ordering.Deed) bool {
 	for i := range r.all {
 		x := &r.all[i]
@@ -220,7 +220,7 @@ func (r *rulings) justify(d ordering.DeviceKey, deed ordering.Deed) bool {
 	return false
 }
 
-// consented reports whether a device was removed by one to which it gave its consent.
+// consented reports whether d was removed by a linked device holding its consent.
 func (r *rulings) consented(d ordering.DeviceKey) bool {
 	return slices.ContainsFunc(r.all, func(x ruling) bool { return x.Decision.Device == d && x.Consented() })
 }
@@ -250,8 +250,8 @@ func (c *canon) appointed(past map[ordering.Hash]*ordering.Entry, d ordering.Dev
 	return false
 }
 
-// othersDecided reports whether an administrator other than the creator removed or readmitted a
-// device. The final list does not know of such removals.
+// othersDecided reports whether d was removed by an administrator other than the creator, or was readmitted.
+// The final list does not track such removals.
 func (c *canon) othersDecided(d ordering.DeviceKey) bool {
 	for _, e := range c.entries {
 		gone, removes := e.Removes()

@@ -7,16 +7,17 @@ import (
 	"tertulia/ordering/room"
 )
 
-// Story gives meaning to the entries of a world, for tests of the layers above the core.
+// Story supplies and observes the entries of a simulation, so that layers above the core can be tested.
 type Story interface {
-	// Write returns what a person writes next at a node.
+	// Write returns the next entry for node to post.
 	Write(node int, in ordering.RoomID, at ordering.DeviceKey) room.Draft
-	// Commit is told what a node makes durable.
+	// Commit is called with each batch that node persists.
 	Commit(node int, r *room.Ready)
 }
 
-// Apart plays a world whose nodes write some entries together, and more while all links are cut. Then the links
-// come back one by one, and all nodes must agree. There are no other faults.
+// Apart simulates a full partition. The nodes write together entries while connected, then apart entries with
+// all links cut. The links are then restored one by one, and all nodes must converge. No other faults are
+// injected.
 func (l *Lab) Apart(opt Options, s Story, together, apart int) Outcome {
 	opt.Faults = new(Faults)
 	w := l.begin(opt)

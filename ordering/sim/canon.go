@@ -8,23 +8,23 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// canon is the canonical history. The first replica that makes something final or
-// committed extends it, and all others are compared with it.
+// canon is the canonical history against which replicas are checked. The first replica to finalize an entry
+// or commit a record extends it, and all others must match.
 type canon struct {
-	entries map[ordering.Hash]*ordering.Entry  // ever on any disk
-	firstAt map[ordering.EntryID]ordering.Hash // of two branches, the one that was on a disk first
+	entries map[ordering.Hash]*ordering.Entry  // every entry ever stored on any disk
+	firstAt map[ordering.EntryID]ordering.Hash // the first entry stored under each ID, to detect forks
 	judged  map[ordering.Hash]bool             // Admit entries that were checked
 
 	order   []slot
 	fates   map[ordering.EntryID]fate
 	emitted map[ordering.EntryID]ordering.Hash
-	lost    map[ordering.Hash]bool             // passed over for another branch
-	stamps  map[linear.Digest]ordering.EntryID // of shown messages
+	lost    map[ordering.Hash]bool             // entries discarded in favor of another branch
+	stamps  map[linear.Digest]ordering.EntryID // client stamps of shown messages
 
-	records   map[place]*record       // ever on any disk
+	records   map[place]*record       // every log record ever stored on any disk
 	committed map[uint64]*record      // by index
 	confs     []confAt                // ascending by index
-	origins   map[ordering.Origin]int // the bit of each in record.on
+	origins   map[ordering.Origin]int // each origin's bit position in record.on
 
 	leaders map[uint64]*node // by term
 	reign   reign
@@ -42,7 +42,7 @@ func newCanon() *canon {
 	}
 }
 
-// branch returns a history that goes its own way from here on. Both have the same entries.
+// branch returns a copy of c that can diverge from it. The two still share their entries.
 func (c *canon) branch() *canon {
 	b := *c
 	b.order, b.confs = slices.Clone(c.order), slices.Clone(c.confs)
@@ -61,8 +61,8 @@ func (n *node) history() *canon {
 	return n.w.canon
 }
 
-// checkEntry checks an entry that is on n's disk now. With beside, it is not on the branch
-// that n held first.
+// checkEntry checks an entry that n has just stored. beside means that it is on a fork branch other than the
+// one n received first.
 func (c *canon) checkEntry(n *node, e *ordering.Entry, beside bool) {
 	w := n.w
 	c.entries[e.Hash()] = e
@@ -102,7 +102,7 @@ func (c *canon) checkEntry(n *node, e *ordering.Entry, beside bool) {
 	c.checkAdmit(n, e)
 }
 
-// bit returns the bit that stands for an origin.
+// bit returns o's mask in bit sets of origins.
 func (c *canon) bit(o ordering.Origin) uint64 {
 	i, ok := c.origins[o]
 	if !ok {

@@ -5,7 +5,7 @@ import (
 	"tertulia/ordering/room"
 )
 
-// resumed checks that a new core has the state of its disk.
+// resumed checks that a restarted core matches its disk.
 func (c *canon) resumed(n *node) {
 	o := n.core.Order()
 	if o.FinalIndex != n.disk.index {
@@ -17,7 +17,7 @@ func (c *canon) resumed(n *node) {
 	n.leading = false
 }
 
-// ended notes that a core has ended.
+// ended records that n's core has stopped.
 func (c *canon) ended(n *node) {
 	n.leading, n.lostAt = false, -1
 	n.w.moved = true
@@ -47,7 +47,7 @@ func (c *canon) event(n *node, e room.Event) {
 	}
 }
 
-// look checks the leader and the limits after the core may have changed.
+// look checks the leadership invariants and queue limits after n's core may have changed.
 func (c *canon) look(n *node) {
 	w := n.w
 	o := n.core.Order()

@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering"
 )
 
-// disagreement says what is missing until the nodes agree and everything that they hold is
-// final; "" if nothing is.
+// disagreement describes why nodes have not yet converged with all their entries final. It returns "" if they
+// have.
 func (w *World) disagreement(nodes []*node) string {
 	want := make(ordering.Vector)
 	for _, n := range nodes {
@@ -25,7 +25,7 @@ func (w *World) disagreement(nodes []*node) string {
 				continue // only one branch becomes final
 			}
 			if w.mayFork(o) && slices.Contains(n.core.Graph().Forks(), o) {
-				seq = n.disk.emitted[o].Seq // the longer branch may be the one that is passed over
+				seq = n.disk.emitted[o].Seq // the longer branch may be the discarded one
 			}
 			if m := w.find(o.Device); m != nil && !m.leaving {
 				want[o] = max(want[o], seq)
@@ -95,8 +95,7 @@ func (c *canon) checkAgreement(w *World, nodes []*node) {
 	}
 }
 
-// wrongLeader says why the highest voter does not lead, or which node does not know it;
-// "" if it leads and all know it.
+// wrongLeader returns "" if all nodes follow the highest-ranking voter, and otherwise describes the problem.
 func (w *World) wrongLeader(nodes []*node) string {
 	confs := w.canon.newestConfs(1)
 	if len(confs) == 0 {
@@ -126,8 +125,8 @@ func (w *World) wrongLeader(nodes []*node) string {
 	return ""
 }
 
-// maxTakeover returns how long the highest voter may take until it leads: the seats must
-// be settled, and T_hold grows up to 10 min with each flap.
+// maxTakeover returns the time allowed for the highest-ranking voter to become leader. The voter set must
+// stabilize first, and the takeover delay T_hold backs off to 10 min on a flapping link.
 func (w *World) maxTakeover() time.Duration {
 	mayHaveFlapped := w.troubled || w.faults&^Faults(0).With(Walls, Repeat, Join, Double, Unruly, Stall) != 0
 	if mayHaveFlapped {

@@ -14,22 +14,21 @@ import (
 type epochal struct {
 	views    map[uint64]view            // by epoch
 	cuts     map[uint64]ordering.Vector // by epoch
-	stable   map[uint64]ordering.Vector // natives that became final by L6, by epoch
-	newest   uint64                     // epoch in the committed records
-	read     uint64                     // records that were read for that
-	on       map[ordering.Hash]uint64   // the origins on whose disks an entry ever was, as a set of bits
+	stable   map[uint64]ordering.Vector // view entries made final by acknowledgements (L6), by epoch
+	newest   uint64                     // latest epoch in the committed records
+	read     uint64                     // index of the last record that readEpochs scanned
+	on       map[ordering.Hash]uint64   // per entry, bit set of the origins that ever stored it
 	promises map[ordering.Origin][]promise
 	seals    map[uint64]map[ordering.Origin]diskSeal // by epoch
 }
 
-// view is the mode and the view of an epoch.
+// view holds an epoch's ordering mode and participants.
 type view struct {
 	mode    ordering.Mode
 	members []ordering.Origin
 }
 
-// promise is the promise of an Ack: the author's entries after seq own have a ts above clock
-// (L4).
+// promise is the guarantee implied by an Ack: the sender's entries with seq > own will have ts > clock (L4).
 type promise struct{ own, clock uint64 }
 
 func newEpochal() epochal {
@@ -39,8 +38,8 @@ func newEpochal() epochal {
 	}
 }
 
-// checkPromises checks an entry on n's disk against the promises of its author (L-1). An
-// entry that a replica writes on a disk that was set back never leaves that disk.
+// checkPromises checks that an entry written by n respects n's earlier Acks (L-1). A rolled-back replica is
+// exempt, because its new entries never leave its disk.
 func (c *canon) checkPromises(n *node, e *ordering.Entry) {
 	c.epochal.on[e.Hash()] |= c.bit(n.self)
 	if n.self != e.Origin || n.setback || n.lies {
@@ -53,8 +52,8 @@ func (c *canon) checkPromises(n *node, e *ordering.Entry) {
 	}
 }
 
-// checkAck checks that an Ack claims no more than the disk (L-6, L-1) and the seal (L-5), and
-// notes its promise.
+// checkAck checks that an Ack claims no more than n has stored (L-6, L-1) or sealed (L-5), and records the
+// Ack's promise.
 func (c *canon) checkAck(n *node, a *ordering.Ack) {
 	w, x := n.w, &c.epochal
 	v, known := x.views[a.Epoch]
@@ -94,7 +93,7 @@ func (c *canon) checkAck(n *node, a *ordering.Ack) {
 	}
 }
 
-// checkSealOK checks that a SealOK has the seal that is on disk (L-5).
+// checkSealOK checks that a SealOK matches the seal that n has persisted (L-5).
 func (c *canon) checkSealOK(n *node, m *ordering.SealOK) {
 	first, sealed := c.epochal.seals[m.Epoch][n.self]
 	if !sealed || !slices.Equal(first.have, m.Have) {
@@ -105,7 +104,7 @@ func (c *canon) checkSealOK(n *node, m *ordering.SealOK) {
 	}
 }
 
-// checkTips checks that the ends of chains that n claims to have are on its disk.
+// checkTips checks that n has stored the chain tips that it reports.
 func (c *canon) checkTips(n *node, epoch uint64, have []ordering.Tip) {
 	v := c.epochal.views[epoch]
 	if len(have) != len(v.members) {
@@ -119,7 +118,7 @@ func (c *canon) checkTips(n *node, epoch uint64, have []ordering.Tip) {
 	}
 }
 
-// diskSeal is the seal on a disk, read without package lamport.
+// diskSeal is a persisted epoch seal, decoded independently of package lamport.
 type diskSeal struct {
 	epoch, clock uint64
 	have         []ordering.Tip
@@ -147,8 +146,7 @@ func parseSeal(b []byte) (s diskSeal, err error) {
 	return s, nil
 }
 
-// checkEpochCommit checks what a commit changes about Lamport epochs. It is on the disk
-// already.
+// checkEpochCommit checks the Lamport invariants for the commit r, which n has already persisted.
 func (c *canon) checkEpochCommit(n *node, r *room.Ready) {
 	w, x := n.w, &c.epochal
 	if n.disk.mark != nil {
@@ -179,7 +177,8 @@ func (c *canon) checkEpochCommit(n *node, r *room.Ready) {
 	c.readEpochs(w)
 }
 
-// checkNative checks an entry that n has made final, if it is a native of a Lamport epoch.
+// checkNative checks the order and replication of a newly final entry, if its author is in the view of a
+// Lamport epoch.
 func (c *canon) checkNative(n *node, f *linear.Final) {
 	w, x := n.w, &c.epochal
 	v, known := x.views[f.Epoch]
@@ -199,7 +198,7 @@ func (c *canon) checkNative(n *node, f *linear.Final) {
 		n.disk.native = k
 	}
 	if n.disk.open != f.Epoch {
-		return // it may be final by the cut
+		return // the epoch is closed, so its cut may have made the entry final
 	}
 	for _, q := range v.members {
 		if liar := w.find(q.Device); x.on[f.Hash]&c.bit(q) == 0 && (liar == nil || !liar.lies) {
@@ -215,8 +214,8 @@ func (c *canon) checkNative(n *node, f *linear.Final) {
 	}
 }
 
-// readEpochs reads the newly committed records, and checks that the cut of an epoch covers
-// all natives that became final in it (L-4).
+// readEpochs scans the newly committed records and checks that each epoch's cut covers all view entries that
+// became final in it (L-4).
 func (c *canon) readEpochs(w *World) {
 	x := &c.epochal
 	for r := c.committed[x.read+1]; r != nil; r = c.committed[x.read+1] {
@@ -240,8 +239,8 @@ func (c *canon) readEpochs(w *World) {
 	}
 }
 
-// emittedAs reports whether the final list on the disk has exactly these ends of chains. In
-// a Lamport epoch, two lists may have applied the same records and still differ.
+// emittedAs reports whether the emitted chain tips on d are exactly list. Comparing log positions is not
+// enough, since in a Lamport epoch entries become final without records.
 func (d *disk) emittedAs(list []ordering.Ref) bool {
 	for _, e := range list {
 		if d.emitted[e.Origin] != e {
@@ -265,7 +264,7 @@ func (c *canon) checkEpoch(n *node, r *control.Record) {
 	for o, seal := range x.seals[e.Base] {
 		covered := true
 		for i, t := range seal.have {
-			covered = covered && (t.Seq <= cut[of[i]] || w.mayFork(of[i])) // a forked chain is cut where the branches part
+			covered = covered && (t.Seq <= cut[of[i]] || w.mayFork(of[i])) // a forked chain is cut at the fork
 		}
 		if covered && slices.Contains(voters, o) {
 			sealed++

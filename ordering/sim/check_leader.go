@@ -7,24 +7,24 @@ import (
 )
 
 const (
-	maxStepDown = 2 * time.Second         // P-9
-	meetWait    = time.Second             // after connecting, until each knows whom the other follows
-	timerGrace  = 500 * time.Millisecond  // for late timers and drift
-	steadyAfter = 1500 * time.Millisecond // a leader that a majority has heard for so long must not be replaced (P-8)
-	maxLag      = 2500 * time.Millisecond // of a voter that takes over (P-6)
+	maxStepDown = 2 * time.Second         // for a leader that lost its majority (P-9)
+	meetWait    = time.Second             // time for newly connected peers to exchange their leader
+	timerGrace  = 500 * time.Millisecond  // tolerance for late timers and clock drift
+	steadyAfter = 1500 * time.Millisecond // a leader with a majority for this long must not be replaced (P-8)
+	maxLag      = 2500 * time.Millisecond // allowed replication lag of a transfer's target (P-6)
 	maxHandOver = 5 * time.Second         // from a transfer until another voter leads
 )
 
-// reign is about the newest leader.
+// reign tracks the most recent leader.
 type reign struct {
 	of    *node
 	term  uint64
-	since time.Duration // a majority has heard it without a break since then; -1: none hears it now
+	since time.Duration // start of its unbroken contact with a majority; -1 if none now
 }
 
-// checkTransfer checks that a leader hands over to a higher voter only if that voter is
-// caught up and was heard for T_hold (B8, P-6). A leader that is about to stop, or was
-// removed from the room, need not wait. Nor does one that may not vote in a class.
+// checkTransfer checks that a leader transfers to a higher-ranking voter only if that voter is caught up and
+// has been reachable for T_hold (B8, P-6). A leader that is stopping, was removed or is no longer eligible to
+// vote need not wait.
 func (c *canon) checkTransfer(n, to *node) {
 	w := n.w
 	if n.wasUnfit || n.leaving || !n.core.Graph().Keeps(n.self.Device) || !n.entitles(n) || to.rank(n) < 0 {
@@ -32,24 +32,24 @@ func (c *canon) checkTransfer(n, to *node) {
 	}
 	side := &n.sides[to.i]
 	heard := w.now - side.since
-	if side.suspected && side.since >= n.lookedAt || side.lostAt > n.decided { // it has decided before the suspicion, or before the loss
+	if side.suspected && side.since >= n.lookedAt || side.lostAt > n.decided { // decided before the voter was suspected or lost
 		heard = side.lasted
 	}
 	stuck := max(n.stall, n.stuckUntil())
-	heldUp := stuck > 0 && w.now-stuck < w.hold() // by its disk, so the core learned late that the voter was lost and returned
+	heldUp := stuck > 0 && w.now-stuck < w.hold() // a disk stall hid the voter's reconnection from the core
 	if least := w.hold() - w.hold()/20; heard < least && !heldUp {
 		w.failf(n.i, "P-6", "hands over to n%d, which it has heard for %s; T_hold is %s", to.i, heard, w.hold())
 	}
 	if n.continued > 0 && n.continued > w.now-maxLag || stuck > 0 && stuck > w.now-timerGrace {
-		return // its newest records could not be sent yet
+		return // the leader could not send its newest records yet
 	}
 	if had := n.disk.committedBefore(w.now - maxLag); to.disk.last() < had {
 		w.failf(n.i, "P-6", "hands over to n%d, which has %d records; %d were committed %s ago", to.i, to.disk.last(), had, maxLag)
 	}
 }
 
-// watchQuorum notes which leaders have lost their majority (P-9), and whether a majority
-// hears the newest leader (P-8). It is called when links or leaders have changed.
+// watchQuorum records which leaders have lost their majority (P-9), and whether the newest leader is in
+// contact with one (P-8). It is called when links or leaders change.
 func (w *World) watchQuorum() {
 	for _, n := range w.nodes {
 		if !n.leading || !n.runs() || w.quorumOf(n) {
@@ -70,15 +70,15 @@ func (w *World) watchQuorum() {
 	}
 }
 
-// checkStepDown checks P-9 for a leader that lost its majority at the given time.
+// checkStepDown checks that n has stepped down in time after losing its majority at time then (P-9).
 func (w *World) checkStepDown(n *node, then time.Duration) {
 	if n.lostAt != then || then < 0 || !n.leading || !n.runs() {
 		return
 	}
 	if w.now-then < maxStepDown+timerGrace+w.plan.lazy {
-		return // planned for an earlier loss
+		return // this check was scheduled for an earlier loss
 	}
-	if n.busy || n.stall > w.now-maxStepDown { // held up by its disk
+	if n.busy || n.stall > w.now-maxStepDown { // stalled by its disk
 		w.after(maxStepDown, func() { w.checkStepDown(n, then) })
 		return
 	}
@@ -95,8 +95,8 @@ func (w *World) quorumOf(n *node) bool {
 	})
 }
 
-// heard reports whether n and a majority of the voters hear each other directly, and for so long that
-// each knows whom the other follows: the messages that say so may be lost at first.
+// heard reports whether n has had direct, healthy connections to a majority of the voters for at least
+// meetWait. The wait allows for the loss of the first status messages.
 func (w *World) heard(n *node) bool {
 	return decodeConf(n.disk.control.Conf).majority(func(o ordering.Origin) bool {
 		m := w.owner(o)
@@ -109,12 +109,12 @@ func (w *World) heard(n *node) bool {
 	})
 }
 
-// checkReplaced checks, when a node begins to lead, that the leader before was not heard
-// by a majority, or has handed over (P-8).
+// checkReplaced is called when n becomes leader. It checks that the previous leader lost contact with its
+// majority or transferred leadership (P-8).
 func (w *World) checkReplaced(n *node, term uint64) {
 	r := &w.canon.reign
 	if term < r.term {
-		return // it was frozen when it won, and replaces nobody
+		return // stale term: n was frozen when it won
 	}
 	old, since := r.of, r.since
 	*r = reign{of: n, term: term, since: -1}

@@ -11,7 +11,7 @@ import (
 	"tertulia/ordering/linear"
 )
 
-// slot is a place in the canonical final list.
+// slot is one item of the canonical final list.
 type slot struct {
 	id     ordering.EntryID
 	hash   ordering.Hash
@@ -26,7 +26,7 @@ type fate struct {
 	late  bool
 }
 
-// checkFinal checks an entry that is in the final list on n's disk now.
+// checkFinal checks an entry that n has just persisted as final.
 func (c *canon) checkFinal(n *node, f *linear.Final) {
 	w, d := n.w, n.disk
 	e := c.entries[f.Hash]
@@ -76,8 +76,8 @@ func (c *canon) checkFinal(n *node, f *linear.Final) {
 	c.fates[f.ID] = is
 }
 
-// checkRights checks that an entry is void exactly if its author is not a member at this
-// place of the final order.
+// checkRights checks that an entry is void (ignored) if and only if its author is not a member at that point
+// in the final order.
 func (c *canon) checkRights(n *node, f *linear.Final, e *ordering.Entry) {
 	w := n.w
 	void, known := c.applyRights(n.disk, e, w.creator().self.Device)
@@ -93,8 +93,9 @@ func (c *canon) checkRights(n *node, f *linear.Final, e *ordering.Entry) {
 	}
 }
 
-// applyRights reports whether an entry is void, and applies it to the members if not, or if it is an Admit. It
-// does not know them after a snapshot whose state no other disk has.
+// applyRights reports whether e is void, and applies its admission or removal to d's member set. An Admit
+// takes effect even if void. known is false if the member set was lost by installing a snapshot that matches
+// no other disk.
 func (c *canon) applyRights(d *disk, e *ordering.Entry, creator ordering.DeviceKey) (void, known bool) {
 	switch {
 	case e.Kind == ordering.KindGenesis:
@@ -111,7 +112,7 @@ func (c *canon) applyRights(d *disk, e *ordering.Entry, creator ordering.DeviceK
 				d.admitted[a.Device] = true
 			}
 		}
-	case ordering.KindRemove: // of the creator, who is always a member
+	case ordering.KindRemove: // only written by the creator, so never void
 		if a, err := ordering.DecodeRemove(e.Body); err == nil {
 			d.admitted[a.Device] = false
 		}
@@ -159,13 +160,13 @@ func (c *canon) checkShown(n *node, f *linear.Final, e *ordering.Entry) {
 	c.order = append(c.order, slot{id: f.ID, hash: f.Hash, order: f.OrderHash, stamp: stamp, source: f.Source})
 }
 
-// checkMark checks the mark, which is the state of the final list on disk.
+// checkMark checks n's mark, the persisted state of its linearizer.
 func (c *canon) checkMark(n *node) {
 	w, d := n.w, n.disk
 	if len(d.mark) == 0 {
 		return
 	}
-	s, err := linear.ParseState(append(slices.Clip(d.mark), 0, 0)) // a mark is a state without chains
+	s, err := linear.ParseState(append(slices.Clip(d.mark), 0, 0)) // a mark is an encoded state minus the chains
 	if err != nil {
 		w.failf(n.i, "U7", "the mark on disk cannot be read: %v", err)
 		return
@@ -206,7 +207,7 @@ func (c *canon) checkInstall(n *node, in *control.Install) {
 	for _, x := range in.Emitted {
 		o, seq := x.Origin, x.Seq
 		for k := seq + 1; k <= d.emitted[o].Seq; k++ {
-			if f := c.fates[ordering.EntryID{Origin: o, Seq: k}]; f.index > 0 { // what took no index is emitted again
+			if f := c.fates[ordering.EntryID{Origin: o, Seq: k}]; f.index > 0 { // only entries without an index may be emitted again
 				w.failf(n.i, "U6", "a snapshot sets %s back from %d to %d", w.who(o), d.emitted[o].Seq, seq)
 			}
 		}
@@ -219,7 +220,7 @@ func (c *canon) checkInstall(n *node, in *control.Install) {
 	}
 	d.native = ordering.Key{}
 	d.admitted = nil
-	for _, m := range w.nodes { // as on a disk with the same state
+	for _, m := range w.nodes { // copy the member set from a disk in the same state
 		if m.disk.applied == in.Saved.LinApplied && m.disk.admitted != nil && m.disk.emittedAs(in.Emitted) {
 			d.admitted = maps.Clone(m.disk.admitted)
 		}
