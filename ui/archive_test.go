@@ -45,7 +45,7 @@ func TestAHistoryIsExportedAndImportedAgain(t *testing.T) {
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(`"book.jsonl"`)
 	s.Press(phrase.ImportDo)
 	s.Until("the archive", func() bool { return s.win.shown.Room == "archive" && s.Reads(phrase.ImportMade) })
-	s.Said(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
+	s.WaitForCalls(n, "import", "import {\"index\":1}\n{\"tentative\":true}\n")
 }
 
 func TestANewcomerImportsFromTheFirstScreenAndUnderThePlus(t *testing.T) {

@@ -107,8 +107,8 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	test.Type(sheet.Caption, "!")
 	press(sheet.Caption, fyne.KeyReturn)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.Said(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
-	s.Said(n, "send", "send look!", "send ")
+	s.WaitForCalls(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
+	s.WaitForCalls(n, "send", "send look!", "send ")
 	if s.win.room.Editor.Field.Text != "" {
 		t.Errorf("the composer still has %q", s.win.room.Editor.Field.Text)
 	}
@@ -127,9 +127,9 @@ func TestAFileThatFailsStaysInTheSheetAndCancelSendsNothing(t *testing.T) {
 	s.Press(phrase.Send)
 	s.Until("the progress", func() bool { return sheet.Progress.Value == 1 })
 	s.Press(phrase.Cancel)
-	s.Said(n, "stopped", "stopped")
+	s.WaitForCalls(n, "stopped", "stopped")
 	press(s.win.room.Editor.Field, fyne.KeyReturn)
-	s.Said(n, "send", "send look")
+	s.WaitForCalls(n, "send", "send look")
 	if slices.ContainsFunc(s.win.shown.Messages, func(m chat.Message) bool { return m.File != nil }) {
 		t.Error("the file was sent")
 	}
@@ -146,8 +146,8 @@ func TestNoFileOfABatchIsSentBeforeADamagedOneIsWarnedOf(t *testing.T) {
 	}
 	s.Press(phrase.Send)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.Said(n, "send", "send ", "send ")
-	s.Said(n, "add file", "add file whole false", "add file cut false")
+	s.WaitForCalls(n, "send", "send ", "send ")
+	s.WaitForCalls(n, "add file", "add file whole false", "add file cut false")
 }
 
 // clickFile clicks on the file of a message in view.
@@ -171,11 +171,11 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 		}
 	}
 	s.clickFile("m/0")
-	s.Said(n, "fetch file", "fetch file m/0")
+	s.WaitForCalls(n, "fetch file", "fetch file m/0")
 	s.clickFile("m/1")
-	s.Said(n, "cancel file", "cancel file m/1")
+	s.WaitForCalls(n, "cancel file", "cancel file m/1")
 	s.clickFile("m/2")
-	s.Said(n, "fetch file", "fetch file m/0", "fetch file m/2")
+	s.WaitForCalls(n, "fetch file", "fetch file m/0", "fetch file m/2")
 	s.clickFile("m/3")
 	s.Until("it is saved", s.win.notice.Root.Visible)
 	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {

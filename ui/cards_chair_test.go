@@ -19,7 +19,7 @@ func TestTheMenuOfASpeakerNamesThem(t *testing.T) {
 	speakers.Chair = true
 	s := newMeeting(t, speakers)
 	v := s.win.shown.Cards.Docked[0]
-	s.win.room.Cards.Press(v, &cards.Draw(v, 300, cards.Look{}).Spots[1], fyne.Position{})
+	s.win.room.Cards.Press(v, &cards.Draw(v, 300, cards.LocalState{}).Spots[1], fyne.Position{})
 	if words := drawtest.WordsIn(s.win.win.Canvas().Overlays().Top()); !strings.Contains(words, "Leo") {
 		t.Errorf("the menu says %q", words)
 	}
@@ -40,8 +40,8 @@ func TestAVoteThatOpensComesIntoSightInTheSheet(t *testing.T) {
 	poll := cardOf(chat.CardPoll, "Lunch?", "soup", "salad")
 	poll.ID, poll.Until = "new", time.Now().Add(time.Minute)
 	s.node.change(func() { s.node.cards = append(s.node.cards, poll) })
-	s.Until("the vote", func() bool { return len(sheetstest.OnTop[*cards.Face](s)) == 3 })
-	face := sheetstest.OnTop[*cards.Face](s)[2]
+	s.Until("the vote", func() bool { return len(sheetstest.OnTop[*cards.Widget](s)) == 3 })
+	face := sheetstest.OnTop[*cards.Widget](s)[2]
 	if top := s.win.app.Driver().AbsolutePositionForObject(face).Y; top <= 0 || top+face.Size().Height > c.Size().Height {
 		t.Errorf("the vote begins at %v in a window of %v", top, c.Size())
 	}

@@ -173,7 +173,7 @@ func TestAClickVotesAndARefusalLeavesTheComposerEmpty(t *testing.T) {
 	s.node.change(func() { s.node.refuse = chat.Errorf(chat.CodeExpired, "Too late.") })
 	s.click("soup")
 	s.Until("the refusal", s.win.notice.Root.Visible)
-	s.win.room.Editor.Unsent(chat.Draft{Room: s.win.shown.Room, Text: "Lunch?", Card: &poll.CardSpec}, s.node.refuse)
+	s.win.room.Editor.RestoreUnsent(chat.Draft{Room: s.win.shown.Room, Text: "Lunch?", Card: &poll.CardSpec}, s.node.refuse)
 	s.win.room.Editor.Field.OnEditLast()
 	if d := s.win.room.Editor.Draft(); d.Text == "in words" || d.Text == "Lunch?" || d.Reply.ID == s.node.cards[0].ID {
 		t.Errorf("the composer has %+v", d)
@@ -212,7 +212,7 @@ func TestOneBarLeadsToAllCardsWhereKeysReachThem(t *testing.T) {
 		s.node.cards[0].Items = slices.Clone(s.node.cards[0].Items)
 		slices.Reverse(s.node.cards[0].Items)
 	})
-	s.Until("the new order", func() bool { return sheetstest.OnTop[*cards.Face](s)[0].View.Items[0].Text == "h" })
+	s.Until("the new order", func() bool { return sheetstest.OnTop[*cards.Widget](s)[0].View.Items[0].Text == "h" })
 	s.press(fyne.KeyReturn)
 	s.moved(chat.Move{Do: chat.DoUpvote, Item: "2"})
 	s.press(fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn)
@@ -229,7 +229,7 @@ func TestOneBarLeadsToAllCardsWhereKeysReachThem(t *testing.T) {
 		}
 	})
 	s.Until("no bar", func() bool { return !bar.Root.Visible() })
-	if faces := sheetstest.OnTop[*cards.Face](s); len(faces) != 2 || !faces[0].View.Final {
+	if faces := sheetstest.OnTop[*cards.Widget](s); len(faces) != 2 || !faces[0].View.Final {
 		t.Errorf("the sheet has %d cards, want both with their end", len(faces))
 	}
 }
@@ -331,7 +331,7 @@ func TestTheProjectorHasAnAddressThatIsNoCodeToJoin(t *testing.T) {
 	finder.FindOpen(func(rooms []string) { open = rooms })
 	s.Until("no room that is open to phones", func() bool { return len(open) == 0 })
 	s.Press(phrase.PhonesStop)
-	s.Said(s.node.Node, "phones revoke", "phones revoke p1")
+	s.WaitForCalls(s.node.Node, "phones revoke", "phones revoke p1")
 }
 
 func TestTheMenuOfACardNamesTheVotersSavesTheResultAndSetsTheTime(t *testing.T) {
@@ -340,7 +340,7 @@ func TestTheMenuOfACardNamesTheVotersSavesTheResultAndSetsTheTime(t *testing.T) 
 	s := newMeeting(t, poll, speakers)
 	choose := func(card, item int) {
 		v := s.win.shown.Cards.ByID[s.win.shown.Messages[card+1].ID]
-		spots := cards.Draw(v, 300, cards.Look{}).Spots
+		spots := cards.Draw(v, 300, cards.LocalState{}).Spots
 		s.win.room.Cards.Press(v, &spots[len(spots)-1], fyne.Position{})
 		s.press(append(slices.Repeat([]fyne.KeyName{fyne.KeyDown}, item+1), fyne.KeyReturn)...)
 	}

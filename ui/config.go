@@ -12,9 +12,9 @@ import (
 
 // Limits on the window state that is saved across restarts.
 const (
-	maxKeptRooms         = 256 // rooms with a saved scroll position or draft
-	minKept              = 200 // width and height of the window, in pixels
-	maxKept      float32 = 20000
+	maxSavedRooms         = 256 // rooms with a saved scroll position or draft
+	minSavedSize          = 200 // width and height of the window, in pixels
+	maxSavedSize  float32 = 20000
 )
 
 // Config holds the window's dependencies. Its functions must not block unless noted. A nil function means
@@ -161,14 +161,14 @@ func DefaultSettings() Settings {
 // Mend replaces invalid values in s with their defaults and reports whether it changed anything.
 func (s *Settings) Mend() bool {
 	d := DefaultSettings()
-	mended := mend(&s.Language, allLanguages, d.Language)
-	mended = mend(&s.Look, allLooks, d.Look) || mended
-	mended = mend(&s.TextSize, allTextSizes, d.TextSize) || mended
-	mended = mend(&s.Accent, allAccents, d.Accent) || mended
-	return mend(&s.Alert, allAlerts, d.Alert) || mended
+	mended := resetIfInvalid(&s.Language, allLanguages, d.Language)
+	mended = resetIfInvalid(&s.Look, allLooks, d.Look) || mended
+	mended = resetIfInvalid(&s.TextSize, allTextSizes, d.TextSize) || mended
+	mended = resetIfInvalid(&s.Accent, allAccents, d.Accent) || mended
+	return resetIfInvalid(&s.Alert, allAlerts, d.Alert) || mended
 }
 
-func mend[T comparable](v *T, all []T, instead T) bool {
+func resetIfInvalid[T comparable](v *T, all []T, instead T) bool {
 	if slices.Contains(all, *v) {
 		return false
 	}
@@ -208,7 +208,7 @@ type RoomState struct {
 func (s *State) Mend() bool {
 	mended := false
 	// The comparison is written so that NaN fails too.
-	fits := func(v float32) bool { return v >= minKept && v <= maxKept }
+	fits := func(v float32) bool { return v >= minSavedSize && v <= maxSavedSize }
 	if s.Width != 0 || s.Height != 0 {
 		if !fits(s.Width) || !fits(s.Height) {
 			s.Width, s.Height, mended = 0, 0, true
@@ -222,14 +222,14 @@ func (s *State) Mend() bool {
 			r.Draft, mended = markup.Cut(r.Draft, composer.MaxComposerBytes), true
 			s.Rooms[id] = r
 		}
-		if r.Bottom != 0 && !(r.Bottom >= -maxKept && r.Bottom <= maxKept) {
+		if r.Bottom != 0 && !(r.Bottom >= -maxSavedSize && r.Bottom <= maxSavedSize) {
 			r.Bottom, mended = 0, true
 			s.Rooms[id] = r
 		}
 	}
-	if len(s.Rooms) > maxKeptRooms {
+	if len(s.Rooms) > maxSavedRooms {
 		mended = true
-		for _, id := range slices.Sorted(maps.Keys(s.Rooms))[maxKeptRooms:] {
+		for _, id := range slices.Sorted(maps.Keys(s.Rooms))[maxSavedRooms:] {
 			delete(s.Rooms, id)
 		}
 	}

@@ -20,7 +20,7 @@ const trayWait = 10 * time.Second
 // desktop turns out to have no tray.
 func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
-	w.look()
+	w.updateVisibility()
 	if !w.tray.available() {
 		time.AfterFunc(trayWait, func() { fyne.Do(w.TrayChanged) })
 	}
@@ -29,7 +29,7 @@ func (w *Window) ShowInTray() {
 // Raise brings the window to the front, restoring it from the tray if necessary.
 func (w *Window) Raise() {
 	w.hidden, w.unopened = false, false
-	w.look()
+	w.updateVisibility()
 	w.win.Show()
 	w.win.RequestFocus()
 }
@@ -74,13 +74,13 @@ func (t *tray) build() {
 
 // quit exits the program. It asks for confirmation if messages are undelivered or phones are connected.
 func (w *Window) quit() {
-	w.leaving.unsent = w.session.Waiting
-	if rooms, phones := w.leaving.atStake(); len(rooms) == 0 && phones == 0 {
+	w.quitDialog.unsent = w.session.Waiting
+	if rooms, phones := w.quitDialog.atStake(); len(rooms) == 0 && phones == 0 {
 		w.end()
 		return
 	}
 	w.Raise()
-	w.leaving.ask(w.win)
+	w.quitDialog.ask(w.win)
 }
 
 func (w *Window) end() {
@@ -117,13 +117,13 @@ func (w *Window) close() {
 
 // hide puts the window into the tray.
 func (w *Window) hide() {
-	w.leaving.cancel()
+	w.quitDialog.cancel()
 	w.hidden = true
-	w.look() // before Hide, which is slow
+	w.updateVisibility() // before Hide, which is slow
 	w.win.Hide()
 	if !w.settings.ToldOfTray && w.config.Notify != nil {
 		w.config.Notify(Notification{Title: kit.Tr(phrase.TrayRuns), Text: kit.Tr(phrase.TrayRunsAbout), Open: kit.Tr(phrase.Open)})
-		w.choose(func(s *Settings) { s.ToldOfTray = true })
+		w.changeSettings(func(s *Settings) { s.ToldOfTray = true })
 	}
 }
 

@@ -15,7 +15,7 @@ func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
 	s.Press(phrase.Block)
 	s.Press(phrase.Block)
-	s.Said(n, "block", "block bob true")
+	s.WaitForCalls(n, "block", "block bob true")
 	s.Until("the question is gone", func() bool { return !s.SheetOpen() })
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
 	s.Press(phrase.WriteTo)
@@ -33,6 +33,6 @@ func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
 	n.Signal()
 	s.Until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
 	test.Tap(s.win.room.Closed.Direct.Accept)
-	s.Said(n, "answer", "answer a true")
+	s.WaitForCalls(n, "answer", "answer a true")
 	s.Until("one can write", s.win.room.Editor.Root.Visible)
 }

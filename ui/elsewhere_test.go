@@ -149,15 +149,15 @@ func TestTheWindowWaitsForANodeElsewhere(t *testing.T) {
 	n := newAbroad()
 	<-n.Changed
 	s := newStageWith(t, nil, Config{Source: n.source()})
-	if s.win.absence.Title.String() != kit.Tr(phrase.NodeSeeking) || !s.win.absence.Root.Visible() {
+	if s.win.connecting.Title.String() != kit.Tr(phrase.NodeSeeking) || !s.win.connecting.Root.Visible() {
 		t.Error("the window does not say that it connects")
 	}
 	for why, told := range map[chat.Code]string{chat.CodeUnreachable: phrase.NodeMissing, chat.CodeForbidden: phrase.NodeRefuses} {
 		n.lose(chat.Errorf(why, "no"))
-		s.Until(told, func() bool { return s.win.absence.Title.String() == kit.Tr(told) })
+		s.Until(told, func() bool { return s.win.connecting.Title.String() == kit.Tr(told) })
 	}
 	n.lose(nil)
-	s.Until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.absence.Root.Visible() })
+	s.Until("a room", func() bool { return s.win.shown.Room == "a" && !s.win.connecting.Root.Visible() })
 }
 
 func TestAnotherOrderAtTheNextNodeIsAnAlarm(t *testing.T) {

@@ -63,6 +63,6 @@ func newStageWith(t *testing.T, n Node, config Config) *stage {
 // stateNow returns what the window would keep now.
 func (s *stage) stateNow() State {
 	w := s.win
-	w.memory.places[w.shown.Room] = w.room.List.Place()
-	return w.memory.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
+	w.viewState.places[w.shown.Room] = w.room.List.Place()
+	return w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
 }

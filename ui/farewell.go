@@ -14,24 +14,24 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// farewell is the dialog that confirms quitting while messages are undelivered or phones are connected
+// quitDialog is the dialog that confirms quitting while messages are undelivered or phones are connected
 // through this node.
-type farewell struct {
+type quitDialog struct {
 	OnQuit, OnTray func()
 
 	shown   *present.Snapshot   // the currently displayed snapshot
 	unsent  func() []chat.Draft // drafts that no remote node has accepted yet
 	hasTray func() bool
 
-	sheet   *kit.Sheet // nil unless the dialog is open
-	words   *widget.RichText
-	promise bool // the dialog announced an automatic exit after delivery
+	sheet    *kit.Sheet // nil unless the dialog is open
+	words    *widget.RichText
+	autoQuit bool // the dialog announced an automatic exit after delivery
 }
 
 // atStake returns the names of the rooms with undelivered messages, and the number of people connected by
 // phone. A remote node keeps running without the window, so in that case only drafts that it has not accepted
 // count.
-func (f *farewell) atStake() (rooms []string, phones int) {
+func (f *quitDialog) atStake() (rooms []string, phones int) {
 	v := &f.shown.View
 	if f.shown.Link.Elsewhere {
 		unsent := f.unsent()
@@ -52,7 +52,7 @@ func (f *farewell) atStake() (rooms []string, phones int) {
 }
 
 // ask opens the dialog, unless it is already open. Enter and Escape keep the program running.
-func (f *farewell) ask(win fyne.Window) {
+func (f *quitDialog) ask(win fyne.Window) {
 	if f.sheet != nil {
 		return
 	}
@@ -61,9 +61,9 @@ func (f *farewell) ask(win fyne.Window) {
 	if len(rooms) == 0 {
 		title = phrase.QuitPhonesTitle
 	}
-	f.words, f.promise = kit.Paragraph(stakeText(rooms, phones), theme.SizeNameText, theme.ColorNameForeground, false), phones == 0
+	f.words, f.autoQuit = kit.Paragraph(quitWarning(rooms, phones), theme.SizeNameText, theme.ColorNameForeground, false), phones == 0
 	body := kit.Column(-6, f.words)
-	if f.promise {
+	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))
 	}
 	s := kit.NewSheet(win, kit.Tr(title), kit.Tr(phrase.StayOpen), kit.Tr(phrase.QuitAnyway), body, f.OnQuit)
@@ -76,29 +76,29 @@ func (f *farewell) ask(win fyne.Window) {
 }
 
 // cancel closes the dialog if it is open.
-func (f *farewell) cancel() {
+func (f *quitDialog) cancel() {
 	if f.sheet != nil {
 		f.sheet.Hide()
 	}
 }
 
-// follow updates the open dialog. If the dialog announced an automatic exit and nothing is pending any more,
+// update updates the open dialog. If the dialog announced an automatic exit and nothing is pending any more,
 // follow quits.
-func (f *farewell) follow() {
+func (f *quitDialog) update() {
 	if f.sheet == nil {
 		return
 	}
 	switch rooms, phones := f.atStake(); {
-	case len(rooms) == 0 && phones == 0 && f.promise:
+	case len(rooms) == 0 && phones == 0 && f.autoQuit:
 		f.cancel()
 		f.OnQuit()
-	case (len(rooms) > 0 || phones > 0) && kit.SetParagraph(f.words, stakeText(rooms, phones)):
+	case (len(rooms) > 0 || phones > 0) && kit.SetParagraph(f.words, quitWarning(rooms, phones)):
 		f.sheet.Fit()
 	}
 }
 
-// stakeText returns the warning about undelivered messages and connected phones.
-func stakeText(rooms []string, phones int) string {
+// quitWarning returns the warning about undelivered messages and connected phones.
+func quitWarning(rooms []string, phones int) string {
 	undelivered := kit.Tr(phrase.QuitUndelivered, locale.Args{"Rooms": kit.Lang().Names(rooms)})
 	served := kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(phones))})
 	switch {

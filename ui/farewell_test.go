@@ -82,7 +82,7 @@ func TestTheQuestionOffersTheTray(t *testing.T) {
 func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.win.shown.Link.Elsewhere = true
-	f := farewell{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }}
+	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }}
 	if rooms, _ := f.atStake(); len(rooms) != 1 || rooms[0] != "“Book circle”" {
 		t.Errorf("at stake: %q", rooms)
 	}

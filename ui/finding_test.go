@@ -110,7 +110,7 @@ func TestAMessageIsForwardedToAPersonWithoutAConversation(t *testing.T) {
 	s.Until("the message there", func() bool {
 		return s.win.shown.Room == "with-zoe" && len(s.win.shown.Messages) == 1 && s.win.shown.Messages[0].Text == "plan"
 	})
-	s.Said(n, "direct", "direct zoe")
+	s.WaitForCalls(n, "direct", "direct zoe")
 }
 
 func TestANewConversationInvitesThePeopleWhoAreTicked(t *testing.T) {
@@ -124,7 +124,7 @@ func TestANewConversationInvitesThePeopleWhoAreTicked(t *testing.T) {
 	}
 	s.Press(phrase.Start)
 	s.Until("who was invited", func() bool { return strings.Contains(s.win.notice.Text.String(), "Invited: Zoe") })
-	s.Said(n, "invite", "invite id-Trip 0s 1")
+	s.WaitForCalls(n, "invite", "invite id-Trip 0s 1")
 
 	s.win.dialogs.rooms.AskPeople(*s.room("a"))
 	s.Until("that she is there already", func() bool { return s.SheetOpen() && s.Reads(phrase.InviteKnownNone) })
@@ -139,7 +139,7 @@ func TestAnInviteJoinsWithoutAQuestionOnlyInAnAcceptedDirectConversation(t *test
 			t.Errorf("where the room waits for %q, a sheet is open: %t", why, s.SheetOpen())
 		}
 		if why == "" {
-			s.Said(n, "join", "join tertulia:x")
+			s.WaitForCalls(n, "join", "join tertulia:x")
 		}
 	}
 }
@@ -195,7 +195,7 @@ func TestNothingThatOpensEnlargesALowWindow(t *testing.T) {
 		t.Errorf("the messages have a height of %v", high)
 	}
 	w.room.Door.Set(&chat.Room{State: chat.Joined, Newcomers: []chat.Newcomer{{Name: "Kim"}}})
-	w.notice.Say("Something failed.", "Try again.")
+	w.notice.Info("Something failed.", "Try again.")
 	if now := w.win.Content().MinSize(); now != least || now.Height > 360 {
 		t.Errorf("the window needs %v, and needed %v", now, least)
 	}

@@ -47,7 +47,7 @@ func (s *stage) rareSheets(n *fakenode.Node) map[string]func() {
 		"coming back":    w.onboarding.OnReturn,
 		"devices":        d.settings.ShowDevices,
 		"linking":        d.settings.AskLinkCode,
-		"elsewhere":      d.settings.AskElsewhere,
+		"elsewhere":      d.settings.AskRemoteNode,
 		"storage":        d.settings.ShowSpace,
 		"a backup":       d.settings.AskBackup,
 		"restoring":      d.settings.AskRestore,

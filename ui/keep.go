@@ -15,20 +15,20 @@ import (
 	"tertulia/ui/internal/mailboxes"
 )
 
-// memory holds the per-room view state that is saved across restarts.
-type memory struct {
-	work    *composer.UnsentWork
-	places  map[string]present.Place // scroll position, by room ID
-	advised map[string]advised       // dismissed advice, by room ID
-	advice  string                   // the text of the advice that is shown
+// viewState holds the per-room view state that is saved across restarts.
+type viewState struct {
+	work      *composer.UnsentWork
+	places    map[string]present.Place   // scroll position, by room ID
+	dismissed map[string]dismissedAdvice // dismissed advice, by room ID
+	advice    string                     // the text of the advice that is shown
 
 	OnMembers, OnAbout func() // open the dialogs that the advice bar links to
 	OnMailbox          func() // opens the add-mailbox dialog; nil without mailbox support
 }
 
-// recall restores a [memory] from the saved state s.
-func recall(s *State) *memory {
-	m := &memory{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, places: map[string]present.Place{}, advised: map[string]advised{}}
+// restoreViewState restores a [memory] from the saved state s.
+func restoreViewState(s *State) *viewState {
+	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
 	for id, r := range s.Rooms {
 		if r.Draft != "" || r.ReplyTo != "" {
 			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
@@ -38,39 +38,39 @@ func recall(s *State) *memory {
 		if r.Top != "" {
 			m.places[id] = present.Place{ID: r.Top, Bottom: r.Bottom}
 		}
-		if a := (advised{r.Advised, r.AdvisedClass, r.AdvisedMailbox}); a != (advised{}) {
-			m.advised[id] = a
+		if a := (dismissedAdvice{r.Advised, r.AdvisedClass, r.AdvisedMailbox}); a != (dismissedAdvice{}) {
+			m.dismissed[id] = a
 		}
 	}
 	return m
 }
 
-// keep saves the current window state if it has changed.
-func (w *Window) keep() {
+// saveState saves the current window state if it has changed.
+func (w *Window) saveState() {
 	keep := w.session.source.KeepState
 	if keep == nil || w.shown.Room == "" {
 		return
 	}
-	w.memory.places[w.shown.Room] = w.room.List.Place()
-	s := w.memory.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
+	w.viewState.places[w.shown.Room] = w.room.List.Place()
+	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
 	s.ListWidth = w.panes.width
-	if was := w.session.kept.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
+	if was := w.session.saved.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
 		slices.Equal(s.Emoji, was.Emoji) {
 		return
 	}
-	w.session.kept.Store(&s)
+	w.session.saved.Store(&s)
 	keep(s)
 }
 
 // stateNow returns the State to save for the given snapshot, window size and current draft.
-func (m *memory) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
+func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
 	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Rooms: map[string]RoomState{}}
 	for id, at := range m.places {
 		if at != (present.Place{}) {
 			s.Rooms[id] = RoomState{Top: at.ID, Bottom: at.Bottom}
 		}
 	}
-	for id, a := range m.advised {
+	for id, a := range m.dismissed {
 		r := s.Rooms[id]
 		r.Advised, r.AdvisedClass, r.AdvisedMailbox = a.admin, a.class, a.mailbox
 		s.Rooms[id] = r
@@ -121,8 +121,8 @@ func withUnsent(s *State, unsent []chat.Draft) State {
 	return out
 }
 
-// advised records which advice bars the user has dismissed in a room.
-type advised struct{ admin, class, mailbox bool }
+// dismissedAdvice records which advice bars the user has dismissed in a room.
+type dismissedAdvice struct{ admin, class, mailbox bool }
 
 // adviceAfter is how many messages a small room has before its admin is asked to name a second one.
 const adviceAfter = 50
@@ -134,9 +134,9 @@ const adviceAfter = 50
 //
 // New advice appears only when the room has just been opened. No advice is shown while the room shows a
 // warning bar (trouble).
-func (m *memory) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.Warning, opened, trouble bool) {
-	id, heard := room.ID, m.advised[room.ID]
-	note := func() { m.advised[id] = heard }
+func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.Warning, opened, trouble bool) {
+	id, heard := room.ID, m.dismissed[room.ID]
+	note := func() { m.dismissed[id] = heard }
 	var a kit.Advice
 	needy := slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNeedsMailbox && w.RoomID == id })
 	switch large := room.Admin && room.Members >= chat.ManyMembers && !slices.Contains(room.Rules, chat.RuleClass); {

@@ -176,9 +176,9 @@ func (w *Window) escape() {
 		w.room.List.Several.Clear()
 	case w.room.List.Unselect():
 	case w.room.Editor.Reply.To.ID != "":
-		w.room.List.Unlight()
-		w.room.Editor.Answer(present.Quote{})
-	case w.room.List.Unlight():
+		w.room.List.ClearHighlight()
+		w.room.Editor.SetReply(present.Quote{})
+	case w.room.List.ClearHighlight():
 	case w.notice.Root.Visible():
 		w.notice.Dismiss()
 	case w.panes.narrow:
@@ -189,7 +189,7 @@ func (w *Window) escape() {
 			w.room.ToNewest()
 		}
 	}
-	w.home()
+	w.restoreFocus()
 }
 
 func anyRoom(*chat.Room) bool { return true }

@@ -10,8 +10,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// speak sets the language of Fyne's built-in texts, such as a text field's context menu.
-func speak(l locale.Language) error {
+// setToolkitLanguage sets the language of Fyne's built-in texts, such as a text field's context menu.
+func setToolkitLanguage(l locale.Language) error {
 	// Fyne always uses the system locale, so register the chosen language's texts under that locale.
 	if err := lang.AddTranslationsForLocale(l.Catalog(), fyne.Locale(lang.SystemLocale().LanguageString())); err != nil {
 		return fmt.Errorf("ui: load translations: %w", err)
@@ -32,7 +32,7 @@ func (s Settings) apply(app fyne.App) error {
 	l := s.Language.resolve()
 	kit.SetTextSize(string(s.TextSize))
 	app.Settings().SetTheme(kit.NewTheme(string(s.Look), string(s.Accent), l))
-	return speak(l)
+	return setToolkitLanguage(l)
 }
 
 // languageMenu returns the menu that chooses the language on the first screen.

@@ -67,7 +67,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	}
 	i := len(l.Rows) - 1
 	y := float32(0)
-	for _, e := range l.Reference() {
+	for _, e := range l.VisibleEdges() {
 		if e.Key == last.Key {
 			y = e.Bottom - l.Height(i)
 		}
@@ -75,7 +75,7 @@ func TestAReplyNamesItsMessageAndAClickOnTheQuoteGoesThere(t *testing.T) {
 	shape := l.Shape(i)
 	l.Tapped(&fyne.PointEvent{Position: fyne.NewPos(shape.Top.X+20, y+shape.QuoteTop(l.Metrics)+4)})
 	s.Until("the origin", func() bool { return l.Lit == "m/77" })
-	if e := l.Reference(); l.Stuck || !slices.ContainsFunc(e, func(e messages.Edge) bool { return e.Key == "m/77" }) {
+	if e := l.VisibleEdges(); l.Stuck || !slices.ContainsFunc(e, func(e messages.Edge) bool { return e.Key == "m/77" }) {
 		t.Error("the answered message is not in view")
 	}
 	s.elsewhere(n) // does not take the reader away

@@ -72,12 +72,12 @@ func TestAnAdminAddsAMailboxThatSettlesThoughAMemberMustUpdate(t *testing.T) {
 	s.Press(phrase.MailboxAddNow)
 	s.Until("the question", func() bool { return s.Reads("Bob must update first.") })
 	s.Press(phrase.SettleAnyway)
-	s.Said(n, "mailbox", `mailbox add "a" true`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "a" true`)
 	s.untilDrawn("online · settles the order")
 	s.chooseForMailbox(0)
 	s.untilDrawn("Stop attic from settling the order?")
 	s.Press(phrase.SettleStop)
-	s.Said(n, "mailbox settle", `mailbox settle "a" peer-attic false`)
+	s.WaitForCalls(n, "mailbox settle", `mailbox settle "a" peer-attic false`)
 	s.Until("the info, without a question", func() bool { return s.Button(phrase.MailboxAdd) != nil })
 }
 
@@ -92,7 +92,7 @@ func TestNothingChangesBeforeOneSaysToGoOnWithoutALostMailbox(t *testing.T) {
 		t.Error("it went on unasked")
 	}
 	s.Press(phrase.SettleLostGo)
-	s.Said(n, "recover", "recover a")
+	s.WaitForCalls(n, "recover", "recover a")
 }
 
 func TestOnlyAdminsChangeMailboxes(t *testing.T) {
@@ -126,7 +126,7 @@ func TestAnyMemberPastesTheNewLinkOfAMailboxThatHasMoved(t *testing.T) {
 	}
 	field.SetText(link.String())
 	s.Press(phrase.MailboxMovedNow)
-	s.Said(n, "mailbox", `mailbox add "a" false`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "a" false`)
 }
 
 func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
@@ -136,7 +136,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s.Press("Let n2's computer settle the order")
 	s.untilDrawn("Let n2 settle the order?")
 	s.Press(phrase.Settle)
-	s.Said(n, "mailbox", `mailbox settle "a" peer-n2 true`)
+	s.WaitForCalls(n, "mailbox", `mailbox settle "a" peer-n2 true`)
 	s.closeSheets()
 	room := *s.room("a")
 	room.Settlers = []string{"n3"}
@@ -145,7 +145,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s.Press(phrase.SettleStop)
 	s.Until("the offer to go on", func() bool { return s.Reads("n3 is offline") })
 	s.Press(phrase.SettleLostGo)
-	if s.Said(n, "recover", "recover a"); len(n.Said("mailbox remove")) > 0 {
+	if s.WaitForCalls(n, "recover", "recover a"); len(n.Said("mailbox remove")) > 0 {
 		t.Error("a member was removed as a mailbox")
 	}
 }
@@ -161,7 +161,7 @@ func TestAMailboxLinkInPlaceOfAnInviteAddsAMailbox(t *testing.T) {
 	}
 	s.pictureIfWanted("mailbox-add")
 	s.Press(phrase.MailboxAddNow)
-	s.Said(n, "mailbox", `mailbox add "a" true`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "a" true`)
 }
 
 func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
@@ -172,7 +172,7 @@ func TestThePersonsMailboxSettlesUnlessTheySayNo(t *testing.T) {
 	s.Press(phrase.MailboxAdd)
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText(fakenode.MailboxLink())
 	s.Press(phrase.MailboxAddNow)
-	s.Said(n, "mailbox", `mailbox add "" true`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "" true`)
 	s.untilDrawn("online · settles the order")
 	s.pictureIfWanted("mailbox-mine")
 }
@@ -199,7 +199,7 @@ func TestAMailboxIsSuggestedOnceInAConversation(t *testing.T) {
 	test.Tap(bar.Close)
 	kept := s.stateNow()
 	visit("a")
-	if visit("b"); bar.Root.Visible() || !recall(&kept).advised["b"].mailbox {
+	if visit("b"); bar.Root.Visible() || !restoreViewState(&kept).dismissed["b"].mailbox {
 		t.Error("the advice comes again")
 	}
 }
@@ -230,7 +230,7 @@ func TestOneCanGoOnLaterWithoutAMailboxThatWasRemoved(t *testing.T) {
 	s.openMailboxes()
 	s.Press(phrase.Recover)
 	s.Press(phrase.Recover)
-	s.Said(n, "recover", "recover a")
+	s.WaitForCalls(n, "recover", "recover a")
 }
 
 func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) {
@@ -243,7 +243,7 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 	}
 	banner, pass := s.win.room.Waiting, s.holdOutages()
 	warn(false)
-	if s.Until("the banner", banner.Root.Visible); pass() != 1 || s.win.dialogs.mailboxes.GoOn(s.room("a")) != nil {
+	if s.Until("the banner", banner.Root.Visible); pass() != 1 || s.win.dialogs.mailboxes.RecoveryAction(s.room("a")) != nil {
 		t.Error("a member is offered to go on")
 	}
 	changeNode(n, func() {
@@ -258,8 +258,8 @@ func TestOneButtonOnTheBannerFreesAllThatWaitForThePersonsMailbox(t *testing.T) 
 		return s.Reads(phrase.SettleLostMine) && s.Reads("It also holds up "+present.QuotedName("Choir"))
 	})
 	s.Press(phrase.SettleLostGo)
-	s.Said(n, "recover", "recover a", "recover b")
-	s.Said(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`, `mailbox remove "b" p`)
+	s.WaitForCalls(n, "recover", "recover a", "recover b")
+	s.WaitForCalls(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`, `mailbox remove "b" p`)
 }
 
 func TestTheBannerFollowsAMailboxThoughOnlyItsRoomIsSaidToHaveChanged(t *testing.T) {
@@ -282,7 +282,7 @@ func TestAClickOnAMailboxLinkAsksToAddItAlsoInADirectConversation(t *testing.T) 
 	s.Until("the kind", func() bool { return s.room("a").Private() })
 	s.win.room.OpenLink(fakenode.MailboxLink())
 	s.Press(phrase.MailboxAddNow)
-	s.Said(n, "mailbox", `mailbox add "" true`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "" true`)
 }
 
 func TestARequestAtAMailboxNeedsNoOtherInvite(t *testing.T) {
@@ -338,15 +338,15 @@ func TestGoingOnInAGroupNamesWhatElseWaitsShowsProgressAndRemovesTheMailbox(t *t
 	if test.Tap(s.Button(phrase.SettleLostGo)); !s.Reads("Going on without attic…") || !s.Button(phrase.SettleLostWait).Disabled() {
 		t.Errorf("meanwhile, the sheet reads %q", s.Words())
 	}
-	s.Said(n, "recover", "recover a")
-	s.Said(n, "mailbox", `mailbox remove "a" p`)
+	s.WaitForCalls(n, "recover", "recover a")
+	s.WaitForCalls(n, "mailbox", `mailbox remove "a" p`)
 }
 
 func TestTheLinkOfAGroupsMailboxIsSuggestedForThePersonAndAddingIsConfirmed(t *testing.T) {
 	s, n := withMailboxes(t, chat.Mailbox{Name: "attic", Online: true})
 	s.win.room.OpenLink(fakenode.MailboxLink())
 	s.Press(phrase.MailboxAddNow)
-	s.Said(n, "mailbox", `mailbox add "" true`)
+	s.WaitForCalls(n, "mailbox", `mailbox add "" true`)
 	s.Until("the confirmation", func() bool { return strings.Contains(s.win.notice.Text.String(), "You added the mailbox attic") })
 }
 
@@ -358,8 +358,8 @@ func TestAnAdminRepairsTheOrderAfterAMailboxWasRestored(t *testing.T) {
 	s.Until("the button", s.win.room.Waiting.Action.Visible)
 	test.Tap(s.win.room.Waiting.Action)
 	s.Press(phrase.Repair)
-	s.Said(n, "recover", "recover a")
-	s.Said(n, "mailbox", `mailbox settle "a" attic true`)
+	s.WaitForCalls(n, "recover", "recover a")
+	s.WaitForCalls(n, "mailbox", `mailbox settle "a" attic true`)
 }
 
 // pictureIfWanted takes a picture only if it is saved, because that takes seconds.
@@ -379,8 +379,8 @@ func TestGoingOnAlsoEndsThePersonsMailboxThatTheRoomHasRemoved(t *testing.T) {
 	test.Tap(s.win.room.Waiting.Action)
 	s.Until("the question", func() bool { return s.Reads(phrase.SettleLostMine) })
 	s.Press(phrase.SettleLostGo)
-	s.Said(n, "recover", "recover a")
-	s.Said(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`)
+	s.WaitForCalls(n, "recover", "recover a")
+	s.WaitForCalls(n, "mailbox", `mailbox remove "" p`, `mailbox remove "a" p`)
 }
 
 func TestAMailboxThatIsOnlineIsRemovedAfterOneQuestion(t *testing.T) {
@@ -388,7 +388,7 @@ func TestAMailboxThatIsOnlineIsRemovedAfterOneQuestion(t *testing.T) {
 	s.openMailboxes()
 	s.chooseForMailbox(1)
 	s.Press(phrase.Remove)
-	s.Said(n, "mailbox", `mailbox remove "a" p`)
+	s.WaitForCalls(n, "mailbox", `mailbox remove "a" p`)
 }
 
 func TestALostComputerIsNotTakenForAMailboxOfTheSameName(t *testing.T) {
@@ -401,6 +401,6 @@ func TestALostComputerIsNotTakenForAMailboxOfTheSameName(t *testing.T) {
 	test.Tap(s.win.room.Waiting.Action)
 	s.Until("the question", func() bool { return s.Reads("lost for good") })
 	s.Press(phrase.SettleLostGo)
-	s.Said(n, "recover", "recover a")
-	s.Said(n, "mailbox", `mailbox settle "a" q false`)
+	s.WaitForCalls(n, "recover", "recover a")
+	s.WaitForCalls(n, "mailbox", `mailbox settle "a" q false`)
 }

@@ -259,7 +259,7 @@ func TestOnesOwnNameIsChangedInTheSettings(t *testing.T) {
 	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	test.Type(name, "Ana Maria")
 	press(name, fyne.KeyReturn)
-	s.Said(n, "name", "name Ana Maria")
+	s.WaitForCalls(n, "name", "name Ana Maria")
 	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.shown.View.Username == "Ana Maria" })
 }
 
@@ -445,7 +445,7 @@ func TestTheSettingsFitIntoTheirSheet(t *testing.T) {
 			t.Cleanup(func() { kit.SetTextSize("normal") })
 			_, s := inRooms(t)
 			for _, size := range allTextSizes {
-				s.win.choose(func(s *Settings) { s.TextSize = size })
+				s.win.changeSettings(func(s *Settings) { s.TextSize = size })
 				s.win.showSettings()
 				for _, b := range sheetstest.OnTop[*kit.Scroll](s) {
 					if wide := b.Content.MinSize().Width; wide > b.Size().Width {

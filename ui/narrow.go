@@ -78,12 +78,12 @@ func (p *panes) MinSize([]fyne.CanvasObject) fyne.Size {
 }
 
 // showRooms switches a narrow window to the room list.
-func (p *panes) showRooms() { p.turn(true) }
+func (p *panes) showRooms() { p.switchPane(true) }
 
 // showRoomPane switches a narrow window to the open room.
-func (p *panes) showRoomPane() { p.turn(false) }
+func (p *panes) showRoomPane() { p.switchPane(false) }
 
-func (p *panes) turn(rooms bool) {
+func (p *panes) switchPane(rooms bool) {
 	if rooms == p.rooms || rooms && !p.narrow {
 		return
 	}
@@ -93,21 +93,21 @@ func (p *panes) turn(rooms bool) {
 	p.OnTurn()
 }
 
-// paned updates the views after the visible panes have changed.
-func (w *Window) paned() {
+// panesChanged updates the views after the visible panes have changed.
+func (w *Window) panesChanged() {
 	w.room.Search.InRoom.SetNarrow(w.panes.narrow)
 	w.room.Header.SetNarrow(w.panes.narrow)
 	w.listRooms()
-	w.look()
+	w.updateVisibility()
 }
 
 func (w *Window) setFront(front bool) {
 	w.front = front
-	w.look()
+	w.updateVisibility()
 }
 
-// look updates the session with whether the user can currently see the open room.
-func (w *Window) look() {
+// updateVisibility updates the session with whether the user can currently see the open room.
+func (w *Window) updateVisibility() {
 	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
 	if seen && !w.looking {
 		w.room.ShowMissed()

@@ -49,13 +49,13 @@ func TestADocumentOpensWithoutAWarningAndIsSavedOnceAlsoAfterARestart(t *testing
 		s.opener(n, nil)
 		d := s.win.room.Downloads
 		d.OpenFile(m)
-		s.Said(n, "desktop", "desktop opens plan (1).pdf")
+		s.WaitForCalls(n, "desktop", "desktop opens plan (1).pdf")
 		if said := s.win.notice.Text.String(); s.SheetOpen() || strings.Contains(said, phrase.FileCareful) {
 			t.Errorf("a document got a warning: %q", said)
 		}
 		items := d.FileItems(m)
 		items[slices.IndexFunc(items, func(i *fyne.MenuItem) bool { return i.Label == phrase.FileReveal })].Action()
-		s.Said(n, "desktop", "desktop opens plan (1).pdf", "desktop shows plan (1).pdf")
+		s.WaitForCalls(n, "desktop", "desktop opens plan (1).pdf", "desktop shows plan (1).pdf")
 	}
 	if saved, _ := os.ReadDir(home); len(saved) != 2 {
 		t.Errorf("the folder has %v", saved)
@@ -72,7 +72,7 @@ func TestAProgramOpensOnlyAfterAWarningEachTime(t *testing.T) {
 		s.Until("the warning", func() bool { return s.Reads(phrase.ProgramWarn) })
 		s.Press(answer)
 	}
-	s.Said(n, "desktop", "desktop opens plan.pdf")
+	s.WaitForCalls(n, "desktop", "desktop opens plan.pdf")
 }
 
 func TestAFileThatNoProgramOpensIsSaidToBeSaved(t *testing.T) {
@@ -142,5 +142,5 @@ func TestPicturesInARowAreSentAsAlbumsOfTen(t *testing.T) {
 	for album := range strings.FieldsSeq("a! a a a a a a a a a b b - - - c c") {
 		want = append(want, "album "+album)
 	}
-	s.Said(n, "album", want...)
+	s.WaitForCalls(n, "album", want...)
 }

@@ -38,7 +38,7 @@ type pages struct {
 func (p *pages) connectSearch(list *rooms.List, shortcut func(fyne.Shortcut) bool, openRoom, openPerson func(id string)) {
 	c, s := p.room, p.room.Search
 	list.SetResults(s.InRoom.Results)
-	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = list.Turn, p.panes.showRooms
+	s.InRoom.OnResults, s.InRoom.ShowResults.OnTapped = list.UpdateBody, p.panes.showRooms
 	s.OnWords = c.List.SetFound
 	s.OnHit = func(id string) {
 		p.panes.showRoomPane()
@@ -90,7 +90,7 @@ func (p *pages) closeFinder() {
 	p.room.Pins.MakeWay(false)
 	p.room.Cards.Bar.MakeWay(false)
 	if p.room.List.Lit != p.room.Editor.Reply.To.ID { // the highlight is a search hit, not the reply target
-		p.room.List.Unlight()
+		p.room.List.ClearHighlight()
 	}
 	kit.Relayout(p.room.Root)
 	p.OnDone()
@@ -139,8 +139,8 @@ func (p *pages) closeNetwork() {
 	p.OnDone()
 }
 
-// seen updates the network page with a status reported by the node.
-func (p *pages) seen(g *present.NetworkStatus, err error) {
+// showNetworkStatus updates the network page with a status reported by the node.
+func (p *pages) showNetworkStatus(g *present.NetworkStatus, err error) {
 	room, ok := p.shown.OpenedRoom()
 	switch {
 	case !p.network.Visible() || !ok || g.Room != room.ID:

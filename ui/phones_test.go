@@ -36,7 +36,7 @@ func TestPhonesAreOneClickFromTheInviteAndFromTheSettings(t *testing.T) {
 	s.win.showSettings()
 	s.Press(phrase.MyPhoneUse)
 	s.Press(phrase.PhonesShow)
-	s.Said(n, "phones", "phones open a 0s", "phones open mine 0s")
+	s.WaitForCalls(n, "phones", "phones open a 0s", "phones open mine 0s")
 }
 
 func TestLetAllInSparesThoseWhoNeedAnAnswerOfTheirOwn(t *testing.T) {
@@ -49,7 +49,7 @@ func TestLetAllInSparesThoseWhoNeedAnAnswerOfTheirOwn(t *testing.T) {
 	})
 	s.Until("the button", func() bool { return door.Root.Visible() && door.All.Visible() && door.All.Text == "Let all in (2)" })
 	test.Tap(door.All)
-	s.Said(n, "accept", "accept a k", "accept a peer-ben")
+	s.WaitForCalls(n, "accept", "accept a k", "accept a peer-ben")
 	s.Until("the others still wait", func() bool { return door.Root.Visible() && !door.All.Visible() && !door.Yes.Disabled() })
 }
 
@@ -160,7 +160,7 @@ func TestAClickOnAWaitingPhoneOffersBothAnswers(t *testing.T) {
 			s.Until("who waits", func() bool { return s.Reads("1 waiting") && s.Reads(phrase.WebCodeAsk) })
 			test.Tap(sheetstest.OnTop[*kit.CardButton](s)[0])
 			s.Press(button)
-			s.Said(n, call, call+" a k")
+			s.WaitForCalls(n, call, call+" a k")
 		})
 	}
 }

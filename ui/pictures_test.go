@@ -108,7 +108,7 @@ func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 	for l.Older || l.Anchor > 0 {
 		frames = append(frames, 0)
 		timed(func() { l.ScrollBy(l.Size().Height / 2) })
-		for l.AskedOlder || l.Pictures.Unread() != nil { // pages and pictures that come count for this frame
+		for l.AskedOlder || l.Pictures.NextPending() != nil { // pages and pictures that come count for this frame
 			timed(<-s.Posts)
 		}
 		for key, v := range l.Views {

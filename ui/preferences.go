@@ -127,15 +127,15 @@ func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject
 			box.Checked = p.config.Autostarts()
 			box.Refresh()
 			if err != nil {
-				bar().Say(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
+				bar().Info(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
 			}
 		})
 	}
 	return container.NewHBox(box)
 }
 
-// choose calls change on the settings, then saves and applies the result.
-func (w *Window) choose(change func(*Settings)) {
+// changeSettings calls change on the settings, then saves and applies the result.
+func (w *Window) changeSettings(change func(*Settings)) {
 	now := w.settings
 	change(&now)
 	was := w.settings
@@ -266,7 +266,7 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyRight, fyne.KeyDown:
 		s.choose(allAccents[min(i+1, len(allAccents)-1)])
 	default:
-		kit.PassOn(s, e)
+		kit.ForwardKey(s, e)
 	}
 }
 
@@ -288,7 +288,7 @@ type preferences struct {
 func (w *Window) showSettings() {
 	p := &preferences{
 		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
-		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.choose, OnOwnNode: w.useOwn,
+		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.changeSettings, OnOwnNode: w.useLocalNode,
 		OnRebuild: func() {
 			w.rebuild()
 			w.showSettings()
@@ -297,20 +297,20 @@ func (w *Window) showSettings() {
 	p.show()
 }
 
-// elsewhere reports whether the window shows the conversations of a node on another computer.
-func (w *Window) elsewhere() bool { return w.session.source.Hold != nil }
+// isRemote reports whether the window shows the conversations of a node on another computer.
+func (w *Window) isRemote() bool { return w.session.source.Hold != nil }
 
 // sourceSetting shows which node the window uses, with buttons to switch to another.
 func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
 	if !p.shown.Link.Elsewhere {
 		return kit.NewButton(kit.Tr(phrase.Elsewhere), nil, func() {
 			hide()
-			p.dialogs.settings.AskElsewhere()
+			p.dialogs.settings.AskRemoteNode()
 		})
 	}
 	change := kit.NewButton(kit.Tr(phrase.Switch), nil, func() {
 		hide()
-		p.dialogs.settings.AskElsewhere()
+		p.dialogs.settings.AskRemoteNode()
 	})
 	back := kit.NewButton(kit.Tr(phrase.OwnNode), nil, func() {
 		hide()
@@ -319,8 +319,8 @@ func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
 	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), kit.Paragraph(markup.VisibleLine(p.shown.View.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
 }
 
-// useOwn switches back to the local node.
-func (w *Window) useOwn() {
+// useLocalNode switches back to the local node.
+func (w *Window) useLocalNode() {
 	w.useLinks(context.Background(), "", func(err error) { w.notice.Fail(err) })
 }
 
@@ -343,16 +343,16 @@ func (w *Window) useLinks(wanted context.Context, links string, done func(error)
 	})
 }
 
-func (w *Window) buildAbsence() {
+func (w *Window) buildConnecting() {
 	picture := canvas.NewImageFromResource(kit.AppIcon())
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSize(72, 72))
-	a := &welcome.Absence{
+	a := &welcome.ConnectingPage{
 		Title: kit.Paragraph("", theme.SizeNameSubHeadingText, theme.ColorNameForeground, true),
 		About: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false),
 	}
-	body := kit.Column(10, picture, kit.Column(8, a.Title, a.About), kit.NewButton(kit.Tr(phrase.OwnNode), nil, w.useOwn))
-	a.Root = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), body)))
-	w.absence = a
+	body := kit.Column(10, picture, kit.Column(8, a.Title, a.About), kit.NewButton(kit.Tr(phrase.OwnNode), nil, w.useLocalNode))
+	a.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), body)))
+	w.connecting = a
 	a.Set(&w.shown)
 }

@@ -94,7 +94,7 @@ func TestARoomThatWasLeftAmongUnreadMessagesOpensThere(t *testing.T) {
 	s.untilInView("m/6")
 
 	s.visit("b")
-	s.win.memory.places["a"] = present.Place{ID: "m/gone"}
+	s.win.viewState.places["a"] = present.Place{ID: "m/gone"}
 	if s.visit("a"); !slices.Contains(s.win.session.IdsInView(), "m/6") {
 		t.Error("without its place, it does not open at the first unread message")
 	}
@@ -124,7 +124,7 @@ func TestAdviceComesOnlyOnOpeningAndGivesWayToTrouble(t *testing.T) {
 func TestNoTipIsDrawnBelowASheet(t *testing.T) {
 	_, s := inRooms(t)
 	content := s.win.win.Content().(*fyne.Container)
-	tips := []*kit.Tip{s.win.room.List.Tip, content.Layout.(*kit.Whole).Tip}
+	tips := []*kit.Tip{s.win.room.List.Tip, content.Layout.(*kit.RootLayout).Tip}
 	s.win.win.Canvas().Unfocus()
 	capture := func() []byte { return s.win.win.Canvas().Capture().(*image.NRGBA).Pix }
 	drawn := func(tip *kit.Tip) bool {

@@ -47,7 +47,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 			n.State.Rooms[0].Name = "Choir of the old town, tenors"
 			n.State.Rooms[0].Settings.Notify = chat.NotifyNone
 			s := newStage(t, n)
-			s.win.choose(func(s *Settings) { s.TextSize = TextLargest })
+			s.win.changeSettings(func(s *Settings) { s.TextSize = TextLargest })
 			s.win.rebuild()
 			s.win.win.Resize(fyne.NewSize(600, 600))
 			s.Until("the room", func() bool { return s.win.shown.Room == "a" })
@@ -90,7 +90,7 @@ func TestButtonsOfTheHeaderFoldWhereTheNameNeedsTheRoom(t *testing.T) {
 
 func TestANewMessageIsShownBeforeADraft(t *testing.T) {
 	_, s := inRooms(t)
-	s.win.memory.work.Drafts["b"], s.win.memory.work.Drafts["e"] = composer.Draft{Text: "half a thought"}, composer.Draft{Text: "another one"}
+	s.win.viewState.work.Drafts["b"], s.win.viewState.work.Drafts["e"] = composer.Draft{Text: "half a thought"}, composer.Draft{Text: "another one"}
 	s.win.listRooms()
 	words := drawtest.WordsIn(s.win.rooms.Root)
 	if strings.Contains(words, "half a thought") || !strings.Contains(words, "Draft:  another one") {

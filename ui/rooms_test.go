@@ -88,7 +88,7 @@ func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 		t.Error("Enter alone switches the order")
 	}
 	s.Press(phrase.Switch)
-	s.Said(n, "switch", "switch a leader")
+	s.WaitForCalls(n, "switch", "switch a leader")
 	s.Until("the sheet's end", func() bool { return !s.SheetOpen() })
 	s.Until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
 }
@@ -102,7 +102,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	}
 	test.Type(name, "Evening circle")
 	press(name, fyne.KeyReturn)
-	s.Said(n, "rename", "rename a Evening circle")
+	s.WaitForCalls(n, "rename", "rename a Evening circle")
 	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.room.Header.Room.Name == "Evening circle" })
 
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
@@ -113,7 +113,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
 	s.Press(phrase.Remove)
-	s.Said(n, "remove", "remove a peer-n3")
+	s.WaitForCalls(n, "remove", "remove a peer-n3")
 	s.Until("two members", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 2 })
 	s.closeSheets()
 
@@ -126,7 +126,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.Until("the question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
-	s.Said(n, "leave", "leave a")
+	s.WaitForCalls(n, "leave", "leave a")
 	s.Until("another room", func() bool { return s.win.shown.Room == "b" && !s.SheetOpen() })
 }
 
@@ -176,7 +176,7 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 		}
 	}
 	s.Press(phrase.Revoke) // Bob's is not one's own to end
-	s.Said(n, "revoke", "revoke a 2")
+	s.WaitForCalls(n, "revoke", "revoke a 2")
 	s.Until("another link in place of the one that was shown", func() bool { return len(n.Said("invite")) == 2 })
 	s.Until("the shorter list", func() bool { return s.Button(phrase.Revoke) == nil })
 }
@@ -213,7 +213,7 @@ func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 		}
 	}
 	press(field, fyne.KeyReturn)
-	s.Said(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
+	s.WaitForCalls(n, "join", "join "+fakenode.SomeInvite(time.Time{}))
 }
 
 func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
@@ -236,7 +236,7 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 	}
 	n.Hold = make(chan struct{}) // the room may be seen before the call returns
 	press(s.win.onboarding.Join, fyne.KeyReturn)
-	s.Said(n, "join", "join "+link)
+	s.WaitForCalls(n, "join", "join "+link)
 	s.Until("the room", s.win.main.Visible)
 	if s.SheetOpen() {
 		t.Error("an invite that was taken is offered again")
@@ -279,7 +279,7 @@ func TestRoomsNearbyAreJoinedByOneClick(t *testing.T) {
 	n.Mu.Unlock()
 	s.Until("the room nearby", func() bool { return o.Near.Root.Visible() && len(o.Near.Buttons) == 1 })
 	test.Tap(o.Near.Buttons[0])
-	s.Said(n, "join", "join tertulia:near")
+	s.WaitForCalls(n, "join", "join tertulia:near")
 	s.Until("the room", s.win.main.Visible)
 
 	n.Mu.Lock()
@@ -293,7 +293,7 @@ func TestRoomsNearbyAreJoinedByOneClick(t *testing.T) {
 		}
 	}
 	test.Tap(slices.DeleteFunc(sheetstest.OnTop[*kit.Button](s), func(b *kit.Button) bool { return b.Text != phrase.Join })[2])
-	s.Said(n, "join", "join tertulia:near", "join y")
+	s.WaitForCalls(n, "join", "join tertulia:near", "join y")
 	s.Until("the sheet's end", func() bool { return !s.SheetOpen() })
 }
 
@@ -318,7 +318,7 @@ func TestANewConversationAsksForANameAndNothingElse(t *testing.T) {
 		t.Error("what the order means is not told")
 	}
 	press(name, fyne.KeyReturn)
-	s.Said(n, "create", "create Friday leader")
+	s.WaitForCalls(n, "create", "create Friday leader")
 	s.Until("the room", func() bool { return !s.SheetOpen() && s.win.room.Header.Room.Name == "Friday" })
 }
 
@@ -331,7 +331,7 @@ func TestTheMenuOfARoomMutesIt(t *testing.T) {
 	}
 	items[slices.IndexFunc(items, labelled(phrase.Mute))].Action()
 	s.chooseInMenu(3) // forever
-	s.Said(n, "settings", fmt.Sprintf("settings b %+v", chat.RoomSettings{Notify: chat.NotifyNone}))
+	s.WaitForCalls(n, "settings", fmt.Sprintf("settings b %+v", chat.RoomSettings{Notify: chat.NotifyNone}))
 	s.Until("the mark", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })
 	if !slices.ContainsFunc(s.win.menu.items(*s.room("b"), false), labelled(phrase.Unmute)) {
 		t.Error("the menu does not offer to end it")

@@ -52,7 +52,7 @@ func TestWritingAfterAClickOnAMessage(t *testing.T) {
 // edges is where the lower edge of each message in view is.
 func edges(l *messages.List) map[string]float32 {
 	out := map[string]float32{}
-	for _, e := range l.Reference() {
+	for _, e := range l.VisibleEdges() {
 		out[e.Key] = e.Bottom
 	}
 	return out

@@ -12,7 +12,7 @@ import (
 )
 
 func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
-	all := fakenode.Messages(files.SharedAtOnce + 4)
+	all := fakenode.Messages(files.SharedPageSize + 4)
 	all[0].Text = "see example.org and https://example.net/x."
 	all[1].File = &chat.File{Name: "plan.pdf", State: chat.FileElsewhere}
 	for i := range all[2:] {
@@ -25,7 +25,7 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 		s.Until(first, func() bool { return len(p.Shelf.Items) == count && p.Shelf.Items[0].ID == first })
 	}
 	s.win.room.Header.OnShared()
-	lists(files.SharedAtOnce, all[len(all)-1].ID)
+	lists(files.SharedPageSize, all[len(all)-1].ID)
 	test.Tap(p.Older)
 	lists(2, "m/3")
 	if !p.Older.Disabled() || p.Newer.Disabled() || s.win.session.Seen() {
@@ -39,7 +39,7 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	test.Tap(p.Tabs[1])
 	lists(1, "m/1")
 	press(p.Shelf, fyne.KeyReturn)
-	s.Said(n, "fetch file", "fetch file m/1")
+	s.WaitForCalls(n, "fetch file", "fetch file m/1")
 	test.Tap(p.Tabs[2])
 	lists(2, "m/0")
 	at, size := p.Shelf.Cell(1)

@@ -84,7 +84,7 @@ func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
 	s.untilAttached(1)
 	s.Press(phrase.Send)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.Said(n, "send", "send look", "send ")
+	s.WaitForCalls(n, "send", "send look", "send ")
 }
 
 func TestASearchForAnEmojiSaysThatItNeedsAWord(t *testing.T) {

@@ -47,7 +47,7 @@ func TestPictures(t *testing.T) {
 			n.Signal()
 			s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 			s.picture(name + "-3-talk")
-			s.win.notice.Say("Not sent yet.", "It goes out when a peer is back.")
+			s.win.notice.Info("Not sent yet.", "It goes out when a peer is back.")
 			s.win.room.Editor.Field.SetText("A first line\nand a second one that somebody is still writing, so that the composer has to grow a little and wrap this text")
 			s.picture(name + "-4-notice")
 			s.win.notice.Hide()
@@ -127,7 +127,7 @@ func (s *stage) pictureLooks(name string) {
 	s.picture(name + "-i-day")
 	s.closeSheets()
 	s.win.room.Editor.Field.SetText(strings.Repeat("word ", (composer.MaxComposerBytes-300)/5))
-	s.win.room.List.Follow()
+	s.win.room.List.PinToEnd()
 	s.picture(name + "-j-counter")
 }
 

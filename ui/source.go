@@ -35,7 +35,7 @@ type Source struct {
 type connection struct {
 	*present.Session
 	source Source
-	kept   atomic.Pointer[State] // the state last passed to source.KeepState
+	saved  atomic.Pointer[State] // the state last passed to source.KeepState
 
 	nearbyEvery time.Duration
 }
@@ -57,10 +57,10 @@ func (w *Window) connect(s Source) {
 			w.room.Cards.Refused(err)
 			return
 		}
-		w.room.Editor.Unsent(d, err)
+		w.room.Editor.RestoreUnsent(d, err)
 	}
 	l.OnFailure = func(err error) { w.notice.Fail(err) }
-	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.seen(g, err) }
+	l.OnNetwork = func(g *present.NetworkStatus, err error) { w.pages.showNetworkStatus(g, err) }
 	l.OnSnapshot = func(s *present.Snapshot) {
 		if l == w.session {
 			w.show(s)
@@ -68,26 +68,26 @@ func (w *Window) connect(s Source) {
 	}
 	w.session, w.shown = l, present.Snapshot{Link: present.Link{Elsewhere: s.Hold != nil}}
 	pictures.Portraits.Open(l.Calls, s.Node.Portrait, w.win.Canvas())
-	w.memory = recall(&s.State)
-	l.OpenFirst(s.State.Room, w.memory.places[s.State.Room])
+	w.viewState = restoreViewState(&s.State)
+	l.OpenFirst(s.State.Room, w.viewState.places[s.State.Room])
 	for id, r := range s.State.Rooms {
 		l.Owe(id, strings.Fields(r.Mentions))
 	}
-	l.kept.Store(&s.State)
+	l.saved.Store(&s.State)
 }
 
 // use switches the window to another source.
 func (w *Window) use(s Source) {
 	w.pages.closeShared()
 	w.pages.closeNetwork()
-	if w.nearby != nil {
-		w.nearby()
-		w.nearby = nil
+	if w.stopNearby != nil {
+		w.stopNearby()
+		w.stopNearby = nil
 	}
-	w.keep()
+	w.saveState()
 	was := w.session
 	w.connect(s)
-	if w.elsewhere() {
+	if w.isRemote() {
 		w.session.Inherit(was.Waiting())
 	}
 	w.build()
@@ -102,7 +102,7 @@ func (w *Window) Run(ctx context.Context) error {
 	for l := w.session; l != nil; {
 		unsent := l.Run(ctx)
 		if len(unsent) > 0 && l.source.Hold == nil && l.source.KeepState != nil {
-			l.source.KeepState(withUnsent(l.kept.Load(), unsent))
+			l.source.KeepState(withUnsent(l.saved.Load(), unsent))
 		}
 		select {
 		case next := <-w.next:

@@ -30,7 +30,7 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 			n.Signal()
 			s.Until("the news", func() bool { return s.room("lobby").Unread > 0 && len(s.win.shown.Messages) > 40 })
 			c.back(s.win)
-			if s.win.room.Stuck(s.win.room.List.Stuck); s.win.session.Followed() != "" { // as a snapshot does that was on its way
+			if s.win.room.SetAtEnd(s.win.room.List.Stuck); s.win.session.Followed() != "" { // as a snapshot does that was on its way
 				t.Error("the next change would lead to the end again")
 			}
 			s.Until("the first of them", func() bool { return slices.Contains(s.win.session.IdsInView(), "m/40") })

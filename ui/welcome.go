@@ -19,7 +19,7 @@ func (w *Window) OpenInvite(link string) {
 		w.offerInvite(link)
 		return
 	}
-	w.invited = link
+	w.pendingInvite = link
 	w.onboarding.Invite.SetText(link)
 	if w.onboarding.Starting.Visible() {
 		w.onboarding.Focus()
@@ -29,8 +29,8 @@ func (w *Window) OpenInvite(link string) {
 // offerInvite opens the join dialog, replacing any earlier one. If the user is already in the room, it opens
 // the room instead.
 func (w *Window) offerInvite(link string) {
-	if w.offered != nil {
-		w.offered.Hide()
+	if w.joinDialog != nil {
+		w.joinDialog.Hide()
 	}
 	if to, err := invite.Parse(link, w.session.Now()); err == nil {
 		id := to.Room.String()
@@ -39,19 +39,19 @@ func (w *Window) offerInvite(link string) {
 			return
 		}
 	}
-	w.offered = w.dialogs.invites.AskJoin(link)
+	w.joinDialog = w.dialogs.invites.AskJoin(link)
 }
 
 func (w *Window) buildOnboarding() {
 	o := welcome.New(w.session.Now, func() []*fyne.MenuItem {
 		return languageMenu(func(l Language) {
-			w.choose(func(s *Settings) { s.Language = l })
+			w.changeSettings(func(s *Settings) { s.Language = l })
 			w.rebuild()
 		})
 	})
 	w.onboarding = o
 	done := func(err error) {
-		o.Work(false)
+		o.SetBusy(false)
 		if err != nil {
 			w.notice.Fail(err)
 			return
@@ -60,7 +60,7 @@ func (w *Window) buildOnboarding() {
 		w.session.OpenRoom(w.shown.Room, present.Place{})
 	}
 	o.OnName = func(name string) {
-		o.Work(true)
+		o.SetBusy(true)
 		w.session.Do(func(ctx context.Context) error { return w.session.source.Node.SetUsername(ctx, name) }, func(err error) {
 			done(err)
 			if o.Starting.Visible() { // this step appeared before the reply, while its controls were disabled
@@ -69,31 +69,31 @@ func (w *Window) buildOnboarding() {
 		})
 	}
 	o.OnCreate = func(room string) {
-		o.Work(true)
+		o.SetBusy(true)
 		w.dialogs.rooms.CreateRoom(room, chat.Lamport, done)
 	}
 	o.OnJoin = func(invite string) {
-		o.Work(true)
-		waiting := w.invited
+		o.SetBusy(true)
+		waiting := w.pendingInvite
 		// Clear the pending invite now: it is either used or superseded, and the room may appear before
 		// JoinRoom completes.
-		w.invited = ""
+		w.pendingInvite = ""
 		w.dialogs.invites.JoinRoom(invite, func(err error) {
-			if err != nil && w.invited == "" {
-				w.invited = waiting
+			if err != nil && w.pendingInvite == "" {
+				w.pendingInvite = waiting
 			}
 			done(err)
 		})
 	}
 	o.OnReturn = func() {
 		d := w.dialogs.settings
-		ways := welcome.Ways{Link: d.AskLinkCode}
-		if w.elsewhere() {
-			ways.Own = w.useOwn
+		ways := welcome.ReturnOptions{Link: d.AskLinkCode}
+		if w.isRemote() {
+			ways.Own = w.useLocalNode
 		} else if w.config.Use != nil {
-			ways.Elsewhere = d.AskElsewhere
+			ways.Elsewhere = d.AskRemoteNode
 		}
-		if w.config.Restore != nil && !w.elsewhere() && len(w.shown.View.Rooms) == 0 { // restoring replaces all data
+		if w.config.Restore != nil && !w.isRemote() && len(w.shown.View.Rooms) == 0 { // restoring replaces all data
 			ways.Restore = d.AskRestore
 		}
 		ways.Show(w.win)
@@ -110,18 +110,18 @@ func (w *Window) buildOnboarding() {
 // visible, it offers any pending invite link.
 func (w *Window) welcome(choosing bool) {
 	switch {
-	case choosing && w.nearby == nil:
-		w.nearby = w.dialogs.invites.WatchNearby(func(rooms []chat.Nearby) {
+	case choosing && w.stopNearby == nil:
+		w.stopNearby = w.dialogs.invites.WatchNearby(func(rooms []chat.Nearby) {
 			if w.onboarding.Near.Set(rooms) {
 				w.onboarding.Root.Refresh()
 			}
 		})
-	case !choosing && w.nearby != nil:
-		w.nearby()
-		w.nearby = nil
+	case !choosing && w.stopNearby != nil:
+		w.stopNearby()
+		w.stopNearby = nil
 	}
-	if link := w.invited; link != "" && w.main.Visible() {
-		w.invited = ""
+	if link := w.pendingInvite; link != "" && w.main.Visible() {
+		w.pendingInvite = ""
 		w.offerInvite(link)
 	}
 }

@@ -47,7 +47,7 @@ type Window struct {
 	unopened bool // the window started in the tray and was never shown
 	looking  bool // the user can see the open room
 
-	memory     *memory
+	viewState  *viewState
 	room       *conversation.View
 	uploads    *files.Uploads
 	pages      *pages
@@ -55,20 +55,20 @@ type Window struct {
 	tray       tray
 	posters    poster.Files
 	onboarding *welcome.Page
-	absence    *welcome.Absence
+	connecting *welcome.ConnectingPage
 	rooms      *rooms.List
 	notice     *kit.Notice
 	dialogs    *dialogs
 	main       *fyne.Container
 	panes      *panes
 
-	shown   present.Snapshot
-	nearby  func()     // stops discovery of nearby rooms; nil if not running
-	invited string     // an invite link to offer once the main view is visible
-	offered *kit.Sheet // the join dialog for the last invite link
-	leaving farewell
+	shown         present.Snapshot
+	stopNearby    func()     // stops discovery of nearby rooms; nil if not running
+	pendingInvite string     // an invite link to offer once the main view is visible
+	joinDialog    *kit.Sheet // the join dialog for the last invite link
+	quitDialog    quitDialog
 
-	revealed func() // redoes the layout; call it after switching pages
+	relayout func() // redoes the layout; call it after switching pages
 }
 
 // New creates the window, which shows no data until Run is called. New and all methods except Run must be
@@ -83,7 +83,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	}
 	w := &Window{app: app, next: make(chan *connection, 1), config: config, settings: config.Settings, front: true, looking: true}
 	w.tray = tray{OnOpen: w.Raise, OnQuit: w.quit, app: app, exists: config.HasTray}
-	w.leaving = farewell{OnQuit: w.end, OnTray: w.hide, shown: &w.shown, hasTray: w.tray.available}
+	w.quitDialog = quitDialog{OnQuit: w.end, OnTray: w.hide, shown: &w.shown, hasTray: w.tray.available}
 	app.SetIcon(kit.AppIcon())
 	w.win = app.NewWindow(kit.Tr(phrase.AppName))
 	w.win.SetPadded(false)
@@ -100,7 +100,7 @@ func New(app fyne.App, config Config) (*Window, error) {
 	app.Lifecycle().SetOnEnteredForeground(func() { w.setFront(true) })
 	app.Lifecycle().SetOnExitedForeground(func() { w.setFront(false) })
 	if config.Trouble != nil {
-		w.notice.Say(kit.Tr(phrase.Reset), "")
+		w.notice.Info(kit.Tr(phrase.Reset), "")
 	}
 	return w, nil
 }
@@ -109,17 +109,17 @@ func New(app fyne.App, config Config) (*Window, error) {
 func (w *Window) build() {
 	w.notice = kit.NewNotice()
 	was := cmp.Or(w.panes, &panes{width: w.config.State.ListWidth})
-	w.panes = &panes{OnChange: w.paned, OnTurn: w.home, rooms: was.rooms, width: was.width}
+	w.panes = &panes{OnChange: w.panesChanged, OnTurn: w.restoreFocus, rooms: was.rooms, width: was.width}
 	w.dialogs = newDialogs(w)
 	w.rooms = rooms.NewList()
 	w.buildChat()
 	w.buildMain()
 	w.buildOnboarding()
-	w.buildAbsence()
-	root := &kit.Whole{Tip: kit.NewTip(), OnSize: func() { w.keep() }, OnBare: w.home}
-	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.absence.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
-	w.revealed = func() { kit.Relayout(content) }
-	w.notice.OnSize = w.revealed
+	w.buildConnecting()
+	root := &kit.RootLayout{Tip: kit.NewTip(), OnSize: func() { w.saveState() }, OnBare: w.restoreFocus}
+	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.connecting.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
+	w.relayout = func() { kit.Relayout(content) }
+	w.notice.OnSize = w.relayout
 	w.main.Hide()
 	w.onboarding.Root.Hide()
 	w.win.SetContent(content)
@@ -133,7 +133,7 @@ func (w *Window) rebuild() {
 	w.pages.closeNetwork()
 	was := w.shown
 	at := w.room.List.Place()
-	w.memory.work.Drafts[was.Room], w.memory.places[was.Room] = w.room.Editor.Draft(), at
+	w.viewState.work.Drafts[was.Room], w.viewState.places[was.Room] = w.room.Editor.Draft(), at
 	typed := w.onboarding
 	w.build()
 	w.onboarding.Name.Entry.SetText(typed.Name.Entry.Text)
@@ -170,7 +170,7 @@ func (w *Window) Show() { w.win.Show() }
 
 func (w *Window) buildMain() {
 	w.pages = newPages(w.room, w.session, &w.shown, w.panes)
-	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.home, w.look, w.shortcut
+	w.pages.OnDone, w.pages.OnCover, w.pages.network.OnShortcut = w.restoreFocus, w.updateVisibility, w.shortcut
 	w.pages.connectSearch(w.rooms, w.shortcut, w.openRoom, func(person string) { w.dialogs.members.OpenDirect(person, w.notice.Fail) })
 	w.menu = &roomMenus{dialogs: w.dialogs, pages: w.pages, shown: &w.shown}
 	w.room.Header.OnMenu, w.room.Header.OnPhones = w.menu.showForOpen, w.forOpen(w.dialogs.invites.OnPhones)
@@ -185,8 +185,8 @@ func (w *Window) buildMain() {
 
 	room := container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root)
 	w.panes.side, w.panes.room, w.panes.back = w.rooms.Root, room, w.room.Back
-	w.panes.edge = kit.NewEdge(w.panes.drag, w.keep)
-	w.main = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room, w.panes.edge))
+	w.panes.edge = kit.NewEdge(w.panes.drag, w.saveState)
+	w.main = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room, w.panes.edge))
 	w.panes.size = w.main.Size
 }
 
@@ -194,37 +194,37 @@ func (w *Window) buildMain() {
 func (w *Window) show(s *present.Snapshot) {
 	before := w.shown
 	if s.Room != before.Room { // save the scroll position before the new room's bars shift the list
-		w.memory.places[before.Room] = w.room.List.Place()
+		w.viewState.places[before.Room] = w.room.List.Place()
 	}
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
 	kit.Seating = s.Seating()
-	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, sameCompany) {
+	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, sameParticipants) {
 		w.dialogs.MembersChanged()
 	}
 	if s.Looks != before.Looks && w.dialogs.phones != nil {
 		w.dialogs.phones.FindOpen(w.room.Header.SetPhones)
 	}
-	defer w.leaving.follow()
+	defer w.quitDialog.update()
 	if s.Revisions != before.Revisions {
 		w.dialogs.messages.Revised()
 	}
 	w.retitle()
-	if w.absence.Set(s) {
-		w.revealed()
+	if w.connecting.Set(s) {
+		w.relayout()
 		return
 	}
 	if s.View.Username == "" || !hasRooms(s) {
 		w.main.Hide()
 		w.onboarding.Set(s)
 		w.welcome(s.View.Username != "")
-		w.revealed()
+		w.relayout()
 		return
 	}
 	entered := s.Room != before.Room || w.onboarding.Root.Visible()
 	w.onboarding.Root.Hide()
 	w.main.Show()
-	w.revealed()
+	w.relayout()
 	w.room.Search.RoomsChanged(before.View.Rooms)
 	room, ok := s.OpenedRoom()
 	if !ok {
@@ -237,11 +237,11 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Link.Differs == room.ID {
 		trouble = kit.Tr(phrase.WaitDiffers)
 	}
-	offered := w.dialogs.mailboxes != nil && w.room.Waiting.Offer(w.dialogs.mailboxes.Offer(&room))
+	offered := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(&room))
 	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered {
 		kit.Relayout(w.room.Root)
 	}
-	if docked := w.room.Cards.Follow(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {
+	if docked := w.room.Cards.Update(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {
 		kit.Relayout(w.room.Root)
 	}
 	w.room.Listed = s.Room
@@ -249,7 +249,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.room.List.Several.Clear()
 		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.AimEnd)
 		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
-			w.memory.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
+			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
 		w.room.Editor.SwapDraft(before.Room, s.Room)
 		w.pages.closeFinder()
@@ -264,28 +264,28 @@ func (w *Window) show(s *present.Snapshot) {
 		return
 	}
 	// Update everything that affects the list's height before scrolling the list.
-	w.memory.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
+	w.viewState.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
 	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.AimMessage {
 		w.pages.closeShared()
 	}
-	w.pages.shared.Renew()
-	w.room.TellNew(&room)
-	w.room.Stuck(w.room.List.Stuck)
+	w.pages.shared.Reload()
+	w.room.UpdateUnreadCounts(&room)
+	w.room.SetAtEnd(w.room.List.Stuck)
 	w.room.ShowHint(&room, len(s.Rows) == 0)
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); writesAgain && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
 	if field := w.room.Editor.Field; field.Disabled() && w.win.Canvas().Focused() == field {
 		w.win.Canvas().Unfocus() // the toolkit drops the shortcuts that a disabled field would get
-		w.home()
+		w.restoreFocus()
 	}
 	if entered {
-		w.home()
+		w.restoreFocus()
 		w.welcome(false)
 	}
-	w.keep()
+	w.saveState()
 }
 
 // hasRooms reports whether there is a room to show.
@@ -293,8 +293,8 @@ func hasRooms(s *present.Snapshot) bool {
 	return slices.ContainsFunc(s.View.Rooms, func(r chat.Room) bool { return r.ID == s.Room || !present.SilentRequest(r) })
 }
 
-// sameCompany reports whether two rooms have the same mailboxes, and as many people on phones or waiting to be let in.
-func sameCompany(a, b chat.Room) bool {
+// sameParticipants reports whether two rooms have the same mailboxes, and as many people on phones or waiting to be let in.
+func sameParticipants(a, b chat.Room) bool {
 	return a.Phones == b.Phones && a.PhonesHere == b.PhonesHere && len(a.Newcomers) == len(b.Newcomers) &&
 		slices.Equal(a.Mailboxes, b.Mailboxes) && slices.Equal(a.Settlers, b.Settlers)
 }
@@ -302,7 +302,7 @@ func sameCompany(a, b chat.Room) bool {
 // listRooms refreshes the room list.
 func (w *Window) listRooms() {
 	drafts := map[string]string{}
-	for room, d := range w.memory.work.Drafts {
+	for room, d := range w.viewState.work.Drafts {
 		if strings.TrimSpace(d.Text) != "" && room != w.shown.Room {
 			drafts[room] = d.Text
 		}
@@ -319,15 +319,15 @@ func (w *Window) openRoom(room string) {
 	if room == w.shown.Room {
 		w.pages.closeShared()
 		w.pages.closeNetwork()
-		w.home()
+		w.restoreFocus()
 		return
 	}
 	w.notice.Hide()
-	w.session.OpenRoom(room, w.memory.places[room])
+	w.session.OpenRoom(room, w.viewState.places[room])
 }
 
-// home focuses the composer, or the view that replaces it.
-func (w *Window) home() {
+// restoreFocus focuses the composer, or the view that replaces it.
+func (w *Window) restoreFocus() {
 	w.room.List.Animate()
 	w.room.Cards.Redraw()
 	var to fyne.Focusable = w.room.Editor.Field

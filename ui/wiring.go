@@ -29,7 +29,7 @@ import (
 type dialogs struct {
 	*sheets.Host
 	rooms    *rooms.Dialogs
-	places   *rooms.Places
+	places   *rooms.ListActions
 	members  *members.Dialogs
 	invites  *invites.Dialogs
 	archive  *archive.Dialogs
@@ -56,9 +56,9 @@ func newDialogs(w *Window) *dialogs {
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
 	d.invites.OnPeople = d.rooms.AskPeople
-	d.places = &rooms.Places{Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead, Fail: w.notice.Fail}
+	d.places = &rooms.ListActions{Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead, Fail: w.notice.Fail}
 	if serving, ok := node.(chat.Phones); ok {
-		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.elsewhere(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
+		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.isRemote(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
 	if mailing, ok := node.(mailboxes.Node); ok {
@@ -66,7 +66,7 @@ func newDialogs(w *Window) *dialogs {
 			Host: h, Node: mailing, Warnings: func() []chat.Warning { return w.shown.View.Warnings }, OnLongOutage: l.LookAgain,
 			Later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { l.Post(do) }) },
 		}
-		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Part, d.mailboxes.AskMember
+		d.rooms.MailboxPart, d.members.OnSettle = d.mailboxes.Section, d.mailboxes.AskMember
 		d.invites.OnMailbox = func(link string) *kit.Sheet { return d.mailboxes.AskWhere(link, w.shown.Room) }
 	}
 	d.messages = &messages.Dialogs{Host: h, Node: node, Say: l.Send}
@@ -87,14 +87,14 @@ func newDialogs(w *Window) *dialogs {
 // buildChat creates the views of the open room and connects their callbacks to the window.
 func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
-	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.memory.work)
-	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.keep, w.listRooms, w.home
+	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.viewState.work)
+	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.saveState, w.listRooms, w.restoreFocus
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
 	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
 	desk.Hidden = func() bool { return w.hidden || w.room.Cards != desk || !w.roomShown() }
 	c := conversation.New(w.session.Session, &w.shown, e, s, saver, d.messages, desk, node)
-	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.keep, w.look, w.home
+	c.InSight, c.OnChange, c.OnJump, c.OnDone = w.atRoom, w.saveState, w.updateVisibility, w.restoreFocus
 	c.OnInvite = func(link string) {
 		if room, _ := w.shown.OpenedRoom(); room.Kind == chat.Direct && present.MayWrite(&room) && present.IsInvite(link) { // an invite from an accepted contact needs no confirmation
 			d.invites.JoinRoom(link, w.notice.Fail)
@@ -112,9 +112,9 @@ func (w *Window) buildChat() {
 
 	c.Back.OnTapped = w.panes.showRooms
 	c.Header.OnInvite, c.Header.OnAbout = w.forOpen(d.invites.ShowInvite), w.forOpen(d.rooms.ShowRoom)
-	w.memory.OnMembers, w.memory.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
+	w.viewState.OnMembers, w.viewState.OnAbout = w.forOpen(d.members.ShowMembers), c.Header.OnAbout
 	if d.mailboxes != nil {
-		w.memory.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID) })
+		w.viewState.OnMailbox = w.forOpen(func(room chat.Room) { d.mailboxes.AskAdd(room.ID) })
 	}
 	c.Closed.OnInvite, c.Closed.OnRemove = func() { d.invites.AskJoin("") }, w.forOpen(d.rooms.AskLeave)
 	c.Closed.Direct.Connect(d.rooms, w.forOpen)

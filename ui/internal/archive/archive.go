@@ -102,7 +102,7 @@ func (s *importSheet) begin(order chatexport.Order) {
 	if !s.Begin() {
 		return
 	}
-	s.file.Remark.Say(kit.Tr(phrase.TakesLong), false)
+	s.file.Remark.Set(kit.Tr(phrase.TakesLong), false)
 	var doubt *chatexport.Doubt
 	var report chatexport.Report
 	s.stop = s.dialogs.Calls.Try(func(ctx context.Context) error {
@@ -121,7 +121,7 @@ func (s *importSheet) begin(order chatexport.Order) {
 }
 
 func (s *importSheet) end(doubt *chatexport.Doubt, report chatexport.Report, err error) {
-	s.file.Remark.Say("", false)
+	s.file.Remark.Set("", false)
 	s.Action.Enable()
 	switch {
 	case doubt != nil:

@@ -46,11 +46,11 @@ func (d *Dialogs) AskExport(room chat.Room) {
 	}
 	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		node := recent{d.Node, since}
-		x := export{lang: kit.Lang(), room: room, format: format, path: withEnding(path, format)}
+		x := export{lang: kit.Lang(), room: room, format: format, path: withExtension(path, format)}
 		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, node) }, func(err error) {
 			done(err)
 			if err == nil {
-				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.words())
+				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.summary())
 			}
 		})
 	})
@@ -65,8 +65,8 @@ func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropd
 		if kit.SetEnabled(days, f.ForPeople()); !f.ForPeople() {
 			days.SetSelectedIndex(0)
 		}
-		if name := strings.TrimSpace(file.Entry.Text); name != "" && withEnding(name, f) != name {
-			file.Entry.SetText(withEnding(name, f))
+		if name := strings.TrimSpace(file.Entry.Text); name != "" && withExtension(name, f) != name {
+			file.Entry.SetText(withExtension(name, f))
 		}
 	})
 	typed := file.Entry.OnChanged
@@ -79,8 +79,8 @@ func formatField(file *kit.FileField, format *transcript.Format, days *kit.Dropd
 	return kit.Labelled(kit.Tr(phrase.Format), list)
 }
 
-// withEnding returns name with the file extension of format f, replacing the extension of any other format.
-func withEnding(name string, f transcript.Format) string {
+// withExtension returns name with the file extension of format f, replacing the extension of any other format.
+func withExtension(name string, f transcript.Format) string {
 	switch has, known := transcript.FormatOf(name); {
 	case has == f:
 		return name
@@ -147,8 +147,8 @@ func (x *export) writeObjects(ctx context.Context, node Node, out io.Writer) err
 	return transcript.WriteObjects(out, x.format, func(each func([]byte) error) error { return node.Export(ctx, x.room.ID, true, each) })
 }
 
-// words returns the summary shown after the export has finished.
-func (x *export) words() string {
+// summary returns the summary shown after the export has finished.
+func (x *export) summary() string {
 	words := x.lang.Tr(phrase.ExportKeep)
 	switch x.format {
 	case transcript.Page:

@@ -56,7 +56,7 @@ func TestASweeperFreesOnlyTextsThatLeftTheWindow(t *testing.T) {
 	t.Cleanup(func() { cacheClock = time.Now })
 	var freed []string
 	for _, text := range []string{"gone", "in view before a pause", "new"} {
-		now = now.Add(5 * textKept)
+		now = now.Add(5 * textureTTL)
 		readClock()
 		setTexture(textKey{Text: text}, 1, c, func() { freed = append(freed, text) })
 		c.Capture()

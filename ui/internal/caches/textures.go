@@ -12,10 +12,10 @@ import (
 	"fyne.io/fyne/v2/canvas"
 )
 
-// textKept is the minimum time that a text's texture stays cached after it was last painted. Fyne's default
+// textureTTL is the minimum time that a text's texture stays cached after it was last painted. Fyne's default
 // of one minute retains thousands of lines while a list scrolls. FYNE_CACHE could shorten it, but below 10 s
 // Fyne traverses an idle window on every frame.
-const textKept = time.Second
+const textureTTL = time.Second
 
 // NewSweeper returns an invisible object that, after each Refresh, frees the textures of texts that are no
 // longer visible in its window. It is a raster because textures can be freed only while the toolkit paints.
@@ -23,7 +23,7 @@ func NewSweeper() fyne.CanvasObject {
 	var last time.Time // everything visible was painted at or after this time
 	sweeper := &canvas.Raster{}
 	sweeper.Generator = func(w, h int) image.Image {
-		freeTexts(fyne.CurrentApp().Driver().CanvasForObject(sweeper), last.Add(-textKept))
+		freeTexts(fyne.CurrentApp().Driver().CanvasForObject(sweeper), last.Add(-textureTTL))
 		last = cacheClock()
 		return image.NewRGBA(image.Rect(0, 0, w, h))
 	}

@@ -27,24 +27,24 @@ type Bar struct {
 	Action *kit.Button
 	All    *kit.Button
 
-	desk  *Desk
-	view  *cardview.View
-	count int
-	clock string
-	dial  dial
-	away  bool // hidden to make room for the search bar
+	controller *Controller
+	view       *cardview.View
+	count      int
+	clock      string
+	dial       timerText
+	away       bool // hidden to make room for the search bar
 
 	floor     string // name of the current speaker on another card
 	floorTime string
-	floorDial dial
+	floorDial timerText
 }
 
-func newBar(d *Desk) *Bar {
-	b := &Bar{desk: d, Action: kit.NewButton("", nil, nil), All: kit.NewIconButton(kit.Tr(phrase.MeetOpen), theme.MenuDropDownIcon(), d.ShowOpen)}
+func newBar(d *Controller) *Bar {
+	b := &Bar{controller: d, Action: kit.NewButton("", nil, nil), All: kit.NewIconButton(kit.Tr(phrase.MeetOpen), theme.MenuDropDownIcon(), d.ShowOpen)}
 	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: d.ShowOpen}
 	b.Line.ExtendBaseWidget(b.Line)
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.All)), b.Line)
-	b.Root = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, line), widget.NewSeparator()))
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, line), widget.NewSeparator()))
 	b.Root.Hide()
 	return b
 }
@@ -52,7 +52,7 @@ func newBar(d *Desk) *Bar {
 // MakeWay hides the bar while something else needs its space.
 func (b *Bar) MakeWay(away bool) {
 	b.away = away
-	b.desk.Follow()
+	b.controller.Update()
 }
 
 // set updates the bar from the open cards and reports whether its visibility changed.
@@ -65,10 +65,10 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	}
 	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due || firstAction(v) != nil })
 	v := docked[max(at, 0)]
-	clock := b.desk.Look(v).clock
+	clock := b.controller.LocalState(v).clock
 	floor, floorTime := "", ""
 	if i := slices.IndexFunc(docked, func(o *cardview.View) bool { return o != v && speaker(o) != nil }); i >= 0 {
-		floor, floorTime = speaker(docked[i]).Text, b.desk.clock(docked[i])
+		floor, floorTime = speaker(docked[i]).Text, b.controller.clock(docked[i])
 	}
 	sameRoom := floor == b.floor && (clock == "") == (b.clock == "") && (floorTime == "") == (b.floorTime == "")
 	b.clock, b.floor, b.floorTime = clock, floor, floorTime
@@ -83,11 +83,11 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	b.view, b.count = v, len(docked)
 	a := firstAction(v)
 	label, primary := kit.Tr(phrase.PollVote), true // by default, open the card so that the user can pick an option
-	b.Action.OnTapped = func() { b.desk.Show(v.ID) }
+	b.Action.OnTapped = func() { b.controller.Show(v.ID) }
 	if a != nil {
 		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {
-			b.desk.do(v, a)
-			kit.Uncover(b.desk.Win.Canvas()) // restores the focus, unless a dialog has opened
+			b.controller.do(v, a)
+			kit.OverlayClosed(b.controller.Win.Canvas()) // restores the focus, unless a dialog has opened
 		}
 	}
 	b.Action.Text, b.Action.Importance = typeset.FitLine(label, maxBarLabel, kit.TextSizeBody, true), widget.MediumImportance
@@ -120,17 +120,17 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
 	top, right := size.Height/2-high, size.Width-gap
 	s.Add(canvas.NewImageFromResource(theme.NewColoredResource(iconOf(v.Type), theme.ColorNamePrimary)), 0, (size.Height-side)/2, side, side)
-	b.dial, b.floorDial = dial{}, dial{}
+	b.dial, b.floorDial = timerText{}, timerText{}
 	if ink := clockInk(b.clock); b.clock != "" {
 		right -= b.dial.draw(s, b.clock, ink.Size, right, (size.Height-ink.Height())/2)
 	}
 	end := right
 	if b.count > 1 {
-		end -= s.Ending(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right-gap, top) + 2*gap
+		end -= s.RightAligned(kit.Tr(phrase.MeetMore, locale.Args{"Count": b.count - 1}), small(kit.ColorMuted), right-gap, top) + 2*gap
 	}
-	x := left + s.Word(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
+	x := left + s.Label(v.Title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, left, top, end-left) + gap
 	if end-x > 40 && v.Kind != v.Title {
-		s.Word(v.Kind, small(kit.ColorMuted), x, top, end-x)
+		s.Label(v.Kind, small(kit.ColorMuted), x, top, end-x)
 	}
 	if b.floorTime != "" {
 		right -= b.floorDial.draw(s, b.floorTime, kit.TextSizeSmall, right-gap, top+high)
@@ -140,8 +140,8 @@ func (b *Bar) place(size fyne.Size) []fyne.CanvasObject {
 		if typeset.TextWidth(words, kit.TextSizeSmall, fyne.TextStyle{}) > room {
 			words = typeset.FitLine(b.floor, room, kit.TextSizeSmall, false)
 		}
-		right -= s.Ending(words, small(kit.ColorMuted), right-gap, top+high) + 2*gap
+		right -= s.RightAligned(words, small(kit.ColorMuted), right-gap, top+high) + 2*gap
 	}
-	s.Word(v.Status, small(kit.ColorText), left, top+high, right-left)
+	s.Label(v.Status, small(kit.ColorText), left, top+high, right-left)
 	return s.Objects
 }

@@ -17,7 +17,7 @@ const maxOvertime = 10 * time.Minute
 
 // clock returns the countdown text of v, or "", and schedules a Redraw for when the text changes. All
 // countdowns tick together on whole seconds, because each change repaints the whole window.
-func (d *Desk) clock(v *cardview.View) string {
+func (d *Controller) clock(v *cardview.View) string {
 	ends, closes := v.ClosesMS, v.ClosesMS != 0
 	if s := speaker(v); s != nil && s.EndsMS != 0 {
 		ends, closes = s.EndsMS, false
@@ -28,15 +28,15 @@ func (d *Desk) clock(v *cardview.View) string {
 	case ends == 0, left < -maxOvertime, closes && left < 0:
 		return ""
 	case closes && left > cardview.Countdown:
-		d.wake(end.Add(-cardview.Countdown))
+		d.scheduleRedraw(end.Add(-cardview.Countdown))
 		return ""
 	}
-	d.wake(now.Add(time.Second))
+	d.scheduleRedraw(now.Add(time.Second))
 	return cardview.Clock(left)
 }
 
-// wake schedules a Redraw at the given whole second. Requests for the same second are merged.
-func (d *Desk) wake(at time.Time) {
+// scheduleRedraw schedules a Redraw at the given whole second. Requests for the same second are merged.
+func (d *Controller) scheduleRedraw(at time.Time) {
 	if d.wakes[at.Unix()] || d.Hidden() {
 		return
 	}
@@ -57,28 +57,28 @@ func speaker(v *cardview.View) *cardview.Item {
 	return nil
 }
 
-// dial is the drawn text of a countdown. It is updated in place, so that each tick needs no new layout.
-type dial struct {
+// timerText is the drawn text of a countdown. It is updated in place, so that each tick needs no new layout.
+type timerText struct {
 	text     *canvas.Text // nil if none is drawn
 	size     float32
 	right, y float32
 }
 
 // draw adds the countdown to s, right-aligned at right, and returns the width to reserve for any value.
-func (c *dial) draw(s *kit.Sketch, clock string, size, right, y float32) float32 {
-	*c = dial{size: size, right: right, y: y}
+func (c *timerText) draw(s *kit.Sketch, clock string, size, right, y float32) float32 {
+	*c = timerText{size: size, right: right, y: y}
 	c.text = c.ink(clock).Text(clock)
 	s.Line(c.text, right-c.text.MinSize().Width, y)
 	return typeset.TextWidth("+00:00", size, fyne.TextStyle{Bold: true}) + gap
 }
 
-func (c *dial) ink(clock string) kit.Ink {
+func (c *timerText) ink(clock string) kit.Ink {
 	ink := clockInk(clock)
 	ink.Size = c.size
 	return ink
 }
 
-func (c *dial) set(clock string) {
+func (c *timerText) set(clock string) {
 	if c.text == nil || c.text.Text == clock {
 		return
 	}
@@ -90,7 +90,7 @@ func (c *dial) set(clock string) {
 
 // Tick updates the countdown in place from look. It reports false if anything else has changed, in which case
 // the card must be redrawn.
-func (d *Drawing) Tick(look Look) bool {
+func (d *Drawing) Tick(look LocalState) bool {
 	if d == nil || look.ticks != d.look.ticks {
 		return false
 	}

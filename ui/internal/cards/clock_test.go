@@ -43,14 +43,14 @@ func TestAClosingVoteAndASpeakerShareTheBarAndOneBeat(t *testing.T) {
 	}
 	vote := &cardview.View{ID: "v", Title: "Fee", Due: true, ClosesMS: now.Add(time.Hour + cardview.Countdown).UnixMilli()}
 	s.Shown.Cards.Docked = []*cardview.View{vote}
-	d.Follow()
-	d.Follow()
+	d.Update()
+	d.Update()
 	pass(time.Hour, "10:00")
 
 	s.Shown.Cards.Docked = []*cardview.View{vote, {ID: "s", Items: []cardview.Item{{Text: "Ana", EndsMS: now.UnixMilli() + 30400}}}}
-	d.Follow()
+	d.Update()
 	d.Bar.Line.Resize(fyne.NewSize(600, 40))
-	face := newFace(d, nil, vote, false)
+	face := newWidget(d, nil, vote, false)
 	face.Resize(fyne.NewSize(400, 100))
 	drawn, first := face.drawn, test.WidgetRenderer(d.Bar.Line).Objects()[0]
 	pass(time.Second, "Fee", "9:59", "Ana is speaking", "0:29")
@@ -71,7 +71,7 @@ func severalAnswers(voters int) *cardview.View {
 func TestAnOpenPollKeepsItsHeightAsVotesArrive(t *testing.T) {
 	sheetstest.New(t, locale.English)
 	for _, voters := range []int{1, 30} {
-		if got, want := Draw(severalAnswers(voters), Width(), Look{}).Y, Draw(severalAnswers(0), Width(), Look{}).Y; got != want {
+		if got, want := Draw(severalAnswers(voters), Width(), LocalState{}).Y, Draw(severalAnswers(0), Width(), LocalState{}).Y; got != want {
 			t.Errorf("with %d votes it is %v high, and %v without", voters, got, want)
 		}
 	}
@@ -82,7 +82,7 @@ func TestOnlyAVoteFillsATickedBox(t *testing.T) {
 	for _, voted := range []bool{false, true} {
 		v := severalAnswers(1)
 		v.Items[0].Chosen = voted
-		filled := slices.ContainsFunc(Draw(v, Width(), Look{ticks: 1}).Objects, func(o fyne.CanvasObject) bool {
+		filled := slices.ContainsFunc(Draw(v, Width(), LocalState{ticks: 1}).Objects, func(o fyne.CanvasObject) bool {
 			r, is := o.(*canvas.Rectangle)
 			return is && r.Size().Width == sizeMark && r.FillColor == theme.Color(theme.ColorNamePrimary)
 		})

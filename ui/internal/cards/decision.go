@@ -17,7 +17,7 @@ import (
 
 var majorities = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
 
-func (d *Desk) askDecision() {
+func (d *Controller) askDecision() {
 	room := d.shown.Room
 	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.node.Members(ctx, room) }, func(members []chat.Member, err error) {
 		if err != nil {
@@ -28,12 +28,12 @@ func (d *Desk) askDecision() {
 	})
 }
 
-func (d *Desk) showDecision(members []chat.Member) {
+func (d *Controller) showDecision(members []chat.Member) {
 	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, phrase.MeetProposal, "")
 	f.spec.Majority = chat.MajoritySimple
 	people, silent := votersOf(members, d.shown.View.Username)
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
-	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Say("", false) }, func(string) { f.Action.OnTapped() }, f.fit
+	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Set("", false) }, func(string) { f.Action.OnTapped() }, f.fit
 	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
 	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum))), wrong.Text)
 	_, start := f.voting(d.Calls.Now)
@@ -52,8 +52,8 @@ func (d *Desk) showDecision(members []chat.Member) {
 		if text := strings.TrimSpace(quorum.Text); text != "" {
 			n, err := strconv.Atoi(text)
 			if f.spec.Quorum = n; err != nil || n < 0 || n > len(f.spec.Voters) {
-				wrong.Say(kit.Tr(phrase.MeetQuorumWrong, locale.Args{"Count": len(f.spec.Voters)}), true)
-				blame(f.Sheet, quorum, wrong)
+				wrong.Set(kit.Tr(phrase.MeetQuorumWrong, locale.Args{"Count": len(f.spec.Voters)}), true)
+				focusInvalid(f.Sheet, quorum, wrong)
 				return false
 			}
 		}

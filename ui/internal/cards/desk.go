@@ -2,7 +2,7 @@
 // minutes. It provides their drawing, the bar of open cards, the dialog for chairing them, and the forms that
 // create them. It draws any type of card from a cardview.View, and does not depend on the message list.
 //
-// An action on a card, such as a vote, is called a move. [Desk] turns clicks into moves.
+// An action on a card, such as a vote, is called a move. [Controller] turns clicks into moves.
 package cards
 
 import (
@@ -27,8 +27,8 @@ type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 }
 
-// Desk handles user actions on the open room's cards, wherever they are drawn.
-type Desk struct {
+// Controller handles user actions on the open room's cards, wherever they are drawn.
+type Controller struct {
 	*sheets.Host
 	OnRedraw func()      // called when a checkbox or countdown changes
 	OnOpened func()      // called after the user has created a card
@@ -39,7 +39,7 @@ type Desk struct {
 	node  Node
 	cards chat.Cards            // nil if the node does not support cards
 	shown *present.Snapshot     // the currently displayed snapshot
-	say   func(chat.Draft) bool // queues a move; false if the queue is full
+	send  func(chat.Draft) bool // queues a move; false if the queue is full
 
 	ticks map[string]uint32 // by card ID: bitmask of options checked but not yet submitted
 	panel *panel            // the cards dialog; nil unless open
@@ -48,11 +48,11 @@ type Desk struct {
 	later func(time.Duration, func())
 }
 
-// New returns a [Desk] for the room that is open in shown.
-func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Desk {
-	d := &Desk{
+// New returns a [Controller] for the room that is open in shown.
+func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Controller {
+	d := &Controller{
 		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
-		node: node, shown: shown, say: say, ticks: map[string]uint32{}, wakes: map[int64]bool{},
+		node: node, shown: shown, send: say, ticks: map[string]uint32{}, wakes: map[int64]bool{},
 		later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
 	d.cards, _ = node.(chat.Cards)
@@ -60,49 +60,49 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	return d
 }
 
-// Follow updates the bar and any open dialogs from the snapshot. It reports whether the bar's visibility
+// Update updates the bar and any open dialogs from the snapshot. It reports whether the bar's visibility
 // changed.
-func (d *Desk) Follow() bool {
+func (d *Controller) Update() bool {
 	maps.DeleteFunc(d.ticks, func(id string, ticks uint32) bool {
 		v := d.shown.Cards.ByID[id]
 		return v == nil || chosen(v) == ticks
 	})
 	if d.panel != nil {
-		d.panel.follow()
+		d.panel.update()
 	}
 	if d.asked != nil {
-		d.asked.follow(d.shown.Cards.ByID)
+		d.asked.update(d.shown.Cards.ByID)
 	}
 	return d.Bar.set(d.shown.Cards.Docked)
 }
 
 // Redraw redraws the checkboxes and countdowns.
-func (d *Desk) Redraw() {
-	d.Follow()
+func (d *Controller) Redraw() {
+	d.Update()
 	d.OnRedraw()
 }
 
-// Look returns the current local state of a visible card. If the card has a countdown, it also schedules the
+// LocalState returns the current local state of a visible card. If the card has a countdown, it also schedules the
 // next Redraw.
-func (d *Desk) Look(v *cardview.View) Look {
+func (d *Controller) LocalState(v *cardview.View) LocalState {
 	if d == nil || v == nil {
-		return Look{}
+		return LocalState{}
 	}
 	ticks, ok := d.ticks[v.ID]
 	if !ok {
 		ticks = chosen(v)
 	}
-	return Look{ticks: ticks, clock: d.clock(v)}
+	return LocalState{ticks: ticks, clock: d.clock(v)}
 }
 
 // Press performs the action of the clickable region s of v. If that opens a menu, at is the menu's position
 // in the window.
-func (d *Desk) Press(v *cardview.View, s *Spot, at fyne.Position) {
+func (d *Controller) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	switch {
 	case s.action != nil:
 		d.do(v, s.action)
 	case s.tick != 0:
-		d.ticks[v.ID] = d.Look(v).ticks ^ s.tick
+		d.ticks[v.ID] = d.LocalState(v).ticks ^ s.tick
 		d.Redraw()
 	case s.all:
 		d.Show(v.ID)
@@ -120,19 +120,19 @@ func (d *Desk) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	}
 }
 
-func (d *Desk) do(v *cardview.View, a *cardview.Action) {
+func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 	move := a.Draft(d.shown.Room, v.ID)
 	move.Username = d.shown.View.Username
 	switch a.Needs {
 	case cardview.NeedsChoices:
-		ticks := d.Look(v).ticks
+		ticks := d.LocalState(v).ticks
 		for i := range v.Items {
 			if ticks&(1<<i) != 0 {
 				move.Move.Choices = append(move.Move.Choices, i+1)
 			}
 		}
 		if ticks != chosen(v) {
-			d.play(move)
+			d.sendMove(move)
 		}
 	case cardview.NeedsText:
 		d.askText(v, a, move)
@@ -148,26 +148,26 @@ func (d *Desk) do(v *cardview.View, a *cardview.Action) {
 		d.savePage(v, a)
 	default:
 		if a.Sure == "" {
-			d.play(move)
+			d.sendMove(move)
 			return
 		}
 		d.confirm(v, a, move)
 	}
 }
 
-// play queues a move. If the node rejects it, the session calls Refused.
-func (d *Desk) play(move chat.Draft) {
+// sendMove queues a move. If the node rejects it, the session calls Refused.
+func (d *Controller) sendMove(move chat.Draft) {
 	if d.panel != nil {
 		d.panel.Notice.Hide()
 	}
-	if !d.say(move) {
+	if !d.send(move) {
 		d.Refused(present.Busy())
 	}
 }
 
 // Refused shows why a move or card was rejected: in the cards dialog if it is open, otherwise in the window's
 // notice.
-func (d *Desk) Refused(err error) {
+func (d *Controller) Refused(err error) {
 	if d.panel != nil {
 		d.panel.Fail(err)
 		return
@@ -177,7 +177,7 @@ func (d *Desk) Refused(err error) {
 
 // submit sends draft and keeps the dialog s open until the node accepts it. On success it calls then, which
 // may be nil.
-func (d *Desk) submit(s *kit.Sheet, draft chat.Draft, then func()) {
+func (d *Controller) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 	if !s.Begin() {
 		return
 	}
@@ -196,7 +196,7 @@ func (d *Desk) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 
 // MessageItems returns the card-related items of m's context menu: opening its card in a keyboard-accessible
 // dialog, and creating minutes. selected holds the selected messages, oldest first, if m is among them.
-func (d *Desk) MessageItems(m *chat.Message, selected []chat.Message) (items []*fyne.MenuItem) {
+func (d *Controller) MessageItems(m *chat.Message, selected []chat.Message) (items []*fyne.MenuItem) {
 	if v := d.shown.Cards.ByID[m.ID]; v != nil {
 		items = append(items, kit.Item(kit.Tr(phrase.Open), Icon, func() { d.Show(v.ID) }))
 	}

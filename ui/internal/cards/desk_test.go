@@ -23,8 +23,8 @@ func TestAClockHasOneTimerAndOnlyWhileItIsSeen(t *testing.T) {
 	d.later, d.Hidden = func(_ time.Duration, do func()) { timers = append(timers, do) }, func() bool { return hidden }
 	speaking := &cardview.View{ID: "c", Items: []cardview.Item{{Text: "Ana", EndsMS: now.Add(time.Minute).UnixMilli()}}}
 	s.Shown.Cards.Docked = []*cardview.View{speaking}
-	d.Follow()
-	d.Look(speaking)
+	d.Update()
+	d.LocalState(speaking)
 	pass := func(by time.Duration, clock string, want int) {
 		t.Helper()
 		now = now.Add(by)

@@ -37,9 +37,9 @@ const (
 // Width returns the preferred width of a card in a message bubble.
 func Width() float32 { return 24 * kit.TextSizeBody }
 
-// Look is the window-local state of a card, which is not part of its cardview.View. The checked options and
+// LocalState is the window-local state of a card, which is not part of its cardview.View. The checked options and
 // the countdown do not affect the card's size.
-type Look struct {
+type LocalState struct {
 	ticks uint32 // bitmask of checked items
 	clock string
 	whole bool // expanded to show all items
@@ -51,8 +51,8 @@ type Drawing struct {
 	Spots []Spot // in keyboard navigation order
 
 	view *cardview.View
-	look Look
-	dial dial
+	look LocalState
+	dial timerText
 }
 
 // Spot is a clickable region of a Drawing. One of its last four fields is set.
@@ -84,7 +84,7 @@ func bold(c fyne.ThemeColorName) kit.Ink {
 }
 
 // Draw draws a view. Y of the result is its height.
-func Draw(v *cardview.View, width float32, look Look) *Drawing {
+func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
 	d := &Drawing{Sketch: kit.Sketch{Width: width}, view: v, look: look}
 	head := width
 	if len(v.More) > 0 {
@@ -132,7 +132,7 @@ func (d *Drawing) items() {
 	}
 	if all := len(d.view.Items); len(items) < all {
 		ink := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}
-		d.Word(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), ink, 0, d.Y+gap/2, d.Width)
+		d.Label(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), ink, 0, d.Y+gap/2, d.Width)
 		d.spot(Spot{key: "all", all: true}, 0, d.Y, d.Width, ink.Height()+gap)
 		d.Y += ink.Height() + gap
 	}
@@ -168,7 +168,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 	}
 	detail := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}
 	if item.Bar && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // reserve exactly one line for the voters' names
-		d.Word(item.Detail, detail, left, d.Y, right-left)
+		d.Label(item.Detail, detail, left, d.Y, right-left)
 		d.Y += detail.Height()
 	} else if item.Detail != "" {
 		d.Prose(item.Detail, detail, left, right-left)
@@ -242,10 +242,10 @@ func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float3
 	case item.Mark == cardview.MarkUpvote || item.Count == "":
 		return 0
 	}
-	wide := d.Ending(item.Count, bold(kit.ColorText), right, d.Y) + gap
+	wide := d.RightAligned(item.Count, bold(kit.ColorText), right, d.Y) + gap
 	if item.Share != "" {
 		share := small(kit.ColorClock)
-		wide += d.Ending(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
+		wide += d.RightAligned(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
 	}
 	if item.Share != "" { // reserve a fixed width, so that wrapping does not depend on the counts
 		return max(wide, typeset.TextWidth("100% 000", ink.Size, fyne.TextStyle{Bold: true}))

@@ -26,10 +26,10 @@ func iconOf(t chat.CardType) fyne.Resource {
 }
 
 // Offered reports whether the user can create cards in room.
-func (d *Desk) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
+func (d *Controller) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
 
 // NewItems returns the menu items that create each type of card.
-func (d *Desk) NewItems() []*fyne.MenuItem {
+func (d *Controller) NewItems() []*fyne.MenuItem {
 	items := []*fyne.MenuItem{
 		kit.Item(kit.Tr(phrase.MeetNewPoll), Icon, d.askPoll),
 		kit.Item(kit.Tr(phrase.MeetNewDecision), theme.ConfirmIcon(), d.askDecision),
@@ -50,8 +50,8 @@ type field struct {
 
 func newField(label, text string, limit int) *field {
 	f := &field{WrappedEntry: kit.NewWrappedEntry(text), remark: kit.NewRemark(), limit: limit}
-	f.OnChanged = func() { f.remark.Say("", false) }
-	f.root = kit.Asking(kit.Tr(label), f.WrappedEntry, nil, f.remark)
+	f.OnChanged = func() { f.remark.Set("", false) }
+	f.root = kit.FormField(kit.Tr(label), f.WrappedEntry, nil, f.remark)
 	return f
 }
 
@@ -61,18 +61,18 @@ func (f *field) value() string { return strings.TrimSpace(strings.ReplaceAll(f.T
 func (f *field) check(s *kit.Sheet) bool {
 	switch {
 	case f.value() == "":
-		f.remark.Say(kit.Tr(phrase.MeetEmpty), true)
+		f.remark.Set(kit.Tr(phrase.MeetEmpty), true)
 	case len(f.value()) > f.limit:
-		f.remark.Say(kit.Tr(phrase.MeetTooLong), true)
+		f.remark.Set(kit.Tr(phrase.MeetTooLong), true)
 	default:
 		return true
 	}
-	blame(s, f.WrappedEntry, f.remark)
+	focusInvalid(s, f.WrappedEntry, f.remark)
 	return false
 }
 
-// blame focuses an invalid field, and scrolls the field and its error message into view.
-func blame(s *kit.Sheet, field fyne.Widget, why *kit.Remark) {
+// focusInvalid focuses an invalid field, and scrolls the field and its error message into view.
+func focusInvalid(s *kit.Sheet, field fyne.Widget, why *kit.Remark) {
 	s.Canvas.Focus(field.(fyne.Focusable))
 	s.Reveal(field, 0, field.Size().Height)
 	s.Reveal(why.Text, 0, why.Text.Size().Height)
@@ -88,7 +88,7 @@ type form struct {
 }
 
 // newForm returns a form that contains only the title field.
-func (d *Desk) newForm(t chat.CardType, heading, label, title string) *form {
+func (d *Controller) newForm(t chat.CardType, heading, label, title string) *form {
 	f := &form{title: newField(label, title, chat.MaxCardText), spec: chat.CardSpec{Type: t, Language: string(kit.Lang())}}
 	f.body = kit.Column(2, f.title.root)
 	draft := chat.Draft{Room: d.shown.Room, Username: d.shown.View.Username, ClientID: rand.Text()} // the client ID makes a retry idempotent
@@ -126,17 +126,17 @@ func (f *form) toggle(label, note string, on *bool) *kit.Toggle {
 	remark.OnSize = f.fit
 	t.OnChanged = func(now bool) {
 		if *on = now; now && note != "" {
-			remark.Say(kit.Tr(note), false)
+			remark.Set(kit.Tr(note), false)
 			f.Reveal(remark.Text, 0, remark.Text.Size().Height)
 		} else {
-			remark.Say("", false)
+			remark.Set("", false)
 		}
 	}
 	f.add(kit.Padded(-3, -3, 0, 0, t), remark.Text)
 	return t
 }
 
-func (d *Desk) askList(l *cardview.List) {
+func (d *Controller) askList(l *cardview.List) {
 	f := d.newForm(l.Type, l.Name, phrase.MeetTopic, kit.Tr(l.Topic))
 	var about []string
 	for _, sentence := range l.About {
@@ -151,7 +151,7 @@ func (d *Desk) askList(l *cardview.List) {
 
 // askMinutes opens the form that creates minutes. They cover today if no message is selected, everything from
 // a single selected message onward, or the range from the first to the last of several.
-func (d *Desk) askMinutes(selected []chat.Message) {
+func (d *Controller) askMinutes(selected []chat.Message) {
 	room, _ := d.shown.OpenedRoom()
 	f := d.newForm(chat.CardMinutes, phrase.CardMinutes, phrase.MeetTitle, room.Name)
 	covers, how := kit.Tr(phrase.MeetToday), kit.Tr(phrase.MeetSelect)+" "

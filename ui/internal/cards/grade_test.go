@@ -20,7 +20,7 @@ func TestInAClosedQuizOnlyWhatIsRightHasATick(t *testing.T) {
 		chosen, tick, cross bool
 	}{{cardview.Right, false, true, false}, {cardview.Wrong, true, false, true}, {cardview.Wrong, false, false, false}} {
 		item := cardview.Item{Mark: cardview.MarkRadio, Grade: c.grade, Chosen: c.chosen}
-		drawn := Draw(&cardview.View{Items: []cardview.Item{item}}, Width(), Look{}).Objects
+		drawn := Draw(&cardview.View{Items: []cardview.Item{item}}, Width(), LocalState{}).Objects
 		tick := slices.ContainsFunc(drawn, func(o fyne.CanvasObject) bool { _, is := o.(*canvas.Line); return is })
 		cross := slices.ContainsFunc(drawn, func(o fyne.CanvasObject) bool {
 			r, is := o.(*canvas.Rectangle)

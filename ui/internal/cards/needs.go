@@ -26,7 +26,7 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-func (d *Desk) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
+func (d *Controller) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	var s *kit.Sheet
 	text := newField(phrase.MeetQuestion, "", chat.MaxCardText)
 	submit := func() {
@@ -50,7 +50,7 @@ func (d *Desk) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
 // speakingTimes are the choices of how long each speaker has.
 var speakingTimes = []time.Duration{0, 30 * time.Second, time.Minute, 90 * time.Second, 2 * time.Minute, 3 * time.Minute, 5 * time.Minute, 10 * time.Minute, 15 * time.Minute, 30 * time.Minute}
 
-func (d *Desk) askSeconds(a *cardview.Action, move chat.Draft) {
+func (d *Controller) askSeconds(a *cardview.Action, move chat.Draft) {
 	each := 2 * time.Minute
 	list := kit.Selection(speakingTimes, each, timeName, func(t time.Duration) { each = t })
 	var s *kit.Sheet
@@ -82,7 +82,7 @@ func timeName(t time.Duration) string {
 const pageLines = 200
 
 // read shows minutes as text in a dialog, with a button that submits move if the action has one.
-func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
+func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	var lines []string
 	page := 0
 	board := kit.NewBoard(func(k *kit.Sketch) {
@@ -94,7 +94,7 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	s = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
 	s.Widen(min(d.Win.Canvas().Size().Width-50, 680))
 	back, on := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil), kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
-	place := kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false)
+	place := kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false)
 	turn := func(by int) {
 		pages := (len(lines) + pageLines - 1) / pageLines
 		page = max(min(page+by, pages-1), 0)
@@ -108,7 +108,7 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 		s.Action.Disable() // no signing until the text has loaded
 		s.Pin(kit.Small(kit.Tr(phrase.MeetSignFinal)))
 	}
-	s.Notice.Say(kit.Tr(phrase.TakesLong), "")
+	s.Notice.Info(kit.Tr(phrase.TakesLong), "")
 	s.Show()
 	present.Fetch(d.Calls, func(ctx context.Context) ([]string, error) {
 		var text strings.Builder
@@ -130,8 +130,8 @@ func (d *Desk) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	})
 }
 
-// whole fetches a card with its complete lists of names.
-func (d *Desk) whole(ctx context.Context, room, id string) (*chat.Card, error) {
+// fetchWithNames fetches a card with its complete lists of names.
+func (d *Controller) fetchWithNames(ctx context.Context, room, id string) (*chat.Card, error) {
 	found, err := d.cards.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
 	if err != nil {
 		return nil, err
@@ -142,23 +142,23 @@ func (d *Desk) whole(ctx context.Context, room, id string) (*chat.Card, error) {
 	return &found[0], nil
 }
 
-func (d *Desk) showNames(v *cardview.View, a *cardview.Action) {
+func (d *Controller) showNames(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
-	present.Fetch(d.Calls, func(ctx context.Context) (*chat.Card, error) { return d.whole(ctx, room, v.ID) }, func(c *chat.Card, err error) {
+	present.Fetch(d.Calls, func(ctx context.Context) (*chat.Card, error) { return d.fetchWithNames(ctx, room, v.ID) }, func(c *chat.Card, err error) {
 		if err != nil {
 			d.Refused(err)
 			return
 		}
-		face := newFace(d, nil, cardview.Whole(c, cardview.Reader{Lang: kit.Lang(), Now: d.Calls.Now()}), true)
+		face := newWidget(d, nil, cardview.Whole(c, cardview.Reader{Lang: kit.Lang(), Now: d.Calls.Now()}), true)
 		face.sheet = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Close), "", face, nil)
 		face.sheet.Show()
 	})
 }
 
-func (d *Desk) saveCSV(v *cardview.View, a *cardview.Action) {
+func (d *Controller) saveCSV(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
 	d.save(a.Label, kit.Tr(phrase.MeetCSVAbout), kit.FreeName(kit.Tr(phrase.MeetResult), d.Calls.Now(), ".csv"), func(ctx context.Context, w io.Writer) error {
-		c, err := d.whole(ctx, room, v.ID)
+		c, err := d.fetchWithNames(ctx, room, v.ID)
 		if err != nil {
 			return err
 		}
@@ -166,7 +166,7 @@ func (d *Desk) saveCSV(v *cardview.View, a *cardview.Action) {
 	})
 }
 
-func (d *Desk) savePage(v *cardview.View, a *cardview.Action) {
+func (d *Controller) savePage(v *cardview.View, a *cardview.Action) {
 	room := d.shown.Room
 	d.save(a.Label, kit.Tr(phrase.MeetEvidence), kit.FreeName(kit.Tr(phrase.CardMinutes), d.Calls.Now(), ".html"), func(ctx context.Context, w io.Writer) error {
 		return d.cards.Minutes(ctx, room, v.ID, chat.MinutesPage, w)
@@ -174,7 +174,7 @@ func (d *Desk) savePage(v *cardview.View, a *cardview.Action) {
 }
 
 // save asks for a new file name, fills the file by calling write, and offers to open it.
-func (d *Desk) save(title, about, name string, write func(context.Context, io.Writer) error) {
+func (d *Controller) save(title, about, name string, write func(context.Context, io.Writer) error) {
 	d.AskFile(title, about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		d.Calls.Do(func(ctx context.Context) error {
 			var all bytes.Buffer
@@ -203,7 +203,7 @@ func create(path string, data []byte) error {
 	return err
 }
 
-func (d *Desk) offerFile(path string) {
+func (d *Controller) offerFile(path string) {
 	var s *kit.Sheet
 	where := kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.Close), kit.Tr(phrase.Open), where, func() {

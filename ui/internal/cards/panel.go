@@ -19,27 +19,27 @@ import (
 // open stays visible with its result.
 type panel struct {
 	*kit.Sheet
-	desk  *Desk
-	room  string
-	only  string // ID of the only card to show; "" for all open cards
-	faces []*Face
-	body  *fyne.Container
-	none  *widget.RichText
+	controller *Controller
+	room       string
+	only       string // ID of the only card to show; "" for all open cards
+	widgets    []*Widget
+	body       *fyne.Container
+	none       *widget.RichText
 }
 
 // ShowOpen opens a dialog with all open cards.
-func (d *Desk) ShowOpen() {
+func (d *Controller) ShowOpen() {
 	if room, ok := d.shown.OpenedRoom(); ok && (d.Offered(&room) || len(d.shown.Cards.Docked) > 0) {
 		d.Show("")
 	}
 }
 
 // Show opens a dialog with one card, expanded to all its items.
-func (d *Desk) Show(id string) {
+func (d *Controller) Show(id string) {
 	if d.panel != nil {
 		d.panel.Hide()
 	}
-	p := &panel{desk: d, room: d.shown.Room, only: id, body: kit.Column(gap), none: kit.Small(kit.Tr(phrase.MeetNone))}
+	p := &panel{controller: d, room: d.shown.Room, only: id, body: kit.Column(gap), none: kit.Small(kit.Tr(phrase.MeetNone))}
 	p.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Meeting), kit.Tr(phrase.Close), "", p.body, nil)
 	kit.SetVisible(p.Title, id == "")
 	if room, _ := d.shown.OpenedRoom(); id == "" && d.Offered(&room) {
@@ -48,43 +48,43 @@ func (d *Desk) Show(id string) {
 		p.Buttons.Objects = slices.Insert(p.Buttons.Objects, 0, fyne.CanvasObject(more))
 	}
 	d.panel, p.OnHide = p, func() { d.panel = nil }
-	if p.follow(); len(p.faces) > 0 {
-		p.First = p.faces[0]
+	if p.update(); len(p.widgets) > 0 {
+		p.First = p.widgets[0]
 	}
 	p.Show()
 }
 
-func (p *panel) follow() {
-	shown := p.desk.shown
+func (p *panel) update() {
+	shown := p.controller.shown
 	if shown.Room != p.room {
 		if p.Popup.OnTop() {
 			p.Hide()
 		}
 		return
 	}
-	views, before := shown.Cards.Docked, len(p.faces)
+	views, before := shown.Cards.Docked, len(p.widgets)
 	if v := shown.Cards.ByID[p.only]; v != nil {
 		views = []*cardview.View{v}
 	} else if p.only != "" {
 		views = nil
 	}
-	p.faces = slices.DeleteFunc(p.faces, func(f *Face) bool { return shown.Cards.ByID[f.View.ID] == nil })
-	changed := len(p.faces) != before || len(p.body.Objects) == 0
-	var due *Face
+	p.widgets = slices.DeleteFunc(p.widgets, func(f *Widget) bool { return shown.Cards.ByID[f.View.ID] == nil })
+	changed := len(p.widgets) != before || len(p.body.Objects) == 0
+	var due *Widget
 	for _, v := range views { // a new card comes last, so that no button moves under the pointer
-		if !slices.ContainsFunc(p.faces, func(f *Face) bool { return f.View.ID == v.ID }) {
-			p.faces, changed = append(p.faces, newFace(p.desk, p.Sheet, v, p.only != "")), true
+		if !slices.ContainsFunc(p.widgets, func(f *Widget) bool { return f.View.ID == v.ID }) {
+			p.widgets, changed = append(p.widgets, newWidget(p.controller, p.Sheet, v, p.only != "")), true
 			if due == nil && (v.Due || voting(v)) {
-				due = p.faces[len(p.faces)-1]
+				due = p.widgets[len(p.widgets)-1]
 			}
 		}
 	}
 	p.body.Objects = nil
-	for _, f := range p.faces {
+	for _, f := range p.widgets {
 		changed = f.set(shown.Cards.ByID[f.View.ID]) || changed
 		p.body.Objects = append(p.body.Objects, f)
 	}
-	if len(p.faces) == 0 {
+	if len(p.widgets) == 0 {
 		p.body.Objects = []fyne.CanvasObject{p.none}
 	}
 	if changed {
@@ -97,35 +97,35 @@ func (p *panel) follow() {
 	}
 }
 
-// facePad is the space around the drawing in a Face, in points.
-const facePad float32 = 12
+// widgetPad is the space around the drawing in a Face, in points.
+const widgetPad float32 = 12
 
-// Face is the widget for a card in a dialog. The arrow keys select one of its clickable spots, and Enter or
+// Widget is the widget for a card in a dialog. The arrow keys select one of its clickable spots, and Enter or
 // Space activates it.
-type Face struct {
+type Widget struct {
 	kit.Paint
 	View *cardview.View
 
-	desk    *Desk
-	sheet   *kit.Sheet
-	look    Look
-	drawn   *Drawing
-	spots   []Spot
-	chosen  string // key of the spot selected by keyboard
-	focused bool
-	pointed int // the index of the spot under the pointer, or -1
+	controller *Controller
+	sheet      *kit.Sheet
+	look       LocalState
+	drawn      *Drawing
+	spots      []Spot
+	chosen     string // key of the spot selected by keyboard
+	focused    bool
+	pointed    int // the index of the spot under the pointer, or -1
 }
 
-func newFace(d *Desk, s *kit.Sheet, v *cardview.View, whole bool) *Face {
-	f := &Face{View: v, desk: d, sheet: s, look: Look{whole: whole}, pointed: -1}
+func newWidget(d *Controller, s *kit.Sheet, v *cardview.View, whole bool) *Widget {
+	f := &Widget{View: v, controller: d, sheet: s, look: LocalState{whole: whole}, pointed: -1}
 	f.Place = f.place
 	f.ExtendBaseWidget(f)
 	return f
 }
 
 // set displays v and reports whether the widget's height changed.
-func (f *Face) set(v *cardview.View) bool {
-	look, high := f.desk.Look(v), f.Min.Height
+func (f *Widget) set(v *cardview.View) bool {
+	look, high := f.controller.LocalState(v), f.Min.Height
 	look.whole = f.look.whole
 	same := v == f.View && f.drawn.Tick(look)
 	if f.View, f.look = v, look; !same {
@@ -134,12 +134,12 @@ func (f *Face) set(v *cardview.View) bool {
 	return f.Min.Height != high
 }
 
-func (f *Face) place(size fyne.Size) []fyne.CanvasObject {
-	if size.Width < 4*facePad {
+func (f *Widget) place(size fyne.Size) []fyne.CanvasObject {
+	if size.Width < 4*widgetPad {
 		size.Width = kit.SizeForm
 	}
-	d := Draw(f.View, size.Width-2*facePad, f.look)
-	high := d.Y + 2*facePad
+	d := Draw(f.View, size.Width-2*widgetPad, f.look)
+	high := d.Y + 2*widgetPad
 	if voting(f.View) && f.drawn != nil && f.drawn.Width == d.Width { // an open poll never shrinks, so nothing moves under the pointer
 		high = max(high, f.Min.Height)
 	}
@@ -149,17 +149,17 @@ func (f *Face) place(size fyne.Size) []fyne.CanvasObject {
 		d.Add(&canvas.Rectangle{FillColor: color.Transparent, StrokeColor: theme.Color(theme.ColorNamePrimary), StrokeWidth: 2, CornerRadius: radius + 2},
 			s.At.X-4, s.At.Y-3, s.Size.Width+8, s.Size.Height+6)
 	}
-	drawn := kit.Put(kit.Bare(d.Objects...), facePad, facePad, d.Width, d.Y)
+	drawn := kit.Put(kit.Bare(d.Objects...), widgetPad, widgetPad, d.Width, d.Y)
 	ground := &canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: kit.RadiusBubble}
 	return []fyne.CanvasObject{kit.Put(ground, 0, 0, size.Width, f.Min.Height), drawn}
 }
 
 // index returns the index of the chosen spot, or -1.
-func (f *Face) index() int {
+func (f *Widget) index() int {
 	return slices.IndexFunc(f.spots, func(s Spot) bool { return s.key == f.chosen })
 }
 
-func (f *Face) press(i int) {
+func (f *Widget) press(i int) {
 	if i < 0 {
 		return
 	}
@@ -170,16 +170,16 @@ func (f *Face) press(i int) {
 		f.sheet.Fit()
 		return
 	}
-	f.desk.Press(f.View, s, f.desk.App.Driver().AbsolutePositionForObject(f).Add(s.At).AddXY(facePad, facePad+s.Size.Height))
+	f.controller.Press(f.View, s, f.controller.App.Driver().AbsolutePositionForObject(f).Add(s.At).AddXY(widgetPad, widgetPad+s.Size.Height))
 }
 
 // Tapped implements fyne.Tappable.
-func (f *Face) Tapped(e *fyne.PointEvent) {
-	f.press(SpotAt(f.spots, e.Position.SubtractXY(facePad, facePad)))
+func (f *Widget) Tapped(e *fyne.PointEvent) {
+	f.press(SpotAt(f.spots, e.Position.SubtractXY(widgetPad, widgetPad)))
 }
 
 // Cursor implements desktop.Cursorable.
-func (f *Face) Cursor() desktop.Cursor {
+func (f *Widget) Cursor() desktop.Cursor {
 	if f.pointed < 0 {
 		return desktop.DefaultCursor
 	}
@@ -187,18 +187,18 @@ func (f *Face) Cursor() desktop.Cursor {
 }
 
 // MouseIn implements desktop.Hoverable.
-func (f *Face) MouseIn(e *desktop.MouseEvent) { f.MouseMoved(e) }
+func (f *Widget) MouseIn(e *desktop.MouseEvent) { f.MouseMoved(e) }
 
 // MouseMoved implements desktop.Hoverable.
-func (f *Face) MouseMoved(e *desktop.MouseEvent) {
-	f.pointed = SpotAt(f.spots, e.Position.SubtractXY(facePad, facePad))
+func (f *Widget) MouseMoved(e *desktop.MouseEvent) {
+	f.pointed = SpotAt(f.spots, e.Position.SubtractXY(widgetPad, widgetPad))
 }
 
 // MouseOut implements desktop.Hoverable.
-func (f *Face) MouseOut() {}
+func (f *Widget) MouseOut() {}
 
 // FocusGained implements fyne.Focusable.
-func (f *Face) FocusGained() {
+func (f *Widget) FocusGained() {
 	f.focused = true
 	if !f.choose(f.index()) {
 		f.choose(max(slices.IndexFunc(f.spots, func(s Spot) bool { return s.menu == nil }), 0))
@@ -206,37 +206,37 @@ func (f *Face) FocusGained() {
 }
 
 // FocusLost implements fyne.Focusable.
-func (f *Face) FocusLost() {
+func (f *Widget) FocusLost() {
 	f.focused = false
 	f.Refresh()
 }
 
 // choose marks a spot and scrolls to it. It reports whether there is such a spot.
-func (f *Face) choose(i int) bool {
+func (f *Widget) choose(i int) bool {
 	if i < 0 || i >= len(f.spots) {
 		return false
 	}
 	s := f.spots[i]
 	f.chosen = s.key
 	f.Refresh()
-	f.sheet.Reveal(f, s.At.Y, s.Size.Height+2*facePad)
+	f.sheet.Reveal(f, s.At.Y, s.Size.Height+2*widgetPad)
 	return true
 }
 
 // TypedRune implements fyne.Focusable.
-func (f *Face) TypedRune(r rune) {
+func (f *Widget) TypedRune(r rune) {
 	if r == ' ' {
 		f.press(f.index())
 	}
 }
 
 // TypedKey implements fyne.Focusable.
-func (f *Face) TypedKey(k *fyne.KeyEvent) {
+func (f *Widget) TypedKey(k *fyne.KeyEvent) {
 	by := map[fyne.KeyName]int{fyne.KeyDown: 1, fyne.KeyRight: 1, fyne.KeyUp: -1, fyne.KeyLeft: -1}[k.Name]
 	switch {
 	case k.Name == fyne.KeyReturn, k.Name == fyne.KeyEnter:
 		f.press(f.index())
 	case by == 0 || !f.choose(f.index()+by): // past the first or last spot, scroll the dialog
-		kit.PassOn(f, k)
+		kit.ForwardKey(f, k)
 	}
 }

@@ -41,7 +41,7 @@ type options struct {
 	quiz   bool
 }
 
-func (d *Desk) askPoll() {
+func (d *Controller) askPoll() {
 	f := d.newForm(chat.CardPoll, phrase.MeetNewPoll, phrase.MeetQuestion, "")
 	o := &options{form: f, root: kit.Column(4), remark: kit.NewRemark()}
 	o.remark.OnSize = f.fit
@@ -78,7 +78,7 @@ func (o *options) grow() {
 	kit.SetVisible(right, o.quiz)
 	o.root.Add(container.NewBorder(nil, nil, nil, right, kit.WheelPast(line)))
 	line.OnChanged = func(text string) {
-		o.remark.Say("", false)
+		o.remark.Set("", false)
 		if i == len(o.lines)-1 && text != "" && len(o.lines) < chat.MaxOptions {
 			o.grow()
 			o.form.fit()
@@ -92,7 +92,7 @@ func (o *options) grow() {
 		o.form.Canvas.Focus(o.lines[i+1])
 	}
 	right.OnChanged = func(on bool) {
-		o.remark.Say("", false)
+		o.remark.Set("", false)
 		for _, other := range o.right {
 			if on && other != right && !o.form.spec.Several {
 				other.SetChecked(false)
@@ -106,8 +106,8 @@ func (o *options) fill() bool {
 	spec := &o.form.spec
 	spec.Options, spec.Answer = nil, nil
 	refuse := func(why string, i int) bool {
-		o.remark.Say(kit.Tr(why), true)
-		blame(o.form.Sheet, o.lines[i], o.remark)
+		o.remark.Set(kit.Tr(why), true)
+		focusInvalid(o.form.Sheet, o.lines[i], o.remark)
 		return false
 	}
 	empty := -1

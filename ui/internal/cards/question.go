@@ -19,7 +19,7 @@ type question struct {
 }
 
 // confirm shows the action's confirmation question, and sends the move if the user agrees.
-func (d *Desk) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
+func (d *Controller) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	q := &question{text: kit.Paragraph(a.Sure, theme.SizeNameText, kit.ColorMuted, false), card: v.ID, label: a.Label}
 	q.sheet = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Cancel), a.Label, kit.Column(2, q.text), func() { d.submit(q.sheet, move, nil) })
 	q.sheet.Action.Importance = widget.DangerImportance
@@ -28,7 +28,7 @@ func (d *Desk) confirm(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	d.asked = q
 }
 
-func (q *question) follow(cards map[string]*cardview.View) {
+func (q *question) update(cards map[string]*cardview.View) {
 	v := cards[q.card]
 	if v == nil || !q.sheet.Popup.Visible() {
 		return

@@ -18,7 +18,7 @@ func TestTheQuestionBeforeACloseFollowsItsCard(t *testing.T) {
 	v := asking("Everybody is here.")
 	d.do(v, &v.Actions[0])
 	s.Shown.Cards.ByID = map[string]*cardview.View{"c": asking("Away: Kim.")}
-	if d.Follow(); !s.Reads("Away: Kim.") || s.Reads("Everybody is here.") {
+	if d.Update(); !s.Reads("Away: Kim.") || s.Reads("Everybody is here.") {
 		t.Errorf("the sheet says %q", s.Words())
 	}
 }

@@ -24,8 +24,8 @@ func (e *Editor) React(id, emoji string) {
 // Change sends a draft that modifies a message in the open room, such as a reaction.
 func (e *Editor) Change(d chat.Draft) {
 	d.Room, d.Username = e.shown.Room, e.shown.View.Username
-	if !e.say(d) {
-		e.Unsent(d, present.Busy())
+	if !e.enqueue(d) {
+		e.RestoreUnsent(d, present.Busy())
 	}
 }
 
@@ -37,7 +37,7 @@ func (e *Editor) StartEdit(m *chat.Message) {
 	}
 	to := present.QuoteOf(kit.Lang(), m.ID, m)
 	to.Edits = true
-	e.Answer(to)
+	e.SetReply(to)
 	e.before = before
 	e.Field.Fill(m.Text)
 	e.Win.Canvas().Focus(e.Field)

@@ -29,8 +29,8 @@ func newCompletion(in *Field) *completion {
 	return c
 }
 
-// follow updates the suggestions after the text or the cursor has changed.
-func (c *completion) follow() {
+// update updates the suggestions after the text or the cursor has changed.
+func (c *completion) update() {
 	if word := c.wordAtCursor(); word != c.word {
 		c.word = word
 		c.List.set(c.suggest(word))

@@ -49,13 +49,13 @@ func newField() *Field {
 	c := &Field{}
 	c.Init(c, 1, maxComposerLines, MaxComposerBytes)
 	c.PlaceHolder, c.Completion = kit.Tr(phrase.Write), newCompletion(c)
-	c.OnMoved, c.MoreItems = c.Completion.follow, c.formatMenu
+	c.OnMoved, c.MoreItems = c.Completion.update, c.formatMenu
 	return c
 }
 
 // TypedKey implements fyne.Focusable.
 func (c *Field) TypedKey(e *fyne.KeyEvent) {
-	if (c.Modifiers() == 0 || e.Name == fyne.KeyTab) && c.Completion.List.takes(e.Name) {
+	if (c.Modifiers() == 0 || e.Name == fyne.KeyTab) && c.Completion.List.handleKey(e.Name) {
 		return
 	}
 	switch e.Name {

@@ -31,7 +31,7 @@ type Draft struct {
 func (e *Editor) SwapDraft(from, to string) {
 	e.Drafts[from] = e.Draft()
 	e.before = ""
-	e.Answer(e.Drafts[to].Reply)
+	e.SetReply(e.Drafts[to].Reply)
 	e.before = e.Drafts[to].Before
 	e.Field.Fill(e.Drafts[to].Text)
 	delete(e.Drafts, to)
@@ -53,7 +53,7 @@ func (e *Editor) findReply() {
 		if err == nil && len(page.Messages) == 1 && e.Reply.To.ID == id {
 			to := present.QuoteOf(kit.Lang(), id, &page.Messages[0])
 			to.Edits = e.Reply.To.Edits
-			e.Answer(to)
+			e.SetReply(to)
 		}
 	})
 }
@@ -64,9 +64,9 @@ func (e *Editor) Send(text string) {
 	if e.Reply.To.Edits {
 		d.Kind = chat.KindEdited
 	}
-	e.Answer(present.Quote{})
-	if !e.say(d) {
-		e.Unsent(d, present.Busy())
+	e.SetReply(present.Quote{})
+	if !e.enqueue(d) {
+		e.RestoreUnsent(d, present.Busy())
 		return
 	}
 	if d.Kind.Changes() {
@@ -75,8 +75,8 @@ func (e *Editor) Send(text string) {
 	e.OnSent()
 }
 
-// Unsent shows err and puts the text of the failed message back into its room's draft.
-func (e *Editor) Unsent(d chat.Draft, err error) {
+// RestoreUnsent shows err and puts the text of the failed message back into its room's draft.
+func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 	e.Notice.Fail(err)
 	if d.Kind.Changes() && d.Kind != chat.KindEdited || d.Forward.ID != "" || d.Card != nil {
 		return
@@ -101,13 +101,13 @@ func (e *Editor) Unsent(d chat.Draft, err error) {
 	if e.Reply.To.ID == "" {
 		to = present.QuoteOf(kit.Lang(), d.ReplyTo, e.shown.Message(d.ReplyTo))
 		to.Edits = d.Kind == chat.KindEdited
-		e.Answer(to)
+		e.SetReply(to)
 	}
 }
 
-// Answer sets the message that the draft replies to; a zero Quote clears it. If this ends an edit, the
+// SetReply sets the message that the draft replies to; a zero Quote clears it. If this ends an edit, the
 // earlier draft is restored.
-func (e *Editor) Answer(to present.Quote) {
+func (e *Editor) SetReply(to present.Quote) {
 	edited := e.Reply.To.Edits && !to.Edits
 	if e.Reply.set(to) {
 		e.OnResize()
@@ -121,7 +121,7 @@ func (e *Editor) Answer(to present.Quote) {
 
 // StartReply makes the draft a reply to m.
 func (e *Editor) StartReply(m *chat.Message) {
-	e.Answer(present.QuoteOf(kit.Lang(), m.ID, m))
+	e.SetReply(present.QuoteOf(kit.Lang(), m.ID, m))
 	e.Win.Canvas().Focus(e.Field)
 }
 
@@ -135,9 +135,9 @@ type UnsentWork struct {
 type Editor struct {
 	*sheets.Host
 	*UnsentWork
-	node  Node
-	shown *present.Snapshot     // the currently displayed snapshot
-	say   func(chat.Draft) bool // queues a message; false if the queue is full
+	node    Node
+	shown   *present.Snapshot     // the currently displayed snapshot
+	enqueue func(chat.Draft) bool // queues a message; false if the queue is full
 
 	InSight      func() bool // reports whether nothing covers the editor
 	OnChange     func()      // the draft or the last used emoji have changed
@@ -164,7 +164,7 @@ type Node interface {
 
 // New returns an editor for the room that is open in shown. The caller must set its callbacks.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool, work *UnsentWork) *Editor {
-	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, say: say, Field: newField(), Reply: newReplyBar(), Left: newCounter()}
+	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, enqueue: say, Field: newField(), Reply: newReplyBar(), Left: newCounter()}
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
 	send.Importance = widget.HighImportance
 	e.Clip = kit.NewIconButton(kit.Tr(phrase.SendFile), theme.MailAttachmentIcon(), nil)
@@ -174,7 +174,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), container.NewHBox(e.Smiley, send)), e.Field)
 	e.Root = kit.Column(6, e.Reply.Root, write, e.Left.Root)
 
-	e.Reply.OnCancel = func() { e.Answer(present.Quote{}) }
+	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }
 	e.Field.OnSend, e.Field.OnEditLast, e.Field.OnLink = e.Send, e.editLast, e.askLink
 	e.Field.OnGrow = func() { e.OnResize() }
 	e.Field.OnTooLong = func() {

@@ -100,8 +100,8 @@ var emojiSteps = map[fyne.KeyName]int{
 	fyne.KeyRight: 1, fyne.KeyDown: EmojiColumns, fyne.KeyPageDown: EmojiColumns * emojiRows,
 }
 
-// takes handles a key and reports whether the grid consumed it.
-func (g *emojiGrid) takes(key fyne.KeyName) bool {
+// handleKey handles a key and reports whether the grid consumed it.
+func (g *emojiGrid) handleKey(key fyne.KeyName) bool {
 	switch n := len(g.begins); {
 	case emojiSteps[key] != 0:
 		g.move(emojiSteps[key])
@@ -181,7 +181,7 @@ func (g *emojiGrid) draw(size fyne.Size) []fyne.CanvasObject {
 			rule(y - 1)
 		}
 		if i == g.marked {
-			s.Add(kit.ChosenGround(size), x, y, EmojiCell, EmojiCell-1)
+			s.Add(kit.HighlightBackground(size), x, y, EmojiCell, EmojiCell-1)
 		}
 		if e := g.cells[i]; e != nil {
 			s.Emoji(e.Text, 21, x+half, y+half)
@@ -191,7 +191,7 @@ func (g *emojiGrid) draw(size fyne.Size) []fyne.CanvasObject {
 		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), float32(g.group())*EmojiCell+4, EmojiCell-3, EmojiCell-8, 2)
 	}
 	rule(below)
-	s.Word(g.caption(), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, 6, below+5, size.Width-12)
+	s.Label(g.caption(), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, 6, below+5, size.Width-12)
 	return s.Objects
 }
 

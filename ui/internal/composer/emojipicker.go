@@ -59,7 +59,7 @@ func favourites(last []string) (all []*catalog.Emoji) {
 
 func (p *EmojiPicker) close() {
 	p.popup.Hide()
-	kit.Uncover(p.popup.Canvas)
+	kit.OverlayClosed(p.popup.Canvas)
 }
 
 // AcceptsTab implements fyne.Tabbable: Tab goes to the next group.
@@ -69,7 +69,7 @@ func (p *EmojiPicker) AcceptsTab() bool { return true }
 func (p *EmojiPicker) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyEscape {
 		p.close()
-	} else if !p.Grid.takes(e.Name) {
+	} else if !p.Grid.handleKey(e.Name) {
 		kit.TypeKey(&p.Entry, e)
 	}
 }

@@ -93,7 +93,7 @@ func (e *Editor) askLink() {
 	submit := func() {
 		link, ok := markup.NamedLink(name.Text, address.Text)
 		if !ok {
-			remark.Say(kit.Tr(phrase.LinkWrong), true)
+			remark.Set(kit.Tr(phrase.LinkWrong), true)
 			kit.Focus(address)
 			return
 		}
@@ -102,7 +102,7 @@ func (e *Editor) askLink() {
 		}
 	}
 	name.OnSubmitted, address.OnSubmitted = func(string) { kit.Focus(address) }, func(string) { submit() }
-	body := kit.Column(0, kit.Labelled(kit.Tr(phrase.LinkName), name), kit.Asking(kit.Tr(phrase.LinkAddress), address, nil, remark))
+	body := kit.Column(0, kit.Labelled(kit.Tr(phrase.LinkName), name), kit.FormField(kit.Tr(phrase.LinkAddress), address, nil, remark))
 	s = kit.NewSheet(e.Win, kit.Tr(phrase.FormatLink), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), body, submit)
 	if s.First, remark.OnSize = address, s.Fit; words == "" {
 		s.First = name

@@ -58,8 +58,8 @@ func (l *suggestions) set(items []suggestion) {
 	l.root.Refresh()
 }
 
-// takes handles a key and reports whether the list consumed it.
-func (l *suggestions) takes(key fyne.KeyName) bool {
+// handleKey handles a key and reports whether the list consumed it.
+func (l *suggestions) handleKey(key fyne.KeyName) bool {
 	if !l.Visible() {
 		return false
 	}
@@ -92,7 +92,7 @@ func (l *suggestions) point(at fyne.Position) {
 // Tapped implements fyne.Tappable.
 func (l *suggestions) Tapped(e *fyne.PointEvent) {
 	l.point(e.Position)
-	l.takes(fyne.KeyReturn)
+	l.handleKey(fyne.KeyReturn)
 }
 
 // Scrolled implements fyne.Scrollable.
@@ -121,16 +121,16 @@ func (l *suggestions) draw(size fyne.Size) []fyne.CanvasObject {
 	for i := l.top; i < min(l.top+suggestionsShown, len(l.Items)); i++ {
 		item, y := &l.Items[i], suggestionPad+float32(i-l.top)*SuggestionHeight
 		if i == l.chosen {
-			s.Add(kit.ChosenGround(size), suggestionPad, y, size.Width-2*suggestionPad, SuggestionHeight)
+			s.Add(kit.HighlightBackground(size), suggestionPad, y, size.Width-2*suggestionPad, SuggestionHeight)
 		}
 		if item.who != "" {
-			s.Objects = append(s.Objects, kit.Face(item.who, item.title, edge, y+(SuggestionHeight-sign)/2, sign)...)
+			s.Objects = append(s.Objects, kit.Avatar(item.who, item.title, edge, y+(SuggestionHeight-sign)/2, sign)...)
 		} else {
 			s.Emoji(item.text, 18, edge+sign/2, y+SuggestionHeight/2)
 		}
-		x := left + gap + s.Word(item.title, title, left, y+(SuggestionHeight-title.Height())/2, size.Width-left-edge)
+		x := left + gap + s.Label(item.title, title, left, y+(SuggestionHeight-title.Height())/2, size.Width-left-edge)
 		if rest := size.Width - x - edge; rest > left {
-			s.Word(item.note, note, x, y+(SuggestionHeight-note.Height())/2, rest)
+			s.Label(item.note, note, x, y+(SuggestionHeight-note.Height())/2, rest)
 		}
 	}
 	return s.Objects

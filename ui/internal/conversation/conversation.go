@@ -31,11 +31,11 @@ import (
 // View is the open room: its header, its messages and the editor.
 type View struct {
 	*sheets.Host
-	ways
+	navButtons
 	Editor    *composer.Editor
 	Search    *finder.Search
 	Downloads *files.Downloads
-	Cards     *cards.Desk
+	Cards     *cards.Controller
 	session   *present.Session
 	shown     *present.Snapshot // the currently displayed snapshot
 	dialogs   *messages.Dialogs
@@ -51,15 +51,15 @@ type View struct {
 	head    *fyne.Container // contains titled, or the selection bar
 	Pins    *messages.PinBar
 	Waiting *kit.Strip
-	Door    *rooms.Door
+	Door    *rooms.ApprovalBar
 	Advice  *kit.AdviceBar
 	List    *messages.List
-	hint    *widget.RichText // placeholder text for an empty room
-	Invite  *kit.Button      // shown below the hint if the user is the only member
-	empty   *fyne.Container  // contains hint and Invite
-	Closed  *rooms.Closed    // replaces the editor if the user cannot post
-	Back    *kit.Button      // returns to the room list in a narrow window
-	Root    *fyne.Container  // contains all the widgets above
+	hint    *widget.RichText   // placeholder text for an empty room
+	Invite  *kit.Button        // shown below the hint if the user is the only member
+	empty   *fyne.Container    // contains hint and Invite
+	Closed  *rooms.ReadOnlyBar // replaces the editor if the user cannot post
+	Back    *kit.Button        // returns to the room list in a narrow window
+	Root    *fyne.Container    // contains all the widgets above
 
 	menuAt  fyne.Position // position of the last message menu
 	Listed  string        // ID of the room in List; briefly lags behind shown.Room
@@ -68,11 +68,11 @@ type View struct {
 }
 
 // New assembles the view of the room that is open in shown. The caller must set its callbacks.
-func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Desk, thumbnails pictures.PictureNode) *View {
+func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Controller, thumbnails pictures.PictureNode) *View {
 	c := &View{
 		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
-		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewDoor(), Advice: kit.NewAdviceBar(), List: messages.NewList(),
-		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewClosed(),
+		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Advice: kit.NewAdviceBar(), List: messages.NewList(),
+		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(),
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
@@ -80,18 +80,18 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	c.Invite.Importance = widget.HighImportance
 	c.Invite.Hide()
 	c.empty = container.NewCenter(kit.Column(4, c.hint, container.NewCenter(c.Invite)))
-	c.buildWays()
+	c.buildNavButtons()
 	c.Back = kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil)
 	c.Back.Hide()
 
 	clip := container.NewClip(c.List)
 	clip.ExtendBaseWidget(clip) // otherwise it loses a size set before its first size query
 	middle := container.NewStack(clip, c.empty, c.corner, e.Overlay())
-	c.Pins, c.List.Several = messages.NewPinBar(), messages.NewSeveral(c.List)
+	c.Pins, c.List.Several = messages.NewPinBar(), messages.NewMultiSelect(c.List)
 	c.titled = container.NewBorder(nil, nil, kit.Padded(0, 0, 6, -6, container.NewCenter(c.Back)), nil, c.Header.Root)
-	c.head = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+	c.head = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
-	bottom := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
 	top := kit.Column(0, c.head, c.Cards.Bar.Root, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root)
 	c.Root = container.New(kit.Frame{}, top, middle, bottom)
@@ -105,7 +105,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 func (c *View) connect() {
 	resize := func() {
 		kit.Relayout(c.Root)
-		c.Notice.Follow()
+		c.Notice.Reposition()
 	}
 	c.Notice.Over, c.Notice.Advice = c.List, c.Advice
 	c.Advice.OnSize = func() {
@@ -119,7 +119,7 @@ func (c *View) connect() {
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
 	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
-	c.buildSeveral()
+	c.buildMultiSelect()
 	c.List.Cards, c.Cards.OnRedraw, c.Cards.OnOpened = c.Cards, c.List.Redraw, c.sent
 	c.Editor.Cards.OnTapped = c.cardsMenu
 
@@ -131,7 +131,7 @@ func (c *View) connect() {
 		}
 		c.session.GoToPage(chat.PageQuery{After: present.FinalPosition(n)})
 	}
-	c.List.OnStuck, c.List.OnView = c.Stuck, c.viewed
+	c.List.OnStuck, c.List.OnView = c.SetAtEnd, c.viewed
 	c.List.OnMenu, c.List.OnQuote, c.List.OnReact = c.MessageMenu, c.GoTo, c.Editor.React
 	c.List.OnFile = func(id string) {
 		if m := c.shown.Message(id); m != nil && m.File != nil {
@@ -150,7 +150,7 @@ func (c *View) connect() {
 	}
 	c.List.OnCode = func(code string) {
 		c.App.Clipboard().SetContent(code)
-		c.Notice.Tell(kit.Tr(phrase.Copied), "", c.Calls.Post)
+		c.Notice.InfoBriefly(kit.Tr(phrase.Copied), "", c.Calls.Post)
 	}
 	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
 }
@@ -177,7 +177,7 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 		}
 		if !was.Reply.Edits && c.Editor.Field.Text == was.Text {
 			c.Editor.Field.SetText("")
-			c.Editor.Answer(present.Quote{})
+			c.Editor.SetReply(present.Quote{})
 		}
 		if c.session.NoteAnswer(); !c.shown.Skipped {
 			c.session.GoToNewest()
@@ -233,7 +233,7 @@ func (c *View) sent() {
 		return
 	}
 	if c.OnDone(); !c.List.Stuck {
-		c.Notice.Tell(kit.Tr(phrase.SentBelow), "", c.Calls.Post)
+		c.Notice.InfoBriefly(kit.Tr(phrase.SentBelow), "", c.Calls.Post)
 	}
 }
 
@@ -248,7 +248,7 @@ func (c *View) toEnd() {
 		c.session.GoToNewest()
 		return
 	}
-	c.List.Follow()
+	c.List.PinToEnd()
 }
 
 // GoTo scrolls to a message of the open room.

@@ -13,8 +13,8 @@ import (
 // This file implements keyboard navigation of messages. The focus stays in the composer, while the chosen
 // message is highlighted and becomes the reply target.
 
-// litTime is how long a message stays highlighted after a jump to it.
-const litTime = 3 * time.Second
+// highlightTime is how long a message stays highlighted after a jump to it.
+const highlightTime = 3 * time.Second
 
 // StepMessage moves the highlight and the reply target to the next (1) or previous (-1) message.
 func (c *View) StepMessage(by int) {
@@ -23,7 +23,7 @@ func (c *View) StepMessage(by int) {
 	}
 	m := c.shown.Message(c.List.Step(by))
 	if m == nil || !c.MayAnswer(m) {
-		c.Editor.Answer(present.Quote{})
+		c.Editor.SetReply(present.Quote{})
 		return
 	}
 	c.reply(m)
@@ -49,8 +49,8 @@ func (c *View) endStepWith(id string, items []*fyne.MenuItem) {
 	for _, item := range items {
 		if do := item.Action; do != nil {
 			item.Action = func() {
-				c.List.Unlight()
-				c.Editor.Answer(present.Quote{})
+				c.List.ClearHighlight()
+				c.Editor.SetReply(present.Quote{})
 				do()
 			}
 		}
@@ -67,13 +67,13 @@ func (c *View) Paging(e *fyne.KeyEvent) {
 	}
 }
 
-// fade removes the highlight from a jump target after [litTime]. The current search hit and the reply target
+// fade removes the highlight from a jump target after [highlightTime]. The current search hit and the reply target
 // stay highlighted.
 func (c *View) fade(key string) {
-	time.AfterFunc(litTime, func() {
+	time.AfterFunc(highlightTime, func() {
 		c.session.Post(func() {
 			if c.List.Lit == key && c.Editor.Reply.To.ID != key && !c.Search.InRoom.Root.Visible() {
-				c.List.Unlight()
+				c.List.ClearHighlight()
 			}
 		})
 	})

@@ -84,7 +84,7 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 	var menu *widget.PopUpMenu
 	var usual fyne.CanvasObject
 	if c.MayAnswer(m) {
-		usual = messages.NewUsualItem(func(emoji string) {
+		usual = messages.NewQuickReactions(func(emoji string) {
 			if menu.Dismiss(); emoji == "" {
 				c.AskReaction(id)
 			} else {
@@ -126,7 +126,7 @@ func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 	}
 	return kit.Item(kit.Tr(phrase.Pin), kit.PinIcon, func() {
 		if len(c.shown.Pins) >= chat.MaxPins {
-			c.Notice.Say(kit.Tr(phrase.PinsFull, locale.Args{"Count": chat.MaxPins}), "")
+			c.Notice.Info(kit.Tr(phrase.PinsFull, locale.Args{"Count": chat.MaxPins}), "")
 			return
 		}
 		c.Editor.Change(chat.Draft{Kind: chat.KindPinned, ReplyTo: m.ID})
@@ -135,7 +135,7 @@ func (c *View) PinItem(m *chat.Message) *fyne.MenuItem {
 
 // askUnpin confirms before unpinning, because the pin bar's button looks as if it only closed the bar.
 func (c *View) askUnpin(pin present.Quote) {
-	c.AskSure(kit.Tr(phrase.UnpinTitle), "“"+pin.Text+"”", kit.Tr(phrase.Unpin), func(s *kit.Sheet) {
+	c.Confirm(kit.Tr(phrase.UnpinTitle), "“"+pin.Text+"”", kit.Tr(phrase.Unpin), func(s *kit.Sheet) {
 		s.Hide()
 		c.Editor.Change(chat.Draft{Kind: chat.KindUnpinned, ReplyTo: pin.ID})
 	})
@@ -145,7 +145,7 @@ func (c *View) askUnpin(pin present.Quote) {
 func (c *View) forgetDeleted() {
 	c.Downloads.FollowViewer()
 	if m := c.shown.Message(c.Editor.Reply.To.ID); m != nil && m.Deleted() {
-		c.Editor.Answer(present.Quote{})
+		c.Editor.SetReply(present.Quote{})
 	}
 	deleted := 0
 	for i := range c.shown.Messages {
@@ -175,11 +175,11 @@ func (c *View) ChangeItems(m *chat.Message) []*fyne.MenuItem {
 	return items
 }
 
-// buildSeveral connects the actions on selected messages.
-func (c *View) buildSeveral() {
+// buildMultiSelect connects the actions on selected messages.
+func (c *View) buildMultiSelect() {
 	s := c.List.Several
 	s.OnSave = func(messages []chat.Message) { c.Downloads.SaveFiles(c.shown.Room, messages) }
-	s.OnFull = func() { c.Notice.Say(kit.Tr(phrase.SelectFull, locale.Args{"Count": messages.MaxSeveral}), "") }
+	s.OnFull = func() { c.Notice.Info(kit.Tr(phrase.SelectFull, locale.Args{"Count": messages.MaxSelected}), "") }
 	s.OnForward = func(messages []chat.Message) {
 		c.dialogs.AskForward(c.shown.Room, c.shown.View.Username, messages, s.Clear)
 	}
@@ -187,7 +187,7 @@ func (c *View) buildSeveral() {
 		room, _ := c.shown.OpenedRoom()
 		c.dialogs.AskDelete(room, c.shown.View.Username, messages, func() {
 			if s.Clear(); present.IndexOf(messages, c.Editor.Reply.To.ID) >= 0 {
-				c.Editor.Answer(present.Quote{})
+				c.Editor.SetReply(present.Quote{})
 			}
 		})
 	}

@@ -15,8 +15,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// ways holds the floating buttons that navigate to unread messages.
-type ways struct {
+// navButtons holds the floating buttons that navigate to unread messages.
+type navButtons struct {
 	Newest  *kit.Round
 	Skipped *kit.Round // returns to unread messages that a jump skipped
 	Mention *kit.Round
@@ -26,14 +26,14 @@ type ways struct {
 	Seeking bool
 }
 
-func (c *View) buildWays() {
+func (c *View) buildNavButtons() {
 	c.Newest, c.Skipped, c.Mention = kit.NewRound(theme.MoveDownIcon(), c.toNew), kit.NewRound(theme.MoveUpIcon(), c.toSkipped), kit.NewRound(nil, c.ToMention)
 	c.Newest.Label = kit.Tr(phrase.NewMessages)
 	c.corner = kit.Padded(0, 10, 0, 16, container.NewHBox(layout.NewSpacer(), kit.Column(2, layout.NewSpacer(), c.Mention, c.Skipped, c.Newest)))
 }
 
-// TellNew updates the buttons' counts of unread messages and mentions.
-func (c *View) TellNew(r *chat.Room) {
+// UpdateUnreadCounts updates the buttons' counts of unread messages and mentions.
+func (c *View) UpdateUnreadCounts(r *chat.Room) {
 	news, count := kit.Lang().NewMessages(r.Unread), kit.Lang().Unread(r.Unread)
 	newest, below := kit.Tr(phrase.NewMessages), ""
 	if !c.shown.Skipped && r.Unread > 0 {
@@ -41,16 +41,16 @@ func (c *View) TellNew(r *chat.Room) {
 	}
 	n := len(c.unseen(r))
 	if slices.Contains([]bool{
-		c.Newest.Set(newest, below), c.Skipped.Set(news, count), c.showWay(c.Skipped, c.shown.Skipped),
-		c.Mention.Set(kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n}), kit.Lang().Unread(n)), c.showWay(c.Mention, n > 0),
+		c.Newest.Set(newest, below), c.Skipped.Set(news, count), c.showNavButton(c.Skipped, c.shown.Skipped),
+		c.Mention.Set(kit.Lang().Plural(phrase.PluralMentions, n, locale.Args{"Count": n}), kit.Lang().Unread(n)), c.showNavButton(c.Mention, n > 0),
 	}, true) {
 		c.corner.Refresh()
 	}
 }
 
-// showWay shows or hides a button and reports whether its visibility changed. A hidden button loses the
+// showNavButton shows or hides a button and reports whether its visibility changed. A hidden button loses the
 // focus.
-func (c *View) showWay(b *kit.Round, visible bool) bool {
+func (c *View) showNavButton(b *kit.Round, visible bool) bool {
 	if visible == b.Visible() {
 		return false
 	}
@@ -93,8 +93,8 @@ func (c *View) viewed(keys []string) {
 // isSteady reports whether no jump is in progress, so that the list's position is what the user really sees.
 func (c *View) isSteady() bool { return !c.jumping && !c.session.HasJumped(c.shown) }
 
-// Stuck records whether the list is pinned to the newest message.
-func (c *View) Stuck(stuck bool) {
+// SetAtEnd records whether the list is pinned to the newest message.
+func (c *View) SetAtEnd(stuck bool) {
 	room := ""
 	if stuck && !c.Seeking { // otherwise a stale snapshot would send the session back to the end
 		room = c.Listed
@@ -102,7 +102,7 @@ func (c *View) Stuck(stuck bool) {
 	if c.isSteady() && c.session.Follow(room) != room && stuck {
 		c.session.LookAgain()
 	}
-	if c.showWay(c.Newest, !stuck) {
+	if c.showNavButton(c.Newest, !stuck) {
 		c.corner.Refresh()
 	}
 }
@@ -117,7 +117,7 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	c.jumping = jump
 	c.List.SetRows(s.Rows, s.Older, s.Newer)
 	c.jumping = false
-	c.List.Several.Hold(s.Messages)
+	c.List.Several.SetLoaded(s.Messages)
 	c.forgetDeleted()
 	if !jump {
 		return

@@ -88,7 +88,7 @@ func Each(o fyne.CanvasObject, visit func(fyne.CanvasObject)) {
 
 // InBold returns the parts of text that are drawn in bold because they match query.
 func InBold(text, query string) (bold string) {
-	for _, r := range typeset.InParts("", text, query) {
+	for _, r := range typeset.VisualRuns("", text, query) {
 		if r.Emphasis == markup.Bold {
 			bold += r.Text
 		}

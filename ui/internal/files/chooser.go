@@ -36,7 +36,7 @@ const Separator = string(filepath.Separator)
 func ShowChooser(win fyne.Window, l *present.Calls, chosen func(paths []string)) *Chooser {
 	p := kit.NewPicker("", 6)
 	c := &Chooser{calls: l, Picker: p}
-	p.Root = kit.Column(4, p.Entry, container.New(&kit.Tall{Height: float32(p.Most) * kit.PickHeight}, p.Box, p.None), kit.Small(kit.Tr(phrase.ChooseHow)))
+	p.Root = kit.Column(4, p.Entry, container.New(&kit.FixedHeight{Height: float32(p.Most) * kit.PickHeight}, p.Box, p.None), kit.Small(kit.Tr(phrase.ChooseHow)))
 	c.Sheet = kit.NewSheet(win, kit.Tr(phrase.ChooseFiles), kit.Tr(phrase.Cancel), kit.Tr(phrase.Open), p.Root, func() {
 		c.Hide()
 		chosen(c.ticked)

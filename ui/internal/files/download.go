@@ -25,7 +25,7 @@ func (d *Downloads) OpenFile(m *chat.Message) {
 }
 
 // advanceFile starts the download of a file, cancels it or opens the file, depending on its state. See
-// [FileDeeds].
+// [FileActions].
 func (d *Downloads) advanceFile(m *chat.Message) {
 	room, call := d.Shown.Room, d.Node.FetchFile
 	switch m.File.State {
@@ -55,7 +55,7 @@ func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 			add(kit.Tr(phrase.FileSave), func() { d.saveFile(f, m.File, d.Notice, func(error) {}) })
 		}
 	} else {
-		add(kit.Tr(FileDeeds[m.File.State].text), func() { d.advanceFile(m) })
+		add(kit.Tr(FileActions[m.File.State].text), func() { d.advanceFile(m) })
 	}
 	if !present.HasFileHere(*m) {
 		return items

@@ -20,14 +20,14 @@ import (
 // first.
 func (d *Downloads) openSaved(m *chat.Message) {
 	d.withSaved(m, func(path string) {
-		open := func() { d.handOver(d.Open, path, path, phrase.FileNoProgram) }
+		open := func() { d.openExternally(d.Open, path, path, phrase.FileNoProgram) }
 		if !savefile.IsProgram(path) {
 			open()
 			return
 		}
 		d.Notice.Hide()
 		title := kit.Tr(phrase.ProgramTitle, locale.Args{"Name": markup.VisibleLine(filepath.Base(path))})
-		d.AskSure(title, kit.Tr(phrase.ProgramWarn), kit.Tr(phrase.ProgramOpen), func(s *kit.Sheet) {
+		d.Confirm(title, kit.Tr(phrase.ProgramWarn), kit.Tr(phrase.ProgramOpen), func(s *kit.Sheet) {
 			s.Hide()
 			open()
 		})
@@ -35,7 +35,7 @@ func (d *Downloads) openSaved(m *chat.Message) {
 }
 
 func (d *Downloads) showInFolder(m *chat.Message) {
-	d.withSaved(m, func(path string) { d.handOver(d.Reveal, path, filepath.Dir(path), phrase.FileNoManager) })
+	d.withSaved(m, func(path string) { d.openExternally(d.Reveal, path, filepath.Dir(path), phrase.FileNoManager) })
 }
 
 // withSaved saves the file of a message, unless it is saved already, and calls use with its path.
@@ -52,9 +52,9 @@ func (d *Downloads) withSaved(m *chat.Message, use func(path string)) {
 	})
 }
 
-// handOver passes the saved file's path to call or, if call is nil, opens the path instead as a file URL. On
+// openExternally passes the saved file's path to call or, if call is nil, opens the path instead as a file URL. On
 // failure it shows where the file is.
-func (d *Downloads) handOver(call func(context.Context, string) error, path, instead, failure string) {
+func (d *Downloads) openExternally(call func(context.Context, string) error, path, instead, failure string) {
 	done := func(err error) {
 		if err != nil {
 			slog.Warn("file not handed to the desktop", "err", err)

@@ -24,7 +24,7 @@ func (*progress) FocusLost() {}
 func (*progress) TypedRune(rune) {}
 
 // TypedKey implements fyne.Focusable.
-func (p *progress) TypedKey(e *fyne.KeyEvent) { kit.PassOn(p, e) }
+func (p *progress) TypedKey(e *fyne.KeyEvent) { kit.ForwardKey(p, e) }
 
 // TypedShortcut implements fyne.Shortcutable.
 func (p *progress) TypedShortcut(s fyne.Shortcut) { p.caption.TypedShortcut(s) }

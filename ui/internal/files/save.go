@@ -66,7 +66,7 @@ func (d *Downloads) SaveFiles(room string, messages []chat.Message) {
 	}
 	all, saved, trouble, where := slices.Concat(here, away), 0, "", phrase.FilesIn
 	tell := func(hint string) {
-		d.Notice.Say(kit.Tr(phrase.FilesSaved, locale.Args{"Some": saved, "All": len(all)}), hint)
+		d.Notice.Info(kit.Tr(phrase.FilesSaved, locale.Args{"Some": saved, "All": len(all)}), hint)
 	}
 	var save func(i int)
 	save = func(i int) {
@@ -126,7 +126,7 @@ func (d *Downloads) writeFile(f pictures.FileRef, write func(content func(io.Wri
 }
 
 func (d *Downloads) tellSaved(f pictures.FileRef, n *kit.Notice) {
-	n.Say(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(savefile.IsProgram(d.saved[f])))
+	n.Info(kit.Tr(phrase.FileSaved)+": "+markup.VisibleLine(kit.ToHome(d.saved[f]))+".", warningIf(savefile.IsProgram(d.saved[f])))
 	said := n.Text.Segments[0]
 	post := d.Calls.Post
 	time.AfterFunc(savedNoticeTime, func() {

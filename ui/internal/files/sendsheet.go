@@ -36,7 +36,7 @@ type SendSheet struct {
 	node     Node
 	draft    chat.Draft
 	Files    []*Upload
-	Previews *pictures.Album[*Upload]
+	Previews *pictures.Cache[*Upload]
 	stop     func()    // cancels the sending
 	inAlbum  int       // number of pictures sent in draft.Album
 	next     []*Upload // files attached during sending, queued for the next dialog
@@ -55,7 +55,7 @@ func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *S
 		calls: l, node: node, draft: d, stop: func() {}, list: kit.Column(6), Caption: kit.NewCaptionEntry(d.Text),
 		Metadata: kit.NewToggle(kit.Tr(phrase.KeepMetadata), false), Progress: &progress{}, waiting: kit.Small(""), more: kit.NewButton(kit.Tr(phrase.FileAdd), nil, nil),
 	}
-	s.Previews = &pictures.Album[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
+	s.Previews = &pictures.Cache[*Upload]{OnRead: func(*Upload) { s.list.Refresh() }, Calls: l, Most: maxUploads, Read: previewOf}
 	s.Sheet = kit.NewSheet(win, "", kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), s.list, s.send)
 	s.Progress.caption = s.Caption
 	s.Progress.ExtendBaseWidget(s.Progress)
@@ -107,12 +107,12 @@ func (s *SendSheet) update() {
 	for _, u := range s.Files {
 		remove := kit.NewIconButton("", theme.DeleteIcon(), func() { s.Remove(u) })
 		kit.SetEnabled(remove, idle)
-		s.list.Add(container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 10, container.NewCenter(remove)), s.line(u)))
+		s.list.Add(container.NewBorder(nil, nil, nil, kit.Padded(0, 0, 0, 10, container.NewCenter(remove)), s.fileRow(u)))
 		if u.Uncleaned != "" {
 			s.list.Add(kit.Paragraph(kit.Tr(uncleanedText(u.Uncleaned)), theme.SizeNameCaptionText, theme.ColorNameError, false))
 		}
 	}
-	kit.SetVisible(s.Metadata, slices.ContainsFunc(s.Files, func(u *Upload) bool { return u.filmed }))
+	kit.SetVisible(s.Metadata, slices.ContainsFunc(s.Files, func(u *Upload) bool { return u.mayHaveMetadata }))
 	for _, control := range []fyne.Disableable{s.Action, s.more, s.Metadata, s.Caption} {
 		kit.SetEnabled(control, idle)
 	}
@@ -125,8 +125,8 @@ func (s *SendSheet) update() {
 	}
 }
 
-// line returns the list row for a file. A single picture is shown as large as in the conversation.
-func (s *SendSheet) line(u *Upload) fyne.CanvasObject {
+// fileRow returns the list row for a file. A single picture is shown as large as in the conversation.
+func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 	const pad = 8
 	name, below := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	high := name.Height() + below.Height()

@@ -11,8 +11,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// SharedAtOnce is the number of messages per page of a SharedPage.
-const SharedAtOnce = 24
+// SharedPageSize is the number of messages per page of a SharedPage.
+const SharedPageSize = 24
 
 var sharedTabs = []struct {
 	has  chat.Content
@@ -27,7 +27,7 @@ type SharedPage struct {
 
 	Root         *fyne.Container
 	Tabs         []*kit.Button
-	Shelf        *Shelf
+	Shelf        *Gallery
 	Newer, Older *kit.Button
 
 	query   chat.SearchQuery // the query for the current page
@@ -39,7 +39,7 @@ type SharedPage struct {
 
 // NewSharedPage returns a page that is hidden.
 func NewSharedPage() *SharedPage {
-	p := &SharedPage{Shelf: newShelf()}
+	p := &SharedPage{Shelf: newGallery()}
 	left := container.NewHBox(kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), func() { p.OnClose() }))
 	for i, tab := range sharedTabs {
 		p.Tabs = append(p.Tabs, kit.NewButton(kit.Tr(tab.name), nil, func() { p.Open(p.query.Room, tab.has) }))
@@ -48,7 +48,7 @@ func NewSharedPage() *SharedPage {
 	p.Newer, p.Older = kit.NewButton(kit.Tr(phrase.SharedNewer), theme.NavigateBackIcon(), p.toNewer), kit.NewButton(kit.Tr(phrase.SharedOlder), theme.NavigateNextIcon(), p.toOlder)
 	p.Older.IconPlacement = widget.ButtonIconTrailingText
 	p.Shelf.OnNewer, p.Shelf.OnOlder = p.toNewer, p.toOlder
-	head := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator()))
+	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator()))
 	p.Root = container.New(kit.Frame{}, head, p.Shelf.scroll, kit.Padded(6, 8, 0, 0, container.NewCenter(container.NewHBox(p.Newer, p.Older))))
 	p.Root.Hide()
 	return p
@@ -56,7 +56,7 @@ func NewSharedPage() *SharedPage {
 
 // Open shows the first page of a tab.
 func (p *SharedPage) Open(room string, has chat.Content) {
-	p.query, p.earlier = chat.SearchQuery{Room: room, Has: has, Limit: SharedAtOnce + 1}, nil
+	p.query, p.earlier = chat.SearchQuery{Room: room, Has: has, Limit: SharedPageSize + 1}, nil
 	for i, b := range p.Tabs {
 		if b.Importance = widget.LowImportance; sharedTabs[i].has == has {
 			b.Importance = widget.HighImportance
@@ -84,12 +84,12 @@ func (p *SharedPage) toNewer() {
 func (p *SharedPage) turn(before uint64) {
 	p.query.Before, p.next = before, 0
 	p.Shelf.Clear()
-	p.Renew()
+	p.Reload()
 	p.OnTurn()
 }
 
-// Renew reloads the current page, to reflect new or deleted messages and downloaded files.
-func (p *SharedPage) Renew() {
+// Reload reloads the current page, to reflect new or deleted messages and downloaded files.
+func (p *SharedPage) Reload() {
 	if p.again = p.asking; p.asking || !p.Root.Visible() {
 		return
 	}
@@ -100,14 +100,14 @@ func (p *SharedPage) Renew() {
 			p.set(found)
 		}
 		if p.again {
-			p.Renew()
+			p.Reload()
 		}
 	})
 }
 
 func (p *SharedPage) set(found []chat.Message) {
-	if p.next = 0; len(found) > SharedAtOnce {
-		found, p.next = found[:SharedAtOnce], found[SharedAtOnce-1].Arrival
+	if p.next = 0; len(found) > SharedPageSize {
+		found, p.next = found[:SharedPageSize], found[SharedPageSize-1].Arrival
 	}
 	kit.SetEnabled(p.Newer, len(p.earlier) > 0)
 	kit.SetEnabled(p.Older, p.next != 0)

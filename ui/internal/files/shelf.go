@@ -19,19 +19,19 @@ import (
 	"tertulia/ui/internal/pictures"
 )
 
-// Sizes and limits of a [Shelf].
+// Sizes and limits of a [Gallery].
 const (
-	shelfColumns         = 4  // columns in the picture grid
-	shelfLinks           = 10 // maximum links listed per message
-	shelfPicture float32 = 164
-	shelfRow     float32 = 60
-	shelfGap     float32 = 6
-	shelfArrow   float32 = 34 // size of the cell's "go to message" arrow
+	galleryColumns         = 4  // columns in the picture grid
+	galleryLinks           = 10 // maximum links listed per message
+	galleryPicture float32 = 164
+	galleryRow     float32 = 60
+	galleryGap     float32 = 6
+	galleryArrow   float32 = 34 // size of the cell's "go to message" arrow
 )
 
-// Shelf shows pictures in a grid, or files or links in rows. A click or Enter opens an item. The item's arrow
+// Gallery shows pictures in a grid, or files or links in rows. A click or Enter opens an item. The item's arrow
 // or the space bar jumps to its message.
-type Shelf struct {
+type Gallery struct {
 	kit.Paint
 	OnFile           func(*chat.Message)
 	OnLink           func(address string)
@@ -39,20 +39,20 @@ type Shelf struct {
 	OnNewer, OnOlder func()
 
 	scroll   *kit.Scroll // the enclosing scroll container
-	Pictures *pictures.Album[pictures.FileRef]
+	Pictures *pictures.Cache[pictures.FileRef]
 	has      chat.Content // kind of content shown; "" until loaded
-	Items    []shelfItem
+	Items    []galleryItem
 	marked   int
 	focused  bool
 }
 
-type shelfItem struct {
+type galleryItem struct {
 	*chat.Message
 	link string // "" if the item is the message's file
 }
 
-func newShelf() *Shelf {
-	f := &Shelf{}
+func newGallery() *Gallery {
+	f := &Gallery{}
 	f.Place = f.draw
 	f.ExtendBaseWidget(f)
 	f.scroll = kit.NewScroll(f)
@@ -60,49 +60,49 @@ func newShelf() *Shelf {
 }
 
 // Clear removes all items.
-func (f *Shelf) Clear() {
+func (f *Gallery) Clear() {
 	f.set("", nil)
 	f.scroll.ScrollToTop()
 }
 
-func (f *Shelf) set(has chat.Content, found []chat.Message) {
+func (f *Gallery) set(has chat.Content, found []chat.Message) {
 	f.has, f.Items = has, nil
 	for i := range found {
 		m := &found[i]
 		if has == chat.HasLink {
 			links := slices.Compact(weblink.In(markup.Visible(m.Text)))
-			for _, address := range links[:min(len(links), shelfLinks)] {
-				f.Items = append(f.Items, shelfItem{m, address})
+			for _, address := range links[:min(len(links), galleryLinks)] {
+				f.Items = append(f.Items, galleryItem{m, address})
 			}
 		} else if m.File != nil {
-			f.Items = append(f.Items, shelfItem{Message: m})
+			f.Items = append(f.Items, galleryItem{Message: m})
 		}
 	}
 	last := max(len(f.Items)-1, 0)
 	at, size := f.Cell(last)
-	f.marked, f.Min.Height = min(f.marked, last), at.Y+size.Height+shelfGap
+	f.marked, f.Min.Height = min(f.marked, last), at.Y+size.Height+galleryGap
 	f.scroll.Refresh()
 	f.Refresh()
 }
 
-func (f *Shelf) columns() int {
+func (f *Gallery) columns() int {
 	if f.has == chat.HasPicture {
-		return shelfColumns
+		return galleryColumns
 	}
 	return 1
 }
 
 // Cell returns the position and size of item i.
-func (f *Shelf) Cell(i int) (fyne.Position, fyne.Size) {
-	n, height := f.columns(), shelfRow
+func (f *Gallery) Cell(i int) (fyne.Position, fyne.Size) {
+	n, height := f.columns(), galleryRow
 	if n > 1 {
-		height = shelfPicture
+		height = galleryPicture
 	}
-	width := (f.Size().Width - 2*kit.PadEdge + shelfGap) / float32(n)
-	return fyne.NewPos(kit.PadEdge+float32(i%n)*width, 2*shelfGap+float32(i/n)*height), fyne.NewSize(width-shelfGap, height-shelfGap)
+	width := (f.Size().Width - 2*kit.PadEdge + galleryGap) / float32(n)
+	return fyne.NewPos(kit.PadEdge+float32(i%n)*width, 2*galleryGap+float32(i/n)*height), fyne.NewSize(width-galleryGap, height-galleryGap)
 }
 
-func (f *Shelf) open(i int, toMessage bool) {
+func (f *Gallery) open(i int, toMessage bool) {
 	if i >= len(f.Items) {
 		return
 	}
@@ -117,42 +117,42 @@ func (f *Shelf) open(i int, toMessage bool) {
 }
 
 // Tapped implements fyne.Tappable.
-func (f *Shelf) Tapped(e *fyne.PointEvent) {
+func (f *Gallery) Tapped(e *fyne.PointEvent) {
 	for i := range f.Items {
 		at, size := f.Cell(i)
 		if in := e.Position.Subtract(at); in.X >= 0 && in.Y >= 0 && in.X < size.Width && in.Y < size.Height {
 			f.mark(i)
-			f.open(i, in.X > size.Width-shelfArrow && (f.columns() == 1 || in.Y > size.Height-shelfArrow))
+			f.open(i, in.X > size.Width-galleryArrow && (f.columns() == 1 || in.Y > size.Height-galleryArrow))
 			return
 		}
 	}
 }
 
 // Cursor implements desktop.Cursorable.
-func (f *Shelf) Cursor() desktop.Cursor { return desktop.PointerCursor }
+func (f *Gallery) Cursor() desktop.Cursor { return desktop.PointerCursor }
 
 // FocusGained implements fyne.Focusable.
-func (f *Shelf) FocusGained() {
+func (f *Gallery) FocusGained() {
 	f.focused = true
 	f.Refresh()
 }
 
 // FocusLost implements fyne.Focusable.
-func (f *Shelf) FocusLost() {
+func (f *Gallery) FocusLost() {
 	f.focused = false
 	f.Refresh()
 }
 
 // TypedRune implements fyne.Focusable. Space is handled here rather than in TypedKey, because its character
 // would otherwise reach the composer.
-func (f *Shelf) TypedRune(r rune) {
+func (f *Gallery) TypedRune(r rune) {
 	if r == ' ' {
 		f.open(f.marked, true)
 	}
 }
 
 // TypedKey implements fyne.Focusable.
-func (f *Shelf) TypedKey(e *fyne.KeyEvent) {
+func (f *Gallery) TypedKey(e *fyne.KeyEvent) {
 	switch e.Name {
 	case fyne.KeyLeft:
 		f.mark(f.marked - 1)
@@ -169,18 +169,18 @@ func (f *Shelf) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyReturn, fyne.KeyEnter:
 		f.open(f.marked, false)
 	default:
-		kit.PassOn(f, e)
+		kit.ForwardKey(f, e)
 	}
 }
 
-func (f *Shelf) mark(i int) {
+func (f *Gallery) mark(i int) {
 	f.marked = max(min(i, len(f.Items)-1), 0)
 	at, size := f.Cell(f.marked)
-	f.scroll.ScrollToOffset(fyne.NewPos(0, max(min(f.scroll.Offset.Y, at.Y-shelfGap), at.Y+size.Height-f.scroll.Size().Height)))
+	f.scroll.ScrollToOffset(fyne.NewPos(0, max(min(f.scroll.Offset.Y, at.Y-galleryGap), at.Y+size.Height-f.scroll.Size().Height)))
 	f.Refresh()
 }
 
-func (f *Shelf) draw(whole fyne.Size) []fyne.CanvasObject {
+func (f *Gallery) draw(whole fyne.Size) []fyne.CanvasObject {
 	const icon = 18
 	s := &kit.Sketch{}
 	if f.has != "" && len(f.Items) == 0 {
@@ -196,54 +196,54 @@ func (f *Shelf) draw(whole fyne.Size) []fyne.CanvasObject {
 		s.Add(ground, at.X, at.Y, size.Width, size.Height)
 		arrow := size.Height / 2
 		if f.has == chat.HasPicture {
-			arrow = size.Height - shelfArrow/2
+			arrow = size.Height - galleryArrow/2
 			f.drawPicture(s, item.Message, at, size)
 		} else {
 			item.drawRow(s, at, size)
 		}
-		s.Add(canvas.NewImageFromResource(theme.NavigateNextIcon()), at.X+size.Width-(shelfArrow+icon)/2, at.Y+arrow-icon/2, icon, icon)
+		s.Add(canvas.NewImageFromResource(theme.NavigateNextIcon()), at.X+size.Width-(galleryArrow+icon)/2, at.Y+arrow-icon/2, icon, icon)
 	}
 	return s.Objects
 }
 
-func (f *Shelf) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, size fyne.Size) {
+func (f *Gallery) drawPicture(s *kit.Sketch, m *chat.Message, at fyne.Position, size fyne.Size) {
 	const rim, pad = 4, 8
 	small := kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
-	s.Word(byWhom(m), small, at.X+pad, at.Y+size.Height-(shelfArrow+small.Height())/2, size.Width-shelfArrow)
+	s.Label(byWhom(m), small, at.X+pad, at.Y+size.Height-(galleryArrow+small.Height())/2, size.Width-galleryArrow)
 	if present.IsPicture(m.File) && m.File.State == chat.FileHere {
 		if p, _ := f.Pictures.Get(pictures.FileRef{Room: m.RoomID, ID: m.ID}); p != nil {
 			picture := kit.NewImage(p, kit.RadiusCorner)
 			picture.FillMode = canvas.ImageFillCover
-			s.Add(picture, at.X+rim, at.Y+rim, size.Width-2*rim, size.Height-shelfArrow)
+			s.Add(picture, at.X+rim, at.Y+rim, size.Width-2*rim, size.Height-galleryArrow)
 			return
 		}
 	}
-	drawDeed(s, m.File, at.AddXY(size.Width/2, size.Height/2))
-	s.Word(markup.VisibleLine(m.File.Name), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, at.X+pad, at.Y+pad, size.Width-2*pad)
-	s.Word(present.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
+	drawActionIcon(s, m.File, at.AddXY(size.Width/2, size.Height/2))
+	s.Label(markup.VisibleLine(m.File.Name), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}, at.X+pad, at.Y+pad, size.Width-2*pad)
+	s.Label(present.FileStatus(kit.Lang(), m.File), small, at.X+pad, at.Y+pad+small.Height(), size.Width-2*pad)
 }
 
-func (item shelfItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
+func (item galleryItem) drawRow(s *kit.Sketch, at fyne.Position, size fyne.Size) {
 	const pad = 12
 	large, small := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
 	x, y := at.X+pad, at.Y+(size.Height-large.Height()-small.Height())/2
-	width, more := size.Width-pad-shelfArrow, present.OneLine(kit.Lang(), item.Text)
+	width, more := size.Width-pad-galleryArrow, present.OneLine(kit.Lang(), item.Text)
 	switch {
 	case item.link == "":
-		drawDeed(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
+		drawActionIcon(s, item.File, at.AddXY(pad+SizeFileSign/2, size.Height/2))
 		x, width, more = x+SizeFileSign+pad, width-SizeFileSign-pad, present.FileStatus(kit.Lang(), item.File)
 		s.Line(kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}.Text(FitFileName(item.File.Name, width)), x, y)
 	case present.IsInvite(item.link) && present.InviteName(kit.Lang(), item.link) != "":
-		s.Word(present.InviteName(kit.Lang(), item.link), large, x, y, width)
+		s.Label(present.InviteName(kit.Lang(), item.link), large, x, y, width)
 	default:
-		s.Word(item.link, large, x, y, width)
+		s.Label(item.link, large, x, y, width)
 	}
-	s.Word(byWhom(item.Message)+" · "+more, small, x, y+large.Height(), width)
+	s.Label(byWhom(item.Message)+" · "+more, small, x, y+large.Height(), width)
 }
 
-// drawDeed draws the icon of the action that a click on the file performs.
-func drawDeed(s *kit.Sketch, f *chat.File, middle fyne.Position) {
-	sign := theme.NewPrimaryThemedResource(theme.Icon(FileDeeds[f.State].Sign))
+// drawActionIcon draws the icon of the action that a click on the file performs.
+func drawActionIcon(s *kit.Sketch, f *chat.File, middle fyne.Position) {
+	sign := theme.NewPrimaryThemedResource(theme.Icon(FileActions[f.State].Sign))
 	s.Add(canvas.NewImageFromResource(sign), middle.X-SizeFileSign/2, middle.Y-SizeFileSign/2, SizeFileSign, SizeFileSign)
 }
 

@@ -23,8 +23,8 @@ const (
 	SizeFileSign float32 = 22
 )
 
-// FileDeeds maps each file state to the icon and label of its click action.
-var FileDeeds = map[chat.FileState]struct {
+// FileActions maps each file state to the icon and label of its click action.
+var FileActions = map[chat.FileState]struct {
 	Sign fyne.ThemeIconName
 	text string
 }{
@@ -40,5 +40,5 @@ func FitFileName(name string, width float32) string {
 	name = markup.VisibleLine(name)
 	stem := name[:len(name)-len(path.Ext(name))]
 	end := typeset.CutLine(name[len(stem):], width/2, kit.TextSizeBody, true)
-	return typeset.InOne(typeset.CutLine(stem, width-typeset.TextWidth(end, kit.TextSizeBody, fyne.TextStyle{Bold: true}), kit.TextSizeBody, true) + end)
+	return typeset.VisualOrder(typeset.CutLine(stem, width-typeset.TextWidth(end, kit.TextSizeBody, fyne.TextStyle{Bold: true}), kit.TextSizeBody, true) + end)
 }

@@ -26,9 +26,9 @@ const (
 // Upload is a file that is about to be sent.
 type Upload struct {
 	chat.File
-	filmed    bool           // may contain camera metadata
-	Uncleaned chat.Uncleaned // why location and camera metadata cannot be removed; shown as a warning
-	open      func() (io.ReadCloser, error)
+	mayHaveMetadata bool           // may contain camera metadata
+	Uncleaned       chat.Uncleaned // why location and camera metadata cannot be removed; shown as a warning
+	open            func() (io.ReadCloser, error)
 
 	added      string // the node's name for the file, once uploaded
 	addedWhole bool   // uploaded with its metadata intact
@@ -49,7 +49,7 @@ func fileUpload(path string) (*Upload, error) {
 	u := &Upload{File: chat.File{Name: filepath.Base(path), Size: info.Size()}, open: func() (io.ReadCloser, error) { return os.Open(path) }}
 	head, err := u.read(picture.HeadBytes)
 	u.Type = picture.MediaType(head)
-	u.filmed = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
+	u.mayHaveMetadata = strings.HasPrefix(u.Type, "image/") || picture.HasBoxes(head)
 	if picture.KeepsPlace(head) {
 		u.Uncleaned = chat.UncleanedFormat
 	}
@@ -64,7 +64,7 @@ func pastedUpload(data []byte, now time.Time) *Upload {
 		name = strings.TrimSuffix(name, "png") + "jpg"
 	}
 	return &Upload{
-		File: chat.File{Name: name, Type: kind, Size: int64(len(data))}, filmed: true,
+		File: chat.File{Name: name, Type: kind, Size: int64(len(data))}, mayHaveMetadata: true,
 		open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
 	}
 }
@@ -96,12 +96,12 @@ func (u *Upload) add(ctx context.Context, node Node, o chat.FileOptions, tell fu
 	}
 	defer file.Close()
 	o.Uncleaned = new(chat.Uncleaned)
-	name, err := node.AddFile(ctx, u.Name, &meter{ctx: ctx, from: file, tell: tell}, o)
+	name, err := node.AddFile(ctx, u.Name, &progressReader{ctx: ctx, from: file, tell: tell}, o)
 	return name, *o.Uncleaned, errors.Join(err, ctx.Err())
 }
 
-// meter is a reader that reports its progress periodically and fails once ctx ends.
-type meter struct {
+// progressReader is a reader that reports its progress periodically and fails once ctx ends.
+type progressReader struct {
 	ctx   context.Context
 	from  io.Reader
 	tell  func(bytes int64)
@@ -110,7 +110,7 @@ type meter struct {
 }
 
 // Read implements io.Reader.
-func (m *meter) Read(p []byte) (int, error) {
+func (m *progressReader) Read(p []byte) (int, error) {
 	if err := m.ctx.Err(); err != nil {
 		return 0, err
 	}

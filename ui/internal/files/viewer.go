@@ -53,7 +53,7 @@ func (d *Downloads) showPicture(m *chat.Message) {
 	c := d.Win.Canvas()
 	v := &viewer{
 		from: d, room: d.Shown.Room, stop: func() {}, below: c.OnTypedKey(),
-		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphOff("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
+		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
 	}
 	v.caption = kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	v.caption.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
@@ -84,13 +84,13 @@ func (v *viewer) build() {
 		tools.Add(tool(kit.Tr(phrase.PictureCopy), theme.ContentCopyIcon(), v.copy))
 	}
 	bar := func(content fyne.CanvasObject) fyne.CanvasObject {
-		return container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
+		return container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
 	}
 	clip := container.NewClip(v.Zoom)
 	clip.ExtendBaseWidget(clip)
 	v.root = container.New(kit.Frame{},
 		bar(container.NewBorder(nil, nil, nil, container.NewCenter(tool("", theme.CancelIcon(), v.close)), v.title)),
-		container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), clip, container.NewCenter(v.status)),
+		container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), clip, container.NewCenter(v.status)),
 		kit.Column(0, v.notice.Root, bar(kit.Column(0, v.caption, container.NewCenter(tools)))))
 	v.notice.OnSize = func() { kit.Relayout(v.root) }
 }
@@ -111,7 +111,7 @@ func (v *viewer) show(m *chat.Message) {
 	v.stop = v.from.Calls.Try(func(ctx context.Context) error {
 		p, err := pictures.ReadPicture(ctx, node, v.room, m.ID, kit.MaxViewed)
 		if err == nil {
-			sizes = kit.Halves(p)
+			sizes = kit.Mipmaps(p)
 		}
 		return err
 	}, func(err error) {
@@ -241,7 +241,7 @@ func (v *viewer) save() {
 func (v *viewer) copy() {
 	v.from.copyPicture(pictures.FileRef{Room: v.room, ID: v.Shown.ID}, func(err error) {
 		if v.notice.Fail(err); err == nil {
-			v.notice.Tell(kit.Tr(phrase.PictureCopied), "", v.from.Calls.Post)
+			v.notice.InfoBriefly(kit.Tr(phrase.PictureCopied), "", v.from.Calls.Post)
 		}
 	})
 }
@@ -280,5 +280,5 @@ func (v *viewer) close() {
 	v.from.Viewer = nil
 	c.Overlays().Remove(v.root)
 	c.SetOnTypedKey(v.below)
-	kit.Uncover(c)
+	kit.OverlayClosed(c)
 }

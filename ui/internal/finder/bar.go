@@ -57,13 +57,13 @@ func newBar(s *Search) *Bar {
 	filter := button(phrase.HitFilters, filterIcon, func() { b.showFilters(!s.Filters.root.Visible()) })
 	b.ShowResults = kit.NewIconButton(kit.Tr(phrase.ListHits), theme.ListIcon(), nil)
 	b.ShowResults.Hide()
-	b.Count = kit.ParagraphOff("", theme.SizeNameCaptionText, kit.ColorMuted, false)
+	b.Count = kit.ParagraphNoWrap("", theme.SizeNameCaptionText, kit.ColorMuted, false)
 	b.row = container.NewBorder(nil, nil, nil, container.New(layout.NewCustomPaddedHBoxLayout(0), container.NewCenter(b.Count), b.Older, b.Newer, b.ShowResults, filter, b.Shut), b.Entry)
-	b.Root = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, 8, kit.Column(4, b.row, s.Filters.root)), widget.NewSeparator()))
 	b.Root.Hide()
 
-	b.title = kit.ParagraphOff("", theme.SizeNameCaptionText, kit.ColorMuted, true)
+	b.title = kit.ParagraphNoWrap("", theme.SizeNameCaptionText, kit.ColorMuted, true)
 	shut := kit.NewIconButton(kit.Tr(phrase.Close), theme.CancelIcon(), func() { b.OnClose() })
 	b.Results = container.NewBorder(kit.Column(0, container.NewBorder(nil, nil, nil, shut, b.title), b.None), nil, nil, nil, b.Box)
 	b.Results.Hide()
@@ -150,7 +150,7 @@ func (b *Bar) fill() {
 	for i := range hits {
 		items[i] = hitItem(&hits[i], h.Query.Text, markup.VisibleLine(hits[i].Author()), s.Calls.Now())
 	}
-	b.Limit = s.whyMore(h)
+	b.Limit = s.incompleteNote(h)
 	b.Update(items, asked)
 	kit.Relayout(b.Results)
 	if b.at != h.At {

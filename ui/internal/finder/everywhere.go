@@ -12,9 +12,9 @@ import (
 	"tertulia/ui/internal/rooms"
 )
 
-// everywhere implements the global search field above the room list. It lists matching rooms, then people,
+// globalSearch implements the global search field above the room list. It lists matching rooms, then people,
 // then messages.
-type everywhere struct {
+type globalSearch struct {
 	*Search
 	hits *present.Hits
 
@@ -24,15 +24,15 @@ type everywhere struct {
 	picks    []func()          // the action of each listed item
 }
 
-func newEverywhere(s *Search) *everywhere {
-	e := &everywhere{Search: s}
+func newGlobalSearch(s *Search) *globalSearch {
+	e := &globalSearch{Search: s}
 	e.hits = s.newHits(e.fill)
 	p := s.Everywhere
 	p.OnType, p.OnMore, p.OnPick = e.typed, e.hits.More, func(i int) { e.picks[i]() }
 	return e
 }
 
-func (e *everywhere) typed(text string) {
+func (e *globalSearch) typed(text string) {
 	if e.text == "" && text != "" && !e.reading {
 		e.reading = true
 		rooms.WithContacts(e.Calls, e.node, e.shown.View.Rooms, func(contacts []present.Contact, err error) {
@@ -47,7 +47,7 @@ func (e *everywhere) typed(text string) {
 	e.hits.Find(e.parse(chat.SearchQuery{}, text))
 }
 
-func (e *everywhere) fill() {
+func (e *globalSearch) fill() {
 	var items []kit.PickItem
 	e.picks = nil
 	under := ""
@@ -75,12 +75,12 @@ func (e *everywhere) fill() {
 			})
 		}
 	}
-	e.Everywhere.Limit = e.whyMore(e.hits)
+	e.Everywhere.Limit = e.incompleteNote(e.hits)
 	e.Everywhere.Update(items, e.text != "" && !e.hits.Waiting && !e.reading)
 }
 
 // titleOf returns the author and room of a message.
-func (e *everywhere) titleOf(m *chat.Message) string {
+func (e *globalSearch) titleOf(m *chat.Message) string {
 	where := markup.VisibleLine(m.Room)
 	if room, ok := present.FindRoom(e.shown.View.Rooms, m.RoomID); ok && room.State == chat.Archived {
 		where = present.WithTag(where, kit.Tr(phrase.Archive)) // an archive often has the same name as its original room

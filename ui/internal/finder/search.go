@@ -39,13 +39,13 @@ type Search struct {
 	InRoom     *Bar        // searches the open room
 	Filters    *filters    // filters for InRoom
 	Everywhere *kit.Picker // searches all rooms
-	all        *everywhere
+	all        *globalSearch
 }
 
 // New creates the in-room search bar, and connects field as the global search.
 func New(h *sheets.Host, shown *present.Snapshot, node Node, field *kit.Picker) *Search {
 	s := &Search{Host: h, node: node, shown: shown, Filters: newFilters(), Everywhere: field}
-	s.InRoom, s.all = newBar(s), newEverywhere(s)
+	s.InRoom, s.all = newBar(s), newGlobalSearch(s)
 	s.InRoom.Later, s.Everywhere.Later = s.later, s.later
 	s.buildFilters()
 	return s
@@ -80,8 +80,8 @@ func (s *Search) mark(text string) {
 	}
 }
 
-// whyMore returns a note on why the results may be incomplete, or "".
-func (s *Search) whyMore(h *present.Hits) string {
+// incompleteNote returns a note on why the results may be incomplete, or "".
+func (s *Search) incompleteNote(h *present.Hits) string {
 	switch {
 	case h.Query.Text != "" && len(search.Words(h.Query.Text)) == 0:
 		return kit.Tr(phrase.HitsNoWords)

@@ -35,7 +35,7 @@ func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	limits[0].SetSelected(phrase.Always)
 	s.Until("a second link", func() bool { return len(n.Said("invite")) == 2 && ready() })
 	limits[1].SetSelected("1")
-	s.Said(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
+	s.WaitForCalls(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
 	s.Until("a third link", ready)
 	link := sheetstest.OnTop[*widget.Label](s)[0]
 	if link.Text != n.Link {

@@ -21,16 +21,16 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// life is how long an invite is valid.
-type life struct {
+// lifetime is how long an invite is valid.
+type lifetime struct {
 	time.Duration
 	name string
 }
 
 // The limits that an invite can be given.
 var (
-	usualLife   = life{chat.InviteLife, phrase.Week}
-	inviteLives = []life{{time.Hour, phrase.Hour}, {24 * time.Hour, phrase.OneDay}, usualLife, {chat.NeverExpires, phrase.Always}}
+	usualLife   = lifetime{chat.InviteLife, phrase.Week}
+	inviteLives = []lifetime{{time.Hour, phrase.Hour}, {24 * time.Hour, phrase.OneDay}, usualLife, {chat.NeverExpires, phrase.Always}}
 	inviteUses  = []int{1, 10, 100, 0} // 0 = no limit
 )
 
@@ -65,7 +65,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 		if !picture.Set(made) {
 			words = kit.Tr(phrase.NoPicture)
 		}
-		trouble.Say(words, false)
+		trouble.Set(words, false)
 		kit.SetEnabled(&s.Action.Button, made != "")
 		open.load()
 	}
@@ -92,7 +92,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	}
 	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
 	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
-		container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), link), kit.Small(kit.Tr(about)+" "+kit.Tr(phrase.PhonesOwnCode)),
+		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), kit.Small(kit.Tr(about)+" "+kit.Tr(phrase.PhonesOwnCode)),
 		limits, square.Root, open.fold.Root), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
@@ -110,7 +110,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 
 // inviteLimitsForm returns the selectors for an invite's lifetime and number of uses.
 func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
-	lives := kit.Selection(inviteLives, usualLife, func(l life) string { return kit.Tr(l.name) }, func(l life) {
+	lives := kit.Selection(inviteLives, usualLife, func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) {
 		changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
 	})
 	uses := kit.Selection(inviteUses, 0, usesName, func(n int) {

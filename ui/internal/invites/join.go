@@ -42,9 +42,9 @@ func (d *Dialogs) AskJoin(link string) *kit.Sheet {
 			return
 		}
 		s.Action.Disable()
-		near.Work(true)
+		near.SetBusy(true)
 		d.JoinRoom(link, func(err error) {
-			near.Work(false)
+			near.SetBusy(false)
 			s.Done(err)
 		})
 	}
@@ -128,7 +128,7 @@ type Field struct {
 func NewField(now func() time.Time) *Field {
 	f := &Field{Entry: kit.NewEntry(kit.Tr(phrase.InviteHint)), Remark: kit.NewRemark(), now: now}
 	f.Entry.OnChanged = f.check
-	f.root = kit.Asking(kit.Tr(phrase.InviteLink), f.Entry, nil, f.Remark)
+	f.root = kit.FormField(kit.Tr(phrase.InviteLink), f.Entry, nil, f.Remark)
 	return f
 }
 
@@ -142,7 +142,7 @@ func (f *Field) check(text string) {
 		return
 	}
 	words, wrong := f.read(text)
-	f.Remark.Say(words, wrong)
+	f.Remark.Set(words, wrong)
 	if f.OnValid != nil {
 		f.OnValid(f.Link != "")
 	}
@@ -177,7 +177,7 @@ type NearbyList struct {
 
 	Root    *fyne.Container
 	list    *fyne.Container
-	box     *kit.Tall
+	box     *kit.FixedHeight
 	Rooms   []chat.Nearby
 	Buttons []*kit.Button
 	most    int // rooms visible without scrolling
@@ -186,7 +186,7 @@ type NearbyList struct {
 
 // NewNearbyList returns a list that shows up to the given number of rooms without scrolling.
 func NewNearbyList(most int) *NearbyList {
-	l := &NearbyList{list: kit.Column(4), box: &kit.Tall{}, most: most}
+	l := &NearbyList{list: kit.Column(4), box: &kit.FixedHeight{}, most: most}
 	title := kit.Paragraph(kit.Tr(phrase.Nearby), theme.SizeNameCaptionText, theme.ColorNameForeground, true)
 	l.Root = kit.Column(-2, title, container.New(l.box, kit.NewScroll(kit.Padded(0, 0, 8, 0, l.list))))
 	l.Root.Hide()
@@ -214,15 +214,15 @@ func (l *NearbyList) Set(rooms []chat.Nearby) bool {
 			height += row.MinSize().Height + 4
 		}
 	}
-	l.Work(l.busy)
+	l.SetBusy(l.busy)
 	l.box.Height = height
 	l.Root.Hidden = len(rooms) == 0
 	l.Root.Refresh()
 	return true
 }
 
-// Work disables the join buttons while busy is true.
-func (l *NearbyList) Work(busy bool) {
+// SetBusy disables the join buttons while busy is true.
+func (l *NearbyList) SetBusy(busy bool) {
 	l.busy = busy
 	for _, b := range l.Buttons {
 		kit.SetEnabled(&b.Button, !busy)
@@ -248,7 +248,7 @@ func (d *Dialogs) JoinRoom(invite string, done func(error)) {
 			return
 		}
 		if was, ok := present.FindRoom(before, joined.ID); ok && present.MayWrite(&was) {
-			d.Notice.Tell(kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)}), "", d.Calls.Post)
+			d.Notice.InfoBriefly(kit.Tr(phrase.AlreadyIn, locale.Args{"Room": markup.VisibleLine(was.Name)}), "", d.Calls.Post)
 		}
 	})
 }

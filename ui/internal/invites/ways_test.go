@@ -19,7 +19,7 @@ func TestInvitingBeginsWithTheWaysAndOpensNoneUnasked(t *testing.T) {
 	s.dialogs.OnPeople, s.dialogs.OnPhones = func(chat.Room) { chosen = "people" }, func(chat.Room) { chosen = "phones" }
 	s.dialogs.ShowInvite(*s.Room("a"))
 	var titles []string
-	for _, w := range sheetstest.OnTop[*kit.Way](s) {
+	for _, w := range sheetstest.OnTop[*kit.NavButton](s) {
 		titles = append(titles, w.Title.String())
 	}
 	if want := []string{phrase.ByPeople, phrase.ByNetwork, phrase.ByPhone, phrase.ByLink}; !slices.Equal(titles, want) {

@@ -38,7 +38,7 @@ func NewAdviceBar() *AdviceBar {
 	})
 	words := container.New(middle{}, b.Text)
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.Close)), Padded(-4, -4, 0, 0, words))
-	b.Root = container.NewStack(NewGround(theme.ColorNameHeaderBackground, 0), Column(0, Padded(0, 0, PadEdge-8, PadEdge, line), widget.NewSeparator()))
+	b.Root = container.NewStack(NewBackground(theme.ColorNameHeaderBackground, 0), Column(0, Padded(0, 0, PadEdge-8, PadEdge, line), widget.NewSeparator()))
 	b.Root.Hide()
 	return b
 }

@@ -28,7 +28,7 @@ type Area struct {
 	Modifiers func() fyne.KeyModifier
 
 	buffer            *textedit.Buffer
-	least, most       int // bounds of Rows
+	minRows, maxRows  int // bounds of Rows
 	focused, disabled bool
 	behind            bool    // see typeset.Caret
 	column            float32 // the x that Up and Down preserve; negative after any other move
@@ -36,13 +36,13 @@ type Area struct {
 	pointer           areaPointer
 	swapped           swap // the last emoticon replacement; zero after any other edit or move
 
-	ruler *typeset.Ruler
-	draft *typeset.Draft
-	setAs typesetting
+	ruler     *typeset.Ruler
+	draft     *typeset.Draft
+	layoutKey layoutKey
 }
 
-// typesetting is the cache key for an Area's line layout.
-type typesetting struct {
+// layoutKey is the cache key for an Area's line layout.
+type layoutKey struct {
 	text       string
 	size, room float32
 }
@@ -54,7 +54,7 @@ func (a *Area) Init(self fyne.Widget, least, most, limitBytes int) {
 	a.OnChanged, a.OnMoved, a.OnTooLong, a.OnGrow = nothing, nothing, nothing, nothing
 	a.MoreItems = func() []*fyne.MenuItem { return nil }
 	a.Modifiers, a.Place = CurrentModifiers, a.draw
-	a.buffer, a.least, a.most, a.Rows, a.column = textedit.New(limitBytes), least, most, least, -1
+	a.buffer, a.minRows, a.maxRows, a.Rows, a.column = textedit.New(limitBytes), least, most, least, -1
 	a.ExtendBaseWidget(self)
 }
 
@@ -112,7 +112,7 @@ func (a *Area) moveTo(anchor int, c typeset.Caret) {
 
 // show adjusts the height to the text and scrolls the caret into view.
 func (a *Area) show() {
-	if rows := min(max(len(a.lines().Lines), a.least), a.most); rows != a.Rows {
+	if rows := min(max(len(a.lines().Lines), a.minRows), a.maxRows); rows != a.Rows {
 		a.Rows = rows
 		a.OnGrow()
 	}
@@ -128,15 +128,15 @@ func (a *Area) scrollTo(top int) {
 // lines returns the text wrapped to the current width.
 func (a *Area) lines() *typeset.Draft {
 	const unplaced = 1 << 12 // assumed width before the first layout
-	now := typesetting{a.Text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
+	now := layoutKey{a.Text, TextSizeBody, a.Size().Width - 2*theme.InnerPadding()}
 	if now.room <= 0 {
 		now.room = unplaced
 	}
-	if now.size != a.setAs.size {
+	if now.size != a.layoutKey.size {
 		a.ruler = typeset.NewRuler(now.size)
 	}
-	if now != a.setAs {
-		a.draft, a.setAs = a.ruler.Draft(now.text, now.room), now
+	if now != a.layoutKey {
+		a.draft, a.layoutKey = a.ruler.Draft(now.text, now.room), now
 	}
 	return a.draft
 }
@@ -194,7 +194,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 		hint.Color = theme.ColorNameDisabled
 	}
 	if a.Text == "" {
-		s.Word(a.PlaceHolder, hint, pad+hintGap, pad, size.Width-2*pad-hintGap)
+		s.Label(a.PlaceHolder, hint, pad+hintGap, pad, size.Width-2*pad-hintGap)
 	}
 	for i := a.top; i < min(a.top+a.Rows, len(d.Lines)); i++ {
 		a.drawLine(s, &d.Lines[i], pad, pad+float32(i-a.top)*high)

@@ -102,9 +102,9 @@ func (a *Area) TypedShortcut(s fyne.Shortcut) {
 			a.Insert(text)
 		}
 	case *fyne.ShortcutUndo:
-		a.travel(a.buffer.Undo)
+		a.undoOrRedo(a.buffer.Undo)
 	case *fyne.ShortcutRedo:
-		a.travel(a.buffer.Redo)
+		a.undoOrRedo(a.buffer.Redo)
 	case *desktop.CustomShortcut:
 		a.pressWith(s.KeyName, s.Modifier&^Shift, s.Modifier&Shift != 0)
 	}
@@ -116,7 +116,7 @@ func (a *Area) copyTo(c fyne.Clipboard) {
 	}
 }
 
-func (a *Area) travel(step func()) {
+func (a *Area) undoOrRedo(step func()) {
 	if !a.disabled {
 		step()
 		a.edited(true)
@@ -142,6 +142,6 @@ func (a *Area) pressWith(key fyne.KeyName, modifier fyne.KeyModifier, shift bool
 	case key == fyne.KeyEnd:
 		a.step(typeset.Caret{At: len(a.Text), Behind: true}, shift)
 	case key == fyne.KeyZ && shift:
-		a.travel(a.buffer.Redo)
+		a.undoOrRedo(a.buffer.Redo)
 	}
 }

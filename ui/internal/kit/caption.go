@@ -28,7 +28,7 @@ func NewCaptionEntry(text string) *CaptionEntry {
 // TypedKey implements fyne.Focusable.
 func (e *CaptionEntry) TypedKey(k *fyne.KeyEvent) {
 	if enter := k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter; k.Name == fyne.KeyEscape || enter && CurrentModifiers()&Shift == 0 {
-		PassOn(e, k)
+		ForwardKey(e, k)
 		return
 	}
 	e.Area.TypedKey(k)
@@ -37,7 +37,7 @@ func (e *CaptionEntry) TypedKey(k *fyne.KeyEvent) {
 // TypedShortcut implements fyne.Shortcutable.
 func (e *CaptionEntry) TypedShortcut(s fyne.Shortcut) {
 	if isCtrlEnter(s) {
-		PassOn(e, &fyne.KeyEvent{Name: fyne.KeyReturn})
+		ForwardKey(e, &fyne.KeyEvent{Name: fyne.KeyReturn})
 		return
 	}
 	if paste, ok := s.(*fyne.ShortcutPaste); ok {

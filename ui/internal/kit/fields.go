@@ -19,8 +19,8 @@ import (
 // This file has the fields and buttons used in dialogs. Fyne delivers a key only to the focused widget, so
 // these widgets forward unused keys to the window. That makes Enter and Escape work wherever the focus is.
 
-// PassOn forwards a key event to the window that contains from.
-func PassOn(from fyne.CanvasObject, e *fyne.KeyEvent) {
+// ForwardKey forwards a key event to the window that contains from.
+func ForwardKey(from fyne.CanvasObject, e *fyne.KeyEvent) {
 	c := fyne.CurrentApp().Driver().CanvasForObject(from)
 	if c == nil {
 		return
@@ -59,7 +59,7 @@ func Hint(text string) string {
 func (e *Entry) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
 	case fyne.KeyEscape:
-		PassOn(e, k)
+		ForwardKey(e, k)
 		return
 	case fyne.KeyUp, fyne.KeyDown, fyne.KeyPageUp, fyne.KeyPageDown:
 		if !e.MultiLine {
@@ -105,8 +105,8 @@ func NewRemark() *Remark {
 	return r
 }
 
-// Say sets the text, in the error colour if wrong is set.
-func (r *Remark) Say(words string, wrong bool) {
+// Set sets the text, in the error colour if wrong is set.
+func (r *Remark) Set(words string, wrong bool) {
 	segment := r.Text.Segments[0].(*widget.TextSegment)
 	if segment.Text == words {
 		return
@@ -223,7 +223,7 @@ func (b *Button) TypedKey(k *fyne.KeyEvent) {
 			b.OnTapped() // not Tapped, which drops the focus and so the tab position
 		}
 	case fyne.KeyEscape:
-		PassOn(b, k)
+		ForwardKey(b, k)
 	default:
 		scrollSheet(b, k)
 	}
@@ -237,7 +237,7 @@ func (b *Button) MouseIn(e *desktop.MouseEvent) {
 	if b.Label == "" || c == nil {
 		return
 	}
-	if root := wholeOf(c); root != nil {
+	if root := rootLayoutOf(c); root != nil {
 		b.Tip = root.Tip
 		b.Tip.Show(b.Label, driver.AbsolutePositionForObject(b).AddXY(b.Size().Width, b.Size().Height), c.Content())
 	}
@@ -278,7 +278,7 @@ func (t *Toggle) TypedKey(k *fyne.KeyEvent) {
 		t.Check.TypedKey(k)
 		return
 	}
-	PassOn(t, k)
+	ForwardKey(t, k)
 }
 
 // FocusGained implements fyne.Focusable.
@@ -302,7 +302,7 @@ func newDropdown(options []string, chosen int) *Dropdown {
 func (d *Dropdown) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
 	case fyne.KeyEscape:
-		PassOn(d, k)
+		ForwardKey(d, k)
 	case fyne.KeyReturn, fyne.KeyEnter:
 		d.Select.TypedKey(&fyne.KeyEvent{Name: fyne.KeySpace})
 	case fyne.KeyPageUp, fyne.KeyPageDown, fyne.KeyHome, fyne.KeyEnd:
@@ -394,7 +394,7 @@ func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
 	top := (size.Height - high - muted.Height()) / 2
 	s := &Sketch{}
 	if y := (size.Height - SizeAvatar) / 2; c.Icon == "" {
-		s.Objects = Face(c.Who, c.Title, 0, y, SizeAvatar)
+		s.Objects = Avatar(c.Who, c.Title, 0, y, SizeAvatar)
 	} else {
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Icon)), 4, y+4, SizeAvatar-8, SizeAvatar-8)
 	}
@@ -407,15 +407,15 @@ func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
 	if c.Verified {
 		marked = markGap + SizeMark
 	}
-	wide := s.Word(c.Title, title, left, top, room-marked)
+	wide := s.Label(c.Title, title, left, top, room-marked)
 	if c.Verified {
 		s.Add(VerifiedMark(), left+wide+markGap, top+(high-SizeMark)/2+1, SizeMark, SizeMark)
 		wide += marked
 	}
 	if rest := room - wide - 8; c.Note != "" && rest > 30 {
-		s.Word(c.Note, muted, left+wide+8, top+high-muted.Height()-1, rest)
+		s.Label(c.Note, muted, left+wide+8, top+high-muted.Height()-1, rest)
 	}
-	s.Word(c.Below, muted, left, top+high, room)
+	s.Label(c.Below, muted, left, top+high, room)
 	return s.Objects
 }
 
@@ -497,21 +497,21 @@ func (b *CardButton) TypedKey(k *fyne.KeyEvent) {
 	case fyne.KeyReturn, fyne.KeyEnter:
 		b.OnTap()
 	default:
-		PassOn(b, k)
+		ForwardKey(b, k)
 	}
 }
 
-// Face draws an avatar: a profile picture, or a disc with the initials of name.
-func Face(who, name string, x, y, size float32) []fyne.CanvasObject {
-	return faceIn(AvatarColor(who), who, name, x, y, size)
+// Avatar draws an avatar: a profile picture, or a disc with the initials of name.
+func Avatar(who, name string, x, y, size float32) []fyne.CanvasObject {
+	return avatarIn(AvatarColor(who), who, name, x, y, size)
 }
 
-// RoomFace is like [Face], but its colour does not depend on the open room.
-func RoomFace(who, name string, x, y, size float32) []fyne.CanvasObject {
-	return faceIn(AvatarColors[monogram.Color(who)], who, name, x, y, size)
+// RoomAvatar is like [Avatar], but its colour does not depend on the open room.
+func RoomAvatar(who, name string, x, y, size float32) []fyne.CanvasObject {
+	return avatarIn(AvatarColors[monogram.Color(who)], who, name, x, y, size)
 }
 
-func faceIn(ground color.Color, who, name string, x, y, size float32) []fyne.CanvasObject {
+func avatarIn(ground color.Color, who, name string, x, y, size float32) []fyne.CanvasObject {
 	if who == monogram.Notes {
 		mark := canvas.NewImageFromResource(theme.NewColoredResource(NotesIcon, theme.ColorNameForegroundOnPrimary))
 		return []fyne.CanvasObject{Put(canvas.NewCircle(theme.Color(theme.ColorNamePrimary)), x, y, size, size), Put(mark, x+size/4, y+size/4, size/2, size/2)}
@@ -553,9 +553,9 @@ func NewMenuButton(items func() []*fyne.MenuItem) *Button {
 	return b
 }
 
-// Asking lays out a form field: the label, the entry e with an optional button at its end, and the remark
+// FormField lays out a form field: the label, the entry e with an optional button at its end, and the remark
 // below.
-func Asking(label string, e, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
+func FormField(label string, e, end fyne.CanvasObject, r *Remark) fyne.CanvasObject {
 	return Column(-4, Labelled(label, container.NewBorder(nil, nil, nil, end, e)), r.Text)
 }
 

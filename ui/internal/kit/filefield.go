@@ -46,7 +46,7 @@ func showChooser(c fyne.Canvas, d *dialog.FileDialog) {
 	})
 	d.SetOnClosed(func() {
 		c.SetOnTypedKey(below)
-		Uncover(c)
+		OverlayClosed(c)
 	})
 	d.Show()
 	d.Resize(c.Size().SubtractWidthHeight(2*PadEdge, 2*PadEdge).Min(fyne.NewSize(820, 560)))
@@ -64,13 +64,13 @@ type FileField struct {
 func NewFileField(win fyne.Window, name string, next func()) *FileField {
 	f := &FileField{Entry: NewEntry(""), Remark: NewRemark()}
 	f.Entry.SetText(name)
-	f.Entry.OnChanged = func(string) { f.Remark.Say("", false) }
+	f.Entry.OnChanged = func(string) { f.Remark.Set("", false) }
 	f.Entry.OnSubmitted = func(string) { next() }
 	choose := f.chooseFile
 	if name != "" {
 		choose = f.chooseFolder
 	}
-	f.Root = Asking(Tr(phrase.File), f.Entry, NewButton(Tr(phrase.FileChoose), nil, func() { choose(win, next) }), f.Remark)
+	f.Root = FormField(Tr(phrase.File), f.Entry, NewButton(Tr(phrase.FileChoose), nil, func() { choose(win, next) }), f.Remark)
 	return f
 }
 
@@ -138,6 +138,6 @@ func (f *FileField) Path() string {
 
 // Refuse shows an error below the field and focuses it.
 func (f *FileField) Refuse(words string) {
-	f.Remark.Say(words, true)
+	f.Remark.Set(words, true)
 	Focus(f.Entry)
 }

@@ -71,7 +71,7 @@ func TestASentenceFromTheRightIsDrawnInOrder(t *testing.T) {
 // Names, quotes and other lines are one piece each.
 func TestAMixedLineIsDrawnInOrder(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("system", "teal", locale.English))
-	all, first := drawn(t, typeset.InOne("ab שלום, (עולם)"), fyne.TextStyle{}), drawn(t, "שלום", fyne.TextStyle{})
+	all, first := drawn(t, typeset.VisualOrder("ab שלום, (עולם)"), fyne.TextStyle{}), drawn(t, "שלום", fyne.TextStyle{})
 	if n := differing(all, first); n > 100 {
 		t.Errorf("the sentence does not begin at the right: %d dots differ", n)
 	}

@@ -41,7 +41,7 @@ func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items
 	menu := widget.NewPopUpMenu(fyne.NewMenu("", plain...), c)
 	menu.OnDismiss = func() {
 		menu.Hide()
-		Uncover(c)
+		OverlayClosed(c)
 	}
 	// Fyne draws the original slice but uses menu.Items for keyboard navigation, so the drawn items can be
 	// wrapped separately.

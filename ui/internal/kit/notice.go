@@ -33,8 +33,8 @@ type Notice struct {
 }
 
 const (
-	newsTime               = 5 * time.Second // how long [Notice.Tell] shows a message
-	refusalTime            = 8 * time.Second // how long FailBriefly shows an error
+	infoTimeout            = 5 * time.Second // how long [Notice.Tell] shows a message
+	errorTimeout           = 8 * time.Second // how long FailBriefly shows an error
 	maxNoticeWidth float32 = 560
 )
 
@@ -58,7 +58,7 @@ func NewNotice() *Notice {
 	return n
 }
 
-// noticeLayout stacks the parts of a notice, and lets [Whole] position the notice.
+// noticeLayout stacks the parts of a notice, and lets [RootLayout] position the notice.
 type noticeLayout struct {
 	stack  fyne.Layout
 	notice *Notice
@@ -83,8 +83,8 @@ func (l noticeLayout) float(area fyne.Size) {
 	Put(n.Root, corner.X+(area.Width-width)/2, max(corner.Y+y, 0), width, height)
 }
 
-// Follow repositions the notice. Call it after Over has moved or been resized.
-func (n *Notice) Follow() {
+// Reposition repositions the notice. Call it after Over has moved or been resized.
+func (n *Notice) Reposition() {
 	if n.Root.Visible() {
 		n.sized()
 	}
@@ -103,11 +103,11 @@ func (n *Notice) Fail(err error) {
 // goroutine after a delay.
 func (n *Notice) FailBriefly(err error, later func(time.Duration, func())) {
 	n.Fail(err)
-	later(refusalTime, n.expiry())
+	later(errorTimeout, n.expiry())
 }
 
-// Say shows a bold message followed by a hint, until the notice is closed or replaced.
-func (n *Notice) Say(message, hint string) {
+// Info shows a bold message followed by a hint, until the notice is closed or replaced.
+func (n *Notice) Info(message, hint string) {
 	if n.Over != nil {
 		n.show(message, hint, ColorToast, ColorToastText)
 	} else {
@@ -115,15 +115,15 @@ func (n *Notice) Say(message, hint string) {
 	}
 }
 
-// Warn is like [Notice.Say], but uses the warning colours.
+// Warn is like [Notice.Info], but uses the warning colours.
 func (n *Notice) Warn(message, hint string) { n.show(message, hint, ColorNotice, ColorNoticeText) }
 
-// Tell is like [Notice.Say], but hides the notice after a timeout. Use it to report success. post must run a
+// InfoBriefly is like [Notice.Info], but hides the notice after a timeout. Use it to report success. post must run a
 // function on the toolkit's goroutine.
-func (n *Notice) Tell(message, hint string, post func(func())) {
-	n.Say(message, hint)
+func (n *Notice) InfoBriefly(message, hint string, post func(func())) {
+	n.Info(message, hint)
 	expire := n.expiry()
-	time.AfterFunc(newsTime, func() { post(expire) })
+	time.AfterFunc(infoTimeout, func() { post(expire) })
 }
 
 // expiry returns a function that hides the notice only if it still shows the current message.

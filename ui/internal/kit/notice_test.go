@@ -18,14 +18,14 @@ import (
 func TestANoticeFloatsOverTheMessagesAndMovesNothing(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme("light", "teal", locale.English))
 	n := NewNotice()
-	n.Over = NewGround(ColorBubble, 0)
-	content := container.New(&Whole{OnSize: func() {}}, Padded(50, 60, 200, 0, n.Over), n.Root)
+	n.Over = NewBackground(ColorBubble, 0)
+	content := container.New(&RootLayout{OnSize: func() {}}, Padded(50, 60, 200, 0, n.Over), n.Root)
 	n.OnSize = func() { Relayout(content) }
 	win := test.NewTempWindow(t, content)
 	win.SetPadded(false)
 	win.Resize(fyne.NewSize(800, 500))
 	size := n.Over.Size()
-	n.Say("Saved.", "")
+	n.Info("Saved.", "")
 	if at := n.Root.Position(); n.Over.Size() != size || at.X < 300 || at.Y < 350 || at.Y+n.Root.Size().Height > 440 || n.fill == ColorNotice {
 		t.Errorf("it is at %v in %s, and the messages have %v", at, n.fill, n.Over.Size())
 	}

@@ -44,20 +44,20 @@ type Picker struct {
 	OnMore     func()                    // called when the list nears its end; may be nil
 	Later      func(func())              // runs a function after the current event; needed with OnMore
 
-	Root   *fyne.Container // set by the caller, who arranges the parts below
-	Entry  *PickerEntry
-	Shut   *Button
-	List   *Choices
-	Box    *fyne.Container // contains List
-	None   *widget.RichText
-	Limit  string // why Items may be incomplete; shown in None
-	Items  []PickItem
-	chosen int
-	bare   bool // no item is highlighted, because Enter picks none
-	Most   int  // items visible without scrolling
-	stale  bool // the matches are not known yet
-	more   bool // a call of OnMore is scheduled
-	eager  bool // Enter was pressed while stale; pick once results arrive
+	Root        *fyne.Container // set by the caller, who arranges the parts below
+	Entry       *PickerEntry
+	Shut        *Button
+	List        *Choices
+	Box         *fyne.Container // contains List
+	None        *widget.RichText
+	Limit       string // why Items may be incomplete; shown in None
+	Items       []PickItem
+	chosen      int
+	noHighlight bool // no item is highlighted, because Enter picks none
+	Most        int  // items visible without scrolling
+	stale       bool // the matches are not known yet
+	more        bool // a call of OnMore is scheduled
+	pickPending bool // Enter was pressed while stale; pick once results arrive
 }
 
 // PickHeight is the height of an item of a Picker.
@@ -70,14 +70,14 @@ func NewPicker(hint string, most int) *Picker {
 	p.Entry.ExtendBaseWidget(p.Entry)
 	p.Entry.SetPlaceHolder(Hint(hint))
 	p.Entry.OnChanged = func(text string) {
-		p.stale, p.eager = true, false
+		p.stale, p.pickPending = true, false
 		p.OnType(strings.TrimSpace(text))
 	}
 	p.List = NewChoices(
 		func() int { return len(p.Items) },
 		func() fyne.CanvasObject { return NewPickCell() },
 		func(i widget.ListItemID, o fyne.CanvasObject) {
-			o.(*PickCell).set(p.Items[i], i == p.chosen && !p.bare)
+			o.(*PickCell).set(p.Items[i], i == p.chosen && !p.noHighlight)
 			p.reached(i)
 		},
 	)
@@ -86,7 +86,7 @@ func NewPicker(hint string, most int) *Picker {
 		p.pick()
 	}
 	p.None = Paragraph(Tr(phrase.Nothing), theme.SizeNameCaptionText, ColorMuted, false)
-	p.Box = container.New(&Tall{}, p.List, NewWheel(&p.List.List))
+	p.Box = container.New(&FixedHeight{}, p.List, NewWheel(&p.List.List))
 	p.Shut = NewIconButton(Tr(phrase.Close), theme.CancelIcon(), func() { p.OnClose() })
 	p.Box.Hide()
 	p.None.Hide()
@@ -124,7 +124,7 @@ func (p *Picker) Rewind() {
 func (p *Picker) Update(items []PickItem, asked bool) {
 	p.makeRoomForHeadings(items)
 	p.Items, p.chosen = items, max(min(p.chosen, len(items)-1), 0)
-	p.Box.Layout.(*Tall).Height = float32(min(len(items), p.Most)) * (PickHeight + theme.Padding())
+	p.Box.Layout.(*FixedHeight).Height = float32(min(len(items), p.Most)) * (PickHeight + theme.Padding())
 	p.Box.Hidden = len(items) == 0
 	SetParagraph(p.None, cmp.Or(p.Limit, Tr(phrase.Nothing)))
 	p.None.Hidden = len(items) > 0 && p.Limit == "" || !asked
@@ -134,7 +134,7 @@ func (p *Picker) Update(items []PickItem, asked bool) {
 		p.OnSize()
 	}
 	p.stale = len(items) == 0 && !asked
-	if p.eager && !p.stale {
+	if p.pickPending && !p.stale {
 		p.pick()
 	}
 }
@@ -178,24 +178,24 @@ func (p *Picker) Choose(i int) {
 
 // pick calls OnPick for the highlighted item, or defers that until the results arrive.
 func (p *Picker) pick() {
-	p.eager = p.stale
+	p.pickPending = p.stale
 	if !p.stale && p.chosen < len(p.Items) {
 		p.OnPick(p.chosen)
 	}
 }
 
-// Tall is a layout with a fixed minimum height.
-type Tall struct{ Height float32 }
+// FixedHeight is a layout with a fixed minimum height.
+type FixedHeight struct{ Height float32 }
 
 // Layout implements fyne.Layout.
-func (t *Tall) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (t *FixedHeight) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objects {
 		Put(o, 0, 0, size.Width, size.Height)
 	}
 }
 
 // MinSize implements fyne.Layout.
-func (t *Tall) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(120, t.Height) }
+func (t *FixedHeight) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(120, t.Height) }
 
 // PickerEntry is the field of a picker.
 type PickerEntry struct {
@@ -238,8 +238,8 @@ func (e *PickerEntry) TypedShortcut(s fyne.Shortcut) {
 	}
 }
 
-// ChosenGround returns the background for a highlighted cell of the given size.
-func ChosenGround(size fyne.Size) fyne.CanvasObject {
+// HighlightBackground returns the background for a highlighted cell of the given size.
+func HighlightBackground(size fyne.Size) fyne.CanvasObject {
 	back := canvas.NewRectangle(theme.Color(theme.ColorNameSelection))
 	back.CornerRadius = 8
 	return Put(back, 0, 0, size.Width, size.Height)
@@ -275,7 +275,7 @@ func (c *PickCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	for _, o := range s.Objects {
 		o.Move(o.Position().AddXY(0, headingHeight()))
 	}
-	s.Word(c.Item.Heading, Ink{TextSizeSmall, ColorMuted, true}, 8, 5, size.Width-16)
+	s.Label(c.Item.Heading, Ink{TextSizeSmall, ColorMuted, true}, 8, 5, size.Width-16)
 	return s.Objects
 }
 
@@ -284,7 +284,7 @@ func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 	var left, right float32 = 26, 8
 	s := &Sketch{}
 	if c.chosen {
-		s.Objects = append(s.Objects, ChosenGround(size))
+		s.Objects = append(s.Objects, HighlightBackground(size))
 	}
 	if c.Item.Tickable {
 		right = SizeCheck + 24
@@ -296,14 +296,14 @@ func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Item.Icon)), 10, y+4, SizeAvatar-8, SizeAvatar-8)
 	case c.Item.Tickable, c.Item.Face:
 		left = SizeAvatar + 16
-		s.Objects = append(s.Objects, Face(c.Item.Who, c.Item.Title, 6, y, SizeAvatar)...)
+		s.Objects = append(s.Objects, Avatar(c.Item.Who, c.Item.Title, 6, y, SizeAvatar)...)
 	default:
 		s.Add(canvas.NewCircle(AvatarColor(c.Item.Who)), 9, (size.Height-mark)/2, mark, mark)
 	}
 	room := size.Width - left - right
-	clock := s.Ending(c.Item.When, Ink{Size: TextSizeTiny, Color: ColorMuted}, size.Width-right, 7)
-	s.Word(c.Item.Title, Ink{TextSizeSmall, ColorText, true}, left, 6, room-clock-8)
-	s.Said(c.Item.By, c.Item.Text, c.Item.Query, Ink{Size: TextSizeSmall, Color: ColorMuted}, left, 26, room-12)
+	clock := s.RightAligned(c.Item.When, Ink{Size: TextSizeTiny, Color: ColorMuted}, size.Width-right, 7)
+	s.Label(c.Item.Title, Ink{TextSizeSmall, ColorText, true}, left, 6, room-clock-8)
+	s.Excerpt(c.Item.By, c.Item.Text, c.Item.Query, Ink{Size: TextSizeSmall, Color: ColorMuted}, left, 26, room-12)
 	return s.Objects
 }
 

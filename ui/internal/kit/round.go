@@ -24,7 +24,7 @@ func NewRound(icon fyne.Resource, tap func()) *Round {
 	b := &Round{icon: icon}
 	b.OnTap = func() {
 		b.hovered = false // the button may go away under the pointer
-		b.tell(false)
+		b.showTip(false)
 		tap()
 	}
 	b.Min, b.Place = fyne.NewSize(sizeRound, sizeRound+TextHeight(TextSizeTiny)-2), b.draw
@@ -66,15 +66,15 @@ func (b *Round) draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-// tell redraws the button and shows or hides its tooltip.
-func (b *Round) tell(on bool) {
+// showTip redraws the button and shows or hides its tooltip.
+func (b *Round) showTip(on bool) {
 	b.Refresh()
 	driver := fyne.CurrentApp().Driver()
 	c := driver.CanvasForObject(b)
-	if c == nil || wholeOf(c) == nil {
+	if c == nil || rootLayoutOf(c) == nil {
 		return
 	}
-	if tip := wholeOf(c).Tip; on {
+	if tip := rootLayoutOf(c).Tip; on {
 		tip.Show(b.Label, driver.AbsolutePositionForObject(b).AddXY(-8, b.Size().Height-sizeRound+4), c.Content())
 	} else {
 		tip.Hide()
@@ -90,7 +90,7 @@ func (b *Round) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessible
 // MouseIn implements desktop.Hoverable.
 func (b *Round) MouseIn(*desktop.MouseEvent) {
 	b.hovered = true
-	b.tell(true)
+	b.showTip(true)
 }
 
 // MouseMoved implements desktop.Hoverable.
@@ -99,19 +99,19 @@ func (b *Round) MouseMoved(*desktop.MouseEvent) {}
 // MouseOut implements desktop.Hoverable.
 func (b *Round) MouseOut() {
 	b.hovered = false
-	b.tell(false)
+	b.showTip(false)
 }
 
 // FocusGained implements fyne.Focusable.
 func (b *Round) FocusGained() {
 	b.focused = true
-	b.tell(true)
+	b.showTip(true)
 }
 
 // FocusLost implements fyne.Focusable.
 func (b *Round) FocusLost() {
 	b.focused = false
-	b.tell(false)
+	b.showTip(false)
 }
 
 // TypedRune implements fyne.Focusable. Space is handled here rather than in TypedKey, because the character
@@ -128,5 +128,5 @@ func (b *Round) TypedKey(k *fyne.KeyEvent) {
 		b.OnTap()
 		return
 	}
-	PassOn(b, k)
+	ForwardKey(b, k)
 }

@@ -13,9 +13,9 @@ type SecretField struct {
 func NewSecretField(label string, next func()) *SecretField {
 	f := &SecretField{Entry: NewEntry(""), Remark: NewRemark()}
 	f.Entry.Password = true
-	f.Entry.OnChanged = func(string) { f.Remark.Say("", false) }
+	f.Entry.OnChanged = func(string) { f.Remark.Set("", false) }
 	f.Entry.OnSubmitted = func(string) { next() }
-	f.Root = Asking(label, f.Entry, nil, f.Remark)
+	f.Root = FormField(label, f.Entry, nil, f.Remark)
 	return f
 }
 
@@ -25,6 +25,6 @@ func (f *SecretField) Focus() { Focus(f.Entry) }
 // Refuse shows an error, then clears and focuses the field for another attempt.
 func (f *SecretField) Refuse(words string) {
 	f.Entry.SetText("")
-	f.Remark.Say(words, true)
+	f.Remark.Set(words, true)
 	f.Focus()
 }

@@ -17,18 +17,18 @@ type Sheet struct {
 	width  float32
 	OnHide func() // called after the dialog closes; may be nil
 
-	Title   *widget.RichText
-	Notice  *Notice
-	Popup   *Popup
-	Content *fyne.Container
-	body    fyne.CanvasObject
-	scroll  *Scroll        // contains the body
-	First   fyne.Focusable // gets the focus when the dialog opens
-	Action  *Button        // nil in a purely informational dialog
-	Dismiss *Button
-	Buttons *fyne.Container
-	Canvas  fyne.Canvas
-	below   func(*fyne.KeyEvent) // the key handler to restore on close
+	Title          *widget.RichText
+	Notice         *Notice
+	Popup          *Popup
+	Content        *fyne.Container
+	body           fyne.CanvasObject
+	scroll         *Scroll        // contains the body
+	First          fyne.Focusable // gets the focus when the dialog opens
+	Action         *Button        // nil in a purely informational dialog
+	Dismiss        *Button
+	Buttons        *fyne.Container
+	Canvas         fyne.Canvas
+	prevKeyHandler func(*fyne.KeyEvent) // the key handler to restore on close
 }
 
 // Popup is the pop-up widget that contains a Sheet.
@@ -102,7 +102,7 @@ func (s *Sheet) Pin(o fyne.CanvasObject) {
 
 // PinBeside puts a caption field into the button row, for windows too short for Pin.
 func (s *Sheet) PinBeside(e *CaptionEntry) {
-	e.least, e.most, e.Rows = 1, 1, 1
+	e.minRows, e.maxRows, e.Rows = 1, 1, 1
 	buttons := container.NewHBox(s.Buttons.Objects...)
 	s.Buttons.Layout, s.Buttons.Objects = layout.NewBorderLayout(nil, nil, nil, buttons), []fyne.CanvasObject{e, buttons}
 }
@@ -113,7 +113,7 @@ func (s *Sheet) Show() {
 	coverTop(s.Canvas, true)
 	s.Popup.Show()
 	s.Popup.layer = s.Canvas.Overlays().Top()
-	s.below = s.Canvas.OnTypedKey()
+	s.prevKeyHandler = s.Canvas.OnTypedKey()
 	s.Canvas.SetOnTypedKey(s.typed)
 	s.Canvas.Focus(s.First)
 	popupIn[s.Popup.layer] = s.Popup // register last, so that initially focusing a button does not scroll
@@ -204,7 +204,7 @@ func (s *Sheet) scrolls() bool { return s.body.MinSize().Height > s.scroll.MinSi
 // typed handles the keys that no widget in the dialog consumed.
 func (s *Sheet) typed(e *fyne.KeyEvent) {
 	if !s.Popup.Visible() {
-		s.below(e) // stale handler, restored because dialogs closed out of order
+		s.prevKeyHandler(e) // stale handler, restored because dialogs closed out of order
 		return
 	}
 	switch e.Name {
@@ -263,15 +263,15 @@ func (s *Sheet) Hide() {
 	s.Popup.Hide()
 	delete(popupIn, s.Popup.layer)
 	coverTop(s.Canvas, false)
-	s.Canvas.SetOnTypedKey(s.below)
-	Uncover(s.Canvas)
+	s.Canvas.SetOnTypedKey(s.prevKeyHandler)
+	OverlayClosed(s.Canvas)
 	if s.OnHide != nil {
 		s.OnHide()
 	}
 }
 
-// Offer shows or hides the Action button and lays out the button row again.
-func (s *Sheet) Offer(act bool) {
+// ShowAction shows or hides the Action button and lays out the button row again.
+func (s *Sheet) ShowAction(act bool) {
 	SetVisible(s.Action, act)
 	Relayout(s.Buttons)
 	if s.Canvas.Focused() != nil {

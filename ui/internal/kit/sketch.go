@@ -48,8 +48,8 @@ func (s *Sketch) Add(o fyne.CanvasObject, x, y, w, h float32) {
 	s.Objects = append(s.Objects, Put(o, x, y, w, h))
 }
 
-// Word draws one line of text, truncated to width, and returns its width.
-func (s *Sketch) Word(text string, k Ink, x, y, width float32) float32 {
+// Label draws one line of text, truncated to width, and returns its width.
+func (s *Sketch) Label(text string, k Ink, x, y, width float32) float32 {
 	return s.Line(k.Text(typeset.FitLine(text, width, k.Size, k.Bold)), x, y)
 }
 
@@ -60,21 +60,21 @@ func (s *Sketch) Line(t *canvas.Text, x, y float32) float32 {
 	return m.Width
 }
 
-// Ending draws one line of text, right-aligned at right, and returns its width.
-func (s *Sketch) Ending(text string, k Ink, right, y float32) float32 {
+// RightAligned draws one line of text, right-aligned at right, and returns its width.
+func (s *Sketch) RightAligned(text string, k Ink, right, y float32) float32 {
 	t := k.Text(text)
 	return s.Line(t, right-t.MinSize().Width, y)
 }
 
-// Said draws an author and a one-line excerpt of a message, highlighting the words that match query.
-func (s *Sketch) Said(who, text, query string, k Ink, x, y, width float32) {
+// Excerpt draws an author and a one-line excerpt of a message, highlighting the words that match query.
+func (s *Sketch) Excerpt(who, text, query string, k Ink, x, y, width float32) {
 	var line string
 	if query == "" {
 		line = typeset.CutLine(who+text, width, k.Size, false)
 	} else {
 		line = typeset.Excerpt(who+text, query, width, k.Size)
 	}
-	for _, part := range typeset.InParts(who, line, query) {
+	for _, part := range typeset.VisualRuns(who, line, query) {
 		ink := k
 		if part.Emphasis == markup.Bold {
 			ink.Bold, ink.Color = true, theme.ColorNamePrimary

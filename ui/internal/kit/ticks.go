@@ -11,42 +11,42 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// Ticks is a Picker for selecting several items. Typing filters the items by title. After an item is checked,
+// MultiPicker is a Picker for selecting several items. Typing filters the items by title. After an item is checked,
 // the highlight disappears and Enter submits the dialog, until the user types or presses an arrow key. The
 // height stays constant.
-type Ticks struct {
+type MultiPicker struct {
 	*Picker
 	OnTick func()
 
 	Ticked []PickItem // in the order checked
 	all    []PickItem
-	space  Tall   // reserves the list's height
-	last   string // key of the last toggled item
-	hint   string // the field's normal placeholder
+	space  FixedHeight // reserves the list's height
+	last   string      // key of the last toggled item
+	hint   string      // the field's normal placeholder
 }
 
-// NewTicks returns a picker without items.
-func NewTicks(hint string, most int) *Ticks {
-	t := &Ticks{Picker: NewPicker(hint, most)}
+// NewMultiPicker returns a picker without items.
+func NewMultiPicker(hint string, most int) *MultiPicker {
+	t := &MultiPicker{Picker: NewPicker(hint, most)}
 	t.Root = Column(4, t.Entry, container.NewStack(container.New(&t.space), t.Box, t.None))
 	t.OnPick = t.toggle
 	t.OnKey = t.key
 	t.OnType = func(text string) {
-		t.rest(text == "")
+		t.hideHighlight(text == "")
 		t.Set(t.matching(text), true)
 	}
 	return t
 }
 
-// rest hides the highlight if wanted is true and an item is checked, and shows it otherwise. While it is
+// hideHighlight hides the highlight if wanted is true and an item is checked, and shows it otherwise. While it is
 // hidden, the placeholder explains what Enter does.
-func (t *Ticks) rest(wanted bool) {
+func (t *MultiPicker) hideHighlight(wanted bool) {
 	bare := wanted && len(t.Ticked) > 0
-	if bare == t.bare {
+	if bare == t.noHighlight {
 		return
 	}
 	hint := t.hint
-	if t.bare = bare; bare {
+	if t.noHighlight = bare; bare {
 		t.hint, hint = t.Entry.PlaceHolder, Hint(Tr(phrase.TicksEnter))
 	}
 	t.Entry.SetPlaceHolder(hint)
@@ -54,33 +54,33 @@ func (t *Ticks) rest(wanted bool) {
 }
 
 // key handles Enter and the navigation keys while no item is highlighted.
-func (t *Ticks) key(k *fyne.KeyEvent) bool {
-	if !t.bare {
+func (t *MultiPicker) key(k *fyne.KeyEvent) bool {
+	if !t.noHighlight {
 		return false
 	}
 	switch k.Name {
 	case fyne.KeyReturn, fyne.KeyEnter:
-		PassOn(t.Entry, k)
+		ForwardKey(t.Entry, k)
 		return true
 	case fyne.KeyUp, fyne.KeyDown, fyne.KeyPageUp, fyne.KeyPageDown:
-		t.rest(false)
+		t.hideHighlight(false)
 		return t.chosen >= len(t.Items) || t.Items[t.chosen].Key != t.last // after a search, only reveal the highlight on the first item
 	}
 	return false
 }
 
-// Offer sets the items, whose keys must be unique.
-func (t *Ticks) Offer(all []PickItem) {
+// SetItems sets the items, whose keys must be unique.
+func (t *MultiPicker) SetItems(all []PickItem) {
 	t.all = all
 	t.space.Height = float32(max(min(len(all), t.Most), 1)) * (PickHeight + theme.Padding())
 	t.Update(t.matching(t.Entry.Text), true)
 }
 
 // FitInto reduces the number of visible items until the body of s no longer scrolls. OnSize must call s.Fit.
-func (t *Ticks) FitInto(s *Sheet) {
+func (t *MultiPicker) FitInto(s *Sheet) {
 	for t.Most > 1 && s.scrolls() {
 		t.Most--
-		t.Offer(t.all)
+		t.SetItems(t.all)
 	}
 	s.scroll.Refresh()
 }
@@ -92,7 +92,7 @@ func SmallLine(text string) *widget.RichText {
 	return line
 }
 
-func (t *Ticks) matching(text string) (items []PickItem) {
+func (t *MultiPicker) matching(text string) (items []PickItem) {
 	for _, item := range t.all {
 		if Matches(item.Title, text) {
 			item.Tickable, item.Ticked = true, t.index(item.Key) >= 0
@@ -102,11 +102,11 @@ func (t *Ticks) matching(text string) (items []PickItem) {
 	return items
 }
 
-func (t *Ticks) index(key string) int {
+func (t *MultiPicker) index(key string) int {
 	return slices.IndexFunc(t.Ticked, func(item PickItem) bool { return item.Key == key })
 }
 
-func (t *Ticks) toggle(i int) {
+func (t *MultiPicker) toggle(i int) {
 	item := &t.Items[i]
 	at := t.index(item.Key)
 	t.last = item.Key
@@ -119,6 +119,6 @@ func (t *Ticks) toggle(i int) {
 	if t.Entry.Text != "" {
 		t.Entry.SetText("")
 	}
-	t.rest(true)
+	t.hideHighlight(true)
 	t.OnTick()
 }

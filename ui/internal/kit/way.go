@@ -7,8 +7,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Way is a wide button, with a title and a description, that leads to the next step.
-type Way struct {
+// NavButton is a wide button, with a title and a description, that leads to the next step.
+type NavButton struct {
 	widget.BaseWidget
 	Title  *widget.RichText
 	About  *widget.RichText
@@ -17,9 +17,9 @@ type Way struct {
 	root fyne.CanvasObject
 }
 
-// NewWay returns a [Way] with the given icon, title and description.
-func NewWay(icon fyne.Resource, title, about string, tap func()) *Way {
-	w := &Way{Title: Paragraph(title, theme.SizeNameText, theme.ColorNameForeground, true), About: Small(about), Button: NewButton("", nil, tap)}
+// NewNavButton returns a [NavButton] with the given icon, title and description.
+func NewNavButton(icon fyne.Resource, title, about string, tap func()) *NavButton {
+	w := &NavButton{Title: Paragraph(title, theme.SizeNameText, theme.ColorNameForeground, true), About: Small(about), Button: NewButton("", nil, tap)}
 	w.Button.Importance = widget.LowImportance
 	w.root = container.NewStack(w.Button, container.NewBorder(nil, nil,
 		Padded(0, 0, 10, 0, widget.NewIcon(icon)), Padded(0, 0, 0, 8, widget.NewIcon(theme.NavigateNextIcon())),
@@ -29,4 +29,4 @@ func NewWay(icon fyne.Resource, title, about string, tap func()) *Way {
 }
 
 // CreateRenderer implements fyne.Widget.
-func (w *Way) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(w.root) }
+func (w *NavButton) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(w.root) }

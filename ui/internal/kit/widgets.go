@@ -103,37 +103,37 @@ func SetText(t *canvas.Text, text string, c color.Color) *canvas.Text {
 	return t
 }
 
-// Ground is a background rectangle in a theme colour.
-type Ground struct {
+// Background is a background rectangle in a theme colour.
+type Background struct {
 	widget.BaseWidget
 	Name   fyne.ThemeColorName
 	radius float32
 }
 
-// NewGround returns a background with the given corner radius.
-func NewGround(name fyne.ThemeColorName, radius float32) *Ground {
-	g := &Ground{Name: name, radius: radius}
+// NewBackground returns a background with the given corner radius.
+func NewBackground(name fyne.ThemeColorName, radius float32) *Background {
+	g := &Background{Name: name, radius: radius}
 	g.ExtendBaseWidget(g)
 	return g
 }
 
 // CreateRenderer implements fyne.Widget.
-func (g *Ground) CreateRenderer() fyne.WidgetRenderer {
-	r := &groundRenderer{ground: g, rect: canvas.NewRectangle(theme.Color(g.Name))}
+func (g *Background) CreateRenderer() fyne.WidgetRenderer {
+	r := &backgroundRenderer{ground: g, rect: canvas.NewRectangle(theme.Color(g.Name))}
 	r.rect.CornerRadius = g.radius
 	return r
 }
 
-type groundRenderer struct {
-	ground *Ground
+type backgroundRenderer struct {
+	ground *Background
 	rect   *canvas.Rectangle
 }
 
-func (r *groundRenderer) Layout(size fyne.Size)        { r.rect.Resize(size) }
-func (r *groundRenderer) MinSize() fyne.Size           { return fyne.Size{} }
-func (r *groundRenderer) Objects() []fyne.CanvasObject { return []fyne.CanvasObject{r.rect} }
-func (r *groundRenderer) Destroy()                     {}
-func (r *groundRenderer) Refresh() {
+func (r *backgroundRenderer) Layout(size fyne.Size)        { r.rect.Resize(size) }
+func (r *backgroundRenderer) MinSize() fyne.Size           { return fyne.Size{} }
+func (r *backgroundRenderer) Objects() []fyne.CanvasObject { return []fyne.CanvasObject{r.rect} }
+func (r *backgroundRenderer) Destroy()                     {}
+func (r *backgroundRenderer) Refresh() {
 	r.rect.FillColor = theme.Color(r.ground.Name)
 	r.rect.Refresh()
 }
@@ -157,8 +157,8 @@ func Paragraph(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold
 	return t
 }
 
-// ParagraphOff is like Paragraph, but does not wrap.
-func ParagraphOff(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold bool) *widget.RichText {
+// ParagraphNoWrap is like Paragraph, but does not wrap.
+func ParagraphNoWrap(text string, size fyne.ThemeSizeName, c fyne.ThemeColorName, bold bool) *widget.RichText {
 	t := Paragraph(text, size, c, bold)
 	t.Wrapping = fyne.TextWrapOff
 	return t
@@ -288,8 +288,8 @@ func (t *Tip) Hide() {
 	}
 }
 
-// Whole is the root layout of the window: the body, with the notice and the tooltip floating above it.
-type Whole struct {
+// RootLayout is the root layout of the window: the body, with the notice and the tooltip floating above it.
+type RootLayout struct {
 	// OnSize is called when the window is resized.
 	OnSize func()
 	// OnBare is called when the last open menu or dialog closes.
@@ -300,7 +300,7 @@ type Whole struct {
 }
 
 // Layout implements fyne.Layout.
-func (l *Whole) Layout(o []fyne.CanvasObject, size fyne.Size) {
+func (l *RootLayout) Layout(o []fyne.CanvasObject, size fyne.Size) {
 	Put(o[0], 0, 0, size.Width, size.Height)
 	if notice, ok := o[1].(*fyne.Container); ok && notice.Visible() {
 		notice.Layout.(noticeLayout).float(size)
@@ -309,32 +309,32 @@ func (l *Whole) Layout(o []fyne.CanvasObject, size fyne.Size) {
 		l.size = size
 		l.OnSize()
 		for _, p := range popupIn {
-			if wholeOf(p.sheet.Canvas) == l {
+			if rootLayoutOf(p.sheet.Canvas) == l {
 				p.sheet.Fit()
 			}
 		}
 	}
 }
 
-// wholeOf returns the root layout of c, or nil if that is not a [Whole].
-func wholeOf(c fyne.Canvas) *Whole {
+// rootLayoutOf returns the root layout of c, or nil if that is not a [RootLayout].
+func rootLayoutOf(c fyne.Canvas) *RootLayout {
 	if content, ok := c.Content().(*fyne.Container); ok {
-		if l, ok := content.Layout.(*Whole); ok {
+		if l, ok := content.Layout.(*RootLayout); ok {
 			return l
 		}
 	}
 	return nil
 }
 
-// Uncover must be called after a menu or dialog on c closes. If it was the last, Uncover calls OnBare.
-func Uncover(c fyne.Canvas) {
-	if l := wholeOf(c); l != nil && c.Overlays().Top() == nil {
+// OverlayClosed must be called after a menu or dialog on c closes. If it was the last, Uncover calls OnBare.
+func OverlayClosed(c fyne.Canvas) {
+	if l := rootLayoutOf(c); l != nil && c.Overlays().Top() == nil {
 		l.OnBare()
 	}
 }
 
 // MinSize implements fyne.Layout. A notice never enlarges the window.
-func (l *Whole) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
+func (l *RootLayout) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinSize() }
 
 // Strip is a status banner across the conversation. It is hidden while its text is empty.
 type Strip struct {
@@ -350,7 +350,7 @@ func NewStrip() *Strip {
 	s.Action.Importance = widget.LowImportance
 	s.Action.Hide()
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(s.Action), Padded(-4, -4, 0, 0, container.New(middle{}, s.Text)))
-	s.Root = container.NewStack(NewGround(ColorNotice, 0), Padded(0, 0, PadEdge-8, PadEdge-8, line))
+	s.Root = container.NewStack(NewBackground(ColorNotice, 0), Padded(0, 0, PadEdge-8, PadEdge-8, line))
 	s.Root.Hide()
 	return s
 }
@@ -365,9 +365,9 @@ func (s *Strip) Set(text string) bool {
 	return true
 }
 
-// Offer shows a button that calls do, or hides it if do is nil. It reports whether the button's visibility or
+// SetAction shows a button that calls do, or hides it if do is nil. It reports whether the button's visibility or
 // label changed.
-func (s *Strip) Offer(label string, do func()) bool {
+func (s *Strip) SetAction(label string, do func()) bool {
 	if s.Action.OnTapped = do; s.Action.Visible() == (do != nil) && (do == nil || s.Action.Text == label) {
 		return false
 	}

@@ -36,7 +36,7 @@ func (e *WrappedEntry) TypedKey(k *fyne.KeyEvent) {
 	case fyne.KeyReturn, fyne.KeyEnter:
 		e.OnSubmitted()
 	case fyne.KeyEscape, fyne.KeyPageUp, fyne.KeyPageDown:
-		PassOn(e, k)
+		ForwardKey(e, k)
 	default:
 		e.Area.TypedKey(k)
 	}

@@ -17,9 +17,9 @@ const (
 	zoomStep  = 1.25 // factor per key press or wheel notch
 )
 
-// Halves returns p followed by successively halved copies (mipmaps). A GPU skips pixels when it shrinks an
+// Mipmaps returns p followed by successively halved copies (mipmaps). A GPU skips pixels when it shrinks an
 // image by more than half.
-func Halves(p *image.RGBA) []*image.RGBA {
+func Mipmaps(p *image.RGBA) []*image.RGBA {
 	const least = 600 // pixels on the longer side
 	all := []*image.RGBA{p}
 	for longer := max(p.Rect.Dx(), p.Rect.Dy()) / 2; longer >= least/2; longer /= 2 {
@@ -49,7 +49,7 @@ func NewZoom() *Zoom {
 	return z
 }
 
-// Set shows the picture whose sizes [Halves] returned. nil clears the view.
+// Set shows the picture whose sizes [Mipmaps] returned. nil clears the view.
 func (z *Zoom) Set(sizes []*image.RGBA) {
 	z.Sizes, z.factor, z.Image.Image = sizes, 1, nil
 	z.Refresh()

@@ -24,7 +24,7 @@ func (d *Dialogs) AskAdd(room string) *kit.Sheet { return d.askLink("", &room) }
 // but unreachable, AskWhere offers to update its link instead.
 func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 	rooms, ids := d.Rooms(), []string{""}
-	if room, b, found := missing(rooms, link, open); found {
+	if room, b, found := findUnreachable(rooms, link, open); found {
 		return d.askMoved(room, b, link)
 	}
 	for i := range rooms {
@@ -59,9 +59,9 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 	check := func() (good bool) {
 		l, err := invite.ParseMailbox(field.Text)
 		if err != nil {
-			remark.Say(kit.Explain(err), strings.TrimSpace(field.Text) != "")
+			remark.Set(kit.Explain(err), strings.TrimSpace(field.Text) != "")
 		} else {
-			remark.Say(kit.Tr(phrase.MailboxGood, locale.Args{"Name": markup.VisibleLine(l.Username)}), false)
+			remark.Set(kit.Tr(phrase.MailboxGood, locale.Args{"Name": markup.VisibleLine(l.Username)}), false)
 		}
 		return err == nil
 	}
@@ -70,18 +70,18 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 			return
 		}
 		o := chat.MailboxOptions{Link: field.Text, Room: *room, Settle: settle.Checked}
-		remark.Say(kit.Tr(phrase.MailboxAsking), false)
-		d.insist(s, o.Settle, func(ctx context.Context, force bool) error {
+		remark.Set(kit.Tr(phrase.MailboxAsking), false)
+		d.callOrForce(s, o.Settle, func(ctx context.Context, force bool) error {
 			o.Force = force
 			b, err := d.Node.AddMailbox(ctx, o)
 			if err == nil {
-				d.Calls.Post(func() { d.Notice.Tell(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post) })
+				d.Calls.Post(func() { d.Notice.InfoBriefly(kit.Tr(phrase.YouAddedMailbox, named(b)), "", d.Calls.Post) })
 			}
 			return err
 		}, func() { check() })
 	}
 	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
-	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)), kit.Asking(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
 	body.Objects = append(append(body.Objects, more...), settle, kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost))))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxAdd), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
 	if s.First = field; link != "" {

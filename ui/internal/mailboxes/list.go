@@ -33,7 +33,7 @@ type Dialogs struct {
 	// Later runs a function on the toolkit's goroutine after a delay.
 	Later func(time.Duration, func())
 	// OnLongOutage is called when an outage exceeds shortOutage, which may change the result of
-	// [Dialogs.GoOn].
+	// [Dialogs.RecoveryAction].
 	OnLongOutage func()
 
 	outages map[string]*outage // by room
@@ -48,8 +48,8 @@ type Node interface {
 // MayChange reports whether the person can change the mailboxes of a room.
 func MayChange(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
 
-// Part returns the mailbox section of a room's dialog s, and keeps it up to date while s is open.
-func (d *Dialogs) Part(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
+// Section returns the mailbox section of a room's dialog s, and keeps it up to date while s is open.
+func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 	may, body := MayChange(&room), kit.Column(2)
 	draw := func() {
 		body.Objects = append([]fyne.CanvasObject{kit.Small(kit.Tr(phrase.MailboxAbout))}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
@@ -90,7 +90,7 @@ func (d *Dialogs) ShowMine() {
 		draw := func() {
 			list.Objects = d.rows("", shown, true, look)
 			list.Refresh()
-			s.Offer(len(shown) < chat.MaxMailboxes)
+			s.ShowAction(len(shown) < chat.MaxMailboxes)
 			s.Fit()
 		}
 		look = sheets.Follow(d.Host, s, read, func(now []chat.Mailbox) {

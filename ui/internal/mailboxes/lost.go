@@ -27,8 +27,8 @@ func (d *Dialogs) offline() bool {
 	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
 }
 
-// followOutages starts a timer for each new outage and drops the outages that have ended.
-func (d *Dialogs) followOutages() {
+// trackOutages starts a timer for each new outage and drops the outages that have ended.
+func (d *Dialogs) trackOutages() {
 	now := map[string]*outage{}
 	for _, w := range d.Warnings() {
 		if w.Kind != chat.WarnMailboxAway || d.offline() {
@@ -47,11 +47,11 @@ func (d *Dialogs) followOutages() {
 	d.outages = now
 }
 
-// GoOn returns an action that offers to recover room without the unreachable computer that settles its order.
+// RecoveryAction returns an action that offers to recover room without the unreachable computer that settles its order.
 // It returns nil if the room is not waiting for such a computer, the outage is still short, or the user lacks
 // permission. Call it for every snapshot.
-func (d *Dialogs) GoOn(room *chat.Room) func() {
-	d.followOutages()
+func (d *Dialogs) RecoveryAction(room *chat.Room) func() {
+	d.trackOutages()
 	warnings, o := d.Warnings(), d.outages[room.ID]
 	i := slices.IndexFunc(warnings, func(w chat.Warning) bool {
 		stuck := w.Kind == chat.WarnMailboxAway && o != nil && o.long || w.Kind == chat.WarnMailboxDropped && w.Enough > 0
@@ -110,7 +110,7 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 					first = d.Node.RemoveMailbox(ctx, "", b.PeerID)
 				}
 				for _, id := range freed {
-					first = cmp.Or(first, d.goOn(ctx, id, b, isMailbox))
+					first = cmp.Or(first, d.recoverWithout(ctx, id, b, isMailbox))
 				}
 				return first
 			})
@@ -123,7 +123,7 @@ func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, c
 // work runs a slow call for the dialog s, and shows the text doing until it returns.
 func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) error) {
 	s.Dismiss.Disable()
-	s.Notice.Say(doing, kit.Tr(phrase.TakesLong))
+	s.Notice.Info(doing, kit.Tr(phrase.TakesLong))
 	d.Calls.Do(call, func(err error) {
 		if s.Dismiss.Enable(); !s.Popup.Visible() { // the dialog was closed with Escape
 			d.Notice.Fail(err)
@@ -132,9 +132,9 @@ func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) er
 	})
 }
 
-// goOn removes the mailbox b from a room, or ends the member b's settling role, and then recovers the room to
+// recoverWithout removes the mailbox b from a room, or ends the member b's settling role, and then recovers the room to
 // reclaim b's votes.
-func (d *Dialogs) goOn(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
+func (d *Dialogs) recoverWithout(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
 	if isMailbox {
 		err = d.Node.RemoveMailbox(ctx, room, b.PeerID)
 	} else {

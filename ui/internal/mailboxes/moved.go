@@ -12,8 +12,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// missing returns a room that uses the linked mailbox but cannot reach it. It prefers the open room.
-func missing(rooms []chat.Room, link, open string) (room string, b chat.Mailbox, found bool) {
+// findUnreachable returns a room that uses the linked mailbox but cannot reach it. It prefers the open room.
+func findUnreachable(rooms []chat.Room, link, open string) (room string, b chat.Mailbox, found bool) {
 	l, err := invite.ParseMailbox(link)
 	if err != nil {
 		return "", b, false
@@ -35,11 +35,11 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 	check := func() (good bool) {
 		switch l, err := invite.ParseMailbox(field.Text); {
 		case err != nil:
-			remark.Say(kit.Explain(err), strings.TrimSpace(field.Text) != "")
+			remark.Set(kit.Explain(err), strings.TrimSpace(field.Text) != "")
 		case l.PeerID() != b.PeerID:
-			remark.Say(kit.Tr(phrase.MailboxOther), true)
+			remark.Set(kit.Tr(phrase.MailboxOther), true)
 		default:
-			remark.Say(kit.Tr(phrase.MailboxGood, named(b)), false)
+			remark.Set(kit.Tr(phrase.MailboxGood, named(b)), false)
 			return true
 		}
 		return false
@@ -49,19 +49,19 @@ func (d *Dialogs) askMoved(room string, b chat.Mailbox, link string) *kit.Sheet 
 			return
 		}
 		o := chat.MailboxOptions{Link: field.Text, Room: room}
-		remark.Say(kit.Tr(phrase.MailboxAsking), false)
+		remark.Set(kit.Tr(phrase.MailboxAsking), false)
 		d.Calls.Do(func(ctx context.Context) error {
 			_, err := d.Node.AddMailbox(ctx, o)
 			return err
 		}, func(err error) {
 			check()
 			if s.Done(err); err == nil {
-				d.Notice.Tell(kit.Tr(phrase.MailboxFound, named(b)), "", d.Calls.Post)
+				d.Notice.InfoBriefly(kit.Tr(phrase.MailboxFound, named(b)), "", d.Calls.Post)
 			}
 		})
 	}
 	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
-	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b))), kit.Asking(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxMovedAbout, named(b))), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxMoved), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxMovedNow), body, submit)
 	if s.First = field; link != "" {
 		field.SetText(link)

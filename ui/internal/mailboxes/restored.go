@@ -12,7 +12,7 @@ import (
 
 // Offer returns the label and the action of the button on the banner of a room. The action is nil if there is none.
 func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
-	goOn, w := d.GoOn(room), present.CauseOf(d.Warnings(), room.ID)
+	goOn, w := d.RecoveryAction(room), present.CauseOf(d.Warnings(), room.ID)
 	if w.Kind != chat.WarnMailboxRestored || !w.Admin || len(w.Members) == 0 || d.offline() {
 		return kit.Tr(phrase.SettleLostGo), goOn
 	}
@@ -28,7 +28,7 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 func (d *Dialogs) repair(ctx context.Context, room, who string) error {
 	err := d.Node.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
-		err = d.goOn(ctx, room, chat.Mailbox{Name: who}, false)
+		err = d.recoverWithout(ctx, room, chat.Mailbox{Name: who}, false)
 	} else if chat.CodeOf(err) == chat.CodeInvalid { // another member has already recovered the room
 		err = nil
 	}

@@ -41,15 +41,15 @@ func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *k
 
 func (d *Dialogs) askSettle(room string, b chat.Mailbox, cost string) *kit.Sheet {
 	return d.ask(kit.Tr(phrase.SettleAsk, named(b)), cost, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
-		d.insist(s, true, func(ctx context.Context, force bool) error {
+		d.callOrForce(s, true, func(ctx context.Context, force bool) error {
 			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: force})
 		}, func() {})
 	})
 }
 
-// insist runs call for the dialog s, and then calls answered. If settles is set and the call fails because
+// callOrForce runs call for the dialog s, and then calls answered. If settles is set and the call fails because
 // some members run an old version, it offers to retry with force.
-func (d *Dialogs) insist(s *kit.Sheet, settles bool, call func(ctx context.Context, force bool) error, answered func()) {
+func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.Context, force bool) error, answered func()) {
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, false) }, func(err error) {
 		if answered(); !settles || chat.CodeOf(err) != chat.CodeConflict {
 			s.Done(err)
@@ -68,23 +68,23 @@ func (d *Dialogs) insist(s *kit.Sheet, settles bool, call func(ctx context.Conte
 
 func (d *Dialogs) askUnsettle(room string, b chat.Mailbox) *kit.Sheet {
 	return d.ask(kit.Tr(phrase.SettleStopAsk, named(b)), kit.Tr(phrase.SettleStopSure, named(b)), phrase.Cancel, phrase.SettleStop, func(s *kit.Sheet) {
-		d.takeBack(s, room, b, func(ctx context.Context) error {
+		d.revokeRole(s, room, b, func(ctx context.Context) error {
 			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
 		})
 	})
 }
 
 func (d *Dialogs) askRemove(room string, b chat.Mailbox) *kit.Sheet {
-	return d.AskSure(kit.Tr(phrase.MailboxRemove, named(b)), kit.Tr(phrase.MailboxRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+	return d.Confirm(kit.Tr(phrase.MailboxRemove, named(b)), kit.Tr(phrase.MailboxRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 		if s.Begin() {
-			d.takeBack(s, room, b, func(ctx context.Context) error { return d.Node.RemoveMailbox(ctx, room, b.PeerID) })
+			d.revokeRole(s, room, b, func(ctx context.Context) error { return d.Node.RemoveMailbox(ctx, room, b.PeerID) })
 		}
 	})
 }
 
-// takeBack runs a call that ends b's role. If b is offline and so cannot hand back its votes, takeBack offers
+// revokeRole runs a call that ends b's role. If b is offline and so cannot hand back its votes, revokeRole offers
 // to recover without it.
-func (d *Dialogs) takeBack(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
+func (d *Dialogs) revokeRole(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
 	rooms := d.Rooms() // capture the rooms now, while they still list the mailbox
 	d.Calls.Do(call, func(err error) {
 		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) && !d.offline() {

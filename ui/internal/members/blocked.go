@@ -26,7 +26,7 @@ func (d *Dialogs) ToggleBlock(p chat.Person) {
 		d.setBlocked(p.ID, false, d.Notice.Fail)
 		return
 	}
-	d.AskSure(kit.Tr(phrase.BlockTitle, locale.Args{"Name": markup.VisibleLine(p.Called())}), kit.Tr(phrase.BlockAbout), kit.Tr(phrase.Block), func(s *kit.Sheet) {
+	d.Confirm(kit.Tr(phrase.BlockTitle, locale.Args{"Name": markup.VisibleLine(p.Called())}), kit.Tr(phrase.BlockAbout), kit.Tr(phrase.Block), func(s *kit.Sheet) {
 		if s.Begin() {
 			d.setBlocked(p.ID, true, s.Done)
 		}

@@ -44,7 +44,7 @@ func compareText(m *chat.Member) string {
 // showCode opens the dialog with the verification code for p.
 func (d *Dialogs) showCode(room string, p chat.Person) {
 	c := &comparison{picture: kit.NewQRPicture(), words: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false), dialogs: d, room: room, person: p}
-	c.digits = kit.ParagraphOff(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
+	c.digits = kit.ParagraphNoWrap(inPairs(strings.Repeat("····· ", 6)), theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
 	c.digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
 	c.picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
 	c.picture.Raster.Translucency = 1 // invisible until the code has loaded
@@ -95,7 +95,7 @@ func (c *comparison) show() {
 	}
 	kit.SetParagraph(c.words, kit.Tr(about, locale.Args{"Name": markup.VisibleLine(c.person.Called())}))
 	kit.SetVisible(c.undo, c.person.Verified)
-	c.sheet.Offer(!c.person.Verified)
+	c.sheet.ShowAction(!c.person.Verified)
 	c.sheet.Fit()
 }
 

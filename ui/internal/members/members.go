@@ -135,9 +135,9 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	sure := kit.NewWay(theme.ComputerIcon(), kit.Tr(phrase.Fingerprint), kit.Tr(phrase.FingerprintWhy), func() { d.showFingerprint(m) })
+	sure := kit.NewNavButton(theme.ComputerIcon(), kit.Tr(phrase.Fingerprint), kit.Tr(phrase.FingerprintWhy), func() { d.showFingerprint(m) })
 	if present.PersonOf(m) != nil && !m.Self {
-		sure = kit.NewWay(theme.AccountIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
+		sure = kit.NewNavButton(theme.AccountIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
 	}
 	body.Add(sure)
 	d.offerContact(s, body, &room, m)
@@ -224,7 +224,7 @@ func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
 	if slices.Contains(room.Rules, chat.RuleClass) {
 		sure = kit.Tr(phrase.DemoteInvites, about) + " " + sure
 	}
-	d.AskSure(kit.Tr(phrase.DemoteTitle, about), sure, kit.Tr(phrase.Demote), func(s *kit.Sheet) {
+	d.Confirm(kit.Tr(phrase.DemoteTitle, about), sure, kit.Tr(phrase.Demote), func(s *kit.Sheet) {
 		s.Action.Disable()
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.DemoteMember(ctx, room.ID, m.PeerID) }, s.Done)
 	})

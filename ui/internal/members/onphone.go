@@ -44,7 +44,7 @@ func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) 
 		buttons.Add(kit.NewButton(kit.Tr(phrase.RemoveMember), theme.DeleteIcon(), func() {
 			s.Hide()
 			notes := kit.Column(2)
-			sure := d.AskSure(kit.Tr(phrase.RemoveTitle, about), kit.Tr(phrase.PhoneRemoveSure, about)+" "+kit.Tr(advice, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+			sure := d.Confirm(kit.Tr(phrase.RemoveTitle, about), kit.Tr(phrase.PhoneRemoveSure, about)+" "+kit.Tr(advice, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 				s.Action.Disable()
 				d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveMember(ctx, room.ID, id) }, s.Done)
 			}, notes)

@@ -15,8 +15,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// door is a way for a removed person to rejoin the room, with a checkbox and a function to close it.
-type door struct {
+// rejoinPath is a way for a removed person to rejoin the room, with a checkbox and a function to close it.
+type rejoinPath struct {
 	tick *kit.Toggle
 	shut func(ctx context.Context, room string) error
 }
@@ -29,11 +29,11 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	if also := present.AliasText(kit.Lang(), m); also != "" {
 		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
 	}
-	var doors []door
+	var doors []rejoinPath
 	notes, ticks := kit.Column(2), kit.Column(2)
-	s := d.AskSure(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+	s := d.Confirm(kit.Tr(phrase.RemoveTitle, title), kit.Tr(phrase.RemoveSure, about), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 		s.Action.Disable()
-		ticked := slices.DeleteFunc(slices.Clone(doors), func(o door) bool { return !o.tick.Checked })
+		ticked := slices.DeleteFunc(slices.Clone(doors), func(o rejoinPath) bool { return !o.tick.Checked })
 		d.Calls.Do(func(ctx context.Context) error {
 			for _, o := range ticked { // close these first, so that a removal never looks complete while rejoining is possible
 				if err := o.shut(ctx, room.ID); err != nil {
@@ -46,7 +46,7 @@ func (d *Dialogs) AskRemove(room chat.Room, m *chat.Member) {
 	d.noteOpenCards(s, notes, room.ID)
 	offer := func(label, why string, shut func(context.Context, string) error) {
 		tick := kit.NewToggle(kit.Tr(label), true)
-		doors = append(doors, door{tick, shut})
+		doors = append(doors, rejoinPath{tick, shut})
 		ticks.Add(kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(why, about)))))
 		s.Fit()
 	}

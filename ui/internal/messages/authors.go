@@ -16,15 +16,15 @@ import (
 // message and the name above its first. When these scroll out of view, the avatar sticks to the edge of the
 // view and the name appears above the avatar. Direct chats and notes show neither.
 
-// hasFace reports whether row i draws its author's avatar. end is the index after the last visible row.
-func (l *List) hasFace(i, end int) bool {
+// hasAvatar reports whether row i draws its author's avatar. end is the index after the last visible row.
+func (l *List) hasAvatar(i, end int) bool {
 	r := &l.Rows[i]
 	return r.Kind == present.RowMessage && !r.Mine && !r.Private && (r.Last || i == end-1 && !l.Several.Active())
 }
 
-// faceTop returns the y of the avatar of row i, whose top is at y. The avatar is as low as the row and the
+// avatarTop returns the y of the avatar of row i, whose top is at y. The avatar is as low as the row and the
 // view allow, but never above the author's group of messages.
-func (l *List) faceTop(i int, y float32) float32 {
+func (l *List) avatarTop(i int, y float32) float32 {
 	low := y + l.Height(i) - kit.SizeAvatar
 	if l.Several.Active() { // the selection checkbox replaces the avatar
 		return low
@@ -39,19 +39,19 @@ func (l *List) faceTop(i int, y float32) float32 {
 	return top
 }
 
-// bindFace draws the avatar at the top of the row. The list then moves it into position.
-func (v *rowView) bindFace(r *present.Row) {
+// bindAvatar draws the avatar at the top of the row. The list then moves it into position.
+func (v *rowView) bindAvatar(r *present.Row) {
 	if p := kit.PortraitOf(r.Who, kit.SizeAvatar); p != nil && !r.Doubted {
-		v.face.Objects = append(v.face.Objects[:0], kit.Put(p, 0, 0, kit.SizeAvatar, kit.SizeAvatar))
+		v.avatar.Objects = append(v.avatar.Objects[:0], kit.Put(p, 0, 0, kit.SizeAvatar, kit.SizeAvatar))
 	} else {
 		v.disc.FillColor = kit.AvatarColor(r.Who)
 		v.disc.Refresh()
 		kit.SetText(v.letter, kit.Initials(r.Name), kit.OnAvatar).Refresh()
 		size := v.letter.MinSize()
-		v.face.Objects = append(v.face.Objects[:0], kit.Put(v.disc, 0, 0, kit.SizeAvatar, kit.SizeAvatar),
+		v.avatar.Objects = append(v.avatar.Objects[:0], kit.Put(v.disc, 0, 0, kit.SizeAvatar, kit.SizeAvatar),
 			kit.Put(v.letter, (kit.SizeAvatar-size.Width)/2, (kit.SizeAvatar-size.Height)/2, size.Width, size.Height))
 	}
-	v.show(v.face, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
+	v.show(v.avatar, kit.PadEdge, 0, kit.SizeAvatar, kit.SizeAvatar)
 }
 
 // nameplate is a small label with the author's name above the avatar. It stays in the margin, so it covers no
@@ -91,7 +91,7 @@ func (l *List) namelessRun() (i int, y float32) {
 		return -1, 0
 	}
 	for ; i < l.Last; i, y = i+1, y+l.Height(i) {
-		if l.hasFace(i, l.Last) {
+		if l.hasAvatar(i, l.Last) {
 			return i, y
 		}
 	}
@@ -110,8 +110,8 @@ func (l *List) drawName() {
 	if r.Tag != "" {
 		height += line
 	}
-	kit.Put(p.root, 0, l.faceTop(i, y)-height-2, BubbleLeft, height)
-	words := plateWords{r.Name, r.Tag, kit.Seating.Color(r.Who), l.look}
+	kit.Put(p.root, 0, l.avatarTop(i, y)-height-2, BubbleLeft, height)
+	words := plateWords{r.Name, r.Tag, kit.Seating.Color(r.Who), l.themeVersion}
 	if words == p.shows {
 		return
 	}

@@ -51,8 +51,8 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	v.bindRowCard(&s, m)
 	v.bindChips(&s, m)
 	v.bindClock(s, m)
-	if v.state.face {
-		v.bindFace(r)
+	if v.state.avatar {
+		v.bindAvatar(r)
 	}
 }
 

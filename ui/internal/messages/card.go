@@ -11,7 +11,7 @@ import (
 
 // layCard measures the card, and returns its width.
 func (s *Shape) layCard(room float32) float32 {
-	d := cards.Draw(s.row.Card, min(room, cards.Width()), cards.Look{})
+	d := cards.Draw(s.row.Card, min(room, cards.Width()), cards.LocalState{})
 	s.card, s.cardWidth, s.cardSpots = d.Y, d.Width, d.Spots
 	return d.Width
 }
@@ -39,7 +39,7 @@ func (v *rowView) bindRowCard(s *Shape, m Metrics) {
 // Redraw updates the checkboxes and countdowns of the visible cards.
 func (l *List) Redraw() {
 	for _, v := range l.Views {
-		look := l.Cards.Look(v.row.Card)
+		look := l.Cards.LocalState(v.row.Card)
 		if look != v.state.card && !v.card.Tick(look) {
 			l.draw(l.Anchor, l.Anchor+len(l.Views), l.Offset)
 			return

@@ -39,17 +39,17 @@ func (l *List) draw(top, end int, y float32) {
 			l.Views[s.row.Key] = v
 		}
 		view := area{-y, l.Size().Height - y}
-		state := rowState{width: width, left: s.Top.X, look: l.look, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, face: l.hasFace(i, end)}
+		state := rowState{width: width, left: s.Top.X, themeVersion: l.themeVersion, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, avatar: l.hasAvatar(i, end)}
 		state.colors = [2]int{kit.Seating.Color(s.row.Who), kit.Seating.Color(s.row.Quote.Who)}
-		state.card = l.Cards.Look(s.row.Card)
+		state.card = l.Cards.LocalState(s.row.Card)
 		if s.row.Has(l.Lit) {
 			state.lit = l.Lit
 		}
 		if v.row != s.row || v.state != state || !v.shows(&s, l.Metrics, view) {
 			v.bind(s, state, l.Metrics, view)
 		}
-		if state.face {
-			v.face.Move(fyne.NewPos(kit.PadEdge, l.faceTop(i, y)-y))
+		if state.avatar {
+			v.avatar.Move(fyne.NewPos(kit.PadEdge, l.avatarTop(i, y)-y))
 		}
 		v.Root.Move(fyne.NewPos(0, y))
 		objects = append(objects, v.Root)
@@ -114,7 +114,7 @@ func (r *listRenderer) Layout(size fyne.Size) {
 	l := r.list
 	l.content.Resize(size)
 	if size != r.size { // Fyne also calls Layout for new objects, such as the reaction bar's
-		l.offer.hide()
+		l.hoverBar.hide()
 	}
 	if size.Width != r.size.Width && len(l.Rows) > 0 && r.size.Width > 0 && l.Anchor < len(l.Rows) {
 		// Preserve the fraction of the first visible row that is scrolled out of view.
@@ -128,7 +128,7 @@ func (r *listRenderer) Layout(size fyne.Size) {
 		l.Offset += size.Height - r.size.Height // the bottom row stays in place
 	}
 	r.size = size
-	l.settle()
+	l.relayout()
 }
 
 func (r *listRenderer) MinSize() fyne.Size { return fyne.NewSize(200, 80) }
@@ -140,10 +140,10 @@ func (r *listRenderer) Objects() []fyne.CanvasObject {
 // Refresh is called when the theme changes. It measures and draws all rows again.
 func (r *listRenderer) Refresh() {
 	l := r.list
-	l.look++
+	l.themeVersion++
 	l.Metrics = Metrics{}
 	clear(l.shapes)
-	l.settle()
+	l.relayout()
 }
 
 func (r *listRenderer) Destroy() {}

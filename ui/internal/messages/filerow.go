@@ -20,13 +20,13 @@ func (s *Shape) layFile(room float32, m Metrics) float32 {
 		return 0
 	}
 	s.file = fyne.NewSize(min(cardWidth, room), max(files.SizeFileDisc, m.body+m.small))
-	s.lift, s.filed = files.FileGap, s.file.Height+2*files.FileGap
+	s.lift, s.fileHeight = files.FileGap, s.file.Height+2*files.FileGap
 	return s.file.Width
 }
 
 // FileCorner returns the attachment's top left corner within the row.
 func (s *Shape) FileCorner(m Metrics) fyne.Position {
-	at := fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.textTop(m)-s.filed+s.lift)
+	at := fyne.NewPos(s.Top.X+kit.PadBubbleSide, s.textTop(m)-s.fileHeight+s.lift)
 	if s.tiles != nil {
 		at.X = s.Top.X + (s.Bubble.Width-s.file.Width)/2
 	}
@@ -39,20 +39,20 @@ func (s *Shape) onFile(at fyne.Position, m Metrics) bool { return inside(at, s.F
 // onCard reports whether a point in the row is on an attachment's card. Without a caption, the card extends
 // to the bottom of the bubble.
 func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
-	top, bottom := s.textTop(m)-s.filed, s.textTop(m)
+	top, bottom := s.textTop(m)-s.fileHeight, s.textTop(m)
 	if !s.hasHead() {
 		top = s.Top.Y
 	}
 	if s.row.File.Alone {
 		bottom = s.Height
 	}
-	return s.tiles == nil && s.filed > 0 && inside(at, fyne.NewPos(s.Top.X, top), fyne.NewSize(s.Bubble.Width, bottom-top))
+	return s.tiles == nil && s.fileHeight > 0 && inside(at, fyne.NewPos(s.Top.X, top), fyne.NewSize(s.Bubble.Width, bottom-top))
 }
 
 func (v *rowView) bindFile(s *Shape, m Metrics) {
 	if f := &s.row.File.File; s.tiles != nil {
 		v.bindPictures(s, m)
-	} else if s.filed > 0 {
+	} else if s.fileHeight > 0 {
 		v.bindCard(f, present.FileStatus(kit.Lang(), f), s.FileCorner(m), s.file, m)
 	}
 }
@@ -65,7 +65,7 @@ func (v *rowView) bindDisc(f *chat.File, at fyne.Position) {
 		ground = theme.ColorNameError
 	}
 	v.show(v.patch(ground, files.SizeFileDisc/2), at.X, at.Y, files.SizeFileDisc, files.SizeFileDisc)
-	sign := theme.NewColoredResource(theme.Icon(files.FileDeeds[f.State].Sign), theme.ColorNameForegroundOnPrimary)
+	sign := theme.NewColoredResource(theme.Icon(files.FileActions[f.State].Sign), theme.ColorNameForegroundOnPrimary)
 	v.show(canvas.NewImageFromResource(sign), at.X+inset, at.Y+inset, files.SizeFileSign, files.SizeFileSign)
 	if f.State == chat.FileComing {
 		degrees := max(360*float32(f.Here)/float32(max(f.Size, 1)), 12)

@@ -43,7 +43,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 			}
 		}
 		if len(drafts) > present.MaxDrafts {
-			s.Notice.Say(kit.Tr(phrase.ForwardFull, locale.Args{"Count": present.MaxDrafts}), "")
+			s.Notice.Info(kit.Tr(phrase.ForwardFull, locale.Args{"Count": present.MaxDrafts}), "")
 			return
 		}
 		s.Hide()
@@ -54,7 +54,7 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 				return
 			}
 		}
-		d.Notice.Tell(to.forwarded(), "", d.Calls.Post)
+		d.Notice.InfoBriefly(to.forwarded(), "", d.Calls.Post)
 	}
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
 		if s.Begin() {
@@ -105,7 +105,7 @@ func forwardedText(messages []chat.Message) string {
 func (d *Dialogs) haveFiles(room string, messages []chat.Message) bool {
 	i := slices.IndexFunc(messages, func(m chat.Message) bool { return m.File != nil && m.File.State != chat.FileHere })
 	if i >= 0 {
-		d.Notice.Say(kit.Tr(phrase.ForwardLater, locale.Args{"Name": markup.VisibleLine(messages[i].File.Name)}), "")
+		d.Notice.Info(kit.Tr(phrase.ForwardLater, locale.Args{"Name": markup.VisibleLine(messages[i].File.Name)}), "")
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.FetchFile(ctx, room, messages[i].ID) }, d.Notice.Fail)
 	}
 	return i < 0

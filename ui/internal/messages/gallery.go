@@ -12,8 +12,8 @@ import (
 
 // gallery holds the thumbnail caches and GIF players of the list.
 type gallery struct {
-	Pictures *pictures.Album[pictures.FileRef]
-	tiles    *pictures.Album[pictures.FileRef]
+	Pictures *pictures.Cache[pictures.FileRef]
+	tiles    *pictures.Cache[pictures.FileRef]
 	Players  pictures.Players
 	sizes    map[pictures.FileRef]image.Point // sizes of loaded thumbnails
 }
@@ -70,7 +70,7 @@ func (g *gallery) sized(r *present.Row) {
 // ThumbnailRead redraws a picture's row after its thumbnail has loaded. If the row's height changes, it grows
 // away from the middle of the view.
 func (l *List) ThumbnailRead(f pictures.FileRef) {
-	view := l.Reference()
+	view := l.VisibleEdges()
 	if p, _ := l.Pictures.Get(f); p != nil {
 		for other := range l.sizes {
 			if len(l.sizes) < maxOwnSizes {
@@ -92,7 +92,7 @@ func (l *List) rebind(f pictures.FileRef) {
 	for _, v := range l.Views {
 		if v.row.Has(f.ID) {
 			v.row = present.Row{}
-			l.settle()
+			l.relayout()
 			return
 		}
 	}
@@ -105,7 +105,7 @@ func (l *List) Animate() {
 		s := l.Shape(i)
 		top := y + s.FileCorner(l.Metrics).Y
 		for j := range s.tiles {
-			if t := &s.tiles[j]; pictures.MayMove(&t.File) && top+t.Y < l.Size().Height && top+t.Y+t.Height > 0 {
+			if t := &s.tiles[j]; pictures.MayAnimate(&t.File) && top+t.Y < l.Size().Height && top+t.Y+t.Height > 0 {
 				moving = append(moving, pictures.FileRef{Room: s.row.File.Room, ID: t.ID})
 			}
 		}

@@ -39,10 +39,10 @@ func (v *rowView) bindInvite(s *Shape, m Metrics) {
 	width, height := s.Bubble.Width-2*kit.PadBubbleSide, s.card-2*inviteGap
 	v.show(v.patch(theme.ColorNameHover, invitePad), x, y, width, height)
 	x, width = x+invitePad, width-2*invitePad
-	k := &kit.Sketch{Objects: kit.Face(s.invite.Room, s.invite.Name, x, y+invitePad, kit.SizeAvatar)}
+	k := &kit.Sketch{Objects: kit.Avatar(s.invite.Room, s.invite.Name, x, y+invitePad, kit.SizeAvatar)}
 	const beside = kit.SizeAvatar + invitePad
-	k.Word(s.invite.Name, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, x+beside, y+invitePad, width-beside)
-	k.Word(kit.Tr(phrase.InviteLink), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorClock}, x+beside, y+invitePad+m.body, width-beside)
+	k.Label(s.invite.Name, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}, x+beside, y+invitePad, width-beside)
+	k.Label(kit.Tr(phrase.InviteLink), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorClock}, x+beside, y+invitePad+m.body, width-beside)
 	y += height - invitePad - joinHeight(m)
 	v.show(v.patch(theme.ColorNamePrimary, invitePad), x, y, width, joinHeight(m))
 	k.Centred(kit.Tr(phrase.Join), kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameForegroundOnPrimary, Bold: true}, x+width/2, y+6, width)

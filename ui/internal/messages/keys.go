@@ -68,7 +68,7 @@ func (l *List) TypedKey(e *fyne.KeyEvent) {
 		l.Jump(0)
 	case fyne.KeyEnd:
 		if !l.newer {
-			l.Follow()
+			l.PinToEnd()
 		}
 		if l.OnEnd != nil {
 			l.OnEnd()
@@ -76,7 +76,7 @@ func (l *List) TypedKey(e *fyne.KeyEvent) {
 			l.Jump(len(l.Rows) - 1)
 		}
 	case fyne.KeyF3:
-		kit.PassOn(l, e)
+		kit.ForwardKey(l, e)
 	case fyne.KeyEscape:
 		if l.OnEscape != nil {
 			l.OnEscape()

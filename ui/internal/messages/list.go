@@ -88,7 +88,7 @@ type List struct {
 	// Covered reports whether a menu or dialog is open.
 	Covered func() bool
 	// Cards handles clicks on cards. It may be nil if no row has a card.
-	Cards *cards.Desk
+	Cards *cards.Controller
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows
@@ -105,50 +105,50 @@ type List struct {
 	Offset float32 // y of the anchor row's top, relative to the view
 	Stuck  bool
 
-	shapes  map[string]Shape
-	Metrics Metrics
-	look    int // counts changes of theme
+	shapes       map[string]Shape
+	Metrics      Metrics
+	themeVersion int // counts changes of theme
 	gallery
 
-	Views   map[string]*rowView // views of the visible rows, by row key
-	spare   []*rowView
-	content *fyne.Container
-	sweeper fyne.CanvasObject // frees the textures of rows that have left the view
-	Bar     *canvas.Rectangle
-	barDrag bool
-	seek    uint64 // unloaded message (from 1) that the scroll bar is dragged to; 0 = none
-	cursor  desktop.Cursor
-	Tip     *kit.Tip
-	plate   *nameplate
-	offer   offer
-	hover   *kit.Hover // holds the reaction bar and the tooltip
-	Lit     string     // ID of the highlighted message
-	Last    int        // index after the last row in view
+	Views    map[string]*rowView // views of the visible rows, by row key
+	spare    []*rowView
+	content  *fyne.Container
+	sweeper  fyne.CanvasObject // frees the textures of rows that have left the view
+	Bar      *canvas.Rectangle
+	barDrag  bool
+	seek     uint64 // unloaded message (from 1) that the scroll bar is dragged to; 0 = none
+	cursor   desktop.Cursor
+	Tip      *kit.Tip
+	plate    *nameplate
+	hoverBar hoverBar
+	hover    *kit.Hover // holds the reaction bar and the tooltip
+	Lit      string     // ID of the highlighted message
+	Last     int        // index after the last row in view
 
-	Selection marking
-	Several   *Several // selection of whole messages; may be nil
-	drifting  bool     // auto-scrolling during a drag past the top or bottom
-	later     func(time.Duration, func())
+	Selection     textSelection
+	Several       *MultiSelect // selection of whole messages; may be nil
+	autoScrolling bool         // auto-scrolling during a drag past the top or bottom
+	later         func(time.Duration, func())
 }
 
 // NewList returns an empty list that is pinned to the end.
 func NewList() *List {
 	l := &List{
-		Bars:    func() float32 { return 0 },
-		Covered: func() bool { return false },
-		Stuck:   true,
-		shapes:  map[string]Shape{},
-		Views:   map[string]*rowView{},
-		content: kit.Bare(),
-		Bar:     canvas.NewRectangle(color.Transparent),
-		Tip:     kit.NewTip(),
-		plate:   newNameplate(),
-		offer:   offer{root: &fyne.Container{Hidden: true}},
-		cursor:  desktop.DefaultCursor,
-		later:   func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
+		Bars:     func() float32 { return 0 },
+		Covered:  func() bool { return false },
+		Stuck:    true,
+		shapes:   map[string]Shape{},
+		Views:    map[string]*rowView{},
+		content:  kit.Bare(),
+		Bar:      canvas.NewRectangle(color.Transparent),
+		Tip:      kit.NewTip(),
+		plate:    newNameplate(),
+		hoverBar: hoverBar{root: &fyne.Container{Hidden: true}},
+		cursor:   desktop.DefaultCursor,
+		later:    func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
 	}
 	l.Selection.layer = kit.Bare()
-	l.hover = kit.NewHover(kit.Bare(l.offer.root, l.Tip.Root), func() bool { return l.Covered() })
+	l.hover = kit.NewHover(kit.Bare(l.hoverBar.root, l.Tip.Root), func() bool { return l.Covered() })
 	l.Bar.CornerRadius = 3
 	l.sweeper = caches.NewSweeper()
 	l.ExtendBaseWidget(l)
@@ -159,7 +159,7 @@ func NewList() *List {
 // position. If that message has just become final, and so may have been reordered, a visible message whose
 // state did not change is held in place instead.
 func (l *List) SetRows(rows []present.Row, older, newer bool) {
-	view := l.Reference()
+	view := l.VisibleEdges()
 	l.Rows, l.Older, l.newer = rows, older, newer
 	l.AskedOlder, l.askedNewer, l.askedSeek = false, false, false
 	l.count()
@@ -167,14 +167,14 @@ func (l *List) SetRows(rows []present.Row, older, newer bool) {
 		l.setStuck(false)
 	}
 	if !l.Stuck {
-		if i, e := steady(rows, view); i >= 0 {
+		if i, e := stableAnchor(rows, view); i >= 0 {
 			l.Anchor, l.Offset = i, e.Bottom-l.Shape(i).Height
 		}
 	}
 	l.Tip.Hide()
-	l.settle()
-	if !slices.EqualFunc(view, l.Reference(), sameEdge) { // another message may be under the pointer
-		l.offer.hide()
+	l.relayout()
+	if !slices.EqualFunc(view, l.VisibleEdges(), sameEdge) { // another message may be under the pointer
+		l.hoverBar.hide()
 	}
 }
 
@@ -202,7 +202,7 @@ func (l *List) count() {
 func (l *List) SetFound(query string) {
 	if query != l.found {
 		l.found = query
-		l.settle()
+		l.relayout()
 	}
 }
 
@@ -213,9 +213,9 @@ func (l *List) Clear(stuck bool) {
 	l.Before, l.All, l.seek = 0, 0, 0
 	l.count()
 	l.Tip.Hide()
-	l.offer.hide()
+	l.hoverBar.hide()
 	l.setStuck(stuck)
-	l.settle()
+	l.relayout()
 }
 
 // Find returns the index of the row with the given key or message ID, or -1.

@@ -35,7 +35,7 @@ func newListWindow(t testing.TB) (*List, fyne.Window) {
 // edges is where the lower edge of each message in view is.
 func edges(l *List) map[string]float32 {
 	out := map[string]float32{}
-	for _, e := range l.Reference() {
+	for _, e := range l.VisibleEdges() {
 		out[e.Key] = e.Bottom
 	}
 	return out
@@ -249,7 +249,7 @@ func roam(t *testing.T, seed uint64, kinds map[present.RowKind]bool) {
 	}
 	for step := range 800 {
 		after := fmt.Sprintf("seed %d step %d", seed, step)
-		stuck, before, was := l.Stuck, l.Reference(), l.Rows
+		stuck, before, was := l.Stuck, l.VisibleEdges(), l.Rows
 		still := false // nothing in view may move
 		var err error
 		for i := l.Anchor; i < l.Last; i++ {
@@ -377,7 +377,7 @@ func TestALineThatMovesTakesNobodyAlong(t *testing.T) {
 	l, _ := newListWindow(t)
 	w := newWorld(t, l, 90)
 	l.ScrollBy(600)
-	before := l.Reference()
+	before := l.VisibleEdges()
 	if len(before) < 4 || l.Stuck {
 		t.Fatalf("%d messages in view", len(before))
 	}

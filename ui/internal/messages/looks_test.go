@@ -46,7 +46,7 @@ func TestTheNameOfALongRunStandsInTheMarginAndIsWholeInATip(t *testing.T) {
 func TestADirectConversationShowsNeitherNameNorFace(t *testing.T) {
 	l, _ := newListWindow(t)
 	l.SetRows(present.Stretch{Messages: byAna("one", "two"), Room: chat.Room{Kind: chat.Direct}, Now: fakenode.Start}.Rows(), false, false)
-	if words := drawtest.WordsIn(l.content); strings.Contains(words, "Ana") || l.hasFace(2, 3) || l.Shape(1).Top.X != kit.PadEdge {
+	if words := drawtest.WordsIn(l.content); strings.Contains(words, "Ana") || l.hasAvatar(2, 3) || l.Shape(1).Top.X != kit.PadEdge {
 		t.Errorf("it reads %q, from %v on", words, l.Shape(1).Top.X)
 	}
 }

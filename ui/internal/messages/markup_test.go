@@ -77,7 +77,7 @@ func TestHostileTextNeitherFreezesNorHangsOut(t *testing.T) {
 					l.ScrollBy(-900)
 					within(t, l, name+" scrolled", maxPieces)
 				}
-				l.Follow()
+				l.PinToEnd()
 				within(t, l, name+" at its end", maxPieces)
 				l.Jump(i)
 			}

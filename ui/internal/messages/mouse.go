@@ -20,7 +20,7 @@ const barWidth = 16
 // MouseDown implements desktop.Mouseable. It detects double clicks itself, because Fyne's detection would
 // delay every single click.
 func (l *List) MouseDown(e *desktop.MouseEvent) {
-	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.offer.has(e.Position) {
+	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.hoverBar.has(e.Position) {
 		return
 	}
 	l.focus()
@@ -37,7 +37,7 @@ func (l *List) MouseDown(e *desktop.MouseEvent) {
 			s.blank = shape.runAt(e.Position.SubtractXY(0, y), l.Metrics) == nil
 		}
 	}
-	if what == SpotOffer || what == SpotCard || s.blank && s.unit != unitCharacter {
+	if what == SpotQuickReaction || what == SpotCard || s.blank && s.unit != unitCharacter {
 		return
 	}
 	l.press(e.Position, e.Modifier&fyne.KeyModifierShift != 0)
@@ -56,8 +56,8 @@ func (l *List) focus() {
 // room's whole history.
 func (l *List) Dragged(e *fyne.DragEvent) {
 	if l.Selection.dragging {
-		l.offer.hide()
-		l.reach(e.Position)
+		l.hoverBar.hide()
+		l.extendSelection(e.Position)
 		return
 	}
 	if len(l.Rows) == 0 || !l.barDrag && e.Position.X < l.Size().Width-barWidth {
@@ -67,7 +67,7 @@ func (l *List) Dragged(e *fyne.DragEvent) {
 	share := min(max(float64(e.Position.Y/max(l.Size().Height, 1)), 0), 1)
 	if share == 1 && !l.newer {
 		l.seek = 0
-		l.Follow()
+		l.PinToEnd()
 		return
 	}
 	all := max(l.All, l.Before+uint64(l.messages))
@@ -117,7 +117,7 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		return // other actions happened on the first click
 	}
 	l.Tip.Hide()
-	l.offer.hide()
+	l.hoverBar.hide()
 	switch what {
 	case SpotLink:
 		tell(l.OnLink, link)
@@ -129,11 +129,11 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		tell(l.OnFile, link)
 	case SpotDay:
 		tell(l.OnDay, l.Rows[i].Day)
-	case SpotFace, SpotName:
+	case SpotAvatar, SpotName:
 		if l.OnPerson != nil {
 			l.OnPerson(l.Rows[i].Who, l.Rows[i].Name)
 		}
-	case SpotReaction, SpotOffer:
+	case SpotReaction, SpotQuickReaction:
 		if link == "" {
 			l.OnAllReactions(l.Rows[i].Key, e.AbsolutePosition)
 		} else if l.OnReact != nil {
@@ -149,7 +149,7 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		l.unfold(i, y)
 	case SpotSpoiler:
 		l.uncovered[l.Rows[i].Key] = true
-		l.settle()
+		l.relayout()
 	case SpotNone:
 	}
 }
@@ -185,7 +185,7 @@ func (l *List) MouseIn(e *desktop.MouseEvent) {
 // over a message's time, the author over an avatar, the meaning of the verified mark, and the URL of a named
 // link.
 func (l *List) MouseMoved(e *desktop.MouseEvent) {
-	l.offerAt(e.Position)
+	l.updateHoverBar(e.Position)
 	what, link, i, y := l.SpotAt(e.Position)
 	switch {
 	case what != SpotNone:
@@ -195,7 +195,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	default:
 		l.cursor = desktop.DefaultCursor
 	}
-	if i < 0 || l.Rows[i].Kind != present.RowMessage || what == SpotOffer {
+	if i < 0 || l.Rows[i].Kind != present.RowMessage || what == SpotQuickReaction {
 		l.Tip.Hide()
 		return
 	}
@@ -203,7 +203,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 	switch {
 	case what == SpotName && s.row.Verified:
 		tip = kit.Tr(phrase.VerifiedTip)
-	case what == SpotFace:
+	case what == SpotAvatar:
 		tip = present.WithTag(s.row.Name, s.row.Tag)
 	case what == SpotReaction:
 		tip = s.chipAt(e.Position.SubtractXY(0, y), l.Metrics).names
@@ -239,5 +239,5 @@ func Address(link string) (host, whole string) {
 // MouseOut implements desktop.Hoverable.
 func (l *List) MouseOut() {
 	l.Tip.Hide()
-	l.offer.hide()
+	l.hoverBar.hide()
 }

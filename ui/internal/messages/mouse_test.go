@@ -39,15 +39,15 @@ func (m mouse) move(to fyne.Position) {
 func TestTheUsualReactionsComeBesideTheBubbleUnderThePointer(t *testing.T) {
 	hand, asked := answering(t, "rain?", strings.Repeat("wide ", 60))
 	l := hand.list
-	if hand.move(hand.over("rain?", true).AddXY(150, 0)); l.offer.key != "" {
+	if hand.move(hand.over("rain?", true).AddXY(150, 0)); l.hoverBar.key != "" {
 		t.Error("they come beside the bubble")
 	}
 	for i, text := range []string{"rain?", "wide"} {
 		hand.move(hand.over(text, false))
 		test.WidgetRenderer(l).Layout(l.Size()) // as the toolkit does for new objects
-		s, at, size := l.Shape(i+1), l.offer.root.Position(), l.offer.size()
-		if l.offer.key != s.row.Key || at.X < s.Top.X+s.Bubble.Width || at.X+size.Width > l.Size().Width+4 {
-			t.Fatalf("for %s, the bar of %q is at %v", text, l.offer.key, at)
+		s, at, size := l.Shape(i+1), l.hoverBar.root.Position(), l.hoverBar.size()
+		if l.hoverBar.key != s.row.Key || at.X < s.Top.X+s.Bubble.Width || at.X+size.Width > l.Size().Width+4 {
+			t.Fatalf("for %s, the bar of %q is at %v", text, l.hoverBar.key, at)
 		}
 		to := at.AddXY([]float32{5, size.Width - 5}[i], 10)
 		hand.move(to)
@@ -57,7 +57,7 @@ func TestTheUsualReactionsComeBesideTheBubbleUnderThePointer(t *testing.T) {
 		t.Errorf("asked for %q, want %q", *asked, want)
 	}
 	l.MayAnswer = func(string) bool { return false }
-	if hand.move(hand.over("rain?", false)); l.offer.key != "" {
+	if hand.move(hand.over("rain?", false)); l.hoverBar.key != "" {
 		t.Error("they come where nobody may write")
 	}
 }
@@ -129,8 +129,8 @@ func TestNameAndFaceStayInViewInALongRun(t *testing.T) {
 		}
 		at, v := fyne.NewPos(kit.PadEdge+9, l.Size().Height-kit.PadList-9), l.Views[low.Key]
 		mouse{t, l}.clicks(at, 1)
-		if !slices.Contains(v.Root.Objects, fyne.CanvasObject(v.face)) || !inside(at, v.Root.Position().Add(v.face.Position()), v.face.Size()) || who != low.Name {
-			t.Fatalf("the face of %s is at %v, and a click shows %q", low.Name, v.Root.Position().Add(v.face.Position()), who)
+		if !slices.Contains(v.Root.Objects, fyne.CanvasObject(v.avatar)) || !inside(at, v.Root.Position().Add(v.avatar.Position()), v.avatar.Size()) || who != low.Name {
+			t.Fatalf("the face of %s is at %v, and a click shows %q", low.Name, v.Root.Position().Add(v.avatar.Position()), who)
 		}
 	}
 	if !l.plate.root.Hidden {

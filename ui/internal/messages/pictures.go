@@ -66,7 +66,7 @@ func (s *Shape) layPictures(room float32) float32 {
 	if s.overlaid = r.File.Alone && r.Reactions.Empty(); s.overlaid {
 		below = s.rim - kit.PadBubbleTop
 	}
-	s.filed = s.lift + s.file.Height + below
+	s.fileHeight = s.lift + s.file.Height + below
 	return min(room, max(s.picturesWidth(), minCaption))
 }
 
@@ -122,7 +122,7 @@ func (v *rowView) bindPictures(s *Shape, m Metrics) {
 			v.show(v.patch(kit.ColorDay, radius), at.X, at.Y, size.Width, size.Height)
 		}
 		p.set(shown)
-		if shown != nil || pictures.MayMove(&t.File) {
+		if shown != nil || pictures.MayAnimate(&t.File) {
 			v.show(p.Image, at.X, at.Y, size.Width, size.Height)
 		}
 		if broken {

@@ -151,9 +151,9 @@ func TestEachPictureOfAnAlbumStaysAMessage(t *testing.T) {
 		t.Errorf("after a jump and two steps, %q is lit", l.Lit)
 	}
 
-	l.Several = NewSeveral(l.List)
+	l.Several = NewMultiSelect(l.List)
 	l.Several.OnTurn = func() {}
-	l.Several.Hold(ms)
+	l.Several.SetLoaded(ms)
 	if hand.down(onTile(l.List, ids[1]), kit.Ctrl); len(l.Several.Messages) != 1 || !l.Several.Has(ids[1]) {
 		t.Errorf("a click on a picture selects %d", len(l.Several.Messages))
 	}
@@ -176,7 +176,7 @@ func TestAGIFMovesOnlyWhileItCanBeSeen(t *testing.T) {
 	if l.ScrollBy(400); l.Players.Frame(file) != nil {
 		t.Error("it moves out of view")
 	}
-	l.Follow()
+	l.PinToEnd()
 	l.until(t, "a frame after the return", moves)
 	l.watched = false
 	l.until(t, "a pause", func() bool { return !moves() })
@@ -198,9 +198,9 @@ func TestScrollingKeepsTheThumbnailsInViewAndAFewMore(t *testing.T) {
 	l.SetRows(rowsOf(ms), false, false)
 	for l.Anchor > 0 {
 		l.ScrollBy(200)
-		l.until(t, "the thumbnails", func() bool { return l.Pictures.Unread() == nil })
+		l.until(t, "the thumbnails", func() bool { return l.Pictures.NextPending() == nil })
 	}
-	if kept, want := len(l.Pictures.Slots), len(l.Reference())+spareThumbnails; kept != want {
+	if kept, want := len(l.Pictures.Slots), len(l.VisibleEdges())+spareThumbnails; kept != want {
 		t.Errorf("%d thumbnails are kept, want %d", kept, want)
 	}
 }
@@ -218,7 +218,7 @@ func BenchmarkAFrameAmong10000MessagesWithAlbumsAndGIFs(b *testing.B) {
 	for b.Loop() {
 		began := time.Now()
 		if l.ScrollBy(l.Size().Height / 4); l.Anchor == 0 {
-			l.Follow()
+			l.PinToEnd()
 		}
 		for range len(l.posts) {
 			(<-l.posts)()

@@ -88,7 +88,7 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 		text = row.Note
 	} else if m.File != nil {
 		s.Add(canvas.NewImageFromResource(theme.Icon(kit.FileIcon(m.File.Name))), 0, 0, high, high)
-		s.Word(markup.VisibleLine(m.File.Name)+" · "+kit.Lang().FileSize(m.File.Size), ink, high+4, 0, width-high-4)
+		s.Label(markup.VisibleLine(m.File.Name)+" · "+kit.Lang().FileSize(m.File.Size), ink, high+4, 0, width-high-4)
 		if s.Y = high + 4; m.Text == "" {
 			return s
 		}
@@ -116,7 +116,7 @@ func drawPin(m *chat.Message, ruler *typeset.Ruler, width float32) *kit.Sketch {
 	}
 	if len(lines) > pinLines || len(text) > foldBytes {
 		ink.Color = theme.ColorNameHyperlink
-		s.Word(kit.Tr(phrase.PinsGo), ink, 0, s.Y, width)
+		s.Label(kit.Tr(phrase.PinsGo), ink, 0, s.Y, width)
 		s.Y += high
 	}
 	return s

@@ -50,7 +50,7 @@ func NewPinBar() *PinBar {
 	b.Line.ExtendBaseWidget(b.Line)
 	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
 	b.All = kit.NewIconButton(kit.Tr(phrase.AllPins), theme.ListIcon(), nil)
-	b.Root = container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.All, b.Unpin)), b.Line)), widget.NewSeparator()))
 	b.Root.Hide()
 	return b
@@ -102,8 +102,8 @@ func (b *PinBar) place(size fyne.Size) []fyne.CanvasObject {
 	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
 	top := size.Height/2 - high
 	s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), 0, top, quoteBar, 2*high)
-	end := quoteInset + s.Word(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 8
-	s.Word(kit.Tr(phrase.PinnedBy, locale.Args{"Name": b.Pins[b.at].pinner}), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
-	s.Word(b.Pins[b.at].Text, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}, quoteInset, top+high, size.Width-quoteInset)
+	end := quoteInset + s.Label(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 8
+	s.Label(kit.Tr(phrase.PinnedBy, locale.Args{"Name": b.Pins[b.at].pinner}), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
+	s.Label(b.Pins[b.at].Text, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}, quoteInset, top+high, size.Width-quoteInset)
 	return s.Objects
 }

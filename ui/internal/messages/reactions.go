@@ -48,7 +48,7 @@ func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
 		last = at.X + c.width
 		at.X, widest = last+chipGap, max(widest, last)
 	}
-	s.under = at.Y + s.chipHeight(m) + chipGap/2
+	s.chipsHeight = at.Y + s.chipHeight(m) + chipGap/2
 	return widest, last
 }
 

@@ -19,11 +19,11 @@ import (
 const toPerson = "person/"
 
 // recipients is the picker for forwarding. It lists writable rooms and known people.
-type recipients struct{ *kit.Ticks }
+type recipients struct{ *kit.MultiPicker }
 
 func newRecipients() recipients {
 	const inSight = 5 // visible rows
-	return recipients{kit.NewTicks(kit.Tr(phrase.Search), inSight)}
+	return recipients{kit.NewMultiPicker(kit.Tr(phrase.Search), inSight)}
 }
 
 // offer lists the rooms in sidebar order, followed by the notes and the contacts that have no room yet.
@@ -43,7 +43,7 @@ func (p recipients) offer(all []chat.Room, contacts []present.Contact) {
 			items = append(items, item)
 		}
 	}
-	p.Offer(items)
+	p.SetItems(items)
 }
 
 // prepare creates any selected rooms that do not exist yet, and calls done with the IDs of all selected
@@ -86,5 +86,5 @@ func (p recipients) forwarded() string {
 
 // names returns the names of the selected recipients, or a hint if there are none.
 func (p recipients) names() string {
-	return cmp.Or(rooms.TickedText(p.Ticks), kit.Tr(phrase.ForwardHow))
+	return cmp.Or(rooms.TickedText(p.MultiPicker), kit.Tr(phrase.ForwardHow))
 }

@@ -30,7 +30,7 @@ type rowView struct {
 	rule     *canvas.Rectangle  // the unread divider
 	quote    [2]*canvas.Rectangle
 	quoted   [2]*canvas.Text
-	face     *fyne.Container
+	avatar   *fyne.Container
 	disc     *canvas.Circle // avatar without a profile picture
 	letter   *canvas.Text
 	texts    []*canvas.Text
@@ -48,16 +48,16 @@ type rowView struct {
 
 // rowState is the list state that affects how a row is drawn.
 type rowState struct {
-	width     float32
-	left      float32 // x of the bubble
-	look      int     // the list's count of theme changes
-	open      bool    // a long message is expanded
-	uncovered bool    // spoilers are revealed
-	face      bool    // the row draws the author's avatar
-	lit       string  // ID of the highlighted message, if in this row
-	colors    [2]int  // colours of the author and the quoted author
-	found     string  // the search query to highlight
-	card      cards.Look
+	width        float32
+	left         float32 // x of the bubble
+	themeVersion int     // the list's count of theme changes
+	open         bool    // a long message is expanded
+	uncovered    bool    // spoilers are revealed
+	avatar       bool    // the row draws the author's avatar
+	lit          string  // ID of the highlighted message, if in this row
+	colors       [2]int  // colours of the author and the quoted author
+	found        string  // the search query to highlight
+	card         cards.LocalState
 }
 
 func newRowView() *rowView {
@@ -68,7 +68,7 @@ func newRowView() *rowView {
 		tag:    kit.NewText(kit.TextSizeTiny),
 		clock:  kit.NewText(kit.TextSizeTiny),
 		dial:   canvas.NewCircle(color.Transparent),
-		face:   kit.Bare(),
+		avatar: kit.Bare(),
 		disc:   canvas.NewCircle(color.Transparent),
 		letter: kit.NewText(15),
 	}

@@ -19,8 +19,8 @@ type Edge struct {
 
 func sameEdge(a, b Edge) bool { return a.Key == b.Key && a.Bottom == b.Bottom }
 
-// Reference returns the positions of the visible messages, topmost first.
-func (l *List) Reference() []Edge {
+// VisibleEdges returns the positions of the visible messages, topmost first.
+func (l *List) VisibleEdges() []Edge {
 	var edges []Edge
 	y := l.Offset
 	for i := l.Anchor; i < l.Last && i < len(l.Rows); i++ {
@@ -32,9 +32,9 @@ func (l *List) Reference() []Edge {
 	return edges
 }
 
-// steady picks the scroll anchor in the new rows: the first previously visible message whose tentative or
+// stableAnchor picks the scroll anchor in the new rows: the first previously visible message whose tentative or
 // final state is unchanged, or else the first that is still present. The index is -1 if none is present.
-func steady(rows []present.Row, view []Edge) (int, Edge) {
+func stableAnchor(rows []present.Row, view []Edge) (int, Edge) {
 	at := make(map[string]int, len(rows))
 	for i := range rows {
 		for id := range rows[i].IDs() {
@@ -54,25 +54,25 @@ func steady(rows []present.Row, view []Edge) (int, Edge) {
 	return first, which
 }
 
-// Follow scrolls to the end and pins the list there.
-func (l *List) Follow() {
-	l.offer.hide()
+// PinToEnd scrolls to the end and pins the list there.
+func (l *List) PinToEnd() {
+	l.hoverBar.hide()
 	l.Lit = ""
 	l.setStuck(true)
-	l.settle()
+	l.relayout()
 }
 
 // ScrollBy moves the rows down by dy pixels, at most by two heights of the view.
 func (l *List) ScrollBy(dy float32) {
 	l.Tip.Hide()
-	l.offer.hide()
+	l.hoverBar.hide()
 	limit := 2 * l.Size().Height
 	l.Offset += min(max(dy, -limit), limit)
 	if dy > 0 {
 		l.Stuck = false
 	}
 	was := l.Stuck
-	l.settle()
+	l.relayout()
 	l.dropThumbnails()
 	if l.Stuck != was || dy > 0 {
 		l.tellStuck()
@@ -81,10 +81,10 @@ func (l *List) ScrollBy(dy float32) {
 
 // Jump puts row i at the top of the view.
 func (l *List) Jump(i int) {
-	l.offer.hide()
+	l.hoverBar.hide()
 	l.Stuck = false
 	l.Anchor, l.Offset = i, kit.PadList
-	l.settle()
+	l.relayout()
 	l.tellStuck()
 }
 
@@ -92,7 +92,7 @@ func (l *List) Jump(i int) {
 func (l *List) spotlight(key string) {
 	if l.put(key, func(int) float32 { return l.Size().Height / 3 }) {
 		l.Lit = key
-		l.settle()
+		l.relayout()
 	}
 }
 
@@ -103,17 +103,17 @@ func (l *List) put(key string, top func(i int) float32) bool {
 	if i < 0 {
 		return false
 	}
-	l.offer.hide()
+	l.hoverBar.hide()
 	l.Stuck = false
 	l.Anchor, l.Offset = i, top(i)
-	l.settle()
+	l.relayout()
 	l.tellStuck()
 	return true
 }
 
 // Place returns the scroll position, or the zero Place if the list is pinned to the end.
 func (l *List) Place() present.Place {
-	if edges := l.Reference(); !l.Stuck && len(edges) > 0 {
+	if edges := l.VisibleEdges(); !l.Stuck && len(edges) > 0 {
 		return present.Place{ID: edges[0].Key, Bottom: edges[0].Bottom + l.Bars()}
 	}
 	return present.Place{}
@@ -137,7 +137,7 @@ func (l *List) GoTo(a present.Aim) {
 	case present.AimPlace:
 		l.put(a.Key, func(i int) float32 { return a.Bottom - l.Bars() - l.Height(i) })
 	case present.AimEnd:
-		l.Follow()
+		l.PinToEnd()
 	}
 }
 
@@ -156,17 +156,17 @@ func (l *List) unfold(i int, y float32) {
 	if folds {
 		l.Offset = bottom - l.Height(i)
 	}
-	l.settle()
+	l.relayout()
 	l.tellStuck()
 }
 
-// Unlight clears the highlight and reports whether there was one.
-func (l *List) Unlight() bool {
+// ClearHighlight clears the highlight and reports whether there was one.
+func (l *List) ClearHighlight() bool {
 	if l.Lit == "" {
 		return false
 	}
 	l.Lit = ""
-	l.settle()
+	l.relayout()
 	return true
 }
 
@@ -183,8 +183,8 @@ func (l *List) tellStuck() {
 	}
 }
 
-// settle computes the visible rows from Anchor and Offset, clamps both at the ends of the list, and draws.
-func (l *List) settle() {
+// relayout computes the visible rows from Anchor and Offset, clamps both at the ends of the list, and draws.
+func (l *List) relayout() {
 	n, view := len(l.Rows), l.Size().Height
 	if n == 0 || view <= 0 || l.Size().Width <= 0 {
 		l.draw(0, 0, 0)

@@ -38,8 +38,8 @@ const (
 	unitMessage
 )
 
-// marking is the state of a mouse text selection, which extends from the press to the pointer.
-type marking struct {
+// textSelection is the state of a mouse text selection, which extends from the press to the pointer.
+type textSelection struct {
 	pressed, reached extent
 	unit             unit
 	dragging         bool   // the button is down
@@ -54,7 +54,7 @@ type marking struct {
 }
 
 // click records a click. Each quick repeat at the same spot selects a larger unit.
-func (s *marking) click(at fyne.Position, now time.Time) {
+func (s *textSelection) click(at fyne.Position, now time.Time) {
 	const (
 		soon = 400 * time.Millisecond
 		near = 4
@@ -83,17 +83,17 @@ func (l *List) press(at fyne.Position, extend bool) {
 	l.drawSelection()
 }
 
-// reach extends the selection to the pointer, and starts auto-scrolling if the pointer is above or below the
+// extendSelection extends the selection to the pointer, and starts auto-scrolling if the pointer is above or below the
 // view.
-func (l *List) reach(at fyne.Position) {
+func (l *List) extendSelection(at fyne.Position) {
 	s := &l.Selection
 	s.where = at
 	if c, ok := l.caretAt(at); ok {
 		s.reached = l.extentAt(c, s.unit)
 		l.drawSelection()
 	}
-	if l.beyond(at.Y) != 0 && !l.drifting {
-		l.drift()
+	if l.beyond(at.Y) != 0 && !l.autoScrolling {
+		l.autoScroll()
 	}
 }
 
@@ -110,16 +110,16 @@ func (l *List) beyond(y float32) float32 {
 	return max(-y, 0) - max(y-l.Size().Height, 0)
 }
 
-// drift keeps scrolling while a drag stays above or below the view.
-func (l *List) drift() {
+// autoScroll keeps scrolling while a drag stays above or below the view.
+func (l *List) autoScroll() {
 	const every = 50 * time.Millisecond
 	by := l.beyond(l.Selection.where.Y)
-	if l.drifting = l.Selection.dragging && by != 0; !l.drifting {
+	if l.autoScrolling = l.Selection.dragging && by != 0; !l.autoScrolling {
 		return
 	}
 	l.ScrollBy(by / 2)
-	l.reach(l.Selection.where)
-	l.later(every, l.drift)
+	l.extendSelection(l.Selection.where)
+	l.later(every, l.autoScroll)
 }
 
 // Unselect clears the text selection and reports whether there was one.
@@ -236,7 +236,7 @@ func (l *List) drawSelection() {
 }
 
 // mark adds a highlight rectangle.
-func (s *marking) mark(ink color.Color, x, y, width, height float32) {
+func (s *textSelection) mark(ink color.Color, x, y, width, height float32) {
 	n := len(s.layer.Objects)
 	if n == len(s.marks) {
 		s.marks = append(s.marks, canvas.NewRectangle(ink))

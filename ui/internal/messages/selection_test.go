@@ -196,7 +196,7 @@ func TestDraggingBeyondTheEdgeScrolls(t *testing.T) {
 	}
 	m.up()
 	top, then = l.Anchor, nil
-	l.drift()
+	l.autoScroll()
 	if then != nil || l.Anchor != top {
 		t.Error("it scrolls on after the button was let go")
 	}

@@ -19,11 +19,11 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// MaxSeveral is the maximum number of selected messages. It fits within present.MaxDrafts.
-const MaxSeveral = 50
+// MaxSelected is the maximum number of selected messages. It fits within present.MaxDrafts.
+const MaxSelected = 50
 
-// Several manages the selection of whole messages, and the action bar that replaces the header during it.
-type Several struct {
+// MultiSelect manages the selection of whole messages, and the action bar that replaces the header during it.
+type MultiSelect struct {
 	OnForward, OnDelete, OnSave func([]chat.Message)
 	OnTurn                      func() // called when selection mode starts or ends
 	OnFull                      func()
@@ -34,7 +34,7 @@ type Several struct {
 
 	list          *List
 	on, MayDelete bool
-	held          []chat.Message // the messages loaded in the list
+	loaded        []chat.Message // the messages loaded in the list
 	Messages      []chat.Message // the selection, oldest first; kept even if the list unloads them
 	last          string         // ID of the last clicked message
 	// byKeys keeps selection mode on even with an empty selection, so that no key reaches the composer.
@@ -42,12 +42,12 @@ type Several struct {
 	took   bool // the last click was consumed by selection
 }
 
-// NewSeveral returns an empty selection of the messages of list.
-func NewSeveral(list *List) *Several {
-	s := &Several{list: list}
+// NewMultiSelect returns an empty selection of the messages of list.
+func NewMultiSelect(list *List) *MultiSelect {
+	s := &MultiSelect{list: list}
 	s.Count = &kit.Paint{Place: func(size fyne.Size) []fyne.CanvasObject {
 		k, bold := &kit.Sketch{}, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
-		k.Word(kit.Tr(phrase.Selected, locale.Args{"Count": len(s.Messages)}), bold, 0, (size.Height-bold.Height())/2, size.Width)
+		k.Label(kit.Tr(phrase.Selected, locale.Args{"Count": len(s.Messages)}), bold, 0, (size.Height-bold.Height())/2, size.Width)
 		return k.Objects
 	}}
 	s.Count.ExtendBaseWidget(s.Count)
@@ -69,18 +69,18 @@ func NewSeveral(list *List) *Several {
 }
 
 // Active reports whether selection mode is on. s may be nil.
-func (s *Several) Active() bool { return s != nil && s.on }
+func (s *MultiSelect) Active() bool { return s != nil && s.on }
 
 // Has reports whether a message is selected.
-func (s *Several) Has(id string) bool { return present.IndexOf(s.Messages, id) >= 0 }
+func (s *MultiSelect) Has(id string) bool { return present.IndexOf(s.Messages, id) >= 0 }
 
 // Clear ends the selection.
-func (s *Several) Clear() {
+func (s *MultiSelect) Clear() {
 	s.byKeys = false
 	s.set(nil)
 }
 
-func (s *Several) set(messages []chat.Message) {
+func (s *MultiSelect) set(messages []chat.Message) {
 	was := s.Active()
 	if !was && len(messages) == 0 {
 		return
@@ -94,15 +94,15 @@ func (s *Several) set(messages []chat.Message) {
 	s.list.Unselect() // clears the text selection and redraws the checkboxes
 	if was != s.Active() {
 		s.list.Lit = ""
-		s.list.settle()
+		s.list.relayout()
 		s.OnTurn()
 	}
 	kit.SetEnabled(s.Remove, s.MayDelete && len(messages) > 0)
 }
 
-// Hold records the currently loaded messages and refreshes the selected messages from them.
-func (s *Several) Hold(held []chat.Message) {
-	s.held = held
+// SetLoaded records the currently loaded messages and refreshes the selected messages from them.
+func (s *MultiSelect) SetLoaded(held []chat.Message) {
+	s.loaded = held
 	now := slices.Clone(s.Messages)
 	for i := range now {
 		if j := present.IndexOf(held, now[i].ID); j >= 0 {
@@ -113,7 +113,7 @@ func (s *Several) Hold(held []chat.Message) {
 }
 
 // toggle selects or deselects a message.
-func (s *Several) toggle(id string) {
+func (s *MultiSelect) toggle(id string) {
 	if s.last = id; s.Has(id) {
 		s.set(slices.DeleteFunc(slices.Clone(s.Messages), func(m chat.Message) bool { return m.ID == id }))
 	} else {
@@ -122,14 +122,14 @@ func (s *Several) toggle(id string) {
 }
 
 // toggleLit handles the space bar by toggling the highlighted message.
-func (s *Several) toggleLit() {
+func (s *MultiSelect) toggleLit() {
 	s.byKeys = true
 	s.toggle(cmp.Or(s.list.Lit, s.last))
 }
 
 // add selects two messages and all between them.
-func (s *Several) add(from, to string) {
-	i, j := present.IndexOf(s.held, from), present.IndexOf(s.held, to)
+func (s *MultiSelect) add(from, to string) {
+	i, j := present.IndexOf(s.loaded, from), present.IndexOf(s.loaded, to)
 	if j < 0 {
 		return
 	}
@@ -137,12 +137,12 @@ func (s *Several) add(from, to string) {
 		i = j
 	}
 	all := slices.Clone(s.Messages)
-	for _, m := range s.held[min(i, j) : max(i, j)+1] {
+	for _, m := range s.loaded[min(i, j) : max(i, j)+1] {
 		if present.Spoken(&m) && !s.Has(m.ID) {
 			all = append(all, m)
 		}
 	}
-	if len(all) > MaxSeveral {
+	if len(all) > MaxSelected {
 		s.OnFull()
 		return
 	}
@@ -152,7 +152,7 @@ func (s *Several) add(from, to string) {
 
 // click applies a click to the message selection and reports whether it consumed the click. A click beside an
 // album's pictures applies to the whole album.
-func (s *Several) click(at fyne.Position, with fyne.KeyModifier) bool {
+func (s *MultiSelect) click(at fyne.Position, with fyne.KeyModifier) bool {
 	if s == nil {
 		return false
 	}
@@ -167,7 +167,7 @@ func (s *Several) click(at fyne.Position, with fyne.KeyModifier) bool {
 	}
 	first, last := ids[0], ids[len(ids)-1]
 	switch {
-	case with&kit.Shift != 0 && s.Active() && present.IndexOf(s.held, last) < present.IndexOf(s.held, s.last):
+	case with&kit.Shift != 0 && s.Active() && present.IndexOf(s.loaded, last) < present.IndexOf(s.loaded, s.last):
 		s.add(s.last, first)
 	case with&kit.Shift != 0 && s.Active():
 		s.add(s.last, last)
@@ -180,36 +180,36 @@ func (s *Several) click(at fyne.Position, with fyne.KeyModifier) bool {
 	return true
 }
 
-func (s *Several) hasAll(ids []string) bool {
+func (s *MultiSelect) hasAll(ids []string) bool {
 	return !slices.ContainsFunc(ids, func(id string) bool { return !s.Has(id) })
 }
 
 // step highlights the next or previous message, skipping system notices, and returns its ID. At either end
 // the highlight does not move.
-func (s *Several) step(by int) string {
+func (s *MultiSelect) step(by int) string {
 	l := s.list
 	if l.Lit == "" && s.Active() {
 		l.Lit = s.last
 	}
 	was := l.Lit
 	for from := was; l.Step(by) != "" && l.Lit != from; from = l.Lit {
-		if i := present.IndexOf(s.held, l.Lit); i >= 0 && present.Spoken(&s.held[i]) {
+		if i := present.IndexOf(s.loaded, l.Lit); i >= 0 && present.Spoken(&s.loaded[i]) {
 			return l.Lit
 		}
 	}
 	l.Lit = was
-	l.settle()
+	l.relayout()
 	return was
 }
 
 // Extend moves the highlight by one message and extends the selection to it.
-func (s *Several) Extend(by int) {
+func (s *MultiSelect) Extend(by int) {
 	from := s.list.Lit
 	s.add(from, s.step(by))
 }
 
 // key handles a key in selection mode and reports whether it was consumed.
-func (s *Several) key(name fyne.KeyName) bool {
+func (s *MultiSelect) key(name fyne.KeyName) bool {
 	switch {
 	case !s.Active():
 		return false
@@ -228,7 +228,7 @@ func (s *Several) key(name fyne.KeyName) bool {
 }
 
 // text returns the text to copy. If several messages are selected, each includes its author and time.
-func (s *Several) text() string {
+func (s *MultiSelect) text() string {
 	var said []string
 	for _, m := range s.Messages {
 		switch r := present.RowOf(kit.Lang(), &m); {
@@ -243,7 +243,7 @@ func (s *Several) text() string {
 }
 
 // marks returns the checkboxes for the visible messages and album pictures.
-func (s *Several) marks() []fyne.CanvasObject {
+func (s *MultiSelect) marks() []fyne.CanvasObject {
 	if !s.Active() {
 		return nil
 	}
@@ -277,7 +277,7 @@ func (s *Several) marks() []fyne.CanvasObject {
 
 // Items returns the forward, delete and select items of m's menu. If m is selected, they act on the whole
 // selection.
-func (s *Several) Items(m *chat.Message, room *chat.Room) (items []*fyne.MenuItem) {
+func (s *MultiSelect) Items(m *chat.Message, room *chat.Room) (items []*fyne.MenuItem) {
 	messages := []chat.Message{*m}
 	if s.Has(m.ID) {
 		messages = s.Messages

@@ -11,27 +11,27 @@ import (
 
 // Shape is the computed layout of a row at one list width.
 type Shape struct {
-	row    present.Row
-	open   bool           // a long message is expanded
-	words  []string       // text lines of a non-message row, such as a date
-	Whole  string         // the message's displayed text, before wrapping
-	Lines  []typeset.Line // the message's wrapped text
-	Size   float32        // font size
-	line   float32        // height of one text line
-	text   float32        // total height of Lines
-	blocks []area         // vertical ranges of code blocks, relative to the text
-	quoted []area         // likewise for quoted lines
-	Fold   string         // the expand or collapse label; "" for a short message
-	Height float32
-	Bubble fyne.Size     // size of the bubble, or of a notice's background
-	Top    fyne.Position // top left corner of the bubble
-	inline bool          // the time shares the last line of text
-	quote  float32       // height of the quote above the text, 0 = none
-	file   fyne.Size     // size of the attachment or pictures above the text
-	lift   float32       // gap above the attachment
-	filed  float32       // attachment height including gaps; 0 = none
-	Chips  []Chip        // the reactions
-	under  float32       // height of the reactions
+	row         present.Row
+	open        bool           // a long message is expanded
+	words       []string       // text lines of a non-message row, such as a date
+	Whole       string         // the message's displayed text, before wrapping
+	Lines       []typeset.Line // the message's wrapped text
+	Size        float32        // font size
+	line        float32        // height of one text line
+	text        float32        // total height of Lines
+	blocks      []area         // vertical ranges of code blocks, relative to the text
+	quoted      []area         // likewise for quoted lines
+	Fold        string         // the expand or collapse label; "" for a short message
+	Height      float32
+	Bubble      fyne.Size     // size of the bubble, or of a notice's background
+	Top         fyne.Position // top left corner of the bubble
+	inline      bool          // the time shares the last line of text
+	quote       float32       // height of the quote above the text, 0 = none
+	file        fyne.Size     // size of the attachment or pictures above the text
+	lift        float32       // gap above the attachment
+	fileHeight  float32       // attachment height including gaps; 0 = none
+	Chips       []Chip        // the reactions
+	chipsHeight float32       // height of the reactions
 
 	tiles    []tile  // the pictures
 	rim      float32 // bubble border around the pictures
@@ -136,7 +136,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 		widest = max(widest, end)
 	}
 	widest = max(widest, clock)
-	s.Bubble.Height = 2*kit.PadBubbleTop + s.filed + s.text + s.card + s.under
+	s.Bubble.Height = 2*kit.PadBubbleTop + s.fileHeight + s.text + s.card + s.chipsHeight
 	if s.Fold != "" {
 		s.Bubble.Height += m.body
 	}
@@ -203,7 +203,7 @@ func (s *Shape) textTop(m Metrics) float32 {
 	if s.quote > 0 {
 		y += s.quote + 4
 	}
-	return y + s.filed
+	return y + s.fileHeight
 }
 
 // onName reports whether a point in the row is on the author's name or verified mark.

@@ -19,28 +19,28 @@ const (
 	SpotFold
 	SpotFile
 	SpotDay
-	SpotFace
+	SpotAvatar
 	SpotName
 	SpotReaction
 	SpotNamedLink
-	SpotSpoiler // a spoiler that is still hidden
-	SpotOffer   // a cell of the quick reaction bar
-	SpotCopy    // the copy button of a code block
-	SpotCard    // a control of a card
+	SpotSpoiler       // a spoiler that is still hidden
+	SpotQuickReaction // a cell of the quick reaction bar
+	SpotCopy          // the copy button of a code block
+	SpotCard          // a control of a card
 )
 
 // SpotAt returns the clickable element at a point, with its row's index i (-1 if none) and top y. Depending
 // on the element, link is a URL, a reaction's emoji, or the ID of the message with the file.
 func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float32) {
-	if l.offer.has(at) {
-		return SpotOffer, l.offer.emoji(l.offer.cellAt(at.X - l.offer.root.Position().X)), l.Find(l.offer.key), 0
+	if l.hoverBar.has(at) {
+		return SpotQuickReaction, l.hoverBar.emoji(l.hoverBar.cellAt(at.X - l.hoverBar.root.Position().X)), l.Find(l.hoverBar.key), 0
 	}
 	if l.plate.has(at) {
-		return SpotFace, "", l.plate.row, l.Offset
+		return SpotAvatar, "", l.plate.row, l.Offset
 	}
 	for i, y = l.Anchor, l.Offset; i < l.Anchor+len(l.Views); i, y = i+1, y+l.Height(i) {
-		if l.hasFace(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.faceTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
-			return SpotFace, "", i, y
+		if l.hasAvatar(i, l.Last) && inside(at, fyne.NewPos(kit.PadEdge, l.avatarTop(i, y)), fyne.NewSquareSize(kit.SizeAvatar)) {
+			return SpotAvatar, "", i, y
 		}
 	}
 	i, y = l.rowAt(at.Y)

@@ -33,7 +33,7 @@ func (l *List) Step(by int) string {
 			return l.Lit // stay on the first message
 		}
 		if i >= len(l.Rows) {
-			l.Unlight()
+			l.ClearHighlight()
 			return ""
 		}
 		if stops, at = stopsOf(&l.Rows[i]), 0; by < 0 {
@@ -69,7 +69,7 @@ func (l *List) reveal(i int) {
 	case y > room:
 		l.ScrollBy(room - y)
 	default:
-		l.settle()
+		l.relayout()
 	}
 }
 

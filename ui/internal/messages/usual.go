@@ -16,68 +16,70 @@ import (
 // of a message's menu. Its last cell opens the full emoji picker.
 
 const (
-	usualCell  float32 = 28
-	usualPad   float32 = 3 // around the cells
-	usualEmoji float32 = 17
-	usualCells         = len(present.UsualReactions) + 1
+	reactionCell  float32 = 28
+	reactionPad   float32 = 3 // around the cells
+	reactionEmoji float32 = 17
+	reactionCells         = len(present.UsualReactions) + 1
 )
 
-// usualBar lays out and draws the cells of the quick reaction bar.
-type usualBar struct {
+// reactionBar lays out and draws the cells of the quick reaction bar.
+type reactionBar struct {
 	cells int
 	under int // the cell under the pointer, or -1
 }
 
-func (b usualBar) size() fyne.Size {
-	return fyne.NewSize(float32(b.cells)*usualCell+2*usualPad, usualCell+2*usualPad)
+func (b reactionBar) size() fyne.Size {
+	return fyne.NewSize(float32(b.cells)*reactionCell+2*reactionPad, reactionCell+2*reactionPad)
 }
 
 // cellAt returns the index of the cell nearest to x.
-func (b usualBar) cellAt(x float32) int { return min(max(int((x-usualPad)/usualCell), 0), b.cells-1) }
+func (b reactionBar) cellAt(x float32) int {
+	return min(max(int((x-reactionPad)/reactionCell), 0), b.cells-1)
+}
 
 // emoji returns a cell's emoji, or "" for the last cell, which opens the picker.
-func (b usualBar) emoji(cell int) string {
+func (b reactionBar) emoji(cell int) string {
 	if cell == b.cells-1 {
 		return ""
 	}
 	return present.UsualReactions[cell]
 }
 
-func (b usualBar) draw(k *kit.Sketch) {
+func (b reactionBar) draw(k *kit.Sketch) {
 	for i := range b.cells {
-		x := usualPad + float32(i)*usualCell
+		x := reactionPad + float32(i)*reactionCell
 		if i == b.under {
-			k.Add(canvas.NewCircle(theme.Color(theme.ColorNamePressed)), x, usualPad, usualCell, usualCell)
+			k.Add(canvas.NewCircle(theme.Color(theme.ColorNamePressed)), x, reactionPad, reactionCell, reactionCell)
 		}
-		k.Emoji(cmp.Or(b.emoji(i), "+"), usualEmoji, x+usualCell/2, usualPad+usualCell/2)
+		k.Emoji(cmp.Or(b.emoji(i), "+"), reactionEmoji, x+reactionCell/2, reactionPad+reactionCell/2)
 	}
 }
 
-// offer is the quick reaction bar beside the hovered message. It appears only once the pointer is on the
+// hoverBar is the quick reaction bar beside the hovered message. It appears only once the pointer is on the
 // bubble, so that a click beside a bubble does not react by accident. It stays while the pointer is in that
 // row.
-type offer struct {
-	usualBar
+type hoverBar struct {
+	reactionBar
 	root *fyne.Container
 	key  string // key of the hovered row; "" while the bar is hidden
 }
 
 // has reports whether the bar is visible and contains the given point of the list.
-func (o *offer) has(at fyne.Position) bool {
+func (o *hoverBar) has(at fyne.Position) bool {
 	return o.key != "" && inside(at, o.root.Position(), o.size())
 }
 
-func (o *offer) hide() {
+func (o *hoverBar) hide() {
 	if o.key != "" {
 		o.key = ""
 		o.root.Hide()
 	}
 }
 
-// offerAt shows, updates or hides the reaction bar for the given pointer position.
-func (l *List) offerAt(at fyne.Position) {
+// updateHoverBar shows, updates or hides the reaction bar for the given pointer position.
+func (l *List) updateHoverBar(at fyne.Position) {
 	const gap = 4
-	o, view := &l.offer, l.Size()
+	o, view := &l.hoverBar, l.Size()
 	was := *o
 	if o.has(at) {
 		o.under = o.cellAt(at.X - o.root.Position().X)
@@ -96,7 +98,7 @@ func (l *List) offerAt(at fyne.Position) {
 		if s.row.Mine {
 			free = s.Top.X
 		}
-		o.key, o.under, o.cells = s.row.Key, -1, min(max(int((free-gap-2*usualPad)/usualCell), 2), usualCells)
+		o.key, o.under, o.cells = s.row.Key, -1, min(max(int((free-gap-2*reactionPad)/reactionCell), 2), reactionCells)
 		to := fyne.NewPos(s.Top.X+s.Bubble.Width+gap, max(min(y+s.Height, view.Height)-o.size().Height, 0))
 		if s.row.Mine {
 			to.X = s.Top.X - gap - o.size().Width
@@ -116,16 +118,16 @@ func (l *List) offerAt(at fyne.Position) {
 	l.Bar.Refresh() // triggers a repaint
 }
 
-// UsualItem is the quick reaction bar as a menu item.
-type UsualItem struct {
+// QuickReactions is the quick reaction bar as a menu item.
+type QuickReactions struct {
 	kit.Paint
-	bar    usualBar
+	bar    reactionBar
 	choose func(emoji string)
 }
 
-// NewUsualItem returns a bar that calls choose with the clicked emoji, or with "" to request the full picker.
-func NewUsualItem(choose func(emoji string)) *UsualItem {
-	u := &UsualItem{bar: usualBar{cells: usualCells, under: -1}, choose: choose}
+// NewQuickReactions returns a bar that calls choose with the clicked emoji, or with "" to request the full picker.
+func NewQuickReactions(choose func(emoji string)) *QuickReactions {
+	u := &QuickReactions{bar: reactionBar{cells: reactionCells, under: -1}, choose: choose}
 	u.Min = u.bar.size()
 	u.Place = func(fyne.Size) []fyne.CanvasObject {
 		k := &kit.Sketch{}
@@ -137,18 +139,20 @@ func NewUsualItem(choose func(emoji string)) *UsualItem {
 }
 
 // Tapped implements fyne.Tappable.
-func (u *UsualItem) Tapped(e *fyne.PointEvent) { u.choose(u.bar.emoji(u.bar.cellAt(e.Position.X))) }
+func (u *QuickReactions) Tapped(e *fyne.PointEvent) {
+	u.choose(u.bar.emoji(u.bar.cellAt(e.Position.X)))
+}
 
 // MouseIn implements desktop.Hoverable.
-func (u *UsualItem) MouseIn(e *desktop.MouseEvent) { u.MouseMoved(e) }
+func (u *QuickReactions) MouseIn(e *desktop.MouseEvent) { u.MouseMoved(e) }
 
 // MouseMoved implements desktop.Hoverable.
-func (u *UsualItem) MouseMoved(e *desktop.MouseEvent) { u.point(u.bar.cellAt(e.Position.X)) }
+func (u *QuickReactions) MouseMoved(e *desktop.MouseEvent) { u.point(u.bar.cellAt(e.Position.X)) }
 
 // MouseOut implements desktop.Hoverable.
-func (u *UsualItem) MouseOut() { u.point(-1) }
+func (u *QuickReactions) MouseOut() { u.point(-1) }
 
-func (u *UsualItem) point(cell int) {
+func (u *QuickReactions) point(cell int) {
 	if cell != u.bar.under {
 		u.bar.under = cell
 		u.Refresh()

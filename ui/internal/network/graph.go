@@ -51,8 +51,8 @@ func scaleOf(n int) graphScale {
 	return s
 }
 
-// seat is the position of a member in the graph.
-type seat struct {
+// vertex is the position of a member in the graph.
+type vertex struct {
 	face  fyne.Position // centre of the circle
 	words fyne.Position // top centre of the label
 	box   rect
@@ -64,9 +64,9 @@ func (r rect) touches(o rect) bool {
 	return r.x < o.x+o.w && o.x < r.x+r.w && r.y < o.y+o.h && o.y < r.y+r.h
 }
 
-// seats places n members (1 to maxGraph) on an ellipse, starting at the top; two members are placed side by
+// placeVertices places n members (1 to maxGraph) on an ellipse, starting at the top; two members are placed side by
 // side. The ellipse fits width and the scale's height. Labels go outside the ellipse, clear of the edges.
-func seats(n int, width float32) []seat {
+func placeVertices(n int, width float32) []vertex {
 	s := scaleOf(n)
 	middle := fyne.NewPos(width/2, s.height/2)
 	rx, ry := (min(width, 620)-s.box.Width)/2, (s.height-s.box.Height)/2
@@ -78,13 +78,13 @@ func seats(n int, width float32) []seat {
 	if n == 1 {
 		rx, ry = 0, 0
 	}
-	out := make([]seat, n)
+	out := make([]vertex, n)
 	wordsHeight := s.box.Height - s.face
 	for i := range out {
 		sin, cos := math.Sincos(first + 2*math.Pi*float64(i)/float64(n))
 		centre := middle.AddXY(rx*float32(cos), ry*float32(sin))
 		b := rect{centre.X - s.box.Width/2, centre.Y - s.box.Height/2, s.box.Width, s.box.Height}
-		out[i] = seat{face: fyne.NewPos(centre.X, b.y+s.face/2), words: fyne.NewPos(centre.X, b.y+s.face), box: b}
+		out[i] = vertex{face: fyne.NewPos(centre.X, b.y+s.face/2), words: fyne.NewPos(centre.X, b.y+s.face), box: b}
 		if n > 2 && sin < -1e-3 {
 			out[i].face.Y, out[i].words.Y = b.y+wordsHeight+s.face/2, b.y
 		}
@@ -95,7 +95,7 @@ func seats(n int, width float32) []seat {
 // fits reports whether the graph fits a card of the given width without members overlapping.
 func fits(n *netview.State, width float32) bool {
 	const pad = 28 // the card's total side padding
-	at := seats(len(drawn(n)), width-pad)
+	at := placeVertices(len(drawn(n)), width-pad)
 	for i := range at {
 		for j := range i {
 			if at[i].box.touches(at[j].box) {
@@ -106,8 +106,8 @@ func fits(n *netview.State, width float32) bool {
 	return true
 }
 
-// tie is an edge of the graph: a connection between two members, given by index.
-type tie struct {
+// edge is an edge of the graph: a connection between two members, given by index.
+type edge struct {
 	from, to int
 	label    string // round-trip time; "" = not measured
 	relayed  bool
@@ -117,7 +117,7 @@ type tie struct {
 
 // labelPlaces returns for each edge a label centre on the edge that overlaps no member or other label. The
 // position is NaN if there is no label or no free spot.
-func labelPlaces(ties []tie, at []seat, sizes []fyne.Size) []fyne.Position {
+func labelPlaces(ties []edge, at []vertex, sizes []fyne.Size) []fyne.Position {
 	places := make([]fyne.Position, len(ties))
 	taken := make([]rect, 0, len(at)+len(ties))
 	for i := range at {
@@ -168,21 +168,21 @@ func dashes(a, b fyne.Position, piece, gap float32) [][2]fyne.Position {
 // drawn returns the members that the graph shows.
 func drawn(n *netview.State) []netview.Member { return n.Members[:min(len(n.Members), maxGraph)] }
 
-// tiesOf returns the links between members that the graph shows.
-func tiesOf(n *netview.State) []tie {
+// edgesOf returns the links between members that the graph shows.
+func edgesOf(n *netview.State) []edge {
 	place := make(map[string]int)
 	members := drawn(n)
 	for i := range members {
 		place[members[i].Name] = i
 	}
-	var ties []tie
+	var ties []edge
 	for _, l := range n.Links {
 		from, ok := place[l.A]
 		to, found := place[l.B]
 		if !ok || !found || from == to {
 			continue
 		}
-		t := tie{from: from, to: to, relayed: l.Relayed, steady: members[from].Online() && members[to].Online()}
+		t := edge{from: from, to: to, relayed: l.Relayed, steady: members[from].Online() && members[to].Online()}
 		t.faint = len(members) > fewMembers && !members[from].Self && !members[to].Self
 		if l.RTT > 0 && !t.faint {
 			t.label = netview.RoundTrip(kit.Lang(), l.RTT)
@@ -194,15 +194,15 @@ func tiesOf(n *netview.State) []tie {
 
 // drawGraph draws the connection graph at (x, s.Y) and advances s.Y.
 func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
-	members, ties := drawn(n), tiesOf(n)
+	members, ties := drawn(n), edgesOf(n)
 	if len(members) == 0 {
 		return
 	}
-	at, scale := seats(len(members), width), scaleOf(len(members))
+	at, scale := placeVertices(len(members), width), scaleOf(len(members))
 	var g kit.Sketch
 	sizes := make([]fyne.Size, len(ties))
 	small := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
-	slices.SortStableFunc(ties, func(a, b tie) int { // faint lines are drawn first
+	slices.SortStableFunc(ties, func(a, b edge) int { // faint lines are drawn first
 		switch {
 		case a.faint == b.faint:
 			return 0
@@ -212,7 +212,7 @@ func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 		return 1
 	})
 	for i, t := range ties {
-		drawTie(&g, &t, at[t.from].face, at[t.to].face, scale.thick)
+		drawEdge(&g, &t, at[t.from].face, at[t.to].face, scale.thick)
 		m := small.Text(t.label).MinSize()
 		sizes[i] = fyne.NewSize(m.Width+8, m.Height)
 	}
@@ -223,7 +223,7 @@ func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 		ground := canvas.NewRectangle(theme.Color(kit.ColorBubble))
 		ground.CornerRadius = 4
 		g.Add(ground, p.X-sizes[i].Width/2, p.Y-sizes[i].Height/2, sizes[i].Width, sizes[i].Height)
-		g.Word(ties[i].label, small, p.X-sizes[i].Width/2+4, p.Y-sizes[i].Height/2, sizes[i].Width)
+		g.Label(ties[i].label, small, p.X-sizes[i].Width/2+4, p.Y-sizes[i].Height/2, sizes[i].Width)
 	}
 	for i := range members {
 		drawMember(&g, &members[i], at[i], scale)
@@ -235,8 +235,8 @@ func drawGraph(s *kit.Sketch, n *netview.State, x, width float32) {
 	s.Y += scale.height
 }
 
-// drawTie draws an edge, dashed if the connection is relayed.
-func drawTie(s *kit.Sketch, t *tie, a, b fyne.Position, thick float32) {
+// drawEdge draws an edge, dashed if the connection is relayed.
+func drawEdge(s *kit.Sketch, t *edge, a, b fyne.Position, thick float32) {
 	c := theme.Color(kit.ColorOffline)
 	switch {
 	case t.faint:
@@ -262,7 +262,7 @@ func faded(c color.Color) color.Color {
 }
 
 // drawMember draws a member's avatar, presence dot and label, with a crown for the leader.
-func drawMember(s *kit.Sketch, m *netview.Member, at seat, scale graphScale) {
+func drawMember(s *kit.Sketch, m *netview.Member, at vertex, scale graphScale) {
 	half := scale.face / 2
 	x, y := at.face.X-half, at.face.Y-half
 	ground := theme.Color(kit.ColorBubble)

@@ -11,18 +11,18 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Line shows a connection problem as a coloured dot and a text. It is hidden while there is nothing to
+// StatusLine shows a connection problem as a coloured dot and a text. It is hidden while there is nothing to
 // report.
-type Line struct {
+type StatusLine struct {
 	Root fyne.CanvasObject
-	dot  *kit.Ground
+	dot  *kit.Background
 	Text *widget.RichText
 	last string
 }
 
-// NewLine returns a line that is hidden.
-func NewLine() *Line {
-	n := &Line{dot: kit.NewGround(kit.ColorOffline, 4), Text: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, false)}
+// NewStatusLine returns a line that is hidden.
+func NewStatusLine() *StatusLine {
+	n := &StatusLine{dot: kit.NewBackground(kit.ColorOffline, 4), Text: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, false)}
 	dot := container.New(layout.NewGridWrapLayout(fyne.NewSize(8, 8)), n.dot)
 	n.Root = kit.Column(0, widget.NewSeparator(), kit.Padded(2, 2, kit.PadEdge, 4, container.NewBorder(nil, nil, container.NewCenter(dot), nil, n.Text)))
 	n.Root.Hide()
@@ -30,7 +30,7 @@ func NewLine() *Line {
 }
 
 // Set updates the line from s and reports whether it changed.
-func (n *Line) Set(s *present.Snapshot) bool {
+func (n *StatusLine) Set(s *present.Snapshot) bool {
 	text, tone := present.ConnectionText(kit.Lang(), &s.View, &s.Link)
 	dot := ColorOf(tone)
 	if text == n.last && n.dot.Name == dot {

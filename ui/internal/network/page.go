@@ -50,15 +50,15 @@ func NewPage() *Page {
 	back := kit.NewIconButton(kit.Tr(phrase.Close), theme.NavigateBackIcon(), func() { p.OnClose() })
 	high := canvas.NewRectangle(color.Transparent)
 	high.SetMinSize(fyne.NewSize(0, 52))
-	head := container.NewStack(kit.NewGround(theme.ColorNameHeaderBackground, 0),
+	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil,
 			kit.Padded(5, 4, 8, 8, container.NewStack(high, container.NewBorder(nil, nil, container.NewCenter(back), nil,
 				container.NewVBox(layout.NewSpacer(), p.title, layout.NewSpacer()))))))
-	p.Details = kit.NewButton(kit.Tr(phrase.Details), theme.MenuExpandIcon(), p.turn)
+	p.Details = kit.NewButton(kit.Tr(phrase.Details), theme.MenuExpandIcon(), p.toggleDetails)
 	p.Details.Importance = widget.LowImportance
 	p.board = kit.NewBoard(func(s *kit.Sketch) { p.draw(s, time.Now()) })
 	p.Scroll = kit.NewScroll(p.board)
-	p.root = container.New(pageLayout{p.board}, kit.NewGround(theme.ColorNameBackground, 0), head, p.Scroll)
+	p.root = container.New(pageLayout{p.board}, kit.NewBackground(theme.ColorNameBackground, 0), head, p.Scroll)
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -80,8 +80,8 @@ func (p *Page) SetDelivery(text string) {
 	}
 }
 
-// turn shows the details, or hides them.
-func (p *Page) turn() {
+// toggleDetails shows the details, or hides them.
+func (p *Page) toggleDetails() {
 	icon := theme.MenuExpandIcon()
 	if p.detailed = !p.detailed; p.detailed {
 		icon = theme.MenuDropDownIcon()
@@ -119,7 +119,7 @@ func (p *Page) TypedKey(e *fyne.KeyEvent) {
 	case fyne.KeyEscape:
 		p.OnClose()
 	case fyne.KeyReturn, fyne.KeyEnter:
-		p.turn()
+		p.toggleDetails()
 	case fyne.KeyUp:
 		by(-step)
 	case fyne.KeyDown:
@@ -218,8 +218,8 @@ func drawPeople(s *kit.Sketch, n *netview.State, x, width float32) {
 		for i := range row {
 			m, left := &row[i], x+float32(i)*across
 			s.Add(kit.Dot(theme.Color(presenceColor(m)), m.Online()), left, s.Y+(name.Height()-mark)/2, mark, mark)
-			s.Word(markup.VisibleLine(m.Title), name, left+mark+gap, s.Y, across-mark-2*gap)
-			s.Word(m.Presence(), below, left+mark+gap, s.Y+name.Height(), across-mark-2*gap)
+			s.Label(markup.VisibleLine(m.Title), name, left+mark+gap, s.Y, across-mark-2*gap)
+			s.Label(m.Presence(), below, left+mark+gap, s.Y+name.Height(), across-mark-2*gap)
 		}
 		s.Y += name.Height() + below.Height() + gap
 	}
@@ -250,7 +250,7 @@ func drawDetails(s *kit.Sketch, n *netview.State, now time.Time, x, width float3
 		}
 	})
 	s.Y += 12
-	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawTurns(s, n, now, x, width) })
+	s.Card(kit.ColorBubble, x, width, func(x, width float32) { drawTimeline(s, n, now, x, width) })
 }
 
 // drawBeside draws two cards side by side, equally high.
@@ -278,7 +278,7 @@ func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 		s.Y += small.Height()
 	}
 	var shown []legend
-	for _, t := range tiesOf(n) {
+	for _, t := range edgesOf(n) {
 		l := legend{t, phrase.Direct}
 		if t.relayed {
 			l.text = phrase.Relayed
@@ -292,16 +292,16 @@ func drawGraphCard(s *kit.Sketch, n *netview.State, x, width float32) {
 	}
 	s.Y += 10
 	for _, l := range shown {
-		l.tie.steady, l.tie.faint = true, false
-		drawTie(s, &l.tie, fyne.NewPos(x, s.Y+small.Height()/2), fyne.NewPos(x+26, s.Y+small.Height()/2), 2)
-		x += 32 + s.Word(kit.Tr(l.text), small, x+32, s.Y, width) + 18
+		l.edge.steady, l.edge.faint = true, false
+		drawEdge(s, &l.edge, fyne.NewPos(x, s.Y+small.Height()/2), fyne.NewPos(x+26, s.Y+small.Height()/2), 2)
+		x += 32 + s.Label(kit.Tr(l.text), small, x+32, s.Y, width) + 18
 	}
 	s.Y += small.Height()
 }
 
 // legend is an entry of the graph's legend.
 type legend struct {
-	tie  tie
+	edge edge
 	text string
 }
 
@@ -348,12 +348,12 @@ func drawMemberTable(s *kit.Sketch, n *netview.State, x, width float32) {
 			if c.Figures {
 				shift = room - typeset.TextWidth(words, k.Size, fyne.TextStyle{Bold: k.Bold})
 			}
-			s.Word(words, k, at+shift, y, room+1)
+			s.Label(words, k, at+shift, y, room+1)
 			at += columnWidth(c)
 		}
 	}
 	title := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorMuted}
-	s.Word(kit.Tr(phrase.Member), title, x, s.Y, name-gap)
+	s.Label(kit.Tr(phrase.Member), title, x, s.Y, name-gap)
 	cells(func(c *netview.Column) (string, kit.Ink) { return c.Title, title }, s.Y)
 	s.Y += title.Height() + 4
 	k := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}
@@ -404,11 +404,11 @@ func drawMemberName(s *kit.Sketch, m *netview.Member, x, y, width float32) {
 		s.Add(crown(), left, y+(k.Height()-10)/2, 14, 10)
 		left, room = left+19, room-19
 	}
-	s.Word(markup.VisibleLine(m.Title), k, left, y, room)
+	s.Label(markup.VisibleLine(m.Title), k, left, y, room)
 }
 
-// drawTurns draws a timeline of leader and epoch changes, newest first.
-func drawTurns(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
+// drawTimeline draws a timeline of leader and epoch changes, newest first.
+func drawTimeline(s *kit.Sketch, n *netview.State, now time.Time, x, width float32) {
 	turns := n.Status.Turns
 	const mark, gap = 9, 10
 	k, muted := kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameForeground}, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}
@@ -436,7 +436,7 @@ func drawTurns(s *kit.Sketch, n *netview.State, now time.Time, x, width float32)
 		if above {
 			s.Prose(netview.TurnTime(t.Time, now), muted, words, x+width-words)
 		} else {
-			s.Word(netview.TurnTime(t.Time, now), muted, x, s.Y, clock-gap)
+			s.Label(netview.TurnTime(t.Time, now), muted, x, s.Y, clock-gap)
 		}
 		s.Prose(n.TurnText(&t), k, words, x+width-words)
 		s.Y += 8

@@ -21,7 +21,7 @@ func TestMembersOfTheGraphDoNotOverlap(t *testing.T) {
 	test.NewTempApp(t)
 	for n := 1; n <= maxGraph; n++ {
 		for _, width := range []float32{390, 430, 500, 700, 1000} {
-			at, s := seats(n, width), scaleOf(n)
+			at, s := placeVertices(n, width), scaleOf(n)
 			if len(at) != n {
 				t.Fatalf("%d places for %d members", len(at), n)
 			}
@@ -45,11 +45,11 @@ func TestMembersOfTheGraphDoNotOverlap(t *testing.T) {
 func TestRoundTripsTouchNeitherMembersNorEachOther(t *testing.T) {
 	test.NewTempApp(t)
 	for n := 2; n <= maxGraph; n++ {
-		at := seats(n, 560)
-		var ties []tie
+		at := placeVertices(n, 560)
+		var ties []edge
 		for i := range n {
 			for j := range i {
-				ties = append(ties, tie{from: j, to: i, label: "12 ms"})
+				ties = append(ties, edge{from: j, to: i, label: "12 ms"})
 			}
 		}
 		sizes := slices.Repeat([]fyne.Size{{Width: 42, Height: 15}}, len(ties))

@@ -23,35 +23,35 @@ import (
 type code struct {
 	link string // "" while none is shown
 
-	root    *fyne.Container
-	picture *kit.QrPicture
-	square  *kit.Tappable
-	cover   *kit.Button // shown instead of the QR code
-	trouble *kit.Remark
-	address fyne.CanvasObject
-	typed   *widget.RichText
-	copier  *kit.Button
-	wall    *wall
+	root       *fyne.Container
+	picture    *kit.QrPicture
+	square     *kit.Tappable
+	cover      *kit.Button // shown instead of the QR code
+	trouble    *kit.Remark
+	address    fyne.CanvasObject
+	typed      *widget.RichText
+	copier     *kit.Button
+	fullscreen *fullscreenCode
 }
 
 func newCode(h *sheets.Host, title string) *code {
 	c := &code{
 		picture: kit.NewQRPicture(), square: &kit.Tappable{}, cover: kit.NewButton("", theme.VisibilityIcon(), nil), trouble: kit.NewRemark(),
-		typed: kit.Mono(""), wall: newWall(h.Win.Canvas(), markup.VisibleLine(title)),
+		typed: kit.Mono(""), fullscreen: newFullscreenCode(h.Win.Canvas(), markup.VisibleLine(title)),
 	}
-	c.square.OnTap = c.wall.open
+	c.square.OnTap = c.fullscreen.open
 	c.square.Place = func(size fyne.Size) []fyne.CanvasObject {
 		return []fyne.CanvasObject{kit.Put(c.picture.Raster, 0, 0, size.Width, size.Height)}
 	}
 	c.square.ExtendBaseWidget(c.square)
 	c.cover.Importance = widget.HighImportance
-	c.root = container.NewGridWrap(c.square.Min, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), container.NewCenter(c.cover), c.square))
+	c.root = container.NewGridWrap(c.square.Min, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewCenter(c.cover), c.square))
 	c.copier = kit.NewIconButton(kit.Tr(phrase.PhonesCopy), theme.ContentCopyIcon(), func() {
 		h.App.Clipboard().SetContent(c.link)
 		c.copier.SetIcon(theme.ConfirmIcon())
 	})
-	enlarge := kit.NewIconButton(kit.Tr(phrase.PhonesEnlarge), theme.ViewFullScreenIcon(), c.wall.open)
-	c.address = kit.Padded(0, 0, 8, 0, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10),
+	enlarge := kit.NewIconButton(kit.Tr(phrase.PhonesEnlarge), theme.ViewFullScreenIcon(), c.fullscreen.open)
+	c.address = kit.Padded(0, 0, 8, 0, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10),
 		container.NewBorder(nil, nil, nil, container.NewCenter(kit.Column(0, c.copier, enlarge)), c.typed)))
 	return c
 }
@@ -71,19 +71,19 @@ func (c *code) set(link, reason, cover string) {
 	if link != c.link {
 		c.link = link
 		c.picture.SetExact(link)
-		c.wall.set(link)
+		c.fullscreen.set(link)
 		c.copier.SetIcon(theme.ContentCopyIcon())
 		kit.SetParagraph(c.typed, strings.Join(poster.Typed(link), "\n"))
 	}
-	c.trouble.Say(reason, true)
+	c.trouble.Set(reason, true)
 	c.cover.SetText(cover)
 	kit.SetVisible(c.cover, cover != "")
 	kit.SetVisible(c.square, link != "")
 	kit.SetVisible(c.address, link != "")
 }
 
-// wall is a full-window QR code, for use with a projector. A click or a key closes it.
-type wall struct {
+// fullscreenCode is a full-window QR code, for use with a projector. A click or a key closes it.
+type fullscreenCode struct {
 	kit.Tappable
 	canvas  fyne.Canvas
 	title   string
@@ -94,14 +94,14 @@ type wall struct {
 	below   func(*fyne.KeyEvent) // the key handler to restore on close
 }
 
-func newWall(c fyne.Canvas, title string) *wall {
-	w := &wall{canvas: c, title: title, picture: kit.NewQRPicture()}
+func newFullscreenCode(c fyne.Canvas, title string) *fullscreenCode {
+	w := &fullscreenCode{canvas: c, title: title, picture: kit.NewQRPicture()}
 	w.OnTap, w.Place = w.close, w.draw
 	w.ExtendBaseWidget(w)
 	return w
 }
 
-func (w *wall) set(link string) {
+func (w *fullscreenCode) set(link string) {
 	if w.link = link; link == "" {
 		w.close()
 	}
@@ -109,21 +109,21 @@ func (w *wall) set(link string) {
 	w.Refresh()
 }
 
-func (w *wall) setWaiting(n int) {
+func (w *fullscreenCode) setWaiting(n int) {
 	if n != w.waiting {
 		w.waiting = n
 		w.Refresh()
 	}
 }
 
-func (w *wall) open() {
+func (w *fullscreenCode) open() {
 	w.shown, w.below = true, w.canvas.OnTypedKey()
 	w.Resize(w.canvas.Size())
 	w.canvas.Overlays().Add(w)
 	w.canvas.SetOnTypedKey(func(*fyne.KeyEvent) { w.close() })
 }
 
-func (w *wall) close() {
+func (w *fullscreenCode) close() {
 	if w.shown {
 		w.shown = false
 		w.canvas.Overlays().Remove(w)
@@ -132,7 +132,7 @@ func (w *wall) close() {
 }
 
 // draw draws black on white in every theme. The text scales with the window.
-func (w *wall) draw(size fyne.Size) []fyne.CanvasObject {
+func (w *fullscreenCode) draw(size fyne.Size) []fyne.CanvasObject {
 	if size.IsZero() {
 		return nil
 	}

@@ -71,12 +71,12 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 	if at.Port() != "" { // an address behind a proxy has no port
 		firewall = kit.Tr(phrase.PhonesFirewall, locale.Args{"Port": at.Port()})
 	}
-	n.firewall.Say(firewall, false)
+	n.firewall.Set(firewall, false)
 	about, act := phrase.InstallersAbout, phrase.InstallersOffer
 	if n.folder != "" {
 		about, act = phrase.InstallersAt, phrase.InstallersEnd
 	}
-	n.installers.Say(kit.Tr(about, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(n.folder)), "Address": at.Scheme + "://" + at.Host + "/"}), false)
+	n.installers.Set(kit.Tr(about, locale.Args{"Folder": markup.VisibleLine(kit.ToHome(n.folder)), "Address": at.Scheme + "://" + at.Host + "/"}), false)
 	n.offering.SetText(kit.Tr(act))
 	return link
 }
@@ -96,7 +96,7 @@ func (n *network) offer(folder string) {
 	present.Fetch(n.dialogs.Calls, func(ctx context.Context) ([]string, error) { return n.dialogs.Node.OfferInstallers(ctx, folder) }, func(names []string, err error) {
 		n.sheet.Notice.Hide()
 		if n.sheet.Fail(err); err == nil && folder != "" && len(names) == 0 {
-			n.sheet.Notice.Say(kit.Tr(phrase.InstallersNone), "")
+			n.sheet.Notice.Info(kit.Tr(phrase.InstallersNone), "")
 		}
 		n.dialogs.MembersChanged()
 	})

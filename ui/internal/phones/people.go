@@ -105,7 +105,7 @@ func (p *people) askAbout(id string) {
 		p.dialogs.OnWaiting(room, room.Newcomers[i])
 		return
 	}
-	p.sheet.Notice.Say(kit.Tr(phrase.WebCodeAsk), "")
+	p.sheet.Notice.Info(kit.Tr(phrase.WebCodeAsk), "")
 }
 
 func (p *people) summary(came, online, waiting int) string {

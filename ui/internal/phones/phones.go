@@ -83,7 +83,7 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 
 // ShowMine opens the dialog for using all of the user's conversations on a phone. No code is created or shown
 // until the user clicks.
-func (d *Dialogs) ShowMine() { d.show(kit.Tr(phrase.MyPhoneUse), chat.Room{}).look() }
+func (d *Dialogs) ShowMine() { d.show(kit.Tr(phrase.MyPhoneUse), chat.Room{}).reload() }
 
 // view is the phone access dialog for one room, or for all of the user's conversations (mine). If there are
 // several addresses, it shows the newest one's code and lists the people of all.
@@ -97,7 +97,7 @@ type view struct {
 	opened    bool                // OpenPhones succeeded, so the code may be shown
 	opening   bool
 	lost      bool                      // the node was unreachable at the last read, so the code may not work
-	look      func()                    // reloads the addresses
+	reload    func()                    // reloads the addresses
 	paper     struct{ id, link string } // the code as it was first shown, or last printed
 	window    fyne.Size                 // the window size of the current layout
 
@@ -164,7 +164,7 @@ func (v *view) follow() {
 		addresses []chat.PhoneAddress
 		err       error
 	}
-	v.look = sheets.Follow(v.dialogs.Host, v.Sheet, func(ctx context.Context) (result, error) {
+	v.reload = sheets.Follow(v.dialogs.Host, v.Sheet, func(ctx context.Context) (result, error) {
 		addresses, err := v.read(ctx)
 		return result{addresses, err}, nil
 	}, func(now result) {
@@ -214,7 +214,7 @@ func (v *view) open(life time.Duration) {
 		}
 		v.Fail(err)
 		v.draw()
-		v.look()
+		v.reload()
 	})
 }
 
@@ -257,9 +257,9 @@ func (v *view) draw() {
 		v.code.show(link, v.moved(a, link))
 	}
 	if room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID); slices.Contains(room.Rules, chat.RuleAsk) {
-		v.access.Say(kit.Tr(phrase.WebCodeAsk), false)
+		v.access.Set(kit.Tr(phrase.WebCodeAsk), false)
 	} else if !v.mine {
-		v.access.Say(kit.Tr(phrase.WebCodeOpen), false)
+		v.access.Set(kit.Tr(phrase.WebCodeOpen), false)
 	}
 	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))
 	kit.SetVisible(v.limit, a.ID != "")
@@ -267,7 +267,7 @@ func (v *view) draw() {
 	if v.Action != nil {
 		kit.SetEnabled(v.Action, v.code.link != "")
 	}
-	v.code.wall.setWaiting(v.people.set(v.addresses))
+	v.code.fullscreen.setWaiting(v.people.set(v.addresses))
 	v.fit()
 }
 
@@ -311,7 +311,7 @@ func (v *view) limits() []*fyne.MenuItem {
 	d := v.dialogs
 	item := func(name string, life time.Duration) *fyne.MenuItem {
 		return fyne.NewMenuItem(kit.Tr(name), func() {
-			d.AskSure(kit.Tr(phrase.InviteEnds)+": "+kit.Tr(name), kit.Tr(phrase.PhonesLimit), kit.Tr(phrase.PhonesNew), func(s *kit.Sheet) {
+			d.Confirm(kit.Tr(phrase.InviteEnds)+": "+kit.Tr(name), kit.Tr(phrase.PhonesLimit), kit.Tr(phrase.PhonesNew), func(s *kit.Sheet) {
 				s.Hide()
 				v.open(life)
 			})
@@ -325,7 +325,7 @@ func (v *view) askStop() {
 	if v.mine {
 		sure = phrase.MyPhoneStopSure
 	}
-	v.dialogs.AskSure(kit.Tr(phrase.PhonesStopTitle), kit.Tr(sure), kit.Tr(phrase.PhonesStop), func(s *kit.Sheet) {
+	v.dialogs.Confirm(kit.Tr(phrase.PhonesStopTitle), kit.Tr(sure), kit.Tr(phrase.PhonesStop), func(s *kit.Sheet) {
 		s.Action.Disable()
 		v.dialogs.Calls.Do(func(ctx context.Context) error { return v.revoke(ctx, "") }, func(err error) {
 			if s.Done(err); err == nil {
@@ -354,6 +354,6 @@ func (v *view) print() {
 		if v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
 			words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
 		}
-		v.Notice.Say(words, markup.VisibleLine(path))
+		v.Notice.Info(words, markup.VisibleLine(path))
 	})
 }

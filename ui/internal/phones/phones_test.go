@@ -67,7 +67,7 @@ func TestTheCodeIsCopiedAndEnlargedInTheChosenNetwork(t *testing.T) {
 		t.Errorf("copied %q", got)
 	}
 	test.Tap(v.code.square)
-	if w := v.code.wall; s.Top() != w || w.link != other || w.Size() != v.Canvas.Size() {
+	if w := v.code.fullscreen; s.Top() != w || w.link != other || w.Size() != v.Canvas.Size() {
 		t.Fatalf("on top is a %T; the wall has %q and %v", s.Top(), w.link, w.Size())
 	}
 	v.Canvas.OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
@@ -85,7 +85,7 @@ func TestStopEndsAllCodesOfTheRoomAndNoOther(t *testing.T) {
 	s.says(phrase.PhonesStopSure)
 	s.Press(phrase.PhonesStop)
 	s.Until("no sheet", func() bool { return !s.SheetOpen() })
-	s.Said(s.Node, "phones revoke", "phones revoke p1", "phones revoke second")
+	s.WaitForCalls(s.Node, "phones revoke", "phones revoke p1", "phones revoke second")
 }
 
 func TestAnotherTimeLimitReplacesTheCode(t *testing.T) {
@@ -94,7 +94,7 @@ func TestAnotherTimeLimitReplacesTheCode(t *testing.T) {
 	s.Press(phrase.PhonesNew)
 	s.says("7pgb")
 	s.says(phrase.Always)
-	s.Said(s.Node, "phones", "phones open a 0s", "phones open a -1ms", "phones revoke p1")
+	s.WaitForCalls(s.Node, "phones", "phones open a 0s", "phones open a -1ms", "phones revoke p1")
 }
 
 func TestTheSheetSaysWhyThereIsNoCode(t *testing.T) {
@@ -120,7 +120,7 @@ func TestTheEnlargedCodeGoesWhenItIsFull(t *testing.T) {
 	s, v := openRoom(t)
 	test.Tap(v.code.square)
 	s.change(func(n *fakenode.Node) { n.Addresses[0].Full = true })
-	if s.says(phrase.PhonesFull); v.code.wall.shown || s.Button(phrase.PhonesNew) == nil {
+	if s.says(phrase.PhonesFull); v.code.fullscreen.shown || s.Button(phrase.PhonesNew) == nil {
 		t.Error("the code stays, or no new one is offered")
 	}
 }
@@ -189,7 +189,7 @@ func TestInstallersAreOfferedAtTheShortAddress(t *testing.T) {
 	s.says("/srv/installers at this address, which needs no code: http://192.168.1.7:23456/\n")
 	s.Press(phrase.InstallersEnd)
 	s.says(phrase.InstallersAbout)
-	s.Said(s.Node, "installers", "installers /srv/installers", "installers ")
+	s.WaitForCalls(s.Node, "installers", "installers /srv/installers", "installers ")
 }
 
 // browser is an application that notes what it is to open.
@@ -242,7 +242,7 @@ func TestTheCodeOfOnesOwnConversationsIsHiddenUntilAClick(t *testing.T) {
 	s.says("secr-et")
 	s.Press(phrase.PhonesStop)
 	s.Press(phrase.PhonesStop)
-	s.Said(s.Node, "phones revoke", "phones revoke mine")
+	s.WaitForCalls(s.Node, "phones revoke", "phones revoke mine")
 }
 
 func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {

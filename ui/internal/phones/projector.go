@@ -55,7 +55,7 @@ func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
 	}
 	typed := kit.Mono("")
 	kit.SetParagraph(typed, strings.Join(poster.Typed(a.URL), "\n"))
-	address := container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
+	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
 	body := kit.Column(4, kit.Small(kit.Tr(phrase.MeetWallAbout)), kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)
 	stop := kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), func() {

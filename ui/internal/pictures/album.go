@@ -17,9 +17,9 @@ import (
 // readWait is the timeout for reading a stored picture from the node.
 const readWait = time.Minute
 
-// Album is an LRU cache of pictures. It loads one picture at a time, starting with the most recently
+// Cache is an LRU cache of pictures. It loads one picture at a time, starting with the most recently
 // requested, which is the one in view. It must be used only on the toolkit's goroutine.
-type Album[K comparable] struct {
+type Cache[K comparable] struct {
 	// OnRead is called when a picture has loaded or turned out to be broken.
 	OnRead func(K)
 
@@ -40,7 +40,7 @@ type Slot[K comparable] struct {
 }
 
 // Get returns a cached picture, or starts loading it. It returns nil if the picture is loading or broken.
-func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
+func (a *Cache[K]) Get(key K) (p image.Image, broken bool) {
 	s := &Slot[K]{key: key}
 	if i := slices.IndexFunc(a.Slots, func(s *Slot[K]) bool { return s.key == key }); i >= 0 {
 		s = a.Slots[i]
@@ -54,7 +54,7 @@ func (a *Album[K]) Get(key K) (p image.Image, broken bool) {
 }
 
 // Err returns why a picture is broken, or nil if no failure is cached.
-func (a *Album[K]) Err(key K) error {
+func (a *Cache[K]) Err(key K) error {
 	if i := slices.IndexFunc(a.Slots, func(s *Slot[K]) bool { return s.key == key }); i >= 0 {
 		return a.Slots[i].err
 	}
@@ -62,7 +62,7 @@ func (a *Album[K]) Err(key K) error {
 }
 
 // Trim evicts the pictures that are not in view, except for the spare most recently requested ones.
-func (a *Album[K]) Trim(spare int, inView func(K) bool) {
+func (a *Cache[K]) Trim(spare int, inView func(K) bool) {
 	for i := len(a.Slots) - 1; i >= 0; i-- {
 		if inView(a.Slots[i].key) {
 			continue
@@ -73,8 +73,8 @@ func (a *Album[K]) Trim(spare int, inView func(K) bool) {
 	}
 }
 
-// Unread returns the next slot to load, or nil.
-func (a *Album[K]) Unread() *Slot[K] {
+// NextPending returns the next slot to load, or nil.
+func (a *Cache[K]) NextPending() *Slot[K] {
 	for _, s := range slices.Backward(a.Slots) {
 		if !s.done {
 			return s
@@ -83,8 +83,8 @@ func (a *Album[K]) Unread() *Slot[K] {
 	return nil
 }
 
-func (a *Album[K]) readNext() {
-	s := a.Unread()
+func (a *Cache[K]) readNext() {
+	s := a.NextPending()
 	if s == nil || time.Now().Before(a.busyUntil) {
 		return
 	}

@@ -14,7 +14,7 @@ import (
 func TestAnAlbumKeepsTheLastPicturesAndRemembersBrokenOnes(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	var read []string
-	a := &Album[string]{Calls: s.Host.Calls, Most: 2, OnRead: func(key string) { read = append(read, key) }}
+	a := &Cache[string]{Calls: s.Host.Calls, Most: 2, OnRead: func(key string) { read = append(read, key) }}
 	a.Read = func(_ context.Context, key string) (image.Image, error) {
 		if key == "broken" {
 			return nil, picture.ErrBroken

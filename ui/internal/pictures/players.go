@@ -14,8 +14,8 @@ import (
 // maxPlaying is how many GIFs play at once. Each keeps its file and three frames in memory.
 const maxPlaying = 8
 
-// MayMove reports whether f is a locally stored GIF, which may be animated.
-func MayMove(f *chat.File) bool {
+// MayAnimate reports whether f is a locally stored GIF, which may be animated.
+func MayAnimate(f *chat.File) bool {
 	return present.IsPicture(f) && f.Type == "image/gif" && f.State == chat.FileHere
 }
 

@@ -23,11 +23,11 @@ const (
 
 // Portraits is the global cache of profile pictures, shared by all widgets like the theme. It must be used
 // only on the toolkit's goroutine.
-var Portraits PortraitBook
+var Portraits PortraitCache
 
-// PortraitBook loads and caches profile pictures.
-type PortraitBook struct {
-	album   *Album[chat.Portrait]
+// PortraitCache loads and caches profile pictures.
+type PortraitCache struct {
+	cache   *Cache[chat.Portrait]
 	known   []chat.Portrait
 	canvas  fyne.Canvas
 	stale   bool // a redraw is scheduled
@@ -35,8 +35,8 @@ type PortraitBook struct {
 }
 
 // Open resets the cache, which from now on loads pictures with read.
-func (b *PortraitBook) Open(l *present.Calls, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
-	a := &Album[chat.Portrait]{Calls: l, Most: maxPortraits, Read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
+func (b *PortraitCache) Open(l *present.Calls, read func(ctx context.Context, person string) ([]byte, error), c fyne.Canvas) {
+	a := &Cache[chat.Portrait]{Calls: l, Most: maxPortraits, Read: func(ctx context.Context, p chat.Portrait) (image.Image, error) {
 		file, err := read(ctx, p.Person)
 		if err != nil {
 			return nil, err
@@ -44,12 +44,12 @@ func (b *PortraitBook) Open(l *present.Calls, read func(ctx context.Context, per
 		return picture.Decode(file, portraitPixels)
 	}}
 	a.OnRead = func(chat.Portrait) { b.redrawSoon() }
-	*b = PortraitBook{album: a, canvas: c}
+	*b = PortraitCache{cache: a, canvas: c}
 	kit.PortraitOf = b.Of
 }
 
 // Set records which people currently have a profile picture.
-func (b *PortraitBook) Set(known []chat.Portrait) {
+func (b *PortraitCache) Set(known []chat.Portrait) {
 	if !slices.Equal(known, b.known) {
 		b.known = known
 		b.redrawSoon()
@@ -57,12 +57,12 @@ func (b *PortraitBook) Set(known []chat.Portrait) {
 }
 
 // redrawSoon schedules a redraw of the whole window, batching all changes within redrawWait.
-func (b *PortraitBook) redrawSoon() {
+func (b *PortraitCache) redrawSoon() {
 	if b.stale {
 		return
 	}
 	b.stale = true
-	l := b.album.Calls
+	l := b.cache.Calls
 	time.AfterFunc(redrawWait, func() {
 		l.Post(func() {
 			b.stale = false
@@ -76,9 +76,9 @@ func (b *PortraitBook) redrawSoon() {
 }
 
 // Of returns a person's round profile picture, or nil if there is none or it has not loaded yet.
-func (b *PortraitBook) Of(who string, size float32) *canvas.Image {
+func (b *PortraitCache) Of(who string, size float32) *canvas.Image {
 	if i := slices.IndexFunc(b.known, func(p chat.Portrait) bool { return p.Person == who }); i >= 0 {
-		if p, _ := b.album.Get(b.known[i]); p != nil {
+		if p, _ := b.cache.Get(b.known[i]); p != nil {
 			return kit.NewImage(p, size/2)
 		}
 	}
@@ -86,7 +86,7 @@ func (b *PortraitBook) Of(who string, size float32) *canvas.Image {
 }
 
 // Own returns the user's ID if the user has a profile picture, and "" otherwise.
-func (b *PortraitBook) Own() string {
+func (b *PortraitCache) Own() string {
 	if i := slices.IndexFunc(b.known, func(p chat.Portrait) bool { return p.Mine }); i >= 0 {
 		return b.known[i].Person
 	}

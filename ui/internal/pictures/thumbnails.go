@@ -30,13 +30,13 @@ const (
 type FileRef struct{ Room, ID string }
 
 // NewThumbnails returns a cache for the thumbnails of pictures in messages.
-func NewThumbnails(l *present.Calls, node PictureNode, onRead func(FileRef)) *Album[FileRef] {
-	return &Album[FileRef]{OnRead: onRead, Calls: l, Most: MaxThumbnails, Read: onWhite(node, thumbnailPixels)}
+func NewThumbnails(l *present.Calls, node PictureNode, onRead func(FileRef)) *Cache[FileRef] {
+	return &Cache[FileRef]{OnRead: onRead, Calls: l, Most: MaxThumbnails, Read: onWhite(node, thumbnailPixels)}
 }
 
 // NewTiles is like NewThumbnails for the smaller tiles of albums, of which many more are visible at once.
-func NewTiles(l *present.Calls, node PictureNode, onRead func(FileRef)) *Album[FileRef] {
-	return &Album[FileRef]{OnRead: onRead, Calls: l, Most: maxTiles, Read: onWhite(node, tilePixels)}
+func NewTiles(l *present.Calls, node PictureNode, onRead func(FileRef)) *Cache[FileRef] {
+	return &Cache[FileRef]{OnRead: onRead, Calls: l, Most: maxTiles, Read: onWhite(node, tilePixels)}
 }
 
 // onWhite returns a loader that limits pictures to the given pixels on the longer side and fills transparent

@@ -266,7 +266,7 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		return
 	}
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
-		d.askGo(room, kit.Tr(phrase.Leave), present.LeaveText(kit.Lang(), &room, members), kit.Tr(phrase.LeaveConfirm))
+		d.confirmLeave(room, kit.Tr(phrase.Leave), present.LeaveText(kit.Lang(), &room, members), kit.Tr(phrase.LeaveConfirm))
 	})
 }
 
@@ -281,14 +281,14 @@ func (d *Dialogs) AskRemoveRoom(room chat.Room) {
 	if room.State == chat.Archived {
 		title, act = phrase.DeleteArchive, phrase.Delete
 	}
-	d.askGo(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
+	d.confirmLeave(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
 }
 
-// askGo confirms removing a room from the list, with an option to delete its data too.
-func (d *Dialogs) askGo(room chat.Room, title, words, act string) {
+// confirmLeave confirms removing a room from the list, with an option to delete its data too.
+func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
 	erase := kit.NewToggle(kit.Tr(phrase.DeleteRoomToo), false)
 	kit.SetVisible(erase, room.State != chat.Archived) // an archive's data is always deleted
-	d.AskSure(title, words, act, func(s *kit.Sheet) {
+	d.Confirm(title, words, act, func(s *kit.Sheet) {
 		s.Hide()
 		d.OnLeave()
 		d.Leave(room.ID, func(err error) {

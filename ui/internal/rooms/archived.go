@@ -33,11 +33,11 @@ func (a archiveRow) draw(size fyne.Size) []fyne.CanvasObject {
 	s.Add(mutedIcon(icon), 6+inset, y+inset, kit.SizeAvatarRoom-2*inset, kit.SizeAvatarRoom-2*inset)
 	name := kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText, Bold: true}
 	upper, room := (size.Height-name.Height()-kit.TextHeight(kit.TextSizeSmall))/2, size.Width-cellLeft-cellRight
-	s.Word(kit.Tr(phrase.ArchivedRooms), name, cellLeft, upper, room)
+	s.Label(kit.Tr(phrase.ArchivedRooms), name, cellLeft, upper, room)
 	if a.unread > 0 && !a.inside {
 		room -= s.Badge(kit.Lang().Unread(a.unread), true, size.Width-cellRight, upper+name.Height()) + cellGap
 	}
-	s.Word(below, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, cellLeft, upper+name.Height()+1, room)
+	s.Label(below, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, cellLeft, upper+name.Height()+1, room)
 	return s.Objects
 }
 

@@ -13,9 +13,9 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Closed is the bar that replaces the composer when the user cannot post. It shows the reason and the
+// ReadOnlyBar is the bar that replaces the composer when the user cannot post. It shows the reason and the
 // available actions.
-type Closed struct {
+type ReadOnlyBar struct {
 	OnInvite func()
 	OnRemove func()
 
@@ -27,9 +27,9 @@ type Closed struct {
 	Direct  *DirectBar // replaces Buttons in a direct chat
 }
 
-// NewClosed returns a bar that is hidden.
-func NewClosed() *Closed {
-	c := &Closed{Why: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)}
+// NewReadOnlyBar returns a bar that is hidden.
+func NewReadOnlyBar() *ReadOnlyBar {
+	c := &ReadOnlyBar{Why: kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)}
 	c.Invite = kit.NewButton(kit.Tr(phrase.JoinRoom), nil, func() { c.OnInvite() })
 	c.Invite.Importance = widget.HighImportance
 	c.Remove = kit.NewButton("", nil, func() { c.OnRemove() })
@@ -41,7 +41,7 @@ func NewClosed() *Closed {
 }
 
 // Set shows text as the reason, or hides the bar if text is empty. It reports whether anything changed.
-func (c *Closed) Set(r *chat.Room, text string) bool {
+func (c *ReadOnlyBar) Set(r *chat.Room, text string) bool {
 	if c.Why.String() == text && c.Root.Visible() == (text != "") {
 		return false
 	}

@@ -68,7 +68,7 @@ func (d *Dialogs) AskNewRoom() {
 		d.OnImport()
 	})
 	const inSight = 3 // visible rows
-	g := newGuests(inSight)
+	g := newInviteePicker(inSight)
 	known := kit.Labelled(kit.Tr(phrase.InviteKnown), g.Root)
 	known.Hide()
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, known, more.Root, container.NewHBox(bring)), name.Submit)

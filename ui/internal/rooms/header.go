@@ -55,15 +55,15 @@ func NewHeader() *Header {
 		return h.Room.State == chat.Archived && b != search || b == h.Invite && !h.Room.MayInvite() || b == network && h.Room.Private() ||
 			b == phones && !h.toPhones()
 	}
-	h.Bar = container.New(&folding{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search, phones}, useless: useless},
+	h.Bar = container.New(&headerLayout{title: h.title, wanted: h.wanted, first: []*kit.Button{shared, network, h.Invite, search, phones}, useless: useless},
 		h.title, phones, h.Invite, network, shared, search, more)
 	h.Root = container.NewStack(kit.Padded(5, 4, kit.PadEdge, 8, h.Bar))
 	return h
 }
 
-// folding lays out a title with buttons on its right. It hides buttons before it truncates the title; their
+// headerLayout lays out a title with buttons on its right. It hides buttons before it truncates the title; their
 // actions remain available in the menu at the end.
-type folding struct {
+type headerLayout struct {
 	title   fyne.CanvasObject
 	wanted  func() fyne.Size       // the title's untruncated size
 	first   []*kit.Button          // the buttons that may be hidden, in that order
@@ -71,7 +71,7 @@ type folding struct {
 }
 
 // Layout implements fyne.Layout.
-func (f *folding) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+func (f *headerLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	gap := theme.Padding()
 	rest := size.Width
 	for _, o := range objects {
@@ -104,7 +104,7 @@ func (f *folding) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 }
 
 // MinSize implements fyne.Layout.
-func (f *folding) MinSize(objects []fyne.CanvasObject) fyne.Size {
+func (f *headerLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	last := objects[len(objects)-1].MinSize()
 	return fyne.NewSize(120+last.Width, max(f.wanted().Height, last.Height, f.first[0].MinSize().Height))
 }
@@ -122,7 +122,7 @@ func (h *Header) redraw(was headline) {
 	}
 	label := kit.Tr(phrase.Invite)
 	h.Invite.Text, h.Invite.Label, h.Invite.Importance = "", label, widget.LowImportance
-	if h.urges() {
+	if h.emphasizesInvite() {
 		h.Invite.Text, h.Invite.Label, h.Invite.Importance = label, "", widget.HighImportance
 	}
 	h.Invite.Refresh()
@@ -133,18 +133,18 @@ func (h *Header) redraw(was headline) {
 
 // headline holds the header's displayed values, to detect when it needs redrawing.
 type headline struct {
-	id, name, state, about      string
-	muted, open, invites, urges bool
+	id, name, state, about           string
+	muted, open, invites, emphasized bool
 }
 
 func (h *Header) shown() headline {
 	about, _ := h.about()
-	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite(), h.urges()}
+	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite(), h.emphasizesInvite()}
 }
 
-// urges reports whether the Invite button is emphasized, which it is while the user is the only member and
+// emphasizesInvite reports whether the Invite button is emphasized, which it is while the user is the only member and
 // the window is wide.
-func (h *Header) urges() bool {
+func (h *Header) emphasizesInvite() bool {
 	return !h.narrow && present.MayWrite(&h.Room) && h.Room.Members+h.Room.Phones <= 1
 }
 
@@ -203,18 +203,18 @@ func (h *Header) muted() bool { return h.Room.Settings.Notify == chat.NotifyNone
 // Place returns the objects of the title at a size.
 func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	const across = kit.SizeAvatar + 2
-	s := &kit.Sketch{Objects: kit.Face(present.RoomFace(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
+	s := &kit.Sketch{Objects: kit.Avatar(present.RoomFace(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
 	about, color := h.about()
 	name, below := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: color}
 	high := name.Height()
 	top := (size.Height - high - below.Height()) / 2
 	room := size.Width - headerText - 8
 	if h.muted() {
-		wide := s.Word(markup.VisibleLine(h.Room.Name), name, headerText, top, room-8-kit.SizeMark)
+		wide := s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room-8-kit.SizeMark)
 		s.Add(kit.MuteMark(), headerText+wide+8, top+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
 	} else {
-		s.Word(markup.VisibleLine(h.Room.Name), name, headerText, top, room)
+		s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room)
 	}
-	s.Word(about, below, headerText, top+high, room)
+	s.Label(about, below, headerText, top+high, room)
 	return s.Objects
 }

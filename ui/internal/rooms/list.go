@@ -38,7 +38,7 @@ type List struct {
 	Root    *fyne.Container
 	Search  *kit.Picker
 	List    *kit.Choices
-	Network *network.Line
+	Network *network.StatusLine
 	empty   *fyne.Container
 	body    *fyne.Container   // shows either the rooms or search results
 	results fyne.CanvasObject // results of the in-room search; may be nil
@@ -55,7 +55,7 @@ type List struct {
 
 // NewList returns an empty list.
 func NewList() *List {
-	l := &List{Network: network.NewLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4)}
+	l := &List{Network: network.NewStatusLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4)}
 	l.List = kit.NewChoices(
 		func() int { return l.first + len(l.Rooms) },
 		func() fyne.CanvasObject { return NewRoomCell(l) },
@@ -80,7 +80,7 @@ func NewList() *List {
 	notes := kit.NewIconButton(kit.Tr(phrase.Notes), kit.NotesIcon, func() { l.OnNotes() })
 	settings := kit.NewIconButton(kit.Tr(phrase.Settings), theme.SettingsIcon(), func() { l.OnSettings() })
 	join := kit.NewButton(kit.Tr(phrase.JoinRoom), theme.LoginIcon(), func() { l.OnJoin() })
-	title := kit.ParagraphOff(kit.Tr(phrase.Rooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
+	title := kit.ParagraphNoWrap(kit.Tr(phrase.Rooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
 	top := kit.Padded(9, 9, kit.PadEdge-8, 8, container.NewHBox(title, layout.NewSpacer(), container.NewCenter(notes), container.NewCenter(settings), container.NewCenter(create)))
 	bottom := kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, kit.PadEdge-4, join), l.Network.Root)
 	none := kit.Paragraph(kit.Tr(phrase.NoRoomsYet), theme.SizeNameText, kit.ColorMuted, false)
@@ -92,7 +92,7 @@ func NewList() *List {
 	l.body = container.NewStack(rooms, container.NewStack(), p.Root)
 	p.OnSize = func() {
 		searching := p.Entry.Text != ""
-		l.Turn()
+		l.UpdateBody()
 		if p.Shut.Visible() != searching {
 			kit.SetVisible(p.Shut, searching)
 			kit.Relayout(field)
@@ -100,7 +100,7 @@ func NewList() *List {
 	}
 	p.OnSize()
 	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, kit.PadEdge-4, field))
-	l.Root = container.NewStack(kit.NewGround(kit.ColorSidebar, 0),
+	l.Root = container.NewStack(kit.NewBackground(kit.ColorSidebar, 0),
 		container.NewBorder(nil, nil, nil, widget.NewSeparator(),
 			container.NewBorder(top, bottom, nil, nil, kit.Padded(0, 0, 6, 6, l.body))))
 	return l
@@ -112,9 +112,9 @@ func (l *List) SetResults(results fyne.CanvasObject) {
 	l.body.Objects[1].(*fyne.Container).Add(results)
 }
 
-// Turn chooses what the sidebar shows: the global search results if there is a query, else the in-room
+// UpdateBody chooses what the sidebar shows: the global search results if there is a query, else the in-room
 // results if they are visible, else the rooms.
-func (l *List) Turn() {
+func (l *List) UpdateBody() {
 	front := 0
 	switch {
 	case l.Search.Entry.Text != "":
@@ -281,9 +281,9 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	r, s, ground := &c.Room, &kit.Sketch{}, kit.ColorSidebar
 	if c.open {
 		ground = theme.ColorNameSelection
-		s.Objects = append(s.Objects, kit.ChosenGround(size))
+		s.Objects = append(s.Objects, kit.HighlightBackground(size))
 	}
-	s.Objects = append(s.Objects, kit.RoomFace(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
+	s.Objects = append(s.Objects, kit.RoomAvatar(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
 	if r.State == chat.Joined && present.OthersOnline(r) {
 		s.Objects = append(s.Objects, kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)...)
 	}
@@ -292,13 +292,13 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	high := name.Height()
 	upper := (size.Height - high - kit.TextHeight(kit.TextSizeSmall)) / 2
 	lower := upper + high
-	room := size.Width - left - right - gap - s.Ending(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
-	room -= drawStanding(s, present.LastStanding(kit.Lang(), r), left+room+gap/2, upper+high/2)
+	room := size.Width - left - right - gap - s.RightAligned(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
+	room -= drawDeliveryStatus(s, present.LastStanding(kit.Lang(), r), left+room+gap/2, upper+high/2)
 	muted := r.Settings.Notify == chat.NotifyNone
 	if muted {
 		room -= kit.SizeMark + gap
 	}
-	wide := s.Word(markup.VisibleLine(r.Name), name, left, upper, room)
+	wide := s.Label(markup.VisibleLine(r.Name), name, left, upper, room)
 	if muted {
 		s.Add(kit.MuteMark(), left+wide+gap/2, upper+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
 	}
@@ -323,10 +323,10 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	x := float32(left)
 	if c.draft != "" && r.Unread == 0 && present.MayWrite(r) {
 		who, text, color = "", present.PlainLine(kit.Lang(), markup.Cut(c.draft, maxDraftBytes)), kit.ColorMuted
-		label := s.Word(kit.Tr(phrase.Draft)+" ", kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}, x, lower+1, room)
+		label := s.Label(kit.Tr(phrase.Draft)+" ", kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameError}, x, lower+1, room)
 		x, room = x+label, room-label
 	}
-	s.Said(who, text, "", kit.Ink{Size: kit.TextSizeSmall, Color: color}, x, lower+1, room)
+	s.Excerpt(who, text, "", kit.Ink{Size: kit.TextSizeSmall, Color: color}, x, lower+1, room)
 	return s.Objects
 }
 

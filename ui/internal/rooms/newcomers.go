@@ -17,9 +17,9 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Door is the bar that asks an admin to admit or refuse newcomers, one at a time. It is hidden while nobody
+// ApprovalBar is the bar that asks an admin to admit or refuse newcomers, one at a time. It is hidden while nobody
 // is waiting.
-type Door struct {
+type ApprovalBar struct {
 	OnAnswer func(who chat.Newcomer, yes bool, done func())
 	OnAll    func(who []chat.Newcomer, done func())
 	OnResize func() // called when a click may have changed the height
@@ -32,9 +32,9 @@ type Door struct {
 	asked         int // index in waiting of the displayed newcomer
 }
 
-// NewDoor returns a hidden bar.
-func NewDoor() *Door {
-	d := &Door{Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
+// NewApprovalBar returns a hidden bar.
+func NewApprovalBar() *ApprovalBar {
+	d := &ApprovalBar{Text: kit.Paragraph("", theme.SizeNameText, kit.ColorNoticeText, false)}
 	d.Yes = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() { d.answer(true) })
 	d.Yes.Importance = widget.HighImportance
 	d.No = kit.NewButton(kit.Tr(phrase.Refuse), nil, func() { d.answer(false) })
@@ -46,15 +46,15 @@ func NewDoor() *Door {
 	})
 	d.All = kit.NewButton("", nil, func() { d.OnAll(present.Welcome(d.waiting), d.pause()) })
 	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
-	d.Root = container.NewStack(kit.NewGround(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
+	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
 	d.Root.Hide()
 	return d
 }
 
-func (d *Door) answer(yes bool) { d.OnAnswer(d.waiting[d.asked], yes, d.pause()) }
+func (d *ApprovalBar) answer(yes bool) { d.OnAnswer(d.waiting[d.asked], yes, d.pause()) }
 
 // pause disables the buttons and returns a function that re-enables them.
-func (d *Door) pause() (done func()) {
+func (d *ApprovalBar) pause() (done func()) {
 	buttons := []*kit.Button{d.Yes, d.No, d.Next, d.All}
 	for _, b := range buttons {
 		b.Disable()
@@ -67,7 +67,7 @@ func (d *Door) pause() (done func()) {
 }
 
 // Set shows the newcomers of r, and reports whether the bar's height may have changed.
-func (d *Door) Set(r *chat.Room) bool {
+func (d *ApprovalBar) Set(r *chat.Room) bool {
 	if len(r.Newcomers) == 0 {
 		was := d.Root.Visible()
 		d.Root.Hide()
@@ -94,7 +94,7 @@ func (d *Door) Set(r *chat.Room) bool {
 }
 
 // ask sets the question's text and reports whether it changed.
-func (d *Door) ask() bool {
+func (d *ApprovalBar) ask() bool {
 	words := present.NewcomerText(kit.Lang(), &d.waiting[d.asked])
 	if all := len(d.waiting); all > 1 {
 		words += " (" + kit.Tr(phrase.SomeOfAll, locale.Args{"Some": kit.Lang().Number(uint64(d.asked + 1)), "All": kit.Lang().Number(uint64(all))}) + ")"

@@ -26,7 +26,7 @@ func WithContacts(calls *present.Calls, node present.MembersNode, rooms []chat.R
 }
 
 // TickedText lists the checked items by name, since a search may hide them. It returns "" if none is checked.
-func TickedText(t *kit.Ticks) string {
+func TickedText(t *kit.MultiPicker) string {
 	if len(t.Ticked) == 0 {
 		return ""
 	}
@@ -37,19 +37,21 @@ func TickedText(t *kit.Ticks) string {
 	return kit.Tr(phrase.Recipients, locale.Args{"Names": strings.Join(names, ", ")})
 }
 
-// guests is the picker for the contacts to invite.
-type guests struct{ *kit.Ticks }
+// inviteePicker is the picker for the contacts to invite.
+type inviteePicker struct{ *kit.MultiPicker }
 
-func newGuests(inSight int) guests { return guests{kit.NewTicks(kit.Tr(phrase.SearchPeople), inSight)} }
+func newInviteePicker(inSight int) inviteePicker {
+	return inviteePicker{kit.NewMultiPicker(kit.Tr(phrase.SearchPeople), inSight)}
+}
 
 // connect wires g to the dialog s. ticked is called whenever the selection changes.
-func (g guests) connect(s *kit.Sheet, ticked func()) {
+func (g inviteePicker) connect(s *kit.Sheet, ticked func()) {
 	names := kit.SmallLine(kit.Tr(phrase.InviteKnownChoose))
 	about := kit.Column(-8, names, kit.Small(kit.Tr(phrase.InviteKnownHow)))
 	g.Root.Add(about) // scrolls with the list, so that a short window still shows the buttons
 	g.OnShortcut, g.OnClose, g.OnSize = s.CtrlEnter, s.Hide, s.Fit
 	g.OnTick = func() {
-		kit.SetParagraph(names, cmp.Or(TickedText(g.Ticks), kit.Tr(phrase.InviteKnownChoose)))
+		kit.SetParagraph(names, cmp.Or(TickedText(g.MultiPicker), kit.Tr(phrase.InviteKnownChoose)))
 		ticked()
 		s.Fit()
 		s.Canvas.Focus(g.Entry)
@@ -57,21 +59,21 @@ func (g guests) connect(s *kit.Sheet, ticked func()) {
 }
 
 // offer lists the contacts who are not in the given room, and reports whether there are any.
-func (g guests) offer(contacts []present.Contact, room string) bool {
+func (g inviteePicker) offer(contacts []present.Contact, room string) bool {
 	var items []kit.PickItem
 	for i := range contacts {
 		if !slices.Contains(contacts[i].In, room) {
 			items = append(items, ContactItem(&contacts[i]))
 		}
 	}
-	g.Offer(items)
+	g.SetItems(items)
 	return len(items) > 0
 }
 
 // people returns the checked people. If there are too many, it shows a notice in s and reports false.
-func (g guests) people(s *kit.Sheet) (people []chat.Person, ok bool) {
+func (g inviteePicker) people(s *kit.Sheet) (people []chat.Person, ok bool) {
 	if len(g.Ticked) > present.MaxInvited {
-		s.Notice.Say(kit.Tr(phrase.InviteKnownFull, locale.Args{"Count": present.MaxInvited}), "")
+		s.Notice.Info(kit.Tr(phrase.InviteKnownFull, locale.Args{"Count": present.MaxInvited}), "")
 		return nil, false
 	}
 	for _, item := range g.Ticked {
@@ -85,7 +87,7 @@ func (d *Dialogs) AskPeople(room chat.Room) {
 	const inSight = 5 // visible rows
 	back := func() { d.Members.OnInvite(room) }
 	WithContacts(d.Calls, d.Node, d.Rooms(), func(contacts []present.Contact, err error) {
-		g := newGuests(inSight)
+		g := newInviteePicker(inSight)
 		switch {
 		case err != nil:
 			d.Notice.Fail(err)
@@ -124,6 +126,6 @@ func (d *Dialogs) invite(room string, people []chat.Person) {
 			d.Notice.Warn(kit.Tr(phrase.InviteKnownMissed, names(missed)), kit.Explain(err))
 			return
 		}
-		d.Notice.Tell(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater), d.Calls.Post)
+		d.Notice.InfoBriefly(kit.Tr(phrase.InviteKnownSent, names(people)), kit.Tr(phrase.InviteKnownLater), d.Calls.Post)
 	})
 }

@@ -8,8 +8,8 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// Places creates the room list's actions: pin, archive, mute and mark as read.
-type Places struct {
+// ListActions creates the room list's actions: pin, archive, mute and mark as read.
+type ListActions struct {
 	Settings *present.Settings
 	MarkRead func(room string) // marks all messages as read and clears the manual unread flag
 	Fail     func(error)
@@ -21,13 +21,13 @@ type Action struct {
 	Do    func()
 }
 
-func (p *Places) change(r *chat.Room, label string, change func(*chat.RoomSettings)) Action {
+func (p *ListActions) change(r *chat.Room, label string, change func(*chat.RoomSettings)) Action {
 	id := r.ID
 	return Action{label, func() { p.Settings.Change(id, change, p.Fail) }}
 }
 
 // Pin returns the action that pins or unpins r.
-func (p *Places) Pin(r *chat.Room) Action {
+func (p *ListActions) Pin(r *chat.Room) Action {
 	if r.Settings.Pinned {
 		return p.change(r, phrase.UnpinRoom, func(s *chat.RoomSettings) { s.Pinned = false })
 	}
@@ -35,7 +35,7 @@ func (p *Places) Pin(r *chat.Room) Action {
 }
 
 // Archive returns the action that archives or unarchives r. It also unpins the room.
-func (p *Places) Archive(r *chat.Room) Action {
+func (p *ListActions) Archive(r *chat.Room) Action {
 	label, to := phrase.ArchiveRoom, !r.Settings.Archived
 	if !to {
 		label = phrase.UnarchiveRoom
@@ -44,7 +44,7 @@ func (p *Places) Archive(r *chat.Room) Action {
 }
 
 // Mute returns the action that mutes or unmutes r.
-func (p *Places) Mute(r *chat.Room) Action {
+func (p *ListActions) Mute(r *chat.Room) Action {
 	if r.Settings.Notify == chat.NotifyNone {
 		return p.change(r, phrase.Unmute, func(s *chat.RoomSettings) { s.Notify = chat.NotifyAll })
 	}
@@ -54,7 +54,7 @@ func (p *Places) Mute(r *chat.Room) Action {
 func muteForEver(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, 0 }
 
 // MuteTimes returns an action for each mute duration.
-func (p *Places) MuteTimes(r *chat.Room) []Action {
+func (p *ListActions) MuteTimes(r *chat.Room) []Action {
 	lasting := func(label string, d time.Duration) Action {
 		return p.change(r, label, func(s *chat.RoomSettings) { s.Notify, s.MutedUntil = chat.NotifyNone, time.Now().Add(d).UnixMilli() })
 	}
@@ -65,7 +65,7 @@ func (p *Places) MuteTimes(r *chat.Room) []Action {
 }
 
 // Read returns the action that marks r as read if it is unread, and as unread otherwise.
-func (p *Places) Read(r *chat.Room) Action {
+func (p *ListActions) Read(r *chat.Room) Action {
 	if !present.IsUnread(r) && !r.Mentioned {
 		return p.change(r, phrase.MarkUnread, func(s *chat.RoomSettings) { s.MarkedUnread = true })
 	}
@@ -74,7 +74,7 @@ func (p *Places) Read(r *chat.Room) Action {
 }
 
 // Unmark clears a room's manual unread flag.
-func (p *Places) Unmark(r chat.Room) {
+func (p *ListActions) Unmark(r chat.Room) {
 	if r.Settings.MarkedUnread {
 		p.Settings.Change(r.ID, func(s *chat.RoomSettings) { s.MarkedUnread = false }, p.Fail)
 	}

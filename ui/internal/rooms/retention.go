@@ -20,7 +20,7 @@ func fetchName(below int64) string {
 
 // askErase asks for confirmation to shorten the retention period to days, which erases older texts.
 func (d *Dialogs) askErase(days int, erase func()) *kit.Sheet {
-	return d.AskSure(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
+	return d.Confirm(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
 		erase()
 		s.Hide()
 	})

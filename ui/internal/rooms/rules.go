@@ -53,7 +53,7 @@ func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about strin
 		case on == saved:
 		case rule == chat.RuleAsk && !on && len(waiting) > 0:
 			sure := false
-			d.AskSure(kit.Tr(label), kit.Tr(phrase.ApproveOff, locale.Args{"Names": kit.Lang().Names(present.QuotedNames(waiting))}), kit.Tr(phrase.LetIn), func(s *kit.Sheet) {
+			d.Confirm(kit.Tr(label), kit.Tr(phrase.ApproveOff, locale.Args{"Names": kit.Lang().Names(present.QuotedNames(waiting))}), kit.Tr(phrase.LetIn), func(s *kit.Sheet) {
 				sure = true
 				s.Hide()
 				save(on)

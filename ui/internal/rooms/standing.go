@@ -9,9 +9,9 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// drawStanding draws a message's delivery status icon, a clock or ticks, right-aligned at right and centred
+// drawDeliveryStatus draws a message's delivery status icon, a clock or ticks, right-aligned at right and centred
 // on y. It returns the width used.
-func drawStanding(s *kit.Sketch, stand present.Standing, right, y float32) float32 {
+func drawDeliveryStatus(s *kit.Sketch, stand present.Standing, right, y float32) float32 {
 	const radius = 4.5 // of the clock icon
 	ink := theme.Color(kit.ColorMuted)
 	strokes := func(from, corner, to fyne.Position, width float32) {

@@ -22,10 +22,10 @@ func (d *Dialogs) AskBackup() {
 		case next.Entry.Text != again.Entry.Text:
 			again.Refuse(kit.Tr(phrase.PassphraseDiffers))
 		case s.Begin():
-			again.Remark.Say(kit.Tr(phrase.TakesLong), false)
+			again.Remark.Set(kit.Tr(phrase.TakesLong), false)
 			path, passphrase := file.Path(), next.Entry.Text
 			d.Calls.Do(func(ctx context.Context) error { return d.Backup(ctx, path, passphrase) }, func(err error) {
-				again.Remark.Say("", false)
+				again.Remark.Set("", false)
 				if code := chat.CodeOf(err); code == chat.CodeConflict || code == chat.CodeDisk {
 					s.Action.Enable()
 					file.Refuse(kit.Explain(err))
@@ -63,10 +63,10 @@ func (d *Dialogs) AskRestore() {
 		case secret.Entry.Text == "":
 			secret.Refuse(kit.Tr(phrase.PassphraseNeeded))
 		case s.Begin():
-			secret.Remark.Say(kit.Tr(phrase.TakesLong), false)
+			secret.Remark.Set(kit.Tr(phrase.TakesLong), false)
 			path, entered := file.Path(), secret.Entry.Text
 			d.Calls.Do(func(ctx context.Context) error { return d.Restore(ctx, path, entered) }, func(err error) {
-				secret.Remark.Say("", false)
+				secret.Remark.Set("", false)
 				switch chat.CodeOf(err) { //nolint:exhaustive // the sheet tells the others
 				case chat.CodeForbidden:
 					s.Action.Enable()

@@ -47,7 +47,7 @@ func (d *Dialogs) ShowDevices() {
 	s := kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), d.showLinkCode)
 	s.Show()
 	d.followDevices(s, func(devices []chat.Device) {
-		if s.Offer(len(devices) > 0); len(devices) == 0 {
+		if s.ShowAction(len(devices) > 0); len(devices) == 0 {
 			kit.SetParagraph(about, kit.Tr(phrase.DeviceGone))
 		}
 		list.RemoveAll()
@@ -69,7 +69,7 @@ func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 	}
 	since := kit.Tr(phrase.DeviceSince, locale.Args{"When": kit.Lang().Time(device.Linked, d.Calls.Now())})
 	remove := kit.NewButton(kit.Tr(phrase.Remove), nil, func() {
-		d.AskSure(kit.Tr(phrase.DeviceRemove, locale.Args{"Name": markup.VisibleLine(device.Name)}), kit.Tr(phrase.DeviceRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
+		d.Confirm(kit.Tr(phrase.DeviceRemove, locale.Args{"Name": markup.VisibleLine(device.Name)}), kit.Tr(phrase.DeviceRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
 			s.Action.Disable()
 			d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveDevice(ctx, device.PeerID) }, s.Done)
 		})
@@ -84,7 +84,7 @@ func (d *Dialogs) showLinkCode() {
 	how := kit.Paragraph(kit.Tr(phrase.DeviceHow), theme.SizeNameText, theme.ColorNameForeground, false)
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceLink), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceCopy), kit.Column(4,
-		how, container.NewStack(kit.NewGround(theme.ColorNameInputBackground, 10), code), kit.Small(kit.Tr(phrase.DeviceSecret))), func() {
+		how, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), code), kit.Small(kit.Tr(phrase.DeviceSecret))), func() {
 		d.App.Clipboard().SetContent(code.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
@@ -114,9 +114,9 @@ func (d *Dialogs) AskLinkCode() {
 	check := func(text string) (good bool) {
 		c, err := invite.ParseDevice(text)
 		if err != nil {
-			remark.Say(kit.Explain(err), strings.TrimSpace(text) != "")
+			remark.Set(kit.Explain(err), strings.TrimSpace(text) != "")
 		} else {
-			remark.Say(kit.Tr(phrase.DeviceCodeGood, locale.Args{"Name": markup.VisibleLine(c.Username)}), false)
+			remark.Set(kit.Tr(phrase.DeviceCodeGood, locale.Args{"Name": markup.VisibleLine(c.Username)}), false)
 		}
 		return err == nil
 	}
@@ -125,19 +125,19 @@ func (d *Dialogs) AskLinkCode() {
 		if !check(text) || !s.Begin() {
 			return
 		}
-		remark.Say(kit.Tr(phrase.DeviceSeeking), false)
+		remark.Set(kit.Tr(phrase.DeviceSeeking), false)
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.LinkDevice(ctx, text) }, func(err error) {
 			if c := chat.CodeOf(err); c == chat.CodeExpired || c == chat.CodeNotFound {
 				s.Action.Enable()
-				remark.Say(kit.Explain(err), true)
+				remark.Set(kit.Explain(err), true)
 				return
 			}
-			remark.Say("", false)
+			remark.Set("", false)
 			s.Done(err)
 		})
 	}
 	code.OnChanged, code.OnSubmitted = func(text string) { check(text) }, func(string) { submit() }
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), kit.Asking(kit.Tr(phrase.DeviceCode), code, nil, remark)), submit)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Cancel), kit.Tr(phrase.DeviceJoin), kit.Column(6, kit.Small(kit.Tr(phrase.DeviceWhere)), kit.FormField(kit.Tr(phrase.DeviceCode), code, nil, remark)), submit)
 	remark.OnSize, s.First = s.Fit, code
 	s.Show()
 }

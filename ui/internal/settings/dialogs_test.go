@@ -50,14 +50,14 @@ func TestTheStoragePageAsksBeforeTheOnlyCopyGoes(t *testing.T) {
 	s.Press(phrase.SpaceClear)
 	s.Press(phrase.SpaceClear)
 	s.Until("a question", func() bool { return asks() && s.Reads(phrase.SpaceRest) && s.Button(phrase.SpaceKeep) != nil })
-	s.Said(n, "clear", "clear {a  false}")
+	s.WaitForCalls(n, "clear", "clear {a  false}")
 	s.Press(phrase.SpaceAnyway)
-	s.Said(n, "clear", "clear {a  false}", "clear {a  true}")
+	s.WaitForCalls(n, "clear", "clear {a  false}", "clear {a  true}")
 	s.Press(phrase.Delete)
 	s.Press(phrase.Delete)
 	s.Until("a second question", asks)
 	s.Press(phrase.SpaceAnyway)
-	s.Said(n, "delete room", "delete room z")
+	s.WaitForCalls(n, "delete room", "delete room z")
 }
 
 // refusing is a node that links no device.

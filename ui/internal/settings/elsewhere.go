@@ -13,25 +13,25 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// AskElsewhere asks for attach links to remote nodes, prefilled with the last ones used.
-func (d *Dialogs) AskElsewhere() {
+// AskRemoteNode asks for attach links to remote nodes, prefilled with the last ones used.
+func (d *Dialogs) AskRemoteNode() {
 	var s *kit.Sheet
 	wanted, cancel := context.WithCancel(context.Background())
 	links, remark := kit.NewEntry(kit.Tr(phrase.LinksHint)), kit.NewRemark()
 	submit := func() {
 		if words, wrong := aboutLinks(links.Text); wrong {
-			remark.Say(words, true)
+			remark.Set(words, true)
 			kit.Focus(links)
 			return
 		}
 		if !s.Begin() {
 			return
 		}
-		remark.Say(kit.Tr(phrase.NodeSeeking), false)
+		remark.Set(kit.Tr(phrase.NodeSeeking), false)
 		d.UseLinks(wanted, links.Text, func(err error) {
 			if code := chat.CodeOf(err); code == chat.CodeExpired || code == chat.CodeForbidden || code == chat.CodeUnreachable {
 				s.Action.Enable()
-				remark.Say(kit.Explain(err), true)
+				remark.Set(kit.Explain(err), true)
 				kit.Focus(links)
 				return
 			}
@@ -40,9 +40,9 @@ func (d *Dialogs) AskElsewhere() {
 	}
 	links.OnChanged = func(text string) {
 		if strings.TrimSpace(text) == "" {
-			remark.Say("", false)
+			remark.Set("", false)
 		} else {
-			remark.Say(aboutLinks(text))
+			remark.Set(aboutLinks(text))
 		}
 	}
 	links.OnSubmitted = func(string) { submit() }
@@ -50,7 +50,7 @@ func (d *Dialogs) AskElsewhere() {
 	if len(d.Shown.View.Rooms) > 0 {
 		about.Add(kit.Small(kit.Tr(phrase.ElsewhereStay)))
 	}
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Elsewhere), kit.Tr(phrase.Cancel), kit.Tr(phrase.ElsewhereUse), kit.Column(6, about, kit.Asking(kit.Tr(phrase.Links), links, nil, remark)), submit)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Elsewhere), kit.Tr(phrase.Cancel), kit.Tr(phrase.ElsewhereUse), kit.Column(6, about, kit.FormField(kit.Tr(phrase.Links), links, nil, remark)), submit)
 	remark.OnSize, s.First, s.OnHide = s.Fit, links, cancel
 	if d.Links != nil {
 		if last := d.Links(); last != "" {

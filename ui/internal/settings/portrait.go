@@ -33,7 +33,7 @@ func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 		}, func(err error) {
 			switch {
 			case pictures.IsNoPicture(err):
-				notice().Say(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
+				notice().Info(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
 			case err != nil:
 				notice().Fail(sheets.ReadError(err))
 			default:

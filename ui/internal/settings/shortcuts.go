@@ -72,7 +72,7 @@ func drawKeyHelp(s *kit.Sketch) {
 		if runtime.GOOS == "darwin" && !strings.Contains(names, "Tab") && names != "Ctrl+M" {
 			names = strings.ReplaceAll(names, "Ctrl+", "⌘")
 		}
-		s.Word(names, keys, 0, s.Y, left)
+		s.Label(names, keys, 0, s.Y, left)
 		s.Prose(kit.Tr(h.does), does, left, s.Width-left-gap)
 		s.Y += gap
 	}

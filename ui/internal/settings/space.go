@@ -148,7 +148,7 @@ func (p *spacePage) reload(failed error) {
 
 func (p *spacePage) clearButton(what chat.Clearing, name string) (b *kit.Button) {
 	b = kit.NewButton(kit.Tr(phrase.SpaceClear), nil, func() {
-		p.AskSure(kit.Tr(phrase.SpaceSure), name, kit.Tr(phrase.SpaceClear), func(s *kit.Sheet) {
+		p.Confirm(kit.Tr(phrase.SpaceSure), name, kit.Tr(phrase.SpaceClear), func(s *kit.Sheet) {
 			s.Hide()
 			b.Disable()
 			p.sheet.Canvas.Focus(p.sheet.Dismiss) // move the focus, since the row is about to be removed
@@ -177,7 +177,7 @@ func (p *spacePage) clear(what chat.Clearing) {
 
 func (p *spacePage) askDeleteRoom(r chat.RoomSpace) {
 	p.sheet.Canvas.Focus(p.sheet.Dismiss)
-	p.AskSure(kit.Tr(phrase.DeleteRoom), kit.Tr(phrase.DeleteRoomSure, locale.Args{"Room": markup.VisibleLine(r.Name)}), kit.Tr(phrase.Delete), func(s *kit.Sheet) {
+	p.Confirm(kit.Tr(phrase.DeleteRoom), kit.Tr(phrase.DeleteRoomSure, locale.Args{"Room": markup.VisibleLine(r.Name)}), kit.Tr(phrase.Delete), func(s *kit.Sheet) {
 		s.Hide()
 		p.DeleteRoom(r.ID, false, p.reload)
 	})

@@ -31,9 +31,9 @@ func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title,
 		case file.Path() == "":
 			file.Refuse(kit.Tr(phrase.FileNeeded))
 		case s.Begin():
-			file.Remark.Say(kit.Tr(phrase.TakesLong), false)
+			file.Remark.Set(kit.Tr(phrase.TakesLong), false)
 			use(file.Path(), func(err error) {
-				file.Remark.Say("", false)
+				file.Remark.Set("", false)
 				if words := trouble(err); words != "" {
 					s.Action.Enable()
 					file.Refuse(words)

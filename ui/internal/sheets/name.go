@@ -29,14 +29,14 @@ type NameField struct {
 func NewNameField(label, hint string) *NameField {
 	f := &NameField{Entry: kit.NewEntry(hint), Remark: kit.NewRemark()}
 	f.Entry.OnChanged = func(text string) {
-		f.Remark.Say("", false)
+		f.Remark.Set("", false)
 		if f.OnInvite != nil && (strings.Contains(text, present.InviteScheme) || present.InviteName(kit.Lang(), text) != "" || IsMailboxLink(text)) {
 			f.Entry.SetText("")
 			f.OnInvite(text)
 		}
 	}
 	f.Entry.OnSubmitted = func(string) { f.Submit() }
-	f.Root = kit.Asking(label, f.Entry, nil, f.Remark)
+	f.Root = kit.FormField(label, f.Entry, nil, f.Remark)
 	return f
 }
 
@@ -61,6 +61,6 @@ func (f *NameField) Submit() {
 		f.OnSubmit(name)
 		return
 	}
-	f.Remark.Say(wrong, true)
+	f.Remark.Set(wrong, true)
 	kit.Focus(f.Entry) // clicking the submit button took the focus away
 }

@@ -35,8 +35,8 @@ func (d *Host) AskName(label, hint, now string, save func(ctx context.Context, n
 	name.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
 }
 
-// AskSure asks for confirmation of an irreversible action.
-func (d *Host) AskSure(title, words, act string, do func(*kit.Sheet), more ...fyne.CanvasObject) *kit.Sheet {
+// Confirm asks for confirmation of an irreversible action.
+func (d *Host) Confirm(title, words, act string, do func(*kit.Sheet), more ...fyne.CanvasObject) *kit.Sheet {
 	body := kit.Column(2, kit.Paragraph(words, theme.SizeNameText, kit.ColorMuted, false))
 	body.Objects = append(body.Objects, more...)
 	var s *kit.Sheet
@@ -116,21 +116,21 @@ func (d *Host) ChooseDay(title string, at time.Time, use func(time.Time)) {
 
 // follower is a dialog that subscribes to member changes.
 type follower struct {
-	sheet *kit.Sheet
-	look  func() // reloads the dialog's data
+	sheet  *kit.Sheet
+	reload func() // reloads the dialog's data
 }
 
 // MembersChanged refreshes the open dialogs that show members.
 func (d *Host) MembersChanged() {
 	d.followers = slices.DeleteFunc(d.followers, func(f follower) bool { return !f.sheet.Popup.Visible() })
 	for _, f := range d.followers {
-		f.look()
+		f.reload()
 	}
 }
 
 // AskOnlyCopy asks for confirmation to delete what may be the only copy of some data.
 func (d *Host) AskOnlyCopy(words string, anyway func()) *kit.Sheet {
-	return d.AskSure(kit.Tr(phrase.SpaceOnly), words, kit.Tr(phrase.SpaceAnyway), func(s *kit.Sheet) {
+	return d.Confirm(kit.Tr(phrase.SpaceOnly), words, kit.Tr(phrase.SpaceAnyway), func(s *kit.Sheet) {
 		s.Hide()
 		anyway()
 	})

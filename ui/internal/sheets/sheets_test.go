@@ -22,13 +22,13 @@ func TestANameIsCheckedBeforeItIsSaved(t *testing.T) {
 	field.SetText(" Ana Maria ")
 	s.Press(phrase.Save)
 	s.Until("the sheet is gone", func() bool { return !s.SheetOpen() })
-	s.Said(s.Node, "name", "name Ana Maria")
+	s.WaitForCalls(s.Node, "name", "name Ana Maria")
 }
 
 func TestOnlyOpenSheetsHearOfMembers(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	looks := 0
-	s.Host.WatchMembers(s.Host.AskSure("Sure?", "", "Yes", func(*kit.Sheet) {}), func() { looks++ })
+	s.Host.WatchMembers(s.Host.Confirm("Sure?", "", "Yes", func(*kit.Sheet) {}), func() { looks++ })
 	s.Host.MembersChanged()
 	s.Press(phrase.Cancel)
 	if s.Host.MembersChanged(); looks != 1 {

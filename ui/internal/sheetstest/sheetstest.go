@@ -63,8 +63,8 @@ func (s *Screen) Press(text string) {
 	test.Tap(b)
 }
 
-// Said waits until the calls recorded by n that begin with prefix equal want.
-func (s *Screen) Said(n *fakenode.Node, prefix string, want ...string) {
+// WaitForCalls waits until the calls recorded by n that begin with prefix equal want.
+func (s *Screen) WaitForCalls(n *fakenode.Node, prefix string, want ...string) {
 	s.T.Helper()
 	s.Until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
 }
@@ -85,7 +85,7 @@ func (s *Screen) Button(text string) *kit.Button {
 			return b
 		}
 	}
-	for _, w := range OnTop[*kit.Way](s) {
+	for _, w := range OnTop[*kit.NavButton](s) {
 		if w.Title.String() == text {
 			return w.Button
 		}

@@ -35,13 +35,13 @@ const (
 type Buffer struct {
 	state
 	limitBytes int
-	borders    []int // character boundaries, including both ends of the text
+	boundaries []int // character boundaries, including both ends of the text
 	undo, redo []state
 	last       Gesture // kind of the last edit; Other after a caret move
 }
 
 // New returns an empty buffer that can grow to limitBytes.
-func New(limitBytes int) *Buffer { return &Buffer{limitBytes: limitBytes, borders: []int{0}} }
+func New(limitBytes int) *Buffer { return &Buffer{limitBytes: limitBytes, boundaries: []int{0}} }
 
 // Text returns the buffer's content.
 func (b *Buffer) Text() string { return b.text }
@@ -91,7 +91,7 @@ func (b *Buffer) Replace(from, to int, text string, how Gesture) (whole bool) {
 
 func (b *Buffer) restore(s state) {
 	b.state, b.last = s, Other
-	b.borders = append(markup.Characters(s.text), len(s.text))
+	b.boundaries = append(markup.Characters(s.text), len(s.text))
 }
 
 // CanUndo reports whether Undo would change something.
@@ -101,12 +101,12 @@ func (b *Buffer) CanUndo() bool { return len(b.undo) > 0 }
 func (b *Buffer) CanRedo() bool { return len(b.redo) > 0 }
 
 // Undo reverts the last change.
-func (b *Buffer) Undo() { b.travel(&b.undo, &b.redo) }
+func (b *Buffer) Undo() { b.popHistory(&b.undo, &b.redo) }
 
 // Redo reverts the last Undo.
-func (b *Buffer) Redo() { b.travel(&b.redo, &b.undo) }
+func (b *Buffer) Redo() { b.popHistory(&b.redo, &b.undo) }
 
-func (b *Buffer) travel(from, to *[]state) {
+func (b *Buffer) popHistory(from, to *[]state) {
 	if n := len(*from) - 1; n >= 0 {
 		*to = append(*to, b.state)
 		b.restore((*from)[n])
@@ -116,14 +116,14 @@ func (b *Buffer) travel(from, to *[]state) {
 
 // Next returns the first character boundary after at, or the end of the text.
 func (b *Buffer) Next(at int) int {
-	i, _ := slices.BinarySearch(b.borders, at+1)
-	return b.borders[min(i, len(b.borders)-1)]
+	i, _ := slices.BinarySearch(b.boundaries, at+1)
+	return b.boundaries[min(i, len(b.boundaries)-1)]
 }
 
 // Previous returns the last character boundary before at, or 0.
 func (b *Buffer) Previous(at int) int {
-	i, _ := slices.BinarySearch(b.borders, at)
-	return b.borders[max(i-1, 0)]
+	i, _ := slices.BinarySearch(b.boundaries, at)
+	return b.boundaries[max(i-1, 0)]
 }
 
 // class is a category of characters. A word is a sequence of characters of one class.

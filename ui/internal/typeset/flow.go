@@ -18,16 +18,16 @@ import (
 
 // Spacing within a message's text.
 const (
-	CodePad   float32 = 3  // padding around inline code
-	BlockPad  float32 = 7  // padding around a code block
-	BlockGap  float32 = 3  // between a code block and the surrounding text
-	quotedPad float32 = 10 // indent of a quoted line, for the quote bar
-	itemGap   float32 = 6  // between a list marker and its text
-	minFlow   float32 = 40 // minimum text width, however large the indent
-	maxRuled          = 4096
-	wideSlack float32 = 1 // tolerated overflow of a line, for kerning
-	leftMark          = "\u200e"
-	RightMark         = "\u200f"
+	CodePad         float32 = 3  // padding around inline code
+	BlockPad        float32 = 7  // padding around a code block
+	BlockGap        float32 = 3  // between a code block and the surrounding text
+	quotedPad       float32 = 10 // indent of a quoted line, for the quote bar
+	itemGap         float32 = 6  // between a list marker and its text
+	minFlow         float32 = 40 // minimum text width, however large the indent
+	maxCachedWidths         = 4096
+	wideSlack       float32 = 1 // tolerated overflow of a line, for kerning
+	leftMark                = "\u200e"
+	RightMark               = "\u200f"
 )
 
 // Line is one drawn line of text.
@@ -130,7 +130,7 @@ func (u *Ruler) advance(r rune, style fyne.TextStyle) float32 {
 	known := u.other[face]
 	w, ok := known[r]
 	if !ok {
-		if len(known) >= maxRuled {
+		if len(known) >= maxCachedWidths {
 			clear(known)
 		}
 		w = TextWidth(string(r), u.size, style)
@@ -404,16 +404,16 @@ func arranged(runs []Run, at int, levels []level) []Run {
 	return out
 }
 
-// InParts splits a line of plain text that starts with the author prefix who into runs, from left to right.
+// VisualRuns splits a line of plain text that starts with the author prefix who into runs, from left to right.
 // The text after the prefix has its own direction, and its matches of query are bold.
-func InParts(who, line, query string) []Run {
+func VisualRuns(who, line, query string) []Run {
 	text, whole := strings.CutPrefix(line, who)
 	hits := Hits(text, query)
 	levels, _ := levelsOf(text)
 	name := strings.TrimSuffix(who, ": ")
-	who = InOne(name) + who[len(name):]
+	who = VisualOrder(name) + who[len(name):]
 	if !whole {
-		return []Run{{Span: markup.Span{Text: InOne(line)}}}
+		return []Run{{Span: markup.Span{Text: VisualOrder(line)}}}
 	}
 	if levels == nil && hits == nil {
 		return []Run{{Span: markup.Span{Text: who + text}}}
@@ -431,10 +431,10 @@ func InParts(who, line, query string) []Run {
 	return append([]Run{{Span: markup.Span{Text: who}}}, parts...)
 }
 
-// InOne rearranges a line of plain text into a single string that Fyne draws correctly. Fyne detects
-// directional runs but always places them left to right, so InOne emits them in visual order, separated by
+// VisualOrder rearranges a line of plain text into a single string that Fyne draws correctly. Fyne detects
+// directional runs but always places them left to right, so VisualOrder emits them in visual order, separated by
 // invisible direction marks.
-func InOne(line string) string {
+func VisualOrder(line string) string {
 	levels, _ := levelsOf(line)
 	if levels == nil {
 		return line
@@ -475,9 +475,9 @@ func sameFont(s string) int {
 	return len(s)
 }
 
-// FitLine truncates a line of plain text to width and prepares it for drawing with [InOne].
+// FitLine truncates a line of plain text to width and prepares it for drawing with [VisualOrder].
 func FitLine(s string, width, size float32, bold bool) string {
-	return InOne(CutLine(s, width, size, bold))
+	return VisualOrder(CutLine(s, width, size, bold))
 }
 
 // CutLine truncates s to width, adding an ellipsis if it was shortened.
@@ -516,7 +516,7 @@ func Wrap(text string, width, size float32) (lines []string, widest float32) {
 	}
 	drawn, widest := NewRuler(size).Flow(passages, width)
 	for _, l := range drawn {
-		lines = append(lines, InOne(l.text()))
+		lines = append(lines, VisualOrder(l.text()))
 	}
 	return lines, widest
 }

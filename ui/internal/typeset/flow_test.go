@@ -13,7 +13,7 @@ func TestAMessageInTheListKeepsItsDirection(t *testing.T) {
 	last := fakenode.Message(1, "Bob")
 	last.Text = "שלום (הכול בסדר)?"
 	who, text := present.Preview(locale.English, &last)
-	if parts := InParts(who, who+text, ""); len(parts) != 2 || parts[0].Shown() != "Bob: " || parts[1].Shown() != RightMark+last.Text {
+	if parts := VisualRuns(who, who+text, ""); len(parts) != 2 || parts[0].Shown() != "Bob: " || parts[1].Shown() != RightMark+last.Text {
 		t.Errorf("it is drawn as %+v", parts)
 	}
 }

@@ -18,7 +18,7 @@ func TestTheNameOfALinkIsReadInItsOwnDirection(t *testing.T) {
 }
 
 func TestANameFromTheRightDoesNotTurnWhatFollowsIt(t *testing.T) {
-	if got, want := InParts("علي: ", "علي: hello", "")[0].Text, InOne("علي")+": hello"; got != want {
+	if got, want := VisualRuns("علي: ", "علي: hello", "")[0].Text, VisualOrder("علي")+": hello"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Absence is the page shown until a remote node answers for the first time.
-type Absence struct {
+// ConnectingPage is the page shown until a remote node answers for the first time.
+type ConnectingPage struct {
 	Root  fyne.CanvasObject
 	Title *widget.RichText
 	About *widget.RichText
@@ -19,7 +19,7 @@ type Absence struct {
 
 // Set updates the page from s and reports whether it is shown, which means that no remote node has answered
 // yet.
-func (a *Absence) Set(s *present.Snapshot) bool {
+func (a *ConnectingPage) Set(s *present.Snapshot) bool {
 	title, about := phrase.NodeMissing, phrase.NodeMissingAll
 	switch s.Link.Lost { //nolint:exhaustive // in all other cases none answers
 	case "":

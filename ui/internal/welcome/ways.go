@@ -8,19 +8,19 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// Ways holds the actions that let a returning user reach existing conversations, on another computer or in a
+// ReturnOptions holds the actions that let a returning user reach existing conversations, on another computer or in a
 // backup. Nil actions are not offered.
-type Ways struct {
+type ReturnOptions struct {
 	Link, Restore, Elsewhere, Own func()
 }
 
 // Show opens a dialog that lists the actions.
-func (w Ways) Show(win fyne.Window) {
+func (w ReturnOptions) Show(win fyne.Window) {
 	list := kit.Column(0)
 	s := kit.NewSheet(win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Close), "", list, nil)
 	offer := func(icon fyne.Resource, title, about string, next func()) {
 		if next != nil {
-			list.Add(kit.NewWay(icon, kit.Tr(title), kit.Tr(about), func() {
+			list.Add(kit.NewNavButton(icon, kit.Tr(title), kit.Tr(about), func() {
 				s.Hide()
 				next()
 			}))

@@ -46,13 +46,13 @@ type Page struct {
 	Invite    *invites.Field
 	Join      *kit.Button
 	Import    *kit.Button
-	network   *network.Line
+	network   *network.StatusLine
 	Busy      bool
 }
 
 // New returns the page at its first step. languages returns the items of the language menu.
 func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
-	o := &Page{network: network.NewLine()}
+	o := &Page{network: network.NewStatusLine()}
 	o.Naming, o.Starting = o.buildNaming(), o.buildStarting(now)
 	o.Starting.Hide()
 	picture := canvas.NewImageFromResource(kit.AppIcon())
@@ -70,7 +70,7 @@ func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 	}
 	body := kit.Column(10, picture, o.Naming, o.Starting, kit.Column(0, o.Return, container.NewCenter(container.NewHBox(o.Language, settings))))
 	form := kit.NewScroll(container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), kit.Padded(12, 12, 0, 0, body))))
-	o.Root = container.NewStack(kit.NewGround(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.Root, nil, nil, form))
+	o.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.Root, nil, nil, form))
 	return o
 }
 
@@ -108,7 +108,7 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 	o.Create.Importance = widget.HighImportance
 	o.Invite = invites.NewField(now)
 	o.Invite.Entry.OnSubmitted = func(string) { o.submitInvite() }
-	o.Invite.OnValid = func(bool) { o.allow() }
+	o.Invite.OnValid = func(bool) { o.updateButtons() }
 	o.Join = kit.NewButton(kit.Tr(phrase.Join), nil, o.submitInvite)
 	o.Join.Disable()
 	o.Import = kit.NewButton(kit.Tr(phrase.Import), nil, func() { o.OnImport() })
@@ -116,7 +116,7 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 		r.OnSize = func() { o.Root.Refresh() }
 	}
 	return kit.Column(6, o.greeting, about, o.Near.Root,
-		kit.Asking(kit.Tr(phrase.NewRoom), o.Room.Entry, o.Create, o.Room.Remark), kit.Asking(kit.Tr(phrase.JoinRoom), o.Invite.Entry, o.Join, o.Invite.Remark),
+		kit.FormField(kit.Tr(phrase.NewRoom), o.Room.Entry, o.Create, o.Room.Remark), kit.FormField(kit.Tr(phrase.JoinRoom), o.Invite.Entry, o.Join, o.Invite.Remark),
 		kit.Padded(8, 0, 0, 0, o.Import))
 }
 
@@ -157,17 +157,17 @@ func (o *Page) Focus() {
 	}
 }
 
-// Work disables the buttons while busy is true.
-func (o *Page) Work(busy bool) {
+// SetBusy disables the buttons while busy is true.
+func (o *Page) SetBusy(busy bool) {
 	o.Busy = busy
 	kit.SetEnabled(o.Next, !busy)
 	kit.SetEnabled(o.Create, !busy)
-	o.Near.Work(busy)
-	o.allow()
+	o.Near.SetBusy(busy)
+	o.updateButtons()
 }
 
-// allow enables Join and makes it the primary button if the invite is valid.
-func (o *Page) allow() {
+// updateButtons enables Join and makes it the primary button if the invite is valid.
+func (o *Page) updateButtons() {
 	o.Create.Importance, o.Join.Importance = widget.HighImportance, widget.MediumImportance
 	if o.Invite.Link != "" {
 		o.Create.Importance, o.Join.Importance = o.Join.Importance, o.Create.Importance

@@ -36,7 +36,7 @@ func TestThePageAsksForANameAndThenForARoom(t *testing.T) {
 	}
 	p.Room.Entry.SetText("Garden")
 	test.Tap(p.Create)
-	p.Work(true)
+	p.SetBusy(true)
 	p.Room.Submit()
 	if want := []string{"name Ana", "room Garden"}; !slices.Equal(answers, want) {
 		t.Errorf("the answers are %q, want %q", answers, want)
