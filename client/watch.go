@@ -10,6 +10,7 @@ import (
 	"tertulia/api/schema"
 	pb "tertulia/api/tertulia/v1"
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/internal/remote/sendretry"
 )
 
@@ -71,6 +72,6 @@ func follow[Req, Resp any](ctx context.Context, open func(context.Context, *conn
 		}
 		broken(failure(ctx, err))
 		sendretry.Wait(ctx, pause)
-		pause = min(2*pause, maxRedial)
+		pause = backoff.Double(pause, maxRedial)
 	}
 }

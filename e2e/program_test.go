@@ -18,6 +18,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/internal/async/wake"
 	"tertulia/internal/testing/testenv"
 )
 
@@ -77,14 +78,14 @@ type process struct {
 
 	mu    sync.Mutex
 	lines []line
-	read  int           // how many of them next has gone through
-	more  chan struct{} // one place
+	read  int // how many of them next has gone through
+	more  wake.Signal
 }
 
 // start runs a program; it is killed at the end of the test.
 func start(t *testing.T, env []string, name string, args ...string) *process {
 	t.Helper()
-	p := &process{t: t, cmd: exec.Command(name, args...), done: make(chan struct{}), more: make(chan struct{}, 1)}
+	p := &process{t: t, cmd: exec.Command(name, args...), done: make(chan struct{}), more: wake.New()}
 	p.cmd.Env = append(cleanEnv(), env...)
 	p.cmd.Stderr = &p.stderr
 	stdout, err := p.cmd.StdoutPipe()
@@ -139,10 +140,7 @@ func (p *process) scan(stdout io.Reader) {
 		p.mu.Lock()
 		p.lines = append(p.lines, l)
 		p.mu.Unlock()
-		select {
-		case p.more <- struct{}{}:
-		default:
-		}
+		p.more.Wake()
 	}
 	p.cmd.Wait()
 }

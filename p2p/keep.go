@@ -10,6 +10,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 
+	"tertulia/internal/async/backoff"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/wire"
@@ -291,7 +292,7 @@ func (k *keeper) attempt(l *link, fails int) error {
 	}
 	wait := attemptShort
 	if k.approach(abort, l) {
-		wait = min(attemptBetween<<min(fails, quickAttempts), attemptLong)
+		wait = backoff.Delay(attemptBetween, attemptLong, fails)
 	} else if fails >= quickAttempts {
 		wait = attemptLong
 	}
@@ -313,7 +314,7 @@ func (k *keeper) lookup(ctx context.Context, id peer.ID) {
 
 // rest sleeps for the backoff before the next dial. It returns true if l.retry ended the wait early.
 func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
-	pause := min(redialFirst<<min(max(fails-1, 0), 10), redialMost)
+	pause := backoff.Delay(redialFirst, redialMost, fails-1)
 	if time.Since(since) > tiredAfter {
 		pause = redialTired
 	}

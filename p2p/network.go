@@ -16,11 +16,11 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/nat"
 	"tertulia/p2p/internal/netaddr"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/libp2p/go-libp2p/core/peer"
 
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/outbox"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 

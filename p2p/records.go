@@ -10,9 +10,9 @@ import (
 	"github.com/libp2p/go-libp2p/core/event"
 	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
 
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 

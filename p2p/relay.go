@@ -14,6 +14,7 @@ import (
 	relayv2 "github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	ma "github.com/multiformats/go-multiaddr"
 
+	"tertulia/internal/async/backoff"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/internal/transports"
@@ -155,7 +156,7 @@ func (k *keeper) attend(l *link, s *session) {
 		if serves {
 			if err := k.places.reserve(k.ctx, l.id); err != nil {
 				k.log.Debug("a bootstrap node does not relay", "peer", l.id, "err", err)
-				renew, again = time.After(again), min(2*again, placeRenewed)
+				renew, again = time.After(again), backoff.Double(again, placeRenewed)
 			} else {
 				renew = time.After(placeRenewed / 2)
 			}
@@ -172,7 +173,7 @@ func (k *keeper) attend(l *link, s *session) {
 		case <-l.retry: // the handshake finished, or the peer became a bootstrap node
 		case <-renew:
 		case <-direct:
-			pause = min(2*pause, directMost)
+			pause = backoff.Double(pause, directMost)
 			k.dialDirect(l.id)
 		}
 	}

@@ -11,9 +11,10 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/protocol/ping"
 	"github.com/multiformats/go-multistream"
 
+	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/wake"
 	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/internal/netwatch"
-	"tertulia/p2p/internal/wake"
 )
 
 const (
@@ -73,7 +74,7 @@ func (r *roamer) keepAnnouncing() {
 		var again <-chan time.Time
 		if err := r.mdns.Start(r.own.Announced()); err != nil { // a network without multicast is no failure
 			r.log.Debug("mdns does not start", "err", err)
-			again, pause = time.After(pause), min(2*pause, mdnsMost)
+			again, pause = time.After(pause), backoff.Double(pause, mdnsMost)
 		}
 		select {
 		case <-r.ctx.Done():

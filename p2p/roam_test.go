@@ -21,10 +21,10 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/discovery"
 	"tertulia/p2p/internal/netaddr"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 

@@ -13,11 +13,11 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 
 	"tertulia/election"
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
 	"tertulia/p2p/internal/bulk"
 	"tertulia/p2p/internal/netaddr"
 	"tertulia/p2p/internal/outbox"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 

@@ -142,20 +142,13 @@ func (s *Store) hand(ctx context.Context, j *job) error {
 	s.waiting = append(s.waiting, j)
 	s.mu.Unlock()
 	if patient := ctx.Done() == nil; !patient || !s.committer.commitHere() {
-		s.wakeRun()
+		s.wake.Wake()
 	}
 	select {
 	case err := <-j.done:
 		return err
 	case <-ctx.Done():
 		return fmt.Errorf("storage: wait for the disk: %w", ctx.Err())
-	}
-}
-
-func (s *Store) wakeRun() {
-	select {
-	case s.wake <- struct{}{}:
-	default: // a wakeup is already pending
 	}
 }
 

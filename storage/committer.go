@@ -261,7 +261,7 @@ func (c *committer) plan() {
 		c.round, c.tidyDue = r, false
 		go func() {
 			c.ended <- c.w.commit(r, r.chores)
-			c.wakeRun()
+			c.wake.Wake()
 		}()
 	case c.tidyAt != nil:
 	case c.mayConvert():

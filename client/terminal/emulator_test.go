@@ -8,6 +8,8 @@ import (
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"tertulia/internal/async/wake"
 )
 
 const patience = 30 * time.Second // for what should happen at once
@@ -22,11 +24,11 @@ type emulator struct {
 	x, y          int
 	bells         int
 	highlights    int
-	changed       chan struct{} // one place
+	changed       wake.Signal
 }
 
 func newEmulator(t *testing.T, columns, rows int) *emulator {
-	e := &emulator{t: t, columns: columns, rows: rows, changed: make(chan struct{}, 1)}
+	e := &emulator{t: t, columns: columns, rows: rows, changed: wake.New()}
 	e.lines = make([][]string, rows)
 	return e
 }
@@ -53,10 +55,7 @@ func (e *emulator) Write(b []byte) (int, error) {
 		}
 		text = text[size:]
 	}
-	select {
-	case e.changed <- struct{}{}:
-	default:
-	}
+	e.changed.Wake()
 	return len(b), nil
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/client"
+	"tertulia/internal/async/backoff"
 	"tertulia/internal/remote/sendretry"
 )
 
@@ -72,7 +73,7 @@ func (l *listener) enter(room chat.Room, replay bool, from uint64) {
 // listen keeps a stream of the room open until ctx ends.
 func (l *listener) listen(ctx context.Context, room chat.Room, a client.Attach) {
 	everAttached := false
-	for pause := minPause; ; pause = min(2*pause, maxPause) {
+	for pause := minPause; ; pause = backoff.Double(pause, maxPause) {
 		attached, err := l.listenOnce(ctx, room, a, !everAttached)
 		if attached {
 			everAttached, pause = true, minPause

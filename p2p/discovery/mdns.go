@@ -13,6 +13,8 @@ import (
 	"github.com/libp2p/zeroconf/v2"
 	"github.com/miekg/dns"
 	ma "github.com/multiformats/go-multiaddr"
+
+	"tertulia/internal/async/backoff"
 )
 
 // The records are the same as in libp2p's mDNS. But there every node queries each minute and all replies are
@@ -139,7 +141,7 @@ func (m *MDNS) Call(id peer.ID) {
 
 // ask queries for nodes periodically until done is closed.
 func (m *MDNS) ask(sockets []socket, done <-chan struct{}) {
-	for pause := askFirst; ; pause = min(2*pause, askMost) {
+	for pause := askFirst; ; pause = backoff.Double(pause, askMost) {
 		if due, unicast := m.question(time.Now()); due {
 			for _, s := range sockets {
 				s.ask(unicast)

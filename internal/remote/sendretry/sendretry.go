@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 )
 
 const (
@@ -46,7 +47,7 @@ func sizeOf(d chat.Draft) int {
 // up to longest.
 func Retry(ctx context.Context, first, longest time.Duration, try func() (again bool)) {
 	for pause := first; try() && Wait(ctx, pause); {
-		pause = min(2*pause, longest)
+		pause = backoff.Double(pause, longest)
 	}
 }
 

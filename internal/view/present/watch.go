@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 )
 
 // Polling intervals for the network status.
@@ -17,11 +18,11 @@ const (
 // watch controls the polling of a room's network status while it is displayed.
 type watch struct {
 	room  atomic.Pointer[string] // id of the watched room, or ""
-	again chan struct{}          // buffered; requests another poll
+	again wake.Signal            // requests another poll
 }
 
 func newWatch() *watch {
-	w := &watch{again: make(chan struct{}, 1)}
+	w := &watch{again: wake.New()}
 	w.room.Store(new(string))
 	return w
 }
@@ -37,10 +38,7 @@ func (w *watch) poke() {
 	if *w.room.Load() == "" {
 		return
 	}
-	select {
-	case w.again <- struct{}{}:
-	default:
-	}
+	w.again.Wake()
 }
 
 // readNetwork polls the watched room's network status, at most once per watchPause, until ctx is done.

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/flynn/noise"
+
+	"tertulia/internal/async/wake"
 )
 
 // Frame types, stored in the first byte of the plaintext. An empty plaintext is a heartbeat.
@@ -36,10 +38,10 @@ type Conn struct {
 	Request *http.Request // the request that opened the channel
 
 	ctx     context.Context
-	heard   chan struct{} // buffered; signals that a frame has arrived since the last receive
-	trailer *time.Timer   // fires trailerDelay after the last message
-	pieces  chan []byte   // decrypted frames, excluding heartbeats
-	file    []byte        // unread remainder of the last PieceFile frame
+	heard   wake.Signal // signals that a frame has arrived since the last receive
+	trailer *time.Timer // fires trailerDelay after the last message
+	pieces  chan []byte // decrypted frames, excluding heartbeats
+	file    []byte      // unread remainder of the last PieceFile frame
 	silent  atomic.Int32
 	reading sync.Mutex // guards the field in, and keeps pieces in order
 	in      *noise.CipherState
@@ -53,7 +55,7 @@ type Conn struct {
 func newConn(ctx context.Context, w http.ResponseWriter, r *http.Request) *Conn {
 	return &Conn{
 		Request: r, ctx: ctx, w: w, control: http.NewResponseController(w),
-		pieces: make(chan []byte), heard: make(chan struct{}, 1), trailer: time.NewTimer(trailerDelay),
+		pieces: make(chan []byte), heard: wake.New(), trailer: time.NewTimer(trailerDelay),
 	}
 }
 
@@ -120,10 +122,7 @@ func (c *Conn) receive(body io.Reader) error {
 	if err != nil {
 		return err
 	}
-	select {
-	case c.heard <- struct{}{}:
-	default:
-	}
+	c.heard.Wake()
 	if c.silent.Store(0); len(piece) == 0 {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
@@ -33,13 +34,13 @@ type Keeper struct {
 	tables map[ordering.RoomID]*table
 	due    map[ordering.RoomID]bool // rooms to check for cards to close and results to post
 	owing  map[ordering.RoomID]bool // rooms that wait for a closing move to become final
-	wake   chan struct{}
+	wake   wake.Signal
 }
 
 // New returns a [Keeper] for the cards in the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Keeper {
 	return &Keeper{
-		host: h, people: p, rooms: rooms, history: lines, wake: make(chan struct{}, 1),
+		host: h, people: p, rooms: rooms, history: lines, wake: wake.New(),
 		tables: map[ordering.RoomID]*table{}, due: map[ordering.RoomID]bool{}, owing: map[ordering.RoomID]bool{},
 	}
 }

@@ -37,10 +37,7 @@ func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
 	if frames || k.owing[r.ID] && len(w.Finals) > 0 {
 		// Assume that a closing move is pending until Run has checked.
 		k.due[r.ID], k.owing[r.ID] = true, true
-		select {
-		case k.wake <- struct{}{}:
-		default:
-		}
+		k.wake.Wake()
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
@@ -19,12 +20,12 @@ import (
 // hand. Older versions and minutes therefore show the same list.
 type Usher struct {
 	keeper *Keeper
-	due    sync.Map      // set of IDs of rooms that somebody may have left
-	wake   chan struct{} // signals that due has grown
+	due    sync.Map    // set of IDs of rooms that somebody may have left
+	wake   wake.Signal // signals that due has grown
 }
 
 // NewUsher returns a new [Usher] for the rooms of k.
-func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: make(chan struct{}, 1)} }
+func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: wake.New()} }
 
 // Came wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
 // for every commit.
@@ -35,10 +36,7 @@ func (u *Usher) Came(r *replica.Room, w *storage.Write) {
 		return
 	}
 	u.due.Store(r.ID, true)
-	select {
-	case u.wake <- struct{}{}:
-	default:
-	}
+	u.wake.Wake()
 }
 
 // Run waits for ready to be closed, then takes departed people off speaker lists until ctx is done. It first

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -41,7 +42,7 @@ type Devices struct {
 	rooms  *registry.Registry
 	node   node
 
-	news chan struct{} // buffered; wakes Run once the device book is not empty
+	news wake.Signal // wakes Run once the device book is not empty
 
 	expelling sync.Mutex // held while removals are written, so that each is written once
 
@@ -69,7 +70,7 @@ type node interface {
 
 // New returns the device manager of a node. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, node node) *Devices {
-	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, news: make(chan struct{}, 1)}
+	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, news: wake.New()}
 }
 
 // linkCode is the most recently issued code for linking a device.
@@ -117,10 +118,7 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	if err := ds.Keep(ctx, b); err != nil {
 		return err
 	}
-	select {
-	case ds.news <- struct{}{}:
-	default:
-	}
+	ds.news.Wake()
 	if !slices.Equal(b.Linked(), old.Linked()) {
 		ds.node.MembersChanged()
 	}

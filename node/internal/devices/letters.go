@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"tertulia/internal/async/backoff"
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
@@ -61,7 +62,7 @@ func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []t
 					p.pause = 0
 				} else {
 					ds.host.Log.Debug("could not reach a linked device through a mailbox", "err", err)
-					p.pause = min(max(2*p.pause, syncAgain), syncRarely)
+					p.pause = max(syncAgain, backoff.Double(p.pause, syncRarely))
 				}
 				p.again = time.Now().Add(p.pause)
 			}

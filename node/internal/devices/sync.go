@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/devicebook"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
@@ -182,7 +183,7 @@ func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 			t = talk{session: p.Session, told: b, out: out}
 		}
 		if news || t.pause > 0 && !time.Now().Before(t.again) {
-			t.pause = min(max(2*t.pause, syncAgain), syncRarely)
+			t.pause = max(syncAgain, backoff.Double(t.pause, syncRarely))
 			if err := ds.talk(ctx, d, b); err != nil {
 				ds.host.Log.Debug("could not talk with a linked device", "err", err)
 			} else if len(WantedRooms(b)) == 0 {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
@@ -46,10 +47,7 @@ type delivery struct {
 // Wake signals Run to check the rooms again.
 func (ds *Conversations) Wake() {
 	ds.OnWake()
-	select {
-	case ds.news <- struct{}{}:
-	default:
-	}
+	ds.news.Wake()
 }
 
 // Run delivers requests and merges rooms until ctx ends.
@@ -109,7 +107,7 @@ func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	if err != nil || len(genesis.Entries) == 0 {
 		return
 	}
-	for pause := deliverAgain; ; pause = min(2*pause, deliverSlowest) {
+	for pause := deliverAgain; ; pause = backoff.Double(pause, deliverSlowest) {
 		reply, err := ds.host.Net.Direct(ctx, e.device, wire.DirectRequest{Genesis: genesis})
 		if reply.Taken {
 			return

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
@@ -36,7 +37,7 @@ type Conversations struct {
 	history *history.History
 	node    node
 
-	news chan struct{} // buffered; wakes Run to deliver requests and merge rooms
+	news wake.Signal // wakes Run to deliver requests and merge rooms
 }
 
 // node is the part of the node that creates, joins and leaves rooms.
@@ -49,7 +50,7 @@ type node interface {
 
 // New returns a Conversations for the given rooms. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, node node) *Conversations {
-	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, news: make(chan struct{}, 1)}
+	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, news: wake.New()}
 }
 
 // Asker returns the name of the person who begins a conversation. By default that is the owner of this device.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/history"
@@ -32,12 +33,12 @@ type Eraser struct {
 	history *history.History
 	cache   *filecache.Cache
 
-	forgetting chan struct{} // buffered; wakes Run
+	forgetting wake.Signal // wakes Run
 }
 
 // New returns an Eraser. The caller must call Run.
 func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *filecache.Cache) *Eraser {
-	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, forgetting: make(chan struct{}, 1)}
+	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, forgetting: wake.New()}
 }
 
 // Run erases expired and deleted messages at startup, once a day, and after each call of
@@ -71,12 +72,7 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 }
 
 // LookAtTexts signals Run to check for texts to erase. It never blocks.
-func (x *Eraser) LookAtTexts() {
-	select {
-	case x.forgetting <- struct{}{}:
-	default: // a check is already pending
-	}
-}
+func (x *Eraser) LookAtTexts() { x.forgetting.Wake() }
 
 // forgetIn erases the old texts of one room, a page at a time.
 func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[ordering.RoomID]uint64) error {

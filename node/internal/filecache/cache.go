@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
@@ -50,8 +51,8 @@ type Cache struct {
 	Deliveries  *Deliveries
 	WrongPieces wrongPieces
 
-	changed  chan struct{} // buffered; signals that the limits may be exceeded
-	Clearing sync.Map      // set of IDs of files being evicted
+	changed  wake.Signal // signals that the limits may be exceeded
+	Clearing sync.Map    // set of IDs of files being evicted
 
 	mu       sync.Mutex
 	fetches  map[files.ID]*Fetch
@@ -64,7 +65,7 @@ type Cache struct {
 // New returns the cache of the files in a store.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Store) *Cache {
 	return &Cache{
-		host: h, people: p, rooms: rooms, Store: s, places: make(chan struct{}, fetchesNow), changed: make(chan struct{}, 1),
+		host: h, people: p, rooms: rooms, Store: s, places: make(chan struct{}, fetchesNow), changed: wake.New(),
 		fetches: make(map[files.ID]*Fetch), failed: make(map[files.ID]*Fetch),
 		placesOf: make(map[ordering.DeviceKey]chan struct{}), Deliveries: newDeliveries(h, &p.Linked, s),
 	}

@@ -29,7 +29,7 @@ func (x *Fetch) add(cl claim) {
 	if x.claims = append(x.claims, cl); len(x.claims) == 2 {
 		close(x.several)
 	}
-	x.wake()
+	x.again.Wake()
 }
 
 func (c *Cache) claimsOf(x *Fetch) []claim {

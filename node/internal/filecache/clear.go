@@ -86,12 +86,7 @@ func (c *Cache) KeepLimits(ctx context.Context) error {
 }
 
 // LookAtLimits schedules a check of the file limits. It never blocks.
-func (c *Cache) LookAtLimits() {
-	select {
-	case c.changed <- struct{}{}:
-	default: // a check is already pending
-	}
-}
+func (c *Cache) LookAtLimits() { c.changed.Wake() }
 
 // applyLimits evicts the files that exceed the limits, unless they were used within grace. Files sent by this
 // device are kept. Otherwise a member who falsely claims to have a file could make everybody delete it.

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -40,7 +42,7 @@ type Fetch struct {
 	queued  atomic.Bool   // waiting for a download slot
 	ended   chan struct{} // closed when the file is complete or err is set
 	cancel  func()        // aborts the download
-	again   chan struct{} // buffered; triggers a retry because a new source is available
+	again   wake.Signal   // triggers a retry because a new source is available
 
 	err     error
 	failure chat.FileFailure
@@ -71,7 +73,7 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		return x
 	}
 	wanted, cancel := context.WithCancel(context.Background())
-	x = &Fetch{id: id, claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: make(chan struct{}, 1)}
+	x = &Fetch{id: id, claims: []claim{cl}, several: make(chan struct{}), ended: make(chan struct{}), cancel: cancel, again: wake.New()}
 	c.fetches[id] = x
 	delete(c.failed, id)
 	c.host.Go(func(ctx context.Context) {
@@ -135,7 +137,7 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 
 // bring downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.
 func (c *Cache) bring(ctx context.Context, x *Fetch) error {
-	for pause := leastPause; ; pause = min(2*pause, longestPause) {
+	for pause := leastPause; ; pause = backoff.Double(pause, longestPause) {
 		before := x.here.Load()
 		for _, cl := range c.claimsOf(x) {
 			if cl.failed {
@@ -168,14 +170,7 @@ func (c *Cache) PeerUp(d ordering.DeviceKey) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, x := range c.fetches {
-		x.wake()
-	}
-}
-
-func (x *Fetch) wake() {
-	select {
-	case x.again <- struct{}{}:
-	default: // a retry is already pending
+		x.again.Wake()
 	}
 }
 

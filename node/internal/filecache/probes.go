@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
@@ -41,7 +42,7 @@ type prober struct {
 
 type probeQueue struct {
 	probes map[roomFile]probe // guarded by prober.mu
-	added  chan struct{}      // buffered; signals a new probe
+	added  wake.Signal        // signals a new probe
 }
 
 type roomFile struct {
@@ -60,7 +61,7 @@ func (p *prober) schedule(d ordering.DeviceKey, f roomFile, retry bool) {
 	defer p.mu.Unlock()
 	q := p.queues[d]
 	if q == nil {
-		q = &probeQueue{probes: make(map[roomFile]probe), added: make(chan struct{}, 1)}
+		q = &probeQueue{probes: make(map[roomFile]probe), added: wake.New()}
 		p.queues[d] = q
 		p.host.Go(func(ctx context.Context) { p.run(ctx, d, q) })
 	}
@@ -69,10 +70,7 @@ func (p *prober) schedule(d ordering.DeviceKey, f roomFile, retry bool) {
 		next.pause = 2 * lastProbePause
 	}
 	q.probes[f] = next
-	select {
-	case q.added <- struct{}{}:
-	default:
-	}
+	q.added.Wake()
 }
 
 // run sends the probes of one peer until none is left.

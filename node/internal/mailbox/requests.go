@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/ordering"
@@ -22,14 +24,14 @@ const (
 type Desk struct {
 	host  *host.Host
 	rooms *registry.Registry
-	news  chan struct{} // buffered; wakes Run
+	news  wake.Signal // wakes Run
 
 	mu sync.Mutex // serializes changes to the stored join requests
 }
 
 // NewDesk returns a node's [Desk]. The caller must call Run.
 func NewDesk(h *host.Host, rooms *registry.Registry) *Desk {
-	return &Desk{host: h, rooms: rooms, news: make(chan struct{}, 1)}
+	return &Desk{host: h, rooms: rooms, news: wake.New()}
 }
 
 // errand identifies a request being forwarded over one connection to a device.
@@ -46,12 +48,7 @@ type errand struct {
 type errands map[errand]func(context.Context) bool
 
 // Wake signals Run to check the requests again. It never blocks.
-func (k *Desk) Wake() {
-	select {
-	case k.news <- struct{}{}:
-	default:
-	}
-}
+func (k *Desk) Wake() { k.news.Wake() }
 
 // Run forwards requests until ctx is done.
 func (k *Desk) Run(ctx context.Context) error {
@@ -86,7 +83,7 @@ func (k *Desk) Run(ctx context.Context) error {
 
 // insist calls try with exponential backoff until it succeeds or ctx is done.
 func insist(ctx context.Context, try func(context.Context) bool) {
-	for pause := errandAgain; !try(ctx); pause = min(2*pause, errandSlowest) {
+	for pause := errandAgain; !try(ctx); pause = backoff.Double(pause, errandSlowest) {
 		select {
 		case <-ctx.Done():
 			return

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/erasure"
 	"tertulia/node/internal/filecache"
 	"tertulia/node/internal/host"
@@ -53,8 +55,8 @@ type route struct {
 	session uint64
 	end     func()
 
-	due     chan struct{}                    // buffered; triggers a sync
-	wrote   chan struct{}                    // buffered; signals that last has changed
+	due     wake.Signal                      // triggers a sync
+	wrote   wake.Signal                      // signals that last has changed
 	last    atomic.Pointer[ordering.EntryID] // the newest line written by this device
 	unfinal atomic.Bool                      // a deletion is not final yet
 	ask     atomic.Bool                      // the next sync must query free space, even without files
@@ -100,7 +102,7 @@ func (c *Courier) Run(ctx context.Context) error {
 		for id, routes := range now {
 			for _, t := range routes {
 				if !slices.Contains(before[id], t) {
-					signal(t.due) // only after publishing the route, so no commit is missed
+					t.due.Wake() // only after publishing the route, so no commit is missed
 				}
 			}
 		}
@@ -122,7 +124,7 @@ func (c *Courier) connect(ctx context.Context, r *replica.Room) (routes []*route
 			continue
 		}
 		open, end := context.WithCancel(ctx)
-		t := &route{Courier: c, room: r, mailbox: b.Device, session: session, end: end, due: make(chan struct{}, 1), wrote: make(chan struct{}, 1)}
+		t := &route{Courier: c, room: r, mailbox: b.Device, session: session, end: end, due: wake.New(), wrote: wake.New()}
 		t.forget()
 		routes = append(routes, t)
 		c.host.Go(func(context.Context) { t.run(open) })
@@ -136,13 +138,6 @@ func (c *Courier) routesOf(id ordering.RoomID) []*route {
 	return c.routes[id]
 }
 
-func signal(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default: // a signal is already pending
-	}
-}
-
 // Came triggers a sync with the room's mailboxes if a commit may contain files or deletions. It runs on the
 // room's goroutine.
 func (c *Courier) Came(r *replica.Room, w *storage.Write) {
@@ -153,11 +148,11 @@ func (c *Courier) Came(r *replica.Room, w *storage.Write) {
 			due = due || e.Line != nil && (own && e.Line.File != nil || e.Entry.Kind == ordering.LineDeleted || e.Entry.Kind == ordering.LineDecision)
 			if own && e.Line != nil {
 				t.last.Store(new(e.Entry.ID()))
-				signal(t.wrote)
+				t.wrote.Wake()
 			}
 		}
 		if final := len(w.Finals) > 0 || w.Install != nil; due || final && t.unfinal.Load() {
-			signal(t.due)
+			t.due.Wake()
 		}
 	}
 }
@@ -165,7 +160,7 @@ func (c *Courier) Came(r *replica.Room, w *storage.Write) {
 // FileCame is called when a download completes, to offer the file to the room's mailboxes.
 func (c *Courier) FileCame(r *replica.Room) {
 	for _, t := range c.routesOf(r.ID) {
-		signal(t.due)
+		t.due.Wake()
 	}
 }
 
@@ -174,7 +169,7 @@ func (c *Courier) News(d ordering.DeviceKey, room ordering.RoomID) {
 	for _, t := range c.routesOf(room) {
 		if t.mailbox == d {
 			t.ask.Store(true)
-			signal(t.due)
+			t.due.Wake()
 		}
 	}
 }
@@ -202,7 +197,7 @@ func (t *route) run(ctx context.Context) {
 		case <-t.due:
 			pause = leastRevisit
 		case <-again:
-			pause = min(2*pause, mostRevisit)
+			pause = backoff.Double(pause, mostRevisit)
 		}
 		pending, err := t.visit(ctx)
 		if errors.Is(err, mailbox.UnknownCall) || errors.Is(err, mailbox.NoMailbox) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/direct"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/mailbox"
@@ -25,8 +26,8 @@ import (
 type Personal struct {
 	client  *Client
 	directs *direct.Conversations
-	retie   func()        // called when the set of mailboxes to connect to changes
-	news    chan struct{} // buffered; wakes Run
+	retie   func()      // called when the set of mailboxes to connect to changes
+	news    wake.Signal // wakes Run
 
 	mu   sync.Mutex // serializes edits of the list; held across the commit
 	kept atomic.Pointer[list]
@@ -57,7 +58,7 @@ func (l *list) used() []choice {
 
 // LoadPersonal loads the user's mailboxes. The caller must call Run.
 func LoadPersonal(ctx context.Context, c *Client, directs *direct.Conversations, retie func()) (*Personal, error) {
-	p := &Personal{client: c, directs: directs, retie: retie, news: make(chan struct{}, 1)}
+	p := &Personal{client: c, directs: directs, retie: retie, news: wake.New()}
 	var l list
 	b, err := c.host.Store.Get(ctx, host.SettingMailboxes)
 	if b != nil {

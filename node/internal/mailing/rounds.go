@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/invites"
@@ -58,12 +59,7 @@ type round struct {
 }
 
 // Wake signals Run to check the rooms again. It never blocks.
-func (p *Personal) Wake() {
-	select {
-	case p.news <- struct{}{}:
-	default:
-	}
-}
+func (p *Personal) Wake() { p.news.Wake() }
 
 // Run applies the user's mailbox settings to the private rooms until ctx is done.
 func (p *Personal) Run(ctx context.Context) {
@@ -132,7 +128,7 @@ func (o *round) once(c chore, do func() error) bool {
 		}
 		if x.done = err == nil; !x.done {
 			o.client.host.Log.Debug("could not use a mailbox", "chore", c.what, "err", err)
-			x.session, x.pause = session, min(max(2*x.pause, choreAgain), choreSlowest)
+			x.session, x.pause = session, max(choreAgain, backoff.Double(x.pause, choreSlowest))
 			x.again = time.Now().Add(x.pause)
 			o.unreached[c.device] = session == 0 && c.device != ordering.DeviceKey{}
 		}

@@ -17,6 +17,7 @@ import (
 	"sync"
 	"time"
 
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
@@ -41,7 +42,7 @@ type Service struct {
 	setName func(context.Context, string) error
 	place   place
 	keyName [10]byte      // truncated hash of the public key; precedes the secret in URLs
-	wake    chan struct{} // signals Run; buffer of one
+	wake    wake.Signal   // signals Run
 	joining chan struct{} // semaphore for concurrent writes of "joined" lines
 
 	// changing serializes adding and removing addresses, including the commit. Lock it before mu.
@@ -65,7 +66,7 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	}
 	s := &Service{
 		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
-		wake: make(chan struct{}, 1), joining: make(chan struct{}, maxJoining),
+		wake: wake.New(), joining: make(chan struct{}, maxJoining),
 		visits: make(map[string]map[*visit]bool), unkept: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
@@ -104,12 +105,7 @@ func (s *Service) Run(ctx context.Context) error {
 }
 
 // Wake signals Run to recheck all state. It never blocks.
-func (s *Service) Wake() {
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
-}
+func (s *Service) Wake() { s.wake.Wake() }
 
 // earlier returns the earlier of two times, treating zero as never.
 func earlier(a, b time.Time) time.Time {

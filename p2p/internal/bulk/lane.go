@@ -7,6 +7,8 @@ import (
 	"math"
 	"sync"
 	"time"
+
+	"tertulia/internal/async/wake"
 )
 
 // ProbeSize is the size of a probe in bytes, as required by libp2p's ping protocol.
@@ -20,7 +22,7 @@ type Lane struct {
 	open     func() (io.ReadWriteCloser, error)
 	began    time.Time     // probe IDs are nanoseconds since this time
 	turn     chan struct{} // mutex; held while a writer waits for window space
-	answered chan struct{} // buffered; signals that the window changed
+	answered wake.Signal   // signals that the window changed
 	readers  sync.WaitGroup
 
 	mu     sync.Mutex
@@ -32,7 +34,7 @@ type Lane struct {
 // NewLane returns a Lane that sends probes on a stream returned by open. The stream must use the same
 // connection as the bulk data and echo what it receives. It is reopened if it ends.
 func NewLane(open func() (io.ReadWriteCloser, error)) *Lane {
-	return &Lane{open: open, began: time.Now(), turn: make(chan struct{}, 1), answered: make(chan struct{}, 1)}
+	return &Lane{open: open, began: time.Now(), turn: make(chan struct{}, 1), answered: wake.New()}
 }
 
 // RoundTrip supplies an externally measured round-trip time; 0 is ignored. Without it, a lane that starts
@@ -146,7 +148,7 @@ func (l *Lane) read(echo io.ReadWriteCloser) {
 		news := l.window.Answered(now, id)
 		l.mu.Unlock()
 		if news {
-			l.wake()
+			l.answered.Wake()
 		}
 	}
 }
@@ -160,14 +162,7 @@ func (l *Lane) ended(worked bool) {
 	}
 	l.echo, l.window.probes = nil, nil
 	l.mu.Unlock()
-	l.wake()
-}
-
-func (l *Lane) wake() {
-	select {
-	case l.answered <- struct{}{}:
-	default:
-	}
+	l.answered.Wake()
 }
 
 // Close closes the probe stream. No writes may be in progress.

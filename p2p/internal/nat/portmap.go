@@ -10,7 +10,8 @@ import (
 	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	ma "github.com/multiformats/go-multiaddr"
 
-	"tertulia/p2p/internal/wake"
+	"tertulia/internal/async/backoff"
+	"tertulia/internal/async/wake"
 )
 
 // Bounds of the backoff for repeating a failed router discovery.
@@ -57,7 +58,7 @@ func (p *PortMap) wait(ctx context.Context, m basichost.NATManager, pause time.D
 			return routerFirst
 		case <-missed:
 			if !m.HasDiscoveredNAT() {
-				return min(2*pause, routerMost)
+				return backoff.Double(pause, routerMost)
 			}
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"sync/atomic"
 	"time"
+
+	"tertulia/internal/async/wake"
 )
 
 const (
@@ -16,12 +18,12 @@ const (
 type Watcher struct {
 	state atomic.Pointer[State]
 	woke  atomic.Bool
-	look  chan struct{}
+	look  wake.Signal
 }
 
 // New returns a watcher that has read the state.
 func New() *Watcher {
-	w, s := &Watcher{look: make(chan struct{}, 1)}, Read()
+	w, s := &Watcher{look: wake.New()}, Read()
 	w.state.Store(&s)
 	return w
 }
@@ -33,25 +35,18 @@ func (w *Watcher) State() State { return *w.state.Load() }
 // the same addresses.
 func (w *Watcher) Woke() {
 	w.woke.Store(true)
-	w.wake()
-}
-
-func (w *Watcher) wake() {
-	select {
-	case w.look <- struct{}{}:
-	default:
-	}
+	w.look.Wake()
 }
 
 // Run calls changed after each change until ctx ends. After a sleep, old is nil.
 func (w *Watcher) Run(ctx context.Context, changed func(old, now State)) {
 	var poll <-chan time.Time
-	if stop, err := subscribe(w.wake); err != nil {
+	if stop, err := subscribe(w.look.Wake); err != nil {
 		poll = time.Tick(pollEvery)
 	} else {
 		defer stop()
 	}
-	w.wake() // for the changes since New
+	w.look.Wake() // for the changes since New
 	for {
 		select {
 		case <-ctx.Done():

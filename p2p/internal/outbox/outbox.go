@@ -9,8 +9,8 @@ import (
 	"slices"
 	"sync"
 
+	"tertulia/internal/async/wake"
 	"tertulia/ordering"
-	"tertulia/p2p/internal/wake"
 	"tertulia/p2p/wire"
 )
 
