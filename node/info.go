@@ -9,9 +9,8 @@ import (
 	"tertulia/node/internal/history"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomsettings"
 	"tertulia/node/internal/roomview"
-	"tertulia/node/internal/unarchive"
-	"tertulia/node/internal/unmute"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
@@ -119,10 +118,7 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 	if s.Notify != chat.NotifyNone || s.MutedUntil < 0 {
 		s.MutedUntil = 0
 	}
-	if err := unmute.Prepare(ctx, r, s); err != nil {
-		return err
-	}
-	if err := unarchive.Prepare(ctx, r, s); err != nil {
+	if err := roomsettings.Prepare(ctx, r, s); err != nil {
 		return err
 	}
 	if err := r.SetSettings(ctx, s); err != nil {

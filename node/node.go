@@ -43,10 +43,9 @@ import (
 	"tertulia/node/internal/portable"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomsettings"
 	"tertulia/node/internal/roomview"
 	"tertulia/node/internal/status"
-	"tertulia/node/internal/unarchive"
-	"tertulia/node/internal/unmute"
 	core "tertulia/ordering/room"
 	"tertulia/p2p"
 	"tertulia/storage"
@@ -322,8 +321,8 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
 	rooms.Go(func() error { return n.cards.Run(roomsCtx, n.ready, n.Send) })
 	rooms.Go(func() error { return n.usher.Run(roomsCtx, n.ready, n.Send) })
-	rooms.Go(func() error { return unarchive.Run(roomsCtx, n.host, n.rooms, n.history) })
-	rooms.Go(func() error { return unmute.Run(roomsCtx, n.host, n.rooms) })
+	rooms.Go(func() error { return roomsettings.RunUnarchive(roomsCtx, n.host, n.rooms, n.history) })
+	rooms.Go(func() error { return roomsettings.RunUnmute(roomsCtx, n.host, n.rooms) })
 
 	err := n.greet(roomsCtx)
 	if err == nil {

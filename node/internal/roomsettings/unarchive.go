@@ -1,6 +1,4 @@
-// Package unarchive returns a room that the user has archived to the main list when a new message arrives,
-// unless the room is muted. It is unrelated to imported archives, which are read-only.
-package unarchive
+package roomsettings
 
 import (
 	"context"
@@ -21,9 +19,9 @@ const settingArchived = "archived/"
 // waits reports whether a new message would unarchive a room with the settings s.
 func waits(s chat.RoomSettings) bool { return s.Archived && s.Notify != chat.NotifyNone }
 
-// Prepare must be called before a room's settings change to s. If the room becomes archived and unmuted, it
+// prepareUnarchive must be called before a room's settings change to s. If the room becomes archived and unmuted, it
 // records the newest line, so that only later messages unarchive the room.
-func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
+func prepareUnarchive(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	if !waits(s) || waits(r.View().Room.Settings) {
 		return nil
 	}
@@ -39,8 +37,8 @@ func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	return r.Host.Store.Put(ctx, settingArchived+r.ID.String(), strconv.AppendUint(nil, last, 10))
 }
 
-// Run unarchives rooms as messages arrive, until ctx is done.
-func Run(ctx context.Context, h *host.Host, rooms *registry.Registry, lines *history.History) error {
+// RunUnarchive unarchives rooms as messages arrive, until ctx is done.
+func RunUnarchive(ctx context.Context, h *host.Host, rooms *registry.Registry, lines *history.History) error {
 	changes := h.Changes(ctx)
 	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
 		for _, r := range rooms.All() {

@@ -1,5 +1,4 @@
-// Package unmute unmutes a room when its timed mute expires, so that front ends need no timer of their own.
-package unmute
+package roomsettings
 
 import (
 	"context"
@@ -9,7 +8,6 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
-	"tertulia/node/internal/unarchive"
 )
 
 // settingBefore, followed by a room id, stores the Notify value to restore when a timed mute expires.
@@ -18,9 +16,9 @@ const settingBefore = "muted/"
 // maxWait caps the time between checks, because timers do not run while the computer sleeps.
 const maxWait = time.Minute
 
-// Prepare must be called before a room's settings change to s. If a timed mute begins, it saves the Notify
+// prepareUnmute must be called before a room's settings change to s. If a timed mute begins, it saves the Notify
 // value to restore later.
-func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
+func prepareUnmute(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	was := r.View().Room.Settings
 	if s.MutedUntil == 0 || was.MutedUntil != 0 {
 		return nil
@@ -28,8 +26,8 @@ func Prepare(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
 	return r.Host.Store.Put(ctx, settingBefore+r.ID.String(), []byte(was.Notify))
 }
 
-// Run ends expired mutes until ctx is done. It sets a timer only while some room has a timed mute.
-func Run(ctx context.Context, h *host.Host, rooms *registry.Registry) error {
+// RunUnmute ends expired mutes until ctx is done. It sets a timer only while some room has a timed mute.
+func RunUnmute(ctx context.Context, h *host.Host, rooms *registry.Registry) error {
 	changes := h.Changes(ctx)
 	for open := true; open; {
 		var due <-chan time.Time
@@ -73,7 +71,7 @@ func end(ctx context.Context, r *replica.Room, until int64) error {
 	if chat.Notify(before) == chat.NotifyMentions {
 		s.Notify = chat.NotifyMentions
 	}
-	if err := unarchive.Prepare(ctx, r, s); err != nil {
+	if err := prepareUnarchive(ctx, r, s); err != nil {
 		return err
 	}
 	return r.SetSettings(ctx, s)
