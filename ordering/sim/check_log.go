@@ -9,7 +9,7 @@ import (
 	"tertulia/ordering/control"
 )
 
-// place is a place in the control log.
+// place identifies a control log record by its Raft index and term.
 type place struct{ index, term uint64 }
 
 // record is a record of the control log.
@@ -17,12 +17,12 @@ type record struct {
 	place
 	kind control.RecordKind
 	data []byte
-	on   uint64 // the origins on whose disks it ever was, as a set of bits
+	on   uint64 // bit set of the origins that ever stored the record
 
-	recovery bool // it is of a recovery, and needs no majority (P11)
+	recovery bool // written by a forced recovery, so it needs no quorum (P11)
 }
 
-// conf says who has a seat.
+// conf is a Raft configuration. outgoing holds the old voters during a joint configuration.
 type conf struct{ voters, outgoing, learners []ordering.Origin }
 
 type confAt struct {
@@ -30,7 +30,7 @@ type confAt struct {
 	conf
 }
 
-// checkLog checks the changes of the control log on n's disk.
+// checkLog checks the control log changes s that n has just persisted.
 func (c *canon) checkLog(n *node, s *control.Save) {
 	w, d := n.w, n.disk
 	if len(s.Append) > 0 && s.Append[0].Index <= d.agreed {
@@ -110,7 +110,7 @@ func batchBy(r *control.Record) (o ordering.Origin) {
 	return o
 }
 
-// checkCommitted checks a record that is committed by n's disk.
+// checkCommitted checks a record that n has persisted as committed.
 func (c *canon) checkCommitted(n *node, at place) {
 	w := n.w
 	x := c.records[at]
@@ -129,13 +129,13 @@ func (c *canon) checkCommitted(n *node, at place) {
 		}
 	}
 	c.committed[at.index] = x
-	if !x.recovery && !n.recovers && !c.onMajority(x) { // a recovery counts what may have been committed, too
+	if !x.recovery && !n.recovers && !c.onMajority(x) { // a recovery also commits records of uncertain status
 		w.failf(n.i, "P-4", "record %d of term %d is committed, but only on the disks of %s", at.index, at.term, c.holders(w, x))
 	}
 }
 
-// applyCheckpoint compares a committed order hash with the canonical one. If it differs,
-// nothing may become final any more.
+// applyCheckpoint compares a committed order hash with the canonical one. On a mismatch it marks all disks as
+// frozen, so any further final is a failure.
 func (c *canon) applyCheckpoint(n *node, m *ordering.Checkpoint) {
 	if m.Index <= uint64(len(c.order)) && c.order[m.Index-1].order == m.Hash {
 		return
@@ -145,9 +145,8 @@ func (c *canon) applyCheckpoint(n *node, m *ordering.Checkpoint) {
 	}
 }
 
-// onMajority reports whether a record was on the disks of a majority of the voters. A
-// leader may apply a change of seats after it has committed later records, so the two
-// configurations before count as well.
+// onMajority reports whether a majority of the voters has stored x. A leader may apply a configuration change
+// after committing later records, so the two preceding configurations also count.
 func (c *canon) onMajority(x *record) bool {
 	k, _ := slices.BinarySearchFunc(c.confs, x.index, func(a confAt, i uint64) int { return cmp.Compare(a.index, i) })
 	for _, a := range c.confs[max(0, k-2):min(len(c.confs), k+1)] {
@@ -158,7 +157,7 @@ func (c *canon) onMajority(x *record) bool {
 	return false
 }
 
-// holders names the origins on whose disks a record was.
+// holders formats the origins that have ever stored x.
 func (c *canon) holders(w *World, x *record) string {
 	var on []ordering.Origin
 	for o := range c.origins {
@@ -170,7 +169,7 @@ func (c *canon) holders(w *World, x *record) string {
 	return w.whoAll(on)
 }
 
-// noteConf notes the seats as of an index of the control log.
+// noteConf records the Raft configuration at index and checks that the replicas agree on it.
 func (c *canon) noteConf(w *World, index uint64, f conf) {
 	k, known := slices.BinarySearchFunc(c.confs, index, func(a confAt, i uint64) int { return cmp.Compare(a.index, i) })
 	if known {
@@ -180,7 +179,7 @@ func (c *canon) noteConf(w *World, index uint64, f conf) {
 		return
 	}
 	if k > 0 && c.confs[k-1].equal(f) {
-		return // the same seats
+		return // unchanged
 	}
 	c.confs = slices.Insert(c.confs, k, confAt{index, f})
 	w.checkSeats(f)
@@ -218,8 +217,8 @@ func (c *canon) newestConfs(k int) []conf {
 	return list
 }
 
-// decodeConf reads the seats as package control stores them: a version byte, then three
-// lists, each after its length.
+// decodeConf decodes a Raft configuration in the format of package control: a version byte and three
+// length-prefixed lists.
 func decodeConf(b []byte) (f conf) {
 	if len(b) == 0 {
 		return f

@@ -22,7 +22,7 @@ func (w *World) checkView(n *node, e room.Event) {
 	}
 }
 
-// checkSeats checks that a mailbox has no seat unless it was made to settle (M3).
+// checkSeats checks that a mailbox is a voter or learner only if it was once designated as a settler (M3).
 func (w *World) checkSeats(f conf) {
 	for _, o := range slices.Concat(f.voters, f.learners) {
 		if w.isMailbox(o) && !w.find(o.Device).settled {
@@ -31,7 +31,8 @@ func (w *World) checkSeats(f conf) {
 	}
 }
 
-// wrongSeat says who has a seat that belongs to others; "" if nobody has.
+// wrongSeat describes a node that is a voter or learner although the designated settlers exclude it. It
+// returns "" if there is none.
 func (w *World) wrongSeat(all []*node) string {
 	c, f := w.creator(), w.canon.newestConfs(1)[0]
 	if c.core == nil {
@@ -39,7 +40,7 @@ func (w *World) wrongSeat(all []*node) string {
 	}
 	there := slices.ContainsFunc(all, func(n *node) bool { return c.settles(n) && n.priority != room.NoSeat })
 	if !there && len(c.core.Graph().Settlers()) > 0 {
-		return "" // the seats stay
+		return "" // no settler is present, so the voters stay unchanged
 	}
 	for _, o := range slices.Concat(f.voters, f.outgoing, f.learners) {
 		if m := w.find(o.Device); !c.settles(m) && (there || m.mailbox) {
@@ -49,22 +50,22 @@ func (w *World) wrongSeat(all []*node) string {
 	return ""
 }
 
-// awaitSettlers waits in the last act until the votes lie where they belong (M3).
+// awaitSettlers waits, after all faults are healed, until the voters match the designated settlers (M3).
 func (w *World) awaitSettlers(all []*node) {
 	if w.anySettled() && w.fail == nil {
 		w.await("M3", 60*time.Second+2*w.hold()+2*w.stable(), func() string { return w.wrongSeat(all) + w.disagreement(all) })
 	}
 }
 
-// ledByMailbox reports whether the room must have a leader, whatever mode was asked for (M4).
+// ledByMailbox reports whether, according to n, a voting mailbox forces the room into leader mode (M4).
 func (w *World) ledByMailbox(n *node) bool {
 	return n.core != nil && slices.ContainsFunc(w.nodes, func(m *node) bool {
 		return m.mailbox && (n.settles(m) || n.core.HasSeat(m.self.Device))
 	})
 }
 
-// unmailed says what is missing until a member and a mailbox hold the same entries; "" if nothing is. What a
-// former member wrote last is not asked for.
+// unmailed returns "" if n and mailbox hold the same entries, and otherwise describes the difference. Entries
+// of departing members are ignored.
 func (w *World) unmailed(n, mailbox *node) string {
 	differs := func(o ordering.Origin) bool {
 		return n.disk.have[o] != mailbox.disk.have[o] && !w.find(o.Device).leaving
@@ -75,7 +76,7 @@ func (w *World) unmailed(n, mailbox *node) string {
 	return ""
 }
 
-// unattested says whether a member still lacks a part of the final list that was attested; "" if it does not.
+// unattested returns "" if n's final list has reached the index attested, and otherwise describes the gap.
 func (w *World) unattested(n *node, attested uint64) string {
 	if n.disk.index < attested {
 		return fmt.Sprintf("n%d has %d finals, and %d were attested%s", n.i, n.disk.index, attested, w.describeNodes())
@@ -83,5 +84,6 @@ func (w *World) unattested(n *node, attested uint64) string {
 	return ""
 }
 
-// mayLag reports whether a node need not learn what is final: an older member sends a mailbox no Ack.
+// mayLag reports whether n is excused from learning the final order. That applies to mailboxes when older
+// versions are present, since those send them no Acks.
 func (n *node) mayLag() bool { return n.mailbox && n.w.anyOlder() }

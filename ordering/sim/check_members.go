@@ -2,9 +2,9 @@ package sim
 
 import "tertulia/ordering"
 
-// checkAdmit checks H6 for an entry on n's disk, if it is an Admit: no removal in its causal
-// past has ended its invite. If the creator had removed the device, an administrator admits it, by
-// an invite that an administrator made after the removal.
+// checkAdmit checks an Admit entry against H6: no removal in its causal past may have invalidated its invite.
+// A device that the creator removed must be readmitted by an administrator, with an invite that an
+// administrator made after the removal.
 func (c *canon) checkAdmit(n *node, e *ordering.Entry) {
 	a, err := ordering.DecodeAdmit(e.Body)
 	if e.Kind != ordering.KindAdmit || err != nil || c.judged[e.Hash()] {
@@ -44,8 +44,7 @@ func (c *canon) checkAdmit(n *node, e *ordering.Entry) {
 	}
 }
 
-// readmitted reports whether a causal past has an Admit of the device that knows of its
-// removal.
+// readmitted reports whether past contains an Admit of d that causally follows removal.
 func (c *canon) readmitted(past map[ordering.Hash]*ordering.Entry, removal *ordering.Entry, d ordering.DeviceKey) bool {
 	for _, x := range past {
 		if a, err := ordering.DecodeAdmit(x.Body); x.Kind == ordering.KindAdmit && err == nil && a.Device == d && c.past(x)[removal.Hash()] != nil {
@@ -55,8 +54,8 @@ func (c *canon) readmitted(past map[ordering.Hash]*ordering.Entry, removal *orde
 	return false
 }
 
-// knowsRemoval reports whether an Admit was written with knowledge of a removal by the creator that
-// still holds.
+// knowsRemoval reports whether admit's causal past contains a removal of d by the creator, with no later
+// readmission.
 func (c *canon) knowsRemoval(admit *ordering.Entry, d ordering.DeviceKey) bool {
 	past := c.past(admit)
 	for _, x := range past {
@@ -94,11 +93,11 @@ func (c *canon) checkMembers(n *node) {
 	if d.admitted == nil || w.creator().instance > 0 { // a restored backup of the creator may have readmitted a device
 		return
 	}
-	if w.forger(w.creator().self) && d.emitted[w.creator().self].Seq < d.have[w.creator().self] { // the end does not wait for that chain
+	if w.forger(w.creator().self) && d.emitted[w.creator().self].Seq < d.have[w.creator().self] { // convergence does not wait for a forked chain
 		return
 	}
 	for _, m := range n.core.Graph().Known() {
-		if m.Former && !m.Removed || c.othersDecided(m.Device) { // of a device that left, earlier entries stay valid
+		if m.Former && !m.Removed || c.othersDecided(m.Device) { // leaving does not void a device's entries
 			continue
 		}
 		if d.admitted[m.Device] == m.Removed {

@@ -2,7 +2,7 @@ package sim
 
 import "tertulia/ordering"
 
-// checkSent checks that a message says nothing that a crash could undo.
+// checkSent checks that an outgoing message claims only state that n has persisted.
 func (c *canon) checkSent(n *node, m ordering.Message) {
 	w, d := n.w, n.disk
 	switch m := m.(type) {
@@ -59,15 +59,15 @@ func (c *canon) checkSent(n *node, m ordering.Message) {
 	}
 }
 
-// checkRaft checks that the promise of a Raft message is on disk (P7).
+// checkRaft checks that n persisted the vote or records that a Raft response confirms (P7).
 func (c *canon) checkRaft(n *node, b []byte) {
 	w, d := n.w, n.disk
 	kind, term, number, refused := raftPromise(b)
 	switch kind {
 	case raftAppResp:
-		// In one commit, records of a leader may come and be replaced by those of a later
-		// leader. The replica may still acknowledge the former: a majority elected the
-		// later leader without them, so they are not committed.
+		// Within one commit, a leader's records may be appended and then overwritten by a later leader's.
+		// Acknowledging the overwritten records is harmless: a majority elected the later leader without
+		// them, so they cannot be committed.
 		if !refused && number > d.last() && term >= d.term {
 			w.failf(n.i, "P-4", "acknowledges record %d with %d on disk", number, d.last())
 		}
@@ -80,7 +80,7 @@ func (c *canon) checkRaft(n *node, b []byte) {
 	}
 }
 
-// checkPledge checks that a replica signs no promise that a crash could undo.
+// checkPledge checks that n has persisted the hard state that it signed in p.
 func (c *canon) checkPledge(n *node, p *ordering.Pledge) {
 	if p == nil {
 		return

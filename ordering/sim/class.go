@@ -8,24 +8,24 @@ import (
 	"tertulia/ordering/room"
 )
 
-// This file has rooms that are classes: only administrators vote and are in the view (H5).
+// This file simulates "class" rooms, in which only administrators vote and are in the view (H5).
 
-// restricts has an administrator give the room a rule or take it away.
+// restricts makes the administrator n turn a rule on or off.
 func (n *node) restricts(r ordering.Rule, on bool) {
 	n.decidesOn(ordering.Decision{Deed: ordering.Restrict, Rule: r, On: on})
 }
 
-// changeClass has an administrator turn the class on or off.
+// changeClass makes a random administrator turn the class rule on or off.
 func (s *strike) changeClass() {
 	if admins := s.admins(); len(admins) > 0 && !s.school {
 		admins[s.k%len(admins)].restricts(ordering.Class, s.k%3 > 0)
 	}
 }
 
-// isClass reports whether the room is a class, as far as a node knows.
+// isClass reports whether the class rule is on according to n's graph.
 func (n *node) isClass() bool { return n.core.Graph().HasRule(ordering.Class) }
 
-// entitles reports whether another node may vote, as far as a node knows.
+// entitles reports whether m is eligible to vote according to n's graph.
 func (n *node) entitles(m *node) bool {
 	if len(n.core.Graph().Settlers()) > 0 {
 		return n.settles(m)
@@ -33,7 +33,7 @@ func (n *node) entitles(m *node) bool {
 	return !m.mailbox && (!n.isClass() || n.isAdmin(m))
 }
 
-// entitled returns how many nodes may vote. It is not known while the nodes do not agree on that.
+// entitled returns the number of nodes eligible to vote. known is false if the nodes disagree.
 func (w *World) entitled() (k int, known bool) {
 	k = -1
 	for _, n := range w.staying() {
@@ -54,7 +54,8 @@ func (w *World) entitled() (k int, known bool) {
 	return k, k >= 0
 }
 
-// intruder says who votes or is in the view of a class without the right to it; "" if nobody is.
+// intruder describes a non-administrator that has a seat or is in the view of a class. It returns "" if there
+// is none.
 func (w *World) intruder(nodes []*node) string {
 	for _, n := range nodes {
 		if n.core == nil {
@@ -72,7 +73,7 @@ func (w *World) intruder(nodes []*node) string {
 	return ""
 }
 
-// awaitClass waits in the last act until a class is ordered by administrators alone.
+// awaitClass waits, after all faults are healed, until only administrators take part in ordering a class.
 func (w *World) awaitClass(all []*node) {
 	if w.fail == nil {
 		w.await("H5", 60*time.Second+2*w.hold()+2*w.stable(), func() string { return w.intruder(all) })

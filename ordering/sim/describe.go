@@ -9,8 +9,8 @@ import (
 	"tertulia/ordering/control"
 )
 
-// Traces and checks read the head of a Raft message in the encoding of package control:
-// version, kind, instance, seat, term, then up to three numbers that depend on the kind.
+// Header size and kinds of Raft messages as package control encodes them: version, kind, instance, Raft ID
+// and term, followed by up to three numbers that depend on the kind.
 const (
 	raftHead       = 2 + ordering.InstanceSize + 8 + 8
 	raftApp        = 1
@@ -24,8 +24,8 @@ const (
 
 var raftKinds = []string{"?", "app", "appresp", "vote", "voteresp", "prevote", "prevoteresp", "snap", "heartbeat", "heartbeatresp", "timeoutnow", "feed", "feedsnap"}
 
-// raftPromise returns the kind and the term of a Raft message and, for an answer, the last
-// acknowledged index and whether it is a refusal.
+// raftPromise decodes the kind and term of a Raft message. For a response, it also returns the acknowledged
+// index and whether it is a rejection.
 func raftPromise(b []byte) (kind uint8, term, number uint64, refused bool) {
 	if len(b) < raftHead {
 		return 0, 0, 0, false
@@ -41,7 +41,7 @@ func raftPromise(b []byte) (kind uint8, term, number uint64, refused bool) {
 	return kind, term, number, refused
 }
 
-// describeRaft describes a Raft message.
+// describeRaft formats an encoded Raft message for the trace.
 func describeRaft(b []byte) string {
 	if len(b) < raftHead || int(b[1]) >= len(raftKinds) {
 		return fmt.Sprintf("%d bytes", len(b))
@@ -84,8 +84,7 @@ func describeRaft(b []byte) string {
 	return s
 }
 
-// who returns the name of an origin in the trace: n and the number of the node, with a
-// prime for each later instance.
+// who returns an origin's name in the trace, such as n2. One apostrophe is appended for each later instance.
 func (w *World) who(o ordering.Origin) string {
 	if o == (ordering.Origin{}) {
 		return "none"

@@ -12,9 +12,8 @@ import (
 	"tertulia/ordering/room"
 )
 
-// disk has what a replica has made durable. Each commit is atomic. Of the final list it
-// has only the length: a check at every commit makes sure that the list is a prefix of
-// the canonical one.
+// disk models a replica's persistent state. Commits are atomic. It stores only the length of the final list,
+// since every commit is checked to be a prefix of the canonical list.
 type disk struct {
 	runs    []dag.Accepted
 	have    ordering.Vector
@@ -22,34 +21,34 @@ type disk struct {
 	control control.Saved
 	mark    []byte
 	seal    []byte
-	applied uint64 // records in the final list, by the mark
+	applied uint64 // last log record applied to the final list, from mark
 	index   uint64 // entries in the final list
 	emitted map[ordering.Origin]ordering.Ref
 	seen    map[ordering.Origin]ordering.Seen
-	removal ordering.Ref // of its own device, if that was set aside
-	synced  *disk        // what a power cut leaves of it; nil: all
+	removal ordering.Ref // this device's removal, if received without its causal past
+	synced  *disk        // the state that survives a power cut; nil if fully synced
 
 	attestations []byte
 
-	// For the checks.
+	// State used only by the invariant checks.
 	term, vote uint64
 	agreed     uint64 // committed records up to here were checked
 	commits    []commitAt
-	admitted   map[ordering.DeviceKey]bool // by the final list; false means removed
-	epoch      uint64                      // of the newest final
-	frozen     bool                        // the order hash of a committed checkpoint differs
-	open       uint64                      // the open epoch, by the mark
-	native     ordering.Key                // of the newest final that is a native of its Lamport epoch
-	nativeOf   uint64                      // that epoch
+	admitted   map[ordering.DeviceKey]bool // membership according to the final list; false means removed
+	epoch      uint64                      // epoch of the newest final entry
+	frozen     bool                        // a committed checkpoint had the wrong order hash
+	open       uint64                      // current epoch, from mark
+	native     ordering.Key                // key of the newest final entry written by a Lamport view member
+	nativeOf   uint64                      // the epoch of that entry
 }
 
-// commitAt is the commit index of the control log from a time on.
+// commitAt records when the commit index reached index.
 type commitAt struct {
 	at    time.Duration
 	index uint64
 }
 
-// committedBefore returns the commit index at a time.
+// committedBefore returns the commit index as of time t.
 func (d *disk) committedBefore(t time.Duration) uint64 {
 	for i := len(d.commits) - 1; i >= 0; i-- {
 		if d.commits[i].at <= t {
@@ -63,8 +62,8 @@ func newDisk() *disk {
 	return &disk{have: make(ordering.Vector), emitted: make(map[ordering.Origin]ordering.Ref), seen: make(map[ordering.Origin]ordering.Seen)}
 }
 
-// outline returns the outline of the first runs that are emitted, and the runs after them. As in the program,
-// a disk with a fork has none.
+// outline returns a dag.Outline of the leading emitted runs, and the remaining runs. As in package storage, a
+// disk with a fork has no outline.
 func (d *disk) outline() (_ []byte, rest []dag.Accepted) {
 	if slices.ContainsFunc(d.runs, func(a dag.Accepted) bool { return a.Branch != ordering.Hash{} }) {
 		return nil, d.runs
@@ -111,7 +110,7 @@ func (d *disk) saved(c *canon) room.Saved {
 	return s
 }
 
-// Limits of one page that a peer reads from a disk.
+// Limits on one response to a fetch.
 const (
 	pageRuns   = 40
 	pageFinals = 300
@@ -125,7 +124,7 @@ func (d *disk) stores(h ordering.Hash) bool {
 	})
 }
 
-// page returns at most so many of the wanted runs, in the order of acceptance.
+// page returns up to most of the runs that wants ask for, in acceptance order.
 func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
 	var page []ordering.Verified
 	after := make(map[ordering.Origin]uint64, len(wants))
@@ -156,7 +155,7 @@ func (d *disk) page(wants []ordering.Want, most int) []ordering.Verified {
 	return page
 }
 
-// listed returns at most so many entries of the final list after an index.
+// listed returns up to most items of the final list after the given index.
 func (d *disk) listed(c *canon, after uint64, most int) []ordering.Listed {
 	var part []ordering.Listed
 	for i := after; i < d.index && len(part) < most; i++ {
@@ -220,7 +219,7 @@ func (n *node) apply(r *room.Ready) {
 	n.history().checkEpochCommit(n, r)
 }
 
-// install replaces the control log and the mark by those of a snapshot.
+// install replaces n's control log and linearizer state with a snapshot.
 func (n *node) install(i *control.Install) {
 	d := n.disk
 	d.control, d.mark = i.Saved, i.Mark

@@ -11,14 +11,14 @@ import (
 	"tertulia/ordering/room"
 )
 
-// Ordering says which modes the room of a world has.
+// Ordering selects the ordering modes that a simulation uses.
 type Ordering uint8
 
 // The orderings.
 const (
 	Led        Ordering = iota // leader mode
 	Leaderless                 // Lamport mode
-	Mixed                      // the creator changes the mode while faults strike
+	Mixed                      // the creator switches modes during the fault phase
 )
 
 var orderingNames = [...]string{"leader", "lamport", "mixed"}
@@ -26,7 +26,7 @@ var orderingNames = [...]string{"leader", "lamport", "mixed"}
 // String returns the name of an ordering.
 func (o Ordering) String() string { return orderingNames[o] }
 
-// ParseOrdering reads what String returns.
+// ParseOrdering is the inverse of Ordering.String.
 func ParseOrdering(s string) (Ordering, error) {
 	i := slices.Index(orderingNames[:], s)
 	if i < 0 {
@@ -40,7 +40,7 @@ func OrderingOf(seed uint64) Ordering {
 	return Ordering(dice(seed, ofOrdering).IntN(len(orderingNames)))
 }
 
-// More purposes of random sources.
+// Further stream IDs for [dice].
 const (
 	ofOrdering = 2000 + iota
 	ofEpochs
@@ -48,17 +48,17 @@ const (
 	ofMailboxes
 )
 
-// epochs has the faults that concern Lamport epochs. They strike in the second act.
+// epochs configures the faults specific to Lamport epochs, which are injected in the second phase.
 type epochs struct {
 	dice     *rand.Rand
 	begins   ordering.Mode
-	switches int     // changes of the mode
-	linger   float64 // the part of the messages about epochs that arrive a second time, late
-	ambush   float64 // the part of the steps of a view change at which a process dies
-	act      int     // in which they strike
+	switches int     // number of mode switches
+	linger   float64 // probability that an epoch message is redelivered late
+	ambush   float64 // probability of a crash or freeze at a step of a view change
+	act      int     // the phase in which these faults are active
 }
 
-// Delays of the second copy of a message.
+// Range of delays for a redelivered message.
 const (
 	lingerLeast = 20 * time.Millisecond
 	lingerMost  = 4 * time.Second
@@ -93,7 +93,7 @@ func (w *World) chooseOrdering() {
 	w.plan.messages *= 1 + r.IntN(3)
 }
 
-// planEpochs begins the faults of the epochs.
+// planEpochs enables the epoch faults and schedules the mode switches.
 func (w *World) planEpochs() {
 	e := &w.epochs
 	if w.opt.Ordering == Led {
@@ -106,16 +106,15 @@ func (w *World) planEpochs() {
 	}
 }
 
-// epochFaults reports whether the faults of the epochs strike now.
+// epochFaults reports whether epoch faults are currently enabled.
 func (w *World) epochFaults() bool { return w.opt.Ordering != Led && w.epochs.act == w.act }
 
-// switchTo has the creator ask for a mode.
+// switchTo makes the creator request an ordering mode.
 func (w *World) switchTo(mode ordering.Mode) {
 	w.creator().say("switch", room.Draft{Kind: ordering.LineSwitch, Body: ordering.Switch{Mode: mode}.Encode()})
 }
 
-// linger may deliver a message about an epoch a second time, late, and perhaps in another
-// session.
+// linger randomly schedules a late duplicate of an epoch message, which may arrive in a later session.
 func (w *World) linger(from, to *node, m ordering.Message) {
 	e := &w.epochs
 	if !w.epochFaults() || e.linger == 0 || !aboutEpoch(m) || e.dice.Float64() > e.linger {
@@ -145,7 +144,7 @@ func aboutEpoch(m ordering.Message) bool {
 	return false
 }
 
-// ambush may let a process die or stop at a step of a view change.
+// ambush randomly kills or freezes n if r contains a step of a view change.
 func (n *node) ambush(r *room.Ready) {
 	w := n.w
 	e := &w.epochs
@@ -166,8 +165,8 @@ func (n *node) ambush(r *room.Ready) {
 	}
 }
 
-// speakEarly is the mistake mutant.AckEarly: it sends Acks before the commit. The core
-// cannot make this mistake, only its owner.
+// speakEarly injects the bug mutant.AckEarly, which sends Acks before the commit. It lives here because only
+// the code that drives the core can make this mistake.
 func (n *node) speakEarly(r *room.Ready) {
 	if n.w.opt.Mutant != mutant.AckEarly || !r.Durable() {
 		return
@@ -234,8 +233,8 @@ func (w *World) meetsViews(nodes []*node) bool {
 	return true
 }
 
-// wrongMode says which node does not have the mode that an administrator asked for last; "" if
-// all have it.
+// wrongMode returns "" if all nodes are in the most recently requested mode, and otherwise describes one that
+// is not.
 func (w *World) wrongMode(nodes []*node) string {
 	want := w.epochs.begins
 	for i := range w.canon.order {
@@ -264,8 +263,7 @@ func (w *World) wrongMode(nodes []*node) string {
 	return ""
 }
 
-// awaitMode waits in the last act until the room has the mode that an administrator asked for
-// last.
+// awaitMode waits, after all faults are healed, until the room is in the most recently requested mode.
 func (w *World) awaitMode(all []*node) {
 	if w.opt.Ordering != Mixed && !w.anySettled() || w.fail != nil {
 		return

@@ -7,11 +7,11 @@ import (
 	"tertulia/ordering"
 )
 
-// erases reports whether members of this world serve messages as they do after a deletion: without their bodies.
+// erases reports whether nodes in this world serve some messages without bodies, as after a deletion.
 func (w *World) erases() bool { return w.opt.Seed%5 == 3 }
 
-// erased returns a run as n gets it from a peer that has erased its messages with their author's release. Before that,
-// the peer tries a release that it had no right to sign (L2).
+// erased returns v as peer serves it, sometimes with the last body replaced by its author's release (a signed
+// erasure permit). It first checks that n rejects a release from an unauthorized signer (L2).
 func (n *node) erased(peer *node, v ordering.Verified) ordering.Verified {
 	last := v.Run().Last()
 	if !n.w.erases() || !last.Kind.Said() || last.Seq%2 == 0 || n.core.Graph().HoldsRef(last.Ref()) {
@@ -32,6 +32,6 @@ func releasedBy(key ed25519.PrivateKey, v ordering.Verified) ordering.Verified {
 	run := v.Run()
 	e := run.Last()
 	run.Entries = append(slices.Clone(run.Entries[:len(run.Entries)-1]), e.Release(ordering.SignRelease(key, e.Room, e.Client.Key, e.Client.Hash)))
-	v, _ = ordering.VerifyRunBy(func(ed25519.PublicKey, []byte, []byte) bool { return true }, run) // it was verified with its body
+	v, _ = ordering.VerifyRunBy(func(ed25519.PublicKey, []byte, []byte) bool { return true }, run) // already verified with its body
 	return v
 }

@@ -7,41 +7,41 @@ import (
 	"strings"
 )
 
-// Fault is a class of trouble.
+// Fault is a class of failures that the simulator can inject.
 type Fault uint8
 
-// The classes.
+// The fault classes.
 const (
 	Kill     Fault = iota // a process, or all of them, dies at any moment and restarts
-	Boundary              // a process dies at a certain step of its output
+	Boundary              // a process dies at a chosen step of handling a Ready
 	Freeze                // a process is stopped and continued
 	Sleep                 // machines sleep for hours and wake
-	Drain                 // a process ends in an orderly way and restarts
+	Drain                 // a process shuts down gracefully and restarts
 	Cut                   // a link loses everything in one direction
 	Shape                 // the network is split, or becomes a bridge, a chain, a ring or a star
 	Jam                   // a link holds everything back, then delivers it at once
 	Loss                  // messages are lost
 	Double                // messages arrive twice
-	Unruly                // messages overtake one another
+	Unruly                // messages are reordered
 	Slow                  // a link becomes slow
-	Nervous               // the failure detector is wrong
+	Nervous               // the failure detector suspects a live peer
 	Stall                 // a commit takes seconds
-	Full                  // a disk takes no writes
-	OldImage              // a disk is set back to an older state
+	Full                  // a disk rejects writes
+	OldImage              // a disk is rolled back to an older state
 	Wipe                  // a disk is lost
 	Walls                 // wall clocks are wrong and jump
 	Drift                 // monotonic clocks run at different rates
 	Join                  // members join late
-	Leave                 // a member leaves for good
+	Leave                 // a member leaves permanently
 	Remove                // a member is removed
-	Repeat                // a message is handed to two nodes
-	Flap                  // the highest voter comes and goes
-	Fork                  // a member signs two runs for one place
+	Repeat                // a client submits the same message to two nodes
+	Flap                  // the highest-ranking node's links go up and down
+	Fork                  // a member signs two runs with the same seq
 	Return                // removed members are readmitted
 	Liar                  // members without a vote break the protocol
-	Lose                  // at the end, most voters are lost for good, and the creator goes on without them
-	Admins                // administrators decide, also against each other
-	Class                 // the room becomes a class, and stops being one
+	Lose                  // at the end, most voters are lost and the creator recovers the room
+	Admins                // administrators make decisions, some of them conflicting
+	Class                 // the class rule is turned on and off
 	numFaults
 )
 
@@ -50,7 +50,7 @@ var faultNames = [numFaults]string{
 	"stall", "full", "oldimage", "wipe", "walls", "drift", "join", "leave", "remove", "repeat", "flap", "fork", "return", "liar", "lose", "admins", "class",
 }
 
-// Faults is a set of classes.
+// Faults is a set of fault classes.
 type Faults uint32
 
 // Has reports whether x is in the set.
@@ -89,7 +89,7 @@ func (f Faults) String() string {
 	return strings.Join(s, ",")
 }
 
-// ParseFaults reads what String returns. It also reads "all".
+// ParseFaults is the inverse of Faults.String. It also accepts "all".
 func ParseFaults(s string) (Faults, error) {
 	var f Faults
 	if s == "none" {
@@ -122,16 +122,15 @@ func chooseFaults(seed uint64, r *rand.Rand) Faults {
 		f = f.With(Fault(r.IntN(int(Fork))))
 	}
 	if f.Has(OldImage) {
-		// If only peers out of reach remember what a disk has lost, nobody can notice
-		// (docs/protocol.md#set-back). So no other fault may keep peers apart.
+		// A rollback is detected only by reaching a peer that saw the lost state (docs/protocol.md#set-back),
+		// so exclude the faults that disconnect peers.
 		f &= Faults(0).With(OldImage, Double, Stall, Walls, Drift, Join, Repeat, Unruly)
 	}
-	// The node that forks goes on with an empty disk. In such a world, no other disk may
-	// be lost.
+	// A forked node restarts with an empty disk, so no other disk may be lost in the same world.
 	if dice(seed, int(Fork)).IntN(12) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove) == 0 {
 		f = f.With(Fork)
 	}
-	// A liar stays, and keeps its disk.
+	// A liar must remain a member and keep its disk.
 	if dice(seed, int(Liar)).IntN(8) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove, Fork) == 0 {
 		f = f.With(Liar)
 	}

@@ -11,8 +11,8 @@ const fetchTimeout = time.Second
 
 var errTimeout = errors.New("sim: timed out")
 
-// ask makes a round trip to a peer. The peer calls read, and n what read returns. If
-// either way fails, n calls failed after a time-out.
+// ask simulates a request to peer. read runs when the request arrives, and the function it returns runs on n
+// when the response arrives. If either is lost, n calls failed after fetchTimeout.
 func (n *node) ask(peer *node, read func() func(), failed func(error)) {
 	w, life, session := n.w, n.life, n.sides[peer.i].session
 	there, back := w.links[n.i][peer.i], w.links[peer.i][n.i]

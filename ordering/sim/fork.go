@@ -6,8 +6,8 @@ import (
 	"tertulia/ordering"
 )
 
-// forgeFor returns the message that n sends to a node instead of m. A member that forks
-// signs a second run for the same place of its chain, and half of the others get that.
+// forgeFor returns the message that n actually sends in place of m. A forking node signs a second run with
+// the same seqs and sends it to half of its peers.
 func (n *node) forgeFor(to *node, m ordering.Message) ordering.Message {
 	w := n.w
 	p, ok := m.(*ordering.Push)
@@ -16,7 +16,7 @@ func (n *node) forgeFor(to *node, m ordering.Message) ordering.Message {
 	}
 	last := p.Run.Last()
 	if n.forge && last.Kind == ordering.LineMessage && !w.forger(n.self) && w.expendable(n) && !w.anySetBack() {
-		n.forge, n.setback = false, true // until it learns of the fork
+		n.forge, n.setback = false, true // cleared when n detects the fork
 		w.forged[last.Hash()] = n.otherBranch(p.Run)
 		w.forgers[n.self] = true
 		w.note(n.i, "says %s in two ways", w.id(last.ID()))
@@ -28,7 +28,7 @@ func (n *node) forgeFor(to *node, m ordering.Message) ordering.Message {
 	return m
 }
 
-// otherBranch returns a run with the same entries, but another wall clock.
+// otherBranch returns a signed copy of run that conflicts with it by having different timestamps.
 func (n *node) otherBranch(run ordering.Run) ordering.Verified {
 	var entries []*ordering.Entry
 	for i, e := range run.Entries {
@@ -42,7 +42,7 @@ func (n *node) otherBranch(run ordering.Run) ordering.Verified {
 	return ordering.SignRun(n.w.lab.devices[n.i], entries...)
 }
 
-// anySetBack reports whether a replica is about to go on as a new instance.
+// anySetBack reports whether any node is rolled back or forked and has yet to restart as a new instance.
 func (w *World) anySetBack() bool {
 	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.setback })
 }

@@ -32,7 +32,7 @@ func (n *node) rank(m *node) int {
 	return n.number - m.number
 }
 
-// allConnected reports whether all nodes run and hear one another.
+// allConnected reports whether all nodes are running and connected, with none suspected.
 func (w *World) allConnected() bool {
 	for _, n := range w.nodes {
 		if !n.runs() || n.core == nil {
@@ -50,14 +50,14 @@ func (w *World) allConnected() bool {
 // expendable reports whether the room keeps a majority of the voters if n loses its
 // disk.
 func (w *World) expendable(n *node) bool {
-	if n.leaving || n.setback || n.settled && !n.mailbox { // all votes may be on their way to it (M3)
+	if n.leaving || n.setback || n.settled && !n.mailbox { // a settler may be about to become the only voter (M3)
 		return false
 	}
 	return w.majority(func(m *node) bool { return m != n && !m.leaving && m.state != gone && m.state != unborn })
 }
 
-// onlyHolder reports whether the node's disk may have finals that no other has. They
-// would be lost with it, although a majority of the voters had them.
+// onlyHolder reports whether no single other node has all of n's entries. Wiping n could then lose final
+// entries, even though a majority once stored them.
 func (n *node) onlyHolder() bool {
 	for _, m := range n.w.nodes {
 		if m != n && m.disk.have.Covers(n.disk.have) {
@@ -105,10 +105,10 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 			}
 		}
 	}
-	if len(chosen) > 1 { // who has only the beginning of the room knows nobody but its creator
+	if len(chosen) > 1 { // drop isolated nodes, e.g. one that knows only the creator as a member
 		chosen = slices.DeleteFunc(slices.Clone(chosen), func(n *node) bool {
 			return !slices.ContainsFunc(chosen, func(m *node) bool {
-				return m != n && n.knows(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // an older member uses no mailbox
+				return m != n && n.knows(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // older versions do not use mailboxes
 			})
 		})
 	}
@@ -146,8 +146,7 @@ func (w *World) seatsMayChange() bool {
 	return w.plan.waits.Replace > 0
 }
 
-// isolate heals the given nodes. The others get some trouble that lasts to the end of the
-// act.
+// isolate repairs the nodes in healed and gives the others random faults that last for the rest of the phase.
 func (w *World) isolate(r *rand.Rand, healed []*node) {
 	w.note(-1, "core %s is healed", names(healed))
 	for _, n := range w.nodes {
@@ -197,7 +196,7 @@ func (w *World) heal(nodes []*node) {
 		}
 	}
 	for _, n := range nodes {
-		n.stall, n.dieIn = min(n.stall, w.now), 0 // the checks know until when it was held up
+		n.stall, n.dieIn = min(n.stall, w.now), 0 // keep the stall's end time for the checks
 		n.setDisk(false, false)
 		if n.draining {
 			n.draining = false
@@ -215,7 +214,7 @@ func (w *World) heal(nodes []*node) {
 	}
 }
 
-// convicted reports whether somebody has proof that a node has lied. It gets into no view then.
+// convicted reports whether any node has proof that n lied, which excludes n from all views.
 func (w *World) convicted(n *node) bool {
 	return n.lies && slices.ContainsFunc(w.nodes, func(m *node) bool { return m.core != nil && slices.Contains(m.core.Order().Forks, n.self) })
 }

@@ -8,13 +8,13 @@ import (
 	"tertulia/ordering/room"
 )
 
-// maxStrikes is how often a class strikes in a world, at most.
+// maxStrikes limits how often each fault class is injected in one world.
 var maxStrikes = [numFaults]int{
 	Kill: 6, Boundary: 8, Freeze: 4, Sleep: 2, Drain: 3, Cut: 6, Shape: 4, Jam: 5, Loss: 3, Double: 2, Unruly: 2, Slow: 3, Nervous: 8,
 	Stall: 4, Full: 3, OldImage: 1, Wipe: 2, Walls: 5, Drift: 1, Join: 2, Leave: 2, Remove: 2, Repeat: 0, Flap: 1, Fork: 3, Return: 0, Liar: 6, Lose: 0, Admins: 16, Class: 4,
 }
 
-// planFaults chooses the times at which each class strikes. The victims are chosen then.
+// planFaults schedules the fault injections. The affected nodes are chosen only when a fault fires.
 func (w *World) planFaults() {
 	for _, x := range w.faults.Each() {
 		r := dice(w.opt.Seed, int(x))
@@ -27,19 +27,19 @@ func (w *World) planFaults() {
 	}
 }
 
-// strike is one fault when it strikes.
+// strike holds the random parameters of one fault injection.
 type strike struct {
 	*World
 	r           *rand.Rand
 	node, other *node
-	brief       time.Duration // how long it lasts, more or less
-	k           int           // a random number
+	brief       time.Duration // approximate duration of the fault
+	k           int           // random number for choosing a variant
 }
 
-// inflict lets a fault strike.
+// inflict injects one fault of class x.
 func (w *World) inflict(x Fault, r *rand.Rand) {
 	n := w.nodes[r.IntN(len(w.nodes))]
-	if r.IntN(3) == 0 { // more often the leader
+	if r.IntN(3) == 0 { // bias towards the leader
 		if l := w.leader(); l != nil {
 			n = l
 		}
@@ -77,7 +77,7 @@ func (s *strike) hitProcess(x Fault) {
 	//exhaustive:ignore
 	switch x {
 	case Kill:
-		if s.k%8 == 0 { // all at once
+		if s.k%8 == 0 { // kill all nodes at once
 			for _, n := range s.nodes {
 				n.kill()
 				s.during(brief+time.Duration(n.i)*time.Duration(s.k%100)*time.Millisecond, n.revive)
@@ -205,7 +205,7 @@ func (s *strike) changeMembers(x Fault) {
 	}
 }
 
-// lateJoiners returns the nodes that join in the second act.
+// lateJoiners returns the nodes that join during the fault phase.
 func (w *World) lateJoiners() (late []*node) {
 	if !w.faults.Has(Join) {
 		return nil
@@ -225,13 +225,13 @@ func (n *node) revive() {
 	}
 }
 
-// vanish ends a former member for good.
+// vanish stops n permanently.
 func (n *node) vanish() {
 	n.kill()
 	n.state = gone
 }
 
-// apart cuts links, given as sender and receiver, for a while.
+// apart cuts the given {sender, receiver} links for the duration d.
 func (w *World) apart(d time.Duration, links [][2]int) {
 	for _, l := range links {
 		w.cut(l[0], l[1])
@@ -243,20 +243,20 @@ func (w *World) apart(d time.Duration, links [][2]int) {
 	})
 }
 
-// shape returns the links to cut so that the network gets a random shape.
+// shape returns the links to cut to give the network a random topology.
 func (w *World) shape(r *rand.Rand) (cuts [][2]int) {
 	n := len(w.nodes)
 	at := r.Perm(n)
 	half := 1 + r.IntN(n-1)
 	kind := r.IntN(6)
 	w.note(-1, "shape %s of %v, %d", [...]string{"split", "isolate", "bridge", "chain", "ring", "star"}[kind], at, half)
-	joined := func(a, b int) bool { // places, a < b
+	joined := func(a, b int) bool { // positions in the topology, a < b
 		switch kind {
 		case 0: // two halves
 			return (a < half) == (b < half)
-		case 1: // one alone
+		case 1: // one isolated node
 			return a > 0
-		case 2: // two halves, and one between them
+		case 2: // two halves bridged by one node
 			return a == 0 || (a <= half) == (b <= half)
 		case 3:
 			return b == a+1
@@ -275,7 +275,7 @@ func (w *World) shape(r *rand.Rand) (cuts [][2]int) {
 	return cuts
 }
 
-// falseAlarm lets n suspect a peer that is alive.
+// falseAlarm makes n wrongly suspect a live peer for the duration d.
 func (n *node) falseAlarm(peer *node, d time.Duration) {
 	s := &n.sides[peer.i]
 	if !n.runs() || s.session == 0 || s.suspected {
@@ -288,7 +288,7 @@ func (n *node) falseAlarm(peer *node, d time.Duration) {
 		switch {
 		case n.life != life || s.session != session || !n.w.links[peer.i][n.i].passes:
 		case !n.runs():
-			n.w.after(hangUpAfter, end) // it hears the peer again when it is continued
+			n.w.after(hangUpAfter, end) // try again once n is running
 		case d > hangUpAfter:
 			n.hangUp(peer)
 		default:
@@ -298,7 +298,7 @@ func (n *node) falseAlarm(peer *node, d time.Duration) {
 	n.w.after(min(d, hangUpAfter), end)
 }
 
-// setBackLater keeps an image of the disk, and later sets the node back to it.
+// setBackLater snapshots n's disk now and schedules a rollback to that snapshot.
 func (n *node) setBackLater(r *rand.Rand) {
 	image, instance := n.disk.image(), n.instance
 	w := n.w
@@ -308,7 +308,7 @@ func (n *node) setBackLater(r *rand.Rand) {
 		}
 		n.kill()
 		w.note(n.i, "its disk is set back from %d entries to %d", n.disk.have.Count(), image.have.Count())
-		w.during(3*time.Second, func() { // until then, its last messages have spread
+		w.during(3*time.Second, func() { // let n's last messages propagate first
 			n.disk = image
 			n.setback = true
 			n.revive()
@@ -316,7 +316,7 @@ func (n *node) setBackLater(r *rand.Rand) {
 	})
 }
 
-// flap cuts and restores all links of a node until the act ends.
+// flap repeatedly cuts and restores all of n's links until the phase ends.
 func (w *World) flap(r *rand.Rand, n *node) {
 	period := within(r, 500*time.Millisecond, 9*time.Second)
 	var all [][2]int

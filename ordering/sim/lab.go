@@ -10,12 +10,11 @@ import (
 	"tertulia/ordering/room"
 )
 
-// invite is the invite that the genesis of every room has.
+// invite is the invite key in the genesis of every simulated room.
 var invite = ordering.InviteKey{1}
 
-// Lab keeps what many worlds share and what takes long to make: keys, genesis entries and
-// the stamps of clients. It has no state of a world. Only one goroutine at a time may use
-// it.
+// Lab runs simulations and caches the expensive data they share: keys, genesis entries and client stamps. It
+// holds no per-world state. It is not safe for concurrent use.
 type Lab struct {
 	devices []ed25519.PrivateKey
 	people  []ed25519.PrivateKey
@@ -35,10 +34,10 @@ type genesisOf struct {
 	mode            ordering.Mode
 }
 
-// maxStamps bounds the memory of a Lab: at this number, it forgets all stamps.
+// maxStamps is the size at which a Lab clears its stamp cache.
 const maxStamps = 100_000
 
-// NewLab makes the keys of a Lab.
+// NewLab returns a Lab with deterministic keys.
 func NewLab() *Lab {
 	l := &Lab{stamps: make(map[stampOf]*ordering.Stamp), genes: make(map[genesisOf]ordering.Verified)}
 	for i := range maxCrowd {
@@ -63,8 +62,8 @@ func (l *Lab) origin(i, instance int) ordering.Origin {
 	return o
 }
 
-// genesis returns the genesis entry of the room that node i creates, and the id of the
-// room. Both are the same in all worlds.
+// genesis returns the genesis entry and ID of the room created by the node with index creator. They depend
+// only on the arguments, not on the seed.
 func (l *Lab) genesis(creator, number int, mode ordering.Mode) (ordering.Verified, ordering.RoomID) {
 	k := genesisOf{creator, number, mode}
 	g, ok := l.genes[k]
@@ -76,7 +75,7 @@ func (l *Lab) genesis(creator, number int, mode ordering.Mode) (ordering.Verifie
 	return g, ordering.RoomID(g.Run().Last().Hash())
 }
 
-// stamp returns the stamp of a client for a text.
+// stamp returns person's client signature for submitting text to node.
 func (l *Lab) stamp(r ordering.RoomID, node ordering.DeviceKey, person int, text string) *ordering.Stamp {
 	k := stampOf{r, node, person, text}
 	s, ok := l.stamps[k]

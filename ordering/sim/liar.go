@@ -12,34 +12,34 @@ import (
 	"tertulia/ordering/room"
 )
 
-// A liar is a member that breaks the protocol. It runs a correct core, and besides sends whatever
-// messages it likes. So all invariants hold for its own disk, too. One that votes only tells others
-// what they have said, and votes twice: with other lies, it can split the order (docs/protocol.md#liars).
+// A liar is a Byzantine member. It runs a correct core, so the invariants hold for its own disk, but it also
+// sends forged messages. A liar that may vote is limited to false claims about its peers and double votes,
+// because other lies by a voter can break the order (docs/protocol.md#liars).
 
-// lie is a kind of lie. Each returns the message that a liar sends to another node.
+// lie is one kind of forged message. tell builds it, or returns nil if it does not apply.
 type lie struct {
 	name string
 	tell func(n, to *node) ordering.Message
 }
 
-const claims = 3 // lies that a liar with a vote tells, too: the first ones
+const claims = 3 // a liar that may vote uses only lies[:claims]
 
-const farAway = 1 << 40 // a seq, a clock or an index that nobody reaches
+const farAway = 1 << 40 // an unreachably high seq, clock or index
 
 var lies = []lie{
-	{"claim", func(n, to *node) ordering.Message { // that the other has written more than it has
+	{"claim", func(n, to *node) ordering.Message { // overstates what the receiver has written
 		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: ordering.Seen{Origin: to.self, Seq: farAway, Hash: ordering.Hash{1}}}
 	}},
-	{"promise", func(n, to *node) ordering.Message { // that the other has promised more than it has
+	{"promise", func(n, to *node) ordering.Message { // overstates the receiver's signed hard state
 		seen := ordering.Seen{Origin: to.self, Seq: to.disk.have[to.self]}
 		if runs := to.disk.page([]ordering.Want{{Origin: to.self, After: max(seen.Seq, 1) - 1}}, 1); len(runs) > 0 {
 			seen.Hash = runs[0].Run().Last().Hash()
 		}
 		seen.Pledge = &ordering.Pledge{Origin: to.self, Term: farAway, Match: farAway, Epoch: farAway}
-		seen.Pledge.Sign(n.w.lab.devices[n.i], n.w.room) // not the other's key
+		seen.Pledge.Sign(n.w.lab.devices[n.i], n.w.room) // signed with the wrong key
 		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: seen}
 	}},
-	{"twice", func(n, _ *node) ordering.Message { // that it has voted for another than it has
+	{"twice", func(n, _ *node) ordering.Message { // a second vote in the same term
 		hard := n.disk.control.Hard
 		if hard.Vote == 0 {
 			return nil
@@ -48,12 +48,12 @@ var lies = []lie{
 		p.Sign(n.w.lab.devices[n.i], n.w.room)
 		return &ordering.Votes{Pledges: []*ordering.Pledge{p}}
 	}},
-	{"order", func(n, _ *node) ordering.Message { // another order hash
+	{"order", func(n, _ *node) ordering.Message { // a wrong order hash
 		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, FinalIndex: max(n.disk.index, 1), OrderHash: ordering.Hash{1}, CheckIndex: ordering.CheckpointEvery}
 	}},
 	{"feed", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftFeed, 0) }},
 	{"lead", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftApp, 1) }},
-	{"vote", func(n, to *node) ordering.Message { // an election in spite of a leader
+	{"vote", func(n, to *node) ordering.Message { // forces an election despite a live leader
 		return n.forgeRaft(to, raftVote, 3, func(e *ordering.Encoder) {
 			e.U64(farAway)
 			e.U64(to.disk.lastTerm() + 1)
@@ -69,13 +69,13 @@ var lies = []lie{
 	{"seal", func(_, to *node) ordering.Message {
 		return &ordering.SealAsk{Epoch: to.disk.open, Term: to.disk.control.Hard.Term + 1}
 	}},
-	{"sealed", func(n, to *node) ordering.Message { // that its view is sealed
+	{"sealed", func(n, to *node) ordering.Message { // claims that the epoch is sealed
 		return n.forgeAck(to, func(a *ordering.Ack, _ int) { a.Sealed = true })
 	}},
-	{"phantom", func(n, to *node) ordering.Message { // that it has written what nobody gets
+	{"phantom", func(n, to *node) ordering.Message { // claims own entries that do not exist
 		return n.forgeAck(to, func(a *ordering.Ack, own int) { a.Have[own] = ordering.Tip{Seq: farAway, Hash: [8]byte{1}} })
 	}},
-	{"branch", func(n, to *node) ordering.Message { // that it has other entries of the others
+	{"branch", func(n, to *node) ordering.Message { // claims different hashes for the others' entries
 		return n.forgeAck(to, func(a *ordering.Ack, own int) {
 			for i := range a.Have {
 				if i != own && a.Have[i].Seq > 0 {
@@ -103,8 +103,7 @@ func (n *node) tells(l lie, to *node) {
 	n.w.carry(n.w.links[n.i][to.i], func() { to.hear(n, session, m) })
 }
 
-// forgeRaft returns a message of the control log, of a term that is so far above that of its
-// receiver.
+// forgeRaft builds a Raft message whose term is the receiver's term plus above.
 func (n *node) forgeRaft(to *node, kind uint8, above uint64, rest func(*ordering.Encoder)) ordering.Message {
 	e := ordering.Encoder{B: []byte{1, kind}}
 	e.Raw(n.self.Instance[:])
@@ -134,15 +133,16 @@ func (w *World) seat(o ordering.Origin) uint64 {
 	return binary.BigEndian.Uint64(h[:]) >> 1
 }
 
-// forgeAck returns an Ack of the epoch that is open at the receiver; nil if the liar is not in its
-// view. Own is the place of the liar there.
+// forgeAck builds an Ack for the receiver's current epoch and lets change falsify it. own is n's index in the
+// view. It returns nil if n is not in a Lamport view or the receiver lacks some of n's entries.
 func (n *node) forgeAck(to *node, change func(a *ordering.Ack, own int)) ordering.Message {
 	v := n.w.canon.epochal.views[to.disk.open]
 	own := slices.Index(v.members, n.self)
 	if v.mode != ordering.Lamport || own < 0 || to.disk.have[n.self] != n.disk.have[n.self] {
 		return nil
 	}
-	// Below a clock that it acknowledged, a liar has nothing: that can split the order (docs/protocol.md#liars).
+	// The liar must not hide entries below the clock it acknowledges, since that lie can break the order
+	// (docs/protocol.md#liars).
 	clock := min(n.disk.clock, to.disk.clock)
 	a := &ordering.Ack{Instance: n.self.Instance, Epoch: to.disk.open, Clock: clock, Have: make([]ordering.Tip, len(v.members))}
 	for i, o := range v.members {
@@ -155,8 +155,8 @@ func (n *node) forgeAck(to *node, change func(a *ordering.Ack, own int)) orderin
 	return a
 }
 
-// chooseLiars chooses one member, or two in a larger room. Most want no vote. If the room is a class from
-// the beginning, they claim the highest rank, and get none.
+// chooseLiars picks up to one liar, or two in a larger room. Most opt out of voting. In a room that is a
+// class from the start, they instead claim the highest rank, which must not earn them a vote.
 func (w *World) chooseLiars() {
 	if !w.faults.Has(Liar) {
 		return
@@ -179,8 +179,8 @@ func (w *World) chooseLiars() {
 	}
 }
 
-// lie has a liar go on lying until the act ends: it tells one kind of lie, says old things again, or
-// withholds its acknowledgements from all or some others.
+// lie makes a liar misbehave until the phase ends. It repeats one kind of lie, replays old messages, or
+// withholds Acks from some or all peers.
 func (w *World) lie(r *rand.Rand) {
 	all := slices.DeleteFunc(slices.Clone(w.nodes), func(n *node) bool { return !n.lies })
 	if len(all) == 0 {
@@ -221,7 +221,8 @@ func (w *World) lie(r *rand.Rand) {
 	again()
 }
 
-// overlooks takes out of a message what would tell a liar that has voted twice to go on as a new instance.
+// overlooks strips evidence of the liar n's double vote from an incoming message, so that its core does not
+// restart as a new instance.
 func (n *node) overlooks(m ordering.Message) ordering.Message {
 	switch m := m.(type) {
 	case *ordering.Relay:
@@ -242,15 +243,15 @@ func (n *node) overlooks(m ordering.Message) ordering.Message {
 	return m
 }
 
-// keeps reports whether the disk has the vote of a pledge.
+// keeps reports whether the vote in p is consistent with n's persisted vote.
 func (n *node) keeps(p *ordering.Pledge) bool {
 	hard := n.disk.control.Hard
 	return p.Term != hard.Term || p.Vote == 0 || p.Vote == hard.Vote
 }
 
-const maxSpoken = 1000 // messages that a liar remembers
+const maxSpoken = 1000 // sent messages that a liar keeps for replay
 
-// withholds reports whether a liar does not send a message.
+// withholds reports whether the liar n suppresses the outgoing message m.
 func (n *node) withholds(m room.Envelope) bool {
 	to := n.w.find(m.To)
 	_, ack := m.Msg.(*ordering.Ack)

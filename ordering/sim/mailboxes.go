@@ -8,23 +8,25 @@ import (
 	"tertulia/ordering"
 )
 
-// This file has mailboxes, and the faults that concern them (M1 to M5). A mailbox is a node like the others, so all
-// classes of faults strike it too. Its checks are in check_mailboxes.go.
+// This file simulates mailboxes and their specific faults (M1 to M5). A mailbox is an ordinary node, so the
+// general faults affect it too. A "settler" is a mailbox or member designated to vote in place of the usual
+// voters. The checks are in check_mailboxes.go.
 
 const (
-	maxMailboxes      = 3  // of a world
-	maxMailboxStrikes = 10 // in the second act
+	maxMailboxes      = 3  // per world
+	maxMailboxStrikes = 10 // mailbox faults per world
 )
 
-// box is what a node has because of mailboxes.
+// box is the mailbox-related state of a node.
 type box struct {
 	mailbox bool
-	crammed bool // it has no space for more runs
-	hoards  bool // it hands no entry on
-	settled bool // somebody has made it settle, at some time
+	crammed bool // out of space for runs
+	hoards  bool // withholds entries from peers
+	settled bool // was designated as a settler at some point
 }
 
-// addMailboxes adds one to three mailboxes to the members, and leaves out the faults that only members have.
+// addMailboxes adds one to three mailbox nodes, if enabled, and turns off the fault classes that are not
+// simulated with mailboxes.
 func (w *World) addMailboxes(numbers []int) {
 	if !w.opt.Mailboxes {
 		return
@@ -38,7 +40,7 @@ func (w *World) addMailboxes(numbers []int) {
 	}
 }
 
-// split returns the mailboxes and the members among some nodes.
+// split partitions nodes into mailboxes and members.
 func split(nodes []*node) (mailboxes, members []*node) {
 	for _, n := range nodes {
 		if n.mailbox {
@@ -52,28 +54,29 @@ func split(nodes []*node) (mailboxes, members []*node) {
 
 func pick(r *rand.Rand, nodes []*node) *node { return nodes[r.IntN(len(nodes))] }
 
-// keepsAt has an administrator add or remove a mailbox.
+// keepsAt makes the administrator n add or remove the mailbox m.
 func (n *node) keepsAt(m *node, on bool) {
 	n.decidesOn(ordering.Decision{Deed: ordering.Mailbox, Device: m.self.Device, Name: m.name(), On: on})
 }
 
-// settlesAt has an administrator make a device settle the order, or take that back.
+// settlesAt makes the administrator n designate m as a settler, or revoke that.
 func (n *node) settlesAt(m *node, on bool) {
 	m.settled = m.settled || on
 	n.decidesOn(ordering.Decision{Deed: ordering.Settle, Device: m.self.Device, Name: m.name(), On: on})
 }
 
-// settles reports whether a device settles the order, as far as a node knows.
+// settles reports whether m is a settler (a designated voter) according to n's graph.
 func (n *node) settles(m *node) bool {
 	return slices.Contains(n.core.Graph().Settlers(), m.self.Device)
 }
 
-// anySettled reports whether a device was ever made to settle.
+// anySettled reports whether any node was ever designated as a settler.
 func (w *World) anySettled() bool {
 	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.settled })
 }
 
-// chooseSettlers ends the first act. In half of the worlds, the mailboxes settle from then on.
+// chooseSettlers designates all mailboxes as settlers in half of the worlds. It runs at the end of the first
+// phase.
 func (w *World) chooseSettlers() {
 	if !w.opt.Mailboxes || w.boxDice.IntN(2) == 0 {
 		return
@@ -85,7 +88,7 @@ func (w *World) chooseSettlers() {
 	w.run(within(w.boxDice, 0, 3*w.stable()), nil)
 }
 
-// planMailboxes chooses the times at which the faults of mailboxes strike.
+// planMailboxes schedules the mailbox faults.
 func (w *World) planMailboxes() {
 	if !w.opt.Mailboxes {
 		return
@@ -125,42 +128,45 @@ func (w *World) hitMailbox() {
 		if w.expendable(m) {
 			(&strike{World: w, r: r, brief: brief, k: r.IntN(1 << 20)}).goes(m)
 		} else {
-			m.leaving, m.lingers = true, true // it has to hand over
+			m.leaving, m.lingers = true, true // keep it running so that it can hand over its vote
 		}
 	case k == 5:
 		m = pick(r, members)
 		fallthrough
 	default:
-		if !m.older && !m.leaving { // a full disk may have lost the removal of one that goes
+		if !m.older && !m.leaving { // check leaving, since a full disk may have lost m's removal
 			admin.settlesAt(m, !admin.settles(m))
 		}
 	}
 	w.troubled = true
 }
 
-// cram says whether a mailbox is full. It then takes no runs, and leaves the lead to other voters if there are any.
+// cram sets whether the mailbox n is full. A full mailbox rejects runs and yields leadership if there are
+// other voters.
 func (n *node) cram(full bool) {
 	n.w.note(n.i, "is full: %t", full)
 	n.crammed = full
 	n.health()
 }
 
-// yields reports whether a full mailbox tells its core that it cannot write.
+// yields reports whether the full mailbox n should give up leadership by reporting its disk as unwritable.
 func (n *node) yields() bool { return n.crammed && len(n.core.Order().Voters) > 1 }
 
-// refuses reports whether a full mailbox drops a signal: records have runs in them.
+// refuses reports whether n drops m. A full mailbox without a seat drops Raft messages, because their records
+// contain runs.
 func (n *node) refuses(m ordering.Message) bool {
 	_, records := m.(*ordering.Raft)
 	return records && n.crammed && !n.core.HasSeat(n.self.Device)
 }
 
-// keepsBack reports whether a mailbox does not send a message because it hands no entry on.
+// keepsBack reports whether n suppresses m because it is a mailbox that withholds entries.
 func (n *node) keepsBack(m ordering.Message) bool {
 	_, push := m.(*ordering.Push)
 	return push && n.hoards
 }
 
-// healMailboxes ends the faults of mailboxes. If a device has settled, older programs are updated: they need not follow it.
+// healMailboxes clears the mailbox faults. If there was ever a settler, it also upgrades older nodes, which
+// might not follow one.
 func (w *World) healMailboxes() {
 	for _, n := range w.nodes {
 		if n.hoards = false; n.crammed {
@@ -173,9 +179,10 @@ func (w *World) healMailboxes() {
 	}
 }
 
-// takeTurns is one more act: the members are online one at a time. Each gets what the others wrote before (M1). If
-// only mailboxes vote, what it writes becomes final meanwhile (M3). What a sole voter has made final is final for
-// those who come after it (M14).
+// takeTurns is an extra phase in which the members come online one at a time. It checks that:
+//   - each receives the others' earlier messages through a mailbox (M1)
+//   - if only mailboxes vote, its own message becomes final (M3)
+//   - what a sole voter made final is also final for later members (M14)
 func (w *World) takeTurns() {
 	mailboxes, members := split(w.staying())
 	if len(mailboxes) == 0 || w.anyOlder() || !w.creator().core.Graph().IsMailbox(mailboxes[0].self.Device) {
@@ -184,12 +191,12 @@ func (w *World) takeTurns() {
 	w.act++
 	w.troubled = true
 	final := !slices.ContainsFunc(w.canon.newestConfs(1)[0].voters, func(o ordering.Origin) bool { return !slices.Contains(mailboxes, w.owner(o)) })
-	final = final && !slices.ContainsFunc(members, w.creator().settles) // or the votes may be on their way to a member
+	final = final && !slices.ContainsFunc(members, w.creator().settles) // a member may be about to become a voter
 	for _, n := range members {
 		n.kill()
 	}
 	w.boxDice.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
-	var attested uint64 // the length of the final list when the last sole voter went
+	var attested uint64 // final index when the last sole voter went offline
 	for _, n := range members[:min(len(members), 3)] {
 		w.run(within(w.boxDice, 0, 3*time.Second), nil)
 		n.revive()
@@ -213,8 +220,8 @@ func (w *World) takeTurns() {
 	}
 }
 
-// loseSettlers is the last act: the devices that settle are lost for good. An administrator takes the votes back, and
-// goes on without them (M5).
+// loseSettlers is an extra phase in which all settlers are lost permanently. An administrator revokes their
+// role and recovers the room without them (M5).
 func (w *World) loseSettlers() {
 	if !w.anySettled() {
 		return
@@ -250,7 +257,7 @@ func (w *World) loseSettlers() {
 		n.leaving = true
 		n.vanish()
 	}
-	if w.unshared(lost...) { // by their last commits
+	if w.unshared(lost...) { // their in-flight commits may have completed
 		return
 	}
 	for _, d := range heir.core.Graph().Settlers() {
@@ -275,8 +282,9 @@ func (w *World) loseSettlers() {
 	}
 }
 
-// restore sets the mailbox that votes alone back to a backup. A member that has missed what became final since comes
-// first (M13). It reports whether the mailbox has learned of it from the others.
+// restore rolls the sole voting mailbox m back to a backup. The first member it then meets has missed the
+// newer finals (M13). It reports whether the scenario can continue, which requires m to detect the rollback
+// once the others return.
 func (w *World) restore(m *node, members []*node) bool {
 	if len(members) < 2 || w.fail != nil {
 		return w.fail == nil
@@ -295,7 +303,7 @@ func (w *World) restore(m *node, members []*node) bool {
 			n.kill()
 		}
 	}
-	if w.unshared(m) { // that would be lost with its disk
+	if w.unshared(m) { // the rollback would lose that data
 		return false
 	}
 	m.kill()
@@ -317,7 +325,8 @@ func (w *World) restore(m *node, members []*node) bool {
 	return w.fail == nil
 }
 
-// unshared reports whether some nodes have finals or records that no other has. A sole voter has committed all its log.
+// unshared reports whether the nodes in lost have finals or records that no other node has. Their whole log
+// counts, since a sole voter commits everything it appends.
 func (w *World) unshared(lost ...*node) bool {
 	var theirs, ours uint64
 	var origins []ordering.Origin

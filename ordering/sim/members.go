@@ -8,11 +8,11 @@ import (
 	"tertulia/ordering/room"
 )
 
-// This file has members that come and go, and the checks of rule H6. They do not use
-// package dag: they read the causal past of an Admit.
+// This file simulates admitting and removing members. The H6 checks, in check_members.go, walk the causal
+// past of an Admit themselves instead of using package dag.
 
-// admits has a member, mostly the creator, admit a node: by the first invite of the room,
-// or by a new one if a removal has ended that.
+// admits makes n admit joiner. It uses the room's initial invite, or a new one if a removal has invalidated
+// that.
 func (n *node) admits(joiner *node) {
 	if joiner.mailbox {
 		n.keepsAt(joiner, true)
@@ -38,8 +38,8 @@ func (n *node) removes(member *node) {
 	n.say("remove", room.Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: member.self.Device}.Encode()})
 }
 
-// comeBack readmits a node that was removed, and starts it on its old disk. The node
-// counts as staying when all others know it as a member.
+// comeBack readmits the removed node n and restarts it with its old disk. n.leaving is cleared once all other
+// nodes see n as a member.
 func (w *World) comeBack(n *node) {
 	c := w.readmitter(n)
 	again := func(f func()) { w.during(300*time.Millisecond, f) }
@@ -60,14 +60,14 @@ func (w *World) comeBack(n *node) {
 			return
 		}
 		if c := w.readmitter(n); c.core != nil && c.saidNothing() && !c.core.Graph().Keeps(n.self.Device) {
-			c.admits(n) // the first one was removed itself, or has lost the right
+			c.admits(n) // the earlier admitter was removed or demoted
 		}
 		again(look)
 	}
 	again(look)
 }
 
-// known reports whether all staying nodes know a node as a member, with all its removals in mind.
+// known reports whether every remaining node has all removals of n and still considers n a member.
 func (w *World) known(n *node) bool {
 	var removals []ordering.Ref
 	for _, e := range w.canon.entries {
@@ -81,7 +81,7 @@ func (w *World) known(n *node) bool {
 	})
 }
 
-// admits reports whether a disk has the entry by which a node became a member.
+// admits reports whether d contains the entry that admitted m.
 func (d *disk) admits(m *node) bool {
 	for _, run := range d.runs {
 		for _, e := range run.Entries() {

@@ -9,21 +9,21 @@ import (
 	"tertulia/ordering/room"
 )
 
-// maxHeld is how many messages a link holds back; it loses the others.
+// maxHeld limits how many messages a blocked link buffers. Further messages are dropped.
 const maxHeld = 512
 
 // link carries messages from node i to node j.
 type link struct {
 	i, j   int
-	cuts   int // faults that cut it now
-	jams   int // faults that hold its messages back now
+	cuts   int // number of active faults that cut the link
+	jams   int // number of active faults that stall the link
 	delay  time.Duration
 	jitter time.Duration
-	slow   time.Duration // added by a fault
+	slow   time.Duration // extra delay from a fault
 	loss   float64
 	double float64
-	unruly bool          // messages overtake one another
-	last   time.Duration // when the newest message arrives
+	unruly bool          // messages may be reordered
+	last   time.Duration // arrival time of the last message sent
 	held   []func()
 	clear  bool // the sender runs, and the link is open
 	passes bool // heartbeats get through
@@ -38,7 +38,7 @@ func (w *World) newLink(i, j int, r *rand.Rand) *link {
 
 func (l *link) open() bool { return l.cuts == 0 && l.jams == 0 }
 
-// flight returns how long the next message takes.
+// flight returns a random transit time for one message on l.
 func (w *World) flight(l *link) time.Duration {
 	d := l.delay + l.slow
 	if l.jitter > 0 {
@@ -47,7 +47,7 @@ func (w *World) flight(l *link) time.Duration {
 	return d
 }
 
-// send sends a message to a peer, and checks what it says.
+// send checks m against the invariants and sends it over the simulated link.
 func (n *node) send(m room.Envelope) {
 	w := n.w
 	to := w.find(m.To)
@@ -76,7 +76,7 @@ func (n *node) send(m room.Envelope) {
 	if l.double > 0 && w.net.Float64() < l.double {
 		copies = 2
 	}
-	if sig, ok := m.Msg.(ordering.Signal); ok { // it goes through the encoding
+	if sig, ok := m.Msg.(ordering.Signal); ok { // round-trip through the wire encoding
 		back, err := ordering.DecodeSignal(ordering.EncodeSignal(sig))
 		if err != nil {
 			w.failf(n.i, "U14", "sends a signal that cannot be decoded: %s: %v", w.describe(m.Msg), err)
@@ -109,7 +109,7 @@ func (w *World) carry(l *link, arrive func()) {
 	w.after(at-w.now, arrive)
 }
 
-// hear hands a message to the process, unless the session has ended.
+// hear delivers an incoming message to n, unless its session has ended.
 func (n *node) hear(from *node, session int, m ordering.Message) {
 	w := n.w
 	if n.sides[from.i].session != session {
@@ -133,8 +133,8 @@ func (n *node) hear(from *node, session int, m ordering.Message) {
 	})
 }
 
-// hearSignal hands a signal to the core, which must not call the signal of an honest peer
-// malformed.
+// hearSignal passes a protocol message to the core, and checks that the core does not reject an honest peer's
+// message as malformed.
 func (n *node) hearSignal(from *node, m ordering.Message) {
 	err := n.core.Hear(n.clock(), from.self.Device, m)
 	if err == nil {
@@ -198,11 +198,11 @@ func (w *World) release(l *link) {
 	}
 }
 
-// cut cuts a link until mend has been called as often.
+// cut cuts the link from i to j. Calls nest, and each is undone by [World.mend].
 func (w *World) cut(i, j int)  { l := w.links[i][j]; w.change(l, &l.cuts, 1) }
 func (w *World) mend(i, j int) { l := w.links[i][j]; w.change(l, &l.cuts, -1) }
 
-// jam has a link hold its messages back until unjam has been called as often.
+// jam makes the link from i to j buffer its messages. Calls nest, and each is undone by unjam.
 func (w *World) jam(i, j int)   { l := w.links[i][j]; w.change(l, &l.jams, 1) }
 func (w *World) unjam(i, j int) { l := w.links[i][j]; w.change(l, &l.jams, -1) }
 
@@ -212,7 +212,7 @@ func (w *World) change(l *link, faults *int, by int) {
 	w.refresh(l.i, l.j)
 }
 
-// publish gossips a run: it reaches most nodes, also through others.
+// publish simulates gossip: it delivers r to most nodes that n can reach directly or indirectly.
 func (n *node) publish(r ordering.Run) {
 	w := n.w
 	for _, to := range w.nodes {
@@ -229,7 +229,7 @@ func (n *node) publish(r ordering.Run) {
 	}
 }
 
-// owner returns the node that is this origin now, or nil.
+// owner returns the node whose current origin is o, or nil.
 func (w *World) owner(o ordering.Origin) *node {
 	if n := w.find(o.Device); n != nil && n.self == o {
 		return n

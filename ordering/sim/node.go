@@ -14,89 +14,89 @@ type state uint8
 const (
 	unborn state = iota // not started yet
 	running
-	frozen // the process is stopped, its clock goes on
-	asleep // the machine sleeps, its monotonic clock stands still
-	dead   // killed; the disk stays
-	gone   // for good
+	frozen // the process is suspended, but its clock keeps running
+	asleep // the machine is suspended, and its monotonic clock is paused
+	dead   // killed; can restart from its disk
+	gone   // stopped permanently
 )
 
-// node is a replica: its process with the core, its disk and its machine.
+// node is a simulated replica: a process running a real core, with a modeled disk, clocks and connections.
 type node struct {
 	w        *World
 	i        int
-	number   int // in its name, which decides its rank
+	number   int // the number in its name, which determines its rank
 	creator  bool
 	priority int32
 	self     ordering.Origin
 	instance int
 	dice     *rand.Rand
-	phase    time.Duration // of its heartbeats
+	phase    time.Duration // offset of its heartbeat schedule
 
 	// The process.
 	state      state
-	core       *room.Core // nil if there is no process, or the disk takes no writes
-	life       int        // grows with each start and end of the process
-	generation int        // grows with each core
+	core       *room.Core // nil if the process is down or a commit has failed
+	life       int        // incremented on each start and exit, to cancel stale events
+	generation int        // incremented whenever the core is replaced
 	inbox      []func()
 	driving    bool
-	due        time.Duration // when the core wants a tick; -1 means never
+	due        time.Duration // time of the core's next tick; -1 if none
 	draining   bool
-	onContinue func()        // what it does first when it is continued
-	continued  time.Duration // when it was continued last
+	onContinue func()        // deferred callback to run when the process resumes
+	continued  time.Duration // when it last resumed from a freeze
 	dieAt      boundary
-	dieIn      int           // how often it passes dieAt until it dies; 0 means never
-	restartIn  time.Duration // after that
+	dieIn      int           // it dies on reaching dieAt this many times; 0 means never
+	restartIn  time.Duration // restart delay after dying at dieAt
 
 	// The commit that is being written.
 	busy    bool
 	commit  *room.Ready
 	began   time.Duration
-	stuckTo time.Duration // the end of the last commit that took so long that others suspected the node
+	stuckTo time.Duration // end of the last commit slow enough to get the node suspected
 
 	disk  *disk
-	full  bool          // the disk takes no writes
-	low   bool          // the disk is nearly full: the core is told that it takes no writes, but it does
-	stall time.Duration // no commit ends before
+	full  bool          // commits fail
+	low   bool          // nearly full: reported as unwritable, but commits succeed
+	stall time.Duration // no commit completes before this time
 
 	// Clocks.
-	base  time.Time     // the monotonic clock at since
-	since time.Duration // in virtual time
+	base  time.Time     // monotonic clock reading at virtual time since
+	since time.Duration // virtual time at which base was set
 	ppm   int64         // drift of the monotonic clock
 	wall  time.Duration // error of the wall clock
 
 	// Connections.
 	sides          []side
 	dialing        []bool
-	beatDue        bool   // the next heartbeat has news
-	membersVersion int    // of the members that it has looked at
-	seatedGuests   uint32 // see guests; when it looked last
+	beatDue        bool   // a heartbeat with changed state is scheduled
+	membersVersion int    // MembersVersion at the last updatePeers
+	seatedGuests   uint32 // former members with a seat at the last updatePeers
 
 	box
 
-	// For the checks.
-	said       []saying // not on disk yet
-	leading    bool     // by the core's last status
+	// State for the invariant checks and fault injection.
+	said       []saying // posted runs that are not persisted yet
+	leading    bool     // as of the core's last status
 	term       uint64
 	lostAt     time.Duration   // when it lost its majority as a leader; -1 if it has not
-	transferee ordering.Origin // the voter to which it hands over
-	gaveUp     time.Duration   // the last time that it handed over; -1 if never
-	unfit      bool            // its core was told that the disk takes no writes, or that it is about to stop
-	wasUnfit   bool            // at some time since lookedAt
+	transferee ordering.Origin // target of its leadership transfer
+	gaveUp     time.Duration   // time of its last leadership transfer; -1 if none
+	unfit      bool            // reported to the core as unwritable or shutting down
+	wasUnfit   bool            // was unfit at some point since lookedAt
 	lookedAt   time.Duration
 	decided    time.Duration      // when the core made the newest Ready
-	leaving    bool               // it will not be a member for long
-	lingers    bool               // it was removed, and its process goes on until the last act
-	copied     bool               // it knows at its next start that its disk is a copy
-	stubborn   bool               // it takes no notice of its removal
-	forge      bool               // it forks with its next run
+	leaving    bool               // has left or been removed, or is about to be
+	lingers    bool               // removed, but keeps running until healAll
+	copied     bool               // on its next start, it treats its disk as a restored copy
+	stubborn   bool               // ignores its own removal
+	forge      bool               // will fork with its next run
 	lies       bool               // see liar.go
-	older      bool               // its program does not know the decisions of administrators
-	spoken     []ordering.Message // what it may say again
-	idle       bool               // it sends nothing about the control log
-	mute       uint32             // the nodes to which it does not acknowledge
-	setback    bool               // it has said more than its disk has
-	doomed     *canon             // the history of its side, if that will lose against a recovery; else nil
-	recovers   bool               // it is to go on without the other voters (P11)
+	older      bool               // simulates a version that ignores admin decisions
+	spoken     []ordering.Message // sent messages that a liar may replay
+	idle       bool               // withholds all Raft messages
+	mute       uint32             // bit set of the nodes from which it withholds Acks
+	setback    bool               // rolled back or forked, and has not detected that yet
+	doomed     *canon             // separate history of a partition that a recovery will discard, or nil
+	recovers   bool               // is recovering the room without the lost voters (P11)
 }
 
 // handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).
@@ -128,7 +128,7 @@ func (n *node) clock() time.Time {
 	return n.base.Add(d + time.Duration(int64(d)/1_000_000*n.ppm))
 }
 
-// until returns how long it takes until the monotonic clock shows t.
+// until returns the virtual time left until n's monotonic clock reaches t.
 func (n *node) until(t time.Time) time.Duration {
 	d := t.Sub(n.clock())
 	if d <= 0 {
@@ -169,8 +169,8 @@ func (n *node) updatePeers() {
 	}
 }
 
-// knows reports whether n connects to a peer: it is a member, or a former one with a seat, or n
-// does not know the members yet. A new instance of the creator knows only itself at first.
+// knows reports whether n accepts connections with peer. It does if peer is a member or a former member with
+// a seat, or if n has no member list yet. A new instance of the creator initially lists only itself.
 func (n *node) knows(peer *node) bool {
 	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().Keeps(peer.self.Device) ||
 		n.guests()&(1<<peer.i) != 0

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	maxInbox   = 1024 // inputs that wait; others are dropped
-	maxInputs  = 256  // that are handled before one commit
+	maxInbox   = 1024 // queued inputs; further ones are dropped
+	maxInputs  = 256  // inputs handled per commit
 	probeEvery = time.Second
-	loadTime   = time.Millisecond // of a read from the node's own disk
+	loadTime   = time.Millisecond // latency of a local disk read
 )
 
 // boundary is a step in the handling of a Ready at which a process may die.
@@ -21,13 +21,13 @@ type boundary uint8
 const (
 	beforeCommit boundary = iota
 	duringCommit          // the commit may be on disk, but nothing else has happened
-	afterCommit           // nothing is sent
+	afterCommit           // before any message is sent
 	betweenSends
 	beforeAdvance
 	boundaries
 )
 
-// input has the process call do as soon as it can.
+// input queues do on n's event loop. It is dropped if the process is down or the inbox is full.
 func (n *node) input(do func()) {
 	switch n.state {
 	case unborn, dead, gone:
@@ -133,7 +133,7 @@ func (n *node) handle(r *room.Ready) {
 		}
 		n.commit = nil
 		n.stuckTo = n.stuckUntil()
-		if n.full { // since the commit began
+		if n.full { // the disk filled up during the commit
 			n.whenRunning(n.breakDown)
 			return
 		}
@@ -147,8 +147,7 @@ func (n *node) handle(r *room.Ready) {
 	})
 }
 
-// stuckUntil returns until when a commit has held the node up for so long that others
-// suspected it.
+// stuckUntil returns the latest time at which n was blocked in a commit long enough for peers to suspect it.
 func (n *node) stuckUntil() time.Duration {
 	if n.busy && n.w.now-n.began >= suspectLeast {
 		return n.w.now
@@ -156,7 +155,7 @@ func (n *node) stuckUntil() time.Duration {
 	return n.stuckTo
 }
 
-// whenRunning calls f now, or when the process is continued.
+// whenRunning calls f now if n is running, and otherwise when it resumes.
 func (n *node) whenRunning(f func()) {
 	if !n.runs() {
 		n.onContinue = f
@@ -166,7 +165,7 @@ func (n *node) whenRunning(f func()) {
 	n.drive()
 }
 
-// dies kills the process if it has to die at this boundary, and reports that.
+// dies kills n if a crash is due at this boundary, and reports whether it did.
 func (n *node) dies(at boundary) bool {
 	if n.dieIn == 0 || n.dieAt != at {
 		return false
@@ -254,7 +253,7 @@ func (n *node) breakDown() {
 	n.probe()
 }
 
-// probe tries the disk every second.
+// probe polls the failed disk every second and reloads the core once it is writable.
 func (n *node) probe() {
 	life, generation := n.life, n.generation
 	n.w.after(probeEvery, func() {

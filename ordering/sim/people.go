@@ -8,22 +8,22 @@ import (
 	"tertulia/ordering/room"
 )
 
-// saying is a call of Say whose run is not on disk yet (U10).
+// saying is a run that Core.Say has accepted but that is not persisted yet (U10).
 type saying struct {
 	last ordering.Ref
 	at   time.Duration
 }
 
-// say has people write something at this node.
+// say posts drafts at n as a local user would. what labels them in the trace.
 func (n *node) say(what string, drafts ...room.Draft) {
 	n.input(func() {
 		if n.core == nil {
-			return // the disk takes no writes
+			return // the disk has failed
 		}
 		refs, err := n.core.Say(n.clock(), n.wallClock(), drafts...)
 		if err != nil {
 			var refusal *ordering.Refusal
-			gone := errors.As(err, &refusal) && refusal.Reason == ordering.NotAllowed // it removes a device that is not a member
+			gone := errors.As(err, &refusal) && refusal.Reason == ordering.NotAllowed // e.g. removing a device that is not a member
 			if n.core.Graph().IsMember(n.self.Device) && !errors.Is(err, room.ErrSetBack) && !gone {
 				n.w.failf(n.i, "U10", "a member cannot write: %v", err)
 			}
@@ -38,10 +38,10 @@ func (n *node) say(what string, drafts ...room.Draft) {
 	})
 }
 
-// saidNothing reports whether everything that people wrote at this node is on disk.
+// saidNothing reports whether everything posted at n has been persisted.
 func (n *node) saidNothing() bool { return len(n.said) == 0 && !n.busy }
 
-// checkSaid checks that everything that people wrote is in the next commit (U10).
+// checkSaid checks that r persists everything posted since the previous Ready (U10).
 func (n *node) checkSaid(r *room.Ready) {
 	for _, s := range n.said {
 		found := false

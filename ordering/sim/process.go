@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering/room"
 )
 
-const maxDrain = 5 * time.Second // how long a process waits before it stops
+const maxDrain = 5 * time.Second // timeout of a graceful shutdown
 
 // start starts the process from its disk.
 func (n *node) start() {
@@ -22,7 +22,7 @@ func (n *node) start() {
 	n.state = running
 	if n.life > 1 {
 		w.stats.Restarts++
-		if w.faults.Has(Drift) { // the machine has booted
+		if w.faults.Has(Drift) { // a reboot resets the monotonic clock
 			n.base, n.since = time.Unix(1_000_000_000+n.dice.Int64N(1_000_000_000), 0), w.now
 		}
 	}
@@ -41,7 +41,7 @@ func (n *node) start() {
 	n.drive()
 }
 
-// reload makes a new core from the disk and tells it of the peers.
+// reload builds a new core from the disk and registers the connected peers with it.
 func (n *node) reload() {
 	w := n.w
 	n.core = room.New(room.Config{
@@ -90,7 +90,7 @@ func (n *node) reload() {
 	}
 }
 
-// end ends the process.
+// end terminates the process and puts n in state s.
 func (n *node) end(s state) {
 	n.w.note(n.i, "ends")
 	n.state, n.core, n.inbox, n.busy, n.commit, n.onContinue, n.due = s, nil, nil, false, nil, nil, -1
@@ -103,7 +103,7 @@ func (n *node) end(s state) {
 	n.w.refreshAll(n.i)
 }
 
-// kill ends the process at once. Chance decides whether the present commit is on disk.
+// kill terminates the process immediately. A commit in progress is randomly kept or lost.
 func (n *node) kill() {
 	if n.state == dead || n.state == gone || n.state == unborn {
 		return
@@ -119,7 +119,7 @@ func (n *node) kill() {
 	n.end(dead)
 }
 
-// renew lets the device go on as a new instance with an empty disk.
+// renew restarts n as a new instance with an empty disk.
 func (n *node) renew() {
 	n.end(dead)
 	n.instance++
@@ -128,8 +128,8 @@ func (n *node) renew() {
 	n.w.after(100*time.Millisecond, n.start)
 }
 
-// drain ends a process in an orderly way: it tells the others, and ends when the core
-// allows it, at the latest after maxDrain. Then it calls then.
+// drain shuts n down gracefully. It notifies the peers, waits up to maxDrain for the core to allow the exit,
+// and finally calls then.
 func (n *node) drain(then func()) {
 	if !n.runs() {
 		return
@@ -154,7 +154,7 @@ func (n *node) drain(then func()) {
 	n.w.after(beatEvery+time.Duration(n.dice.Int64N(int64(beatEvery))), look)
 }
 
-// freeze stops the process; thaw continues it.
+// freeze suspends the process until thaw.
 func (n *node) freeze() {
 	if !n.runs() {
 		return
@@ -173,7 +173,7 @@ func (n *node) thaw() {
 	n.goOn()
 }
 
-// sleep suspends the machine; its monotonic clock stands still.
+// sleep suspends the machine, pausing its monotonic clock.
 func (n *node) sleep() {
 	if !n.runs() {
 		return
@@ -184,7 +184,7 @@ func (n *node) sleep() {
 	n.w.refreshAll(n.i)
 }
 
-// wake ends the sleep. By the wall clock, it took extra more than the virtual time.
+// wake resumes a sleeping machine and moves its wall clock forward by extra.
 func (n *node) wake(extra time.Duration) {
 	if n.state != asleep {
 		return
@@ -200,7 +200,7 @@ func (n *node) wake(extra time.Duration) {
 	n.goOn()
 }
 
-// goOn continues a process, which then learns which sessions have ended.
+// goOn resumes a suspended process, which then detects the sessions that ended meanwhile.
 func (n *node) goOn() {
 	n.state = running
 	w := n.w
@@ -236,7 +236,7 @@ func (n *node) goOn() {
 	n.drive()
 }
 
-// recover has the node go on without the voters that are lost (P11).
+// recover makes n recover the room without its lost voters (P11).
 func (n *node) recover() {
 	n.input(func() {
 		if n.core == nil {
@@ -255,7 +255,7 @@ func (n *node) setDisk(full, low bool) {
 	n.health()
 }
 
-// health tells the core whether the disk takes writes and whether the process is about to stop.
+// health reports n's disk and shutdown status to its core.
 func (n *node) health() {
 	n.input(func() {
 		if n.core != nil {

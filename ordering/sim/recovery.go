@@ -7,8 +7,8 @@ import (
 	"tertulia/ordering"
 )
 
-// loseMost is one more act, in worlds with that fault: a majority of the voters is lost for good, and the
-// creator goes on without them (P11).
+// loseMost is an extra phase for the Lose fault: a majority of the voters is lost permanently, and the
+// creator recovers the room without them (P11).
 func (w *World) loseMost() {
 	if !w.faults.Has(Lose) {
 		return
@@ -19,7 +19,7 @@ func (w *World) loseMost() {
 	if len(voters) < 2 || c.state == gone {
 		return
 	}
-	if r.IntN(3) == 0 { // it comes back when they are gone
+	if r.IntN(3) == 0 { // the creator restarts only after the voters are lost
 		c.kill()
 		w.run(within(r, 100*time.Millisecond, 10*time.Second), nil)
 	}
@@ -39,7 +39,7 @@ func (w *World) loseMost() {
 		}
 	}
 	w.note(-1, "lost for good: %s", w.whoAll(voters))
-	if w.onlyThese(voters) { // by their last commits
+	if w.onlyThese(voters) { // their in-flight commits may have completed
 		return
 	}
 	c.revive()
@@ -52,7 +52,7 @@ func (w *World) loseMost() {
 		if c.recovers {
 			return "the creator has not gone on yet"
 		}
-		if c.disk.index < uint64(len(w.canon.order)) { // a power cut took finals, and their authors are lost
+		if c.disk.index < uint64(len(w.canon.order)) { // a power cut undid finals whose authors are now lost
 			return "the creator has not made final again all that was shown"
 		}
 		return w.disagreement(all)
@@ -62,8 +62,7 @@ func (w *World) loseMost() {
 	}
 }
 
-// onlyThese reports whether nobody but these replicas knows some finals or committed records. Those
-// would be lost with them.
+// onlyThese reports whether the replicas in lost have finals or committed records that no other replica has.
 func (w *World) onlyThese(lost []ordering.Origin) bool {
 	var theirs, ours [2]uint64
 	for _, n := range w.nodes {
@@ -76,7 +75,7 @@ func (w *World) onlyThese(lost []ordering.Origin) bool {
 	return theirs[0] > ours[0] || theirs[1] > ours[1]
 }
 
-// tryToRecover has the creator go on alone, again until it can.
+// tryToRecover makes c attempt a recovery every second until the phase ends.
 func (w *World) tryToRecover(c *node) {
 	c.recover()
 	w.during(time.Second, func() { w.tryToRecover(c) })

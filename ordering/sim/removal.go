@@ -8,10 +8,10 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// This file treats removed members as the program does. While such a member has a seat, it stays
-// connected. It is served no entries, so it may never get the past of its own removal.
+// This file models removed members as the real node treats them. A removed member stays connected while it
+// has a Raft seat, but is served no entries, so it may never receive the causal past of its own removal.
 
-// remove has the creator remove a member, if the room can do without it.
+// remove makes the creator remove n, if the room keeps a quorum without it.
 func (s *strike) remove(n *node) {
 	if c := s.creator(); !n.creator && n.runs() && c.runs() && s.expendable(n) {
 		c.removes(n)
@@ -19,7 +19,7 @@ func (s *strike) remove(n *node) {
 	}
 }
 
-// handsOver is called when a leader begins to hand over. It lets the fault strike that waits for that.
+// handsOver is called when a leadership transfer begins. It triggers the fault in w.atHandOver, if any.
 func (w *World) handsOver(to *node) {
 	if strike := w.atHandOver; strike != nil {
 		w.atHandOver = nil
@@ -27,7 +27,7 @@ func (w *World) handsOver(to *node) {
 	}
 }
 
-// goes decides what becomes of a member that was removed: it lingers, ends soon, or ends and comes back.
+// goes chooses what the removed node n does next: keep running, stop soon, or stop and later be readmitted.
 func (s *strike) goes(n *node) {
 	n.leaving = true
 	if !s.faults.Has(Return) && s.k/256%4 > 0 {
@@ -40,12 +40,12 @@ func (s *strike) goes(n *node) {
 	}
 }
 
-// lingering returns the removed members that have not ended.
+// lingering returns the removed members that are kept running.
 func (w *World) lingering() []*node {
 	return slices.DeleteFunc(w.staying(), func(n *node) bool { return !n.lingers })
 }
 
-// shuns reports whether n knows that a peer has left or was removed.
+// shuns reports whether peer has left or was removed according to n's graph.
 func (n *node) shuns(peer *node) bool {
 	if n.core != nil && peer.mailbox {
 		_, removed := n.core.Graph().Removal(peer.self.Device)
@@ -54,7 +54,7 @@ func (n *node) shuns(peer *node) bool {
 	return n.core != nil && slices.ContainsFunc(n.core.Graph().Known(), func(m dag.Member) bool { return m.Former && m.Device == peer.self.Device })
 }
 
-// guests returns the former members that still have a seat at n, as a set of bits.
+// guests returns the bit set of former members and mailboxes that still have a seat according to n.
 func (n *node) guests() (set uint32) {
 	for _, m := range n.core.Graph().Known() {
 		if m.Former && n.core.HasSeat(m.Device) {
@@ -69,7 +69,7 @@ func (n *node) guests() (set uint32) {
 	return set
 }
 
-// showRemoval soon sends a peer the entry that removed it, if n has one.
+// showRemoval schedules sending peer the entry that removed it, if n has one.
 func (n *node) showRemoval(peer *node) {
 	if !n.shuns(peer) {
 		return
@@ -85,13 +85,14 @@ func (n *node) showRemoval(peer *node) {
 	}
 }
 
-// setsAside keeps the removal of this node from the graph if its past is missing, and reports whether it did.
+// setsAside intercepts a run that removes n if its causal past is missing or n ignores its removal. It
+// returns true if the run must not be added to the graph.
 func (n *node) setsAside(r ordering.Run) bool {
 	e, g := r.First(), n.core.Graph()
 	if gone, removes := e.Excludes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
 		return false
 	}
-	if n.stubborn && (!n.mailbox || len(n.core.Order().Voters) > 2) { // else there is no majority without it (B13)
+	if n.stubborn && (!n.mailbox || len(n.core.Order().Voters) > 2) { // with fewer voters, the quorum needs it (B13)
 		return true
 	}
 	if g.Have()[e.Origin] >= e.Seq-1 && !slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return !g.HoldsRef(d) }) {

@@ -6,18 +6,18 @@ import (
 )
 
 const (
-	maxSteps = 3_000_000 // of a world
-	maxTicks = 1000      // of one replica at one moment
+	maxSteps = 3_000_000 // per world
+	maxTicks = 1000      // ticks without virtual time advancing
 )
 
-// event is something that happens at a time.
+// event is a callback scheduled in virtual time.
 type event struct {
 	at    time.Duration
-	order uint64 // among events of the same time
+	order uint64 // breaks ties between simultaneous events
 	do    func()
 }
 
-// events is a heap.
+// events is a min-heap ordered by time.
 type events []event
 
 func (q events) Len() int { return len(q) }
@@ -40,7 +40,7 @@ func (w *World) after(d time.Duration, do func()) {
 	heap.Push(&w.events, event{w.now + max(0, d), w.scheduled, do})
 }
 
-// during is after, but do is not called if another act has begun.
+// during is like after, but skips do if the phase has changed by then.
 func (w *World) during(d time.Duration, do func()) {
 	act := w.act
 	w.after(d, func() {
@@ -50,8 +50,8 @@ func (w *World) during(d time.Duration, do func()) {
 	})
 }
 
-// run lets virtual time pass until done returns true, but at most for d. It reports
-// whether done did. Done is called every 50 ms and may be nil.
+// run advances virtual time by d, stopping early if done returns true, and reports whether it did. done is
+// polled every 50 ms and may be nil.
 func (w *World) run(d time.Duration, done func() bool) bool {
 	const askEvery = 50 * time.Millisecond
 	end, ask := w.now+d, w.now

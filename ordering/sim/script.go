@@ -8,8 +8,8 @@ import (
 	"tertulia/ordering"
 )
 
-// A script is a scene of docs/protocol.md as a text: blocks of commands, each with the
-// trace that is expected, like the interaction tests of etcd/raft.
+// A script describes a scenario from docs/protocol.md as blocks of commands, each followed by its expected
+// trace, like the interaction tests of etcd/raft.
 //
 //	# a comment
 //	room n1 n2 n3
@@ -22,16 +22,16 @@ import (
 //	   0.000 n3 is dead
 //	   ...
 //
-// The world is that of the simulator, with the same checks after every commit, but without
-// chance: every random number is the middle one. Only the script causes faults. The trace
-// shows what people and operators would see; "frames on" adds messages.
+// Scripts use the same model and invariant checks as random worlds, but every random number is fixed at
+// its midpoint and only commands cause faults. The trace shows what users and operators would see;
+// "frames on" adds the messages between nodes.
 //
 // A script fails if a condition does not hold, a command cannot be carried out or an
 // invariant is broken, whatever the expected trace says.
 
-const maxScriptWait = time.Hour // of one command, in virtual time
+const maxScriptWait = time.Hour // per command, in virtual time
 
-// RunScript runs a script and returns it with the new trace, and its failures.
+// RunScript runs a script. It returns the script's text with the actual traces filled in, and any failures.
 func (l *Lab) RunScript(text string) (string, []error) {
 	s := &script{lab: l, texts: make(map[ordering.Hash]string), images: make(map[*node]*disk)}
 	var out strings.Builder
@@ -120,19 +120,19 @@ func splitWords(line string) (words []string) {
 	return words
 }
 
-// script is a script while it runs.
+// script is the state of a running script.
 type script struct {
 	lab    *Lab
 	w      *World
 	errs   []error
-	texts  map[ordering.Hash]string // of the messages
+	texts  map[ordering.Hash]string // display text by entry hash
 	images map[*node]*disk
 	marked mark
 	heals  int // how often heal was called
 	scriptTrace
 }
 
-// mark is the state at the last command mark, with which conditions compare.
+// mark is the state saved by the "mark" command, as a baseline for later conditions.
 type mark struct {
 	leaders int
 	term    uint64
@@ -187,8 +187,8 @@ func (s *script) do(l scriptLine) {
 
 func (middle) Uint64() uint64 { return 1<<63 - 1 }
 
-// pass lets virtual time pass, event by event, and traces the changes. It ends after d, or
-// when done returns true.
+// pass advances virtual time event by event and traces the changes. It stops after d or when done returns
+// true.
 func (s *script) pass(d time.Duration, done func() bool) bool {
 	w := s.w
 	for end := w.now + d; ; {

@@ -8,8 +8,8 @@ import (
 	"tertulia/ordering"
 )
 
-// decides returns a command by which an administrator decides about a member: appoint n1 n2,
-// withdraw n1 n2, expel n1 n2. A member that is removed goes on running.
+// decides returns a command such as "appoint n1 n2", "withdraw n1 n2" or "expel n1 n2", in which the
+// administrator n1 acts on n2. An expelled member keeps running.
 func decides(deed ordering.Deed) func(*script, []string) error {
 	return func(s *script, args []string) error {
 		n, err := s.one(args, 0)
@@ -27,7 +27,7 @@ func decides(deed ordering.Deed) func(*script, []string) error {
 	}
 }
 
-// unlink n1 n2 n3: n1 removes n2, and shows the consent that n2 gave to n3.
+// unlink implements "unlink n1 n2 n3": n1 removes n2, presenting the consent that n2 signed for n3.
 func (s *script) unlink(args []string) error {
 	var n [3]*node
 	for i := range n {
@@ -42,7 +42,7 @@ func (s *script) unlink(args []string) error {
 	return nil
 }
 
-// call gives the entry that a node has just written a text, which its line has none of.
+// call sets the trace text of the entry that n has just written, for entries without a text of their own.
 func (s *script) call(n *node, text string) {
 	n.input(func() {
 		if said, ok := n.core.Graph().HashOf(ordering.EntryID{Origin: n.self, Seq: n.core.NextSeq() - 1}); ok {
@@ -53,12 +53,14 @@ func (s *script) call(n *node, text string) {
 
 var deeds = map[ordering.Deed]string{ordering.Appoint: "appoints", ordering.Withdraw: "withdraws", ordering.Expel: "removes"}
 
-// admins n1,n2 [at n3,n4]: these nodes, or all running ones, know exactly these administrators.
+// isAdmins implements "admins n1,n2 [at n3,n4]": n3 and n4, or all running nodes, list exactly n1 and n2 as
+// administrators.
 func (s *script) isAdmins(args []string) (holds, error) {
 	return s.isKnown(args, "administrators", (*node).isAdmin)
 }
 
-// isKnown returns a condition about the nodes for which is returns true.
+// isKnown returns the condition that, on each selected node n, is(n, m) holds for exactly the nodes m listed
+// in args[0].
 func (s *script) isKnown(args []string, what string, is func(n, m *node) bool) (holds, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("want names")
@@ -93,7 +95,7 @@ func restricts(r ordering.Rule, name string) func(*script, []string) error {
 	}
 }
 
-// claim restarts a node that claims a priority from now on: claim n4 9.
+// claim implements "claim n4 9": it restarts n4 with election priority 9.
 func (s *script) claim(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -106,7 +108,7 @@ func (s *script) claim(args []string) error {
 	return err
 }
 
-// admit has a member admit another node, whether or not it may, and starts that one: admit n2 n4.
+// admit implements "admit n2 n4": n2 admits n4, even without the right to, and n4 starts.
 func (s *script) admit(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -123,7 +125,8 @@ func (s *script) admit(args []string) error {
 	return nil
 }
 
-// members n1,n2 [at n3,n4]: these nodes, or all running ones, know exactly these members.
+// isMembers implements "members n1,n2 [at n3,n4]": n3 and n4, or all running nodes, list exactly n1 and n2 as
+// members.
 func (s *script) isMembers(args []string) (holds, error) {
 	return s.isKnown(args, "members", func(n, m *node) bool { return n.core.Graph().IsMember(m.self.Device) })
 }

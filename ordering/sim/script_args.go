@@ -27,7 +27,7 @@ func parseArgs(args []string) *arguments {
 	return o
 }
 
-// key takes the value of a key; "" if it is not there.
+// key removes the named key and returns its value, or "" if it is absent.
 func (o *arguments) key(name string) string {
 	v := o.keys[name]
 	delete(o.keys, name)
@@ -54,7 +54,7 @@ func (o *arguments) number(name string, k *int) error {
 	return err
 }
 
-// unused returns an error if there are keys that nobody took.
+// unused returns an error if any key has not been consumed.
 func (o *arguments) unused() error {
 	for _, k := range slices.Sorted(maps.Keys(o.keys)) {
 		return fmt.Errorf("unknown key %s=", k)
@@ -89,7 +89,7 @@ func (s *script) list(names string) (list []*node, err error) {
 	return list, nil
 }
 
-// one returns the node whose name is the argument at a position.
+// one returns the node named by args[at].
 func (s *script) one(args []string, at int) (*node, error) {
 	if at >= len(args) {
 		return nil, fmt.Errorf("a name is missing")

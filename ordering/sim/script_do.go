@@ -10,9 +10,12 @@ import (
 	"tertulia/ordering/room"
 )
 
-// say has a client hand messages to a node: say n1 "text" times=40 every=10ms size=1000.
-// With times, each text ends with its number; with size, it is padded with dots. The same
-// text at two nodes is the same message of one client.
+// say posts messages at a node:
+//
+//	say n1 "text" times=40 every=10ms size=1000
+//
+// times appends a counter to each text, and size pads it with dots. The same text posted at two nodes counts
+// as one client message submitted twice.
 func (s *script) say(args []string) error {
 	o := parseArgs(args)
 	times, size, every := 1, 0, time.Duration(0)
@@ -40,7 +43,7 @@ func (s *script) say(args []string) error {
 	return nil
 }
 
-// speak hands one message to a node. A process that is stopped handles it later.
+// speak posts one message at n. A suspended process handles it when it resumes.
 func (s *script) speak(n *node, text string, size int) {
 	if !n.runs() && n.state != frozen && n.state != asleep {
 		s.tell(fmt.Sprintf("is not there to say %q", text), n.title())
@@ -64,8 +67,7 @@ func (s *script) speak(n *node, text string, size int) {
 	})
 }
 
-// runFor lets time pass: run 2s. After "run 10m leaders", the trace shows only changes of
-// the leader.
+// runFor implements "run 2s", which advances time. "run 10m leaders" traces only leader changes.
 func (s *script) runFor(args []string) error {
 	s.onlyLeader = len(args) == 2 && args[1] == "leaders"
 	defer func() { s.onlyLeader = false }()
@@ -80,7 +82,7 @@ func (s *script) runFor(args []string) error {
 	return nil
 }
 
-// mark notes the state with which later conditions compare.
+// mark saves the current state as the baseline for later conditions.
 func (s *script) mark([]string) error {
 	s.marked = mark{leaders: s.w.stats.Leaders, term: s.term(), order: len(s.w.canon.order)}
 	for _, n := range s.w.nodes {
@@ -102,8 +104,8 @@ func each(do func(*node)) func(*script, []string) error {
 
 var boundaryNames = []string{"before-commit", "during-commit", "after-commit", "between-sends", "before-advance"}
 
-// kill kills processes: kill n1 n2. With at, each dies when it reaches a step of its output
-// the nth time: kill n3 at=after-commit nth=2.
+// kill implements "kill n1 n2". With "kill n3 at=after-commit nth=2", the node instead dies the nth time it
+// reaches that step.
 func (s *script) kill(args []string) error {
 	o := parseArgs(args)
 	at, nth := o.key("at"), 1
@@ -127,7 +129,7 @@ func (s *script) kill(args []string) error {
 	return nil
 }
 
-// wake wakes nodes; by their wall clocks, they have slept for so much longer: wake n3 3h.
+// wake implements "wake n3 3h": it wakes n3 and moves its wall clock forward by 3h.
 func (s *script) wake(args []string) error {
 	if len(args) != 2 {
 		return fmt.Errorf("want names and a duration")
@@ -143,7 +145,7 @@ func (s *script) wake(args []string) error {
 	return err
 }
 
-// nervous lets a node suspect another that is alive: nervous n1 n3 500ms.
+// nervous implements "nervous n1 n3 500ms": n1 wrongly suspects n3 for that long.
 func (s *script) nervous(args []string) error {
 	a, err := s.one(args, 0)
 	if err != nil {
@@ -160,7 +162,7 @@ func (s *script) nervous(args []string) error {
 	return err
 }
 
-// image keeps a copy of a disk.
+// image saves a copy of a node's disk for the restore command.
 func (s *script) image(args []string) error {
 	n, err := s.one(args, 0)
 	if err == nil {
@@ -169,7 +171,7 @@ func (s *script) image(args []string) error {
 	return err
 }
 
-// restore sets a node back to the copy of its disk, and restarts it.
+// restore restarts a node from the disk saved by the image command.
 func (s *script) restore(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -191,7 +193,7 @@ func (s *script) wipe(args []string) error {
 	return err
 }
 
-// replace restarts a node with another disk, without telling it.
+// replace restarts n with the disk d, without signaling the rollback to its core.
 func (s *script) replace(n *node, d *disk) {
 	n.kill()
 	s.w.faults = s.w.faults.With(OldImage)
@@ -224,7 +226,7 @@ func (s *script) join(args []string) error {
 	return err
 }
 
-// invite has a member that is not the creator admit a node that was absent, and starts that: invite n2 n4.
+// invite implements "invite n2 n4": the member n2 admits the absent node n4, which then starts.
 func (s *script) invite(args []string) error {
 	if len(args) != 2 {
 		return fmt.Errorf("want a member and a newcomer, not %q", args)
@@ -237,7 +239,7 @@ func (s *script) invite(args []string) error {
 	return err
 }
 
-// remove has the creator remove a member, which goes on running.
+// remove makes the creator remove a member, which keeps running.
 func (s *script) remove(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -248,7 +250,7 @@ func (s *script) remove(args []string) error {
 	return nil
 }
 
-// readmit has the creator admit a removed member again.
+// readmit makes the creator readmit a removed member.
 func (s *script) readmit(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -259,7 +261,7 @@ func (s *script) readmit(args []string) error {
 	return nil
 }
 
-// recover has the creator go on without the voters that are lost: recover n1.
+// recover implements "recover n1": n1 recovers the room without its lost voters.
 func (s *script) recover(args []string) error {
 	n, err := s.one(args, 0)
 	if err == nil {
@@ -268,7 +270,8 @@ func (s *script) recover(args []string) error {
 	return err
 }
 
-// doomed gives nodes a history of their own, until each begins anew. Their side is to lose against a recovery: doomed n2,n4.
+// doomed implements "doomed n2,n4". It marks a partition whose order a recovery will discard. Its nodes are
+// checked against a separate history until each restarts as a new instance.
 func (s *script) doomed(args []string) error {
 	list, err := s.list(strings.Join(args, ","))
 	side := s.w.canon.branch()
@@ -278,8 +281,7 @@ func (s *script) doomed(args []string) error {
 	return err
 }
 
-// poison has a member send another an entry with a wrong ts: poison n1 n2
-// 4611686018427387904.
+// poison implements "poison n1 n2 TS": n1 sends n2 an entry with the invalid timestamp TS.
 func (s *script) poison(args []string) error {
 	a, err := s.one(args, 0)
 	if err != nil {
@@ -314,8 +316,7 @@ func reasonOf(err error) string {
 	return text[strings.LastIndexByte(text, ' ')+1:]
 }
 
-// fork has a member sign its next message twice, and send half of the others the second
-// one.
+// fork makes a member sign two versions of its next message and send the second to half of its peers.
 func (s *script) fork(args []string) error {
 	n, err := s.one(args, 0)
 	if err == nil {
@@ -324,9 +325,11 @@ func (s *script) fork(args []string) error {
 	return err
 }
 
-// lie has a member tell others a lie by its name in lies: lie n4 feed n1,n2. With every, it goes on
-// until the script ends: lie n4 claim n1 every=100ms. lie n4 silent n1,n2 acknowledges nothing to
-// them from now on. lie n4 idle all sends nothing about the control log.
+// lie makes a member violate the protocol:
+//   - "lie n4 feed n1,n2" sends n1 and n2 the forged message named "feed" in lies.
+//   - "lie n4 claim n1 every=100ms" repeats a lie until the script ends.
+//   - "lie n4 silent n1,n2" withholds Acks from n1 and n2.
+//   - "lie n4 idle all" withholds all Raft messages.
 func (s *script) lie(args []string) error {
 	o := parseArgs(args)
 	every := time.Duration(0)
@@ -370,8 +373,8 @@ func (s *script) lie(args []string) error {
 	return nil
 }
 
-// backdate has a member write an entry that links only to its own last one, whatever it has
-// acknowledged: backdate n4.
+// backdate implements "backdate n4": n4 writes an entry that depends only on its own previous entry, ignoring
+// the clock it has acknowledged.
 func (s *script) backdate(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || n.core == nil {
@@ -387,8 +390,9 @@ func (s *script) backdate(args []string) error {
 	return nil
 }
 
-// crowd has a member begin as many chains as an entry has links. Their entries are above all others,
-// and know nothing that is newer than the member's own last entry: crowd n2.
+// crowd implements "crowd n2": n2 starts ordering.MaxDeps chains, enough to fill all dependency slots of
+// another member's next entry. Their entries have the highest timestamps but depend on nothing newer than
+// n2's last entry.
 func (s *script) crowd(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || n.core == nil {
@@ -408,7 +412,7 @@ func (s *script) crowd(args []string) error {
 			n.checkRefusal(n.core.Receive(n.clock(), n.self.Device, ordering.SignRun(s.lab.devices[n.i], x)))
 			return x
 		}
-		for clock := g.Clock(); ts < clock; { // each links to the one before
+		for clock := g.Clock(); ts < clock; { // raise ts with a sequence of linked entries
 			x := write(int(ts % 2))
 			link, ts = x.Ref(), x.TS
 		}
@@ -419,8 +423,8 @@ func (s *script) crowd(args []string) error {
 	return nil
 }
 
-// twin has a member found another room with the same name, mode and invite, and send its
-// genesis to another member: twin n2 n1.
+// twin implements "twin n2 n1": n2 creates another room with the same name, mode and invite, and sends its
+// genesis to n1.
 func (s *script) twin(args []string) error {
 	a, err := s.one(args, 0)
 	if err != nil {
@@ -442,7 +446,7 @@ func (s *script) twin(args []string) error {
 	return nil
 }
 
-// switchMode has the creator ask for a mode: switch lamport.
+// switchMode implements "switch lamport" and "switch leader": the creator requests that mode.
 func (s *script) switchMode(args []string) error {
 	mode, err := modeOf(strings.Join(args, " "))
 	if err == nil {

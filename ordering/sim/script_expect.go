@@ -12,7 +12,7 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// untilWait is how long until waits without "within".
+// untilWait is the default timeout of the "until" command.
 const untilWait = time.Minute
 
 // holds returns "" if a condition holds, or else why it does not.
@@ -29,8 +29,10 @@ var conditions = map[string]func(s *script, args []string) (holds, error){
 
 var errNotSo = errors.New("does not hold")
 
-// expect checks a condition: expect COND, expect not COND, expect COND within 2s (at some
-// time until then), expect COND for 2s (all the time until then).
+// expect asserts a condition:
+//   - "expect COND" or "expect not COND": now
+//   - "expect COND within 2s": at some point in the next 2s
+//   - "expect COND for 2s": throughout the next 2s
 func (s *script) expect(args []string) error {
 	var within, during time.Duration
 	if k := len(args); k > 2 && (args[k-2] == "within" || args[k-2] == "for") {
@@ -64,7 +66,7 @@ func (s *script) expect(args []string) error {
 	return nil
 }
 
-// until is expect with "within 1m", if it does not say otherwise.
+// until is like expect, but defaults to "within 1m".
 func (s *script) until(args []string) error {
 	if k := len(args); k < 3 || args[k-2] != "within" {
 		args = append(slices.Clone(args), "within", untilWait.String())
@@ -92,10 +94,11 @@ func (s *script) condition(args []string) (holds, error) {
 	}, nil
 }
 
-// rest: the running nodes agree, the seats are filled, and the highest voter leads.
+// isRest implements "rest": the running nodes agree, the voter set is complete, and the highest-ranking voter
+// leads.
 func (s *script) isRest([]string) (holds, error) { return s.unsettled, nil }
 
-// leader n3: it leads, and nobody leads in a higher term.
+// isLeader implements "leader n3": n3 leads, and no node leads in a higher term.
 func (s *script) isLeader(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	return func() string {
@@ -106,7 +109,7 @@ func (s *script) isLeader(args []string) (holds, error) {
 	}, err
 }
 
-// caughtup n4: it takes no connected replica for one that is catching up (L11).
+// isCaughtUp implements "caughtup n4": n4 considers none of its peers to be catching up (L11).
 func (s *script) isCaughtUp(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	return func() string {
@@ -119,7 +122,7 @@ func (s *script) isCaughtUp(args []string) (holds, error) {
 	}, err
 }
 
-// forks n2: it has the proof that somebody forked.
+// isForks implements "forks n2": n2 has proof of a fork.
 func (s *script) isForks(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	return func() string {
@@ -130,7 +133,7 @@ func (s *script) isForks(args []string) (holds, error) {
 	}, err
 }
 
-// led: there is a leader.
+// isLed implements "led": there is a leader.
 func (s *script) isLed([]string) (holds, error) {
 	return func() string {
 		if s.leader() == "" {
@@ -140,7 +143,7 @@ func (s *script) isLed([]string) (holds, error) {
 	}, nil
 }
 
-// followed n3 [by n1,n2]: these nodes, or all running ones, know it as the leader.
+// isFollowed implements "followed n3 [by n1,n2]": n1 and n2, or all running nodes, regard n3 as the leader.
 func (s *script) isFollowed(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -157,7 +160,7 @@ func (s *script) isFollowed(args []string) (holds, error) {
 	}, err
 }
 
-// elections 2: there were so many new leaders since the mark.
+// isElections implements "elections 2": exactly 2 leaders were elected since the last "mark".
 func (s *script) isElections(args []string) (holds, error) {
 	k, err := oneNumber(args)
 	return func() string {
@@ -168,7 +171,7 @@ func (s *script) isElections(args []string) (holds, error) {
 	}, err
 }
 
-// term same: the highest term is that of the mark.
+// isTerm implements "term same": the highest term is unchanged since the last "mark".
 func (s *script) isTerm(args []string) (holds, error) {
 	if len(args) != 1 || args[0] != "same" {
 		return nil, fmt.Errorf("want same")
@@ -181,8 +184,7 @@ func (s *script) isTerm(args []string) (holds, error) {
 	}, nil
 }
 
-// at reads the last arguments, such as "at n1,n2". Without them, it returns all running
-// nodes.
+// at parses an optional trailing node list such as "at n1,n2". The default is all running nodes.
 func (s *script) at(args []string, word string) (func() []*node, error) {
 	if len(args) == 0 {
 		return s.up, nil
@@ -204,7 +206,7 @@ func (s *script) places(text string) (at []uint64) {
 	return at
 }
 
-// final "text" [at n1,n2]: it is in the final list.
+// isFinal implements `final "text" [at n1,n2]`: the message is final on those nodes, or on all running nodes.
 func (s *script) isFinal(args []string) (holds, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("want a text")
@@ -224,8 +226,8 @@ func (s *script) isFinal(args []string) (holds, error) {
 	}, err
 }
 
-// news at n3: something became final there since the mark. news from n3: something of this
-// author became final.
+// isNews implements "news at n3" (n3's final list has grown since the last "mark") and "news from n3" (a
+// message by n3 has become final since then).
 func (s *script) isNews(args []string) (holds, error) {
 	n, err := s.one(args, 1)
 	if err != nil || args[0] != "at" && args[0] != "from" {
@@ -247,7 +249,7 @@ func (s *script) isNews(args []string) (holds, error) {
 	}, nil
 }
 
-// once "text": it is in the final list once.
+// isOnce implements `once "text"`: the message is in the final list exactly once.
 func (s *script) isOnce(args []string) (holds, error) {
 	return func() string {
 		for _, text := range args {
@@ -259,7 +261,7 @@ func (s *script) isOnce(args []string) (holds, error) {
 	}, nil
 }
 
-// all "text" 40: "text 1" to "text 40" are in the final list, each once, in this order.
+// isAll implements `all "text" 40`: "text 1" to "text 40" are in the final list, once each and in order.
 func (s *script) isAll(args []string) (holds, error) {
 	if len(args) != 2 {
 		return nil, fmt.Errorf("want a text and a number")
@@ -275,7 +277,7 @@ func (s *script) isAll(args []string) (holds, error) {
 	return s.isOrder(texts)
 }
 
-// late "text": it is marked late.
+// isLate implements `late "text"`: the message is final and marked late.
 func (s *script) isLate(args []string) (holds, error) {
 	return func() string {
 		for _, text := range args {
@@ -288,7 +290,7 @@ func (s *script) isLate(args []string) (holds, error) {
 	}, nil
 }
 
-// order "a" "b": each is in the final list once, in this order.
+// isOrder implements `order "a" "b"`: the messages are in the final list, once each and in this order.
 func (s *script) isOrder(args []string) (holds, error) {
 	return func() string {
 		before := uint64(0)
@@ -303,7 +305,7 @@ func (s *script) isOrder(args []string) (holds, error) {
 	}, nil
 }
 
-// last "text" 40: the final list ends with "text 1" to "text 40", in this order.
+// isLast implements `last "text" 40`: the final list ends with "text 1" to "text 40", in order.
 func (s *script) isLast(args []string) (holds, error) {
 	if len(args) != 2 {
 		return nil, fmt.Errorf("want a text and a number")
@@ -321,7 +323,7 @@ func (s *script) isLast(args []string) (holds, error) {
 	}, err
 }
 
-// finals equal: all running nodes have the whole final list.
+// isFinals implements "finals equal": all running nodes have the whole final list.
 func (s *script) isFinals(args []string) (holds, error) {
 	if len(args) != 1 || args[0] != "equal" {
 		return nil, fmt.Errorf("want equal")
@@ -336,7 +338,7 @@ func (s *script) isFinals(args []string) (holds, error) {
 	}, nil
 }
 
-// shown "text" [at n1]: people see it there, tentative or final.
+// isShown implements `shown "text" [at n1]`: n1, or every running node, has the message, tentative or final.
 func (s *script) isShown(args []string) (holds, error) {
 	if len(args) == 0 {
 		return nil, fmt.Errorf("want a text")
@@ -355,7 +357,7 @@ func (s *script) isShown(args []string) (holds, error) {
 	}, err
 }
 
-// waits n1 n2,n3: n1 tells people that it waits for these nodes, or for nobody.
+// isWaits implements "waits n1 n2,n3": n1 reports that it is waiting for n2 and n3. The list may be "nobody".
 func (s *script) isWaits(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	if err != nil || len(args) != 2 {
@@ -372,7 +374,7 @@ func (s *script) isWaits(args []string) (holds, error) {
 	}, nil
 }
 
-// voters n1,n2,n3: they vote, and the seats do not change.
+// isVoters implements "voters n1,n2,n3": these are the voters, and no configuration change is in progress.
 func (s *script) isVoters(args []string) (holds, error) {
 	return func() string {
 		f := s.w.canon.newestConfs(1)[0]
@@ -383,7 +385,7 @@ func (s *script) isVoters(args []string) (holds, error) {
 	}, nil
 }
 
-// joint: the configuration is joint.
+// isJoint implements "joint": Raft is in a joint configuration.
 func (s *script) isJoint([]string) (holds, error) {
 	return func() string {
 		if f := s.w.canon.newestConfs(1)[0]; len(f.outgoing) == 0 {
@@ -393,7 +395,7 @@ func (s *script) isJoint([]string) (holds, error) {
 	}, nil
 }
 
-// instance n3 2: it runs as its second instance.
+// isInstance implements "instance n3 2": n3 runs as its second instance.
 func (s *script) isInstance(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -408,7 +410,7 @@ func (s *script) isInstance(args []string) (holds, error) {
 	}, err
 }
 
-// installs 1: so many snapshots were installed.
+// isInstalls implements "installs 1": exactly 1 snapshot has been installed.
 func (s *script) isInstalls(args []string) (holds, error) {
 	k, err := oneNumber(args)
 	return func() string {
@@ -419,7 +421,7 @@ func (s *script) isInstalls(args []string) (holds, error) {
 	}, err
 }
 
-// dead n3: its process does not run.
+// isDead implements "dead n3": n3 was killed and has not restarted.
 func (s *script) isDead(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	return func() string {
@@ -430,7 +432,7 @@ func (s *script) isDead(args []string) (holds, error) {
 	}, err
 }
 
-// clock n2 100: its clock is below 100.
+// isClock implements "clock n2 100": n2's Lamport clock is below 100.
 func (s *script) isClock(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	if err != nil {
@@ -445,7 +447,7 @@ func (s *script) isClock(args []string) (holds, error) {
 	}, err
 }
 
-// epoch 3, epoch lamport: all running nodes are in this epoch, or in one of this mode.
+// isEpoch implements "epoch 3" and "epoch lamport": all running nodes are in that epoch or mode.
 func (s *script) isEpoch(args []string) (holds, error) {
 	if len(args) != 1 {
 		return nil, fmt.Errorf("want a number, lamport or leader")

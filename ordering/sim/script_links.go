@@ -102,7 +102,8 @@ func (s *script) heal([]string) error {
 	return nil
 }
 
-// toggle cuts and restores all links of a node until heal: toggle n3 8s.
+// toggle implements "toggle n3 8s": it alternately cuts and restores n3's links every 8s until the "heal"
+// command.
 func (s *script) toggle(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || len(args) != 2 {

@@ -2,8 +2,8 @@ package sim
 
 import "fmt"
 
-// mailbox has an administrator add a mailbox that was absent, which starts, or remove one, which goes on running:
-// mailbox n1 n9 on.
+// mailbox implements "mailbox n1 n9 on|off": the administrator n1 adds or removes the mailbox n9. An absent
+// mailbox is started; a removed one keeps running.
 func (s *script) mailbox(args []string) error {
 	n, m, on, err := s.turns(args)
 	if err != nil {
@@ -18,7 +18,7 @@ func (s *script) mailbox(args []string) error {
 	return nil
 }
 
-// settle has an administrator make a device settle the order, or take that back: settle n1 n9 off.
+// settle implements "settle n1 n9 on|off": the administrator n1 designates n9 as a voter, or revokes that.
 func (s *script) settle(args []string) error {
 	n, m, on, err := s.turns(args)
 	if err == nil {
@@ -28,7 +28,7 @@ func (s *script) settle(args []string) error {
 	return err
 }
 
-// turns reads who turns something on or off for whom.
+// turns parses the arguments "ACTOR TARGET on|off".
 func (s *script) turns(args []string) (n, m *node, on bool, err error) {
 	if n, err = s.one(args, 0); err != nil {
 		return nil, nil, false, err

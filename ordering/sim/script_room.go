@@ -14,12 +14,15 @@ import (
 	"tertulia/ordering/room"
 )
 
-// middle is a random source whose numbers are always the middle one.
+// middle is a rand.Source that always returns the midpoint of its range.
 type middle struct{}
 
-// room begins the world: room n1 n2 n3 absent=n4 stable=1s hold=2s. The first node is the
-// creator. A higher number means a higher rank. With mutant=NAME, all replicas make that
-// mistake. The command ends when the seats are filled and the highest voter leads.
+// room creates the script's world:
+//
+//	room n1 n2 n3 n4 absent=n4 stable=1s hold=2s
+//
+// The first node is the creator, and a higher number means a higher rank. mutant=NAME injects that bug into
+// all replicas. The command returns once the voter set is complete and the highest-ranking voter leads.
 func (s *script) room(args []string) error {
 	o := parseArgs(args)
 	p := plan{waits: room.Waits{Stable: time.Second, Hold: 2 * time.Second, Readmit: time.Second}, fsync: 1, delay: time.Millisecond}
@@ -74,7 +77,7 @@ func (s *script) room(args []string) error {
 	return s.mark(nil)
 }
 
-// scriptWorld returns a world without nodes and without chance.
+// scriptWorld returns an empty world with randomness disabled.
 func (l *Lab) scriptWorld(p plan, m mutant.Mutant) *World {
 	w := l.emptyWorld(Options{Mutant: m}, rand.New(middle{}), rand.New(middle{}))
 	w.plan = p
@@ -120,8 +123,8 @@ func (s *script) leader() string {
 	return best
 }
 
-// unsettled says what is missing until the running nodes agree, fill the seats and follow
-// the highest voter; "" if nothing is.
+// unsettled returns "" if the running nodes agree, the voter set is complete and all follow the
+// highest-ranking voter. Otherwise it describes what is missing.
 func (s *script) unsettled() string {
 	w, all := s.w, s.up()
 	if why := w.disagreement(all); why != "" {

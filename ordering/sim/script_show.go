@@ -61,7 +61,7 @@ func (s *script) disk(args []string) error {
 	return err
 }
 
-// electionFrames are the messages of an election.
+// electionFrames is a regular expression that matches election messages in the trace.
 const electionFrames = "ELECTION|OK |ALIVE|COORDINATOR|PROBE|vote|timeoutnow"
 
 // setFrames chooses which messages between nodes the trace shows: frames on, frames off,

@@ -16,31 +16,31 @@ import (
 )
 
 const (
-	joinWithin = 50 * time.Millisecond // nodes that say the same within this time share a line
-	maxParts   = 6                     // of the final list in one line
+	joinWithin = 50 * time.Millisecond // identical events within this time share a trace line
+	maxParts   = 6                     // ranges of the final list shown per trace line
 )
 
 // scriptTrace is the trace of a script.
 type scriptTrace struct {
 	out        strings.Builder
 	began      time.Duration  // the trace counts its times from here
-	lines      []traceLine    // not in out yet
+	lines      []traceLine    // buffered, not yet written to out
 	onlyLeader bool           // show only changes of the leader
 	shown      []nodeView     // by node
-	undecided  []ordering.Ref // messages without a fate so far
+	undecided  []ordering.Ref // posted messages that are not emitted yet
 	frames     *regexp.Regexp // the messages between nodes to show; nil means none
 }
 
-// traceLine is a line that nodes may still join.
+// traceLine is a buffered trace line, to which more nodes with the same event can be added.
 type traceLine struct {
 	at   time.Duration
 	who  []string
 	what string
 }
 
-// nodeView is the state of a node that the trace has shown last.
+// nodeView is a node's state as last shown in the trace.
 type nodeView struct {
-	forks    int // that it knows of
+	forks    int // number of forks it has detected
 	state    state
 	instance int
 	core     bool
@@ -154,8 +154,8 @@ func (s *script) traceLeader(n *node, was *nodeView, o *room.Order) {
 	}
 }
 
-// tell adds a line to the trace, or a node to a line that says the same. Who is empty if no
-// node in particular is meant.
+// tell adds an event to the trace, merging it with an identical buffered event of other nodes. who may be
+// empty.
 func (s *script) tell(what, who string) {
 	if s.onlyLeader && !strings.HasPrefix(what, "leads") && !strings.HasPrefix(what, "stands") {
 		return
@@ -169,7 +169,7 @@ func (s *script) tell(what, who string) {
 	s.lines = append(s.lines, traceLine{s.w.now, []string{who}, what})
 }
 
-// flush writes the lines that are older than this; 0 means all.
+// flush writes the buffered lines whose age exceeds older, or all of them if older is 0.
 func (s *script) flush(older time.Duration) {
 	for len(s.lines) > 0 && (older == 0 || s.lines[0].at+older < s.w.now) {
 		t := s.lines[0]
@@ -205,15 +205,15 @@ func (s *script) showFrames() {
 
 var placePattern = regexp.MustCompile(`\bn(\d)\b`)
 
-// renumber replaces the node numbers of a world by the names of the script.
+// renumber replaces the node indexes in text with the script's node names.
 func (s *script) renumber(text string) string {
 	return placePattern.ReplaceAllStringFunc(text, func(p string) string {
 		return fmt.Sprintf("n%d", s.w.nodes[p[1]-'0'].number)
 	})
 }
 
-// passage describes a part of the final list. Numbered messages of one author are joined
-// to a range.
+// passage formats the final list in the index range (after, upTo]. Consecutively numbered messages by one
+// author are collapsed into a range.
 func (s *script) passage(c *canon, after, upTo uint64) string {
 	type part struct {
 		from, to, first, last string

@@ -6,30 +6,30 @@ import (
 	"tertulia/ordering/room"
 )
 
-// Times of the failure detector (B1) and of connections.
+// Timing of the modeled failure detector (B1) and connections.
 const (
-	beatEvery    = 100 * time.Millisecond // between two heartbeats
-	suspectLeast = 300 * time.Millisecond // silence before a peer is suspected
+	beatEvery    = 100 * time.Millisecond // heartbeat interval
+	suspectLeast = 300 * time.Millisecond // minimum silence before a peer is suspected
 	suspectMost  = 400 * time.Millisecond
-	resetLeast   = 60 * time.Millisecond // the same if its process died and its machine says so
+	resetLeast   = 60 * time.Millisecond // minimum time to detect a crash through a connection reset
 	resetMost    = 90 * time.Millisecond
 	hangUpAfter  = time.Second // how long a peer is suspected before the session ends
 	dialMost     = 200 * time.Millisecond
 )
 
-// side is the state of one node towards another.
+// side is one node's view of its connection to a peer.
 type side struct {
 	session   int // 0: not connected
 	suspected bool
 	since     time.Duration // when suspected changed, or the session began
-	lasted    time.Duration // how long the peer was heard before it was suspected or lost
-	lostAt    time.Duration // when that was
-	vital     room.Vital    // from its last heartbeat
-	watch     int           // grows with each plan to suspect the peer or to stop that; older plans are void
+	lasted    time.Duration // how long the peer was reachable before it was suspected or lost
+	lostAt    time.Duration // when the peer was last suspected or lost
+	vital     room.Vital    // peer health from its last heartbeat
+	watch     int           // incremented to cancel pending failure detector timers
 }
 
-// refresh works out whether heartbeats from i reach j, and if this has changed, lets the
-// failure detector of j notice it. Heartbeats need a session.
+// refresh recomputes whether heartbeats from i reach j, which requires a session. If that has changed, it
+// schedules the reaction of j's failure detector.
 func (w *World) refresh(i, j int) {
 	if i == j {
 		return
@@ -69,8 +69,8 @@ func (w *World) refreshAll(i int) {
 	}
 }
 
-// miss lets n suspect a peer after some silence, and later end the session. With reset,
-// the peer's machine has said that the process is gone.
+// miss makes n suspect peer after the given delay and later close the session. reset means that the
+// connection was reset, so the session closes almost immediately.
 func (n *node) miss(peer *node, after time.Duration, reset bool) {
 	w, s := n.w, &n.sides[peer.i]
 	s.watch++
@@ -93,7 +93,7 @@ func (n *node) miss(peer *node, after time.Duration, reset bool) {
 	})
 }
 
-// regain lets n hear a peer again after some time.
+// regain makes n stop suspecting peer after the given delay.
 func (n *node) regain(peer *node, after time.Duration) {
 	s := &n.sides[peer.i]
 	s.watch++
@@ -134,7 +134,7 @@ func (n *node) observe(peer *node) {
 	})
 }
 
-// consider plans that two nodes connect soon, if they can.
+// consider schedules a connection attempt between nodes i and j.
 func (w *World) consider(i, j int) {
 	a, b := w.nodes[min(i, j)], w.nodes[max(i, j)]
 	if a.dialing[b.i] {
@@ -176,7 +176,7 @@ func (n *node) meet(peer *node, session int) {
 	w, s := n.w, &n.sides[peer.i]
 	s.session, s.suspected, s.since = session, false, w.now
 	w.moved = true
-	w.after(meetWait, func() { w.moved = true }) // see heard
+	w.after(meetWait, func() { w.moved = true }) // re-evaluate [World.heard] once meetWait has passed
 	s.vital = room.Vital{DiskOK: true, RTT: w.links[n.i][peer.i].delay + w.links[peer.i][n.i].delay}
 	w.note(n.i, "connected with n%d", peer.i)
 	w.refresh(n.i, peer.i)
@@ -233,7 +233,7 @@ func (n *node) lose(peer *node) {
 	n.w.consider(n.i, peer.i)
 }
 
-// changed says that the next heartbeat of n has news. Only such heartbeats are played.
+// changed schedules a heartbeat because n's state has changed. Heartbeats without changes are not simulated.
 func (n *node) changed() {
 	if n.beatDue {
 		return

@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// Failure is a broken invariant.
+// Failure describes an invariant violation.
 type Failure struct {
 	Invariant string // as docs/protocol.md names it, or "panic"
 	Detail    string
 	At        time.Duration
-	Node      int // -1: none in particular
+	Node      int // -1 if not specific to a node
 }
 
 func (f *Failure) Error() string {
@@ -23,7 +23,7 @@ func (f *Failure) Error() string {
 	return fmt.Sprintf("%s broken%s after %s: %s", f.Invariant, who, f.At, f.Detail)
 }
 
-// failf records a failure, which ends the world. Only the first one counts.
+// failf records an invariant violation, which stops the simulation. Only the first is kept.
 func (w *World) failf(node int, invariant, format string, args ...any) {
 	if w.fail != nil {
 		return
@@ -32,9 +32,9 @@ func (w *World) failf(node int, invariant, format string, args ...any) {
 	w.note(node, "BROKEN %s: %s", invariant, w.fail.Detail)
 }
 
-// Trace has a line for everything that happens in a world.
+// Trace is a log of the events in a simulation.
 type Trace struct {
-	Keep    int // how many of the newest lines; 0 means all
+	Keep    int // number of most recent lines to keep; 0 keeps all
 	line    []string
 	dropped int
 }

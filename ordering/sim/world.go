@@ -1,29 +1,29 @@
-// Package sim plays the life of a room in simulated worlds: 2 to 9 replicas, their
-// disks and clocks, the network between them, and the people who write. The replicas
-// are real room.Cores. Everything else is a model, in virtual time, and follows from the
-// seed of the world.
+// Package sim is a deterministic simulator for the ordering protocol. A [World] is one simulated room with 2
+// to 9 replicas. The replicas run real room.Cores. Disks, clocks, the network and users are modeled in
+// virtual time, on one goroutine, and a seed determines everything.
 //
-// A world has four acts:
+// [Lab.Play] runs a world in four phases, called acts:
+//   - The creator creates the room and the others join.
+//   - Users post messages while random faults are injected (see [Fault]).
+//   - A majority of the voters is repaired, while the others stay faulty and removed members may keep
+//     running. The repaired replicas must make all their entries final (U8).
+//   - All replicas are repaired. They must agree, and the highest-ranking voter must lead (P-7).
 //
-//  1. The creator founds the room, and the others join.
-//  2. People write while the faults that the seed chose strike (see Faults).
-//  3. Some replicas with a majority of the voters are healed; the others stay as they
-//     are, and removed members may still run. The healed ones must make everything
-//     final that they hold (U8).
-//  4. All replicas are healed. They must agree, and the highest voter must lead (P-7).
+// A world with mailboxes has two more phases: members come online one at a time, and then the designated
+// voters are lost. [Lab.RunScript] runs scripted scenarios instead of random ones.
 //
-// A world with mailboxes has two more: members are online one at a time, and the devices that
-// settle the order are lost.
+// After every commit, the invariants in docs/protocol.md are checked against a canonical history (see canon).
+// The first violation stops the simulation.
 //
-// After every commit of a replica, the invariants of docs/protocol.md are checked
-// against one canonical history (see canon). The first that is broken ends the world.
+// The model includes:
+//   - one atomic commit per room.Ready, which is either kept or lost in a crash
+//   - one-way links with delay, loss, duplication, reordering and cuts
+//   - sessions whose two ends may disagree about their state
+//   - the failure detector's verdicts (B1), but not individual heartbeats
+//   - processes that are killed, frozen, put to sleep and restarted
+//   - clocks that drift and jump
 //
-// The model has one durable commit for each room.Ready, which is kept or lost if the
-// process dies meanwhile; links with delay, loss, copies, disorder and cuts in each
-// direction; sessions that the two sides may judge differently; the results of the
-// failure detector (B1), without single heartbeats; processes that are killed, stopped,
-// put to sleep and restarted; and clocks that drift and jump. It does not have the
-// encoding on the wire, except of signals, and not SQLite.
+// It does not include SQLite, or the wire encoding of anything but signals.
 package sim
 
 import (
@@ -36,20 +36,20 @@ import (
 )
 
 const (
-	maxNodes = 9  // of a world that a seed chooses
-	maxCrowd = 20 // of a script
+	maxNodes = 9  // members in a random world
+	maxCrowd = 20 // nodes in a scripted world
 )
 
-// Options choose a world.
+// Options configures a simulation.
 type Options struct {
 	Seed     uint64
-	Faults   *Faults       // nil: the seed chooses
-	Mutant   mutant.Mutant // of all replicas
+	Faults   *Faults       // if nil, derived from Seed
+	Mutant   mutant.Mutant // deliberate bug to inject into all replicas
 	Trace    *Trace        // nil: no trace
-	Ordering Ordering      // of the room
-	Large    bool          // the rules of large rooms hold from three members on
-	Walls    bool          // all wall clocks are right, whatever the faults (U13)
-	Nodes    int           // 0: the seed chooses
+	Ordering Ordering
+	Large    bool // apply the large-room rules from three members up
+	Walls    bool // keep wall clocks correct despite faults (U13)
+	Nodes    int  // if 0, derived from Seed
 
 	Mailboxes bool // the room also has one to three mailboxes
 }
@@ -66,28 +66,28 @@ type Outcome struct {
 // Stats counts what happened in a world.
 type Stats struct {
 	Steps, Finals, Restarts, Leaders, Commits, Messages, Installs, Refused int
-	TakenBack, Restored                                                    int // recoveries by M5; mailboxes that were set back (M13)
+	TakenBack, Restored                                                    int // recoveries from lost settlers (M5); mailbox rollbacks (M13)
 	Virtual                                                                time.Duration
-	Stuck                                                                  bool          // no nodes with a majority could be healed, so the world ended after the second act
-	Healed                                                                 time.Duration // how long the third act took
-	Agreed                                                                 time.Duration // how long all nodes took to agree in the last act
-	Led                                                                    time.Duration // and then until the highest voter led
+	Stuck                                                                  bool          // no majority could be repaired, so the run ended after phase two
+	Healed                                                                 time.Duration // time for the repaired majority to converge
+	Agreed                                                                 time.Duration // time for all nodes to converge once repaired
+	Led                                                                    time.Duration // further time until the highest-ranking voter led
 }
 
-// World is a world while it runs.
+// World is the state of one running simulation.
 type World struct {
 	lab       *Lab
 	opt       Options
 	faults    Faults
 	plan      plan
-	now       time.Duration // since the world began
+	now       time.Duration // virtual time since the start
 	events    events
-	scheduled uint64 // events so far
-	act       int    // events of an earlier act are void
+	scheduled uint64 // number of events scheduled so far
+	act       int    // current phase; see during
 	nodes     []*node
 	links     [][]*link // by sender, then receiver
 	room      ordering.RoomID
-	genes     ordering.Verified // the genesis
+	genes     ordering.Verified // the genesis entry
 	canon     *canon
 	net       *rand.Rand
 	load      *rand.Rand
@@ -98,45 +98,45 @@ type World struct {
 	forgers map[ordering.Origin]bool
 
 	sessions   int
-	messages   int  // that people wrote
-	troubled   bool // in the third act, nodes were kept apart, or an ambush struck
-	moved      bool // the links or the leader have changed
+	messages   int  // number of messages posted
+	troubled   bool // faults outside w.faults may have disconnected nodes
+	moved      bool // links or leaders changed, so watchQuorum must run
 	fail       *Failure
 	stats      Stats
 	epochs     epochs
-	atHandOver func(to *node) // strikes once, when a leader next begins to hand over
-	school     bool           // the room is a class from the beginning to the end
-	story      Story          // nil unless the world is played by Apart
+	atHandOver func(to *node) // one-shot fault for the next leadership transfer
+	school     bool           // the class rule is on for the whole run
+	story      Story          // set only by Apart
 }
 
-// plan has what the seed chooses besides the faults.
+// plan holds the seed-derived parameters other than the faults.
 type plan struct {
-	warm     time.Duration // length of the first act
-	safety   time.Duration // length of the second
+	warm     time.Duration // duration of the setup phase
+	safety   time.Duration // duration of the fault phase
 	waits    room.Waits
 	keep     room.Keep
 	stream   bool          // a cut delays messages, as with TCP, instead of dropping them
-	delay    time.Duration // maximum of the one-way delay of a link
-	fsync    time.Duration // maximum without stalls
-	lazy     time.Duration // how late timers fire, at most
-	messages int           // in the second act
+	delay    time.Duration // maximum one-way link delay
+	fsync    time.Duration // maximum commit latency, excluding stalls
+	lazy     time.Duration // maximum timer lateness
+	messages int           // number of posts in the fault phase
 }
 
-// dice returns a random source that depends only on the seed and the purpose. So the
-// rest of a world stays the same when one fault is switched off.
+// dice returns an independent random stream for the given seed and purpose. Separate streams keep the rest of
+// a world unchanged when one fault is turned off.
 func dice(seed uint64, purpose int) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15*uint64(purpose+1)))
 }
 
-// Purposes of random sources. Those of the faults are below.
+// Stream IDs for [dice]. Lower IDs belong to the fault classes.
 const (
 	ofPlan = 100 + iota
 	ofNet
 	ofLoad
-	ofNode // and above: one for each node
+	ofNode // node i uses ofNode+i
 )
 
-// Play runs a world to its end.
+// Play runs one simulation to completion.
 func (l *Lab) Play(opt Options) Outcome {
 	w := l.begin(opt)
 	w.play()
@@ -215,7 +215,7 @@ func (w *World) choosePlan(r *rand.Rand) {
 	case 0:
 		w.plan.safety = 60 * time.Second
 	case 1:
-		w.plan.waits = room.Waits{} // as in the program
+		w.plan.waits = room.Waits{} // the production defaults
 		w.plan.safety = 40 * time.Second
 	case 2, 3:
 		w.plan.delay = 150 * time.Millisecond
@@ -233,7 +233,7 @@ func (w *World) choosePlan(r *rand.Rand) {
 	}
 }
 
-// small returns the number of members up to which the room is small.
+// small returns the largest member count at which the large-room rules do not apply.
 func (w *World) small() int {
 	if w.opt.Large {
 		return 2
@@ -241,7 +241,7 @@ func (w *World) small() int {
 	return room.SmallRoom
 }
 
-// stable and hold return the waits of all replicas.
+// stable and hold return the replicas' Waits.Stable and Waits.Hold, with defaults applied.
 func (w *World) stable() time.Duration { return orElse(w.plan.waits.Stable, 10*time.Second) }
 func (w *World) hold() time.Duration   { return orElse(w.plan.waits.Hold, 10*time.Second) }
 
