@@ -33,7 +33,7 @@ func JoinProof(req wire.JoinRequest, asked ordering.DeviceKey) []byte {
 // PassOn forwards a join request to the connected administrators and returns the reason why the newcomer is
 // not admitted yet.
 func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string) {
-	reply, err := r.tellAdmins(ctx, req)
+	reply, err := r.requests.tellAdmins(ctx, req)
 	switch {
 	case err != nil:
 		r.Log.Debug("no administrator knows of the newcomer", "err", err)
@@ -47,12 +47,12 @@ func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string
 
 // tellAdmins sends req to the connected administrators, and also to the connected mailboxes if req reports a
 // refusal.
-func (r *shared) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
-	v := r.View()
+func (q *requests) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
+	v := q.View()
 	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
 	ctx, cancel := context.WithTimeout(ctx, passOnWait)
 	defer cancel()
-	reply, _, err := r.Host.Net.Join(ctx, nil, admins, func(ordering.DeviceKey) wire.JoinRequest { return req })
+	reply, _, err := q.Host.Net.Join(ctx, nil, admins, func(ordering.DeviceKey) wire.JoinRequest { return req })
 	return reply, err
 }
 
@@ -75,8 +75,8 @@ func (c Joiner) name() string { return cmp.Or(c.person, c.Node) }
 // AskToAdmit tries to admit a newcomer. If that fails, the reply has the reason.
 func (r *Room) AskToAdmit(ctx context.Context, c Joiner) wire.JoinReply {
 	answer := make(chan wire.JoinReply, 1)
-	if err := r.post(ctx, func() { r.admit(c, answer) }); err == nil {
-		if reply, err := await(ctx, r.shared, answer); err == nil {
+	if err := r.calls.post(ctx, func() { r.admit(c, answer) }); err == nil {
+		if reply, err := await(ctx, r.calls, answer); err == nil {
 			return reply
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // NoteAsker records which local person requested to join. The name is persisted, because admission may take
 // days. It reports whether the room is still being joined, and records nothing otherwise.
 func (r *Room) NoteAsker(ctx context.Context, name string, key ed25519.PrivateKey) (bool, error) {
-	return ask(ctx, r.shared, func() bool {
+	return ask(ctx, r.calls, func() bool {
 		waits := r.meta.State == string(chat.Joining)
 		if waits {
 			r.joining.asker.Store(&people.Profile{Name: name, Key: key, Person: people.PersonKey(key)})
@@ -26,13 +26,13 @@ func (r *Room) NoteAsker(ctx context.Context, name string, key ed25519.PrivateKe
 }
 
 func (j *joining) saveAsker(name []byte) {
-	if err := j.Host.Store.Put(j.ctx, host.SettingAsker+j.ID.String(), name); err != nil {
+	if err := j.Host.Store.Put(j.state.ctx, host.SettingAsker+j.ID.String(), name); err != nil {
 		j.Log.Warn("could not store who asks to be let in", "err", err)
 	}
 }
 
 func (j *joining) loadAsker(ctx context.Context) error {
-	if j.meta.State != string(chat.Joining) {
+	if j.state.meta.State != string(chat.Joining) {
 		return nil
 	}
 	name, err := j.Host.Store.Get(ctx, host.SettingAsker+j.ID.String())
@@ -59,8 +59,8 @@ func (j *joining) askerName() string {
 // private room, where writing a "joined" line would accept the conversation.
 func (j *joining) soleOwner() *people.Profile {
 	name := j.People.Only()
-	key, ok := j.People.UsedKey(j.ctx, name)
-	if !ok || j.People.Chosen() != "" || j.pair != (ordering.Pair{}) || !j.Siblings.OwnsDevice(people.PersonKey(key)) {
+	key, ok := j.People.UsedKey(j.state.ctx, name)
+	if !ok || j.People.Chosen() != "" || j.state.pair != (ordering.Pair{}) || !j.Siblings.OwnsDevice(people.PersonKey(key)) {
 		return nil
 	}
 	return &people.Profile{Name: name, Key: key, Person: people.PersonKey(key)}
@@ -75,6 +75,6 @@ func (j *joining) present() {
 	}
 	j.saveAsker(nil)
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Say(j.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
+		j.outbox.Say(j.outbox.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
 	}
 }

@@ -18,11 +18,11 @@ import (
 // in its published view.
 
 // View returns the room's latest published snapshot, or nil until the room is loaded.
-func (r *shared) View() *roomview.View { return r.view.Load() }
+func (r *Room) View() *roomview.View { return r.view.Load() }
 
 // Inspect runs f on the room's goroutine and returns its result. f must not modify the core.
 func Inspect[T any](ctx context.Context, r *Room, f func(*core.Core) T) (T, error) {
-	return ask(ctx, r.shared, func() T { return f(r.core) })
+	return ask(ctx, r.calls, func() T { return f(r.core) })
 }
 
 // Open loads the room from disk and publishes its view. It does not start the room's goroutine.
@@ -62,19 +62,19 @@ func (r *Room) Running() bool { return r.started.Load() }
 
 // End stops the room's goroutine and waits for it to exit.
 func (r *Room) End(ctx context.Context) error {
-	if err := r.post(ctx, func() { r.stop() }); err != nil {
+	if err := r.calls.post(ctx, func() { r.stop() }); err != nil {
 		return err
 	}
-	<-r.done
+	<-r.calls.done
 	return nil
 }
 
 // Refresh republishes the view with people's current display names.
-func (r *Room) Refresh(ctx context.Context) error { return r.do(ctx, r.views.ShowTitles) }
+func (r *Room) Refresh(ctx context.Context) error { return r.calls.do(ctx, r.views.ShowTitles) }
 
 // LinesChanged notifies readers that any line of the history may have changed.
 func (r *Room) LinesChanged(ctx context.Context) error {
-	return r.post(ctx, func() {
+	return r.calls.post(ctx, func() {
 		r.lines.changedFrom = chat.BeforeAll
 		r.views.show()
 	})
@@ -90,7 +90,7 @@ func (r *Room) Reconcile() {
 
 // Observe passes a peer's health from the failure detector to the room. It never blocks.
 func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {
-	r.hint(func() {
+	r.calls.hint(func() {
 		now := time.Now()
 		r.core.Observe(now, d, v)
 		r.separation.Heard(now, d, !v.Suspected)
@@ -100,11 +100,11 @@ func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {
 // HealthChanged notifies the room that the disk failed or recovered, or that the node is about to stop. It
 // never blocks.
 func (r *Room) HealthChanged() {
-	r.hint(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
+	r.calls.hint(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
 }
 
 // Woke notifies the room that the machine resumed from sleep. It never blocks.
-func (r *Room) Woke() { r.hint(func() { r.core.Woke(time.Now()) }) }
+func (r *Room) Woke() { r.calls.hint(func() { r.core.Woke(time.Now()) }) }
 
 // CatchUp returns the subset of peers that this replica has caught up with: it holds every entry that the
 // peer held at some moment after since. It queries the remaining peers, so a later call may return them too.
@@ -112,49 +112,49 @@ func (r *Room) CatchUp(ctx context.Context, peers []ordering.DeviceKey, since ti
 	if len(peers) == 0 {
 		return nil, nil
 	}
-	return ask(ctx, r.shared, func() []ordering.DeviceKey {
+	return ask(ctx, r.calls, func() []ordering.DeviceKey {
 		return slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return r.broken || !r.core.CatchUp(time.Now(), d, since) })
 	})
 }
 
 // RecoverOrder resumes ordering without the voters that are lost (P11).
 func (r *Room) RecoverOrder(ctx context.Context) error {
-	return r.do(ctx, func() error { return r.core.Recover(time.Now()) })
+	return r.calls.do(ctx, func() error { return r.core.Recover(time.Now()) })
 }
 
 // TryRecover is like RecoverOrder but does not wait for the result. The core refuses if the voters are back.
-func (r *Room) TryRecover() { r.hint(func() { _ = r.core.Recover(time.Now()) }) }
+func (r *Room) TryRecover() { r.calls.hint(func() { _ = r.core.Recover(time.Now()) }) }
 
 // RenewSoon asynchronously switches the room to the instance id that is stored for it.
 func (r *Room) RenewSoon() {
-	r.Host.Go(func(ctx context.Context) { r.post(ctx, r.renew) }) //nolint:errcheck // stopping
+	r.Host.Go(func(ctx context.Context) { r.calls.post(ctx, r.renew) }) //nolint:errcheck // stopping
 }
 
 // PresentSelf announces that the node's own person has joined or changed their name, unless the room already
 // records that.
-func (r *Room) PresentSelf(ctx context.Context) error { return r.post(ctx, r.outbox.PresentSelf) }
+func (r *Room) PresentSelf(ctx context.Context) error { return r.calls.post(ctx, r.outbox.PresentSelf) }
 
 // PresentSelfSoon is PresentSelf for a caller that cannot wait.
-func (r *Room) PresentSelfSoon() { r.hint(r.outbox.PresentSelf) }
+func (r *Room) PresentSelfSoon() { r.calls.hint(r.outbox.PresentSelf) }
 
 // PresentPortraits schedules writing the local people's profile pictures that the room lacks.
 func (r *Room) PresentPortraits(ctx context.Context) error {
-	return r.post(ctx, func() { r.lines.portraitsDue = true })
+	return r.calls.post(ctx, func() { r.lines.portraitsDue = true })
 }
 
 // HasOrder reports whether the room uses the given ordering mode or is about to switch to it.
 func (r *Room) HasOrder(ctx context.Context, mode ordering.Mode) (bool, error) {
-	return ask(ctx, r.shared, func() bool { return r.pending.hasOrder(mode) })
+	return ask(ctx, r.calls, func() bool { return r.pending.hasOrder(mode) })
 }
 
 // LastTurns returns the last changes of leader and epoch.
 func (r *Room) LastTurns(ctx context.Context) ([]chat.Turn, error) {
-	return ask(ctx, r.shared, func() []chat.Turn { return slices.Clone(r.turns) })
+	return ask(ctx, r.calls, func() []chat.Turn { return slices.Clone(r.turns) })
 }
 
 // Founding returns the room's genesis run, or an empty run if it is not stored locally.
 func (r *Room) Founding(ctx context.Context) (ordering.Run, error) {
-	return ask(ctx, r.shared, func() ordering.Run {
+	return ask(ctx, r.calls, func() ordering.Run {
 		run, _ := r.genesis()
 		return run
 	})
@@ -172,7 +172,7 @@ func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 	if err != nil {
 		return err
 	}
-	return r.do(ctx, func() error {
+	return r.calls.do(ctx, func() error {
 		if err := r.Host.Store.Put(ctx, host.SettingRoom+r.ID.String(), b); err != nil {
 			return err
 		}
@@ -188,21 +188,21 @@ func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 
 // KeepDays returns for how many days this node keeps the room's texts; 0 is for ever.
 func (r *Room) KeepDays(ctx context.Context) (int, error) {
-	return ask(ctx, r.shared, func() int { return r.settings.KeepDays })
+	return ask(ctx, r.calls, func() int { return r.settings.KeepDays })
 }
 
 // IsArchive reports whether the room was imported.
-func (r *shared) IsArchive() bool { return r.View().Meta.State == string(chat.Archived) }
+func (r *Room) IsArchive() bool { return r.View().Meta.State == string(chat.Archived) }
 
 // NewArchive returns a read-only Room for an imported archive. It has a view, but no core or goroutine.
 func NewArchive(e *Env, v *roomview.View) *Room {
 	r := New(e, v.Meta)
 	r.view.Store(v)
-	close(r.done) // no goroutine serves the inbox, so calls must not wait
+	close(r.calls.done) // no goroutine serves the inbox, so calls must not wait
 	return r
 }
 
 // RefusedInvites returns the invites that were used by newcomers who were refused.
 func (r *Room) RefusedInvites(ctx context.Context) ([]ordering.InviteKey, error) {
-	return ask(ctx, r.shared, r.requests.refusedBy)
+	return ask(ctx, r.calls, r.requests.refusedBy)
 }

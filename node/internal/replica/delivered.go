@@ -3,12 +3,14 @@ package replica
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"maps"
 	"slices"
 
 	"tertulia/node/internal/host"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
+	"tertulia/storage"
 )
 
 // delivered records how much of the local person's chains other members and mailboxes held when the node last
@@ -19,9 +21,9 @@ type delivered struct {
 	mailed ordering.Vector // held by a mailbox
 }
 
-func (d *delivered) load(ctx context.Context, r *shared) error {
+func (d *delivered) load(ctx context.Context, store *storage.Store, room ordering.RoomID) error {
 	read := func(setting string, into *ordering.Vector) error {
-		b, err := r.Host.Store.Get(ctx, setting+r.ID.String())
+		b, err := store.Get(ctx, setting+room.String())
 		if b != nil {
 			*into = (&ordering.Decoder{B: b}).Vector()
 		}
@@ -30,7 +32,7 @@ func (d *delivered) load(ctx context.Context, r *shared) error {
 	return errors.Join(read(host.SettingHeld, &d.upTo), read(host.SettingMailed, &d.mailed))
 }
 
-func (d *delivered) save(r *shared, held []core.Held) {
+func (d *delivered) save(ctx context.Context, store *storage.Store, room ordering.RoomID, log *slog.Logger, held []core.Held) {
 	write := func(setting string, old ordering.Vector, highest func(core.Held) uint64) {
 		now := ordering.Vector{}
 		maps.Copy(now, old)
@@ -44,8 +46,8 @@ func (d *delivered) save(r *shared, held []core.Held) {
 		}
 		var e ordering.Encoder
 		e.Vector(now)
-		if err := r.Host.Store.Put(context.WithoutCancel(r.ctx), setting+r.ID.String(), e.B); err != nil {
-			r.Log.Warn("could not keep which messages others have", "err", err)
+		if err := store.Put(context.WithoutCancel(ctx), setting+room.String(), e.B); err != nil {
+			log.Warn("could not keep which messages others have", "err", err)
 		}
 	}
 	write(host.SettingHeld, d.upTo, func(h core.Held) uint64 { return slices.Max(append([]uint64{0}, h.Seqs...)) })

@@ -68,7 +68,7 @@ func (r *Room) load(ctx context.Context) error {
 	first := r.core == nil
 	r.core, r.self = c, self
 	if first {
-		if err := r.delivered.load(ctx, r.shared); err != nil {
+		if err := r.delivered.load(ctx, r.Host.Store, r.ID); err != nil {
 			return err
 		}
 		if err := r.presence.load(ctx); err != nil {
@@ -284,7 +284,13 @@ func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	}
 }
 
-func (r *shared) saveMeta() error {
+// committed notifies the rest of the node that the lines in w are persisted.
+func (r *Room) committed(w *storage.Write) {
+	r.OnCommit(r, w)
+	r.noteDeletions(w)
+}
+
+func (r *Room) saveMeta() error {
 	m := r.meta
 	return r.Host.Store.Commit(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m})
 }

@@ -6,13 +6,16 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomview"
 	"tertulia/node/invite"
 	"tertulia/ordering"
 	"tertulia/p2p"
@@ -43,29 +46,41 @@ func Unjoined(l invite.Link, mode ordering.Mode) storage.Room {
 
 // joining requests admission to a room and tracks the download of its history.
 type joining struct {
-	*shared
-	lines     *lines
-	pending   *pendingChanges
-	outbox    *outbox
-	transfers *transfers
-	orphans   *orphans
-	sharing   *sharing
-	views     *views
-	StallAt   time.Time   // when the join counts as stalled
-	spare     invite.Link // latest invite received while apparently still a member
-	Looks     Looks       // retry schedule after a refusal (refused.go)
+	ID             ordering.RoomID
+	Host           *host.Host
+	People         *people.People
+	Siblings       siblings
+	Log            *slog.Logger
+	state          *shared
+	calls          *callQueue
+	peers          peerSessions
+	View           func() *roomview.View
+	Knows          func(ed25519.PrivateKey) bool
+	saveMeta       func() error
+	dropIfReplaced func(context.Context) bool // see pairs.DropIfReplaced
+	lines          *lines
+	pending        *pendingChanges
+	outbox         *outbox
+	transfers      *transfers
+	orphans        *orphans
+	sharing        *sharing
+	views          *views
+
+	StallAt time.Time   // when the join counts as stalled
+	spare   invite.Link // latest invite received while apparently still a member
+	Looks   Looks       // retry schedule after a refusal (refused.go)
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
 	asker atomic.Pointer[people.Profile]
 }
 
 // askBy restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
 func (j *joining) askBy(l invite.Link) error {
-	asking := j.asking()
-	if !asking && j.meta.State == string(chat.Joining) {
+	asking := j.state.asking()
+	if !asking && j.state.meta.State == string(chat.Joining) {
 		return nil
 	}
-	j.meta = Unjoined(l, j.meta.Mode)
-	j.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
+	j.state.meta = Unjoined(l, j.state.meta.Mode)
+	j.state.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
 	err := j.saveMeta()
 	j.views.show()
 	if err == nil && !asking {
@@ -189,12 +204,12 @@ func (j *joining) askOnce(ctx context.Context, l invite.Link, look bool) (wire.J
 
 // wait records why the join is still pending.
 func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
-	j.post(ctx, func() { //nolint:errcheck // stopping
-		if !j.asking() {
+	j.calls.post(ctx, func() { //nolint:errcheck // stopping
+		if !j.state.asking() {
 			return
 		}
-		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.meta.Reason != string(why)
-		if j.meta.Reason = string(why); news { // notify the user, who can remind an administrator
+		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.state.meta.Reason != string(why)
+		if j.state.meta.Reason = string(why); news { // notify the user, who can remind an administrator
 			j.tellState()
 		}
 	})
@@ -202,7 +217,7 @@ func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 
 // noMember handles a reply from a device that is not a member of the room.
 func (j *joining) noMember(ctx context.Context) {
-	if !j.Directs.DropIfReplaced(ctx, j.whole) {
+	if !j.dropIfReplaced(ctx) {
 		j.wait(ctx, chat.WaitMember)
 	}
 }
@@ -215,20 +230,20 @@ func (j *joining) waitForYes(ctx context.Context, reply wire.JoinReply) {
 			w.Members = append(w.Members, name)
 		}
 	}
-	j.post(ctx, func() { j.approval = w }) //nolint:errcheck // stopping
+	j.calls.post(ctx, func() { j.views.approval = w }) //nolint:errcheck // stopping
 	j.wait(ctx, chat.WaitApproval)
 }
 
 // GiveUp marks the join as failed for the reason why. err is only logged and may be nil.
 func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 	j.Log.Info("could not join", "reason", string(why), "err", err)
-	j.post(ctx, func() { //nolint:errcheck // stopping
-		if !j.asking() {
+	j.calls.post(ctx, func() { //nolint:errcheck // stopping
+		if !j.state.asking() {
 			return
 		}
-		j.meta.State, j.meta.Reason = string(chat.Failed), string(why)
+		j.state.meta.State, j.state.meta.Reason = string(chat.Failed), string(why)
 		save := j.saveMeta
-		if j.declined() {
+		if j.state.declined() {
 			save = func() error { return j.saveRefusal(time.Now()) }
 		}
 		if err := save(); err != nil {
@@ -239,9 +254,9 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 }
 
 // tellState emits an event with the room's join state.
-func (r *shared) tellState() {
-	m := &r.meta
-	r.Host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: r.ID.String(), State: m.State, Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)}})
+func (j *joining) tellState() {
+	m := &j.state.meta
+	j.Host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: j.ID.String(), State: m.State, Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)}})
 }
 
 // admitted handles a successful join reply. It stores the genesis and keys, starts syncing the history, and
@@ -258,22 +273,22 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 	if g.Pair != (ordering.Pair{}) && !j.mayBePrivate() {
 		return chat.WaitWrong, errors.New("node: the invite is to a room that poses as a private one")
 	}
-	err = j.do(ctx, func() error {
-		if !j.asking() && !j.declined() {
+	err = j.calls.do(ctx, func() error {
+		if !j.state.asking() && !j.state.declined() {
 			return nil
 		}
-		m := j.meta
+		m := j.state.meta
 		m.State = string(chat.Joining)
-		m.Name, m.Mode, m.Via, m.Target, m.Reason = cmp.Or(j.pending.name(j.core.Graph()), naming.OfRoom(g.Name, j.ID)), g.Mode, via, reply.Heads, ""
+		m.Name, m.Mode, m.Via, m.Target, m.Reason = cmp.Or(j.pending.name(j.state.core.Graph()), naming.OfRoom(g.Name, j.ID)), g.Mode, via, reply.Heads, ""
 		if err := j.Host.Store.Commit(ctx, &storage.Write{Room: j.ID, Meta: &m, Keys: reply.Keys}); err != nil {
 			return err
 		}
-		j.meta, j.pair = m, g.Pair
+		j.state.meta, j.state.pair = m, g.Pair
 		for _, k := range reply.Keys {
 			j.lines.AddKey(k)
 		}
-		if !j.core.Graph().Holds(genesis.Run().First().ID()) {
-			j.refused(j.core.Receive(time.Now(), via, genesis))
+		if !j.state.core.Graph().Holds(genesis.Run().First().ID()) {
+			j.transfers.refused(j.state.core.Receive(time.Now(), via, genesis))
 		}
 		j.views.show()
 		j.Siblings.MembersChanged()
@@ -291,18 +306,18 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 // can stall, because the heads may be false or the admitting member offline. Pursue then completes the join
 // without the missing entries, or requests admission again.
 func (j *joining) Pursue(now time.Time) {
-	if j.meta.State != string(chat.Joining) || j.asking() {
+	if j.state.meta.State != string(chat.Joining) || j.state.asking() {
 		j.StallAt = time.Time{}
 		return
 	}
-	g := j.core.Graph()
-	member := j.isMember()
-	if member && g.Have().Covers(j.meta.Target) {
+	g := j.state.core.Graph()
+	member := j.state.isMember()
+	if member && g.Have().Covers(j.state.meta.Target) {
 		j.arrive()
 		return
 	}
 	stall := joinStall
-	if g.Have().Covers(j.meta.Target) { // the member that replied had not yet seen this device leave
+	if g.Have().Covers(j.state.meta.Target) { // the member that replied had not yet seen this device leave
 		stall = joinLeft
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {
@@ -314,11 +329,11 @@ func (j *joining) Pursue(now time.Time) {
 	}
 	j.StallAt = time.Time{}
 	if member && len(j.peers) > 0 {
-		j.Log.Warn("joined without some entries that the admitting member named: nobody has them", "via", j.Siblings.NameOf(j.meta.Via))
+		j.Log.Warn("joined without some entries that the admitting member named: nobody has them", "via", j.Siblings.NameOf(j.state.meta.Via))
 		j.arrive()
 		return
 	}
-	j.meta.Via = ordering.DeviceKey{}
+	j.state.meta.Via = ordering.DeviceKey{}
 	j.views.show() // AskToJoin reads the published view
 	j.Siblings.MembersChanged()
 	j.Host.Go(j.AskToJoin)
@@ -326,18 +341,18 @@ func (j *joining) Pursue(now time.Time) {
 
 // arrive completes the join: it marks the room as joined, drops the preview and announces the local people.
 func (j *joining) arrive() {
-	j.meta.State, j.meta.Target, j.meta.Reason = string(chat.Joined), nil, ""
+	j.state.meta.State, j.state.meta.Target, j.state.meta.Reason = string(chat.Joined), nil, ""
 	if err := j.saveMeta(); err != nil {
 		j.Log.Warn("could not store that the room is joined", "err", err)
 	}
-	if err := j.Host.Store.ClearPreview(j.ctx, j.ID); err != nil {
+	if err := j.Host.Store.ClearPreview(j.state.ctx, j.ID); err != nil {
 		j.Log.Warn("could not clear the preview", "err", err)
 	}
 	j.lines.changedFrom = chat.BeforeAll
 	j.tellState()
 	j.orphans.salvage()
 	j.outbox.PresentAgain()
-	j.Host.Go(func(ctx context.Context) { j.post(ctx, j.present) }) //nolint:errcheck // stopping
+	j.Host.Go(func(ctx context.Context) { j.calls.post(ctx, j.present) }) //nolint:errcheck // stopping
 }
 
 // preview fetches the newest page of messages, to show while the rest of the history downloads. The graph
@@ -357,13 +372,13 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 		j.Log.Debug("no preview", "err", err)
 		return
 	}
-	j.post(ctx, func() { //nolint:errcheck // stopping
-		if j.broken {
+	j.calls.post(ctx, func() { //nolint:errcheck // stopping
+		if j.state.broken {
 			return
 		}
 		j.showEarly(runs...)
 		for _, v := range runs {
-			j.refused(j.core.Pulled(time.Now(), via, v))
+			j.transfers.refused(j.state.core.Pulled(time.Now(), via, v))
 		}
 	})
 }
@@ -371,7 +386,7 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 // showEarly stores the lines of runs as a preview, before their causal past has arrived. It does nothing
 // unless the room is being joined.
 func (j *joining) showEarly(runs ...ordering.Verified) {
-	if j.meta.State != string(chat.Joining) {
+	if j.state.meta.State != string(chat.Joining) {
 		return
 	}
 	var entries []storage.Entry
@@ -385,16 +400,16 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 	if len(entries) == 0 {
 		return
 	}
-	if err := j.Host.Store.Preview(j.ctx, j.ID, entries); err != nil {
+	if err := j.Host.Store.Preview(j.state.ctx, j.ID, entries); err != nil {
 		j.Log.Warn("could not keep the preview", "err", err)
 	}
 	j.lines.changedFrom = chat.BeforeAll
 }
 
 // KeepInvite saves an invite for use if this device turns out to have been removed. It never blocks.
-func (r *Room) KeepInvite(l invite.Link) { r.hint(func() { r.joining.spare = l }) }
+func (r *Room) KeepInvite(l invite.Link) { r.calls.hint(func() { r.joining.spare = l }) }
 
 // AskBy requests admission with the invite l, unless this device was admitted in the meantime.
 func (r *Room) AskBy(ctx context.Context, l invite.Link) error {
-	return r.do(ctx, func() error { return r.joining.askBy(l) })
+	return r.calls.do(ctx, func() error { return r.joining.askBy(l) })
 }

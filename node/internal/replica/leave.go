@@ -29,7 +29,7 @@ func (r *Room) Resign(ctx context.Context) error {
 			return err
 		}
 	}
-	return r.do(ctx, func() error {
+	return r.calls.do(ctx, func() error {
 		r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", reason
 		err := r.saveMeta()
 		r.views.show()
@@ -54,7 +54,7 @@ func (r *Room) finishResign() {
 
 // GiveUp marks the room as left for the given reason, without notifying any member.
 func (r *Room) GiveUp(ctx context.Context, reason string) error {
-	return r.do(ctx, func() error {
+	return r.calls.do(ctx, func() error {
 		r.meta.State, r.meta.Reason = roomview.StateLeft, reason
 		return r.saveMeta()
 	})
@@ -67,7 +67,7 @@ func (r *Room) handOver(ctx context.Context, done func() bool) error {
 	defer ticker.Stop()
 	until := time.Now().Add(HandoverWait)
 	for {
-		ok, err := ask(ctx, r.shared, func() bool {
+		ok, err := ask(ctx, r.calls, func() bool {
 			r.core.Health(time.Now(), r.Host.DiskOK(), true)
 			return done()
 		})

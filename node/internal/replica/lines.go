@@ -4,12 +4,15 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
+	"log/slog"
 	"slices"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -20,8 +23,17 @@ import (
 // lines turns a room's entries into readable history lines, tracks their authors, and requests the keys of
 // entries that cannot be decrypted yet.
 type lines struct {
-	*shared
-	keys        *keys
+	ID        ordering.RoomID
+	Host      *host.Host
+	People    *people.People
+	Log       *slog.Logger
+	state     *shared
+	calls     *callQueue
+	peers     peerSessions
+	View      func() *roomview.View
+	committed func(*storage.Write) // called after each successful commit
+	keys      *keys
+
 	Authors     roomview.Authors
 	Phones      roomview.Phones
 	joiners     joinerNames
@@ -31,6 +43,7 @@ type lines struct {
 	restored    bool      // rejoining after a backup restore, so history may be unread
 
 	portraitsDue bool // the room may lack a local author's profile picture
+	census       int  // MembersVersion of the published view; -1 forces a rebuild
 }
 
 // Wanted is the retry schedule for requesting a missing room key.
@@ -53,7 +66,7 @@ func (ls *lines) load(ctx context.Context) error {
 			ls.wantKey(g.ID)
 		}
 	}
-	if ls.meta.State == string(chat.Joining) {
+	if ls.state.meta.State == string(chat.Joining) {
 		asides, err := ls.Host.Store.Asides(ctx, ls.ID)
 		if err != nil {
 			return err
@@ -86,10 +99,9 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
 		return err
 	}
-	ls.OnCommit(ls.whole, w)
-	ls.noteDeletions(w)
+	ls.committed(w)
 	from := hex.EncodeToString(w.From())
-	if from != "" && ls.meta.State == string(chat.Joining) {
+	if from != "" && ls.state.meta.State == string(chat.Joining) {
 		from = chat.BeforeAll
 	}
 	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
@@ -107,8 +119,8 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 // removal readable.
 func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []storage.Author) {
 	for i, x := range w.Entries {
-		if d, is := x.Entry.Dismissal(); is && ls.pair == (ordering.Pair{}) {
-			if a, may := phones.Dismissed(d, x.Entry.Origin.Device, ls.core.Graph().ByAdministrator(x.Entry.Ref()), ls.Authors); may {
+		if d, is := x.Entry.Dismissal(); is && ls.state.pair == (ordering.Pair{}) {
+			if a, may := phones.Dismissed(d, x.Entry.Origin.Device, ls.state.core.Graph().ByAdministrator(x.Entry.Ref()), ls.Authors); may {
 				gone, w.Entries[i].Line = append(gone, a), entrytext.PlainLine(x.Entry)
 			}
 		}
@@ -120,7 +132,7 @@ func (ls *lines) dismissed(w *storage.Write, phones *roomview.Phones) (gone []st
 // because this node let them in, unless they are phone users.
 func (ls *lines) namesake(a storage.Author) storage.Namesake {
 	var together ordering.RoomID // a room being joined, whose authors all arrive at once
-	if ls.meta.State == string(chat.Joining) {
+	if ls.state.meta.State == string(chat.Joining) {
 		together = ls.ID
 	}
 	of := ls.People.NamesakeOf(a.Person, a.Name, together)
@@ -136,19 +148,19 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	if !e.Kind.IsLine() {
 		return nil
 	}
-	if e.Kind == ordering.LineDecision && !ls.core.Graph().Decided(e.Ref()) {
+	if e.Kind == ordering.LineDecision && !ls.state.core.Graph().Decided(e.Ref()) {
 		return &storage.Line{} // unauthorized, or a phone user's removal that commit checks
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error
 		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have arrived since e was verified
-			l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, nil))
+			l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, nil))
 			l.KeyID, _ = roomkey.KeyOf(e)
 			ls.wantKey(l.KeyID)
 			return l
 		}
 	}
-	l := entrytext.InPair(ls.pair, e, entrytext.LineOf(e, p))
+	l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, p))
 	if d, _ := entrytext.DecisionIn(e); d.Deed == ordering.Appoint && entrytext.IsAboutOwnDevice(e.Client.ID) {
 		l.Changes = true // hide the line: the linked device announces itself
 	}
@@ -187,7 +199,7 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 // isHistory reports whether e already existed when this node was admitted to a group. It is false in a direct
 // conversation, where earlier messages are addressed to the local person.
 func (ls *lines) isHistory(e *ordering.Entry) bool {
-	return e.Seq <= ls.meta.Target[e.Origin] && !ls.restored && ls.pair == ordering.Pair{}
+	return e.Seq <= ls.state.meta.Target[e.Origin] && !ls.restored && ls.state.pair == ordering.Pair{}
 }
 
 // AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.
@@ -201,7 +213,7 @@ func (ls *lines) AddKey(k ordering.RoomKey) {
 func (ls *lines) openSealed(id ordering.KeyID) {
 	delete(ls.Wanted, id)
 	for {
-		sealed, err := ls.Host.Store.Unreadable(ls.ctx, ls.ID, id, reopenBatch)
+		sealed, err := ls.Host.Store.Unreadable(ls.state.ctx, ls.ID, id, reopenBatch)
 		if err != nil || len(sealed) == 0 {
 			return
 		}
@@ -214,7 +226,7 @@ func (ls *lines) openSealed(id ordering.KeyID) {
 				w.Authors = append(w.Authors, a)
 			}
 		}
-		if err := ls.commit(ls.ctx, w); err != nil {
+		if err := ls.commit(ls.state.ctx, w); err != nil {
 			ls.Log.Warn("could not store opened messages", "err", err)
 			return
 		}
@@ -224,7 +236,7 @@ func (ls *lines) openSealed(id ordering.KeyID) {
 // reopen retries the lines that arrived before their key. It decrypts those whose key is stored, which a
 // crash can leave behind, and requests the other keys.
 func (ls *lines) reopen() {
-	ids, err := ls.Host.Store.Sealed(ls.ctx, ls.ID)
+	ids, err := ls.Host.Store.Sealed(ls.state.ctx, ls.ID)
 	if err != nil {
 		ls.Log.Warn("could not look for sealed messages", "err", err)
 		return
@@ -287,7 +299,7 @@ func (ls *lines) AskKeys(now time.Time) {
 			w.At, w.Pause = now.Add(w.Pause), min(2*w.Pause, keysRarely)
 		}
 	}
-	peers := slices.DeleteFunc(ls.core.Connected(), ls.core.Graph().IsMailbox)
+	peers := slices.DeleteFunc(ls.state.core.Connected(), ls.state.core.Graph().IsMailbox)
 	ls.Host.Go(func(ctx context.Context) {
 		for _, d := range peers {
 			if len(ids) == 0 {
@@ -310,7 +322,7 @@ func (ls *lines) AskKeys(now time.Time) {
 				continue
 			}
 			ids = missing
-			ls.post(ctx, func() { //nolint:errcheck // stopping
+			ls.calls.post(ctx, func() { //nolint:errcheck // stopping
 				for _, k := range w.Keys {
 					ls.AddKey(k)
 				}

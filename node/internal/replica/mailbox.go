@@ -14,7 +14,7 @@ import (
 // ungranted returns the room keys that some members were never granted, starting with the room's first key.
 // It returns nil in a room without mailboxes (M2).
 func (ks *keys) ungranted() (due []lack) {
-	g := ks.core.Graph()
+	g := ks.state.core.Graph()
 	state := [3]int{g.MembersVersion(), len(ks.Grants), len(ks.Ring.All())}
 	if state == ks.named || len(g.Mailboxes()) == 0 {
 		return nil
@@ -69,10 +69,10 @@ func (o *outbox) grantAgain() {
 
 // NoteFull records the storage status that a mailbox reported, for display in the view.
 func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomview.Space) error {
-	return r.post(ctx, func() {
-		if r.fullAt[mailbox] != s {
-			r.fullAt = maps.Clone(r.fullAt) // views share the map
-			r.fullAt[mailbox] = s
+	return r.calls.post(ctx, func() {
+		if r.views.fullAt[mailbox] != s {
+			r.views.fullAt = maps.Clone(r.views.fullAt) // views share the map
+			r.views.fullAt[mailbox] = s
 		}
 	})
 }
@@ -80,8 +80,8 @@ func (r *Room) NoteFull(ctx context.Context, mailbox ordering.DeviceKey, s roomv
 // SetFull sets whether this mailbox node has stopped accepting the room's entries. A full mailbox yields
 // leadership if there are other voters.
 func (r *Room) SetFull(ctx context.Context, full bool) error {
-	return r.post(ctx, func() {
-		r.full = full
+	return r.calls.post(ctx, func() {
+		r.transfers.full = full
 		r.core.Health(time.Now(), r.Host.DiskOK() && !(full && len(r.core.Order().Voters) > 1), r.Host.Draining.Load())
 	})
 }

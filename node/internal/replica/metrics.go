@@ -46,7 +46,7 @@ type timed struct {
 // senders. It relies on an origin's entries becoming final in sequence order.
 func (o *outbox) timeFinals(finals []linear.Final) {
 	for _, f := range finals {
-		if f.ID.Origin != o.self {
+		if f.ID.Origin != o.state.self {
 			continue
 		}
 		for len(o.Timed) > 0 && o.Timed[0].id.Seq <= f.ID.Seq {

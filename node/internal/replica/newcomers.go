@@ -3,12 +3,15 @@ package replica
 import (
 	"cmp"
 	"context"
+	"log/slog"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/p2p"
@@ -24,7 +27,13 @@ const (
 // requests holds the join requests that await approval in a room with the rule Ask. They are not persisted,
 // because a newcomer retries every few seconds.
 type requests struct {
-	*shared
+	ID     ordering.RoomID
+	Host   *host.Host
+	People *people.People
+	Log    *slog.Logger
+	state  *shared
+	View   func() *roomview.View
+
 	List map[ordering.DeviceKey]request
 }
 
@@ -48,7 +57,7 @@ func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 	c.person = cmp.Or(c.person, x.person)
 	switch {
 	case slices.Contains(x.refused, c.Invite):
-		if x.by == q.self.Device {
+		if x.by == q.state.self.Device {
 			q.tellRefusal(c) // another administrator may have come online since
 		}
 		return wire.RefusedDeclined
@@ -67,7 +76,7 @@ func (q *requests) Note(c Joiner, now time.Time) (refused string) {
 
 // tell emits an event about the join request for local users.
 func (q *requests) tell(c Joiner) {
-	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
+	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.state.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
 }
 
 // refuse records that the administrator by has refused c with c's current invite.
@@ -107,7 +116,7 @@ func (q *requests) tellRefusal(c Joiner) {
 
 // HearRefusal records that another administrator has refused a newcomer.
 func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
-	_ = r.post(ctx, func() {
+	_ = r.calls.post(ctx, func() {
 		r.requests.refuse(c, by, time.Now())
 		r.views.show()
 	})
@@ -115,9 +124,9 @@ func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey)
 
 // tidy drops requests that have expired, whose invite is no longer valid, or whose device is now a member.
 func (q *requests) tidy(now time.Time) {
-	g := q.core.Graph()
+	g := q.state.core.Graph()
 	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
-		return now.Sub(x.asked) > RequestLasts || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.self.Device, d, 0) != ""
+		return now.Sub(x.asked) > RequestLasts || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.state.self.Device, d, 0) != ""
 	})
 }
 
@@ -131,7 +140,7 @@ func (q *requests) show(v *roomview.View) {
 		return cmp.Or(a.since.Compare(b.since), strings.Compare(string(a.Device[:]), string(b.Device[:])))
 	})
 	by := make(map[ordering.InviteKey]ordering.DeviceKey)
-	for _, i := range q.core.Graph().Invites() {
+	for _, i := range q.state.core.Graph().Invites() {
 		by[i.Key] = i.By
 	}
 	for _, x := range list {
@@ -150,7 +159,7 @@ func (q *requests) show(v *roomview.View) {
 
 // removerOf names the administrator that removed a device, "" if it was not removed.
 func (q *requests) removerOf(v *roomview.View, d ordering.DeviceKey) string {
-	if at, removed := q.core.Graph().Removal(d); removed {
+	if at, removed := q.state.core.Graph().Removal(d); removed {
 		return v.TitleOf(at.Origin.Device)
 	}
 	return ""
@@ -163,10 +172,10 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 		return err
 	}
 	answer := make(chan wire.JoinReply, 1)
-	if err := r.post(ctx, func() { r.letIn(x.Joiner, answer) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.letIn(x.Joiner, answer) }); err != nil {
 		return err
 	}
-	reply, err := await(ctx, r.shared, answer)
+	reply, err := await(ctx, r.calls, answer)
 	if err == nil && reply.Refused != "" {
 		return chat.Errorf(chat.CodeForbidden, "%s could not be let in.", x.name()).WithHint("Make a new invite: tertulia invite")
 	}
@@ -179,7 +188,7 @@ func (r *Room) Refuse(ctx context.Context, who string) error {
 	if err != nil {
 		return err
 	}
-	return r.post(ctx, func() {
+	return r.calls.post(ctx, func() {
 		r.requests.refuse(x.Joiner, r.self.Device, time.Now())
 		r.requests.tellRefusal(x.Joiner)
 		r.views.show()
@@ -192,7 +201,7 @@ func (r *Room) requestOf(ctx context.Context, who string) (x request, err error)
 	if err := v.Administrator("let newcomers in"); err != nil {
 		return x, err
 	}
-	found, err := ask(ctx, r.shared, func() (found []request) {
+	found, err := ask(ctx, r.calls, func() (found []request) {
 		r.requests.tidy(time.Now())
 		for d, x := range r.requests.List {
 			if p2p.PeerIDOf(d) == who || x.name() == who || x.Node == who {

@@ -29,7 +29,7 @@ func (r *Room) pace(ctx context.Context, pause <-chan struct{}) {
 	case <-pause:
 	case <-time.After(PaceMost):
 	case <-ctx.Done():
-	case <-r.done:
+	case <-r.calls.done:
 	}
 }
 

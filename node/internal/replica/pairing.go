@@ -25,20 +25,20 @@ func (vs *views) tellPair(old, v *roomview.View, members bool) {
 // mayBePrivate reports whether to trust a genesis that declares the room private to two people, which anybody
 // could claim. It is trusted if it is already stored (created locally or checked by ServeDirect), or if a
 // linked device has the room.
-func (r *shared) mayBePrivate() bool {
-	return r.View().Private() || r.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, r.ID)].Value == people.Chosen
+func (j *joining) mayBePrivate() bool {
+	return j.View().Private() || j.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, j.ID)].Value == people.Chosen
 }
 
 // pairingOf describes the two people of a private room, and returns the zero value for a group. The members
 // of v must already be filled in.
 func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
-	if vs.pair == (ordering.Pair{}) {
+	if vs.state.pair == (ordering.Pair{}) {
 		return roomview.Pairing{}
 	}
-	p := roomview.Pairing{Kind: chat.Direct, Own: vs.pair.From, Other: vs.pair.To, Began: true, Linked: vs.People.Linked.Has}
+	p := roomview.Pairing{Kind: chat.Direct, Own: vs.state.pair.From, Other: vs.state.pair.To, Began: true, Linked: vs.People.Linked.Has}
 	if _, asked := vs.People.KeyOf(p.Other); p.Own == p.Other {
 		p.Kind = chat.Notes
-	} else if asked && vs.core.Graph().Creator().Device != v.Origin.Device {
+	} else if asked && vs.state.core.Graph().Creator().Device != v.Origin.Device {
 		p.Own, p.Other, p.Began = p.Other, p.Own, false
 	}
 	p.Blocked = vs.People.Blocks.Has(p.Other)
@@ -47,12 +47,12 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 }
 
 // resident returns the person whom this node automatically announces in the room, if there is one.
-func (r *shared) resident() (people.Profile, bool) {
-	v := r.View()
-	if r.pair == (ordering.Pair{}) {
-		return r.People.Profile()
+func (ls *lines) resident() (people.Profile, bool) {
+	v := ls.View()
+	if ls.state.pair == (ordering.Pair{}) {
+		return ls.People.Profile()
 	}
-	own, ok := r.People.ProfileOf(v.Pair.Own)
+	own, ok := ls.People.ProfileOf(v.Pair.Own)
 	return own, ok && v.Pair.Agreed
 }
 

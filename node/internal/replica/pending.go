@@ -11,13 +11,17 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
+	"tertulia/storage"
 )
 
 // This file tracks changes of a room's ordering mode and name.
 
 // pendingChanges tracks the mode changes and renames that administrators have requested.
 type pendingChanges struct {
-	*shared
+	ID    ordering.RoomID
+	store *storage.Store
+	state *shared
+
 	at     ordering.Key
 	mode   ordering.Mode // latest requested mode, or zero if there was no request
 	first  string        // the name that the room began with
@@ -34,7 +38,7 @@ type title struct {
 // take records e if it is the genesis, a mode change or a rename. g must contain e.
 func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
 	if first, err := ordering.DecodeGenesis(e.Body); e.Kind == ordering.KindGenesis && err == nil {
-		w.first, w.pair = naming.OfRoom(first.Name, w.ID), first.Pair
+		w.first, w.state.pair = naming.OfRoom(first.Name, w.ID), first.Pair
 	}
 	d, ok := entrytext.DecisionIn(e)
 	if !ok || e.Kind == ordering.LineDecision && !g.Decided(e.Ref()) {
@@ -51,7 +55,7 @@ func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
 // named returns the room's name after ready is persisted: that of the last final rename that was not
 // overruled. It returns "" if nothing affects the name.
 func (w *pendingChanges) named(ready core.Ready) string {
-	news := w.judged != w.core.Graph().MembersVersion()
+	news := w.judged != w.state.core.Graph().MembersVersion()
 	place := func(id ordering.EntryID, index uint64) {
 		if t := w.titles[id]; t != nil && index > 0 {
 			t.index, news = index, true
@@ -68,13 +72,13 @@ func (w *pendingChanges) named(ready core.Ready) string {
 	if !news {
 		return ""
 	}
-	return w.name(w.core.Graph())
+	return w.name(w.state.core.Graph())
 }
 
 func (w *pendingChanges) name(g *dag.Graph) string {
 	w.judged = g.MembersVersion()
-	if w.pair != (ordering.Pair{}) { // each side of a private room has its own name for it
-		return w.meta.Name
+	if w.state.pair != (ordering.Pair{}) { // each side of a private room has its own name for it
+		return w.state.meta.Name
 	}
 	overruled, name, last := g.Overruled(), w.first, uint64(0)
 	for id, t := range w.titles {
@@ -88,7 +92,7 @@ func (w *pendingChanges) name(g *dag.Graph) string {
 // place loads the final index of each rename from disk.
 func (w *pendingChanges) place(ctx context.Context) error {
 	for id, t := range w.titles {
-		row, err := w.Host.Store.Find(ctx, w.ID, ordering.OriginTag(id.Origin), id.Seq)
+		row, err := w.store.Find(ctx, w.ID, ordering.OriginTag(id.Origin), id.Seq)
 		if err != nil {
 			return err
 		}
@@ -104,6 +108,6 @@ func (w *pendingChanges) asksName(name string) bool {
 
 // hasOrder reports whether the room uses the given ordering mode or is about to switch to it.
 func (w *pendingChanges) hasOrder(mode ordering.Mode) bool {
-	order := w.core.Order()
-	return cmp.Or(w.mode, w.meta.Mode) == mode && (order.Mode == mode || order.Tentative > 0)
+	order := w.state.core.Order()
+	return cmp.Or(w.mode, w.state.meta.Mode) == mode && (order.Mode == mode || order.Tentative > 0)
 }

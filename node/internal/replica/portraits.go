@@ -27,12 +27,12 @@ func (ls *lines) notePortraits(w *storage.Write) {
 // presentPortraits writes each local author's newest profile picture to the room, even if it was chosen on
 // another device.
 func (o *outbox) presentPortraits() {
-	if !o.lines.portraitsDue || o.meta.State != string(chat.Joined) || !o.isMember() {
+	if !o.lines.portraitsDue || o.state.meta.State != string(chat.Joined) || !o.state.isMember() {
 		return
 	}
 	o.lines.portraitsDue = false
 	for _, a := range o.lines.Authors[o.Host.Device] {
-		p, err := o.Host.Store.Portrait(context.WithoutCancel(o.ctx), a.Person)
+		p, err := o.Host.Store.Portrait(context.WithoutCancel(o.state.ctx), a.Person)
 		if err != nil {
 			o.Log.Warn("could not read a profile picture", "err", err)
 		}

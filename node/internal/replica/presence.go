@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"log/slog"
 	"slices"
 	"time"
 
@@ -18,9 +19,18 @@ import (
 
 // presence exchanges read receipts and typing indicators with the members.
 type presence struct {
-	*shared
-	receipts.Book
+	ID       ordering.RoomID
+	Host     *host.Host
+	People   *people.People
+	Log      *slog.Logger
+	state    *shared
+	calls    *callQueue
+	peers    peerSessions
+	settings *chat.RoomSettings
+	View     func() *roomview.View
 	lines    *lines
+
+	receipts.Book
 	durable  []roomview.Reader  // read positions as last persisted
 	spreader ordering.DeviceKey // relays receipts in a large room; zero if none
 }
@@ -28,7 +38,7 @@ type presence struct {
 // load reads the receipts on disk.
 func (p *presence) load(ctx context.Context) error {
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
-	counts := p.counting(p.core.Order().FinalIndex)
+	counts := p.counting(p.state.core.Order().FinalIndex)
 	p.IsPhone = func(k roomview.ReaderKey) bool {
 		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
 	}
@@ -48,7 +58,7 @@ func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
 		if !known {
 			_, known = p.lines.Authors.NameOf(r.Device, r.Person)
 		}
-		return r.Device == p.Host.Device || known && r.UpTo <= final && p.core.Graph().IsMember(r.Device)
+		return r.Device == p.Host.Device || known && r.UpTo <= final && p.state.core.Graph().IsMember(r.Device)
 	}
 }
 
@@ -79,8 +89,8 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	if len(good) == 0 && typing == nil {
 		return
 	}
-	p.hint(func() {
-		now, counts := time.Now(), p.counting(p.core.Order().FinalIndex)
+	p.calls.hint(func() {
+		now, counts := time.Now(), p.counting(p.state.core.Order().FinalIndex)
 		for _, x := range good {
 			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
 			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
@@ -102,7 +112,7 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 // members.
 func (p *presence) Tell(now time.Time) {
 	p.Expire(now)
-	if spreader := p.core.Spreader(); spreader != p.spreader {
+	if spreader := p.state.core.Spreader(); spreader != p.spreader {
 		p.spreader = spreader
 		p.Plan(now) // the previous relay may not have forwarded everything
 	}
@@ -113,7 +123,7 @@ func (p *presence) Tell(now time.Time) {
 	p.noteElsewhere()
 	p.noteOwn(now)
 	if len(p.Unkept) > 0 {
-		if err := p.Host.Store.Commit(context.WithoutCancel(p.ctx), &storage.Write{Room: p.ID, Read: p.Unkept}); err != nil {
+		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), &storage.Write{Room: p.ID, Read: p.Unkept}); err != nil {
 			p.Log.Warn("could not keep how far was read", "err", err)
 			p.Plan(now)
 			return
@@ -130,7 +140,7 @@ func (p *presence) Tell(now time.Time) {
 	for d := range p.listeners {
 		hears := sharing[d].Vital.Hears
 		switch {
-		case p.spreader == p.self.Device || p.spreader == d:
+		case p.spreader == p.state.self.Device || p.spreader == d:
 			hears = nil // a receipt's device may have sent it only to the relay
 		case slices.Contains(sharing[p.spreader].Vital.Hears, d):
 			continue
@@ -157,13 +167,13 @@ func (p *presence) noteElsewhere() {
 			upTo = max(upTo, r.UpTo)
 		}
 	}
-	upTo = min(upTo, p.core.Order().FinalIndex)
+	upTo = min(upTo, p.state.core.Order().FinalIndex)
 	if upTo == 0 {
 		return
 	}
-	read, err := p.Host.Store.ReadUpTo(p.ctx, p.ID)
+	read, err := p.Host.Store.ReadUpTo(p.state.ctx, p.ID)
 	if err == nil && read < upTo {
-		err = p.KeepRead(p.ctx, storage.FinalPlace(upTo))
+		err = p.KeepRead(p.state.ctx, storage.FinalPlace(upTo))
 	}
 	if err != nil {
 		p.Log.Warn("could not note what was read at another node", "err", err)
@@ -180,12 +190,12 @@ func (p *presence) noteOwn(now time.Time) {
 
 // noteRead creates a person's receipt from this node's stored read position.
 func (p *presence) noteRead(now time.Time, key ed25519.PrivateKey, name string) {
-	if p.settings.HideRead || !p.isMember() {
+	if p.settings.HideRead || !p.state.isMember() {
 		return
 	}
-	upTo, err := p.Host.Store.ReadUpTo(p.ctx, p.ID)
+	upTo, err := p.Host.Store.ReadUpTo(p.state.ctx, p.ID)
 	if err != nil {
-		if p.ctx.Err() == nil {
+		if p.state.ctx.Err() == nil {
 			p.Log.Warn("could not read how far was read", "err", err)
 		}
 		return
@@ -206,7 +216,7 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 
 // NoteRead sends the members a local person's receipt for the position that KeepRead stored.
 func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
-	err := r.post(ctx, func() {
+	err := r.calls.post(ctx, func() {
 		if name == r.People.Chosen() {
 			r.presence.Plan(time.Now())
 		} else {
@@ -220,33 +230,38 @@ func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string
 }
 
 // KeepRead persists to as this node's read position in the room.
-func (r *shared) KeepRead(ctx context.Context, to []byte) error {
-	err := r.Host.Store.Commit(ctx, &storage.Write{Room: r.ID, ReadTo: to})
+func (r *Room) KeepRead(ctx context.Context, to []byte) error { return r.presence.KeepRead(ctx, to) }
+
+// KeepRead implements [Room.KeepRead]. Any goroutine may call it.
+func (p *presence) KeepRead(ctx context.Context, to []byte) error {
+	err := p.Host.Store.Commit(ctx, &storage.Write{Room: p.ID, ReadTo: to})
 	if err == nil {
-		r.Host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): ""}})
+		p.Host.Notify(chat.Changes{Rooms: map[string]string{p.ID.String(): ""}})
 	}
 	return err
 }
 
 // ConfirmRead sends the members a receipt that a person has read up to a final index.
 func (r *Room) ConfirmRead(ctx context.Context, key ed25519.PrivateKey, name string, index uint64) error {
-	return r.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
+	return r.calls.post(ctx, func() { r.presence.confirm(time.Now(), key, name, index) })
 }
 
 // TakeReceipt records a receipt that this device has signed and sends it to the members.
 func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
-	return r.post(ctx, func() { r.presence.Take(time.Now(), r.Host.Device, x) })
+	return r.calls.post(ctx, func() { r.presence.Take(time.Now(), r.Host.Device, x) })
 }
 
 // Typing sends a typing indicator to the members. It never blocks.
-func (r *Room) Typing(t ordering.Typing) { r.hint(func() { r.presence.TellTyping(time.Now(), t) }) }
+func (r *Room) Typing(t ordering.Typing) {
+	r.calls.hint(func() { r.presence.TellTyping(time.Now(), t) })
+}
 
 // ReaderCame signals the room to apply the read positions that local people reached on other nodes. It never
 // blocks.
-func (r *Room) ReaderCame() { r.hint(r.presence.noteElsewhere) }
+func (r *Room) ReaderCame() { r.calls.hint(r.presence.noteElsewhere) }
 
 func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
-	if m := p.WritesHere(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.isMember() {
+	if m := p.WritesHere(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.state.isMember() {
 		for d := range p.listeners {
 			p.Host.Net.Send(d, p.ID, m)
 		}
@@ -257,7 +272,7 @@ func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
 // must get no receipts or typing indicators.
 func (p *presence) listeners(yield func(ordering.DeviceKey) bool) {
 	for d := range p.peers {
-		if p.core.Graph().IsMember(d) && !yield(d) {
+		if p.state.core.Graph().IsMember(d) && !yield(d) {
 			return
 		}
 	}

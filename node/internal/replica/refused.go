@@ -37,14 +37,14 @@ func (r *shared) declined() bool {
 // saveRefusal starts the polling schedule and persists the refusal with the time when polling ends.
 func (j *joining) saveRefusal(now time.Time) error {
 	j.Looks = Looks{Since: now, Next: now.Add(lookSoon), Until: now.Add(LookLasts)}
-	m := j.meta
+	m := j.state.meta
 	until := binary.BigEndian.AppendUint64(nil, uint64(j.Looks.Until.UnixMilli()))
-	return j.Host.Store.Commit(context.WithoutCancel(j.ctx), &storage.Write{Room: j.ID, Meta: &m, Put: map[string][]byte{host.SettingLooks + j.ID.String(): until}})
+	return j.Host.Store.Commit(context.WithoutCancel(j.state.ctx), &storage.Write{Room: j.ID, Meta: &m, Put: map[string][]byte{host.SettingLooks + j.ID.String(): until}})
 }
 
 // loadRefusal restores the polling schedule of a refused device at startup. The first poll is due at once.
 func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
-	if !j.declined() {
+	if !j.state.declined() {
 		return nil
 	}
 	until, err := j.Host.Store.Get(ctx, host.SettingLooks+j.ID.String())
@@ -57,14 +57,14 @@ func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
 // LookAgain polls the members, if a poll is due, to see whether this refused device has been admitted.
 func (j *joining) LookAgain(now time.Time) {
 	l := &j.Looks
-	if !j.declined() || now.After(l.Until) {
+	if !j.state.declined() || now.After(l.Until) {
 		l.Next = time.Time{}
 	}
 	if l.Next.IsZero() || now.Before(l.Next) {
 		return
 	}
 	l.Next = now.Add(min(max(now.Sub(l.Since)/4, lookSoon), lookRarely))
-	link := j.meta.Invite
+	link := j.state.meta.Invite
 	j.Host.Go(func(ctx context.Context) {
 		l, _ := invite.Parse(link, now) // an expired invite is good enough for polling
 		reply, via, err := j.askOnce(ctx, l, true)

@@ -11,7 +11,7 @@ import (
 
 // noteDeletions calls OnDeletion if the persisted commit w may delete or edit a message. While erasure is
 // outstanding, it also does so whenever entries become final.
-func (r *shared) noteDeletions(w *storage.Write) {
+func (r *Room) noteDeletions(w *storage.Write) {
 	deletes := func(e storage.Entry) bool {
 		k := e.Entry.Kind
 		return k == ordering.LineEdited || k == ordering.LineDeleted || k == ordering.LineDecision && e.Line.Changes
@@ -31,7 +31,7 @@ func (r *Room) EraseBodies(ctx context.Context, released ordering.Released) erro
 	if len(released) == 0 {
 		return nil
 	}
-	return r.do(ctx, func() error {
+	return r.calls.do(ctx, func() error {
 		r.core.Erase(released)
 		return r.Host.Store.EraseBodies(ctx, r.ID, released)
 	})

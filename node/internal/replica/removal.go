@@ -22,7 +22,7 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 	}
 	answer := make(chan error, 1)
 	removal.Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
-	err = r.post(ctx, func() {
+	err = r.calls.post(ctx, func() {
 		r.outbox.Say(removal)
 		if removal.Kind == ordering.KindRemove { // unlike a Decision, this kind has no history line of its own
 			r.outbox.tellRemoval(device)
@@ -31,7 +31,7 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 	if err != nil {
 		return err
 	}
-	failed, err := await(ctx, r.shared, answer)
+	failed, err := await(ctx, r.calls, answer)
 	return cmp.Or(err, failed)
 }
 
@@ -49,10 +49,10 @@ func (o *outbox) tellRemoval(d ordering.DeviceKey) {
 // showRemovals sends each removed device that still tries to share the room its removal entry, once per
 // connection.
 func (s *strangers) showRemovals() {
-	if s.meta.State != string(chat.Joined) {
+	if s.state.meta.State != string(chat.Joined) {
 		return
 	}
-	g := s.core.Graph()
+	g := s.state.core.Graph()
 	for d, p := range s.Host.Connections.Sharing(s.ID) {
 		if g.Keeps(d) || s.expelled[d] == p.Session {
 			continue
@@ -67,7 +67,7 @@ func (s *strangers) showRemovals() {
 // showEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
 // disk, the next connection retries.
 func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
-	for run, err := range s.Host.Store.Runs(s.ctx, s.ID, []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}, 1) {
+	for run, err := range s.Host.Store.Runs(s.state.ctx, s.ID, []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}, 1) {
 		if err != nil || run.First().Ref() != at {
 			return
 		}
@@ -82,21 +82,23 @@ func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 func (s *strangers) removes(v ordering.Verified) bool {
 	e := v.Run().First()
 	gone, removes := e.Excludes()
-	return removes && gone == s.Host.Device && e.Room == s.ID && (s.core.Graph().IsAdmin(e.Origin.Device) || s.core.Graph().IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.pair != ordering.Pair{}))
+	g := s.state.core.Graph()
+	return removes && gone == s.Host.Device && e.Room == s.ID &&
+		(g.IsAdmin(e.Origin.Device) || g.IsMember(e.Origin.Device) && (e.Consented() || s.Host.Mailbox && s.state.pair != ordering.Pair{}))
 }
 
 // learnRemoval persists a removal of this device whose causal past is missing, and reports whether it did. It
 // ignores the removal while the device is rejoining.
 func (s *strangers) learnRemoval(v ordering.Verified) bool {
-	if s.meta.State != string(chat.Joined) || s.core.Graph().HoldsRef(v.Run().First().Ref()) {
+	if s.state.meta.State != string(chat.Joined) || s.state.core.Graph().HoldsRef(v.Run().First().Ref()) {
 		return false
 	}
-	if err := s.Host.Store.Commit(context.WithoutCancel(s.ctx), &storage.Write{Room: s.ID, Put: map[string][]byte{host.SettingRemoval + s.ID.String(): v.Run().Bytes()}}); err != nil {
+	if err := s.Host.Store.Commit(context.WithoutCancel(s.state.ctx), &storage.Write{Room: s.ID, Put: map[string][]byte{host.SettingRemoval + s.ID.String(): v.Run().Bytes()}}); err != nil {
 		s.Log.Warn("could not store that this device was removed", "err", err)
 		return false
 	}
-	s.removal, s.unlinked = v.Run().First().Ref(), v.Run().First().Consented()
-	s.core.ShowRemoval(time.Now(), s.removal)
+	s.state.removal, s.unlinked = v.Run().First().Ref(), v.Run().First().Consented()
+	s.state.core.ShowRemoval(time.Now(), s.state.removal)
 	return true
 }
 
@@ -104,11 +106,11 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 // only an invite that is missing from the graph, since those in the graph predate the removal.
 func (j *joining) comeBack() {
 	l := j.spare
-	if l.Name == "" || j.meta.State != string(chat.Joined) || !j.isRemoved() {
+	if l.Name == "" || j.state.meta.State != string(chat.Joined) || !j.state.isRemoved() {
 		return
 	}
 	j.spare = invite.Link{}
-	if j.core.Graph().CheckInvite(l.PublicKey(), j.self.Device, j.self.Device, 0) != dag.UnknownInvite {
+	if j.state.core.Graph().CheckInvite(l.PublicKey(), j.state.self.Device, j.state.self.Device, 0) != dag.UnknownInvite {
 		return
 	}
 	if err := j.askBy(l); err != nil {
@@ -118,7 +120,7 @@ func (j *joining) comeBack() {
 
 // tellRemoved emits an event if this device has been removed since the view old.
 func (vs *views) tellRemoved(old *roomview.View) {
-	v := vs.View()
+	v := vs.view.Load()
 	if old == nil || old.Removed || !v.Removed || v.Meta.State != string(chat.Joined) {
 		return
 	}
@@ -135,19 +137,19 @@ func (s *strangers) loadRemoval(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	s.removal, s.unlinked = run.First().Ref(), run.First().Consented()
+	s.state.removal, s.unlinked = run.First().Ref(), run.First().Consented()
 	return nil
 }
 
 // isMember reports whether this device is a member, and so may write. It honours a removal that is not in the
 // graph.
-func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMember(r.Host.Device) }
+func (r *shared) isMember() bool { return r.keepsRoom() && r.core.Graph().IsMember(r.device) }
 
 // keepsRoom reports whether this device is a member or a mailbox. It honours a removal that is not in the
 // graph.
 func (r *shared) keepsRoom() bool {
 	g := r.core.Graph()
-	return g.Keeps(r.Host.Device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
+	return g.Keeps(r.device) && (r.removal == ordering.Ref{} || g.HoldsRef(r.removal))
 }
 
 // isRemoved reports whether this device was removed, in which case only an administrator can readmit it.
@@ -156,7 +158,7 @@ func (r *shared) isRemoved() bool { return r.removedBy() != ordering.DeviceKey{}
 // removedBy returns the administrator that removed this device; zero if it was not removed.
 func (r *shared) removedBy() (by ordering.DeviceKey) {
 	g := r.core.Graph()
-	if at, removed := g.Removal(r.Host.Device); removed {
+	if at, removed := g.Removal(r.device); removed {
 		return at.Origin.Device
 	}
 	if r.removal != (ordering.Ref{}) && !g.HoldsRef(r.removal) {

@@ -13,7 +13,6 @@
 package replica
 
 import (
-	"cmp"
 	"context"
 	"log/slog"
 	"sync/atomic"
@@ -21,7 +20,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/fetchlimit"
-	"tertulia/node/internal/host"
 	"tertulia/node/internal/partition"
 	"tertulia/node/internal/receipts"
 	"tertulia/node/internal/roomview"
@@ -45,7 +43,19 @@ const (
 // Room is the local replica of one room. Only its goroutine touches the core and the components below; other
 // goroutines post to the inbox and read the view.
 type Room struct {
+	*Env
+	ID    ordering.RoomID
+	Log   *slog.Logger
+	calls *callQueue
+	view  atomic.Pointer[roomview.View]
+
+	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
+	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
+
 	*shared
+	settings chat.RoomSettings
+	peers    peerSessions
+
 	keys       *keys              // chooses the encryption key (roomkeys.go)
 	lines      *lines             // decrypted lines and their authors (lines.go)
 	pending    *pendingChanges    // requested mode changes and renames (pending.go)
@@ -69,77 +79,94 @@ type Room struct {
 	stop    func()    // stops Run; call only on the room's goroutine
 }
 
-// shared is the state common to all components of a Room.
+// shared holds the core and the other values that are replaced while a room exists, for example when it reloads
+// from disk. Components must read them through their pointer each time, and never keep a copy. Only the room's
+// goroutine may access them.
 type shared struct {
-	*Env
-	whole *Room // the enclosing Room, only for passing to Env's callbacks
-	ID    ordering.RoomID
-	Log   *slog.Logger
-	inbox chan func()
-	done  chan struct{} // closed when Run returns
-	view  atomic.Pointer[roomview.View]
-
-	Deletes atomic.Uint64 // number of commits that deleted or edited messages (release.go)
-	Erased  atomic.Uint64 // number of those commits whose old text is erased from disk
-
-	// Only the room's goroutine may access the fields below.
-	ctx      context.Context // Run's context; cancels work that the room started
-	self     ordering.Origin // this device's origin in the room
-	core     *core.Core
-	meta     storage.Room
-	pair     ordering.Pair // the two people of a private room, from the genesis
-	settings chat.RoomSettings
-	peers    map[ordering.DeviceKey]uint64         // connection session of each peer that shares the room
-	removal  ordering.Ref                          // this device's removal, as pushed by a member (see learnRemoval)
-	unlinked bool                                  // removal was written by a linked device, with the consent of this one
-	approval chat.Waiting                          // who can approve the join, from the latest reply
-	fullAt   map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
-	full     bool                                  // this node is a mailbox with no space left for the room
-	broken   bool                                  // a commit failed, so the core must not be used
-	census   int                                   // MembersVersion of the published view; -1 forces a rebuild
+	ctx     context.Context // Run's context; cancels work that the room started
+	core    *core.Core
+	broken  bool // a commit failed, so the core must not be used
+	meta    storage.Room
+	pair    ordering.Pair      // the two people of a private room, from the genesis
+	device  ordering.DeviceKey // this device; unlike self, it is set before the room is loaded
+	self    ordering.Origin    // this device's origin in the room
+	removal ordering.Ref       // this device's removal, as pushed by a member (see learnRemoval)
 }
 
-// New returns a room that is not loaded yet.
+// peerSessions maps each peer that shares the room to its connection session. Several components hold the same
+// map, so a reload must clear it instead of replacing it.
+type peerSessions map[ordering.DeviceKey]uint64
+
+// New returns a room that is not loaded yet. The fields of e must not change afterwards.
 func New(e *Env, meta storage.Room) *Room {
-	s := &shared{
-		Env: e, ID: meta.ID, meta: meta, ctx: context.Background(),
-		Log:    e.Host.Log.With("room", meta.ID.String()[:8]),
-		inbox:  make(chan func(), inboxSize),
-		done:   make(chan struct{}),
-		peers:  make(map[ordering.DeviceKey]uint64),
-		fullAt: make(map[ordering.DeviceKey]roomview.Space),
-		census: -1,
-	}
 	r := &Room{
-		shared: s, again: make(chan struct{}, 1),
-		keys: &keys{shared: s}, pending: &pendingChanges{shared: s, titles: make(map[ordering.EntryID]*title)},
-		strangers: &strangers{
-			shared: s, introduced: make(map[ordering.DeviceKey]uint64), expelled: make(map[ordering.DeviceKey]uint64),
-			Vouched: make(map[ordering.DeviceKey]voucher),
-		},
-		presence: &presence{shared: s, Book: receipts.NewBook()}, separation: &separation{shared: s, Tracker: partition.NewTracker()},
+		Env: e, ID: meta.ID, Log: e.Host.Log.With("room", meta.ID.String()[:8]),
+		shared: &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
+		calls:  &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
+		peers:  make(peerSessions),
+		again:  make(chan struct{}, 1),
 		served: &fetchlimit.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
-	s.whole = r
 	r.Deletes.Store(1)
-	r.lines = &lines{shared: s, keys: r.keys, Wanted: make(map[ordering.KeyID]*Wanted)}
-	r.presence.lines = r.lines
-	r.outbox = &outbox{shared: s, keys: r.keys, lines: r.lines}
-	r.transfers = &transfers{shared: s, keys: r.keys}
-	r.orphans = &orphans{shared: s, keys: r.keys, pending: r.pending, outbox: r.outbox, transfers: r.transfers}
-	r.sharing = &sharing{shared: s, strangers: r.strangers, presence: r.presence, separation: r.separation}
-	r.requests = &requests{shared: s, List: make(map[ordering.DeviceKey]request)}
-	r.views = &views{shared: s, lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests}
-	r.joining = &joining{
-		shared: s, lines: r.lines, pending: r.pending, outbox: r.outbox, transfers: r.transfers, orphans: r.orphans,
-		sharing: r.sharing, views: r.views,
-	}
+	r.buildComponents()
 	return r
+}
+
+// buildComponents creates the components. Each depends only on components that are created before it.
+func (r *Room) buildComponents() {
+	r.keys = &keys{state: r.shared}
+	r.pending = &pendingChanges{ID: r.ID, store: r.Host.Store, state: r.shared, titles: make(map[ordering.EntryID]*title)}
+	r.strangers = &strangers{
+		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared,
+		introduced: make(map[ordering.DeviceKey]uint64), expelled: make(map[ordering.DeviceKey]uint64),
+		Vouched: make(map[ordering.DeviceKey]voucher),
+	}
+	r.separation = &separation{ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, peers: r.peers, Tracker: partition.NewTracker()}
+	r.requests = &requests{
+		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, View: r.View,
+		List: make(map[ordering.DeviceKey]request),
+	}
+	r.lines = &lines{
+		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
+		View: r.View, committed: r.committed,
+		keys:   r.keys,
+		Wanted: make(map[ordering.KeyID]*Wanted), census: -1,
+	}
+	r.presence = &presence{
+		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers, settings: &r.settings,
+		View:  r.View,
+		lines: r.lines,
+		Book:  receipts.NewBook(),
+	}
+	r.outbox = &outbox{
+		ID: r.ID, Host: r.Host, People: r.People, Metrics: r.Metrics, Log: r.Log, state: r.shared, peers: r.peers, View: r.View,
+		keys: r.keys, lines: r.lines,
+	}
+	r.transfers = &transfers{ID: r.ID, Host: r.Host, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, keys: r.keys}
+	r.orphans = &orphans{
+		ID: r.ID, Host: r.Host, Log: r.Log, state: r.shared, calls: r.calls,
+		keys: r.keys, pending: r.pending, outbox: r.outbox, transfers: r.transfers,
+	}
+	r.sharing = &sharing{
+		ID: r.ID, Host: r.Host, state: r.shared, peers: r.peers, View: r.View,
+		strangers: r.strangers, presence: r.presence, separation: r.separation,
+	}
+	r.views = &views{
+		ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Directs: r.Directs, state: r.shared, settings: &r.settings,
+		view:  &r.view,
+		lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests,
+		fullAt: make(map[ordering.DeviceKey]roomview.Space),
+	}
+	r.joining = &joining{
+		ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
+		View: r.View, Knows: r.Knows, saveMeta: r.saveMeta, dropIfReplaced: func(ctx context.Context) bool { return r.Directs.DropIfReplaced(ctx, r) },
+		lines: r.lines, pending: r.pending, outbox: r.outbox, transfers: r.transfers, orphans: r.orphans, sharing: r.sharing, views: r.views,
+	}
 }
 
 // Run runs the room's event loop until ctx is cancelled or End is called.
 func (r *Room) Run(ctx context.Context) error {
-	defer close(r.done)
+	defer close(r.calls.done)
 	ctx, r.stop = context.WithCancel(ctx)
 	defer r.stop()
 	r.ctx = ctx
@@ -157,7 +184,7 @@ func (r *Room) Run(ctx context.Context) error {
 	r.flush()
 	r.leave(timer)
 	r.separation.part()
-	r.delivered.save(r.shared, r.View().Held)
+	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View().Held)
 	return nil
 }
 
@@ -171,7 +198,7 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	select {
 	case <-ctx.Done():
 		return false
-	case f := <-r.inbox:
+	case f := <-r.calls.inbox:
 		f()
 		r.drain()
 	case <-r.again:
@@ -195,7 +222,7 @@ func (r *Room) leave(timer *time.Timer) {
 func (r *Room) drain() {
 	for range drainMost {
 		select {
-		case f := <-r.inbox:
+		case f := <-r.calls.inbox:
 			f()
 		default:
 			return
@@ -214,61 +241,6 @@ func (r *Room) deadline() time.Time {
 		}
 	}
 	return next
-}
-
-// post queues f for the room's goroutine. It blocks while the inbox is full.
-func (r *shared) post(ctx context.Context, f func()) error {
-	select {
-	case r.inbox <- f:
-		return nil
-	case <-r.done:
-		return host.ErrStopping
-	case <-ctx.Done():
-		return ctx.Err()
-	}
-}
-
-// hint queues f for the room's goroutine, or drops it if the inbox is full. Anti-entropy repairs the loss.
-func (r *shared) hint(f func()) {
-	select {
-	case r.inbox <- f:
-	default:
-		r.Host.Count(ordering.TooMany)
-	}
-}
-
-// ask runs f on the room's goroutine and returns its answer.
-func ask[T any](ctx context.Context, r *shared, f func() T) (T, error) {
-	answer := make(chan T, 1)
-	var none T
-	if err := r.post(ctx, func() { answer <- f() }); err != nil {
-		return none, err
-	}
-	return await(ctx, r, answer)
-}
-
-// do runs f on the room's goroutine.
-func (r *shared) do(ctx context.Context, f func() error) error {
-	failed, err := ask(ctx, r, f)
-	return cmp.Or(err, failed)
-}
-
-// await waits for a result from the room's goroutine. It fails if ctx ends or the room stops first.
-func await[T any](ctx context.Context, r *shared, answer <-chan T) (T, error) {
-	var none T
-	select {
-	case a := <-answer:
-		return a, nil
-	case <-ctx.Done():
-		return none, ctx.Err()
-	case <-r.done:
-		select {
-		case a := <-answer:
-			return a, nil
-		default:
-			return none, host.ErrStopping
-		}
-	}
 }
 
 // flush persists the core's pending output, then sends it to peers, and then publishes a new view.

@@ -25,7 +25,8 @@ const (
 
 // keys tracks the room's keys and grants, and chooses the key that encrypts new entries.
 type keys struct {
-	*shared
+	state *shared
+
 	Ring    roomkey.Ring
 	Grants  []KeyGrant
 	gone    ordering.Key // sort key of the latest leave or removal entry
@@ -67,7 +68,7 @@ func (ks *keys) take(e *ordering.Entry, g *dag.Graph) {
 // safe yields, in tentative order, the grants that a current member wrote and whose key only members hold.
 func (ks *keys) safe(yield func(KeyGrant) bool) {
 	for _, g := range ks.Grants {
-		if !ks.leaked(g) && ks.core.Graph().IsMember(g.At.Origin.Device) && !yield(g) {
+		if !ks.leaked(g) && ks.state.core.Graph().IsMember(g.At.Origin.Device) && !yield(g) {
 			return
 		}
 	}
@@ -91,12 +92,12 @@ func (ks *keys) Current() (ordering.RoomKey, bool) {
 // leaked reports whether a non-member may hold the key of g: the grant precedes the latest departure, or
 // names a device that is not a member.
 func (ks *keys) leaked(g KeyGrant) bool {
-	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, func(d ordering.DeviceKey) bool { return !ks.core.Graph().IsMember(d) })
+	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, func(d ordering.DeviceKey) bool { return !ks.state.core.Graph().IsMember(d) })
 }
 
 // somebodyWent reports whether the room has a former member, which still holds the room's first key.
 func (ks *keys) somebodyWent() bool {
-	return slices.ContainsFunc(ks.core.Graph().Known(), func(m dag.Member) bool { return m.Former })
+	return slices.ContainsFunc(ks.state.core.Graph().Known(), func(m dag.Member) bool { return m.Former })
 }
 
 // Newest returns the keys sent in a join reply: the room's first key and the most recent ones. The new member
@@ -132,7 +133,7 @@ func (ks *keys) owed() bool {
 // plan sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
 // among the connected members, so the first acts soon and the others are fallbacks.
 func (ks *keys) plan() {
-	if !ks.isMember() || ks.meta.State != string(chat.Joined) || !ks.owed() && len(ks.ungranted()) == 0 {
+	if !ks.state.isMember() || ks.state.meta.State != string(chat.Joined) || !ks.owed() && len(ks.ungranted()) == 0 {
 		ks.RekeyAt = time.Time{}
 		return
 	}
@@ -140,8 +141,8 @@ func (ks *keys) plan() {
 		return
 	}
 	rank := 0
-	for _, d := range ks.core.Connected() {
-		if ks.core.Graph().IsMember(d) && string(d[:]) < string(ks.Host.Device[:]) {
+	for _, d := range ks.state.core.Connected() {
+		if ks.state.core.Graph().IsMember(d) && string(d[:]) < string(ks.state.device[:]) {
 			rank++
 		}
 	}
@@ -152,7 +153,7 @@ func (ks *keys) plan() {
 // the key, because they are persisted in the same commit as the grant.
 func (o *outbox) rekey() (key ordering.RoomKey, err error) {
 	var devices []ordering.DeviceKey
-	for _, m := range o.core.Graph().Members() {
+	for _, m := range o.state.core.Graph().Members() {
 		devices = append(devices, m.Device)
 	}
 	key = roomkey.New()

@@ -6,11 +6,14 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -23,9 +26,17 @@ const runBudget = 240 << 10 // maximum bytes of entries per run
 
 // outbox holds the entries waiting to be written and the callbacks waiting for their commit.
 type outbox struct {
-	*shared
+	ID      ordering.RoomID
+	Host    *host.Host
+	People  *people.People
+	Metrics Metrics
+	Log     *slog.Logger
+	state   *shared
+	peers   peerSessions
+	View    func() *roomview.View
 	keys    *keys
 	lines   *lines
+
 	sayings []*Saying
 	waits   []func(error) // called with the result of the next commit
 	Timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
@@ -54,8 +65,13 @@ func Act(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate
 }
 
 // Person returns a pending entry with the payload p, signed with a person's key under the client id id.
-func (r *shared) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
-	stamp, plain := roomkey.Stamped(key, r.ID, r.Host.Device, id, p)
+func (r *Room) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
+	return r.outbox.Person(key, kind, id, p)
+}
+
+// Person implements [Room.Person]. Any goroutine may call it.
+func (o *outbox) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
+	stamp, plain := roomkey.Stamped(key, o.ID, o.Host.Device, id, p)
 	return &Saying{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
 }
 
@@ -81,7 +97,7 @@ func (o *outbox) Speak() {
 	if len(says) == 0 {
 		return
 	}
-	if o.meta.State != string(chat.Joined) || !o.isMember() {
+	if o.state.meta.State != string(chat.Joined) || !o.state.isMember() {
 		for _, s := range says {
 			s.Reply(ordering.Ref{}, false, o.closed())
 		}
@@ -112,23 +128,23 @@ func (o *outbox) Speak() {
 }
 
 // WhyClosed returns an error that explains why this device cannot post to the room.
-func (r *Room) WhyClosed(ctx context.Context) error { return r.do(ctx, r.outbox.closed) }
+func (r *Room) WhyClosed(ctx context.Context) error { return r.calls.do(ctx, r.outbox.closed) }
 
 // closed returns an error that explains why this device cannot post to the room.
 func (o *outbox) closed() error {
-	switch g := o.core.Graph(); {
+	switch g := o.state.core.Graph(); {
 	case o.View().Room.Waiting.Unlinked:
 		return ErrUnlinked
-	case o.isRemoved() && o.meta.State != string(chat.Joining):
+	case o.state.isRemoved() && o.state.meta.State != string(chat.Joining):
 		v := o.View()
-		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.removedBy()), o.meta.Name).
+		return chat.Errorf(chat.CodeForbidden, "%s removed you from %s.", v.TitleOf(o.state.removedBy()), o.state.meta.Name).
 			WithHint("Only an administrator can let you in again: ask %s for a new invite.", strings.Join(v.Admins(), " or "))
-	case o.meta.Reason == roomview.ReasonMerging || o.meta.Reason == roomview.ReasonMerged:
-		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", o.meta.Name).WithHint("Send again.")
-	case o.meta.State == roomview.StateLeft || g.MemberCount() > 0 && o.meta.State == string(chat.Joined):
-		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", o.meta.Name).WithHint("Ask an administrator for a new invite.")
+	case o.state.meta.Reason == roomview.ReasonMerging || o.state.meta.Reason == roomview.ReasonMerged:
+		return chat.Errorf(chat.CodeBusy, "Two conversations with %s have just become one.", o.state.meta.Name).WithHint("Send again.")
+	case o.state.meta.State == roomview.StateLeft || g.MemberCount() > 0 && o.state.meta.State == string(chat.Joined):
+		return chat.Errorf(chat.CodeForbidden, "This device is no longer a member of %s.", o.state.meta.Name).WithHint("Ask an administrator for a new invite.")
 	}
-	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", o.meta.Name).WithHint("Wait until its history is here, then try again.")
+	return chat.Errorf(chat.CodeBusy, "%s is still being joined.", o.state.meta.Name).WithHint("Wait until its history is here, then try again.")
 }
 
 // repeats holds the content hash for a client id, and the later entries of the same batch that duplicate it.
@@ -154,7 +170,7 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 		}
 		return true
 	}
-	row, found, err := o.Host.Store.Client(context.WithoutCancel(o.ctx), o.ID, s.Client.Key, s.Client.ID)
+	row, found, err := o.Host.Store.Client(context.WithoutCancel(o.state.ctx), o.ID, s.Client.Key, s.Client.ID)
 	switch {
 	case err != nil:
 		s.Reply(ordering.Ref{}, false, err)
@@ -181,7 +197,7 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 // sayRun writes as many of says as fit in one run, at least one, encrypting them with key. It returns the
 // rest.
 func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
-	seq := o.core.NextSeq()
+	seq := o.state.core.NextSeq()
 	var drafts []core.Draft
 	size, n := 0, 0
 	for ; n < len(says) && n < ordering.MaxRunEntries; n++ {
@@ -193,7 +209,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 		}
 		d := s.Draft
 		if s.Kind.Encrypted() {
-			id := ordering.EntryID{Origin: o.self, Seq: seq + uint64(n)}
+			id := ordering.EntryID{Origin: o.state.self, Seq: seq + uint64(n)}
 			d.Body = roomkey.Seal(key, s.Payload, ordering.BodyPlace(o.ID, 0, id, s.Kind))
 			if s.Then != nil {
 				says = slices.Insert(says, n+1, s.Then(id))
@@ -206,12 +222,12 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 		}
 	}
 	now := time.Now()
-	refs, err := o.core.Say(now, now, drafts...)
+	refs, err := o.state.core.Say(now, now, drafts...)
 	said := says[:n]
 	if err != nil {
 		err = fmt.Errorf("node: say: %w", err)
 		if errors.Is(err, core.ErrSetBack) {
-			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.meta.Name).WithHint("Send again in a moment.")
+			err = chat.Errorf(chat.CodeBusy, "This data directory is an older copy: %s is about to be fetched anew.", o.state.meta.Name).WithHint("Send again in a moment.")
 		}
 		for _, s := range said {
 			s.Reply(ordering.Ref{}, false, err)
@@ -253,10 +269,10 @@ func (r *Room) SayAndWait(ctx context.Context, says ...*Saying) error {
 		s.Reply = func(ordering.Ref, bool, error) {} // only the last entry's result is reported
 	}
 	says[len(says)-1].Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
-	if err := r.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
 		return err
 	}
-	failed, err := await(ctx, r.shared, answer)
+	failed, err := await(ctx, r.calls, answer)
 	return cmp.Or(err, failed)
 }
 

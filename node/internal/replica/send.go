@@ -30,7 +30,7 @@ func JoinedID(ctx context.Context) string {
 }
 
 // Knows reports whether the person with this key has written in the room from this device.
-func (r *shared) Knows(key ed25519.PrivateKey) bool {
+func (r *Room) Knows(key ed25519.PrivateKey) bool {
 	return r.View().Authors.Find(r.Host.Device, people.PersonKey(key)) >= 0
 }
 
@@ -63,12 +63,12 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 		}
 		says = append(says, m.Saying)
 	}
-	if err := r.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
 		return err
 	}
 	var pause <-chan struct{}
 	for range messages {
-		a, err := await(ctx, r.shared, answers)
+		a, err := await(ctx, r.calls, answers)
 		if err != nil {
 			return err
 		}

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"context"
+	"log/slog"
 	"maps"
 	"slices"
 	"time"
@@ -15,14 +16,19 @@ import (
 
 // separation detects when a network partition heals after both sides wrote messages.
 type separation struct {
-	*shared
+	ID    ordering.RoomID
+	Host  *host.Host
+	Log   *slog.Logger
+	state *shared
+	peers peerSessions
+
 	partition.Tracker
 }
 
 // save persists the tracker's state. A failure is only logged, because it loses no messages.
 func (s *separation) save() {
-	maps.DeleteFunc(s.Away, func(d ordering.DeviceKey, _ time.Time) bool { return !s.core.Graph().IsMember(d) })
-	if err := s.Host.Store.Put(context.WithoutCancel(s.ctx), host.SettingSeams+s.ID.String(), s.Encode()); err != nil {
+	maps.DeleteFunc(s.Away, func(d ordering.DeviceKey, _ time.Time) bool { return !s.state.core.Graph().IsMember(d) })
+	if err := s.Host.Store.Put(context.WithoutCancel(s.state.ctx), host.SettingSeams+s.ID.String(), s.Encode()); err != nil {
 		s.Log.Debug("could not keep who was away", "err", err)
 	}
 }
@@ -33,7 +39,7 @@ func (s *separation) settle(now time.Time) {
 	if due.IsZero() || now.Before(due) {
 		return
 	}
-	if s.core.Fetching() {
+	if s.state.core.Fetching() {
 		s.Open.Last = now
 		return
 	}
@@ -47,7 +53,7 @@ func (s *separation) tell() {
 	if done == nil {
 		return
 	}
-	writers, err := s.Host.Store.Writers(context.WithoutCancel(s.ctx), s.ID, done.From)
+	writers, err := s.Host.Store.Writers(context.WithoutCancel(s.state.ctx), s.ID, done.From)
 	if err != nil {
 		s.Log.Warn("could not tell of a merge", "err", err)
 		return
@@ -67,14 +73,14 @@ func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 	if len(entries) == 0 {
 		return
 	}
-	if s.meta.State != string(chat.Joined) {
+	if s.state.meta.State != string(chat.Joined) {
 		for _, e := range entries {
 			s.Has(e)
 		}
 		return
 	}
 	now := time.Now()
-	s.Learn(now, s.Host.Device, entries, s.core.Fetching() || now.Sub(pulled) < partition.MergeQuiet)
+	s.Learn(now, s.Host.Device, entries, s.state.core.Fetching() || now.Sub(pulled) < partition.MergeQuiet)
 }
 
 // part records all peers as unreachable from now on. It is called at shutdown.

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"time"
 
@@ -79,7 +80,7 @@ func (r *Room) goOnAnew() {
 	r.Siblings.MembersChanged()
 	r.Host.Go(r.joining.AskToJoin)
 	r.orphans.salvage()
-	r.tellState()
+	r.joining.tellState()
 }
 
 // awaitMember makes the core wait for a member if the data directory was copied and this room kept its old
@@ -117,7 +118,7 @@ func (r *Room) renew() {
 var errRenewed = errors.New("node: the room goes on under another instance")
 
 // genesis returns the room's genesis run, if it is stored locally.
-func (r *shared) genesis() (run ordering.Run, ok bool) {
+func (r *Room) genesis() (run ordering.Run, ok bool) {
 	for run, err := range r.Host.Store.Runs(r.ctx, r.ID, []ordering.Want{{Origin: r.core.Graph().Creator()}}, 1) {
 		return run, err == nil && len(run.Entries) == 1 && run.First().Kind == ordering.KindGenesis
 	}
@@ -147,18 +148,23 @@ func (r *Room) wayBack() string {
 
 // orphans recovers the entries that exist only in a copy of the room that was set aside after a rollback.
 type orphans struct {
-	*shared
+	ID        ordering.RoomID
+	Host      *host.Host
+	Log       *slog.Logger
+	state     *shared
+	calls     *callQueue
 	keys      *keys
 	pending   *pendingChanges
 	outbox    *outbox
 	transfers *transfers
-	busy      bool // recovery is running
+
+	busy bool // recovery is running
 }
 
 // salvage starts reposting the set-aside entries in the background, retrying with backoff. It does nothing
 // until the room is joined.
 func (l *orphans) salvage() {
-	if l.busy || l.meta.State != string(chat.Joined) {
+	if l.busy || l.state.meta.State != string(chat.Joined) {
 		return
 	}
 	l.busy = true
@@ -176,7 +182,7 @@ func (l *orphans) salvage() {
 			case <-ctx.Done():
 			}
 		}
-		l.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
+		l.calls.post(ctx, func() { l.busy = false }) //nolint:errcheck // stopping
 	})
 }
 
@@ -251,7 +257,7 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 		}
 		says = append(says, s)
 	}
-	said, err := ask(ctx, l.shared, func() int {
+	said, err := ask(ctx, l.calls, func() int {
 		says = slices.DeleteFunc(says, func(s *Saying) bool { return s.Client == nil && !l.owes(s) })
 		l.outbox.Say(says...)
 		if len(says) == 1 && says[0].Kind == ordering.KindRemove {
@@ -266,7 +272,7 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 	}
 	waits := 0
 	for range said {
-		failed, err := await(ctx, l.shared, answers)
+		failed, err := await(ctx, l.calls, answers)
 		switch err = cmp.Or(err, failed); {
 		case err == nil:
 			waits++
@@ -279,14 +285,14 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 
 // owes reports whether the room still lacks the effect of s, an old administrative entry without a client id.
 func (l *orphans) owes(s *Saying) bool {
-	g := l.core.Graph()
+	g := l.state.core.Graph()
 	switch s.Kind {
 	case ordering.KindInvite:
 		i, err := ordering.DecodeInvite(s.Body)
-		return err == nil && g.CheckInvite(i.Key, l.self.Device, ordering.DeviceKey{}, 0) == dag.UnknownInvite
+		return err == nil && g.CheckInvite(i.Key, l.state.self.Device, ordering.DeviceKey{}, 0) == dag.UnknownInvite
 	case ordering.KindRevoke:
 		v, err := ordering.DecodeRevoke(s.Body)
-		problem := g.CheckInvite(v.Key, l.self.Device, ordering.DeviceKey{}, 0)
+		problem := g.CheckInvite(v.Key, l.state.self.Device, ordering.DeviceKey{}, 0)
 		return err == nil && problem != dag.Revoked && problem != dag.UnknownInvite
 	case ordering.KindRemove:
 		v, err := ordering.DecodeRemove(s.Body)
@@ -307,25 +313,25 @@ func (l *orphans) owes(s *Saying) bool {
 func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 	v, err := l.transfers.verify(run)
 	if err != nil {
-		l.refused(err)
+		l.transfers.refused(err)
 		return nil
 	}
 	answer := make(chan error, 1)
-	err = l.post(ctx, func() {
+	err = l.calls.post(ctx, func() {
 		switch {
-		case l.broken:
+		case l.state.broken:
 			answer <- l.Host.DiskError()
-		case l.core.Graph().Holds(run.Last().ID()) || !founded(l.core.Graph(), run):
+		case l.state.core.Graph().Holds(run.Last().ID()) || !founded(l.state.core.Graph(), run):
 			answer <- nil
 		default:
-			l.refused(l.core.Receive(time.Now(), l.self.Device, v))
+			l.transfers.refused(l.state.core.Receive(time.Now(), l.state.self.Device, v))
 			l.outbox.waits = append(l.outbox.waits, func(err error) { answer <- err })
 		}
 	})
 	if err != nil {
 		return err
 	}
-	failed, err := await(ctx, l.shared, answer)
+	failed, err := await(ctx, l.calls, answer)
 	return cmp.Or(err, failed)
 }
 

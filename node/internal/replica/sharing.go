@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"log/slog"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	core "tertulia/ordering/room"
 	"tertulia/p2p/wire"
@@ -14,10 +17,15 @@ import (
 
 // sharing keeps the core's peers in sync with the node's connections.
 type sharing struct {
-	*shared
+	ID         ordering.RoomID
+	Host       *host.Host
+	state      *shared
+	peers      peerSessions
+	View       func() *roomview.View
 	strangers  *strangers
 	presence   *presence
 	separation *separation
+
 	reconciled uint64 // the version of the connections at the last reconcile
 }
 
@@ -38,7 +46,7 @@ func (sh *sharing) reconcile() {
 	left := false
 	for d := range sh.peers {
 		if p, ok := sharing[d]; !ok || p.Session != sh.peers[d] || !sh.mayShare(d) {
-			sh.core.Disconnect(now, d)
+			sh.state.core.Disconnect(now, d)
 			delete(sh.peers, d)
 			sh.presence.Forget(d)
 			sh.separation.Gone(now, d)
@@ -47,8 +55,8 @@ func (sh *sharing) reconcile() {
 	}
 	for d, p := range sharing {
 		if _, ok := sh.peers[d]; !ok && sh.mayShare(d) {
-			sh.core.Connect(now, d)
-			sh.core.Observe(now, d, p.Vital)
+			sh.state.core.Connect(now, d)
+			sh.state.core.Observe(now, d, p.Vital)
 			sh.peers[d] = p.Session
 			sh.separation.Came(now, d)
 			sh.presence.Plan(now)
@@ -65,14 +73,21 @@ func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
 	if sh.View().Bars(d) {
 		return false
 	}
-	return sh.core.Graph().Keeps(d) || sh.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.meta.State == string(chat.Joining) && sh.meta.Via == d
+	return sh.state.core.Graph().Keeps(d) || sh.state.core.HasSeat(d) || sh.strangers.HasVoucher(d) || sh.state.meta.State == string(chat.Joining) && sh.state.meta.Via == d
 }
 
 // transfers performs the core's sends, its fetches from peers and its reads from the local disk.
 type transfers struct {
-	*shared
-	keys   *keys
+	ID       ordering.RoomID
+	Host     *host.Host
+	Siblings siblings
+	Log      *slog.Logger
+	state    *shared
+	calls    *callQueue
+	keys     *keys
+
 	pulled time.Time // when a fetch last delivered a run
+	full   bool      // this node is a mailbox with no space left for the room
 }
 
 // verify verifies a received run and decrypts the entries whose keys are available. It runs outside the
@@ -98,31 +113,31 @@ func (t *transfers) read(v ordering.Verified) {
 
 // received queues a verified run that a peer pushed. The run is dropped if the inbox is full.
 func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
-	r.hint(func() {
+	r.calls.hint(func() {
 		if r.broken {
 			return
 		}
 		r.Log.Debug("received", "entry", v.Run().Last().ID().String())
-		if r.strangers.removes(v) && (r.full || !founded(r.core.Graph(), v.Run())) {
+		if r.strangers.removes(v) && (r.transfers.full || !founded(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
 				r.views.show()
 			}
 			return
 		}
-		if r.full {
+		if r.transfers.full {
 			return
 		}
 		err := r.core.Receive(time.Now(), from, v)
-		if r.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
+		if r.transfers.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
 			r.joining.showEarly(v)
 		}
 	})
 }
 
 // refused logs why a run was rejected, unless it was a duplicate.
-func (r *shared) refused(err error) {
+func (t *transfers) refused(err error) {
 	if ref, ok := errors.AsType[*ordering.Refusal](err); ok && ref.Reason != ordering.Duplicate {
-		r.Log.Debug("refused", "entry", ref.ID.String(), "reason", string(ref.Reason))
+		t.Log.Debug("refused", "entry", ref.ID.String(), "reason", string(ref.Reason))
 	}
 }
 
@@ -136,17 +151,17 @@ func (t *transfers) fetch(f core.Fetch) {
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
 		useless := 0 // belongs to the room's goroutine
 		checks := t.CheckRuns(cancel, func(v ordering.Verified) error {
-			return t.post(ctx, func() {
+			return t.calls.post(ctx, func() {
 				if t.full {
 					cancel()
-				} else if !t.broken {
+				} else if !t.state.broken {
 					t.pulled = time.Now()
-					err := t.core.Pulled(t.pulled, f.From, v)
+					err := t.state.core.Pulled(t.pulled, f.From, v)
 					t.refused(err)
 					if useless++; err == nil {
 						useless = 0
 					}
-					if useless >= maxUseless || !t.core.FetchesFrom(f.From) {
+					if useless >= maxUseless || !t.state.core.FetchesFrom(f.From) {
 						cancel()
 					}
 				}
@@ -158,7 +173,7 @@ func (t *transfers) fetch(f core.Fetch) {
 		if err != nil {
 			t.Log.Debug("fetch ended early", "peer", t.Siblings.NameOf(f.From), "err", err)
 		}
-		t.post(whole, func() { t.core.Fetched(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+		t.calls.post(whole, func() { t.state.core.Fetched(time.Now(), f.From, err) }) //nolint:errcheck // stopping
 	})
 }
 
@@ -223,20 +238,20 @@ func (t *transfers) fetchFinals(f core.FetchFinals) {
 	t.Host.Go(func(whole context.Context) {
 		ctx, cancel := context.WithTimeout(whole, fetchTimeout)
 		err := t.Host.Net.Finals(ctx, f.From, wire.FinalsRequest{Room: t.ID, After: f.After}, func(first uint64, part []ordering.Listed) error {
-			return t.post(ctx, func() {
-				if !t.broken {
-					t.core.FinalsPulled(time.Now(), f.From, first, part)
+			return t.calls.post(ctx, func() {
+				if !t.state.broken {
+					t.state.core.FinalsPulled(time.Now(), f.From, first, part)
 				}
 			})
 		})
 		cancel()
-		t.post(whole, func() { t.core.FinalsEnded(time.Now(), f.From, err) }) //nolint:errcheck // stopping
+		t.calls.post(whole, func() { t.state.core.FinalsEnded(time.Now(), f.From, err) }) //nolint:errcheck // stopping
 	})
 }
 
 // readBack reads runs from the local disk in the background and passes them to the core.
 func (t *transfers) readBack(wants []ordering.Want) {
-	asked := t.core
+	asked := t.state.core
 	t.Host.Go(func(ctx context.Context) {
 		var runs []ordering.Run
 		for run, err := range t.Host.Store.Runs(ctx, t.ID, wants, core.LoadBytes) {
@@ -246,9 +261,9 @@ func (t *transfers) readBack(wants []ordering.Want) {
 			}
 			runs = append(runs, run)
 		}
-		t.post(ctx, func() { //nolint:errcheck // stopping
-			if t.core == asked {
-				t.core.Loaded(time.Now(), runs)
+		t.calls.post(ctx, func() { //nolint:errcheck // stopping
+			if t.state.core == asked {
+				t.state.core.Loaded(time.Now(), runs)
 			}
 		})
 	})
@@ -285,19 +300,19 @@ func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
 	case *ordering.Push:
 		v, err := r.transfers.verify(m.Run)
 		if err != nil {
-			r.refused(err)
+			r.transfers.refused(err)
 			return
 		}
 		r.received(d, v)
 	case *ordering.Ephemeral:
 		r.presence.Heard(d, m)
 	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
-		r.hint(func() {
-			if _, records := m.(*ordering.Raft); r.broken || records && r.full && !r.core.HasSeat(r.Host.Device) {
+		r.calls.hint(func() {
+			if _, records := m.(*ordering.Raft); r.broken || records && r.transfers.full && !r.core.HasSeat(r.Host.Device) {
 				return
 			}
 			r.sharing.reconcileFor(d)
-			r.refused(r.core.Hear(time.Now(), d, m))
+			r.transfers.refused(r.core.Hear(time.Now(), d, m))
 		})
 	}
 }

@@ -2,9 +2,11 @@ package replica
 
 import (
 	"context"
+	"log/slog"
 	"maps"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/ordering"
 )
 
@@ -26,17 +28,22 @@ const (
 // strangers handles peers that disagree with this device about membership because one side lacks entries. It
 // exchanges the admission or removal entries that settle the question.
 type strangers struct {
-	*shared
+	ID    ordering.RoomID
+	Host  *host.Host
+	Log   *slog.Logger
+	state *shared
+
 	introduced map[ordering.DeviceKey]uint64  // session in which each peer was sent our introduction
 	expelled   map[ordering.DeviceKey]uint64  // session in which each removed peer was sent its removal
 	Vouched    map[ordering.DeviceKey]voucher // provisionally accepted devices, not yet members in the graph
+	unlinked   bool                           // a linked device wrote state.removal, with this device's consent
 }
 
 // introduce sends this device's Admit entries to the connected members that do not share the room with it,
 // once per connection.
 func (s *strangers) introduce() {
-	g := s.core.Graph()
-	if s.meta.State != string(chat.Joined) || !s.keepsRoom() {
+	g := s.state.core.Graph()
+	if s.state.meta.State != string(chat.Joined) || !s.state.keepsRoom() {
 		return
 	}
 	var to []ordering.DeviceKey
@@ -49,7 +56,7 @@ func (s *strangers) introduce() {
 	if len(to) == 0 {
 		return
 	}
-	for _, at := range g.Admissions(s.self.Device, maxIntroduction) {
+	for _, at := range g.Admissions(s.state.self.Device, maxIntroduction) {
 		s.showEntry(at, to...)
 	}
 }
@@ -57,7 +64,7 @@ func (s *strangers) introduce() {
 // Reintroduce resends this device's introduction to a mailbox. A mailbox that has just started storing the
 // room ignored any earlier introduction, and recognizes only the creator.
 func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) error {
-	return r.post(ctx, func() {
+	return r.calls.post(ctx, func() {
 		delete(r.strangers.introduced, mailbox)
 		r.strangers.introduce()
 	})
@@ -75,10 +82,10 @@ func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
 	}
 	v, err := r.transfers.verify(run)
 	if err != nil {
-		r.refused(err)
+		r.transfers.refused(err)
 		return true
 	}
-	return r.post(r.Host.Ctx, func() {
+	return r.calls.post(r.Host.Ctx, func() {
 		if r.strangers.vouch(device, voucher{v.Run().Origin().Device, v.Run().First().Ref()}) {
 			r.views.show()
 		}
@@ -93,7 +100,7 @@ type voucher struct {
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
 func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
-	if s.broken || s.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.tellsNews(device, v) {
+	if s.state.broken || s.state.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.tellsNews(device, v) {
 		return false
 	}
 	s.Vouched[device] = v
@@ -112,7 +119,7 @@ func (s *strangers) endVouching() {
 // tellsNews reports whether v is a credible admission of d that the graph does not have yet. Only an
 // administrator can readmit a removed device.
 func (s *strangers) tellsNews(d ordering.DeviceKey, v voucher) bool {
-	g := s.core.Graph()
+	g := s.state.core.Graph()
 	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {
 		return false
 	}

@@ -13,22 +13,22 @@ import (
 
 // ShowTitles republishes the view with recomputed display names.
 func (vs *views) ShowTitles() error {
-	vs.census = -1
+	vs.lines.census = -1
 	vs.show()
 	return nil
 }
 
 // PresentSelf queues a "joined" or "renamed" line for the node's own person, unless the room is up to date.
 func (o *outbox) PresentSelf() {
-	own, ok := o.resident()
-	if !ok || o.meta.State != string(chat.Joined) || !o.core.Graph().IsMember(o.Host.Device) {
+	own, ok := o.lines.resident()
+	if !ok || o.state.meta.State != string(chat.Joined) || !o.state.core.Graph().IsMember(o.Host.Device) {
 		return
 	}
 	known := o.lines.Authors[o.Host.Device]
 	if i := o.lines.Authors.Find(o.Host.Device, own.Person); i < 0 || known[i].Marks&storage.AuthorAtHome == 0 {
 		id := entrytext.ClientJoined
-		if _, there := o.lines.Authors.NameOf(o.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
-			id = entrytext.ClientLinked + o.self.Tag()
+		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
+			id = entrytext.ClientLinked + o.state.self.Tag()
 		}
 		o.Say(o.Person(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
@@ -46,7 +46,7 @@ func (o *outbox) renameID(p ordering.PersonKey) string {
 	for len(o.People.Linked.Book()) > 0 && o.renames < maxNumberedRenames {
 		o.renames++
 		id := entrytext.ClientRenamed + strconv.Itoa(o.renames)
-		if _, used, err := o.Host.Store.Client(o.ctx, o.ID, p, id); err == nil && !used {
+		if _, used, err := o.Host.Store.Client(o.state.ctx, o.ID, p, id); err == nil && !used {
 			return id
 		}
 	}
@@ -69,8 +69,8 @@ func (o *outbox) farewells() (says []*Saying) {
 // PresentAgain queues new "joined" lines for this device's earlier authors after the device left or was
 // removed and has been readmitted. The lines are written once per admission, ahead of any other entry.
 func (o *outbox) PresentAgain() {
-	admitted := o.core.Graph().Admissions(o.Host.Device, 1)
-	if len(admitted) == 0 || !o.core.Graph().EverWent(o.Host.Device) { // the device may only have refetched the room
+	admitted := o.state.core.Graph().Admissions(o.Host.Device, 1)
+	if len(admitted) == 0 || !o.state.core.Graph().EverWent(o.Host.Device) { // the device may only have refetched the room
 		return
 	}
 	for _, a := range o.lines.Authors[o.Host.Device] {

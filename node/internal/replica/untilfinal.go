@@ -29,7 +29,7 @@ func (r *Room) awaitFinal(ctx context.Context, s *Saying, sent *chat.Sent) {
 			look.Reset(FinalLook)
 		case <-ctx.Done():
 			return
-		case <-r.done:
+		case <-r.calls.done:
 			return
 		}
 	}

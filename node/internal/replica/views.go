@@ -6,10 +6,12 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/roomview"
@@ -25,37 +27,47 @@ const maxReceived = 64
 
 // views builds and publishes the room's snapshots for other goroutines.
 type views struct {
-	*shared
-	lines         *lines
-	strangers     *strangers
-	presence      *presence
-	separation    *separation
-	requests      *requests
-	shownHeld     uint64               // HeldVersion in the last snapshot
-	shownReceipts uint64               // receipts version in the last snapshot
-	shownLinks    uint64               // connections version in the last snapshot
-	shownPeers    []ordering.DeviceKey // connected peers in the last snapshot
+	ID         ordering.RoomID
+	Host       *host.Host
+	People     *people.People
+	Siblings   siblings
+	Directs    pairs
+	state      *shared
+	settings   *chat.RoomSettings
+	view       *atomic.Pointer[roomview.View]
+	lines      *lines
+	strangers  *strangers
+	presence   *presence
+	separation *separation
+	requests   *requests
+
+	shownHeld     uint64                                // HeldVersion in the last snapshot
+	shownReceipts uint64                                // receipts version in the last snapshot
+	shownLinks    uint64                                // connections version in the last snapshot
+	shownPeers    []ordering.DeviceKey                  // connected peers in the last snapshot
+	approval      chat.Waiting                          // who can approve the join, from the latest reply
+	fullAt        map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
 }
 
 // show publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
 // the unchanged parts of the previous snapshot.
 func (vs *views) show() {
-	g, old := vs.core.Graph(), vs.View()
-	if vs.census != g.MembersVersion() {
+	g, old := vs.state.core.Graph(), vs.view.Load()
+	if vs.lines.census != g.MembersVersion() {
 		vs.strangers.endVouching()
 	}
 	v := &roomview.View{
-		Meta: vs.meta, Approval: vs.approval, Entries: g.Have().Count(), Parked: g.Parked(), Refused: maps.Clone(g.Refused()),
-		Self: vs.isMember(), Kept: vs.Host.Mailbox, Origin: vs.self, Order: vs.core.Order(), Readers: vs.presence.durable,
+		Meta: vs.state.meta, Approval: vs.approval, Entries: g.Have().Count(), Parked: g.Parked(), Refused: maps.Clone(g.Refused()),
+		Self: vs.state.isMember(), Kept: vs.Host.Mailbox, Origin: vs.state.self, Order: vs.state.core.Order(), Readers: vs.presence.durable,
 	}
 	if v.Entries == 0 {
 		_, v.Unknown = vs.People.Linked.Book()[people.ChoiceOf(people.ChoiceRoom, vs.ID)]
 	}
-	v.Remover = vs.removedBy()
+	v.Remover = vs.state.removedBy()
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
-	v.Consented = vs.unlinked && !g.HoldsRef(vs.removal)
+	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
-	sameMembers := old != nil && vs.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
+	sameMembers := old != nil && vs.lines.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
@@ -85,7 +97,7 @@ func (vs *views) show() {
 
 // showConnections fills in which members are connected or online.
 func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
-	version, peers := vs.Host.Connections.Version.Load(), vs.core.Connected()
+	version, peers := vs.Host.Connections.Version.Load(), vs.state.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
 		v.Connected, v.Online, v.Heard, v.Seen = old.Connected, old.Online, old.Heard, old.Seen
 		return
@@ -130,14 +142,14 @@ func (vs *views) guests(o *core.Order) map[ordering.DeviceKey]bool {
 
 // showMembers fills in who belongs to the room.
 func (vs *views) showMembers(v *roomview.View) {
-	g := vs.core.Graph()
-	vs.census = g.MembersVersion()
+	g := vs.state.core.Graph()
+	vs.lines.census = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
 	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
-	v.NameOwners = v.WhoHasNames(vs.ctx, vs.People)
+	v.NameOwners = v.WhoHasNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
-	v.Titles = v.MakeTitles(vs.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
+	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
 	v.NameMailboxes()
 	v.Member = make(map[ordering.DeviceKey]bool)
@@ -155,14 +167,14 @@ func (vs *views) showMembers(v *roomview.View) {
 // showPeople fills in delivery status and read receipts, recomputing them only if they changed.
 func (vs *views) showPeople(v, old *roomview.View) {
 	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
-	if version := vs.core.HeldVersion() + uint64(vs.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
+	if version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
 		v.Held = old.Held
 	} else if vs.shownHeld = version; v.HasAudience() {
-		vs.core.SetLinked(v.LinkedDevices())
-		v.Held = vs.core.HeldByGroup(v.FirstOf) // the author's own devices do not count as recipients
+		vs.state.core.SetLinked(v.LinkedDevices())
+		v.Held = vs.state.core.HeldByGroup(v.FirstOf) // the author's own devices do not count as recipients
 	} else {
-		vs.core.SetLinked(nil)
-		v.Held = vs.core.Held()
+		vs.state.core.SetLinked(nil)
+		v.Held = vs.state.core.Held()
 	}
 	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // rebuild at most once per batch of persisted receipts
 		v.Read = old.Read
@@ -181,7 +193,7 @@ func (vs *views) showRoom(v *roomview.View) {
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
 		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
 		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
-		Settings: vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
+		Settings: *vs.settings, Merges: vs.separation.Merges, Rules: v.Rules,
 		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),
 	}
 	if v.Self {
@@ -215,7 +227,7 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 			return chat.BeforeAll
 		}
 		for seq := first; seq <= last && seq > 0; seq++ {
-			row, err := vs.Host.Store.Find(vs.ctx, vs.ID, ordering.OriginTag(h.Origin), seq)
+			row, err := vs.Host.Store.Find(vs.state.ctx, vs.ID, ordering.OriginTag(h.Origin), seq)
 			if errors.Is(err, storage.ErrNotFound) {
 				continue // the entry has no history line
 			}
