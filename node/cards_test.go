@@ -181,42 +181,6 @@ func TestADecisionCountsThoseOnItsListAlone(t *testing.T) {
 	}
 }
 
-func TestARepeatedCardOrMoveIsOne(t *testing.T) {
-	t.Parallel()
-	ana := start(t, loopback(t, "n1"))
-	ana.create(lobby)
-	spec := lunch()
-	twice := func(d chat.Draft, between func()) string {
-		first := must(ana.Send(t.Context(), d))(t)
-		between()
-		if again := must(ana.Send(t.Context(), d))(t); again.ID != first.ID || !again.Duplicate || again.Index == 0 {
-			t.Errorf("first %+v, then %+v", first, again)
-		}
-		return first.ID
-	}
-	id := twice(chat.Draft{Room: lobby, Card: &spec, ClientID: "poll", UntilFinal: true}, func() {})
-	vote := chat.Draft{Room: lobby, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{2}}, ClientID: "vote", UntilFinal: true}
-	twice(vote, func() { must(0, ana.move(id, chat.Move{Do: chat.DoClose}))(t) })
-	vote.Move.Choices = []int{1}
-	_, err := ana.Send(t.Context(), vote)
-	wantCode(t, err, chat.CodeConflict)
-	ana.untilResult(id, 0, 1)
-}
-
-func TestACardComesWithItsWords(t *testing.T) {
-	t.Parallel()
-	ana := start(t, loopback(t, "n1"))
-	ana.create(lobby)
-	words := must(ana.Node.history.Row(t.Context(), ana.inner(), ana.openCard(lunch())))(t)
-	for run, err := range ana.store.Runs(t.Context(), ana.inner().ID, []ordering.Want{{Origin: words.ID.Origin, After: words.ID.Seq - 1}}, 1) {
-		if last := must(run, err)(t).Last(); last.Kind != ordering.LineMove || last.Seq != words.ID.Seq+1 {
-			t.Errorf("the run of the words ends with entry %d of kind %d; the words are entry %d", last.Seq, last.Kind, words.ID.Seq)
-		}
-		return
-	}
-	t.Error("the words are in no run")
-}
-
 func TestADeletedCardIsGoneWithItsMoves(t *testing.T) {
 	t.Parallel()
 	ana := start(t, loopback(t, "n1"))

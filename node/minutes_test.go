@@ -146,23 +146,6 @@ func BenchmarkMinutes(b *testing.B) {
 	}
 }
 
-func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {
-	t.Parallel()
-	ana, _, _ := meeting(t)
-	one, two := ana.says(chat.Draft{Text: "one"}), ana.says(chat.Draft{Text: "two"})
-	for code, spec := range map[chat.Code]chat.CardSpec{chat.CodeInvalid: {First: two, Last: one}, chat.CodeNotFound: {First: "nothing"}} {
-		spec.Type, spec.Title = chat.CardMinutes, "Assembly"
-		_, err := ana.Send(t.Context(), chat.Draft{Room: lobby, Card: &spec})
-		wantCode(t, err, code)
-	}
-	wantCode(t, ana.move(ana.openCard(lunch()), chat.Move{Do: chat.DoSign}), chat.CodeInvalid)
-	today := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Today"})
-	wantCode(t, ana.Minutes(t.Context(), lobby, today, "pdf", new(bytes.Buffer)), chat.CodeInvalid)
-	if m := must(minutes.Verify(ana.minutesAs(today, chat.MinutesPage)))(t); !strings.Contains(m.Text(), "Ana: one") || !strings.Contains(m.Text(), "Ana: two") {
-		t.Errorf("today's minutes say:\n%s", m.Text())
-	}
-}
-
 func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
 	t.Parallel()
 	ana, bob, _ := meeting(t)
@@ -190,22 +173,6 @@ func TestAnExportWithCardsIsSoundAndImported(t *testing.T) {
 	cards := must(eva.Cards(t.Context(), chat.CardQuery{Room: archive.ID, IDs: []string{poll, slip, id}}))(t)
 	if len(cards) != 2 || !slices.Equal(countsOf(cards[0]), []int{0, 1}) || len(cards[1].Items) != 1 {
 		t.Errorf("the archive has the cards %+v", cards)
-	}
-}
-
-func TestMinutesDoNotGiveAwayWhatAnOpenPollHides(t *testing.T) {
-	t.Parallel()
-	ana := party(t, "n1")[0]
-	for _, hide := range []func(*chat.CardSpec){func(s *chat.CardSpec) { s.Answer = []int{1} }, func(s *chat.CardSpec) { s.HideCounts = true }} {
-		spec := lunch()
-		hide(&spec)
-		id := ana.openCard(spec)
-		ana.says(chat.Draft{Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{1}}})
-		minutes := chat.Draft{Room: lobby, Card: &chat.CardSpec{Type: chat.CardMinutes, Title: "A look at the votes", First: id}}
-		_, err := ana.Send(t.Context(), minutes)
-		wantCode(t, err, chat.CodeInvalid)
-		ana.says(chat.Draft{Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
-		must(ana.Send(t.Context(), minutes))(t)
 	}
 }
 

@@ -1,15 +1,11 @@
 package node
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/base32"
 	"io"
 	"net"
-	"os"
-	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -135,29 +131,5 @@ func TestALocalAddressLetsOneBrowserInForEachCall(t *testing.T) {
 	a = a.again()
 	if in := a.visit(local(1, "")); in.Name != "Ana" {
 		t.Errorf("the person is %q", in.Name)
-	}
-}
-
-func TestOnlyPackagesOfTheProgramAreOffered(t *testing.T) {
-	a, folder := start(t, loopback(t, "n1")), t.TempDir()
-	offered := []string{"Tertulia-0.3.0-windows-amd64-setup.exe", "tertulia-0.3.0-linux-amd64.tar.gz", "tertulia_0.3.0_amd64.deb"}
-	for _, name := range append([]string{"taxes.exe", "tertulia-export.zip", "tertulia.key"}, offered...) {
-		noError(t, os.WriteFile(filepath.Join(folder, name), []byte("x"), 0o600))
-	}
-	noError(t, os.Mkdir(filepath.Join(folder, "tertulia.dmg"), 0o700))
-	_ = os.Symlink("taxes.exe", filepath.Join(folder, "tertulia.exe")) // where the system has links
-	if names := must(a.OfferInstallers(t.Context(), folder))(t); !slices.Equal(names, offered) {
-		t.Errorf("it offers %q", names)
-	}
-	wantCode(t, second(a.OfferInstallers(t.Context(), t.TempDir())), chat.CodeNotFound)
-	wantCode(t, second(a.OfferInstallers(t.Context(), filepath.Join(folder, "none"))), chat.CodeInvalid)
-	wantCode(t, second(a.OfferInstallers(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Owner: true}}), "")), chat.CodeForbidden)
-	a.stop()
-	a = a.again()
-	if got := a.Installers(); len(got) != 3 || got[2] != (chat.Installer{Name: offered[2], Path: filepath.Join(folder, offered[2]), Size: 1}) {
-		t.Errorf("after a start it offers %+v", got)
-	}
-	if must(a.OfferInstallers(t.Context(), ""))(t); len(a.Installers()) > 0 {
-		t.Error("the offer does not end")
 	}
 }

@@ -115,3 +115,14 @@ func Must[T any](v T, err error) func(testing.TB) T {
 		return v
 	}
 }
+
+// ErrorOf returns the error of a call that has two results.
+func ErrorOf[T any](_ T, err error) error { return err }
+
+// WantCode marks the test as failed unless err has the given code.
+func WantCode(t testing.TB, err error, code chat.Code) {
+	t.Helper()
+	if chat.CodeOf(err) != code {
+		t.Errorf("error %v of code %q, want code %q", err, chat.CodeOf(err), code)
+	}
+}
