@@ -81,12 +81,7 @@ func (r *Room) LinesChanged(ctx context.Context) error {
 }
 
 // Reconcile signals the room to refresh the set of peers that share it. It never blocks.
-func (r *Room) Reconcile() {
-	select {
-	case r.again <- struct{}{}:
-	default:
-	}
-}
+func (r *Room) Reconcile() { r.again.Wake() }
 
 // Observe passes a peer's health from the failure detector to the room. It never blocks.
 func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -162,7 +163,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 		case <-time.After(pause):
 		case <-news:
 		}
-		pause = min(2*pause, joinSlowest)
+		pause = backoff.Double(pause, joinSlowest)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
@@ -296,7 +297,7 @@ func (ls *lines) AskKeys(now time.Time) {
 	for id, w := range ls.Wanted {
 		if !now.Before(w.At) && len(ids) < wire.MaxRoomKeys {
 			ids = append(ids, id)
-			w.At, w.Pause = now.Add(w.Pause), min(2*w.Pause, keysRarely)
+			w.At, w.Pause = now.Add(w.Pause), backoff.Double(w.Pause, keysRarely)
 		}
 	}
 	peers := slices.DeleteFunc(ls.state.core.Connected(), ls.state.core.Graph().IsMailbox)

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/fetchlimit"
 	"tertulia/node/internal/partition"
 	"tertulia/node/internal/receipts"
@@ -73,7 +74,7 @@ type Room struct {
 	delivered  delivered          // delivery status as of the last shutdown (delivered.go)
 
 	started atomic.Bool
-	again   chan struct{} // signals Reconcile; buffer of one
+	again   wake.Signal // signals Reconcile
 	turns   []chat.Turn
 	probeAt time.Time // when to try the disk again
 	stop    func()    // stops Run; call only on the room's goroutine
@@ -104,7 +105,7 @@ func New(e *Env, meta storage.Room) *Room {
 		shared: &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
 		calls:  &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
 		peers:  make(peerSessions),
-		again:  make(chan struct{}, 1),
+		again:  wake.New(),
 		served: &fetchlimit.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
 	r.Deletes.Store(1)

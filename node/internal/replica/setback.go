@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/backoff"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/invite"
@@ -169,7 +170,7 @@ func (l *orphans) salvage() {
 	}
 	l.busy = true
 	l.Host.Go(func(ctx context.Context) {
-		for pause := salvageAgain; ; pause = min(2*pause, salvageSlowest) {
+		for pause := salvageAgain; ; pause = backoff.Double(pause, salvageSlowest) {
 			done, err := l.sayAll(ctx)
 			if done || ctx.Err() != nil {
 				break
