@@ -2,11 +2,10 @@
 
 package main
 
-// The desktop build must also start with --headless where no GL library
-// exists. Of libGL the toolkit needs one symbol at link time, the one that
-// finds all others; it is defined here and opens the library when it is first
-// asked. --as-needed then leaves libGL out of what the loader demands. X11 is
-// opened at run time by the toolkit itself.
+// The desktop build must also start with --headless on machines without a GL library. The GUI toolkit links
+// against a single symbol of libGL, glXGetProcAddress, which looks up all the others. This file defines that
+// symbol and loads the library on the first call, so --as-needed can drop libGL from the binary's
+// dependencies. The toolkit already loads X11 at run time.
 
 /*
 #cgo LDFLAGS: -Wl,--as-needed -ldl

@@ -30,24 +30,23 @@ import (
 	"tertulia/ui"
 )
 
-// The window is built where it can be: always with a C compiler, and on Linux only
-// with -tags x11, because without it the toolkit wants Wayland's libraries too. The
-// tag ci has the toolkit draw in memory, which needs neither. `fyne package` always
-// means the window: it sets the tag migrated_fynedo, because FyneApp.toml has fyneDo.
+// The GUI requires a C compiler. On Linux it also requires -tags x11, because the toolkit (Fyne) otherwise
+// needs the Wayland libraries too. With the ci tag the toolkit draws in memory and needs neither. `fyne
+// package` always builds the GUI: it sets the migrated_fynedo tag, because FyneApp.toml enables fyneDo.
 
 const (
 	appName      = "Tertulia"
 	settingsFile = "settings.toml"
 )
 
-// windowGarbage is how far the heap grows between collections, in percent. Most of a window's heap is fonts and
-// pictures, which stay and cost the collector little.
+// windowGarbage is the default GOGC percentage of the GUI. It can be low because most of the heap is
+// long-lived fonts and pictures, which are cheap for the collector.
 const windowGarbage = 40
 
-// addWindow gives the program its windows.
+// addWindow registers the GUI's entry points in b.
 func addWindow(b *cli.Build) {
 	b.OpenWindow, b.AskPassphrase, b.ShowError = openWindow, askPassphrase, showError
-	if runtime.GOOS == "linux" { // the toolkit asks only the portal, and is dark on a desktop that has none
+	if runtime.GOOS == "linux" { // the toolkit checks only the XDG portal, and defaults to dark without it
 		ui.WatchDesktop = func(tell func(dark bool)) { desktop.WatchDark(context.Background(), tell) }
 	}
 }
@@ -62,7 +61,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	defer settings.Close()
 	elsewhere, lost := w.Elsewhere(ctx)
 	first, trouble := sourceOf(w, elsewhere)
-	last := first // the source that is in the window
+	last := first // the source that the window currently shows
 	defer func() { last.Close() }()
 	a := newApp()
 	var win *ui.Window
@@ -105,7 +104,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 			if err != nil {
 				return ui.Source{}, err
 			}
-			last, _ = sourceOf(w, c) // the log tells of trouble
+			last, _ = sourceOf(w, c) // the error has already been logged
 			return last, nil
 		},
 		Links:   w.Links,
@@ -119,7 +118,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	if runtime.GOOS != "darwin" {
 		config.Paste = clipboard.Paste
 	}
-	if runtime.GOOS != "windows" && runtime.GOOS != "darwin" { // these need X11 and the session bus
+	if runtime.GOOS != "windows" && runtime.GOOS != "darwin" { // both features need X11 or the session bus
 		config.CopyPicture, config.ChooseFiles = clipboard.CopyPicture, desktop.ChooseFiles
 	}
 	win, err := ui.New(a, config)
@@ -136,8 +135,8 @@ func openWindow(ctx context.Context, w cli.Window) error {
 	return err
 }
 
-// sourceOf returns what the window shows of the nodes that c uses or, if c is nil, of its
-// own. The error is not nil if the window cannot go on where it was left.
+// sourceOf returns the window's data source: the remote nodes that c is attached to, or the local node if c
+// is nil. An error means that the saved window state could not be restored; the source is still usable.
 func sourceOf(w cli.Window, c *client.Client) (ui.Source, error) {
 	name := "window.toml"
 	if c != nil {
@@ -155,32 +154,33 @@ func sourceOf(w cli.Window, c *client.Client) (ui.Source, error) {
 	return s, state.Trouble
 }
 
-// askPassphrase asks for the passphrase to the data in dir until open takes it, and
-// returns it, "" if the person gave up. Like openWindow it runs the toolkit, which a
-// process can do once.
+// askPassphrase prompts for the passphrase of the data directory dir until open accepts it. It returns the
+// passphrase, or "" if the user cancels. Like openWindow it runs the toolkit, which a process can do only
+// once.
 func askPassphrase(dir string, open func(string) error) (string, error) {
 	return ui.AskPassphrase(newApp(), settingsIn(dir), open)
 }
 
-// showError says in a window why the program does not start on dir.
+// showError opens a window that explains why the program cannot start with the data directory dir.
 func showError(dir string, err error) error {
 	return ui.ShowError(newApp(), settingsIn(dir), err)
 }
 
-// settingsIn returns what can be read of them; the window that opens later tells of the rest.
+// settingsIn loads the settings in dir, with defaults for any that cannot be read. It leaves reporting errors
+// to the main window.
 func settingsIn(dir string) ui.Settings {
 	settings, _ := desktop.Load(filepath.Join(dir, settingsFile), nil, ui.DefaultSettings(), (*ui.Settings).Mend)
 	return settings
 }
 
-// run runs the toolkit, and beside it all that reaches the window from outside.
+// run runs the toolkit's event loop, along with the goroutines that deliver outside events to the window.
 func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk shell.Shell) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	var (
 		group  sync.WaitGroup
 		runErr error
-		quit   sync.Once // a second Quit of the toolkit panics
+		quit   sync.Once // the toolkit panics if Quit is called twice
 	)
 	a.Lifecycle().SetOnStarted(func() {
 		shell.TakeSignals(cancel)
@@ -217,11 +217,11 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk she
 	return runErr
 }
 
-// endWait is how long the toolkit may take to end after its window was closed.
+// endWait is how long the toolkit may take to shut down after the window is closed.
 const endWait = 5 * time.Second
 
-// endAnyway ends the program if the toolkit has not. On a busy computer, that sometimes waits for itself. What
-// people wrote is on the disk.
+// endAnyway exits the process if the toolkit has not shut down. The toolkit sometimes deadlocks on a busy
+// machine. Exiting is safe because messages are already persisted.
 func endAnyway(ended <-chan struct{}) {
 	select {
 	case <-ended:
@@ -231,7 +231,7 @@ func endAnyway(ended <-chan struct{}) {
 	}
 }
 
-// wordsOf returns what can be read in a window, nil when ctx ends first.
+// wordsOf returns the text that is visible in win, or nil if ctx is cancelled first.
 func wordsOf(ctx context.Context, win *ui.Window) []ui.Word {
 	words := make(chan []ui.Word, 1)
 	fyne.Do(func() { words <- win.Words() })
@@ -243,11 +243,12 @@ func wordsOf(ctx context.Context, win *ui.Window) []ui.Word {
 	}
 }
 
-// newApp begins the toolkit, which expects the user to have a cache directory.
+// newApp initializes the toolkit. It also creates the user's cache directory, which the toolkit expects to
+// exist.
 func newApp() fyne.App {
-	if runtime.GOOS == "linux" && os.Getenv("FYNE_SCALE") == "" { // the toolkit guesses by the size of the monitor
+	if runtime.GOOS == "linux" && os.Getenv("FYNE_SCALE") == "" { // otherwise the toolkit guesses from the monitor size
 		if scale := desktop.Scale(); scale > 1 {
-			_ = os.Setenv("FYNE_SCALE", strconv.FormatFloat(scale, 'f', 2, 64)) // it fails only for a bad name
+			_ = os.Setenv("FYNE_SCALE", strconv.FormatFloat(scale, 'f', 2, 64)) // fails only for an invalid name
 			_ = os.Setenv("FYNE_DISABLE_DPI_DETECTION", "1")
 		}
 	}
@@ -256,7 +257,8 @@ func newApp() fyne.App {
 	}
 	app.SetMetadata(fyne.AppMetadata{ID: desktop.AppID, Name: appName}) // the tray shows the name
 	a := app.NewWithID(desktop.AppID)
-	// At its end the toolkit saves preferences, which we do not use, through a queue that it closes at the same time. That can panic.
+	// On shutdown the toolkit saves its preferences through a queue that it is closing concurrently, which
+	// can panic. We do not use those preferences, so remove the hook.
 	a.Lifecycle().(interface{ SetOnStoppedHookExecuted(func()) }).SetOnStoppedHookExecuted(nil)
 	return a
 }

@@ -11,7 +11,7 @@ import (
 	"tertulia/desktop"
 )
 
-// appFile is the one place that has the number of the version.
+// appFile is the application metadata, and the single source of the version number.
 //
 //go:embed FyneApp.toml
 var appFile string
@@ -28,7 +28,7 @@ func main() {
 func version() string {
 	var app struct{ Details struct{ Version string } }
 	if _, err := toml.Decode(appFile, &app); err != nil {
-		panic(err) // the file is ours
+		panic(err) // the file is embedded, so this is a bug
 	}
 	return app.Details.Version
 }

@@ -4,5 +4,5 @@ package main
 
 import "tertulia/cli"
 
-// addWindow adds none: this build has no window.
+// addWindow does nothing, because this build has no GUI.
 func addWindow(*cli.Build) {}

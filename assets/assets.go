@@ -8,17 +8,17 @@ import _ "embed"
 //go:embed icon.svg
 var IconSVG []byte
 
-// MutedSVG marks a room that is muted, in one colour.
+// MutedSVG is the monochrome icon for a muted room.
 //
 //go:embed muted.svg
 var MutedSVG []byte
 
-// VerifiedSVG marks a person whose code was compared, in one colour.
+// VerifiedSVG is the monochrome icon for a person whose identity was verified by comparing codes.
 //
 //go:embed verified.svg
 var VerifiedSVG []byte
 
-// Fonts, which fonts/make.py makes and describes.
+// Embedded fonts, generated and documented by fonts/make.py.
 var (
 	//go:embed fonts/text.ttf
 	TextFont []byte

@@ -14,14 +14,14 @@ import (
 	"go.uber.org/zap"
 )
 
-// etcd writes each message under a key of its own. It syncs every write.
+// etcd is an etcd cluster that stores each message under a separate key. Every write is synced to disk.
 type etcd struct {
 	nodes
 	clients [size]*clientv3.Client
 	count   atomic.Int64
 }
 
-// serveEtcd starts one node in this process, with the settings that etcd has by itself.
+// serveEtcd starts one etcd node in this process, with default settings.
 func serveEtcd(number int, dir string, clients, peers []int) error {
 	cfg := embed.NewConfig()
 	cfg.Name, cfg.Dir, cfg.LogLevel = "n"+strconv.Itoa(number), dir, "fatal"

@@ -10,12 +10,12 @@ import (
 	"time"
 )
 
-// machine is where the programs were measured.
+// machine describes the computer that ran the benchmark.
 type machine struct {
 	Processor string  `json:"processor"`
 	Cores     int     `json:"cores"`
 	Kernel    string  `json:"kernel"`
-	Sync      float64 `json:"sync_ms"` // until 256 bytes at the end of a file are on the disk
+	Sync      float64 `json:"sync_ms"` // time to append 256 bytes to a file and sync it
 }
 
 func (m machine) String() string {
@@ -30,7 +30,7 @@ func thisMachine(dir string) (machine, error) {
 		return m, err
 	}
 	for line := range strings.Lines(string(info)) {
-		if name, value, _ := strings.Cut(line, ":"); strings.TrimSpace(name) == "model name" { // not every architecture has it
+		if name, value, _ := strings.Cut(line, ":"); strings.TrimSpace(name) == "model name" { // missing on some architectures
 			m.Processor = strings.TrimSpace(value)
 			break
 		}
@@ -44,7 +44,7 @@ func thisMachine(dir string) (machine, error) {
 	return m, err
 }
 
-// syncTime returns the median of many syncs, in milliseconds.
+// syncTime returns the median time to append to a file in dir and sync it, in milliseconds.
 func syncTime(dir string) (float64, error) {
 	f, err := os.Create(filepath.Join(dir, "sync"))
 	if err != nil {

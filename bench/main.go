@@ -1,10 +1,10 @@
-// Compare measures Tertulia beside etcd and NATS JetStream, all in the same way, and writes
-// a table and a picture:
+// Compare runs the same benchmark against Tertulia, etcd and NATS JetStream, and writes a table and a chart:
 //
 //	compare [-program FILE] [-rounds N] [-out DIR] [PROGRAM...]
 //
-// The programs are leader and lamport (the two orders of Tertulia), etcd and nats. Without
-// a name it measures all. Those that it does not measure keep their results of before.
+// The programs are leader and lamport (Tertulia's two ordering modes), readers (leader with three clients
+// attached), etcd and nats. By default all are measured. Programs that are left out keep their previous
+// results.
 package main
 
 import (
@@ -20,7 +20,7 @@ import (
 	"syscall"
 )
 
-// program is one that is compared.
+// program is one of the systems being benchmarked.
 type program struct {
 	key, name string
 	start     func(ctx context.Context, dir string) (cluster, error)
@@ -28,16 +28,16 @@ type program struct {
 
 // cluster is three running nodes of a program.
 type cluster interface {
-	// write hands a new message to a node, counted from 0. It returns when the program
-	// promises there that the message is kept and has its place.
+	// write submits a new message to the node with the given zero-based index. It returns when that node
+	// confirms that the message is durable and ordered.
 	write(ctx context.Context, node int) error
-	// leader waits until all nodes take part, and returns the one that leads.
+	// leader waits until all nodes have joined, and returns the index of the leader.
 	leader(ctx context.Context) (int, error)
-	// kill ends a node as kill -9 does.
+	// kill terminates a node with SIGKILL.
 	kill(node int)
-	// explain returns err, or the reason for it if a node has ended by itself.
+	// explain returns an error about a node that exited unexpectedly, or err if no node did.
 	explain(err error) error
-	// end ends all nodes and the connections to them.
+	// end stops all nodes and closes the connections to them.
 	end()
 }
 
@@ -109,14 +109,14 @@ func run(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	for i := range *rounds { // in turns: a machine is faster at some times than at others
+	for i := range *rounds { // interleave the programs, since machine speed varies over time
 		for _, p := range chosen {
 			r, err := measure(ctx, p, *out)
 			if err != nil {
 				return fmt.Errorf("%s: %w", p.key, err)
 			}
 			if i == 0 {
-				results.Rounds[p.key] = nil // those of before
+				results.Rounds[p.key] = nil // discard the results of earlier runs
 			}
 			fmt.Fprintf(os.Stderr, "%-8s %d of %d: %s\n", p.key, i+1, *rounds, r)
 			results.Rounds[p.key] = append(results.Rounds[p.key], r)
@@ -129,7 +129,7 @@ func run(ctx context.Context, args []string) error {
 	return results.write(*out, all)
 }
 
-// choose returns the programs with these keys, or all.
+// choose returns the programs with the given keys, or all programs if keys is empty.
 func choose(all []program, keys []string) (chosen []program, err error) {
 	if len(keys) == 0 {
 		return all, nil

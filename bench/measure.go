@@ -12,35 +12,35 @@ import (
 	"time"
 )
 
-// What a round does. Every author writes the next message when the last one is kept.
+// Parameters of a benchmark round. Each author waits for a message to be confirmed before writing the next.
 const (
 	fewAuthors  = 64
 	manyAuthors = 256
-	warmUp      = 2 * time.Second // with few authors, before anything is measured
-	alone       = 500             // messages of one author
-	crowded     = 4 * time.Second // for few authors, and again for many
-	rest        = 2 * time.Second // before the leader is killed
+	warmUp      = 2 * time.Second // unmeasured load with fewAuthors
+	alone       = 500             // messages in the single-author latency test
+	crowded     = 4 * time.Second // duration of each of the two throughput tests
+	rest        = 2 * time.Second // idle time before the leader is killed
 	retry       = 20 * time.Millisecond
-	limit       = 30 * time.Second // for one message
+	limit       = 30 * time.Second // timeout for one message
 )
 
-// text is what every message says.
+// text is the body of every message.
 var text = strings.Repeat("x", 256)
 
-// round is what was measured once.
+// round holds the results of one benchmark round.
 type round struct {
 	P50  float64 `json:"p50_ms"` // latency with one author
 	P99  float64 `json:"p99_ms"`
 	Few  float64 `json:"few_per_second"`
 	Many float64 `json:"many_per_second"`
-	Gap  float64 `json:"gap_ms"` // from the death of the leader to the next success
+	Gap  float64 `json:"gap_ms"` // time from killing the leader to the next successful write
 }
 
 func (r round) String() string {
 	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, %.0f/s, %.0f/s, without a leader %.0f ms", r.P50, r.P99, r.Few, r.Many, r.Gap)
 }
 
-// measure starts a program, measures it once, and ends it. Its data is in dir meanwhile.
+// measure starts a cluster of p with temporary data under dir, runs one round, and stops the cluster.
 func measure(ctx context.Context, p program, dir string) (round, error) {
 	data, err := os.MkdirTemp(dir, p.key+"-")
 	if err != nil {
@@ -77,7 +77,7 @@ func play(ctx context.Context, c cluster) (r round, err error) {
 	return r, err
 }
 
-// latency has one author write at a node that does not lead.
+// latency measures the write latency of a single author at a follower, in milliseconds.
 func latency(ctx context.Context, c cluster) (p50, p99 float64, err error) {
 	leader, err := c.leader(ctx)
 	if err != nil {
@@ -95,7 +95,7 @@ func latency(ctx context.Context, c cluster) (p50, p99 float64, err error) {
 	return took[alone/2], took[alone*99/100], nil
 }
 
-// crowd has authors write at all nodes, and returns how many messages a second were kept.
+// crowd runs concurrent authors across all nodes and returns the confirmed messages per second.
 func crowd(ctx context.Context, c cluster, authors int, during time.Duration) (perSecond float64, err error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
@@ -117,8 +117,8 @@ func crowd(ctx context.Context, c cluster, authors int, during time.Duration) (p
 	return float64(count.Load()) / time.Since(start).Seconds(), context.Cause(ctx)
 }
 
-// failover kills the leader. From then on a new author tries every 20 ms, at each of the
-// other nodes in turn. The time ends when the first of them succeeds.
+// failover kills the leader and returns the milliseconds until a write succeeds. It starts a new write every
+// 20 ms, alternating between the remaining nodes.
 func failover(ctx context.Context, c cluster) (gap float64, err error) {
 	select {
 	case <-time.After(rest):
@@ -143,7 +143,7 @@ func failover(ctx context.Context, c cluster) (gap float64, err error) {
 			if c.write(ctx, (leader+1+i%(size-1))%size) == nil {
 				select {
 				case success <- time.Now():
-				default: // another was first
+				default: // another write succeeded first
 				}
 			}
 		})

@@ -20,8 +20,8 @@ type jetStream struct {
 	clients [size]jetstream.JetStream
 }
 
-// serveNATS starts one node in this process. NATS syncs every two minutes by itself; here
-// it syncs every write, as the other programs do.
+// serveNATS starts one NATS node in this process. It syncs every write, like the other programs, instead of
+// every two minutes as NATS does by default.
 func serveNATS(number int, dir string, clients, peers []int) error {
 	o := &server.Options{
 		ServerName: "n" + strconv.Itoa(number), Host: "127.0.0.1", Port: clients[number],
@@ -50,7 +50,7 @@ func startNATS(ctx context.Context, dir string) (cluster, error) {
 	}
 	for i, port := range ports {
 		conn, err := nats.Connect("nats://"+local(port), nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1),
-			nats.ReconnectWait(100*time.Millisecond), nats.IgnoreDiscoveredServers()) // each client stays at its node
+			nats.ReconnectWait(100*time.Millisecond), nats.IgnoreDiscoveredServers()) // pin each client to one node
 		if err != nil {
 			return j, err
 		}
@@ -59,7 +59,7 @@ func startNATS(ctx context.Context, dir string) (cluster, error) {
 		}
 	}
 	_, err = j.await(ctx, func(ctx context.Context) (int, error) {
-		ctx, cancel := context.WithTimeout(ctx, 5*time.Second) // a request before the nodes know each other gets no answer
+		ctx, cancel := context.WithTimeout(ctx, 5*time.Second) // requests get no reply until the cluster has formed
 		defer cancel()
 		cfg := jetstream.StreamConfig{Name: stream, Subjects: []string{stream}, Replicas: size, Storage: jetstream.FileStorage}
 		_, err := j.clients[0].CreateOrUpdateStream(ctx, cfg)

@@ -15,10 +15,10 @@ import (
 	"time"
 )
 
-// size is how many nodes a program runs.
+// size is the number of nodes in a cluster.
 const size = 3
 
-// nodeCommand makes this program a node of etcd or NATS:
+// nodeCommand is the subcommand that runs this program as an etcd or NATS node:
 //
 //	compare node etcd|nats NUMBER DIR CLIENT-PORTS... PEER-PORTS...
 const nodeCommand = "node"
@@ -57,13 +57,13 @@ type nodes struct {
 
 type process struct {
 	cmd    *exec.Cmd
-	log    bytes.Buffer // what it wrote to stderr; complete when ended is closed
+	log    bytes.Buffer // captured stderr; complete once ended is closed
 	killed bool
 	ended  chan struct{}
 }
 
-// start starts a node. Its standard output goes to out, which may be nil. The node ends
-// with this program, however that ends.
+// start starts node i. Its standard output goes to out, which may be nil. The node is killed when this
+// program exits, even after a crash.
 func (n *nodes) start(i int, out io.Writer, file string, args ...string) error {
 	p := &process{cmd: exec.Command(file, args...), ended: make(chan struct{})}
 	p.cmd.Stdout, p.cmd.Stderr = out, &p.log
@@ -100,14 +100,14 @@ func (n *nodes) startOwn(kind string) (ports []int, err error) {
 	return ports[:size], nil
 }
 
-// freePorts returns ports that nobody uses now.
+// freePorts returns count TCP ports that are currently unused.
 func freePorts(count int) (ports []int, err error) {
 	for range count {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
 			return nil, err
 		}
-		defer l.Close() // after all are found: they differ
+		defer l.Close() // keep all listeners open so that the ports are distinct
 		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
 	}
 	return ports, nil
@@ -129,7 +129,7 @@ func (n *nodes) end() {
 	}
 }
 
-// explain returns err, or the reason for it if a node has ended by itself.
+// explain returns an error about a node that exited unexpectedly, or err if no node did.
 func (n *nodes) explain(err error) error {
 	for i, p := range n.procs {
 		if p == nil || p.killed {
@@ -149,7 +149,7 @@ func lastLine(text []byte) []byte {
 	return text[bytes.LastIndexByte(text, '\n')+1:]
 }
 
-// await calls ask until it has no error, at most for a minute, and returns its answer.
+// await retries ask for up to a minute and returns its first successful result.
 func (n *nodes) await(ctx context.Context, ask func(context.Context) (int, error)) (int, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()

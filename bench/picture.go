@@ -10,17 +10,17 @@ import (
 //go:embed picture.css
 var style string
 
-// Places in the picture, in pixels.
+// Layout of the chart, in pixels.
 const (
 	width    = 880
 	margin   = 24
 	barsLeft = 230
-	barsMost = width - barsLeft - 130 // the longest bar; its number stands behind it
+	barsMost = width - barsLeft - 130 // maximum bar length, leaving room for the label
 	barHigh  = 12
-	rowHigh  = 34 // two bars of a program, and the space below them
+	rowHigh  = 34 // height of a program's two bars plus spacing
 )
 
-// bar is one number of one program.
+// bar is one measurement of one program in the chart.
 type bar struct {
 	class string
 	value float64

@@ -11,13 +11,13 @@ import (
 	"strings"
 )
 
-// results has all rounds of each program, by its key.
+// results holds all measured rounds, by program key.
 type results struct {
 	Machine machine            `json:"machine"`
 	Rounds  map[string][]round `json:"rounds"`
 }
 
-// readResults returns what a file has, and nothing if there is no file.
+// readResults loads saved results. A missing file yields empty results.
 func readResults(file string) (results, error) {
 	r := results{Rounds: map[string][]round{}}
 	text, err := os.ReadFile(file)
@@ -33,7 +33,7 @@ func readResults(file string) (results, error) {
 	return r, nil
 }
 
-// write writes all rounds, the table and the picture.
+// write saves the raw results, the table and the chart in dir.
 func (r results) write(dir string, all []program) error {
 	raw, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {
@@ -67,7 +67,7 @@ func (r results) table(all []program) string {
 	return b.String()
 }
 
-// median returns the median of each value. There is at least one round.
+// median returns the median of each field across rounds, which must not be empty.
 func median(rounds []round) round {
 	of := func(value func(round) float64) float64 {
 		var values []float64

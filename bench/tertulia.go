@@ -17,19 +17,19 @@ import (
 	"sync/atomic"
 )
 
-// room is the one that the first node makes.
+// room is the name of the room that the first node creates.
 const room = "lobby"
 
-// tertulia is three nodes in a room, which are used as bots use them: docs/bots.md.
+// tertulia is a cluster of three nodes in one room, driven through the bot API (see docs/bots.md).
 type tertulia struct {
 	nodes
 	http    http.Client
 	readers nodes        // clients that follow the room
-	api     [size]string // addresses of the nodes' services
+	api     [size]string // API address of each node
 	count   atomic.Int64
 }
 
-// event is a line of a node, as far as we read it.
+// event holds the fields that the benchmark needs from a node's JSON output.
 type event struct {
 	API    string `json:"api"`
 	Invite string `json:"invite"`
@@ -38,7 +38,7 @@ type event struct {
 func startTertulia(ctx context.Context, dir, file, order string, readers bool) (cluster, error) {
 	t := &tertulia{nodes: nodes{dir: dir}}
 	t.http.Transport = &http.Transport{MaxIdleConnsPerHost: manyAuthors}
-	secret := filepath.Join(dir, "passphrase") // without one, the nodes ask the person's keyring for a key
+	secret := filepath.Join(dir, "passphrase") // without a passphrase, nodes would use the user's keyring
 	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
 		return t, err
 	}
@@ -47,7 +47,7 @@ func startTertulia(ctx context.Context, dir, file, order string, readers bool) (
 		args := []string{
 			"--headless", "--json", "--data", filepath.Join(dir, strconv.Itoa(i)), "--node-id", "n" + strconv.Itoa(i), "--passphrase-file", secret,
 			"--listen", "/ip4/127.0.0.1/tcp/0", "--no-mdns", "--no-dht", "--log", "warn", "--api", "127.0.0.1:0",
-			"--leader-stability", "1s", "--leader-hold", "1s", // all vote after a second, not after ten
+			"--leader-stability", "1s", "--leader-hold", "1s", // make all nodes voters after 1 s instead of 10 s
 		}
 		if i == 0 {
 			args = append(args, "--bootstrap", "--ordering", order)
@@ -72,14 +72,15 @@ func startTertulia(ctx context.Context, dir, file, order string, readers bool) (
 	return t, nil
 }
 
-// startJSON starts a process and returns its first line. That of a node says how to reach it.
+// startJSON starts a process and decodes its first line of output. For a node, that line has the API address
+// and the invite.
 func (n *nodes) startJSON(i int, file string, args []string) (ready event, err error) {
 	out, in, err := os.Pipe()
 	if err != nil {
 		return event{}, err
 	}
 	err = n.start(i, in, file, args...)
-	in.Close() // the node has it
+	in.Close() // the child process has its own copy
 	if err != nil {
 		out.Close()
 		return event{}, err
@@ -123,7 +124,7 @@ func (t *tertulia) write(ctx context.Context, node int) error {
 	return err
 }
 
-// post sends a JSON object and reads another into answer.
+// post sends question as JSON and decodes the response into answer.
 func (t *tertulia) post(ctx context.Context, url string, question, answer any) error {
 	body, err := json.Marshal(question)
 	if err != nil {
@@ -149,8 +150,7 @@ func (t *tertulia) post(ctx context.Context, url string, question, answer any) e
 	return json.Unmarshal(text, answer)
 }
 
-// leader returns the member that leads. In the order lamport, that is the one that moves
-// the room from epoch to epoch.
+// leader returns the index of the room's leader. In Lamport mode, the leader only coordinates epoch changes.
 func (t *tertulia) leader(ctx context.Context) (int, error) { return t.await(ctx, t.findLeader) }
 
 func (t *tertulia) findLeader(ctx context.Context) (int, error) {
@@ -172,7 +172,7 @@ func (t *tertulia) findLeader(ctx context.Context) (int, error) {
 			return 0, errors.New("not all nodes take part in the order")
 		}
 	}
-	return size - 1, nil // the highest name has the highest rank
+	return size - 1, nil // the node whose name sorts last wins the election
 }
 
 func (t *tertulia) end() {

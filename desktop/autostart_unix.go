@@ -25,12 +25,13 @@ func Autostarts(command []string) bool {
 		return false
 	}
 	text, err := bounded.ReadFile(e.file, bounded.SmallFile)
-	// A desktop's own settings switch an entry off with one of these lines.
+	// The desktop's settings app disables an entry by adding one of these lines.
 	off := bytes.Contains(text, []byte("\nHidden=true")) || bytes.Contains(text, []byte("\nX-GNOME-Autostart-enabled=false"))
 	return err == nil && !off && bytes.Contains(text, []byte(e.command))
 }
 
-// SetAutostart has the desktop run command when the person logs in, or ends that. A person has one such command.
+// SetAutostart enables or disables running command at login. Each user has a single autostart entry, so
+// enabling replaces any previous command.
 func SetAutostart(command []string, on bool) error {
 	e, err := autostartEntry(runtime.GOOS, command)
 	if err != nil {
@@ -48,10 +49,10 @@ func SetAutostart(command []string, on bool) error {
 	return atomic.WriteFile(e.file, strings.NewReader(e.text))
 }
 
-// entry is a file that makes the desktop run a command.
+// entry is an autostart file, which makes the desktop run a command at login.
 type entry struct {
 	file, text string
-	command    string // the part of text that names it
+	command    string // the substring of text that specifies the command
 }
 
 func autostartEntry(system string, command []string) (entry, error) {
@@ -63,8 +64,8 @@ func autostartEntry(system string, command []string) (entry, error) {
 	return desktopEntry(config, command), err
 }
 
-// desktopEntry follows the Desktop Application Autostart Specification. TryExec makes the desktop
-// pass over the entry once the program is removed.
+// desktopEntry builds an entry according to the Desktop Application Autostart Specification. TryExec makes
+// the desktop skip the entry after the program is uninstalled.
 func desktopEntry(config string, command []string) entry {
 	value := strings.NewReplacer(`\`, `\\`, "\n", `\n`)
 	word := strings.NewReplacer(`\`, `\\`, `"`, `\"`, "`", "\\`", `$`, `\$`, `%`, `%%`)
@@ -83,7 +84,7 @@ func desktopEntry(config string, command []string) entry {
 	}
 }
 
-// launchAgent follows launchd.plist(5).
+// launchAgent builds a macOS autostart entry in the format of launchd.plist(5).
 func launchAgent(home string, command []string) entry {
 	var arguments strings.Builder
 	for _, word := range command {

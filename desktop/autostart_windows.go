@@ -7,11 +7,11 @@ import (
 	"golang.org/x/sys/windows/registry"
 )
 
-// The uninstaller removes these values, too.
+// Registry locations of the autostart entry. The uninstaller also removes these values.
 const (
 	runValue = "Tertulia"
 	runKey   = `Software\Microsoft\Windows\CurrentVersion\Run`
-	// The system's own settings switch a command off here: the first byte of its value is odd then.
+	// Windows Settings disables an autostart entry by writing a value with an odd first byte under this key.
 	approvedKey = `Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run`
 )
 
@@ -36,7 +36,8 @@ func switchedOff() bool {
 	return err == nil && len(state) > 0 && state[0]&1 == 1
 }
 
-// SetAutostart has the desktop run command when the person logs in, or ends that. A person has one such command.
+// SetAutostart enables or disables running command at login. Each user has a single autostart entry, so
+// enabling replaces any previous command.
 func SetAutostart(command []string, on bool) error {
 	if err := errors.Join(deleteValue(runKey), deleteValue(approvedKey)); err != nil || !on {
 		return err

@@ -16,11 +16,11 @@ import (
 )
 
 const (
-	maxNotes = 32              // notifications that wait to be shown
-	callWait = 2 * time.Second // for an answer from the session bus
+	maxNotes = 32              // capacity of the notification queue
+	callWait = 2 * time.Second // timeout of a call on the session bus
 )
 
-// AppID names the program, and so its .desktop file, to the desktop.
+// AppID identifies the program to the desktop. It is also the base name of the .desktop file.
 const AppID = "io.tertulia.Tertulia"
 
 // Names on the session bus.
@@ -31,31 +31,31 @@ const (
 	busName     = "org.freedesktop.DBus"
 )
 
-// Note is a notification about a room. It replaces the last one about that room.
+// Note is a desktop notification about a room. It replaces the room's previous notification.
 type Note struct {
-	Room  string // id
+	Room  string // room ID
 	Title string
-	Text  string // "" only removes the last one
+	Text  string // if empty, the previous notification is just removed
 	Open  string // label of the action that opens the room
 }
 
-// Bus is the session bus of a Linux desktop. It shows notifications itself, because
-// those of the toolkit cannot be replaced, removed or clicked.
+// Bus is a connection to the D-Bus session bus of a Linux desktop. It shows notifications directly, because
+// the GUI toolkit's notifications cannot be replaced, removed or clicked.
 type Bus struct {
 	// OnOpen is called with the room of a notification that was clicked.
 	OnOpen func(room string)
-	// OnTray is called when a tray comes or goes.
+	// OnTray is called when a system tray appears or disappears.
 	OnTray func(bool)
 
 	conn  *dbus.Conn
 	notes chan Note
 	tray  atomic.Bool
 
-	ids map[string]uint32 // of the notifications that are shown, by room; Run's goroutine owns it
+	ids map[string]uint32 // IDs of visible notifications, by room; used only by Run
 }
 
-// Connect joins the session bus. It returns nil and no error if there is none. The
-// caller sets the callbacks before Run.
+// Connect connects to the session bus. It returns nil, nil if there is no bus. The caller must set any
+// callbacks before calling Run.
 func Connect() (*Bus, error) {
 	address := busAddress()
 	if address == "" {
@@ -73,14 +73,13 @@ func Connect() (*Bus, error) {
 	return b, nil
 }
 
-// HasKeyring tells whether the system may have a keyring. On Linux it is on the
-// session bus.
+// HasKeyring reports whether the system may have a keyring. On Linux the keyring requires a session bus.
 func HasKeyring() bool {
 	return runtime.GOOS == "windows" || runtime.GOOS == "darwin" || busAddress() != ""
 }
 
-// busAddress returns where the session bus is, "" if there is none. Unlike the
-// library, it starts none.
+// busAddress returns the address of the session bus, or "" if there is none. Unlike the dbus library, it
+// never launches a bus.
 func busAddress() string {
 	if address := os.Getenv("DBUS_SESSION_BUS_ADDRESS"); address != "" {
 		return address
@@ -116,10 +115,10 @@ func (b *Bus) watch() error {
 	return nil
 }
 
-// HasTray reports whether the desktop has a tray, into which a window can be closed.
+// HasTray reports whether the desktop has a system tray to which the window can be minimized.
 func (b *Bus) HasTray() bool { return b.tray.Load() }
 
-// Notify shows n soon. It never blocks: when too many notifications wait, it drops n.
+// Notify queues n for display. It never blocks, and drops n if the queue is full.
 func (b *Bus) Notify(n Note) {
 	select {
 	case b.notes <- n:
@@ -170,7 +169,7 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 		"desktop-entry": dbus.MakeVariant(AppID),
 		"category":      dbus.MakeVariant("im.received"),
 	}
-	const untilTheDesktopDecides = int32(-1) // how long it stays
+	const untilTheDesktopDecides = int32(-1) // expiry timeout of the notification
 	call := object.CallWithContext(ctx, notifyName+".Notify", 0,
 		"Tertulia", id, AppID, n.Title, text, []string{"default", n.Open}, hints, untilTheDesktopDecides)
 	if err := call.Store(&id); err != nil {
@@ -180,18 +179,19 @@ func (b *Bus) show(ctx context.Context, n Note) error {
 	return nil
 }
 
-// markup escapes a text. It leaves quotation marks, because GNOME would show "&#39;" as it is.
+// markup escapes text for notification markup. Quotation marks are not escaped, because GNOME would display
+// "&#39;" literally.
 var markup = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
-// takesMarkup reports whether the notification server may read texts as markup. It asks each time,
-// because another server can take over. Titles are never markup.
+// takesMarkup reports whether the notification server may interpret the body as markup. The result is not
+// cached, because the server can be replaced. Titles are never markup.
 func (b *Bus) takesMarkup(ctx context.Context) bool {
 	var can []string
 	err := b.conn.Object(notifyName, notifyPath).CallWithContext(ctx, notifyName+".GetCapabilities", 0).Store(&can)
 	return err != nil || slices.Contains(can, "body-markup")
 }
 
-// handle takes a signal. Some are about notifications of other programs.
+// handle processes a D-Bus signal. It ignores signals about other programs' notifications.
 func (b *Bus) handle(s *dbus.Signal) {
 	switch s.Name {
 	case busName + ".NameOwnerChanged":

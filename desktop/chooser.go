@@ -17,13 +17,14 @@ const (
 
 var errNoChooser = errors.New("desktop: no file chooser")
 
-// ChooseFiles waits until a person has chosen files in the desktop's own chooser, or none. It fails if there is no chooser.
+// ChooseFiles opens the desktop's native file dialog and returns the selected paths, or nil if the user
+// cancels. It fails if the desktop has no such dialog.
 func ChooseFiles(ctx context.Context, title string) ([]string, error) {
 	address := busAddress()
 	if address == "" {
 		return nil, errNoChooser
 	}
-	conn, err := dbus.Connect(address, dbus.WithContext(ctx)) // the chooser closes with it
+	conn, err := dbus.Connect(address, dbus.WithContext(ctx)) // closing the connection closes the dialog
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +34,7 @@ func ChooseFiles(ctx context.Context, title string) ([]string, error) {
 	if err := conn.AddMatchSignal(dbus.WithMatchInterface(portalRequest)); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*callWait) // the portal may have to start
+	ctx, cancel := context.WithTimeout(ctx, 2*callWait) // allow time for the portal service to start
 	defer cancel()
 	var request dbus.ObjectPath
 	options := map[string]dbus.Variant{"multiple": dbus.MakeVariant(true)}
@@ -49,7 +50,7 @@ func ChooseFiles(ctx context.Context, title string) ([]string, error) {
 }
 
 func chosen(response *dbus.Signal) (paths []string, err error) {
-	var ending uint32 // 0 if something was chosen
+	var ending uint32 // response code; 0 if files were selected
 	var results map[string]dbus.Variant
 	if err := dbus.Store(response.Body, &ending, &results); err != nil || ending != 0 {
 		return nil, err

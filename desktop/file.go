@@ -1,6 +1,6 @@
-// Package desktop connects the program with the desktop around its window. It keeps the
-// window's settings in files, opens files, and has the program start with the computer. On Linux, it uses the
-// session bus for notifications and to find out whether there is a tray. It does not know the window.
+// Package desktop integrates the program with the desktop environment. It stores the window's settings in
+// files, opens files in other programs, and configures autostart. On Linux it uses the D-Bus session bus to
+// show notifications and detect the system tray. It does not depend on the UI.
 package desktop
 
 import (
@@ -21,16 +21,16 @@ import (
 )
 
 const (
-	maxFileBytes = 4 << 20                // of a file that Load reads
-	keepPause    = 500 * time.Millisecond // between two writes of a File
+	maxFileBytes = 4 << 20                // size limit of a file read by Load
+	keepPause    = 500 * time.Millisecond // minimum interval between writes of a File
 )
 
-// Load returns start with the values of the TOML file name, which need not exist. The
-// file is encrypted, unless key is nil. mend replaces values that are not allowed, and
-// reports whether it had to.
+// Load decodes the TOML file name over the defaults in start. A missing file is not an error. If key is not
+// nil, it is used to decrypt the file. The mend callback replaces invalid values and reports whether there
+// were any.
 //
-// If a part of the file is not understood, Load renames it to name.broken, and returns
-// the other values with a *chat.Error for people.
+// If part of the file is invalid, Load renames the file to name.broken and returns the remaining values with
+// a user-facing *chat.Error.
 func Load[T any](name string, key *datakey.Key, start T, mend func(*T) bool) (T, error) {
 	info, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -47,7 +47,7 @@ func Load[T any](name string, key *datakey.Key, start T, mend func(*T) bool) (T,
 		return start, unreadable(name, err)
 	}
 	if key != nil {
-		if plain, err := key.Open(text); err == nil { // else the file is from a version that did not encrypt
+		if plain, err := key.Open(text); err == nil { // on failure, assume plaintext from an older version
 			text = plain
 		}
 	}
@@ -76,14 +76,14 @@ func setAside(name string, why error) error {
 		return unreadable(name, errors.Join(why, err))
 	}
 	e := chat.Errorf(chat.CodeInvalid, "%s was not understood.", name)
-	if chat.CodeOf(why) == chat.CodeInvalid { // of package charset
+	if chat.CodeOf(why) == chat.CodeInvalid { // an encoding error from package charset
 		e = chat.Errorf(chat.CodeInvalid, "%s is not UTF-8 or UTF-16 text.", name)
 	}
 	return e.WithCause(why).WithHint("The file is now called %s. What could not be read is as in a new window.", aside)
 }
 
-// save writes v as TOML to the file name, which only its owner can read, and encrypts
-// it, unless key is nil. After a power cut the file has its old content or the new.
+// save atomically writes v as TOML to the file name, readable only by its owner. The file is encrypted unless
+// key is nil. After a power cut it has either the old or the new content.
 func save(name string, key *datakey.Key, v any) error {
 	text, err := toml.Marshal(v)
 	if err == nil && key != nil {
@@ -98,10 +98,10 @@ func save(name string, key *datakey.Key, v any) error {
 	return nil
 }
 
-// File keeps a value in a file.
+// File persists a value to a TOML file in the background.
 type File[T any] struct {
-	Value   T     // what the file had when it was opened
-	Trouble error // a *chat.Error if a part of the file was not understood
+	Value   T     // the content of the file when it was opened
+	Trouble error // a *chat.Error if the file could not be fully loaded
 
 	name   string
 	key    *datakey.Key
@@ -117,15 +117,15 @@ func Open[T any](name string, key *datakey.Key, start T, mend func(*T) bool) *Fi
 	if f.Trouble != nil {
 		slog.Warn("settings not understood", "err", errors.Unwrap(f.Trouble))
 	}
-	if f.Trouble != nil || key != nil { // this also encrypts a file that was not
+	if f.Trouble != nil || key != nil { // rewriting also encrypts a plaintext file
 		f.Keep(f.Value)
 	}
 	go f.run()
 	return f
 }
 
-// Keep writes v soon, unless a newer value comes first. It never blocks. It is for one
-// goroutine, and not for use after Close.
+// Keep schedules v to be written, replacing any pending value. It never blocks. It must not be called
+// concurrently or after Close.
 func (f *File[T]) Keep(v T) {
 	select {
 	case <-f.newest:
@@ -134,7 +134,7 @@ func (f *File[T]) Keep(v T) {
 	f.newest <- v
 }
 
-// Close returns when the last value is written.
+// Close writes any pending value and stops the background writer.
 func (f *File[T]) Close() {
 	close(f.stop)
 	<-f.done

@@ -8,15 +8,16 @@ import (
 	"time"
 )
 
-// OpenFile hands a file to the desktop's program for it. No shell reads its name.
+// OpenFile opens a file in the desktop's default application. The path is not passed through a shell.
 func OpenFile(ctx context.Context, path string) error { return withWholePath(ctx, path, openFile) }
 
-// ShowInFolder shows a file in the desktop's file manager, selected if that can be done.
+// ShowInFolder shows a file in the desktop's file manager, and selects it if possible.
 func ShowInFolder(ctx context.Context, path string) error {
 	return withWholePath(ctx, path, showInFolder)
 }
 
-// withWholePath calls do with an absolute path, which no program takes for an option or an address.
+// withWholePath calls do with the absolute form of path, so that no program can mistake it for a flag or a
+// URL.
 func withWholePath(ctx context.Context, path string, do func(context.Context, string) error) error {
 	whole, err := filepath.Abs(path)
 	if err == nil {
@@ -28,8 +29,8 @@ func withWholePath(ctx context.Context, path string, do func(context.Context, st
 	return nil
 }
 
-// launch starts a program, and returns its error if it fails within callWait. It may run until the person closes
-// what it has opened, also after this program has ended.
+// launch starts cmd and returns its error if it fails within callWait. Otherwise the process keeps running
+// until the user closes it, and may outlive this program.
 func launch(ctx context.Context, cmd *exec.Cmd) error {
 	if err := cmd.Start(); err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 const (
 	managerName = "org.freedesktop.FileManager1"
 	managerPath = "/org/freedesktop/FileManager1"
-	managerWait = 10 * time.Second // the file manager may have to start
+	managerWait = 10 * time.Second // allows time for the file manager to start
 )
 
 func openFile(ctx context.Context, path string) error {

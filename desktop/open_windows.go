@@ -16,10 +16,10 @@ func openFile(_ context.Context, path string) error {
 	if err != nil {
 		return err
 	}
-	runtime.LockOSThread() // the handler of a file may need COM, which belongs to a thread
+	runtime.LockOSThread() // the file's handler may need COM, which is initialized per thread
 	defer runtime.UnlockOSThread()
 	err = windows.CoInitializeEx(0, windows.COINIT_APARTMENTTHREADED|windows.COINIT_DISABLE_OLE1DDE)
-	if err == nil || errors.Is(err, syscall.Errno(windows.S_FALSE)) { // S_FALSE: the thread had it already
+	if err == nil || errors.Is(err, syscall.Errno(windows.S_FALSE)) { // S_FALSE: COM was already initialized
 		defer windows.CoUninitialize()
 	}
 	return windows.ShellExecute(0, nil, file, nil, nil, windows.SW_SHOWNORMAL)
@@ -31,10 +31,11 @@ func showInFolder(ctx context.Context, path string) error {
 		return err
 	}
 	cmd := exec.Command(filepath.Join(dir, "explorer.exe"))
-	// Explorer wants quotes around the path alone. No path has one.
+	// Explorer requires quotes around just the path. Windows paths cannot contain quotes, so no escaping is
+	// needed.
 	cmd.SysProcAttr = &syscall.SysProcAttr{CmdLine: `explorer.exe /select,"` + path + `"`}
 	err = launch(ctx, cmd)
-	if _, ran := errors.AsType[*exec.ExitError](err); ran { // its status is 1 after a success, too
+	if _, ran := errors.AsType[*exec.ExitError](err); ran { // Explorer exits with status 1 even on success
 		return nil
 	}
 	return err

@@ -11,14 +11,14 @@ import (
 )
 
 const (
-	plainDPI = 96 // of a desktop that enlarges nothing
+	plainDPI = 96 // DPI at 100% scaling
 	maxScale = 4
 )
 
-// Scale returns by how much an X11 desktop enlarges its programs, from 1 to 4.
+// Scale returns the display scale factor of an X11 desktop, from 1 to 4.
 func Scale() float64 { return scaleOf(xResources(), os.Getenv("GDK_SCALE")) }
 
-// scaleOf takes the larger of what the X resources and GDK_SCALE ask for.
+// scaleOf returns the larger of the scale factors set by the X resource Xft.dpi and by GDK_SCALE.
 func scaleOf(resources, gdk string) float64 {
 	whole, _ := strconv.Atoi(gdk)
 	scale := float64(max(whole, 1))

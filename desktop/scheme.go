@@ -13,7 +13,7 @@ import (
 	"tertulia/internal/file/bounded"
 )
 
-// The portal's setting of the colour scheme, and its values. Any other value is no preference.
+// The colour scheme setting of the XDG desktop portal, and its values. Any other value means no preference.
 const (
 	settingsInterface = "org.freedesktop.portal.Settings"
 	schemeNamespace   = "org.freedesktop.appearance"
@@ -22,8 +22,8 @@ const (
 	schemeLight       = 2
 )
 
-// WatchDark tells whether a Linux desktop is dark: once at first, and again after each change, until ctx ends.
-// The portal's preference counts first, then the name of the GTK theme. A desktop that has neither is light.
+// WatchDark calls tell with whether the Linux desktop is in dark mode, initially and after each change, until
+// ctx is cancelled. The XDG portal's preference takes priority over the GTK theme name. The default is light.
 func WatchDark(ctx context.Context, tell func(dark bool)) {
 	schemes, themes := make(chan uint32), make(chan string)
 	go watchPortal(ctx, schemes)
@@ -61,7 +61,8 @@ func offer[T any](ctx context.Context, to chan<- T, v T) {
 	}
 }
 
-// watchPortal sends the portal's colour scheme, 0 if there is no portal, and each change of it.
+// watchPortal sends the XDG portal's colour scheme initially and after each change. It sends 0 if there is no
+// portal.
 func watchPortal(ctx context.Context, schemes chan<- uint32) {
 	conn, err := dbus.Connect(busAddress(), dbus.WithContext(ctx))
 	if err != nil {
@@ -91,7 +92,7 @@ func watchPortal(ctx context.Context, schemes chan<- uint32) {
 	}
 }
 
-// schemeIn unwraps a number. The portal's Read wraps it twice.
+// schemeIn extracts the colour scheme from nested D-Bus variants. The portal's Read method wraps it twice.
 func schemeIn(v any) uint32 {
 	if wrapped, ok := v.(dbus.Variant); ok {
 		return schemeIn(wrapped.Value())
@@ -100,7 +101,7 @@ func schemeIn(v any) uint32 {
 	return scheme
 }
 
-// gtkIsDark reports whether GTK programs are dark. announced is the theme that XSETTINGS names, or "".
+// gtkIsDark reports whether GTK uses a dark theme. announced is the theme name from XSETTINGS, or "".
 func gtkIsDark(announced string) bool {
 	name := cmp.Or(os.Getenv("GTK_THEME"), announced)
 	if name == "" {
@@ -111,17 +112,18 @@ func gtkIsDark(announced string) bool {
 		name = settings["gtk-theme-name"]
 	}
 	name = strings.ToLower(name)
-	// A theme that is called darker has only a dark frame.
+	// Themes named "darker" have only a dark window frame, so they count as light.
 	return strings.Contains(strings.ReplaceAll(name, "darker", ""), "dark") || strings.HasSuffix(name, "inverse")
 }
 
-// gtkSettings reads the person's settings file of GTK 3. GTK itself does not follow its changes.
+// gtkSettings reads the user's GTK 3 settings file. The file is not watched, since GTK does not reload it
+// either.
 func gtkSettings() map[string]string {
 	dir, err := os.UserConfigDir()
 	if err != nil {
 		return nil
 	}
-	text, _ := bounded.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini"), bounded.SmallFile) // most desktops have none
+	text, _ := bounded.ReadFile(filepath.Join(dir, "gtk-3.0", "settings.ini"), bounded.SmallFile) // the file is missing on most desktops
 	settings := map[string]string{}
 	for line := range strings.Lines(string(text)) {
 		key, value, _ := strings.Cut(line, "=")

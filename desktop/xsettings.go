@@ -12,10 +12,10 @@ import (
 	"github.com/jezek/xgb/xproto"
 )
 
-// XSETTINGS is how XFCE, MATE and Cinnamon announce their theme: the owner of a selection has a property with all
-// settings. See https://specifications.freedesktop.org/xsettings-spec/.
+// XFCE, MATE and Cinnamon publish their theme through XSETTINGS: the window that owns a well-known X
+// selection holds all settings in one property. See https://specifications.freedesktop.org/xsettings-spec/.
 
-const maxXSettings = 1 << 16 // words of four bytes
+const maxXSettings = 1 << 16 // maximum property length, in 4-byte words
 
 // watchXSettings sends the name of the GTK theme, "" if none is announced, and sends it again after each change.
 func watchXSettings(ctx context.Context, themes chan<- string) {
@@ -45,7 +45,8 @@ func followXSettings(ctx context.Context, tell func(theme string)) error {
 	listen := func(w xproto.Window, events uint32) {
 		xproto.ChangeWindowAttributes(conn, w, xproto.CwEventMask, []uint32{events})
 	}
-	listen(xproto.Setup(conn).DefaultScreen(conn).Root, xproto.EventMaskStructureNotify) // a new owner says so there
+	// A new selection owner is announced on the root window.
+	listen(xproto.Setup(conn).DefaultScreen(conn).Root, xproto.EventMaskStructureNotify)
 	for {
 		theme := ""
 		if owner, _ := xproto.GetSelectionOwner(conn, atoms[0]).Reply(); owner != nil && owner.Owner != xproto.WindowNone {
@@ -55,17 +56,17 @@ func followXSettings(ctx context.Context, tell func(theme string)) error {
 			}
 		}
 		tell(theme)
-		if event, err := conn.WaitForEvent(); event == nil && err == nil { // an error is of an owner that has gone
+		if event, err := conn.WaitForEvent(); event == nil && err == nil { // ignore errors, which come from an owner that has exited
 			return nil
 		}
 	}
 }
 
-// xsetting returns the text of a setting, or "" if data has none or is damaged.
+// xsetting returns the named string setting from XSETTINGS data, or "" if it is missing or data is malformed.
 func xsetting(data []byte, name string) string {
 	const (
-		head         = 12   // bytes before the settings, and the least of one
-		text, colour = 1, 2 // kinds of value; 0 is a number
+		head         = 12   // header size in bytes, and minimum size of a setting
+		text, colour = 1, 2 // value types; 0 is an integer
 	)
 	if len(data) < head {
 		return ""
@@ -75,7 +76,7 @@ func xsetting(data []byte, name string) string {
 		order = binary.BigEndian
 	}
 	data = data[head:]
-	// take returns n bytes and skips their padding. At the end it returns nil.
+	// take consumes n bytes and their padding. It returns nil if too few bytes remain.
 	take := func(n uint32) []byte {
 		if uint64(n) > uint64(len(data)) {
 			data = nil

@@ -6,7 +6,7 @@ import (
 	"go/types"
 )
 
-// pkg is the written code of a folder, for all systems at once.
+// pkg holds the non-generated code of one directory, ignoring build constraints.
 type pkg struct {
 	lines int
 	files []*ast.File

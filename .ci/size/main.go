@@ -1,5 +1,5 @@
-// Command size tells how much there is of a tree of Go code, tests aside, and
-// where it is hard to hold in the head:
+// Command size reports the size of a Go source tree, excluding tests, and lists its largest packages, types,
+// functions and files:
 //
 //	go run ./.ci/size [DIR]
 package main
@@ -19,27 +19,27 @@ import (
 	"strings"
 )
 
-// What counts as long, in lines.
+// Line counts above which a function or file is reported.
 const (
 	longFunction = 60
 	longFile     = 500
 )
 
-// A thing is something that is counted, by its place or name.
+// A thing is a package, type, function or file with its measured size.
 type thing struct {
 	name string
 	size int
 }
 
-// tree is what was found, generated code aside where it is not named.
+// tree holds the statistics of a source tree. Generated code is excluded unless noted.
 type tree struct {
-	written, generated int // lines
+	written, generated int // line counts
 	set                *token.FileSet
-	packages           map[string]*pkg // by folder
-	methods, private   map[string]int  // by type
-	functions          []thing         // that are long
-	files              []thing         // that are long
-	messages           []string        // types that hold the words of a message, generated ones too
+	packages           map[string]*pkg // keyed by directory
+	methods, private   map[string]int  // counts of all and of unexported methods, by type
+	functions          []thing         // functions longer than longFunction
+	files              []thing         // files longer than longFile
+	messages           []string        // types that hold message text, including generated types
 }
 
 func main() {
@@ -69,7 +69,7 @@ func main() {
 	t.print()
 }
 
-// read counts one file.
+// read adds one file to the statistics.
 func (t *tree) read(path, name string) error {
 	source, err := os.ReadFile(path)
 	if err != nil {
@@ -133,8 +133,7 @@ func receiver(e ast.Expr) string {
 	return "?"
 }
 
-// holdsWords reports whether a type is a struct with the text of a message or its
-// sealed form.
+// holdsWords reports whether e is a struct type with a field for message text, plain or encrypted.
 func holdsWords(e ast.Expr) bool {
 	s, ok := e.(*ast.StructType)
 	return ok && slices.ContainsFunc(s.Fields.List, func(f *ast.Field) bool {

@@ -20,7 +20,8 @@ const (
 	managerPath = "/cx/ring/Ring/ConfigurationManager"
 )
 
-// jami is daemons in one swarm conversation. Each has a bus of its own, since all take the same name there.
+// jami is a set of Jami daemons in one swarm conversation. Each daemon needs a separate D-Bus, because all
+// claim the same bus name.
 type jami struct {
 	file         string
 	daemons      [size + 1]daemon
@@ -33,8 +34,9 @@ type daemon struct {
 	joined       atomic.Bool
 }
 
-// settings returns those of an account that uses no public server. The members form a DHT of their own, and find it by multicast.
-// An empty address can mean the default, so each is one in the namespace. stub is the URL of a server that knows nothing.
+// settings returns account settings that use no public server. The members form a private DHT, which they
+// discover by multicast. An empty address can select the default server, so every address points into the
+// network namespace. stub is the URL of a server that always returns 404.
 func settings(stub string) map[string]string {
 	return map[string]string{
 		"Account.type":            "RING",
@@ -60,7 +62,8 @@ func (j *jami) start(ctx context.Context, m *member) error {
 	if err := d.addAccount(ctx); err != nil {
 		return err
 	}
-	// A new account computes Diffie-Hellman parameters in the background, which must not count.
+	// A new account computes Diffie-Hellman parameters in the background. Wait for them, so that this work is
+	// not measured.
 	err := await(ctx, func() error {
 		_, err := os.Stat(filepath.Join(m.dir, ".cache/jami", d.account, "dhParams"))
 		return err
@@ -93,7 +96,7 @@ func (j *jami) send(ctx context.Context, text string) error {
 	return d.call(ctx, "sendMessage", d.account, j.conversation, text, "", int32(0)).Err
 }
 
-// call never has the bus start a daemon.
+// call invokes a D-Bus method on the daemon, with D-Bus auto-start disabled.
 func (d *daemon) call(ctx context.Context, method string, args ...any) *dbus.Call {
 	return d.bus.Object(busName, managerPath).CallWithContext(ctx, manager+"."+method, dbus.FlagNoAutoStart, args...)
 }
@@ -130,7 +133,7 @@ func (d *daemon) start(ctx context.Context, m *member, file string) error {
 	return await(ctx, func() error { return d.call(ctx, "getAccountList").Err })
 }
 
-// addAccount makes an account, and checks that the daemon has taken its settings.
+// addAccount creates an account and checks that the daemon applied its settings.
 func (d *daemon) addAccount(ctx context.Context) error {
 	names := httptest.NewServer(http.NotFoundHandler())
 	context.AfterFunc(ctx, names.Close)
@@ -144,14 +147,14 @@ func (d *daemon) addAccount(ctx context.Context) error {
 	}
 	d.uri = strings.TrimPrefix(got["Account.username"], "ring:")
 	for key, value := range want {
-		if has, known := got[key]; has != value && (known || !strings.HasPrefix(key, "STUN.")) { // only SIP accounts must have STUN
+		if has, known := got[key]; has != value && (known || !strings.HasPrefix(key, "STUN.")) { // non-SIP accounts may omit the STUN settings
 			return fmt.Errorf("the setting %s is %q, not %q", key, has, value)
 		}
 	}
 	return nil
 }
 
-// awaitDetail returns details of the account once one of them is good.
+// awaitDetail polls the account details until good accepts the value for key, and returns the details.
 func (d *daemon) awaitDetail(ctx context.Context, method, key string, good func(string) bool) (details map[string]string, _ error) {
 	err := await(ctx, func() error {
 		if err := d.call(ctx, method, d.account).Store(&details); err != nil || good(details[key]) {
@@ -162,7 +165,8 @@ func (d *daemon) awaitDetail(ctx context.Context, method, key string, good func(
 	return details, err
 }
 
-// handle does what a person and their client would do: it accepts an invite, loads the history and reads.
+// handle reacts to a daemon signal as a user's client would: it accepts invites, loads the history and
+// records messages.
 func (d *daemon) handle(ctx context.Context, m *member, s *dbus.Signal) (err error) {
 	var account, conversation string
 	switch strings.TrimPrefix(s.Name, manager+".") {

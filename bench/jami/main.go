@@ -1,4 +1,4 @@
-// Compare-jami measures Tertulia beside Jami, both in the same way, and prints a table:
+// Compare-jami runs the same benchmark against Tertulia and Jami, and prints a table:
 //
 //	compare-jami [-program FILE] [-jamid FILE] [-out DIR]
 //
@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// maxRun limits every wait of a run.
+// maxRun is the timeout for the whole benchmark.
 const maxRun = 6 * time.Minute
 
 func main() {

@@ -13,29 +13,30 @@ import (
 )
 
 const (
-	size    = 3                   // members, without the newcomer
+	size    = 3                   // number of members before the newcomer joins
 	singles = 31                  // messages that are sent one by one
-	burst   = 200                 // messages
-	history = 2 + singles + burst // with the messages of setUp and rest
+	burst   = 200                 // messages that are sent back to back
+	history = 2 + singles + burst // total messages; setUp and rest each send one
 	prefix  = "message "
 
-	pause            = 100 * time.Millisecond            // before each single message
-	poll             = 20 * time.Millisecond             // between two tries of await
-	quiet            = 45 * time.Second                  // after the set-up: a new room of Tertulia still gives out its seats and elects
-	restFrom, restTo = 5 * time.Second, 25 * time.Second // after a message
+	pause            = 100 * time.Millisecond            // delay before each single message
+	poll             = 20 * time.Millisecond             // retry interval of await
+	quiet            = 45 * time.Second                  // wait after set-up, while Tertulia assigns voters and elects a leader
+	restFrom, restTo = 5 * time.Second, 25 * time.Second // window after a message in which idle CPU use is measured
 )
 
-// program is a chat. Its processes end with the context.
+// program is a chat system being benchmarked. Its processes are killed when the context is cancelled.
 type program interface {
 	// start starts a member, and returns when it can join. Member 0 makes the room.
 	start(ctx context.Context, m *member) error
-	// join has member 0 invite m. From then on, m.see gets the history and all new messages.
+	// join adds m to the room on an invite from member 0. From then on, m.see is called for the history and
+	// every new message.
 	join(ctx context.Context, m *member) error
-	// send hands a message to member 0.
+	// send posts a message as member 0.
 	send(ctx context.Context, text string) error
 }
 
-// steps are the rows of the table, in the order of measuring. Less is better in each.
+// steps lists the measurements in the order they run, one per table row. Lower is better for all of them.
 var steps = []struct {
 	name string
 	take func(*group, context.Context) (float64, error)
@@ -46,7 +47,7 @@ var steps = []struct {
 	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
 }
 
-// group is the members of one program.
+// group holds the running members of one program.
 type group struct {
 	program
 	dir     string

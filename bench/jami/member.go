@@ -15,15 +15,15 @@ import (
 type member struct {
 	number int
 	dir    string
-	pid    int                     // of the node or daemon
-	fail   context.CancelCauseFunc // ends the measurement
+	pid    int                     // process ID of the Tertulia node or Jami daemon
+	fail   context.CancelCauseFunc // aborts the measurement
 	tasks  *sync.WaitGroup
 
 	mu   sync.Mutex
 	seen map[string]time.Time // when each message was first reported, by its text
 }
 
-// command returns a command that knows nothing of the person's home, keyring or proxy.
+// command returns a command whose environment hides the user's home directory, keyring and proxy.
 func (m *member) command(ctx context.Context, file string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, file, args...)
 	cmd.Env = []string{"HOME=" + m.dir, "XDG_RUNTIME_DIR=" + m.dir, "TMPDIR=/run"}
@@ -48,7 +48,7 @@ func (m *member) start(cmd *exec.Cmd) (pid int, _ error) {
 	return cmd.Process.Pid, nil
 }
 
-// see notes that the program has reported a message. Other lines than our messages do not count.
+// see records when the member first received a benchmark message. Other text is ignored.
 func (m *member) see(text string) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -70,7 +70,7 @@ func (m *member) sawAll(count int, start time.Time) (took time.Duration, _ error
 	return took, nil
 }
 
-// threadTimes returns the processor time of each thread of some members.
+// threadTimes returns the CPU time used by each thread of the given members.
 func threadTimes(members []*member) (map[string]time.Duration, error) {
 	times := make(map[string]time.Duration)
 	for _, m := range members {

@@ -11,10 +11,12 @@ import (
 	"syscall"
 )
 
-// address is that of all members. Jami does not connect over the loopback address.
+// address is the IP address that all members share. Loopback cannot be used, because Jami does not connect
+// over it.
 const address = "10.76.0.2"
 
-// links makes a cable that has both ends in the namespace. There is no gateway.
+// links is an ip(8) batch script that creates a veth pair with both ends in the namespace. There is no
+// gateway.
 const links = `link set lo up
 link add cable type veth peer name socket
 address add ` + address + `/24 dev cable
@@ -23,11 +25,12 @@ link set cable up
 route add 224.0.0.0/4 dev cable
 `
 
-// inside is the variable that tells the second start of this program from the first.
+// inside names the environment variable that is set once this program has re-executed itself in the new
+// namespaces.
 const inside = "COMPARE_JAMI_INSIDE"
 
-// isolate starts this program again in new namespaces, and returns nil only there. The program is then process 1,
-// so all members end with it.
+// isolate re-executes this program in new namespaces, and returns nil only in the re-executed process. That
+// process has PID 1, so all members are killed when it exits.
 func isolate() error {
 	if os.Getenv(inside) == "" {
 		return restart()
@@ -41,11 +44,11 @@ func isolate() error {
 			return errors.New("the namespaces are not new; unset " + inside)
 		}
 	}
-	// The sockets of the system's resolver and bus would lead to the outside.
+	// Hide /run, because the system's resolver and D-Bus sockets would give access to the outside.
 	if err := syscall.Mount("tmpfs", "/run", "tmpfs", 0, ""); err != nil {
 		return fmt.Errorf("hide /run: %w", err)
 	}
-	err = os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("1"), 0) // also for new interfaces
+	err = os.WriteFile("/proc/sys/net/ipv6/conf/all/disable_ipv6", []byte("1"), 0) // also applies to interfaces created later
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -54,7 +57,7 @@ func isolate() error {
 	return ip.Run()
 }
 
-// restart returns only if it fails.
+// restart re-executes this program under unshare(1). It returns only on failure.
 func restart() error {
 	self, err := os.Executable()
 	if err != nil {

@@ -14,10 +14,10 @@ import (
 
 const messages = "/v1/rooms/lobby/messages"
 
-// tertulia is nodes that are used as bots use them: docs/bots.md.
+// tertulia is a set of nodes driven through the bot API (see docs/bots.md).
 type tertulia struct {
 	file  string
-	nodes [size + 1]struct{ API, Invite string } // from their first lines
+	nodes [size + 1]struct{ API, Invite string } // parsed from each node's startup output
 }
 
 func (t *tertulia) start(ctx context.Context, m *member) (err error) {

@@ -1,9 +1,9 @@
-// Package clipboard pastes files and pictures under X11 and Windows, and copies pictures under X11. The window's
-// toolkit only knows text.
+// Package clipboard pastes files and pictures on X11 and Windows, and copies pictures on X11. The GUI
+// toolkit's own clipboard supports only text.
 package clipboard
 
 import "errors"
 
-const maxBytes = 128 << 20 // the largest paste
+const maxBytes = 128 << 20 // size limit of pasted data
 
 var errTooLarge = errors.New("clipboard: too large")

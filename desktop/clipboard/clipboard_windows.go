@@ -12,14 +12,14 @@ import (
 	"tertulia/desktop/clipboard/internal/winform"
 )
 
-// Forms in which the clipboard has its content.
+// Windows clipboard formats.
 const (
 	formDIB   = 8
 	formFiles = 15
 	formDIBV5 = 17
 )
 
-// Another program may hold the clipboard for a moment.
+// Opening the clipboard is retried, because another program may briefly hold it.
 const (
 	openTries = 20
 	openPause = 25 * time.Millisecond
@@ -39,8 +39,8 @@ var (
 	moveMemory   = kernel32.NewProc("RtlMoveMemory")
 )
 
-// Paste returns the files that were copied, or else the picture, or neither. It must not be called on the
-// toolkit's goroutine, which may be the one that has to answer.
+// Paste returns the file paths on the clipboard or, failing that, the picture. Both are nil if it holds
+// neither. Paste must not be called on the GUI goroutine, which may have to serve the request.
 func Paste() (paths []string, picture []byte, err error) {
 	formPNG, _, _ := registerForm.Call(uintptr(unsafe.Pointer(windows.StringToUTF16Ptr("PNG"))))
 	form, data, err := readFirst(formFiles, formPNG, formDIBV5, formDIB)
@@ -59,7 +59,8 @@ func Paste() (paths []string, picture []byte, err error) {
 // CopyPicture returns errors.ErrUnsupported. Pictures are copied under X11 only.
 func CopyPicture([]byte) error { return errors.ErrUnsupported }
 
-// readFirst returns the content in the first of some forms that the clipboard has, nil if it has none.
+// readFirst returns the clipboard content in the first of the given formats that is available, or nil if none
+// is.
 func readFirst(forms ...uintptr) (form uintptr, data []byte, err error) {
 	runtime.LockOSThread() // the thread that opens the clipboard must close it
 	defer runtime.UnlockOSThread()

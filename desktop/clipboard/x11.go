@@ -18,12 +18,12 @@ import (
 )
 
 const (
-	partBytes  = 128 << 10                // in one request
-	maxAnswers = 2 * maxBytes / partBytes // events that wait for Paste: each part makes one
-	patience   = 5 * time.Second          // for each answer of the program that has copied
+	partBytes  = 128 << 10                // bytes sent per X request
+	maxAnswers = 2 * maxBytes / partBytes // event buffer for Paste; each chunk causes an event
+	patience   = 5 * time.Second          // timeout for each reply from the clipboard owner
 )
 
-// Forms in which a clipboard has its content.
+// X11 clipboard formats (selection targets).
 const (
 	formForms = "TARGETS"
 	formFiles = "text/uri-list"
@@ -31,8 +31,8 @@ const (
 	formJPEG  = "image/jpeg"
 )
 
-// Paste returns the files that were copied, or else the picture, or neither. It must not be called on the
-// toolkit's goroutine, which may be the one that has to answer.
+// Paste returns the file paths on the clipboard or, failing that, the picture. Both are nil if it holds
+// neither. Paste must not be called on the GUI goroutine, which may have to serve the request.
 func Paste() (paths []string, picture []byte, err error) {
 	x, err := connection()
 	if err != nil {
@@ -60,7 +60,7 @@ func Paste() (paths []string, picture []byte, err error) {
 	return nil, nil, err
 }
 
-// pathsIn returns the files of this computer in a list of addresses.
+// pathsIn returns the local file paths in a list of URIs.
 func pathsIn(list string) (paths []string) {
 	for line := range strings.Lines(list) {
 		if u, err := url.Parse(strings.TrimRight(line, "\r\n\x00")); err == nil && u.Scheme == "file" && (u.Host == "" || u.Host == "localhost") {
@@ -80,18 +80,18 @@ func CopyPicture(png []byte) error {
 	return xproto.SetSelectionOwnerChecked(x.conn, x.window, x.atoms["CLIPBOARD"], xproto.TimeCurrentTime).Check()
 }
 
-// display is a connection with an invisible window.
+// display is an X11 connection with an invisible window for clipboard transfers.
 type display struct {
 	conn    *xgb.Conn
 	window  xproto.Window
 	atoms   map[string]xproto.Atom
 	copied  atomic.Pointer[[]byte]
-	pasting sync.Mutex // held while answers are read
+	pasting sync.Mutex // held while reading from the answers channel
 	answers chan xgb.Event
 }
 
-// connection is made at its first use and never closed: a program that answers to a window that is gone
-// ends with BadWindow, and that program may be this one.
+// connection returns the shared X11 connection, which is opened on first use. It is never closed, because a
+// clipboard owner that replies to a destroyed window exits with BadWindow, and the owner may be this program.
 var connection = sync.OnceValues(func() (*display, error) {
 	xgb.Logger.SetOutput(io.Discard)
 	conn, err := xgb.NewConn()
@@ -129,13 +129,13 @@ func (x *display) listen() {
 		default:
 			select {
 			case x.answers <- e:
-			default: // nobody waits for it
+			default: // the buffer is full, so no Paste is reading
 			}
 		}
 	}
 }
 
-// serve answers a program that pastes.
+// serve answers another program's request for the clipboard content.
 func (x *display) serve(e xproto.SelectionRequestEvent) {
 	switch png := x.copied.Load(); {
 	case png != nil && e.Target == x.atoms[formForms]:
@@ -156,12 +156,13 @@ func (x *display) serve(e xproto.SelectionRequestEvent) {
 	xproto.SendEvent(x.conn, false, e.Requestor, xproto.EventMaskNoEvent, string(done.Bytes()))
 }
 
-// read returns the content in one form, nil if there is none. Much comes in parts (ICCCM 2.7.2).
+// read returns the clipboard content in the named format, or nil if it is unavailable. Large content arrives
+// in chunks (ICCCM 2.7.2).
 func (x *display) read(name string) (all []byte, err error) {
 	for len(x.answers) > 0 {
 		<-x.answers
 	}
-	form := x.atoms[name] // also the property in which it comes
+	form := x.atoms[name] // also used as the property that receives the data
 	xproto.ConvertSelection(x.conn, x.window, x.atoms["CLIPBOARD"], form, form, xproto.TimeCurrentTime)
 	for inParts := false; ; inParts = true {
 		if has, err := x.await(form, inParts); !has {
@@ -182,7 +183,8 @@ func (x *display) read(name string) (all []byte, err error) {
 	}
 }
 
-// await waits for the answer, or for its next part. It reports whether there is something to read.
+// await waits for the clipboard owner's reply, or for the next chunk if inParts is set. It reports whether
+// there is data to read.
 func (x *display) await(form xproto.Atom, inParts bool) (bool, error) {
 	for late := time.After(patience); ; {
 		select {

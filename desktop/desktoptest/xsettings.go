@@ -9,7 +9,8 @@ import (
 	"github.com/jezek/xgb/xproto"
 )
 
-// XSettings returns the XSETTINGS of a desktop with a theme. A number, a colour and another text come first.
+// XSettings returns XSETTINGS data with the given theme name, preceded by unrelated integer, colour and
+// string settings.
 func XSettings(order binary.AppendByteOrder, theme string) []byte {
 	data := []byte{7: 0} // the byte order, and a serial number
 	if order == binary.BigEndian {
@@ -29,7 +30,8 @@ func XSettings(order binary.AppendByteOrder, theme string) []byte {
 	return data
 }
 
-// StartXSettings announces a theme on an X server until the test ends, as XFCE does. The result changes the theme.
+// StartXSettings publishes a theme on an X server, as XFCE does, until the test ends. The returned function
+// changes the theme.
 func StartXSettings(t testing.TB, display, theme string) (change func(theme string)) {
 	t.Helper()
 	check := func(err error) {

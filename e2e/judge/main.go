@@ -1,20 +1,20 @@
-// Judge decides whether a group of nodes kept its promises. It imports nothing of
-// this module, and reads only what a person could see: the lines that were handed to
-// clients, and the JSON lines that clients and `tertulia history --json` printed.
+// Judge checks a recorded test run against Tertulia's delivery and ordering guarantees. It imports nothing
+// from this module and reads only what a user could observe: the input given to clients, and the JSON lines
+// printed by clients and by `tertulia history --json`.
 //
 //	go run ./e2e/judge DIR
 //
-// The files in DIR are named after a member, n1, and a client of it:
+// The files in DIR are named after a member (n1) and one of its clients (ana):
 //
-//	n1.ana.2.in    what the second process of the client was handed, as JSON lines
-//	n1.ana.2.out   what that process printed
-//	n1.3.history   the third history that was asked of n1
-//	n1.end         its history at the end, when the faults were over and all was final
-//	files/sent/ID  the file that was handed in with the client id ID
+//	n1.ana.2.in    input of the client's second process, as JSON lines
+//	n1.ana.2.out   output of that process
+//	n1.3.history   the third history dump of n1
+//	n1.end         history of n1 after all faults ended and every message was final
+//	files/sent/ID  the file that was submitted with the client id ID
 //	files/n1/ID    that file as n1 saved it at the end
 //
-// The exit status is 0 if all rules were kept. Else it is 1, and stdout names the
-// first rule that was broken, with the lines that break it.
+// The exit status is 0 if all rules hold. Otherwise it is 1, and stdout shows the first violated rule with
+// the offending lines.
 package main
 
 import (

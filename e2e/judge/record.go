@@ -12,7 +12,7 @@ import (
 
 const maxLine = 1 << 20 // bytes
 
-// line is one that was handed to a client, or one that a program printed.
+// line is one JSON line of client input or program output.
 type line struct {
 	Event      string  `json:"event"`
 	ID         string  `json:"id"`
@@ -31,11 +31,11 @@ type line struct {
 	Unreadable bool    `json:"unreadable"` // the room's key has not arrived
 	File       present `json:"file"`
 
-	place string // file:number
+	place string // source location, as file:line
 }
 
-// present is true if a line has the field, whatever its value: a client is handed the
-// path of a file, and prints an object.
+// present records whether a JSON field is set, regardless of its type. The file field needs this, because it
+// is a path in a client's input and an object in its output.
 type present bool
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -46,12 +46,12 @@ func (p *present) UnmarshalJSON(value []byte) error {
 	return err
 }
 
-// isFinal reports whether a line gives a message or a change its place in the list.
+// isFinal reports whether l assigns a message or a room change its position in the final order.
 func (l line) isFinal() bool { return l.State == "final" }
 
 func (l line) isMessage() bool { return l.Event == "message" }
 
-// String tells of a line as a breach does.
+// String formats l for the report of a violation.
 func (l line) String() string {
 	text := l.Text
 	if len(text) > 40 {
@@ -60,22 +60,23 @@ func (l line) String() string {
 	return fmt.Sprintf("%s %q of %s at index %d (%s)", l.ID, text, l.Sender, l.Index, l.place)
 }
 
-// author is a client at a member. The same name at another member is another person.
+// author identifies a client by member node and user name. The same name on another node is a different
+// author.
 type author struct{ member, name string }
 
-// client is one process of a client: what it was handed, and what it printed.
+// client holds the input and output of one client process.
 type client struct {
 	author
-	process string // its number
+	process string // process number from the file name
 	in, out []line
 }
 
-// record is everything that was seen of a group.
+// record holds everything that was observed in a test run.
 type record struct {
-	members []string          // by name
-	clients []client          // of one name, in the order in which they ran
-	seen    map[string][]line // by member: all that its clients and histories printed
-	end     map[string][]line // by member: its history at the end
+	members []string          // sorted by name
+	clients []client          // each author's processes are in the order they ran
+	seen    map[string][]line // all client and history output, by member
+	end     map[string][]line // history at the end of the run, by member
 	files   fs.FS
 }
 
@@ -88,7 +89,7 @@ func read(dir fs.FS) (*record, error) {
 	for _, name := range names {
 		kind := path.Ext(name)
 		if kind != ".in" && kind != ".history" && kind != ".end" {
-			continue // .out is read with .in; other files are for people
+			continue // .out is read together with .in; other files are not checked
 		}
 		lines, err := readLines(dir, name)
 		if err != nil {
@@ -141,14 +142,14 @@ func readLines(dir fs.FS, name string) (lines []line, err error) {
 	return lines, scanner.Err()
 }
 
-// size tells how much was judged.
+// size summarizes how much data was checked.
 func (r *record) size() string {
 	handed, sent := 0, 0
 	for _, c := range r.clients {
 		handed += len(c.in)
 		sent += len(slices.DeleteFunc(slices.Clone(c.out), func(l line) bool { return l.Event != "sent" }))
 	}
-	saved, _ := fs.ReadDir(r.files, "files/"+r.members[0]) // a record may have no files
+	saved, _ := fs.ReadDir(r.files, "files/"+r.members[0]) // the directory is missing if no files were sent
 	return fmt.Sprintf("%d members, %d processes of clients, %d lines handed in, %d sent, %d final, %d files",
 		len(r.members), len(r.clients), handed, sent, len(r.end[r.members[0]]), len(saved))
 }

@@ -6,7 +6,7 @@ import (
 	"io/fs"
 )
 
-// rule is one promise. breach returns the lines that break it, or "".
+// rule is one guarantee to check. Its breach function describes a violation, or returns "" if the rule holds.
 type rule struct {
 	says   string
 	breach func(*record) string
@@ -29,8 +29,8 @@ var rules = []rule{
 	{"The file of a message arrives at every member, byte for byte.", damaged},
 }
 
-// sameAs reports whether two lines give a place in the list to the same message. One
-// that cannot be read yet lacks what its author wrote.
+// sameAs reports whether two final lines describe the same message. If either is not yet decryptable, only
+// the ID and the order hash are compared.
 func (l line) sameAs(other line) bool {
 	if l.Unreadable || other.Unreadable {
 		return l.ID == other.ID && l.OrderHash == other.OrderHash
@@ -39,7 +39,8 @@ func (l line) sameAs(other line) bool {
 	return l == other
 }
 
-// clash compares final lines with those that are in the list, and adds them.
+// clash adds the final lines to list by index. It describes the first line that conflicts with one already
+// there, or returns "".
 func clash(list map[uint64]line, lines []line) string {
 	for _, l := range lines {
 		if !l.isFinal() {
@@ -126,7 +127,7 @@ func gap(r *record) string {
 		var last uint64
 		attached := false
 		for _, l := range c.out {
-			if l.Event == "attached" && !attached { // the first time; later it goes on where it was
+			if l.Event == "attached" && !attached { // after a reconnect, the client resumes where it left off
 				last, attached = l.FinalIndex, true
 			}
 			if !l.isFinal() {
@@ -157,8 +158,7 @@ func backwards(r *record) string {
 	return ""
 }
 
-// written returns what each author wrote, each message once, in the order in which it
-// was handed in first.
+// written returns each author's messages without duplicates, in order of first submission.
 func (r *record) written() map[author][]line {
 	written := make(map[author][]line)
 	known := make(map[string]bool)
@@ -225,7 +225,7 @@ func repeated(r *record) string {
 }
 
 func unanswered(r *record) string {
-	newest := make(map[author]client) // those before it were killed
+	newest := make(map[author]client) // each author's last process; earlier ones were killed
 	for _, c := range r.clients {
 		newest[c.author] = c
 	}
@@ -259,7 +259,7 @@ func refused(r *record) string {
 	}
 	for _, c := range r.clients {
 		for _, l := range c.out {
-			if l.Event == "sent" { // one with the same client id, or later
+			if l.Event == "sent" { // another submission with this client id succeeded
 				delete(refusals, handed{c.author, l.ClientID})
 			}
 		}
@@ -292,11 +292,11 @@ func lost(r *record) string {
 }
 
 func shuffled(r *record) string {
-	at := make(map[string]line) // by text and client id
+	at := make(map[string]line) // final lines, by text and client id
 	for _, l := range r.end[r.members[0]] {
 		at[l.Text+"\n"+l.ClientID] = l
 	}
-	late := make(map[handed]bool) // was refused, and gets its place when it is handed in again
+	late := make(map[handed]bool) // refused messages, which are ordered only when resubmitted
 	for _, c := range r.clients {
 		for _, l := range c.out {
 			if l.Event == "error" {
@@ -322,7 +322,7 @@ func shuffled(r *record) string {
 }
 
 func damaged(r *record) string {
-	withFile := make(map[string]bool) // by text and client id
+	withFile := make(map[string]bool) // keyed by text and client id
 	for _, c := range r.clients {
 		for _, l := range c.in {
 			withFile[l.Text+"\n"+l.ClientID] = bool(l.File)

@@ -1,9 +1,9 @@
-// Generate writes those files of the Linux packages that follow from the program's own code:
-// manual pages, completions for shells, and the units of systemd.
+// Generate writes the files of the Linux packages that are derived from the program's code: manual pages,
+// shell completions and systemd units.
 //
 //	go run ./packaging/generate VERSION DATE DIR
 //
-// DIR gets the folders share and lib, as /usr has them.
+// It creates the directories share and lib in DIR, laid out as under /usr.
 package main
 
 import (

@@ -12,10 +12,10 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// The pages are written here and not by cobra/doc. That reads help texts as Markdown, leaves out the names of
-// values, and names the home directory of the computer that it runs on.
+// Manual pages are generated here because cobra/doc parses help text as Markdown, omits the names of flag
+// values, and embeds the home directory of the build machine.
 
-// ending is the end of the first page.
+// ending holds the closing sections of the root command's manual page.
 const ending = `.SH FILES
 .TP
 .I ~/.local/share/tertulia
@@ -33,7 +33,7 @@ All documents.
 0 when the command did its work, 1 when it could not, 2 when it was called wrongly, and 130 when it was interrupted.
 `
 
-// writePages writes a page for cmd, and one for each command below it.
+// writePages writes a manual page for cmd and, recursively, for each subcommand.
 func writePages(cmd *cobra.Command, version, date, dir string) error {
 	name := pageName(cmd)
 	var b strings.Builder
@@ -87,5 +87,6 @@ func option(f *pflag.Flag) string {
 
 var escapes = strings.NewReplacer(`\`, `\e`, "-", `\-`, "'", `\(aq`, "`", `\(ga`, "~", `\(ti`, "\n.", "\n\\&.", "\n\n", "\n.PP\n")
 
-// roff returns text so that a page shows it as it is. Lines that begin with a space stay lines.
+// roff escapes text so that a manual page shows it literally. Lines that begin with a space keep their line
+// break.
 func roff(text string) string { return escapes.Replace(text) }

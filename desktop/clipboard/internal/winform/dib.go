@@ -12,11 +12,11 @@ import (
 	"tertulia/chat/picture"
 )
 
-// Sizes of a bitmap's header, and places in it.
+// Sizes and offsets in a bitmap header, in bytes.
 const (
-	infoBytes = 40 // a BITMAPINFOHEADER; later headers begin with one
-	maskBytes = 12 // for red, green and blue. They follow it, or are the next fields of a later header
-	alphaEnd  = 56 // a header of this size has a mask for alpha, too
+	infoBytes = 40 // size of BITMAPINFOHEADER, a prefix of all newer headers
+	maskBytes = 12 // size of the RGB masks, which follow the BITMAPINFOHEADER fields
+	alphaEnd  = 56 // headers of at least this size also have an alpha mask
 )
 
 // How the pixels of a bitmap are stored.
@@ -27,13 +27,13 @@ const (
 
 var errBitmap = errors.New("clipboard: the bitmap is damaged, compressed or too large")
 
-// bitmap is a device-independent bitmap whose pixels are all there.
+// bitmap is a parsed device-independent bitmap whose pixel data was checked to be complete.
 type bitmap struct {
 	width, height int
 	topDown       bool
-	depth, stride int       // bits of a pixel, bytes of a row
-	masks         [4]uint32 // of red, green, blue and alpha
-	palette       []byte    // four bytes a colour: blue, green, red, nothing
+	depth, stride int       // bits per pixel, bytes per row
+	masks         [4]uint32 // bit masks for red, green, blue and alpha
+	palette       []byte    // four bytes per colour: blue, green, red, unused
 	pixels        []byte
 }
 
@@ -44,7 +44,7 @@ func Picture(dib []byte) ([]byte, error) {
 		return nil, errBitmap
 	}
 	p := b.image()
-	if b.masks[3] != 0 && invisible(p) { // many programs name a mask for alpha and leave it empty
+	if b.masks[3] != 0 && invisible(p) { // many programs declare an alpha mask but leave alpha at zero
 		b.masks[3] = 0
 		p = b.image()
 	}
@@ -79,7 +79,7 @@ func readBitmap(dib []byte) (b bitmap, ok bool) {
 	}
 	b.masks = masksOf(dib[:headBytes], b.depth, masked)
 	rest := dib[headBytes:]
-	// When Windows converts a bitmap to CF_DIBV5, it puts the masks behind the header once more.
+	// When Windows converts a bitmap to CF_DIBV5, it repeats the masks after the header.
 	if masked && spare >= maskBytes && bytes.HasPrefix(rest, dib[infoBytes:infoBytes+maskBytes]) {
 		rest = rest[maskBytes:]
 	}
@@ -134,7 +134,7 @@ func (b *bitmap) colour(row []byte, x int) color.NRGBA {
 	return c
 }
 
-// channel returns the bits of a pixel that a mask names, scaled to 255.
+// channel extracts the bits of pixel selected by mask and scales them to the range 0 to 255.
 func channel(pixel, mask uint32) uint8 {
 	if mask == 0 {
 		return 0

@@ -1,4 +1,4 @@
-// Package winform reads the forms in which the clipboard of Windows has pictures and files. It calls no system.
+// Package winform parses the Windows clipboard formats for pictures and files. It makes no system calls.
 package winform
 
 import (
@@ -10,7 +10,7 @@ import (
 
 var le = binary.LittleEndian
 
-// Paths returns the files in a DROPFILES structure (CF_HDROP). One that is not in UTF-16 has none.
+// Paths returns the file paths in a DROPFILES structure (CF_HDROP), or nil if they are not encoded in UTF-16.
 func Paths(drop []byte) (paths []string) {
 	const headBytes, wideAt = 20, 16
 	if len(drop) < headBytes || le.Uint32(drop[wideAt:]) == 0 || uint64(le.Uint32(drop)) > uint64(len(drop)) {
@@ -29,7 +29,7 @@ func Paths(drop []byte) (paths []string) {
 	}
 }
 
-// TrimPNG cuts off what follows a PNG. A block of memory may be larger than its content.
+// TrimPNG removes any bytes after the end of a PNG. A clipboard memory block may be larger than its content.
 func TrimPNG(block []byte) []byte {
 	const last = "IEND\xae\x42\x60\x82"
 	if at := bytes.LastIndex(block, []byte(last)); at >= 0 {
