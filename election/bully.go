@@ -129,12 +129,7 @@ func (b *Bully) observe(s *Scene) {
 // Hear handles an election message and re-evaluates s as Update does. The caller must have authenticated the
 // sender.
 func (b *Bully) Hear(s Scene, from ordering.Origin, m *ordering.Bully) {
-	if b.cfg.Mutant == mutant.CoordinatorBelieved && m.Kind == ordering.Coordinator {
-		b.believedLeader = from
-		if s.Role == Leader {
-			b.act(Transfer{from})
-		}
-	}
+	b.mutateHear(&s, from, m)
 	v := s.voter(from)
 	if v == nil || from == b.cfg.Self || s.voter(b.cfg.Self) == nil {
 		asks := m.Kind == ordering.Election || m.Kind == ordering.Probe
@@ -168,7 +163,7 @@ func (b *Bully) Hear(s Scene, from ordering.Origin, m *ordering.Bully) {
 
 // Woke records that the process resumed from sleep, which briefly suspends elections (B10).
 func (b *Bully) Woke(now time.Time) {
-	if b.cfg.Mutant != mutant.WakesBlind {
+	if !b.cfg.mutantWakesBlind() {
 		b.wakePauseEnds = now.Add(wakePause)
 	}
 }
@@ -191,22 +186,15 @@ func (b *Bully) Suspects() bool { return b.suspects }
 // hearsLeader reports whether the leader is directly reachable, or a relayed message from it arrived within
 // suspectAfter (B4).
 func (b *Bully) hearsLeader(s *Scene) bool {
-	if s.Role == Leader {
+	if s.Role == Leader || b.cfg.mutantCoordinatorBelieved() && b.hearsBelievedLeader(s) {
 		return true
-	}
-	if b.cfg.Mutant == mutant.CoordinatorBelieved {
-		if v := s.voter(b.believedLeader); v != nil && v.Heard {
-			return true
-		}
 	}
 	if s.Leader == (ordering.Origin{}) {
 		return false
 	}
 	l := s.voter(s.Leader)
-	if b.cfg.Mutant == mutant.ElectsDespiteLeader && l != nil {
-		if self := s.voter(b.cfg.Self); self != nil && b.compare(self, l) > 0 {
-			return false
-		}
+	if b.cfg.mutantElectsDespiteLeader() && b.outranksLeader(s, l) {
+		return false
 	}
 	return l != nil && l.Heard || s.Now.Sub(s.LeaderHeard) <= suspectAfter
 }
@@ -230,11 +218,8 @@ func (b *Bully) compare(v, w *Voter) int {
 		}
 		return 1
 	}
-	if b.cfg.Mutant == mutant.NamesAsStrings && v.Rank.Priority == w.Rank.Priority && v.Rank.Name != w.Rank.Name {
-		if v.Rank.Name < w.Rank.Name {
-			return -1
-		}
-		return 1
+	if b.cfg.mutantNamesAsStrings() {
+		return compareNamesAsStrings(v.Rank, w.Rank)
 	}
 	return v.Rank.Compare(w.Rank)
 }

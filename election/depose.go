@@ -1,10 +1,6 @@
 package election
 
-import (
-	"time"
-
-	"tertulia/ordering/mutant"
-)
+import "time"
 
 // deposeAfter is how long a leader that is no longer a member has to transfer leadership before it is deposed
 // (B13).
@@ -25,7 +21,7 @@ func (b *Bully) trackFormer(s *Scene) {
 // depose forces an election if a former member fails to give up leadership (B13). Voters try in descending
 // order of rank, two campaign timeouts apart.
 func (b *Bully) depose(s *Scene, self *Voter) {
-	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.Mutant == mutant.FollowsFormer {
+	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.mutantFollowsFormer() {
 		return
 	}
 	wait := deposeAfter + time.Duration(2*b.above(s))*(campaignWait+4*b.rtt(s))

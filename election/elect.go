@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Election timeouts and delays. The T_ names are those of docs/protocol.md#election.
@@ -39,7 +38,7 @@ const (
 	pausing                     // backing off: we lost, voted for a peer, or no voter can lead
 )
 
-// elect advances the election. Call it while no leader is reachable.
+// elect advances the election. Call it while no leader is reachable. See startRound for the algorithm.
 func (b *Bully) elect(s *Scene) {
 	// Raft can forget a leader only in follower state. A delayed message may reinstate the leader, which then
 	// counts as alive for suspectAfter and is forgotten again (B4).
@@ -73,58 +72,72 @@ func (b *Bully) trackVote(s *Scene, first bool) {
 
 // advance ends the current phase if it has timed out or is no longer needed.
 func (b *Bully) advance(s *Scene) {
+	if b.mutantAsksOnce() {
+		return
+	}
 	over := !s.Now.Before(b.phaseEnds)
-	once := b.cfg.Mutant == mutant.AsksOnce
 	switch b.phase {
 	case idle:
 	case awaitingOK, awaitingLeader:
-		if over && !once { // B4: drop the target and choose again
+		if over { // B4: drop the target and choose again
 			b.peer(b.target).dropped = true
 			b.phase = idle
-		} else if b.chooseTarget(s) != b.target && !once {
+		} else if b.chooseTarget(s) != b.target {
 			b.phase = idle
 		}
 	case campaigning: // back off after a lost campaign (B6)
 		b.campaignSeen = b.campaignSeen || s.Role != Follower
 		refused := b.campaignSeen && s.Role == Follower
-		if refused || over && b.cfg.Mutant != mutant.StandsForever {
+		if refused || over && !b.cfg.mutantStandsForever() {
 			b.pause(s)
 		}
 	case pausing:
-		if over && !once {
+		if over {
 			b.phase = idle
 		}
 	}
 }
 
-// startRound sends a message to every voter, and campaigns or waits for the target
-// (B4).
+// startRound starts one round of the Bully algorithm (B4), from Garcia-Molina, "Elections in a Distributed
+// Computing System" (1982):
+//
+//  1. Send ELECTION to every voter of higher rank. Each one that can lead replies OK (see answer).
+//  2. If no such voter is available, become the leader and send COORDINATOR (see lead).
+//  3. Otherwise wait for the OK and then for the new leader. After a timeout, start again (see advance).
+//
+// The paper assumes a network that never fails. Ours can partition, so in step 2 the winner must also win a
+// Raft vote. Voters of lower rank get a PROBE, to which they reply ALIVE if they still have a leader.
 func (b *Bully) startRound(s *Scene) {
 	self := s.voter(b.cfg.Self)
 	for i := range s.Voters {
 		switch v := &s.Voters[i]; {
 		case v == self:
-		case b.compare(v, self) > 0:
+		case b.compare(v, self) > 0: // step 1
 			b.send(s, v.Origin, ordering.Election)
 		default:
 			b.send(s, v.Origin, ordering.Probe)
 		}
 	}
 	switch t := b.chooseTarget(s); t {
-	case b.cfg.Self:
-		b.campaignSeen = false
-		for _, p := range b.peers {
-			p.freed = false
-		}
-		b.act(Campaign{})
-		b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
-	case ordering.Origin{}:
+	case b.cfg.Self: // step 2
+		b.campaign(s)
+	case ordering.Origin{}: // no voter can lead, so retry later
 		b.enter(pausing, s.Now.Add(askAgain))
 		b.restoreTargets()
-	default:
+	default: // step 3
 		b.target = t
 		b.enter(awaitingOK, s.Now.Add(okWait+2*min(s.voter(t).RTT, maxRTT)))
 	}
+}
+
+// campaign asks the control log to request votes, and waits up to T_camp for the result.
+func (b *Bully) campaign(s *Scene) {
+	b.campaignSeen = false
+	for _, p := range b.peers {
+		p.freed = false
+	}
+	b.act(Campaign{})
+	b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
 }
 
 // chooseTarget returns the voter that should lead (B3); zero means that nobody can.
@@ -185,8 +198,7 @@ func newer(term, index, thanTerm, thanIndex uint64) bool {
 // answer replies to an ELECTION or PROBE message (B5). Update must be called first.
 func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
 	self := s.voter(b.cfg.Self)
-	if b.cfg.Mutant == mutant.ElectsDespiteLeader && s.Role == Follower && b.compare(from, self) > 0 {
-		b.act(Forget{})
+	if b.cfg.mutantElectsDespiteLeader() && b.abandonLeader(s, from, self) {
 		return
 	}
 	if s.Role == Follower && s.Leader == from.Origin && m.Term >= s.Term {

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // DefaultHold is how long a higher-ranking voter with no recent outages must be ready before it takes over
@@ -23,7 +22,7 @@ const (
 // (B8).
 func (b *Bully) holdOf(o ordering.Origin, now time.Time) time.Duration {
 	p := b.peers[o]
-	if b.cfg.Mutant == mutant.TakesOverAtOnce {
+	if b.cfg.mutantTakesOverAtOnce() {
 		return time.Millisecond
 	}
 	if p == nil || p.flaps == 0 || now.Sub(p.flappedAt) >= maxHold {
@@ -174,7 +173,7 @@ func (b *Bully) yield(s *Scene, self *Voter) {
 // sets the deadline for the next check.
 func (b *Bully) mayTakeOver(s *Scene, self, v *Voter) bool {
 	p := b.peer(v.Origin)
-	caughtUp := v.CaughtUp || b.cfg.Mutant == mutant.TakesOverBehind
+	caughtUp := v.CaughtUp || b.cfg.mutantTakesOverBehind()
 	if caughtUp {
 		p.caughtUpAt = s.Now
 	}

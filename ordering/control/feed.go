@@ -5,7 +5,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 const (
@@ -35,9 +34,7 @@ func (l *Log) FeedsSnapshot(peerCommit uint64) bool {
 func (l *Log) Feed(peerCommit uint64) (data []byte, upTo uint64) {
 	st := l.node.BasicStatus()
 	commit := min(l.commitIndex(), l.tail.from-1) // exclude records that Raft is about to overwrite
-	if l.cfg.Mutant == mutant.FeedUncommitted {
-		commit = l.store.last()
-	}
+	commit = l.mutateFeedLimit(commit)
 	if peerCommit >= commit || st.GetTerm() == 0 {
 		return nil, 0
 	}
@@ -96,9 +93,7 @@ func (l *Log) Ack() (Envelope, bool) {
 		return Envelope{}, false
 	}
 	index := min(st.GetCommit(), l.durable, l.tail.from-1)
-	if l.cfg.Mutant == mutant.AckUncommitted {
-		index = l.durable
-	}
+	index = l.mutateAckIndex(index)
 	m := &raftpb.Message{Type: raftpb.MsgAppResp.Enum(), To: new(st.Lead), Term: new(st.GetTerm()), Index: &index}
 	return Envelope{To: to, Data: encodeMessage(l.cfg.Self, m, false)}, true
 }
@@ -109,16 +104,10 @@ func (l *Log) Ack() (Envelope, bool) {
 func (l *Log) snapshot() (Snapshot, bool) {
 	index, state := l.cfg.State()
 	conf, old := l.conf, index < l.confApplied
-	if old && l.cfg.Mutant != mutant.SnapshotOldConf || index > l.applied || len(conf.Voters) == 0 {
+	if old && !l.cfg.mutantSnapshotOldConf() || index > l.applied || len(conf.Voters) == 0 {
 		return Snapshot{}, false
 	}
-	//exhaustive:ignore
-	switch l.cfg.Mutant {
-	case mutant.SnapshotAhead:
-		index = min(index+1, l.applied)
-	case mutant.SnapshotBehind:
-		index = max(index-1, l.store.index)
-	}
+	index = l.mutateSnapshotIndex(index)
 	term, ok := l.store.termOf(index)
 	if !ok || term == 0 {
 		return Snapshot{}, false
@@ -154,24 +143,11 @@ func (l *Log) Installed(s Snapshot) Saved {
 	if saved.Hard.Term == st.GetTerm() {
 		saved.Hard.Vote = st.GetVote()
 	}
-	if t, ok := l.store.termOf(s.Index); ok && t == s.Term && l.cfg.Mutant != mutant.DropAcknowledged {
+	if t, ok := l.store.termOf(s.Index); ok && t == s.Term && !l.cfg.mutantDropAcknowledged() {
 		for i := s.Index + 1; i <= l.store.last(); i++ {
 			saved.Log = append(saved.Log, recordOf(l.store.at(i)))
 		}
 		saved.Hard.Commit = max(s.Index, min(st.GetCommit(), l.store.last()))
 	}
 	return saved
-}
-
-// installNow implements the deliberate bug mutant.InstallAtOnce.
-func (l *Log) installNow(s Snapshot) {
-	saved := l.Installed(s)
-	fresh, err := Open(l.cfg, saved)
-	if err != nil {
-		l.ended = false
-		return
-	}
-	*l = *fresh
-	l.store.make = l.snapshot
-	l.pending = saved.Replace()
 }

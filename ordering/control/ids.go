@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 const seatDomain = "tertulia seat v1\x00"
@@ -14,9 +13,7 @@ const seatDomain = "tertulia seat v1\x00"
 // higher ids. It is derived from the origin, so a device cannot use another's id and gets a new id if its
 // disk is wiped.
 func (c Config) seat(o ordering.Origin) uint64 {
-	if c.Mutant == mutant.SeatOfDevice {
-		o.Instance = ordering.Instance{}
-	}
+	c.mutateSeatOrigin(&o)
 	h := sha256.New()
 	h.Write([]byte(seatDomain))
 	h.Write(c.Room[:])

@@ -7,7 +7,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Tick advances Raft's clock by 100 ms. It has no effect except on the leader, so only Campaign and Depose
@@ -108,7 +107,7 @@ func (l *Log) leading() bool {
 // Propose appends a command to the log if this replica is the leader. If it returns false, nothing was
 // appended.
 func (l *Log) Propose(c ordering.Command) bool {
-	if !l.leading() && (l.cfg.Mutant != mutant.ProposeEarly || !l.leads()) {
+	if !l.leading() && (!l.cfg.mutantProposeEarly() || !l.leads()) {
 		return false
 	}
 	data := ordering.EncodeCommand(c)
@@ -140,7 +139,7 @@ func (l *Log) propose(data []byte) bool {
 // one is pending, or this replica does not lead. The change is done when Status has it in Conf
 // and ConfPending is false (P13).
 func (l *Log) ProposeChange(c Change) bool {
-	if !l.leading() || l.confPending() && l.cfg.Mutant != mutant.CountUnapplied {
+	if !l.leading() || l.confPending() && !l.cfg.mutantCountUnapplied() {
 		return false
 	}
 	if _, err := l.conf.next(l.cfg, c); err != nil || c.size() == 0 {

@@ -210,16 +210,7 @@ func (l *Log) next() Ready {
 	}
 	l.append(rd.Entries, &r.Save)
 	l.apply(rd.CommittedEntries, &r)
-	if r.Save.Hard != nil {
-		//exhaustive:ignore
-		switch l.cfg.Mutant {
-		case mutant.ForgetTerm:
-			r.Save.Hard.Term, _ = l.store.termOf(l.store.last())
-			r.Save.Hard.Vote = 0
-		case mutant.ForgetVote:
-			r.Save.Hard.Vote = 0
-		}
-	}
+	l.mutateHardState(r.Save.Hard)
 	for _, m := range rd.Messages {
 		to, known := l.seats.owner(m.GetTo())
 		if data := encodeMessage(l.cfg.Self, m, false); known && data != nil {
@@ -313,9 +304,7 @@ func (l *Log) Compact(keepFrom uint64) {
 		return
 	}
 	limit := min(l.lin, s.Index)
-	if l.cfg.Mutant == mutant.CompactUnapplied {
-		limit = l.applied
-	}
+	limit = l.mutateCompactLimit(limit)
 	// The disk keeps one extra record to preserve its term.
 	to := min(keepFrom-1, limit)
 	if to <= l.store.index {

@@ -9,7 +9,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // recoverTerms is how far a recovery raises the term. The lost voters may still be holding elections
@@ -28,12 +27,12 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || !l.mayRecover(l.cfg.Self.Device) {
 		return false
 	}
-	if end := l.settled(); end > st.GetCommit() && l.cfg.Mutant != mutant.ForgetTail {
+	if end := l.settled(); end > st.GetCommit() && !l.cfg.mutantForgetTail() {
 		l.begin(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
 		return false
 	}
 	term := max(heard, st.GetTerm()) + recoverTerms + l.ownTerms()
-	if l.cfg.Mutant == mutant.RecoverInTerm {
+	if l.cfg.mutantRecoverInTerm() {
 		term = max(heard, st.GetTerm())
 	}
 	records, ok := l.takeover(term)
@@ -130,7 +129,7 @@ func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
 
 // beats reports whether recovery a supersedes recovery b. The higher log index wins, then the higher origin.
 func (l *Log) beats(a, b Warrant) bool {
-	if l.cfg.Mutant == mutant.BothRecover {
+	if l.cfg.mutantBothRecover() {
 		return a.Index > b.Index
 	}
 	return cmp.Or(cmp.Compare(a.Index, b.Index), a.Seat.Compare(b.Seat)) > 0

@@ -8,7 +8,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 var errMessage = errors.New("control: not a message")
@@ -145,7 +144,7 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	if accepted {
 		l.tail.append(l.store, m.GetEntries())
 	}
-	if m.fed && l.cfg.Mutant != mutant.FedIsFollowing {
+	if m.fed && !l.cfg.mutantFedIsFollowing() {
 		l.restoreLeader(st)
 	}
 	return ""
@@ -253,8 +252,6 @@ func (l *Log) stepSnap(m *message, st raft.BasicStatus) ordering.Reason {
 		return ""
 	}
 	l.held = s
-	if l.cfg.Mutant == mutant.InstallAtOnce {
-		l.installNow(*s)
-	}
+	l.mutateHeldSnapshot(s)
 	return ""
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // This file implements the rules for administrators (H6).
@@ -155,7 +154,7 @@ func (m *membership) counts(set *facts, i int) bool {
 			office = j
 		}
 		if i != j && !f.past.has(j) && !g.past.has(i) && m.elder(office, f.office) && m.counts(set, j) {
-			counts = counts && m.mutant == mutant.YoungerDecides
+			counts = counts && m.mutantYoungerDecides()
 		}
 	}
 	if set.counts == nil {

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // IsFounder reports whether d is trusted to have recovered the control log after quorum loss (P11). That
@@ -28,7 +27,7 @@ func (g *Graph) Founder() ordering.DeviceKey {
 
 func (m *membership) founders() []ordering.DeviceKey {
 	list := []ordering.DeviceKey{m.creator.Device}
-	for i := 0; i < len(list) && m.mutant != mutant.NoHeir; i++ {
+	for i := 0; i < len(list) && !m.mutantNoHeir(); i++ {
 		for _, f := range m.of(m.all, list[i]) {
 			if f.agreed && !slices.Contains(list, f.author) {
 				list = append(list, f.author)

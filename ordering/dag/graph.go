@@ -92,15 +92,29 @@ func (g *Graph) HashOf(id ordering.EntryID) (ordering.Hash, bool) {
 func (g *Graph) Refused() map[ordering.Reason]uint64 { return g.refused }
 
 // Next returns a template for o's next entry, with its seq, links and timestamp filled in (L1).
+//
+// The timestamp follows the clock rule of Lamport, "Time, Clocks, and the Ordering of Events in a Distributed
+// System" (1978): a new entry gets the clock plus one, and every accepted entry, local or remote, raises the
+// clock to its timestamp (see advanceClock). If entry a happened before entry b, then a.TS < b.TS.
 func (g *Graph) Next(o ordering.Origin) ordering.Entry {
 	chain := g.chains[o]
 	e := ordering.Entry{Room: g.room, Origin: o, Seq: uint64(len(chain)) + 1, TS: g.clock + 1}
 	if len(chain) > 0 {
 		e.Prev = chain[len(chain)-1].hash
 	}
+	g.linkHeads(&e)
+	return e
+}
+
+// advanceClock is the receiving half of the clock rule. Receiving an entry is not an event with a timestamp of
+// its own, so the increment is left to Next.
+func (g *Graph) advanceClock(ts uint64) { g.clock = max(g.clock, ts) }
+
+// linkHeads makes e depend on the newest heads of other origins, at most one per origin and MaxDeps in all.
+func (g *Graph) linkHeads(e *ordering.Entry) {
 	var heads []head
 	for _, h := range g.heads {
-		if h.Origin != o {
+		if h.Origin != e.Origin {
 			heads = append(heads, h)
 		}
 	}
@@ -113,11 +127,10 @@ func (g *Graph) Next(o ordering.Origin) ordering.Entry {
 			e.Deps = append(e.Deps, h.Ref)
 		}
 	}
-	if len(e.Deps) < len(heads) && g.members.mutant != mutant.HiddenAdmit {
-		g.linkAdmit(&e)
+	if len(e.Deps) < len(heads) && !g.members.mutantHiddenAdmit() {
+		g.linkAdmit(e)
 	}
 	slices.SortFunc(e.Deps, func(a, b ordering.Ref) int { return a.Origin.Compare(b.Origin) })
-	return e
 }
 
 // linkAdmit adds a link from e to its author's Admit entry, unless an existing link reaches it. Otherwise a
@@ -159,7 +172,7 @@ func (g *Graph) add(e *ordering.Entry, root ordering.Hash) {
 		g.forkOf(e.Origin).entries++
 	}
 	g.heads[v.hash] = head{e.Ref(), e.TS}
-	g.clock = max(g.clock, e.TS)
+	g.advanceClock(e.TS)
 }
 
 // Restore adds an entry loaded from disk without validating it, and returns its branch (see [Accepted]). Call

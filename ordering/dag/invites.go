@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // checkInvite returns why the member "by" may not admit device d with the invite key, or "" if it may.
@@ -34,7 +33,7 @@ func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d order
 		return Expired
 	case m.ended(set, at):
 		return Revoked
-	case out && !m.isAdmin(set, by) && m.mutant != mutant.AnyoneReadmits:
+	case out && !m.isAdmin(set, by) && !m.mutantAnyoneReadmits():
 		return NeedsCreator
 	case made.invite.Uses > 0 && m.used(set, key) >= made.invite.Uses:
 		return UsedUp
@@ -42,7 +41,7 @@ func (m *membership) checkInvite(set *facts, key ordering.InviteKey, by, d order
 		return TooOften
 	case len(admitted) >= ordering.MaxMembers && !admitted[d] && (m.present(set, admitted) >= ordering.MaxMembers || len(admitted) >= ordering.MaxOrigins):
 		return Full
-	case m.adminsAdmit(set) && !m.isAdmin(set, by) && m.mutant != mutant.AnyoneAdmits:
+	case m.adminsAdmit(set) && !m.isAdmin(set, by) && !m.mutantAnyoneAdmits():
 		return NeedsCreator
 	}
 	return ""
@@ -140,7 +139,7 @@ func (m *membership) ended(set *facts, made int) bool {
 			ends = ends && (m.cameBy(f.past, f.device, invite) || m.cameBy(f.past, f.author, invite))
 		}
 		byRemovedDevice := f.device == invite.author && !invite.past.has(i)
-		if (ends || byRemovedDevice) && m.counts(set, i) && m.mutant != mutant.InviteOutlives {
+		if (ends || byRemovedDevice) && m.counts(set, i) && !m.mutantInviteOutlives() {
 			return true
 		}
 	}

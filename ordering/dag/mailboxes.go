@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Mailbox is a current or former mailbox: a device that stores and forwards the room's entries without being
@@ -67,7 +66,7 @@ func (m *membership) takesBack(seen *facts, f *fact) bool {
 }
 
 func (m *membership) tookBack(d ordering.DeviceKey) bool {
-	return m.mutant != mutant.NoTakingBack && slices.ContainsFunc(m.list, func(f fact) bool { return f.takesBack && f.author == d })
+	return !m.mutantNoTakingBack() && slices.ContainsFunc(m.list, func(f fact) bool { return f.takesBack && f.author == d })
 }
 
 // newest returns the latest effective decision of the given kind about d, or nil.

@@ -193,7 +193,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 		d, err = ordering.DecodeDecision(e.Body)
 		f.deed, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
 		f.name, f.addrs = d.Name, d.Addrs
-		f.agreed = e.Consented() || m.mutant == mutant.AnyConsent && d.Consent != ordering.Consent{}
+		f.agreed = e.Consented() || m.mutantAnyConsent() && d.Consent != ordering.Consent{}
 		f.ends = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}
 	return f, err == nil
@@ -202,7 +202,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 // record adds e to the list if it is a fact. It returns seen, the facts in e's causal past, plus the new fact
 // if any.
 func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
-	decides := e.Kind == ordering.LineDecision && m.mutant != mutant.IgnoreDecisions
+	decides := e.Kind == ordering.LineDecision && !m.mutantIgnoreDecisions()
 	if !changesRights(e.Kind) && !decides {
 		return seen
 	}

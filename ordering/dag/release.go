@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // MayLackBody reports whether e is in the graph and has an erasure signature ([ordering.Release]) that every
@@ -21,7 +20,7 @@ func (m *membership) mayLackBody(past *facts, e *ordering.Entry) bool {
 	if past == nil || !e.HasRelease() {
 		return false
 	}
-	if e.ReleasedBy(e.Client.Key) || m.mutant == mutant.AnyRelease {
+	if e.ReleasedBy(e.Client.Key) || m.mutantAnyRelease() {
 		return true
 	}
 	others := &facts{bits: slices.Clone(past.bits)}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // AckPause is the longest time between two Acks while there is something new to acknowledge (L3).
@@ -18,16 +17,11 @@ const ackRepeat = time.Second // interval for resending an unchanged Ack while e
 // currentAck returns the local Ack. It covers the entries on disk or, once the epoch is sealed, those that
 // were on disk at that time (L3, L9).
 func (q *Queue) currentAck() ordering.Ack {
-	if q.seal != nil && q.cfg.Mutant != mutant.NoFreeze {
+	if q.seal != nil && !q.cfg.mutantNoFreeze() {
 		return ordering.Ack{Instance: q.cfg.Self.Instance, Epoch: q.epoch, Clock: q.seal.Clock, Have: q.seal.Have, Sealed: true}
 	}
 	have, clock := q.have, q.clock
-	if q.cfg.Mutant == mutant.AckEarly {
-		have = have.Clone()
-		for _, m := range q.pending {
-			have[m.origin], clock = max(have[m.origin], m.seq), max(clock, m.ts)
-		}
-	}
+	q.mutateAcked(&have, &clock)
 	return ordering.Ack{Instance: q.cfg.Self.Instance, Epoch: q.epoch, Clock: clock, Have: q.Tips(have), Sealed: q.seal != nil}
 }
 
@@ -72,7 +66,7 @@ func (q *Queue) Sent(listeners int) { q.pause = min(AckPause, time.Duration(list
 func (q *Queue) AckDue() time.Time {
 	waits := len(q.natives) > 0
 	if !q.Member() {
-		if !waits || q.cfg.Mutant == mutant.SilentObserver {
+		if !waits || q.cfg.mutantSilentObserver() {
 			return time.Time{}
 		}
 		return later(q.Since(), q.askedAt).Add(ackRepeat)
@@ -115,9 +109,7 @@ func (q *Queue) Answer() (ordering.Ack, bool) {
 // Hear records a peer's Ack and reports whether the peer requested a reply (see Answer). An instance's values
 // only grow within an epoch, so reordered Acks are merged by taking the maximum.
 func (q *Queue) Hear(from ordering.Origin, a ordering.Ack) (asks bool) {
-	if q.cfg.Mutant == mutant.AnyAck && a.Epoch != q.epoch && len(a.Have) == len(q.view) {
-		a.Epoch = q.epoch
-	}
+	q.mutateAckEpoch(&a)
 	if a.Epoch == q.epoch && !slices.Contains(q.view, from) {
 		return a.Ask
 	}

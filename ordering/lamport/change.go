@@ -72,7 +72,7 @@ func (c *Change) enough() bool {
 			members++
 		}
 	}
-	return (2*len(c.sealed) > len(c.voters) || c.mutant == mutant.NoQuorum && len(c.sealed) > 0) && (members > 0 || c.mutant == mutant.NoViewMember)
+	return (2*len(c.sealed) > len(c.voters) || c.mutantNoQuorum() && len(c.sealed) > 0) && (members > 0 || c.mutantNoViewMember())
 }
 
 // LeaveOut discards the seal of an unreachable replica, if it has been silent for silentWait and the
@@ -123,7 +123,7 @@ func (c *Change) Union(now time.Time) ([]ordering.Tip, bool) {
 	}
 	cut := make([]ordering.Tip, len(c.View))
 	for _, o := range c.Asked() {
-		if c.mutant == mutant.LonelyCut && o != c.self {
+		if c.mutantLonelyCut() && o != c.self {
 			continue
 		}
 		for i, t := range c.sealed[o] {

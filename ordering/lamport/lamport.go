@@ -96,7 +96,7 @@ func (q *Queue) Add(e *ordering.Entry, otherBranch bool, now time.Time) {
 	}
 	q.pending = append(q.pending, p)
 	if a, i := q.acks[e.Origin], slices.Index(q.view, e.Origin); i >= 0 && a.Epoch == q.epoch && len(a.Have) == len(q.view) && !otherBranch &&
-		a.Have[i].Seq < e.Seq && a.Clock >= e.TS && q.cfg.Mutant != mutant.Backdate {
+		a.Have[i].Seq < e.Seq && a.Clock >= e.TS && !q.cfg.mutantBackdate() {
 		q.backdated[e.Origin] = true
 	}
 	q.Restore(e, otherBranch, now)
@@ -216,7 +216,7 @@ func (q *Queue) Since() time.Time {
 // To adopt is to write an empty entry that links to them, so that they become final with it (L8).
 func (q *Queue) AdoptDue() time.Time {
 	rank := slices.Index(q.view, q.cfg.Self)
-	if rank < 0 || q.cfg.Mutant == mutant.NoAdoption {
+	if rank < 0 || q.cfg.mutantNoAdoption() {
 		return time.Time{}
 	}
 	for _, x := range q.others {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Seal records what a replica had on disk when it froze an epoch for a view change (L9). The replica must
@@ -34,7 +33,7 @@ func (q *Queue) Sealed(voters []ordering.Origin) bool {
 		return true
 	}
 	for _, o := range q.view {
-		if a, ok := q.acks[o]; ok && a.Epoch == q.epoch && a.Sealed && (slices.Contains(voters, o) || q.cfg.Mutant == mutant.BelieveSeal) {
+		if a, ok := q.acks[o]; ok && a.Epoch == q.epoch && a.Sealed && (slices.Contains(voters, o) || q.cfg.mutantBelieveSeal()) {
 			return true
 		}
 	}

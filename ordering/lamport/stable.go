@@ -3,43 +3,55 @@ package lamport
 import (
 	"bytes"
 	"cmp"
+	"math"
 	"slices"
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
-// Stable returns the view members' entries that the whole view has acknowledged (L6), each preceded by its
-// queued dependencies (L7). have is the end of each chain in the graph. The caller makes the entries final in
-// the returned order.
+// Stable returns the entries that can leave the hold-back queue, in their final order. have is the end of each
+// chain in the graph.
+//
+// The stability rule is from Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System"
+// (1978): an entry with timestamp T is stable once every member has reported a clock of at least T, because
+// all further entries will have higher timestamps. We also require that every member of the view has stored
+// the entry (L6), and put the entry's queued dependencies before it (L7).
 func (q *Queue) Stable(have ordering.Vector) []*ordering.Entry {
 	if len(q.natives) == 0 || q.forked() {
 		return nil
 	}
+	// Find the lowest clock that a member of the view has acknowledged.
 	acks := make([]ordering.Ack, len(q.view))
-	clock := uint64(1<<64 - 1) // minimum clock over all Acks
-	for i, o := range q.view {
-		a, ok := q.acks[o]
-		if o == q.cfg.Self {
-			a, ok = q.currentAck(), true
-			if q.cfg.Mutant == mutant.OwnAckMoves && q.seal != nil {
-				a.Clock, a.Have = q.clock, q.Tips(q.have)
-			}
-		}
-		if q.cfg.Mutant == mutant.OwnClock && o != q.cfg.Self {
-			continue
-		}
-		if !ok || a.Epoch != q.epoch || a.Have[i].Seq > have[o] && q.cfg.Mutant != mutant.BlindClock {
+	clock := uint64(math.MaxUint64)
+	for i := range q.view {
+		a, ok := q.usableAck(i, have)
+		if !ok {
 			return nil
 		}
 		acks[i], clock = a, min(clock, a.Clock)
 	}
+	// The queue is sorted by timestamp, so the stable entries are a prefix of it.
 	n := 0
 	for n < len(q.natives) && q.natives[n].TS <= clock && q.covered(q.natives[n], acks) {
 		n++
 	}
 	return q.withPast(q.natives[:n])
+}
+
+// usableAck returns the latest Ack of the i-th member of the view, and whether Stable may rely on it. Lamport
+// assumes FIFO channels, but here an Ack can overtake an entry. An Ack therefore counts only once we have all
+// the entries that its sender wrote before it.
+func (q *Queue) usableAck(i int, have ordering.Vector) (ordering.Ack, bool) {
+	o := q.view[i]
+	a, ok := q.acks[o]
+	if o == q.cfg.Self {
+		a, ok = q.currentAck(), true
+		q.mutateOwnAck(&a)
+	} else if q.cfg.mutantOwnClock() {
+		return unlimitedAck(), true
+	}
+	return a, ok && a.Epoch == q.epoch && (a.Have[i].Seq <= have[o] || q.cfg.mutantBlindClock())
 }
 
 // forked reports whether a view member acknowledged a branch of a chain that differs from the local one. If
@@ -61,7 +73,7 @@ func (q *Queue) forked() bool {
 
 // covered reports whether all members of the view have an entry on disk, on the same branch.
 func (q *Queue) covered(x *entry, acks []ordering.Ack) bool {
-	if q.cfg.Mutant == mutant.Uncovered || q.cfg.Mutant == mutant.OwnClock {
+	if q.cfg.mutantUncovered() || q.cfg.mutantOwnClock() {
 		return true
 	}
 	i := slices.Index(q.view, x.Origin)
@@ -112,7 +124,7 @@ func (q *Queue) backs(o ordering.Origin, a ordering.Ack, x *entry) bool {
 // blocking, and does not apply if the local replica is itself blocking.
 func (q *Queue) Late(now time.Time) []ordering.Origin {
 	late := slices.DeleteFunc(slices.Clone(q.view), func(o ordering.Origin) bool { return !q.backdated[o] })
-	if len(q.natives) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.Mutant == mutant.WaitForever {
+	if len(q.natives) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.mutantWaitForever() {
 		return late
 	}
 	slow := q.WaitsFor()
@@ -162,10 +174,8 @@ func (q *Queue) withPast(natives []*entry) []*ordering.Entry {
 		done[native.Hash()] = true
 		part := []*entry{native}
 		add := func(r ordering.Ref) {
+			q.mutateLink(&r)
 			h := r.Hash
-			if q.cfg.Mutant == mutant.ForkWins {
-				h, _ = q.cfg.Chains.HashOf(r.EntryID)
-			}
 			if x := q.held[h]; x != nil && !done[h] {
 				done[h] = true
 				part = append(part, x)

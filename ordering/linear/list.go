@@ -169,7 +169,7 @@ func (l *List) HashAt(i uint64) (ordering.Hash, bool) {
 // mismatch freezes the list.
 func (l *List) Compare(i uint64, h ordering.Hash) {
 	own, kept := l.HashAt(i)
-	if !kept || own == h || l.frozen || l.cfg.Mutant == mutant.IgnoreCheckpoint {
+	if !kept || own == h || l.frozen || l.cfg.mutantIgnoreCheckpoint() {
 		return
 	}
 	l.frozen, l.divergedAt = true, i
@@ -180,7 +180,7 @@ func (l *List) Compare(i uint64, h ordering.Hash) {
 // frozen list. The caller has verified the runs of a batch.
 func (l *List) Apply(index, term uint64, c ordering.Command) Applied {
 	again := index <= l.applied
-	if l.frozen || again && l.cfg.Mutant != mutant.ApplyAgain {
+	if l.frozen || again && !l.cfg.mutantApplyAgain() {
 		return Applied{}
 	}
 	var a Applied
@@ -201,7 +201,7 @@ func (l *List) Apply(index, term uint64, c ordering.Command) Applied {
 
 // openEpoch opens the next epoch. If two records close the same epoch, only the first has an effect (L9).
 func (l *List) openEpoch(c *ordering.Epoch) bool {
-	if c.Base != l.epoch.N && l.cfg.Mutant != mutant.AnyBase {
+	if c.Base != l.epoch.N && !l.cfg.mutantAnyBase() {
 		return false
 	}
 	l.closed.merge(l.open)
@@ -257,13 +257,10 @@ func (l *List) applyCheckpoint(c *ordering.Checkpoint) {
 
 // applyBatch emits the entries of a batch (P2).
 func (l *List) applyBatch(c *ordering.Batch, term uint64, again bool) (a Applied) {
-	if (c.Epoch != l.epoch.N || l.epoch.Mode != ordering.Leader) && l.cfg.Mutant != mutant.AnyEpoch {
+	if (c.Epoch != l.epoch.N || l.epoch.Mode != ordering.Leader) && !l.cfg.mutantAnyEpoch() {
 		return Applied{Skipped: true}
 	}
-	if l.cfg.Mutant == mutant.RestartIndex && l.lastTerm != 0 && l.lastTerm != term {
-		l.index = 0
-	}
-	l.lastTerm = term
+	l.mutateIndex(term)
 	entries := 0
 	for _, run := range c.Runs {
 		entries += len(run.Entries)
@@ -303,28 +300,27 @@ const (
 
 // check returns whether e can be emitted next. c is the final part of e's chain.
 func (l *List) check(e *ordering.Entry, c *chain, again bool) state {
-	m := l.cfg.Mutant
 	_, prevLost := l.lost[e.Prev]
 	switch {
 	case e.Seq <= c.seq:
-		if again || m == mutant.EmitTwice {
+		if again || l.cfg.mutantEmitTwice() {
 			return emittable
 		}
 		return alreadyEmitted
 	case prevLost || l.overflow[e.Origin] && e.Seq > c.seq+1:
 		return onLostBranch
 	case e.Seq > c.seq+1:
-		if m == mutant.DeliverGaps {
+		if l.cfg.mutantDeliverGaps() {
 			return emittable
 		}
 		return pastMissing
-	case e.Prev != c.hash && m != mutant.AnyBranch:
+	case e.Prev != c.hash && !l.cfg.mutantAnyBranch():
 		return onLostBranch
 	case c.seq == 0 && len(l.emitted) >= ordering.MaxOrigins:
 		return onLostBranch
 	}
 	for _, d := range e.Deps {
-		if !l.Settled(d) && m != mutant.IgnoreDeps {
+		if !l.Settled(d) && !l.cfg.mutantIgnoreDeps() {
 			return pastMissing
 		}
 	}
@@ -376,13 +372,13 @@ func (l *List) emit(e *ordering.Entry, c *chain, by ordering.Source) Final {
 		maps.DeleteFunc(l.lost, func(_ ordering.Hash, id ordering.EntryID) bool { return id == e.ID() })
 	}
 
-	void := !l.members.admitted[e.Origin.Device] && l.cfg.Mutant != mutant.KeepRemoved
+	void := !l.members.admitted[e.Origin.Device] && !l.cfg.mutantKeepRemoved()
 	if !void {
 		l.wanted = cmp.Or(l.modeIn(e), l.wanted)
 	}
 	// An Admit takes effect even if its author was removed. The removal was concurrent, so the graph admits
 	// the device too.
-	if !void || e.Kind == ordering.KindAdmit && l.cfg.Mutant != mutant.VoidAdmits {
+	if !void || e.Kind == ordering.KindAdmit && !l.cfg.mutantVoidAdmits() {
 		l.members.apply(e, l.cfg)
 	}
 	switch {
@@ -394,7 +390,7 @@ func (l *List) emit(e *ordering.Entry, c *chain, by ordering.Source) Final {
 		return f
 	}
 	f.Stamp = DigestOf(e.Client)
-	if of, repeat := l.window.find(f.Stamp); repeat && l.cfg.Mutant != mutant.ShowRepeats {
+	if of, repeat := l.window.find(f.Stamp); repeat && !l.cfg.mutantShowRepeats() {
 		f.Fate, f.Of, f.Stamp = Repeat, of, Digest{}
 		return f
 	}

@@ -1,9 +1,6 @@
 package linear
 
-import (
-	"tertulia/ordering"
-	"tertulia/ordering/mutant"
-)
+import "tertulia/ordering"
 
 // members is the membership at the current end of the final order (H6). Entries by non-members are void and
 // get no index. (The graph, by contrast, uses the membership in each entry's causal past.) Only the creator's
@@ -49,5 +46,5 @@ func (m *members) apply(e *ordering.Entry, cfg Config) {
 // the removal: the creator, who wrote it, or another administrator as confirmed by the graph.
 func (m *members) readmits(admit *ordering.Entry, cfg Config) bool {
 	may := admit.Origin.Device == m.creator || cfg.decided(admit)
-	return (may || cfg.Mutant == mutant.StaleAdmission) && cfg.Mutant != mutant.NoReturn
+	return (may || cfg.mutantStaleAdmission()) && !cfg.mutantNoReturn()
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Recent is one of the newest Window entries of the final list.
@@ -245,7 +244,7 @@ func Resume(cfg Config, mark []byte, emitted []ordering.Ref, recent []Recent, ke
 		if r.Index != l.index-uint64(len(recent)-1-i) || c == nil || r.ID.Seq == 0 || r.ID.Seq > c.seq {
 			return nil, fmt.Errorf("linear: resume: the recent entries are not those up to %d", l.index)
 		}
-		if cfg.Mutant != mutant.ForgetWindow {
+		if !cfg.mutantForgetWindow() {
 			l.window.add(shown{r.Index, r.Stamp, c, r.ID.Seq})
 		}
 		l.hashes.add(r.Index, r.OrderHash)

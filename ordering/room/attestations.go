@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // attestations carries finality through mailboxes that have no seat (M14). Such a mailbox is not trusted with the
@@ -147,7 +146,7 @@ func (as *attestations) save() {
 // forward sends attestations to each member that has fetched the entries but lags behind in the final list. It sends
 // them again when that member has advanced, since installing a snapshot discards the Acks, and otherwise only rarely.
 func (as *attestations) forward() {
-	if len(as.kept) == 0 || as.cfg.Mutant == mutant.FinalsStayAtMailbox {
+	if len(as.kept) == 0 || as.cfg.mutantFinalsStayAtMailbox() {
 		return
 	}
 	for _, p := range as.peers.all() {

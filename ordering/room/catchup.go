@@ -8,7 +8,6 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/linear"
-	"tertulia/ordering/mutant"
 )
 
 // This file brings other replicas up to date. Observers, the members outside the Raft group, are sent
@@ -39,7 +38,7 @@ func (f *finality) feed() {
 		if has != k.had {
 			k.had, k.hadAt = has, f.now
 		}
-		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && f.cfg.Mutant != mutant.FeedsOnward // no progress, even though newer records were sent
+		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && !f.cfg.mutantFeedsOnward() // no progress, even though newer records were sent
 		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(feedRetry)) {
 			k.fed, k.installs, k.hadAt = has, false, f.now
 		}

@@ -369,7 +369,7 @@ func (c *Core) Health(now time.Time, diskOK, draining bool) {
 // precedence.
 func (c *Core) ShowRemoval(now time.Time, removal ordering.Ref) {
 	c.now = now
-	if c.cfg.Mutant != mutant.IgnoreRemoval {
+	if !c.cfg.mutantIgnoreRemoval() {
 		c.peers.removal = removal
 		c.wake()
 	}
@@ -532,9 +532,7 @@ func (c *Core) Ready() Ready {
 	}
 	r := c.ready
 	r.Follows = !c.opened && len(r.Persist) == 0 && r.Control.Follows() && r.Seal == nil && len(r.Seen) == 0 && r.Install == nil && r.Attestations == nil
-	if c.cfg.Mutant == mutant.PromiseLazily {
-		r.Follows = r.Install == nil
-	}
+	c.mutateReady(&r)
 	c.ready, c.opened, c.taken = Ready{}, false, true
 	return r
 }

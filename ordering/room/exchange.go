@@ -9,7 +9,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	"tertulia/ordering/mutant"
 )
 
 // Limits and timeouts of the entry exchange.
@@ -254,7 +253,7 @@ func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	case author == x.cfg.Self.Device:
 		return true
 	case spreads:
-		return !p.hears[author] && x.cfg.Mutant != mutant.NoSpreading
+		return !p.hears[author] && !x.cfg.mutantNoSpreading()
 	}
 	return !p.calm && !p.hears[author] && (sender == nil || !sender.hears[p.device])
 }
@@ -279,7 +278,7 @@ func (x *exchange) sendDigest(p *peer) {
 // sendVector sends p our version vector. It is deferred until the status handshake completes: if our disk was
 // rolled back, the peer would fetch entries that fork our chain.
 func (x *exchange) sendVector(p *peer, answer bool) {
-	if p.owed = !p.met && x.cfg.Mutant != mutant.EarlyVector; p.owed {
+	if p.owed = !p.met && !x.cfg.mutantEarlyVector(); p.owed {
 		return
 	}
 	x.send(p.device, &ordering.Have{Vector: x.graph.Sync().Clone(), Answer: answer})
@@ -298,7 +297,7 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)
-	if p.lacks > 0 && x.lacksOnlyFormer(m.Vector) && x.cfg.Mutant != mutant.ApartForEver {
+	if p.lacks > 0 && x.lacksOnlyFormer(m.Vector) && !x.cfg.mutantApartForEver() {
 		p.lacks = 0
 	}
 	if m.Answer {

@@ -10,7 +10,6 @@ import (
 	"tertulia/ordering/dag"
 	"tertulia/ordering/lamport"
 	"tertulia/ordering/linear"
-	"tertulia/ordering/mutant"
 	"tertulia/ordering/sequencer"
 )
 
@@ -168,7 +167,7 @@ func (f *finality) add(accepted []dag.Accepted) {
 // makeReady runs every ordering step that can make progress and adds the results to the Ready.
 func (f *finality) makeReady() {
 	f.recover()
-	if f.log.Held() != nil && !f.install.done && f.cfg.Mutant != mutant.ParkSnapshot { // the snapshot may cover parked entries of a removed member (H6)
+	if f.log.Held() != nil && !f.install.done && !f.cfg.mutantParkSnapshot() { // the snapshot may cover parked entries of a removed member (H6)
 		f.acceptNamed(f.install.state.Emitted)
 	}
 	if !f.awaitsMember() {
@@ -441,7 +440,7 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 }
 
 func (f *finality) handleRaft(d ordering.DeviceKey, m *ordering.Raft) error {
-	if !f.log.MayHaveSeat(d) && f.recovering.IsZero() && f.cfg.Mutant != mutant.BelieveFeed {
+	if !f.log.MayHaveSeat(d) && f.recovering.IsZero() && !f.cfg.mutantBelieveFeed() {
 		return nil // the sender has no seat (P9); not an error, since observers reply to feeds
 	}
 	if err := f.log.Step(d, m.Data); err != nil {

@@ -6,7 +6,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/lamport"
-	"tertulia/ordering/mutant"
 )
 
 // This file drives Lamport epochs, in which an entry is final once all members of the view have acknowledged
@@ -29,7 +28,7 @@ func (f *finality) closeEpoch(e *ordering.Epoch) bool {
 	if !f.isLamport() || e.Base != f.list.Epoch().N {
 		return true
 	}
-	if f.cfg.Mutant != mutant.ParkCut { // the cut may include parked entries of a removed member (H6)
+	if !f.cfg.mutantParkCut() { // the cut may include parked entries of a removed member (H6)
 		f.acceptNamed(e.Cut)
 	}
 	for _, r := range e.Cut {
@@ -55,7 +54,7 @@ func (f *finality) acceptNamed(refs []ordering.Ref) {
 // (L9).
 func (f *finality) acceptSealed(cut []ordering.Tip) {
 	for i, t := range cut {
-		if r, parked := f.graph.ResolveParked(f.list.Epoch().View[i], t); parked && f.cfg.Mutant != mutant.ParkSealed {
+		if r, parked := f.graph.ResolveParked(f.list.Epoch().View[i], t); parked && !f.cfg.mutantParkSealed() {
 			f.acceptNamed([]ordering.Ref{r})
 		}
 	}
@@ -65,7 +64,7 @@ func (f *finality) acceptSealed(cut []ordering.Tip) {
 // include entries that nobody can fetch, so it counts only if the available members are not a majority (L9).
 func (l *ledger) needsSeal(d ordering.DeviceKey) bool {
 	present := func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.available(v) }
-	return !l.peers.former(d) || !majority(l.status.Conf.Voters, present) || l.cfg.Mutant == mutant.FormerSeals
+	return !l.peers.former(d) || !majority(l.status.Conf.Voters, present) || l.cfg.mutantFormerSeals()
 }
 
 // acknowledge sends peers an Ack for the entries on the local disk, if one is due (L3). A replica outside the
@@ -81,7 +80,7 @@ func (f *finality) acknowledge() {
 	}
 	if !f.holdback.Member() {
 		for _, v := range f.holdback.WaitsFor() {
-			if !f.peers.ahead(v.Device) && (f.cfg.Mutant != mutant.SparesTheView || !f.peers.apart(v.Device)) {
+			if !f.peers.ahead(v.Device) && (!f.cfg.mutantSparesTheView() || !f.peers.apart(v.Device)) {
 				f.peers.signal(v.Device, &a)
 			}
 		}
@@ -117,7 +116,7 @@ const longHistory = 64
 // askAfterHistory requests a view member's Ack as soon as we have caught up with it after a long download
 // (L12).
 func (f *finality) askAfterHistory() {
-	if !f.isLamport() || f.holdback.Member() || f.cfg.Mutant == mutant.AsksLate {
+	if !f.isLamport() || f.holdback.Member() || f.cfg.mutantAsksLate() {
 		return
 	}
 	for _, v := range f.list.Epoch().View {
@@ -131,11 +130,7 @@ func (f *finality) askAfterHistory() {
 func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 	e := f.list.Epoch()
 	from := ordering.Origin{Device: d, Instance: a.Instance}
-	if f.cfg.Mutant == mutant.AckOfDevice {
-		if i := slices.IndexFunc(e.View, func(v ordering.Origin) bool { return v.Device == d }); i >= 0 {
-			from = e.View[i]
-		}
-	}
+	f.mutateAckSender(&from, e.View)
 	f.remember(from, a.Pledge)
 	if f.holdback.Hear(from, *a) {
 		if mine, ok := f.holdback.Answer(); ok {
@@ -193,7 +188,7 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 // leader, so it accepts any seat holder.
 func (l *ledger) mayLead(d ordering.DeviceKey, term uint64) bool {
 	switch st := &l.status; {
-	case l.cfg.Mutant == mutant.AnyoneLeads:
+	case l.cfg.mutantAnyoneLeads():
 		return term >= st.Term
 	case st.Conf.Seats(l.cfg.Self):
 		return d == st.Leader.Device && term == st.Term
@@ -204,7 +199,7 @@ func (l *ledger) mayLead(d ordering.DeviceKey, term uint64) bool {
 // seal freezes the local Acks for the open epoch and adds the seal to the next commit (L9, step 1).
 func (l *ledger) seal() *lamport.Seal {
 	s := l.holdback.SealNow()
-	if l.cfg.Mutant != mutant.ForgetSeal {
+	if !l.cfg.mutantForgetSeal() {
 		l.ready.Seal = s.Encode()
 	}
 	return s

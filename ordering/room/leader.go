@@ -6,7 +6,6 @@ import (
 	"tertulia/ordering"
 	"tertulia/ordering/control"
 	"tertulia/ordering/lamport"
-	"tertulia/ordering/mutant"
 )
 
 // The leader's intervals and timeouts.
@@ -161,7 +160,7 @@ func (l *leader) restIfIdle() {
 	if pending {
 		l.keepTicking(restSoon)
 	}
-	l.rests = !l.now.Before(l.restAt) || !pending && l.cfg.Mutant == mutant.RestAtOnce
+	l.rests = !l.now.Before(l.restAt) || !pending && l.cfg.mutantRestAtOnce()
 }
 
 // deadline returns when the leader's next timer expires, or zero.

@@ -6,7 +6,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	"tertulia/ordering/mutant"
 )
 
 // A mailbox is a replica that stores and forwards entries but writes none. It can be designated as a voter
@@ -14,7 +13,7 @@ import (
 
 // keeps reports whether d is a member or mailbox, and so should receive the room's entries and records (M1).
 func (s *shared) keeps(d ordering.DeviceKey) bool {
-	return s.graph.IsMember(d) || s.graph.IsMailbox(d) && s.cfg.Mutant != mutant.MailboxUnserved
+	return s.graph.IsMember(d) || s.graph.IsMailbox(d) && !s.cfg.mutantMailboxUnserved()
 }
 
 // wasMailbox reports whether a device is a mailbox, or a former one.
@@ -38,10 +37,10 @@ func (ps *peers) entitled(d ordering.DeviceKey) bool {
 	switch {
 	case slices.Contains(settlers, d):
 		return true
-	case len(settlers) > 0 && ps.cfg.Mutant != mutant.MembersVote:
+	case len(settlers) > 0 && !ps.cfg.mutantMembersVote():
 		return false
 	}
-	return ps.mayTakePart(d) && (!ps.wasMailbox(d) || ps.cfg.Mutant == mutant.MailboxVotes)
+	return ps.mayTakePart(d) && (!ps.wasMailbox(d) || ps.cfg.mutantMailboxVotes())
 }
 
 // nextMode returns the mode for the next epoch: Leader if a mailbox has a seat or is designated to vote (M4),
@@ -50,7 +49,7 @@ func (l *ledger) nextMode() ordering.Mode {
 	orders := func(b dag.Mailbox) bool {
 		return l.peers.hasSeat(b.Device) || slices.Contains(l.graph.Settlers(), b.Device)
 	}
-	if slices.ContainsFunc(l.graph.Mailboxes(), orders) && l.cfg.Mutant != mutant.MailboxWithoutLeader {
+	if slices.ContainsFunc(l.graph.Mailboxes(), orders) && !l.cfg.mutantMailboxWithoutLeader() {
 		return ordering.Leader
 	}
 	return cmp.Or(l.list.AskedMode(), l.began)
@@ -59,7 +58,7 @@ func (l *ledger) nextMode() ordering.Mode {
 // waitsForLeader reports whether v is a mailbox that cannot get a seat until the room switches to leader mode
 // (M4).
 func (l *ledger) waitsForLeader(v ordering.Origin) bool {
-	return l.isLamport() && l.wasMailbox(v.Device) && l.cfg.Mutant != mutant.MailboxWithoutLeader
+	return l.isLamport() && l.wasMailbox(v.Device) && !l.cfg.mutantMailboxWithoutLeader()
 }
 
 // mailboxes returns how many of the connected peers are mailboxes.

@@ -8,7 +8,6 @@ import (
 	"tertulia/election"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	"tertulia/ordering/mutant"
 )
 
 // Vital is the failure detector's report on a connected peer (B1).
@@ -193,7 +192,7 @@ func (ps *peers) hears(v ordering.Origin) bool {
 // catchingUp reports whether a peer is still fetching the entries that we had when it connected (L11).
 func (ps *peers) catchingUp(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
-	return p != nil && p.lacks > 0 && ps.cfg.Mutant != mutant.SeatWithoutHistory
+	return p != nil && p.lacks > 0 && !ps.cfg.mutantSeatWithoutHistory()
 }
 
 // apart reports whether either we or d is still downloading the other's history. Progress updates are useless
@@ -231,7 +230,7 @@ func (ps *peers) trusted(v ordering.Origin) bool {
 // (H5) and designated voters.
 func (ps *peers) mayTakePart(d ordering.DeviceKey) bool {
 	return !ps.graph.HasRule(ordering.Class) || ps.graph.IsAdmin(d) || slices.Contains(ps.graph.Settlers(), d) ||
-		ps.cfg.Mutant == mutant.SelfRank && ps.priority(ps.live[d]) > 0
+		ps.cfg.mutantSelfRank() && ps.priority(ps.live[d]) > 0
 }
 
 // suits reports whether this replica, as leader, may rely on v. v must be trusted and, if the Class rule

@@ -6,7 +6,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
-	"tertulia/ordering/mutant"
 	"tertulia/ordering/seats"
 )
 
@@ -158,7 +157,7 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 	case l.now.Sub(is.since) >= learnWait:
 		is = learning{failed: l.now}
 	}
-	fails := l.cfg.Mutant != mutant.WaitForLearner && !is.failed.IsZero() && l.now.Sub(is.failed) < maxFlap
+	fails := !l.cfg.mutantWaitForLearner() && !is.failed.IsZero() && l.now.Sub(is.failed) < maxFlap
 	switch {
 	case fails:
 		l.planBy(is.failed.Add(maxFlap))
@@ -226,7 +225,7 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 // fitsView reports whether v's role allows it in the view. Mailboxes (M4) and members of large rooms (L12)
 // need a seat.
 func (l *leader) fitsView(v ordering.Origin) bool {
-	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.Mutant == mutant.WideView) || l.cfg.Mutant == mutant.MailboxWithoutLeader
+	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.mutantWideView()) || l.cfg.mutantMailboxWithoutLeader()
 }
 
 // heardLate handles a peer's report that the view members in the bitmask are blocking finality (L10). If a
@@ -283,7 +282,7 @@ func (l *leader) joins(v ordering.Origin) bool {
 	if !l.peers.available(v) || !l.peers.suits(v) {
 		return false
 	}
-	if l.cfg.Mutant != mutant.JoinWithoutHistory && (l.peers.catchingUp(v.Device) || l.peers.standing(v).Clock+maxBehind < l.graph.Clock()) {
+	if !l.cfg.mutantJoinWithoutHistory() && (l.peers.catchingUp(v.Device) || l.peers.standing(v).Clock+maxBehind < l.graph.Clock()) {
 		l.planBy(l.now.Add(planAgain))
 		return false // v would block finality until it has the history (L11)
 	}
@@ -328,7 +327,7 @@ func (l *leader) countFlap(v ordering.Origin) {
 // view (B9).
 func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
 	conf := l.status.Conf
-	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.Mutant == mutant.HeirOutside {
+	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.mutantHeirOutside() {
 		return view
 	}
 	heir := conf.Learners[0]
@@ -369,5 +368,5 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 func (l *leader) helpsFromAfar(v ordering.Origin) bool {
 	late := l.holdback.Late(l.now)
 	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.hears(v) && l.peers.suits(v) &&
-		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict && l.cfg.Mutant != mutant.OnlyNearVoters
+		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict && !l.cfg.mutantOnlyNearVoters()
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // pledgePause is the minimum interval between signing the hard state when only records or entries were added.
@@ -62,14 +61,14 @@ func (l *ledger) forgot(p *ordering.Pledge) bool {
 	}
 	kept := l.promises()
 	kept.Match = max(kept.Match, l.status.LastIndex) // a snapshot may have replaced the last record
-	return !kept.Covers(p) && (p.Verify(l.cfg.Room) || l.cfg.Mutant == mutant.BelieveClaim)
+	return !kept.Covers(p) && (p.Verify(l.cfg.Room) || l.cfg.mutantBelieveClaim())
 }
 
 // remember stores a peer's newest signed hard state and checks it for a double vote. The signature is
 // verified only when the state is used as evidence.
 func (f *finality) remember(from ordering.Origin, p *ordering.Pledge) {
 	switch {
-	case p == nil || p.Origin != from || f.cfg.Mutant == mutant.ForgetPledge:
+	case p == nil || p.Origin != from || f.cfg.mutantForgetPledge():
 		return
 	case from != f.peers.live[from.Device] && !slices.Contains(f.list.Epoch().View, from) && !f.status.Conf.Seats(from):
 		return // an unknown instance may be fabricated

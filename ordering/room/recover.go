@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Timeouts and limits for recovering from quorum loss.
@@ -46,7 +45,7 @@ func (c *Core) Recover(now time.Time) error {
 // log record, so peers may have final entries by the lost members that we lack.
 func (f *finality) askForEntries() {
 	for _, p := range f.peers.all() {
-		if p.met && f.isLamport() && f.cfg.Mutant != mutant.RecoverBlind {
+		if p.met && f.isLamport() && !f.cfg.mutantRecoverBlind() {
 			f.exchange.sendVector(p, true)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
-	"tertulia/ordering/mutant"
 )
 
 // AwaitMember marks the disk of a sole voter as a copy that may be out of date. The replica then starts no
@@ -13,7 +12,7 @@ import (
 // and epochs would otherwise conceal the rollback (docs/protocol.md#set-back). Call it after Resume and
 // before the first Ready.
 func (c *Core) AwaitMember() {
-	if c.finality != nil && c.cfg.Mutant != mutant.CopyLeads {
+	if c.finality != nil && !c.cfg.mutantCopyLeads() {
 		c.finality.checkedBy = make(map[ordering.DeviceKey]bool)
 	}
 }
@@ -32,7 +31,7 @@ func (f *finality) awaitsMember() bool {
 	}
 	self := f.cfg.Self.Device
 	waits := slices.ContainsFunc(f.graph.Members(), func(m dag.Member) bool { return m.Device != self && !f.checkedBy[m.Device] })
-	if settles := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self); !settles || f.cfg.Mutant == mutant.CopySettles {
+	if settles := f.wasMailbox(self) || slices.Contains(f.graph.Settlers(), self); !settles || f.cfg.mutantCopySettles() {
 		waits = waits && len(f.checkedBy) == 0
 	}
 	if !waits {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // Intervals and timeouts of the status exchange.
@@ -74,7 +73,7 @@ func (st *standings) send(p *peer, ask bool) {
 // pledged attaches our signed hard state to s, but only after a handshake. Before that our disk may have been
 // rolled back, and the state could contradict one that the peer stores and make us look malicious.
 func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
-	if st.finality != nil && (met || st.cfg.Mutant == mutant.EarlyPledge) {
+	if st.finality != nil && (met || st.cfg.mutantEarlyPledge()) {
 		s.Pledge = st.finality.fullPledge()
 	}
 	return &s
@@ -97,7 +96,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	if s.Origin.Device != d {
 		return ordering.Refuse(ordering.Malformed, ordering.EntryID{})
 	}
-	if !direct && st.peers.hears(st.peers.live[d]) && st.cfg.Mutant != mutant.StaleStanding {
+	if !direct && st.peers.hears(st.peers.live[d]) && !st.cfg.mutantStaleStanding() {
 		return nil // a relayed status may be older than the last direct one (B12)
 	}
 	first, ok := st.peers.learn(s, direct)
@@ -116,7 +115,7 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {
-		case st.cfg.Mutant == mutant.BelieveClaim && !st.wrote(s.Seen), st.brokePromise(s), st.finality != nil && st.finality.lostRecords(s):
+		case st.cfg.mutantBelieveClaim() && !st.wrote(s.Seen), st.brokePromise(s), st.finality != nil && st.finality.lostRecords(s):
 			st.fallSilent()
 			return nil
 		case !direct:
@@ -294,7 +293,7 @@ func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 	if s.FinalIndex >= f.install.state.Index && !s.Diverged {
 		f.install.wake()
 	}
-	if f.status.Unseated(s) && f.cfg.Mutant != mutant.FollowsUnseated {
+	if f.status.Unseated(s) && !f.cfg.mutantFollowsUnseated() {
 		f.log.ForgetLeader()
 		f.refresh()
 	}

@@ -5,7 +5,6 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/lamport"
-	"tertulia/ordering/mutant"
 )
 
 // A Lamport epoch ends in three steps (L9). A quorum seals it by freezing their acknowledgements. The entries
@@ -34,7 +33,7 @@ func (l *leader) changeView() (proposed bool) {
 	if ch == nil || ch.Proposed {
 		return false
 	}
-	if l.cfg.Mutant == mutant.NoSeal {
+	if l.cfg.mutantNoSeal() {
 		return l.proposeCut(ch, l.holdback.Tips(l.holdback.Durable()))
 	}
 	if !ch.Begun {
@@ -43,7 +42,7 @@ func (l *leader) changeView() (proposed bool) {
 		l.sealing = true
 	}
 	cut, sealed := ch.Union(l.now)
-	if !sealed || l.cfg.Mutant != mutant.LonelyCut && !l.copied(ch, cut) {
+	if !sealed || !l.cfg.mutantLonelyCut() && !l.copied(ch, cut) {
 		if ch.Ask(l.now) {
 			l.ask(ch, cut)
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // This file detects double voting (docs/protocol.md#twice). A replica's signed hard state includes its vote.
@@ -65,7 +64,7 @@ func votedTwice(a, b *ordering.Pledge) bool {
 // convict handles two conflicting votes by one replica. If both signatures are valid, it sends the proof to
 // all peers and excludes the replica from ordering.
 func (f *finality) convict(a, b *ordering.Pledge) {
-	if f.peers.liars[b.Origin] != nil || len(f.peers.liars) >= ordering.MaxMembers || f.cfg.Mutant == mutant.VoteTwice || !a.Verify(f.cfg.Room) || !b.Verify(f.cfg.Room) {
+	if f.peers.liars[b.Origin] != nil || len(f.peers.liars) >= ordering.MaxMembers || f.cfg.mutantVoteTwice() || !a.Verify(f.cfg.Room) || !b.Verify(f.cfg.Room) {
 		return
 	}
 	f.peers.liars[b.Origin] = &ordering.Votes{Pledges: []*ordering.Pledge{a, b}}

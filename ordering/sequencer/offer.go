@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 const (
@@ -22,7 +21,7 @@ type offers struct {
 // Overdue returns the runs to push to the leader now, because they have not become final
 // for a second (P3).
 func (q *Queue) Overdue(now time.Time) []ordering.Run {
-	if now.Before(q.nextOffer) || q.cfg.Mutant == mutant.LostTail {
+	if now.Before(q.nextOffer) || q.cfg.mutantLostTail() {
 		return nil
 	}
 	var runs []ordering.Run
@@ -53,7 +52,7 @@ func (q *Queue) offerDue() time.Time {
 	for len(q.pending) > 0 && q.pending[0].removed {
 		q.pending = q.pending[1:]
 	}
-	if len(q.pending) == 0 || q.wanted != nil || q.cfg.Mutant == mutant.LostTail {
+	if len(q.pending) == 0 || q.wanted != nil || q.cfg.mutantLostTail() {
 		return time.Time{}
 	}
 	return later(q.pending[0].offerAt, q.nextOffer)

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/mutant"
 )
 
 // InFlight is the maximum number of batches that are proposed but not yet applied (P1).
@@ -29,7 +28,7 @@ func (q *Queue) InFlight() int { return q.inFlight }
 // Lead begins a term in which this replica leads. Every run that is not final will be
 // proposed again, and no batch of an earlier term counts as in flight (P2).
 func (q *Queue) Lead() {
-	if q.cfg.Mutant == mutant.KeepProposed {
+	if q.cfg.mutantKeepProposed() {
 		return
 	}
 	q.inFlight, q.resetDue, q.notBefore = 0, false, time.Time{}
@@ -115,9 +114,7 @@ func (q *Queue) Proposed(b *ordering.Batch) {
 // Dropped records that the control log rejected b. Next returns its runs again after a short delay.
 func (q *Queue) Dropped(b *ordering.Batch, now time.Time) {
 	q.notBefore = now.Add(proposalRetry)
-	if q.cfg.Mutant == mutant.ForwardAndForget {
-		q.markProposed(b)
-	}
+	q.mutateDropped(b)
 }
 
 func (q *Queue) markProposed(b *ordering.Batch) {
