@@ -18,7 +18,7 @@ onUpdate(() => {
   syncHistory();
 });
 
-// The manifest has no code. An icon on the home screen opens the last one that let the person in.
+// The manifest's start URL has no access code, so a launch from the home screen reuses the last code that worked.
 const lastCode = common.get<string>("code");
 if (!location.hash && lastCode && standalone) history.replaceState(null, "", lastCode);
 unpack();
@@ -32,7 +32,7 @@ addEventListener("hashchange", () => location.reload());
 wide.addEventListener("change", () => update());
 document.addEventListener("visibilitychange", () => update());
 
-// Safari lays its keyboard over the page. The page takes the part that is left.
+// Safari's keyboard overlays the page instead of resizing it, so fit the page to the visible area.
 function fitViewport() {
   const zoomed = !visualViewport || visualViewport.scale > 1.01;
   root.style.height = zoomed ? "" : `${visualViewport?.height}px`;

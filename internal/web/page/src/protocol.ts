@@ -1,11 +1,11 @@
-// What a page and a node say to each other. ../../protocol.go has the same in Go, and
-// docs/protocol.md describes the sealed channel. Fields are only added: a page may go on at a
-// node of another version. A field that is left out is false, zero or empty.
+// The messages between a page and a node. ../../protocol.go mirrors them in Go, and docs/protocol.md describes the encrypted
+// channel. Fields may only be added, because a page can fail over to a node of another version. An omitted field means false,
+// zero or empty.
 
 /** The first message on a channel for the conversation. The node answers with `door` or `ended`. */
 export interface Hello {
   secret: string;
-  /** As in "pt-BR". */
+  /** A language tag, such as "pt-BR". */
   lang: string;
   /** The name of the time zone, and its offset in minutes east of UTC. */
   zone: string;
@@ -19,140 +19,140 @@ export interface Enter {
   /** 32 bytes in base64: the person's key. */
   seed: string;
   name: string;
-  /** The last `View.read` that was drawn. */
+  /** The last `View.read` that was rendered. */
   read?: string;
-  /** The room to open, and the message at the top of the screen unless the page follows the end. */
+  /** The room to open. `at` is the topmost visible message, unless the list is pinned to the bottom. */
   room?: string;
   at?: string;
 }
 
-/** The only message on a channel for one file. Uploaded bytes follow it. */
+/** The page's only message on a file transfer channel. For an upload, the file's bytes follow. */
 export interface Transfer {
   /** `Entered.ticket` of a channel that is still open at the same node. */
   ticket: string;
-  /** The node answers with `file`, the bytes and `done`; or with `ended` at any time. The last three are of a card. */
+  /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. */
   download?: { as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text"; room?: string; id: string };
   /** The node sends the message once it has `size` bytes, and answers with `done` or `ended`. */
   upload?: { name: string; size: number; draft: Draft };
 }
 
 export interface Draft {
-  /** Random, at most 40 characters. Every node takes a draft with the same id only once. */
+  /** A random id of at most 40 characters, by which nodes deduplicate drafts. */
   clientId: string;
   room: string;
   /** All kinds but "text" change the message `replyTo`. */
   kind: "text" | "edited" | "deleted" | "reacted" | "unreacted" | "pinned" | "unpinned" | "move";
-  /** In place of a text: the card that it opens. */
+  /** A card to open, instead of a text. */
   card?: CardSpec;
   move?: Move;
   text?: string;
   replyTo?: string;
-  /** The same for pictures that are sent together. */
+  /** An id shared by pictures that are sent together. */
   album?: string;
   /** Unix time in ms. */
   written: number;
 }
 
-/** Calls are served in their order. One with an `id` above 0 gets an Answer. */
+/** A request to the node. Calls are handled in order, and those with an `id` above 0 get an Answer. */
 export type Call = { id?: number } & (
   | { call: "send"; draft: Draft }
   | { call: "typing"; room: string }
   /**
-   * What the screen shows; until the first, nothing counts as seen. `jump` is the last `Aim.jump`
-   * that the page has followed. `keys` are those of the messages in view, topmost first.
+   * Reports the viewport; nothing counts as seen before the first report. `jump` is the last `Aim.jump` that the page has
+   * scrolled to. `keys` identifies the visible messages, topmost first.
    */
   | { call: "look"; room: string; jump: number; seen: boolean; following: boolean; keys: string[] }
-  /** A `View.read` was drawn on a visible page. At most once a second. */
+  /** Confirms that a `View.read` was rendered on a visible page. Sent at most once a second. */
   | { call: "read"; text: string }
   | { call: "older" | "newer" | "newest" | "unread" }
   /** Opens a room, or goes to a message in it. */
   | { call: "go"; room: string; key?: string }
-  /** Answers with `row`: a message of the open room without a cut. */
+  /** Returns `row`: a message of the open room with its untruncated text. */
   | { call: "whole"; key: string }
-  /** Answers with `hits`. Without a room it searches all. If the answer has `before`, that asks for more. */
+  /** Returns `hits`, from all rooms if `room` is omitted. Pass the answer's `before`, if any, to get the next page. */
   | { call: "search"; room?: string; text: string; before?: number }
-  /** Answers with `members` whose names have words that begin so; `text` says if there are more. */
+  /** Returns the `members` with a word in their name that starts with `text`. The answer's `text` notes if there are more. */
   | { call: "members"; room: string; watch?: boolean; text?: string }
-  /** Answers with `words`: names that complete "@" and the text, or emoji that the text finds. */
+  /** Returns `words`: the names that complete an @-mention of `text`, or the emoji that match it. */
   | { call: "mention" | "emoji"; text: string }
-  /** Answers with `card`, which names all its people. */
+  /** Returns `card` with its complete lists of names. */
   | { call: "names"; room: string; key: string }
-  /** Answers with `voters`: who can be on the list of a decision. */
+  /** Returns `voters`: the people who can be made eligible to vote in a decision. */
   | { call: "voters"; room: string }
-  // The rest is for a Door with `mine`.
-  /** The text is a name, or an invite. The room is opened, and the answer has `room`. */
+  // The remaining calls require `Door.mine`.
+  /** Creates a room named `text`, or joins with the invite `text`. Opens the room and returns it as `room`. */
   | { call: "create" | "join"; text: string }
   /**
-   * Answers with `key`, `text` and `qr`: an invite, or an address for phones and its `about`. With the `key` of an
-   * earlier answer it returns that code as it is now, or the error "expired".
+   * Returns an invite or an address for phones in `key`, `text` and `qr`; an address also has `about`. Given the `key` of an
+   * earlier answer, it returns the current form of that code, or the error "expired".
    */
   | { call: "invite" | "phones"; room: string; key?: string }
-  /** Ends the room's addresses for phones. */
+  /** Revokes the room's addresses for phones. */
   | { call: "stop"; room: string }
   | { call: "leave"; room: string }
-  /** Lets the newcomer `key` in or not. Without a key, it answers the request for a direct conversation. */
+  /** Accepts or refuses the join request `key`. Without a key, it answers the request for a direct conversation. */
   | { call: "admit"; room: string; key?: string; yes: boolean }
   | { call: "remove"; room: string; key: string }
 );
 
-/** What a node sends. It has one field, but for `declined` and `now`. */
+/** A message from the node. One field is set, except that `declined`, `missed` and `now` accompany other fields. */
 export interface Frame {
   door?: Door;
-  /** Says why the person is not in yet. `entered` or `ended` follows by itself. */
+  /** Why the user is not admitted yet. `entered` or `ended` follows without another request. */
   waiting?: string;
   /** With `waiting`: an administrator has refused the person. */
   declined?: boolean;
   entered?: Entered;
-  /** The channel ends. */
+  /** Why the node is closing the channel. */
   ended?: Refusal;
   view?: View;
   answer?: Answer;
   /** All other members that serve the room. It replaces the last list. */
   others?: { servers?: Server[] };
-  /** New messages while `seen` is off. Without a text, it takes the room's notification away. */
+  /** A notification of new messages, sent while `seen` is false. Without `text`, it removes the room's notification. */
   notify?: { room: string; title?: string; text?: string };
-  /** `type` is that of a checked picture, or "application/octet-stream". */
+  /** Starts a download. `type` is the MIME type of a validated picture, or else "application/octet-stream". */
   file?: { name?: string; type: string; size: number };
   done?: boolean;
-  /** A vote that the node had taken has come behind the close. */
+  /** A vote that the node had accepted does not count, because it was ordered after the card closed. */
   refused?: Refusal;
   /** With `refused`: the card of that vote. */
   missed?: { room: string; card: string };
-  /** For a projector. It replaces the last one. */
+  /** The content for a projector. It replaces the previous content. */
   wall?: Wall;
-  /** The members may have changed. It is sent once after each call for them that had `watch`. */
+  /** The member list may have changed. Sent once after each "members" call with `watch`. */
   stale?: boolean;
   /** With `entered` and `wall`: the node's Unix time in ms. */
   now?: number;
 }
 
 export interface Door {
-  /** Both are left out with `mine`. */
+  /** The room's name and id. Omitted with `mine`, which gives the node's owner access to all rooms. */
   room?: string;
   roomId?: string;
-  /** Whose computer this is. */
+  /** The name of the person whose computer runs the node. */
   host?: string;
   mine?: boolean;
-  /** With `mine`: the person's name. Without it, the page asks for one. */
+  /** With `mine`: the owner's name. If there is no name, the page asks for one. */
   name?: string;
-  /** The path of this node's page. It changes with the page's code. */
+  /** The URL path of this node's page. It changes with each version of the page's source code. */
   page: string;
-  /** The page sends no Enter. It gets `wall`, and its calls are refused. */
+  /** Read-only projector mode: the page sends no Enter, receives `wall`, and may make no calls. */
   projector?: boolean;
 }
 
 export interface Entered {
   name: string;
   ticket: string;
-  /** Limits of an upload and of a text, in bytes. */
+  /** The maximum sizes of an upload and of a message text, in bytes. */
   maxFile: number;
   maxText: number;
 }
 
 export interface Refusal {
   /**
-   * "expired": the node does not know the address, or no longer. "forbidden": the person was removed, or may
-   * not do that. "invalid": the name or the input. "busy" and "unreachable": the same may work later.
+   * "expired": the address is unknown or no longer valid. "forbidden": the user was removed or lacks permission. "invalid":
+   * the name or input was rejected. "busy" and "unreachable": a retry may succeed.
    */
   code: string;
   text: string;
@@ -161,7 +161,7 @@ export interface Refusal {
 
 export interface Server {
   origin: string;
-  /** As the first 16 characters of a code. */
+  /** The fingerprint of the server's key, as in the first 16 characters of an access code. */
   key: string;
   host: string;
 }
@@ -171,7 +171,7 @@ export interface Answer {
   error?: Refusal;
   text?: string;
   key?: string;
-  /** Who can come by an address for phones, and until when. */
+  /** Describes who can join through an address for phones, and until when. */
   about?: string;
   room?: string;
   row?: Row;
@@ -179,7 +179,7 @@ export interface Answer {
   before?: number;
   members?: Member[];
   words?: string[];
-  /** Lines of "0" and "1", without a quiet zone. */
+  /** A QR code as rows of "0" and "1", without a quiet zone. */
   qr?: string[];
   card?: Card;
   voters?: { key: string; text: string }[];
@@ -188,57 +188,57 @@ export interface Answer {
 /** What has changed since the last view on this channel. The first has all fields. */
 export interface View {
   head?: Head;
-  /** With `mine`. */
+  /** The conversation list. Sent only with `Door.mine`. */
   rooms?: { list?: Room[] };
-  /** The whole list. A pair stands for `count` rows of the last list, from the index `from` on. */
+  /** The complete row list. A pair means: reuse `count` rows of the previous list, starting at index `from`. */
   rows?: (Row | [from: number, count: number])[];
-  /** The cards above the conversation, newest first. An id stands for the card of a row, or else of the last list. */
+  /** The cards docked above the conversation, newest first. An id refers to a card in the rows or the previous list. */
   docked?: { list?: (Card | string)[] };
   aim?: Aim;
-  /** How far the person has read once this view is drawn. */
+  /** The user's read marker once this view is rendered. */
   read?: string;
 }
 
 export interface Aim {
   jump: number;
-  /** "message" lights the row up. "place" answers `Enter.at`: the screen stays as it is. */
+  /** Where to scroll. "message" also highlights the row. "place" responds to `Enter.at` and keeps the scroll position. */
   kind: "end" | "unread" | "message" | "top" | "place";
   key?: string;
 }
 
 export interface Head {
-  /** The beginning of the person's key, as minutes write it. */
+  /** The first digits of the user's key, as printed in meeting minutes. */
   digits?: string;
   /** The open room; left out if there is none. */
   room?: string;
   title?: string;
   face?: Face;
-  /** Whose computer serves the page now. It goes before `Door.host`. */
+  /** Whose computer currently serves the page. It overrides `Door.host`. */
   host?: string;
-  /** Below the title: the members, or who is writing. */
+  /** The subtitle: a summary of the members, or who is typing. */
   state?: string;
   typing?: boolean;
   banner?: string;
-  /** Stands in place of the composer. */
+  /** A notice that is shown instead of the composer. */
   closed?: string;
   older?: boolean;
   newer?: boolean;
-  /** A number in words, for the button that leads down and for the title. */
+  /** The formatted unread count, for the scroll-down button and the document title. */
   unread?: string;
   mentioned?: boolean;
-  /** The first message that names or answers the person, and was not in view yet. */
+  /** The key of the first unseen message that mentions or replies to the user. */
   mention?: string;
-  /** A jump has led past unread messages. */
+  /** The user has jumped past unread messages. */
   skipped?: boolean;
   /** Oldest first. */
   pins?: { key: string; text: string }[];
   mayPin?: boolean;
   mayInvite?: boolean;
-  /** The label of the call "leave". */
+  /** The label of the menu item that makes the "leave" call. */
   leave?: string;
-  /** What leaving does here, if that is not the usual. */
+  /** Replaces the default confirmation text for leaving the room. */
   leaveAbout?: string;
-  /** Somebody asks for this direct conversation. */
+  /** This direct conversation is a request that the user can accept or refuse. */
   request?: boolean;
   newcomers?: { key: string; text: string }[];
 }
@@ -260,40 +260,40 @@ export interface Room {
 }
 
 export interface Face {
-  /** 0 to 7. */
+  /** An index into the avatar palette, from 0 to 7. */
   color: number;
   letter?: string;
-  /** What to download as "portrait". It changes with the picture. */
+  /** The id for downloading the profile picture as "portrait". It changes with the picture. */
   portrait?: string;
 }
 
 export interface Row {
   key: string;
   kind: "message" | "system" | "day" | "unread" | "merge" | "namesake";
-  /** Of a message, the text as it was written: to copy and to edit. Of other kinds, what they say. */
+  /** For a message, the source text for copying and editing. For other kinds, the text to display. */
   text?: string;
-  /** How to draw the text of a message. */
+  /** The formatted text of a message. */
   body?: Passage[];
-  /** The text is cut; this is the label of the call "whole". */
+  /** Set if the text is truncated: the label of the button that makes the "whole" call. */
   more?: string;
-  /** Stands in place of the body. With `blocked`, a tap shows the body. */
+  /** A notice that is shown instead of the body. If `blocked` is set, a tap reveals the body. */
   note?: string;
   blocked?: boolean;
   name?: string;
   tag?: string;
   face?: Face;
   clock?: string;
-  /** The full time, and who has read it. */
+  /** The tooltip: the full timestamp, and who has read the message. */
   tip?: string;
   mine?: boolean;
-  /** Of an own message. */
+  /** `Draft.clientId`, for the user's own messages. */
   clientId?: string;
-  /** The first and the last of a run by one author. */
+  /** Whether the row is the first or last of consecutive messages by one author. */
   first?: boolean;
   last?: boolean;
-  /** Its place is not final yet. */
+  /** The message's position in the order is not final yet. */
   tail?: boolean;
-  /** Of an own message. 1: the node has it; 2: another member has it; 3: somebody read it. */
+  /** Delivery status of the user's own message. 1: stored by the node; 2: received by another member; 3: read. */
   stand?: number;
   pinned?: boolean;
   forwarded?: string;
@@ -301,13 +301,13 @@ export interface Row {
   /** In place of `body`. */
   card?: Card;
   file?: Attachment;
-  /** In place of `file`. A box has the left, top, width and height of a tile within the album's size. */
+  /** Replaces `file` for a group of pictures. Each tile's `box` is its left, top, width and height within the album. */
   album?: { width: number; height: number; tiles: Tile[] };
-  /** The text on one line, if that has something to hide. */
+  /** A one-line preview, set if the text has parts that must stay hidden. */
   summary?: string;
-  /** `on` is the message that loses the reaction, or gets it. */
+  /** `on` is the key of the message on which to toggle the reaction. */
   reactions?: { emoji: string; count: string; names: string; mine?: boolean; on: string }[];
-  /** `mayReply` also goes for reactions, and with `Head.mayPin` for pins. */
+  /** `mayReply` also permits reacting, and pinning if `Head.mayPin` is set. */
   mayReply?: boolean;
   mayEdit?: boolean;
   mayDelete?: boolean;
@@ -317,10 +317,10 @@ export interface Attachment {
   name: string;
   status: string;
   picture?: boolean;
-  /** The node has it. A download of another waits until it has come, but there may be a `blur`. */
+  /** The node has the file. Otherwise a download waits for it to arrive, but a `blur` preview may be available. */
   here?: boolean;
   blur?: boolean;
-  /** The box of a picture whose shape is known, in px. */
+  /** The display size of a picture in px, if its dimensions are known. */
   width?: number;
   height?: number;
 }
@@ -348,14 +348,14 @@ export interface Span {
   struck?: boolean;
   code?: boolean;
   spoiler?: boolean;
-  /** An address that a browser may open. With `named`, the text does not tell it. */
+  /** A URL that a browser may open. `named` means that the link text does not show the URL. */
   link?: string;
   named?: boolean;
   /** An invite, for the call "join". */
   invite?: string;
-  /** 1: somebody else; 2: the reader. */
+  /** Who is mentioned. 1: somebody else; 2: the user. */
   mention?: number;
-  /** A search has found these words. */
+  /** The span matches the search query. */
   hit?: boolean;
 }
 
@@ -377,11 +377,11 @@ export interface Member {
   below?: string;
   online?: boolean;
   mayRemove?: boolean;
-  /** What removing this member does. It comes with `mayRemove`. */
+  /** The confirmation text for removing this member. Set if `mayRemove` is. */
   removeAbout?: string;
 }
 
-/** A card as it is drawn. `View` of internal/view/cardview says what each field means. */
+/** A card prepared for display. `View` in internal/view/cardview documents the fields. */
 export interface Card {
   id: string;
   type: string;
@@ -431,7 +431,7 @@ export interface Action {
   primary?: boolean;
 }
 
-/** As `Move` of package chat. */
+/** Mirrors the Go type chat.Move. */
 export interface Move {
   do: string;
   choices?: number[];
@@ -440,11 +440,11 @@ export interface Move {
   seconds?: number;
 }
 
-/** As `CardSpec` of package chat. */
+/** Mirrors the Go type chat.CardSpec. */
 export interface CardSpec {
   type: string;
   title?: string;
-  /** As in RFC 3339. */
+  /** The closing time, in RFC 3339 format. */
   until?: string;
   hideNames?: boolean;
   options?: string[];
@@ -459,7 +459,7 @@ export interface CardSpec {
 /** All that a projector shows. */
 export interface Wall {
   room: string;
-  /** By which phones join, if there is one. */
+  /** The URL at which phones can join, if there is one. */
   address?: string;
   qr?: string[];
   poll?: Card;
@@ -471,6 +471,6 @@ export interface List {
   type: string;
   name: string;
   icon: `M${string}`;
-  /** The warning if names are left off. Without it, the form does not offer that. */
+  /** The warning shown when names are hidden. If absent, the form has no option to hide names. */
   unnamed?: string;
 }

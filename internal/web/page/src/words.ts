@@ -1,4 +1,4 @@
-// The labels. ../words.go puts them into the HTML, and its test finds each name in a call of t.
+// Translated UI strings. ../words.go embeds them in the HTML, and its test checks that each is used in a call of t.
 const all: Record<string, Record<string, string>> = JSON.parse(document.getElementById("words")?.textContent ?? "{}");
 
 const preferred = [...navigator.languages, navigator.language].find((tag) => /^(pt|en)\b/i.test(tag));
@@ -7,12 +7,12 @@ export const lang = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
 /** Keeps a right-to-left name from reordering the sentence around it. */
 const isolate = (text: string) => (/[\u0590-\u08ff\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text);
 
-/** Returns a label with its blanks filled. */
+/** Returns a translated string with its {placeholders} filled in. */
 export function t(name: string, blanks: Record<string, string | number | undefined> = {}): string {
   return (all[lang]?.[name] ?? name).replace(/\{(\w+)\}/g, (_, blank) => isolate(String(blanks[blank] ?? "")));
 }
 
-/** Returns a size as the node writes it. */
+/** Formats a size in bytes the same way as the node. */
 export function sizeInWords(bytes: number): string {
   const power = [1e3, 1e6, 1e9].filter((unit) => bytes >= 0.9995 * unit).length;
   const number = (bytes / 1000 ** power).toLocaleString(lang, { maximumSignificantDigits: 3 });

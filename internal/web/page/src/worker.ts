@@ -1,6 +1,6 @@
-// The service worker: it opens the page while its node is away, and answers clicks on notifications.
+// The service worker. It serves the cached page while the node is unreachable, and handles notification clicks.
 
-// The types of workers cannot be loaded beside those of the DOM.
+// Declared by hand, because TypeScript's worker types cannot be loaded together with the DOM types.
 interface WorkerEvent {
   request: Request;
   notification: Notification;

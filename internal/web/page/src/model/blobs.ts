@@ -1,5 +1,5 @@
-// Files that wait to be sent, in IndexedDB. Without it they last as long as the page.
-const maxWaitMs = 5000; // some versions of Safari never answer
+// Stores unsent files in IndexedDB. If IndexedDB is unavailable, the files are lost on reload.
+const maxWaitMs = 5000; // IndexedDB requests hang in some versions of Safari
 let database: Promise<IDBDatabase> | undefined;
 
 function open(): Promise<IDBDatabase> {

@@ -1,11 +1,11 @@
-// The cards that the page has, and the moves on them that are on their way.
+// Looks up cards (polls and similar) and tracks the user's pending moves on them, such as votes.
 import { ask, temporary } from "../net/calls";
 import type { Card, Draft, Move, Refusal } from "../protocol";
 import { forgetMissed } from "./missed";
 import { movesOn, post } from "./outbox";
 import { state, update } from "./state";
 
-/** Returns a card as a row has it, or else the bar above the conversation. */
+/** Finds a card in the loaded rows, or else in the dock above the conversation. */
 export const cardOf = (id: string) =>
   state.rows.find((row) => row.card?.id === id)?.card ?? state.docked.find((card) => card.id === id);
 
@@ -15,14 +15,14 @@ export function play(room: string, card: string, move: Move): Promise<boolean> {
   return post({ room, kind: "move", replyTo: card, move }, undefined, undefined, cardOf(card)?.title);
 }
 
-/** Sends what a form holds. A refusal goes back to the form; without a line, the draft waits like a message. */
+/** Sends a form's draft and returns any error for the form to show. After a temporary error, it queues the draft instead. */
 export async function submit(draft: Omit<Draft, "written">): Promise<Refusal | undefined> {
   const { error } = await ask({ call: "send", draft: { ...draft, written: Date.now() } });
   if (error && temporary(error) && (await post(draft))) return;
   return error;
 }
 
-/** Returns the ids of the chosen items, as they will be once the node has the person's moves. */
+/** Returns the ids of the items that the user has chosen, with pending moves applied optimistically. */
 export function chosenIn(card: Card): string[] {
   let chosen = (card.items ?? []).filter((item) => item.chosen).map((item) => item.id);
   for (const { do: does, choices = [], item = "" } of card.closed ? [] : movesOn(card.id)) {

@@ -1,16 +1,16 @@
-// A browser keeps its storage apart by origin. The person goes to another server's origin in the address.
+// Carries the user's identity to another server in the URL, because browser storage is separate for each origin.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { keyName, parseCode } from "../net/code";
 import type { Server } from "../protocol";
 import { chooseShelf, common, saved } from "./saved";
 
-/** Returns the address at which the person goes on. A browser sends no fragment to a server. */
+/** Returns the URL for continuing at `server`. The identity is in the fragment, which browsers never send. */
 export function addressAt(server: Server, secret: string): string {
   const person = new URLSearchParams(["seed", "name", "read"].map((name) => [name, saved.get<string>(name) ?? ""]));
   return `${server.origin}/#${server.key}${secret}?${person}`;
 }
 
-/** Takes a person out of the address, which is a plain code then. The person waits until a door names the room. */
+/** Strips a carried identity from the URL and stores it until the node's Door message identifies the room. */
 export function unpack(): void {
   const [fragment = "", person] = location.hash.split("?");
   if (person === undefined) return;
@@ -19,7 +19,10 @@ export function unpack(): void {
   history.replaceState(null, "", fragment);
 }
 
-/** Chooses the person for a secret. A carried one gets a shelf apart if the room's has another person. */
+/**
+ * Selects the stored identity to use with a secret. A carried identity gets separate storage if this browser already has a
+ * different identity for the room.
+ */
 export function choosePerson(secret: string, room: string): void {
   const carried = new URLSearchParams(common.get<string>(`carried/${secret}`));
   const seed = carried.get("seed") ?? "";

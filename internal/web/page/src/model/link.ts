@@ -1,4 +1,5 @@
-// Gets the person in and keeps them in: at the code's own node, or at another member that serves the room.
+// Connects, signs in and reconnects. It uses the node in the page's URL (`own`), and fails over to other members that serve
+// the room.
 import { randomBytes } from "@noble/hashes/utils.js";
 import { answered, line, setLine } from "../net/calls";
 import { Channel, Full, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/channel";
@@ -13,15 +14,15 @@ import { common, saved } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, setHead } from "./view";
 
-/** After this silence the page looks for another server, if it knows one, and a projector hides its code. */
+/** After this long without data, the page fails over if it has another server, and a projector hides its QR code. */
 const silentMs = 3300;
-/** The last server is tried this long before the others. */
+/** The head start that the most recently used server gets when reconnecting. */
 const headStartMs = 400;
-/** Servers are asked to let the person in this far apart, because each entry may add a line to the room. */
+/** The minimum gap between sign-ins at different servers, because each may add a system message to the room. */
 const enterGapMs = 700;
-/** For this long, an open conversation says no more than that it is connecting. */
+/** How long an open conversation shows only "connecting" before it shows the connection error. */
 const quietMs = 3000;
-/** After this long at another server, the page moves to its address. Tests store another value. */
+/** How long the page uses a fallback server before it navigates to that server's URL. Tests override it. */
 const moveMs = () => common.get<number>("moveMs") ?? 15_000;
 const maxRetryMs = 4000;
 const maxOthers = 8;
@@ -29,14 +30,14 @@ const maxOthers = 8;
 let secret: string;
 let own: Server;
 let last: Server;
-/** Ends all channels and tries. */
+/** One controller per server, to abort its channel and its retries. */
 let running: AbortController[] = [];
 let nextEnter = 0;
-/** A name that no node has accepted yet. */
+/** The name that the user asked for, until a node accepts it. */
 let wanted: string | undefined;
-/** Tells the sheet that asked for that name how it went. */
+/** Reports to the rename dialog whether the wanted name was accepted. */
 let answerName: ((refusal?: Refusal) => void) | undefined;
-/** What other servers have said since the person was last in, by origin: why the code has ended, or "" for a door. */
+/** Each fallback server's reply since the last sign-in, by origin: why the access code expired, or "" if it is valid. */
 const verdicts = new Map<string, string>();
 
 export function start(code: Code): void {
@@ -45,7 +46,7 @@ export function start(code: Code): void {
   const door = common.get<Door>(`door/${secret}`);
   if (door) useDoor(door);
   if (door && saved.get("entered")) {
-    // The person can write before any node answers.
+    // Let a returning user write before any node has responded.
     update({ stage: "in", name: saved.get("name") ?? "" });
     setHead({ room: door.roomId ?? saved.get("room"), title: door.room });
     update({ seeksEnd: unsent().some((item) => !item.taken) });
@@ -61,7 +62,7 @@ export function start(code: Code): void {
   connect();
 }
 
-/** Enters for the first time, or again under another name. With a line, it returns the node's refusal of the name. */
+/** Signs in, or signs in again under a new name. If already connected, it resolves to the node's error, if any. */
 export function enterAs(name: string): Promise<Refusal | undefined> {
   wanted = name;
   const answer = new Promise<Refusal | undefined>((resolve) => {
@@ -73,7 +74,7 @@ export function enterAs(name: string): Promise<Refusal | undefined> {
   return answer;
 }
 
-/** Forgets the person, and asks for a name. The next person needs the list of servers too. */
+/** Erases the user's identity and asks for a new name. The server list is kept for the next user. */
 export function forget(): void {
   stop();
   dropAll();
@@ -91,7 +92,7 @@ function stop() {
   update({ online: false });
 }
 
-/** A phone's hidden page gives up its line, unless it has something to send or to notify of. */
+/** Disconnects a hidden page on a phone, unless it is sending or notifications are enabled. */
 function rest() {
   if (document.hidden && touch && !notifying() && !sending()) stop();
 }
@@ -129,7 +130,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
       notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
     } finally {
       channel.close();
-      // A line that breaks at once is not tried again at once.
+      // Pause before reconnecting if the connection failed right after it opened.
       if (line?.channel === channel || (state.stage === "wall" && state.online && !signal.aborted))
         connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
     }
@@ -142,16 +143,16 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
   }
 }
 
-/** A page at a loopback address is on the node's own computer, so no network is to blame. */
+/** Returns the error text for an unreachable node. At a loopback address, the network cannot be the cause. */
 const noAnswer = () => (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname) ? t("PageNotRunning") : t("PageNoAnswer"));
 
-/** Returns why the code has ended, if the last server says so, or all others that answer. */
+/** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */
 function endedElsewhere(): string | undefined {
   const all = [...verdicts.values()];
   return verdicts.get(last.origin) || (all.every(Boolean) ? all[0] : undefined);
 }
 
-/** Serves one channel until it ends. */
+/** Opens a channel and handles its frames until it ends. Returns the node's reason for ending it. */
 async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | undefined> {
   await channel.open();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
@@ -194,7 +195,7 @@ function useDoor(door: Door) {
   update({ door });
 }
 
-/** Answers a door with Enter, or asks the person for a name. */
+/** Responds to the node's Door greeting with Enter, or first asks the user for a name. */
 async function knock(channel: Channel, door: Door) {
   if (channel.server === own) {
     common.set(`door/${secret}`, door);
@@ -215,7 +216,7 @@ async function knock(channel: Channel, door: Door) {
   channel.send({ seed: saved.get("seed") ?? "", name: name ?? "", read: saved.get("read"), room: state.head.room, at: state.at });
 }
 
-/** Goes to the node's newer page. If that does not help, the page stays. */
+/** Navigates to the node's version of the page and reports whether it did. It tries only once, to avoid a loop. */
 function movedTo(page: string): boolean {
   if (page === location.pathname) common.set("moved");
   if (page === location.pathname || common.get("moved") === location.pathname + page || !/^\/\w[\w/]*$/.test(page)) return false;
@@ -243,7 +244,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   if (channel.server !== own && !state.door?.mine && !standalone) void moveOver(channel);
 }
 
-/** Goes to the address of the line's server if the code's own node stays away, so that a reload works. */
+/** Navigates to the fallback server's URL if the original node stays unreachable, so that reloading works. */
 async function moveOver(channel: Channel) {
   const calm = () => state.online && allTaken() && !(state.text || state.about || state.sheet || state.at || wanted);
   for (;;) {

@@ -1,4 +1,4 @@
-// The votes that do not count. Each is told until the person dismisses it, also after a reload.
+// Notices about the user's votes that did not count. Each is shown until dismissed, even across reloads.
 import { saved } from "./saved";
 import { update } from "./state";
 
@@ -7,7 +7,7 @@ const maxMissed = 50;
 interface Missed {
   room: string;
   card: string;
-  /** A dismissed one has none. */
+  /** The notice; absent once it is dismissed. */
   text?: string;
 }
 
@@ -20,12 +20,12 @@ function keep(list: Missed[]) {
 
 export const missedIn = (room: string) => all().filter((one) => one.room === room && one.text);
 
-/** Tells of each card once. */
+/** Adds a notice that a vote did not count, at most once per card. */
 export function miss(room: string, card: string, why: string, title?: string): void {
   if (!all().some((one) => one.card === card)) keep([...all(), { room, card, text: title ? `“${title}”: ${why}` : why }]);
 }
 
 export const dismiss = (card: string) => keep(all().map((one) => (one.card === card ? { ...one, text: undefined } : one)));
 
-/** A new move on a card begins anew. */
+/** Clears a card's notice when the user makes a new move, so that another failure is reported again. */
 export const forgetMissed = (card: string) => keep(all().filter((one) => one.card !== card));

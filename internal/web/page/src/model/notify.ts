@@ -1,4 +1,4 @@
-// What only a secure context has: the home screen, the service worker and notifications.
+// Features that require a secure context: home screen installation, the service worker and notifications.
 import type { Frame } from "../protocol";
 import { t } from "../words";
 import { common } from "./saved";
@@ -13,7 +13,8 @@ export async function install(): Promise<void> {
   if (!isSecureContext) return;
   const add = (tag: string, attributes: object) => document.head.append(Object.assign(document.createElement(tag), attributes));
   add("link", { rel: "apple-touch-icon", href: "icon.png" });
-  // On iOS an icon has storage of its own, so it needs the address with the code. A manifest would replace that.
+  // On iOS a home screen app has separate storage, so it must launch the URL with the access code. A manifest would override
+  // that URL.
   if ("standalone" in navigator) add("meta", { name: "apple-mobile-web-app-capable", content: "yes" });
   else add("link", { rel: "manifest", href: "manifest.json" });
   const rules = { createScriptURL: (_: string) => "worker.js" };
@@ -24,7 +25,7 @@ export async function install(): Promise<void> {
     worker = await navigator.serviceWorker.ready;
     update();
   } catch {
-    // A private window, or a certificate that the browser does not trust. The page works without a worker.
+    // Registration fails in private windows and with untrusted certificates. The page works without a worker.
   }
 }
 

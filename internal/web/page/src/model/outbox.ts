@@ -1,5 +1,5 @@
-// What the person has written, until it is safe at more than one node. A node takes a draft only once,
-// so a draft is sent again whenever there is doubt.
+// The outbox keeps the user's drafts until more than one node has them. Nodes deduplicate drafts, so a draft is resent
+// whenever its delivery is in doubt.
 import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { ask, line, temporary } from "../net/calls";
 import { sleep } from "../net/channel";
@@ -16,9 +16,9 @@ const maxWaiting = 200;
 const maxTaken = 100;
 const keepTextMs = 24 * 3600_000;
 const keepChangeMs = 30_000;
-/** How long a taken draft stands in for a row that does not come. */
+/** How long an accepted draft is shown as a placeholder if its row does not arrive. */
 const standInMs = 10_000;
-/** How long a taken move stands in for the card that shows it. */
+/** How long an accepted move is still applied optimistically, while the updated card is in transit. */
 const moveMs = 2000;
 const maxRetryMs = 8000;
 export const idPrefix = "page-";
@@ -27,20 +27,20 @@ export const newId = () => idPrefix + bytesToHex(randomBytes(16));
 interface Stored {
   draft: Draft;
   quote?: Row["quote"];
-  /** Of the card of a move. */
+  /** For a move, the title of its card. */
   title?: string;
   file?: { name: string; size: number; picture: boolean };
-  /** When a node first took it, and the key of the last node that did. */
+  /** When a node first accepted the draft (`taken`), and the key of the last node that accepted it (`by`). */
   taken?: number;
   by?: string;
 }
 
 export interface Item extends Stored {
   blob?: Blob;
-  /** Of an upload: from 0 to 1. */
+  /** Upload progress, from 0 to 1. */
   progress?: number;
   uploading?: AbortController;
-  /** The line on which it was taken. */
+  /** The connection on which the draft was accepted. */
   sentOn?: typeof line;
   hasRow?: boolean;
 }
@@ -53,7 +53,7 @@ function store({ draft, quote, title, file, taken, by }: Item) {
   saved.set(`out/${draft.clientId}`, { draft, quote, title, file, taken, by });
 }
 
-/** Adds what an earlier page or another tab has stored. */
+/** Loads the drafts stored by an earlier page load or by another tab. */
 export function loadOutbox(): void {
   const known = new Set(items.map((item) => item.draft.clientId));
   items.push(...saved.all<Stored>("out/").filter((item) => item.draft && !known.has(item.draft.clientId)));
@@ -73,7 +73,7 @@ addEventListener("storage", ({ key, newValue }) => {
   if (item && !newValue && !item.taken) drop(item);
 });
 
-/** Stores a draft, shows it and sends it. Returns false if too many wait, or the code has ended. */
+/** Stores, shows and sends a draft. Returns false if the outbox is full or the access code has expired. */
 export async function post(
   what: Omit<Draft, "clientId" | "written">,
   quote?: Row["quote"],
@@ -96,7 +96,7 @@ export async function post(
   if (file) await putBlob(draft.clientId, file);
   store(item);
   items.push(item);
-  // A vote replaces those that still wait, so the last one is not held up behind them.
+  // A vote replaces unsent votes on the same card, so that they do not delay it.
   if (draft.move?.do === "vote")
     items
       .filter((old) => old !== item && !old.taken && old.draft.move?.do === "vote" && old.draft.replyTo === draft.replyTo)
@@ -107,7 +107,7 @@ export async function post(
   return true;
 }
 
-/** Forgets a draft, and ends its upload. */
+/** Removes a draft from the outbox and cancels its upload. */
 export function drop(item: Item): void {
   items = items.filter((other) => other !== item);
   item.uploading?.abort();
@@ -116,13 +116,13 @@ export function drop(item: Item): void {
   update();
 }
 
-/** Returns the messages of the open room that have no row yet. */
+/** Returns the open room's outgoing messages for which the node has not sent a row yet. */
 export function unsent(): Item[] {
   const shown = ({ taken }: Item) => !taken || ((!state.head.newer || state.seeksEnd) && Date.now() - taken < standInMs);
   return items.filter((item) => item.draft.kind === "text" && item.draft.room === state.head.room && !item.hasRow && shown(item));
 }
 
-/** Returns the moves on a card that it may not show yet. */
+/** Returns the user's moves that the card may not reflect yet. */
 export const movesOn = (card: string): Move[] =>
   items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);
 
@@ -133,12 +133,12 @@ export function dropAll(): void {
   items.forEach(drop);
 }
 
-/** Reports whether a node has taken all drafts, and none is being sent again. */
+/** Reports whether every draft has been accepted by a node and none is being resent. */
 export const allTaken = () => !sending() && items.every((item) => item.taken);
 
 export const sending = () => sendingIn.size > 0;
 
-/** Compares the drafts with the rows, and forgets those that are safe or old. */
+/** Matches drafts to the node's rows, and drops those that are replicated, final or too old. */
 export function settle(): void {
   const spare = items.filter((item) => item.taken).slice(0, -maxTaken);
   for (const item of items) {
@@ -150,13 +150,13 @@ export function settle(): void {
   }
 }
 
-/** A node that has taken a file does not get its bytes again. */
+/** Reports whether a draft must be sent on the current connection. A file is not resent to the node that accepted it. */
 const due = (item: Item) => line && item.sentOn !== line && !(item.file && item.by === line.channel.server.key);
 
-/** A room has one lane for files and one for the rest, so that no text waits for an upload. */
+/** Returns a draft's send queue. Each room has a separate queue for files, so that text never waits for an upload. */
 const laneOf = ({ draft, file }: Item) => `${file ? "files" : "texts"} ${draft.room}`;
 
-/** Sends what is due. The drafts of one lane go in their order. */
+/** Sends all pending drafts, in order within each queue. */
 export function flush(): void {
   for (const item of items) {
     if (due(item) && !sendingIn.has(laneOf(item))) void sendAll(laneOf(item));

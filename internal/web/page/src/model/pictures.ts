@@ -1,4 +1,4 @@
-// Small pictures, fetched once and kept within a bound.
+// A size-limited LRU cache of small pictures.
 import { temporary } from "../net/calls";
 import { sleep } from "../net/channel";
 import { download } from "../net/transfer";
@@ -10,15 +10,15 @@ const maxTries = 5;
 
 export type Picture = NonNullable<Transfer["download"]>;
 
-/** The address of a picture, the node's reason for not drawing it, or nothing if no answer came. */
+/** A picture's object URL, the node's error, or undefined if the node did not respond. */
 type Loaded = string | Refusal | undefined;
 
-/** The one that was used last comes last. */
+/** Ordered from least to most recently used. */
 const cache = new Map<string, { url: string; size: number }>();
 const loading = new Map<string, { url: Promise<Loaded>; stop: AbortController; users: number }>();
 let bytes = 0;
 
-/** Loads a picture. The download ends when all callers' signals have. */
+/** Loads a picture. Concurrent callers share one download, which is cancelled once all their signals have aborted. */
 export async function picture(what: Picture, signal: AbortSignal): Promise<Loaded> {
   const key = `${what.as}/${what.room}/${what.id}`;
   const kept = cache.get(key);

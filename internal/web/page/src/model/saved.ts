@@ -1,5 +1,5 @@
-// What outlives a reload. Each value has a key of its own, so that two tabs do not undo each other's writes.
-// Where the browser refuses to store, values last as long as the page.
+// Persists values in localStorage. Each value has its own key, so that tabs do not overwrite each other's changes. If storage
+// is unavailable, values are kept in memory until the page is closed.
 const unstored = new Map<string, string>();
 
 export class Shelf {
@@ -13,7 +13,7 @@ export class Shelf {
     }
   }
 
-  /** Without a value, it removes the name. */
+  /** Stores a value, or removes it if `value` is undefined. */
   set(name: string, value?: unknown): void {
     const key = this.prefix + name;
     unstored.delete(key);
@@ -32,11 +32,11 @@ export class Shelf {
     try {
       for (const key of Object.keys(localStorage).filter(mine)) localStorage.removeItem(key);
     } catch {
-      // Nothing was stored.
+      // Storage is unavailable, so there is nothing to remove.
     }
   }
 
-  /** Returns the stored values whose names begin so. */
+  /** Returns the stored values whose names start with `beginning`. */
   all<T>(beginning: string): T[] {
     try {
       const keys = Object.keys(localStorage).filter((key) => key.startsWith(this.prefix + beginning));
@@ -47,10 +47,10 @@ export class Shelf {
   }
 }
 
-/** What goes for all rooms at this origin. */
+/** Storage shared by all rooms at this origin. */
 export const common = new Shelf("tertulia/");
 
-/** What belongs to the person in one room, or to all conversations of one node's own person. */
+/** Storage for the current user: per room for a visitor, or per node for the node's owner. */
 export let saved = common;
 
 export function chooseShelf(id: string): void {

@@ -1,29 +1,29 @@
-// All that the page shows. Whoever changes it calls update.
+// The page's global UI state. Call update after every change.
 import type { VNode } from "preact";
 import type { Aim, Card, Door, Head, Refusal, Room, Row, Wall } from "../protocol";
 import { t } from "../words";
 
 const toastMs = 6000;
-/** A long toast stays for this long per character. */
+/** Display time per character of a long toast. */
 const readingMs = 80;
 
 export interface State {
-  /** "ended" is final. */
+  /** The current screen. The page never leaves "ended". */
   stage: "opening" | "name" | "waiting" | "in" | "wall" | "ended";
-  /** Why the person is not in. */
+  /** Why the user is not connected or not admitted. */
   notice?: string;
   /** An administrator has refused or removed the person. */
   declined?: boolean;
-  /** The person has just given a name, and the composer is to take the focus. */
+  /** The user has just entered a name, so the composer should get the focus. */
   arrived?: boolean;
-  /** Why nothing can be written: the code has ended at the other servers, and its own node does not answer. */
+  /** Why sending is disabled: the original node is unreachable, and fallback servers report an expired access code. */
   expired?: string;
   door?: Door;
   online: boolean;
   /** The person's name, and whose computer serves the page now. */
   name: string;
   host: string;
-  /** In bytes. Until a node names its limits, it alone checks them. */
+  /** Size limits in bytes. They are infinite until a node reports them, so only the node enforces them until then. */
   maxFile: number;
   maxText: number;
 
@@ -34,18 +34,18 @@ export interface State {
   /** Why the person's last vote was refused, by card. */
   refused: Record<string, string | undefined>;
   wall?: Wall;
-  /** Grows when a list of members must be read again. */
+  /** Incremented when the member list must be reloaded. */
   membersVersion: number;
   /** By how many ms the node's clock is ahead. */
   skew: number;
-  /** The last aim on this line, and the last read mark. */
+  /** The latest scroll target on this connection (`aim`), and the latest read marker (`read`). */
   aim?: Aim;
   read?: string;
-  /** The message at the top of the screen, unless the list follows the end. */
+  /** The key of the topmost visible message; unset while the list is pinned to the bottom. */
   at?: string;
-  /** The list is on its way to the newest message, which is not among the rows yet. */
+  /** The list is jumping to the newest message, which is not loaded yet. */
   seeksEnd?: boolean;
-  /** With `mine`: a narrow screen shows the conversations instead of the open one. */
+  /** With `Door.mine` on a narrow screen: show the conversation list instead of the open conversation. */
   listing: boolean;
 
   /** The composer's text, and the message that it answers or edits. */
@@ -85,13 +85,13 @@ export function onUpdate(redraw: () => void): void {
 
 const listeners = new Set<() => void>();
 
-/** Calls a function after each drawing, until the one that it returns is called. */
+/** Calls `listener` after each render. Returns a function that unsubscribes it. */
 export function onEachUpdate(listener: () => void): () => void {
   listeners.add(listener);
   return () => void listeners.delete(listener);
 }
 
-/** Draws once for all changes of one event. */
+/** Applies a state change and schedules a render. Changes made during one event share a single render. */
 export function update(change?: Partial<State>): void {
   Object.assign(state, change);
   if (due) return;
@@ -117,8 +117,8 @@ export const reason = (refusal: Refusal) => `${refusal.text} ${refusal.hint ?? "
 export const touch = matchMedia("(pointer: coarse)").matches;
 /** The page was opened from an icon on the home screen. */
 export const standalone = matchMedia("(display-mode: standalone)").matches;
-/** The style sheet has the same width. */
+/** Must match the breakpoint in the style sheet. */
 export const wide = matchMedia("(min-width: 720px)");
 
-/** Reports whether the screen has the open conversation. */
+/** Reports whether the open conversation is on screen. */
 export const chatShown = () => !state.door?.mine || !state.listing || wide.matches;

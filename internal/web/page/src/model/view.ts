@@ -1,4 +1,4 @@
-// Takes the node's views into the state, and opens rooms.
+// Applies the node's view updates to the state, and opens rooms.
 import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
@@ -11,7 +11,7 @@ import { reason, state, toast, update } from "./state";
 const maxNews = 5;
 const newsMs = 4000;
 let newsTimer = 0;
-/** The room that the person has asked for, until its head comes. */
+/** The room that the user asked to open, until the node sends its Head. */
 let opening: string | undefined;
 
 export function setHead(head: Head): void {
@@ -41,7 +41,7 @@ export function applyView(view: View): void {
   flush();
 }
 
-/** Hands a screen reader the messages that came below all that were there. */
+/** Announces to screen readers the incoming messages that were appended to the list. */
 function announce(before: Row[], rows: Row[]) {
   const known = new Set(before.map((row) => row.key));
   const messages = rows.filter((row) => row.kind === "message");
@@ -52,7 +52,7 @@ function announce(before: Row[], rows: Row[]) {
   update({ news: [...state.news, ...fresh].slice(-maxNews) });
 }
 
-/** Makes a call and shows its refusal. Returns the answer of a call that worked. */
+/** Makes a call and returns its answer. On failure it shows the error in a toast and returns undefined. */
 export async function act(call: Call): Promise<Answer | undefined> {
   const answer = await ask(call);
   if (!answer.error) return answer;

@@ -1,9 +1,9 @@
-// Calls on the channel on which the person is in.
+// Remote calls to the node over the signed-in channel.
 import type { Answer, Call, Entered, Refusal } from "../protocol";
 import { t } from "../words";
 import type { Channel } from "./channel";
 
-/** The channel on which the person is in, if there is one. */
+/** The current signed-in connection, or undefined while offline. */
 export let line: { channel: Channel; entered: Entered } | undefined;
 
 const asked = new Map<number, (answer: Answer) => void>();
@@ -13,10 +13,10 @@ let arrival = new Promise<void>((resolve) => (arrive = resolve));
 
 export const offline = (): Refusal => ({ code: "unreachable", text: t("PageOffline") });
 
-/** Reports whether the same may work later. */
+/** Reports whether the request may succeed if it is retried. */
 export const temporary = (refusal: Refusal) => refusal.code === "busy" || refusal.code === "unreachable";
 
-/** Changes the line. Calls that wait for an answer fail. */
+/** Replaces the current connection and fails all pending calls. */
 export function setLine(next: typeof line): void {
   line = next;
   for (const id of asked.keys()) answered({ id, error: offline() });
@@ -25,16 +25,16 @@ export function setLine(next: typeof line): void {
   arrival = new Promise((resolve) => (arrive = resolve));
 }
 
-/** Waits until there is a line. */
+/** Waits until the page is connected, and returns the connection. */
 export async function online(): Promise<NonNullable<typeof line>> {
   while (!line) await arrival;
   return line;
 }
 
-/** Makes a call that needs no answer. Without a line it is dropped. */
+/** Sends a call that needs no answer. It is dropped while offline. */
 export const tell = (call: Call) => line?.channel.send(call);
 
-/** Makes a call. Failures are in the answer. */
+/** Makes a call. The promise never rejects; failures are reported in `Answer.error`. */
 export function ask(call: Call): Promise<Answer> {
   const id = ++lastId;
   if (!line) return Promise.resolve({ id, error: offline() });

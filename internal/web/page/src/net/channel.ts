@@ -1,29 +1,29 @@
-// A sealed channel to a node: one streamed answer inward, and one POST at a time outward.
+// An encrypted channel to a node. It receives through one streamed HTTP response, and sends one POST at a time.
 import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Call, Enter, Frame, Hello, Server, Transfer } from "../protocol";
 import { keyName } from "./code";
 import { type CipherState, initiate } from "./noise";
 
-/** The bytes of a frame after its first. */
+/** The maximum payload of a frame in bytes, excluding the type byte. */
 export const maxPiece = 60_000;
 const maxPostBytes = 256_000;
 const maxMessageBytes = 32 << 20;
 const maxPostMs = 60_000;
-/** The page answers every third heartbeat of the node. It needs no timer, which a hidden tab would delay. */
+/** The page replies to every third heartbeat from the node. This avoids a timer, which hidden tabs throttle. */
 const heartbeatMs = 3200;
 /** A node sends something at least this often. */
 export const nodeBeatMs = 1500;
-/** How long a node may be silent where nothing is gained by giving up. */
+/** The default idle timeout, used when giving up sooner would not help. */
 export const patientMs = 10_000;
 
-/** The first byte of a frame. */
+/** Frame types, stored in a frame's first byte. */
 const [lastPiece, morePieces, fileBytes] = [0, 1, 2];
 
 export class Full extends Error {}
 export class WrongKey extends Error {}
 
 export class Channel {
-  /** When the last bytes came. */
+  /** When data was last received. */
   heard = Date.now();
   private said = Date.now();
   private readonly ended = new AbortController();
@@ -36,14 +36,14 @@ export class Channel {
   private readonly waiting: Uint8Array[] = [];
   private posting?: Promise<void>;
 
-  /** The channel ends with the signal, and after `patience()` ms of silence. */
+  /** The channel closes when `signal` aborts, or after `patience()` ms without incoming data. */
   constructor(
     readonly server: Server,
     private readonly signal: AbortSignal,
     private readonly patience = () => patientMs,
   ) {}
 
-  /** Shakes hands. The caller closes the channel, also after a failure. */
+  /** Performs the Noise handshake. The caller must close the channel, even after a failure. */
   async open(): Promise<void> {
     if (this.signal.aborted) throw new Error("cancelled");
     this.signal.addEventListener("abort", this.close);
@@ -119,14 +119,14 @@ export class Channel {
       const response = await this.post("say", concatBytes(this.id, ...batch)).catch(() => undefined);
       clearTimeout(timeout);
       if (response?.status === 204) continue;
-      // The node's reason may still be on its way in the stream.
+      // Wait briefly before closing, because the node's error may still arrive on the stream.
       await new Promise((resume) => setTimeout(resume, response ? 500 : 0));
       this.close();
     }
     this.posting = undefined;
   }
 
-  /** A request without headers needs no preflight at another origin. */
+  /** Posts without custom headers, so that cross-origin requests need no CORS preflight. */
   private post(path: string, body: Uint8Array) {
     const request = { method: "POST", body: body as BodyInit, signal: this.ended.signal };
     return fetch(`${this.server.origin}/tertulia/v1/${path}`, request);
@@ -151,7 +151,10 @@ export class Channel {
     return taken;
   }
 
-  /** A timer that fires late means that the tab was frozen, not the node. The node then gets one more beat. */
+  /**
+   * Restarts the idle timeout. If the timer fires late, the tab was suspended and the node may be fine, so the node gets one
+   * more heartbeat interval.
+   */
   private watch(ms: number) {
     const due = Date.now() + ms;
     clearTimeout(this.watchdog);

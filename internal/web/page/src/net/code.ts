@@ -1,4 +1,4 @@
-// The code in the address: the beginning of the node's key, then the secret. It is chat.PhoneCode in Go.
+// The access code in the URL fragment: a fingerprint of the node's key, then the secret. See chat.PhoneCode in Go.
 import { sha256 } from "@noble/hashes/sha2.js";
 
 export interface Code {
@@ -6,13 +6,13 @@ export interface Code {
   secret: string;
 }
 
-/** Returns nothing for a damaged code. Case, dashes and spaces do not count. */
+/** Parses an access code, ignoring case, dashes and spaces. Returns undefined if it is malformed. */
 export function parseCode(fragment: string): Code | undefined {
   const text = fragment.replace(/%20|[#\s-]/g, "").toLowerCase();
   return /^[a-z2-7]{32}([a-z2-7]{10})?$/.test(text) ? { key: text.slice(0, 16), secret: text.slice(16) } : undefined;
 }
 
-/** Returns how a code names a public key. */
+/** Returns the 16-character fingerprint of a public key, as used in access codes. */
 export function keyName(publicKey: Uint8Array): string {
   const bits = Array.from(sha256(publicKey).subarray(0, 10), (byte) => byte.toString(2).padStart(8, "0")).join("");
   return bits.replace(/.{5}/g, (five) => "abcdefghijklmnopqrstuvwxyz234567".charAt(Number.parseInt(five, 2)));

@@ -1,12 +1,12 @@
-// Files to and from the node, each on a channel of its own.
+// File uploads and downloads, each on a separate channel.
 import type { Draft, Frame, Refusal, Transfer } from "../protocol";
 import { offline, online } from "./calls";
 import { Channel, maxPiece } from "./channel";
 
-/** Browsers open six connections to an address. The conversation needs two, and a transfer up to two. */
+/** Browsers allow six connections per host. The conversation needs two, and each transfer up to two. */
 const maxTransfers = 2;
 const uploadStepBytes = 4 * maxPiece;
-/** Pieces are joined to a blob of this many, which the browser may move out of memory. */
+/** Downloaded chunks are merged into a Blob in batches of this size, so that the browser can move them out of memory. */
 const piecesInBlob = 64;
 export const pictureTypes = /^image\/(jpeg|png|gif|webp)$/;
 
@@ -18,7 +18,7 @@ export type Progress = (share: number) => void;
 let running = 0;
 const queue: (() => void)[] = [];
 
-/** Runs `work` on a new channel when it is its turn. An urgent transfer goes before all that wait. */
+/** Runs `work` on a new channel once a transfer slot is free. An urgent transfer goes to the front of the queue. */
 async function transfer<T>(
   signal: AbortSignal,
   urgent: boolean,
@@ -32,7 +32,7 @@ async function transfer<T>(
     channel = new Channel(line.channel.server, signal);
     await channel.open();
     const result = await work(channel, line.entered.ticket);
-    // A ticket ends with its line. That is no verdict on the file.
+    // A ticket expires when its connection closes, so treat that as a retryable error.
     return (result as Refusal | undefined)?.code === "expired" ? offline() : result;
   } catch {
     return offline();
@@ -44,7 +44,7 @@ async function transfer<T>(
   }
 }
 
-/** The blob has the type of a picture only if the node has checked it. */
+/** Downloads a file. The result has an image MIME type only if the node has validated the picture. */
 export function download(what: NonNullable<Transfer["download"]>, signal: AbortSignal, progress?: Progress) {
   return transfer(signal, what.as === "file" || what.as === "picture", async (channel, ticket) => {
     channel.send({ ticket, download: what });
@@ -70,7 +70,7 @@ export function download(what: NonNullable<Transfer["download"]>, signal: AbortS
   });
 }
 
-/** Returns nothing once the node has sent the message. `unreadable` is the result if the file is gone. */
+/** Uploads a file. Resolves to undefined once the node has sent the message, or to `unreadable` if reading fails. */
 export function upload(file: Blob, name: string, draft: Draft, signal: AbortSignal, progress: Progress, unreadable: Refusal) {
   return transfer<undefined>(signal, true, (channel, ticket) => {
     channel.send({ ticket, upload: { name, size: file.size, draft } });

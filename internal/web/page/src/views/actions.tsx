@@ -1,4 +1,4 @@
-// What can be done with a message.
+// Message actions: react, reply, copy, edit, pin and delete.
 import { useState } from "preact/hooks";
 import { setAbout } from "../model/compose";
 import { drop, type Item, post } from "../model/outbox";
@@ -13,7 +13,7 @@ import { SearchField, useAnswer } from "./search";
 import { Choice, closeSheet, confirm, openSheet, type Point, Sheet } from "./sheet";
 
 const usualEmoji = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
-/** What the picker has before a search. */
+/** Further emoji that the picker shows while its search field is empty. */
 const moreEmoji =
   "👎 😢 🔥 👀 👏 🙌 💪 🤝 👌 👋 😀 😊 😍 😎 🤔 😅 😭 😡 😴 🥳 🤯 🙈 ✅ ❌ ❓ ❗ 💯 💡 ⭐ ☕ 🎵 📷 🍕 🎂 🚀 💔".split(" ");
 

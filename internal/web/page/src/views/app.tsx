@@ -1,4 +1,4 @@
-// The frame: which screen shows, and what lies over it.
+// The root component: the current screen, with dialogs and toasts on top.
 import { useLayoutEffect } from "preact/hooks";
 import { chatShown, state, wide } from "../model/state";
 import { t } from "../words";

@@ -1,4 +1,4 @@
-// Choosing photos and files, and the sheet that sends them.
+// The file picker, and the dialog for sending the chosen files.
 import { useState } from "preact/hooks";
 import { setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
@@ -15,7 +15,7 @@ import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
 const maxFiles = 20;
 const maxAlbum = 10;
 
-/** The input stays in the document: Safari forgets one that is not while the camera is open. */
+/** The input stays in the document, because Safari discards a detached input while the camera is open. */
 const input = document.body.appendChild(Object.assign(document.createElement("input"), { type: "file", hidden: true }));
 input.multiple = true;
 input.onchange = () => {
@@ -40,7 +40,7 @@ export const AttachMenu = ({ at }: { at: Point }) => (
   </Sheet>
 );
 
-/** Shows files before they are sent. Those past a limit are named and left out. */
+/** Previews files before they are sent. Files over the size or count limit are left out, with a toast. */
 export function attach(files: File[]): void {
   const large = files.find((file) => file.size > state.maxFile);
   const fitting = files.filter((file) => file.size <= state.maxFile);

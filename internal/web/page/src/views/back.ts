@@ -1,7 +1,7 @@
-// The browser's Back closes a sheet, then a conversation. Each of these layers has an entry in the history.
+// Makes the browser's Back button close a dialog first, then the conversation. Each layer has a history entry.
 import { state, update, wide } from "../model/state";
 
-/** Our own step back is under way. */
+/** Whether a history.go call made by syncHistory is still in progress. */
 let moving = false;
 
 const depth = (): number => history.state?.depth ?? 0;

@@ -1,4 +1,4 @@
-// A card of any type, as the node has drawn it.
+// Renders a card of any type from the description that the node sends.
 import { useEffect, useState } from "preact/hooks";
 import { chosenIn } from "../model/cards";
 import { waitsOn } from "../model/outbox";
@@ -7,12 +7,12 @@ import type { Action, Card, CardItem } from "../protocol";
 import { t } from "../words";
 import { Icon, IconButton } from "./icons";
 
-/** Of a list that can grow, a row shows so many items. */
+/** How many items of a growing list, such as speakers or questions, a card shows inside a message row. */
 const rowItems = 5;
-/** As `Countdown` of internal/view/cardview. */
+/** How long before a card closes its countdown appears. Matches `Countdown` in internal/view/cardview. */
 const countdownMs = 600_000;
 
-/** Draws a component anew with each update, though its row or its sheet stays the same. */
+/** Re-renders the component on every state update, even if its row or dialog has not changed. */
 export function useUpdates(): void {
   const [, setCount] = useState(0);
   useEffect(() => {
@@ -23,7 +23,7 @@ export function useUpdates(): void {
 
 export interface CardProps {
   card: Card;
-  /** It is in the list, which is one tab stop. */
+  /** The card is inside the message list, which is a single tab stop. */
   inRow?: boolean;
 }
 
@@ -37,7 +37,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const [menu, setMenu] = useState<string>();
   const { items = [], more = [] } = card;
   const tabIndex = inRow ? -1 : undefined;
-  // Each tick is a vote, so the action that sends ticks has no button.
+  // Toggling a checkbox votes immediately, so the action that submits the choices needs no button.
   const vote = card.actions?.find((action) => action.needs === "choices");
   const actions = card.actions?.filter((action) => action !== vote) ?? [];
   const chosen = chosenIn(card);
@@ -48,7 +48,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
     onAction(action);
     setMenu(undefined);
   };
-  // A second tap may come before the first is drawn, so this reads what is chosen anew.
+  // Read the current choices again, because a second tap may arrive before the first is rendered.
   const toggled = (id: string) => {
     const now = chosenIn(card);
     return items.flatMap((item, i) => (now.includes(item.id) !== (item.id === id) ? i + 1 : []));
@@ -158,9 +158,9 @@ function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean
       </>
     );
   }
-  // The name that a tick adds must not move the next option.
+  // Reserve a line for voters' names, so that checking an option does not shift the next one.
   const keepsRoom = item.mark === "check" && item.bar && tap;
-  // These are buttons, since the arrow keys would vote as they pass over the browser's own radios.
+  // Use buttons, because with native radio inputs the arrow keys would cast a vote for each option they pass.
   const marked = { role: item.mark === "radio" ? "radio" : "checkbox", "aria-checked": chosen } as const;
   return (
     <button type="button" class="option" {...marked} {...control}>
@@ -170,7 +170,7 @@ function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean
   );
 }
 
-/** In a closed quiz, the tick is for what is right. */
+/** An option's check mark. In a closed quiz, correct options get a tick and wrong choices a cross. */
 export function Mark({ item: { grade }, chosen }: { item: CardItem; chosen?: boolean }) {
   const shown = chosen || grade === "right";
   return <span class={`mark ${(shown && grade) || ""}`}>{shown && <Icon name={grade === "wrong" ? "close" : "tick"} />}</span>;
@@ -191,7 +191,7 @@ export const ItemLines = ({ item }: { item: CardItem }) => (
   </span>
 );
 
-/** Counts down the last minutes of a card. Before them it shows nothing, and sleeps. */
+/** Shows a countdown during the last minutes before a card closes, and nothing before that. */
 export function Closing({ at }: { at: number }) {
   const [wakes, setWakes] = useState(0);
   const earlyMs = at - countdownMs - Date.now() - state.skew;
@@ -203,7 +203,7 @@ export function Closing({ at }: { at: number }) {
   return earlyMs > 0 ? null : <Countdown ends={at} stops />;
 }
 
-/** Counts down by the node's clock, and then up unless it stops. */
+/** Counts down to `ends` by the node's clock. It then counts the overtime, unless `stops` is set. */
 export function Countdown({ ends, stops }: { ends: number; stops?: boolean }) {
   const [ticks, setTicks] = useState(0);
   const leftMs = ends - Date.now() - state.skew;

@@ -1,4 +1,4 @@
-// What the actions of a card need, and the bar that keeps open cards within reach.
+// The dialogs for card actions, and the dock that shows open cards above the conversation.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { cardOf, play, submit } from "../model/cards";
 import { dismiss, missedIn } from "../model/missed";
@@ -54,7 +54,7 @@ function perform(room: string, card: Card, action: Action): void {
   needs[action.needs ?? "choices"]?.();
 }
 
-/** The question before an action. It follows the card, because votes arrive and phones leave while it is open. */
+/** An action's confirmation text. It updates live, because votes can arrive and phones leave while the dialog is open. */
 function Question({ id, action }: { id: string; action: Action }) {
   useUpdates();
   return <>{cardOf(id)?.actions?.find(({ label }) => label === action.label)?.sure ?? action.sure}</>;
@@ -71,13 +71,13 @@ async function save(as: "csv" | "html", room: string, id: string) {
   else toast(reason(got));
 }
 
-/** Whoever checks minutes asks the signers for these digits. */
+/** Shows the first digits of the user's key. Someone who verifies minutes asks the signers for them. */
 export function OwnKey() {
   const { digits } = state.head;
   return digits ? <p>{t("PageKey", { Digits: digits.replace(/ /g, "\u00a0") })}</p> : null;
 }
 
-/** Shows minutes. They can be signed once their text is there. */
+/** Shows meeting minutes. Signing is enabled once the text has loaded. */
 function Reading({ room, card, submit, sign }: { room: string; card: Card; submit?: string; sign: () => void }) {
   const [read, setRead] = useState<{ text?: string; error?: string }>({});
   useEffect(() => {
@@ -124,7 +124,7 @@ function Names({ room, id, title }: { room: string; id: string; title: string })
 
 const openCards = (room: string, ids: string[]) => openSheet(<Cards room={room} ids={ids} />);
 
-/** A card that closes meanwhile stays, with its result. */
+/** Shows cards in a dialog. A card that closes while the dialog is open stays visible with its result. */
 function Cards({ room, ids }: { room: string; ids: string[] }) {
   useUpdates();
   const cards = ids.flatMap((id) => cardOf(id) ?? []);
@@ -143,7 +143,7 @@ function Cards({ room, ids }: { room: string; ids: string[] }) {
   );
 }
 
-/** Says which votes do not count, wherever their cards are. */
+/** Shows a banner for the latest vote that did not count, even if its card is off screen. */
 export const Missed = ({ room }: { room: string }) => (
   <>
     {missedIn(room)
@@ -157,12 +157,12 @@ export const Missed = ({ room }: { room: string }) => (
   </>
 );
 
-/** Reports whether an action makes a move that needs no ticks and ends nothing. */
+/** Reports whether an action is a move that needs neither selected options nor a confirmation. */
 const direct = (action: Action) => action.do && !action.sure && action.needs !== "choices";
 
 const speakerOf = (card: Card) => card.items?.find((item) => item.ends || (item.strong && !item.mark && !card.closed));
 
-/** Shows the most urgent card that waits for the person, or on which the person can act. A tap opens all. */
+/** Shows the most urgent card that needs or allows an action by the user. A tap opens all docked cards. */
 export function Dock({ room }: { room: string }) {
   const { docked } = state;
   const card = docked.find((card) => card.due || card.actions?.some(direct)) ?? docked[0];
@@ -177,7 +177,7 @@ export function Dock({ room }: { room: string }) {
   const ends = speakerOf(card)?.ends;
   const floor = docked.find((other) => other !== card && speakerOf(other));
   const floorEnds = floor && speakerOf(floor)?.ends;
-  // The bar is as high whichever card it shows, so that a vote moves nothing under the finger.
+  // Keep the dock's height the same for every card, so that voting does not shift the layout under the finger.
   const tall = docked.length > 1 && docked.some(speakerOf);
   return (
     <section class={tall ? "dock with-floor" : "dock"} aria-label={t("Meeting")}>

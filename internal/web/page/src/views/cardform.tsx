@@ -1,4 +1,4 @@
-// The forms that open a card.
+// The forms for creating a card.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { submit } from "../model/cards";
@@ -30,12 +30,12 @@ export const NewCards = () => (
 interface Props {
   name: string;
   spec: CardSpec;
-  /** Something that the card needs is missing. */
+  /** Required input is missing, so the form cannot be submitted. */
   lacking?: boolean;
   children?: ComponentChildren;
 }
 
-/** A poll needs its question and can close by itself. The other cards are called what they are, at first. */
+/** The form shared by all cards. A poll needs a question and may have a closing time. Other titles default to `name`. */
 function Form({ name, spec, lacking, children }: Props) {
   const poll = spec.type === "poll";
   const [title, setTitle] = useState(poll ? "" : name);
@@ -122,7 +122,7 @@ function Poll() {
     const next = texts.map((old, i) => (i === at ? text : old));
     setTexts(next[next.length - 1] && next.length < maxOptions ? [...next, ""] : next);
   };
-  // Counts that show give the answer away.
+  // Hide the counts in a quiz, because they would give the answer away.
   const tickQuiz = (on: boolean) => {
     setQuiz(on);
     if (on) change({ hideCounts: true });

@@ -1,4 +1,4 @@
-// The open conversation: its head, the bars below that, the list and the composer.
+// The open conversation: header, banners, message list and composer.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { chatShown, state, update, wide } from "../model/state";
 import { act, go } from "../model/view";
@@ -83,7 +83,7 @@ export function Chat() {
 
 export const Banner = ({ text }: { text?: string }) => (text ? <p class="banner">{text}</p> : null);
 
-/** Shows the newest pin. A tap goes to it, and shows the one before. */
+/** Shows a pinned message, initially the newest. A tap jumps to that message and shows the next older pin. */
 function Pins({ room, pins }: { room: string; pins: NonNullable<Head["pins"]> }) {
   const [steps, setSteps] = useState(0);
   const index = pins.length - 1 - (steps % pins.length);

@@ -1,4 +1,4 @@
-// Where the person writes.
+// The input area for writing messages.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { giveBack, setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
@@ -28,14 +28,14 @@ async function send(room: string) {
   if (!(await post({ room, kind: about?.edit ? "edited" : "text", text, replyTo: about?.row.key }, quote))) giveBack(room, text);
 }
 
-/** A button with this keeps the phone's keyboard open. */
+/** A mousedown handler that stops a button from taking the focus, so that the phone's keyboard stays open. */
 const keepFocus = (event: Event) => event.preventDefault();
 
 export function Composer({ room }: { room: string }) {
   const { text, about } = state;
   const field = useRef<HTMLTextAreaElement>(null);
   const typed = useRef(0);
-  /** Where the caret was after the last input; 0 closes the list of names. */
+  /** The caret position after the last input. Setting it to 0 closes the mention suggestions. */
   const [caret, setCaret] = useState(0);
   const [chosen, setChosen] = useState(0);
   const begun = /(?:^|\s)@([^\s@]{0,64})$/.exec(text.slice(0, caret))?.[1];
@@ -68,7 +68,7 @@ export function Composer({ room }: { room: string }) {
   };
   const onKey = (event: KeyboardEvent) => {
     const { key } = event;
-    // Safari ends a composition before the key that confirms it. Only the code tells.
+    // Safari ends an IME composition before the keydown that confirms it, so only keyCode 229 identifies that key.
     if (event.isComposing || event.keyCode === 229 || event.shiftKey) return;
     const own = key === "ArrowUp" && !text && state.rows.filter((row) => row.mine && row.mayEdit).pop();
     if (names.length > 0 && (key === "Enter" || key === "Tab")) complete(names[active]);

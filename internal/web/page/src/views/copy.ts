@@ -1,4 +1,4 @@
-// Copying. Plain HTTP has no navigator.clipboard.
+// Copies text to the clipboard, with a fallback for plain HTTP, where navigator.clipboard is unavailable.
 import { toast } from "../model/state";
 import { t } from "../words";
 
@@ -14,7 +14,7 @@ function copyBySelection(text: string): boolean {
   return done;
 }
 
-/** It must be called from a tap or a key. */
+/** Copies text to the clipboard. It must be called from a user gesture. */
 export function copy(text: string): void {
   const done = () => toast(t("Copied"));
   const fallBack = () => (copyBySelection(text) ? done() : toast(t("PageCopyFailed")));

@@ -1,4 +1,4 @@
-// The screen before the conversation: the name, or why the person is not in.
+// The entry screen, which asks for a name or explains why the user cannot enter.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { enterAs } from "../model/link";
 import { saved } from "../model/saved";

@@ -1,4 +1,4 @@
-// The message that is being written, as the composer, the attachment menu and the message menu use it.
+// Helpers for the message being written, shared by the composer, the attachment menu and the message menu.
 import { state, toast } from "../model/state";
 import type { Row } from "../protocol";
 import { sizeInWords, t } from "../words";
@@ -10,13 +10,13 @@ export const composerField = () => document.querySelector<HTMLTextAreaElement>("
 export const summary = (row: Row) =>
   (row.summary || row.text || (row.file ?? row.album?.tiles[0]?.file)?.name || "").slice(0, maxQuoteChars);
 
-/** Returns the message that the next one answers. */
+/** Returns a quote of the message that the user is replying to, if any. */
 export function answering(): Row["quote"] {
   const row = state.about?.edit ? undefined : state.about?.row;
   return row && { key: row.key, name: row.name, text: summary(row), color: row.face?.color };
 }
 
-/** Reports whether a text can be sent, and says so if not. */
+/** Reports whether a text is within the size limit, and shows a toast if it is not. */
 export function fits(text: string): boolean {
   const fits = new Blob([text]).size <= state.maxText;
   if (!fits) toast(`${t("TooLong")} ${t("TooLongHint", { Size: sizeInWords(state.maxText) })}`);

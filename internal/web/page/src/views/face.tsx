@@ -1,10 +1,10 @@
-// Faces, and pictures that load when they come near the screen.
+// Avatars, and pictures that load lazily as they approach the viewport.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { type Picture, picture } from "../model/pictures";
 import { inert, pictureTypes } from "../net/transfer";
 import type { Face } from "../protocol";
 
-/** The url is "" for a picture that cannot be had. The failure then has the node's reason, if it gave one. */
+/** Loads a picture when `box` nears the viewport. On failure, `url` is "" and `failure` has the node's reason, if any. */
 export function usePicture<T extends HTMLElement>(what?: Picture) {
   const box = useRef<T>(null);
   const [url, setUrl] = useState<string>();
@@ -37,8 +37,8 @@ export function usePicture<T extends HTMLElement>(what?: Picture) {
 }
 
 /**
- * Returns an address for a photo on this device, and keeps it for as long as the component lives.
- * The blob has no picture's type: an img element then draws a photo, and never an SVG.
+ * Returns an object URL for a local photo, valid until the component unmounts. The blob gets a non-image MIME type, so that
+ * an img element renders raster images but never an SVG.
  */
 export function useLocalPicture(file?: Blob): string {
   const url = useRef("");

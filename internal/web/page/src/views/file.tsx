@@ -15,11 +15,14 @@ interface Props {
   room: string;
   id: string;
   file: Attachment;
-  /** The address of a photo that was sent from this page. */
+  /** The object URL of a photo that was sent from this page. */
   local?: string;
 }
 
-/** Saves a file. `toggle` starts and cancels; `share` is set in between. A download goes on when its row leaves the list. */
+/**
+ * Downloads and saves a file. `toggle` starts or cancels the download, and `share` is its progress from 0 to 1. The download
+ * continues if its row is removed from the list.
+ */
 function useSave({ room, id, file }: Props) {
   const [share, setShare] = useState<number>();
   const running = useRef<AbortController | undefined>(undefined);
@@ -93,7 +96,7 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
   );
 }
 
-/** Returns the style of a picture's box, which has its size before the picture comes. */
+/** Returns the style that reserves space for a picture before it loads. */
 export const boxOf = ({ width = 280, height = 190 }: Pick<Attachment, "width" | "height">) => ({
   "--width": `${width}px`,
   "--ratio": width / height,

@@ -1,13 +1,13 @@
-// How a message's menu opens, and the swipe that answers it.
+// Gestures on a message: opening its menu, and swiping to reply.
 import { touch } from "../model/state";
 import type { Point } from "./sheet";
 
 const longPressMs = 450;
-/** In px: less is a tap, and more is a reply. */
+/** Distances in px. Movement within tapSlack is still a tap, and a swipe of replyDistance starts a reply. */
 const tapSlack = 10;
 const replyDistance = 56;
 
-/** One finger is followed at a time. It is kept here because a row may be drawn anew under it. */
+/** The single touch being tracked. It is module state, because a row may be re-rendered during the gesture. */
 let press: (Point & { timer: number; moved?: boolean; swiped: number }) | undefined;
 
 /** Returns the event handlers of a message. */

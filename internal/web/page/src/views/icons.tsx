@@ -1,4 +1,4 @@
-// Icons, as strokes on a grid of 24.
+// Icons, as stroked SVG paths on a 24×24 grid.
 import type { ButtonHTMLAttributes } from "preact";
 
 const paths = {
@@ -32,7 +32,7 @@ const paths = {
   up: "m5 15 7-7 7 7",
 };
 
-/** A name, or else a path. */
+/** The name of a built-in icon, or SVG path data. */
 export type IconName = keyof typeof paths | `M${string}`;
 
 export const Icon = ({ name }: { name: IconName }) => (

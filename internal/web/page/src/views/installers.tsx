@@ -10,7 +10,7 @@ interface Installer {
 }
 
 const maxWaitMs = 5000;
-/** The last answer, so that a menu does not grow each time it opens. */
+/** Caches the last response, so that a menu does not change size each time it opens. */
 let known: Installer[] = [];
 
 export function useInstallers(wanted: boolean): Installer[] {

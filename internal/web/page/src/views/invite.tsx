@@ -8,7 +8,7 @@ import { t } from "../words";
 import { copy } from "./copy";
 import { confirm, openSheet, Prompt, Sheet } from "./sheet";
 
-/** How often a code on the screen is checked, and how long it stays there without an answer. */
+/** How often a displayed invite code is revalidated, and how long it stays visible if the node does not respond. */
 const checkMs = 2000;
 const unansweredMs = 5000;
 
@@ -26,7 +26,7 @@ export const askToJoin = (invite?: string) =>
 
 export const invite = (call: "invite" | "phones", room: string) => openSheet(<Invite key={call} call={call} room={room} />);
 
-/** Gets a code and keeps it current. A code that has ended is only replaced when `round` changes. */
+/** Fetches an invite or phone address and polls for changes. An expired one is replaced only when `round` changes. */
 function useCode(call: "invite" | "phones", room: string, round: number): Partial<Answer> {
   const [answer, setAnswer] = useState<Partial<Answer>>({});
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The list of rows, as the node gives them, and below them what waits to be sent.
+// The message list: the rows from the node, followed by unsent drafts.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Item, idPrefix, unsent } from "../model/outbox";
 import { state, touch, update } from "../model/state";
@@ -15,10 +15,10 @@ import { stepFocus } from "./sheet";
 
 let scroller: Scroller | undefined;
 let followed: Aim | undefined;
-/** The line on which the newest rows were asked for. */
+/** The connection on which the newest rows were last requested. */
 let askedOn: typeof line;
 
-/** Goes to the end of the rows at once, and to the newest message as soon as there is a line. */
+/** Scrolls to the last loaded row immediately, and to the newest message once the page is connected. */
 export function toEnd(): void {
   askedOn = undefined;
   update({ seeksEnd: state.head.newer || !state.online });
@@ -33,7 +33,7 @@ function seekEnd() {
   askedOn = line;
 }
 
-/** Prepares for a message that is about to grow, and whose button goes. */
+/** Focuses a message and anchors its scroll position, just before it expands and its expand button disappears. */
 function unfold(key: string): void {
   const row = scroller?.messages().find((row) => row.dataset.key === key);
   row?.focus({ preventScroll: true });
@@ -57,7 +57,7 @@ function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row
   };
 }
 
-/** A draft and its row have the same identity, so that one element shows both. */
+/** Returns a row's render key. A draft and the row that replaces it share a key, so that the element is reused. */
 const identity = (row: Row) => (row.clientId?.startsWith(idPrefix) ? row.clientId : `${row.kind} ${row.key}`);
 
 export function List({ room }: { room: string }) {
@@ -106,7 +106,7 @@ export function List({ room }: { room: string }) {
   };
   const { mention, skipped } = head;
   const unread = skipped ? undefined : head.unread;
-  const unseen = mention && !(following && rows.slice(-1)[0]?.key === mention); // the newest row is on its way into view
+  const unseen = mention && !(following && rows.slice(-1)[0]?.key === mention); // the newest row is about to scroll into view
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));

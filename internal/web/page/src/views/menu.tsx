@@ -1,4 +1,4 @@
-// The menu in the head of a conversation, and in that of the list of conversations.
+// The header menu of a conversation and of the conversation list.
 import { enterAs, forget } from "../model/link";
 import { mayNotify, notifying, toggleNotifications } from "../model/notify";
 import { state, update } from "../model/state";
@@ -16,7 +16,7 @@ function rename() {
 
 const askToForget = () => confirm(t("PageForget"), t("PageForgetSure", { Name: state.name }), t("PageForget"), forget);
 
-/** With `general`, it leaves out what concerns the open room. */
+/** The header menu. If `general` is set, it omits the items for the open room. */
 export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;

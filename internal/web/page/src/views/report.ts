@@ -1,4 +1,4 @@
-// Tells the node what the screen shows, and asks for rows before the person gets to them.
+// Reports the viewport to the node, and prefetches rows before the user scrolls to them.
 import { saved } from "../model/saved";
 import { chatShown, state } from "../model/state";
 import { line, tell } from "../net/calls";
@@ -7,14 +7,14 @@ import type { Scroller } from "./scroller";
 
 const lookMs = 330;
 const readMs = 1000;
-/** Rows that were asked for and did not come are asked for again after this time. */
+/** How long to wait before repeating an unanswered request for rows. */
 const askAgainMs = 3000;
 
-/** What the line was last told. */
+/** What was last sent on the connection `on`, to avoid sending it again. */
 let told: { on?: typeof line; look?: string; reads?: boolean; read?: string; rows?: unknown; askedAt?: number } = {};
 let current: Scroller;
 
-/** Returns a function that runs `work`. After work that reports true, the next run waits for `ms`. */
+/** Returns a throttled version of `work`. Whenever `work` returns true, the next run is delayed by `ms`. */
 function paced(ms: number, work: () => boolean): () => void {
   let pausing = false;
   const run = () => {
@@ -59,14 +59,14 @@ function loadAhead() {
   tell({ call: more });
 }
 
-/** Called whenever the list was drawn or has moved. */
+/** Reports the viewport and read marker to the node. Called after each render or scroll of the list. */
 export function report(scroller: Scroller): void {
   current = scroller;
   state.at = scroller.following ? undefined : scroller.visible()[0]?.dataset.key;
   if (!state.online) return;
   if (told.on !== line) told = { on: line };
   if (!document.hidden && state.read && state.read !== told.read) saved.set("read", state.read);
-  // Until the node hears that the person has left the end, it counts all that comes as read.
+  // Skip the throttle when the user stops watching the bottom, because until then the node marks new messages as read.
   if (told.reads && !(scroller.following && seen())) look();
   lookSoon();
   read();

@@ -17,21 +17,21 @@ import { Body } from "./text";
 interface Props {
   room: string;
   row: Row;
-  /** The draft, while the node has no row for it. */
+  /** The outbox item, if this row is a placeholder for a message that the node has not returned yet. */
   item?: Item;
   /** Called just before the message expands, so that the list can keep its scroll position. */
   onGrow: (key: string) => void;
 }
 
-/** One to three emoji: flags, keys, or pictures with their tones and joiners. */
+/** Matches one to three emoji: flags, keycaps, or pictographs with skin tones and joiners. */
 const fewEmoji =
   /^(?:(?:\p{RI}{2}|[\d#*]\ufe0f?\u20e3|(?:\p{EPres}|\p{ExtPict}\ufe0f|\p{EBase})(?:\ufe0f|\p{EMod}|[\u{e0020}-\u{e007f}]|\u200d\p{ExtPict})*) ?){1,3}$/u;
 const maxEmojiChars = 48;
 
-/** Returns the author, with what tells two people of one name apart. */
+/** Returns the author's name, with the tag that distinguishes people of the same name. */
 export const signature = (row: Row) => `${row.mine ? t("You") : row.name} ${row.tag ?? ""}`.trim();
 
-/** Rows that have not changed are the same objects, and are not drawn again. */
+/** Renders a row. Unchanged rows keep their object identity and are not re-rendered. */
 export class RowView extends Component<Props> {
   shouldComponentUpdate(next: Props) {
     return next.row !== this.props.row;
@@ -142,7 +142,7 @@ function Meta({ row }: { row: Row }) {
   const stand = Math.min(row.stand ?? 0, 3);
   const label = [t("PageWaits"), t("InfoSent"), t("PageDelivered"), t("PageRead")][stand];
   return (
-    // The direction keeps the clock from deciding that of its line.
+    // An explicit dir keeps the timestamp from determining the text direction of its line.
     <span class="meta" dir="ltr" title={row.tip}>
       {row.clock}
       {row.mine && (stand > 0 || !row.key) && (

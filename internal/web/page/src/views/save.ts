@@ -2,16 +2,16 @@
 import { toast } from "../model/state";
 import { t } from "../words";
 
-/** How long the browser has to take a file that is saved. */
+/** How long the object URL of a saved file stays valid. */
 const saveMs = 60_000;
 
 /** On a page without HTTPS, Chromium holds a download back until the person confirms it, even from a blob. */
 export const holdsDownloads = !isSecureContext && /Chrome\//.test(navigator.userAgent);
 
-/** The extensions that Chromium exempts from this, as in its insecure_download_blocking.cc. */
+/** File extensions that Chromium downloads without confirmation, from its insecure_download_blocking.cc. */
 const exempt = /\.(txt|css|json|[ct]sv|jpe?g|png|gif|tiff?|ico|webp|aac|midi|ogg|wav|webm|mp[34]|mpeg|mov|wmv)$/i;
 
-/** Hands a file to the browser. A page cannot learn whether the browser has held the file back, so it warns. */
+/** Saves a file as a browser download. A page cannot detect a blocked download, so it warns whenever one is likely. */
 export function saveFile(file: File, name: string): void {
   const href = URL.createObjectURL(file);
   Object.assign(document.createElement("a"), { href, download: name }).click();

@@ -1,32 +1,33 @@
-// Keeps the list still while rows come and go. Safari has no overflow-anchor, so no browser's is used.
+// Keeps the scroll position stable as rows are added and removed. Safari lacks overflow-anchor, so this code does the
+// anchoring in all browsers.
 import type { Aim } from "../protocol";
 
-/** How far from the end the list still follows it, in px. */
+/** Within this distance of the bottom, in px, the list scrolls automatically to new messages. */
 const slack = 32;
 
 export class Scroller {
   following = true;
   private top = 0;
   private height = 0;
-  /** The messages in view, and where each was in the list. */
+  /** The visible messages, each with its last known offsetTop. */
   private anchors: [HTMLElement, number][] = [];
-  /** The first message of the list is a poor anchor: it loses its name when older ones come. */
+  /** The first loaded message. It is a poor anchor, because its author line may disappear when older messages load. */
   private oldest?: HTMLElement;
 
-  /** `hasEnd` tells whether the rows reach to the newest message. */
+  /** `hasEnd` reports whether the loaded rows include the newest message. */
   constructor(
     private readonly box: HTMLElement,
     private readonly hasEnd: () => boolean,
   ) {}
 
-  /** Notes where the person has scrolled to. It is called before the rows change, too. */
+  /** Records the scroll position. Called on scroll and before the rows change. */
   note(): void {
     const { box } = this;
     if (box.clientHeight !== this.height) this.restore();
     else if (Math.abs(box.scrollTop - this.top) >= 1) this.moveTo(box.scrollTop, true);
   }
 
-  /** Puts back what was in view. If the box has changed its height, the lower edge stays. */
+  /** Scrolls the previously visible messages back into place. If the container was resized, the bottom edge stays fixed. */
   restore(): void {
     const kept = this.anchors.filter(([row]) => row.isConnected);
     const [row, was = 0] = kept.find(([row]) => row !== this.oldest) ?? kept[0] ?? [];
@@ -61,7 +62,7 @@ export class Scroller {
     return this.anchors.map(([row]) => row);
   }
 
-  /** Tells whether the first and the last row are less than two screens away. */
+  /** Reports whether the top and the end of the list are each less than two screens away. */
   near() {
     const reach = 2 * this.height;
     return { top: this.top < reach, end: this.box.scrollHeight - this.top - this.height < reach };
@@ -71,7 +72,7 @@ export class Scroller {
     return [...this.box.querySelectorAll<HTMLElement>("[data-key]")];
   }
 
-  /** Setting scrollTop ends a fling, so that is left out where the list is `there` already. */
+  /** Scrolls to `top` and records the anchors. If already `there`, it leaves scrollTop alone to keep momentum scrolling. */
   private moveTo(top: number, there = false) {
     const { box } = this;
     if (!there) box.scrollTop = top;

@@ -1,4 +1,4 @@
-// Search among messages, and what other searches share with it.
+// Message search, and the components that other searches reuse.
 import { useEffect, useState } from "preact/hooks";
 import { reason, state } from "../model/state";
 import { act, go } from "../model/view";
@@ -11,7 +11,7 @@ import { Spans } from "./text";
 
 const pauseMs = 120;
 
-/** Makes a call once the person pauses, and again for each version. The last answer stays until the next has come. */
+/** Makes a debounced call, and repeats it when `version` changes. Returns the previous answer until the next arrives. */
 export function useAnswer(call?: Call, version?: number): Answer | undefined {
   const [answer, setAnswer] = useState<Answer>();
   useEffect(() => {
@@ -28,7 +28,7 @@ export function useAnswer(call?: Call, version?: number): Answer | undefined {
 
 interface FieldProps {
   label: string;
-  /** A placeholder, where the label is too long for one. */
+  /** The placeholder text, if the label is too long to serve as one. */
   hint?: string;
   text: string;
   setText: (text: string) => void;
@@ -54,7 +54,7 @@ export const SearchField = ({ label, hint, text, setText, answer, found, focus }
   </div>
 );
 
-/** Shows the answer to a search, and offers older hits. */
+/** Shows search results, with a button that loads older ones. */
 export function Hits({ call, answer }: { call?: Call & { call: "search" }; answer?: Answer }) {
   const [more, setMore] = useState<{ of?: Answer; pages: Answer[] }>();
   const pages = answer ? [answer, ...(more?.of === answer ? more.pages : [])] : [];

@@ -1,4 +1,4 @@
-// Sheets: one modal dialog at a time. Safari 15 has no dialog element, so the focus is handled here.
+// Modal dialogs ("sheets"), one at a time. Safari 15 has no dialog element, so focus is managed here.
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { reason, state, touch, update } from "../model/state";
@@ -15,19 +15,19 @@ export function openSheet(sheet: VNode): void {
   update({ sheet });
 }
 
-/** The focus goes back to where it was, or to `next`. */
+/** Closes the dialog. The focus moves to `next` if given, or else back to the element that opened it. */
 export function closeSheet(next?: Element | null): void {
   opener = next ?? opener;
   update({ sheet: undefined });
 }
 
-/** Called after the last sheet has gone. */
+/** Restores the focus after the last dialog has closed. */
 export function restoreFocus(): void {
   if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
   opener = null;
 }
 
-/** Moves the focus among elements, in a ring. */
+/** Moves the focus by `step` among `elements`, wrapping around at the ends. */
 export function stepFocus(elements: Iterable<Element>, step: number): void {
   const all = [...elements] as HTMLElement[];
   const at = all.indexOf(document.activeElement as HTMLElement);
@@ -37,13 +37,13 @@ export function stepFocus(elements: Iterable<Element>, step: number): void {
 export interface Point {
   x: number;
   y: number;
-  /** A finger is still on it. */
+  /** The point comes from a long press, and the finger is still down. */
   held?: boolean;
 }
 
 interface Props {
   title: string;
-  /** A menu has no heading, and on a wide screen it stands at a point. */
+  /** Makes the dialog a menu, which has no heading and opens at this point on wide screens. */
   at?: Point;
   kind?: "tall" | "viewer";
   children: ComponentChildren;
@@ -106,7 +106,7 @@ export function below(event: Event): Point {
   return { x: left, y: bottom };
 }
 
-/** An entry of a menu. It closes the sheet, and `run` may open the next. */
+/** A menu item. Choosing it calls `run` and closes the menu, unless `run` opened another dialog. */
 export function Choice({ icon, label, danger, run }: { icon: IconName; label: string; danger?: boolean; run: () => unknown }) {
   const choose = () => {
     const sheet = state.sheet;
@@ -121,7 +121,7 @@ export function Choice({ icon, label, danger, run }: { icon: IconName; label: st
   );
 }
 
-/** Asks before something that cannot be undone. */
+/** Asks for confirmation before an action that cannot be undone. */
 export function confirm(title: string, about: ComponentChildren, label: string, run: () => unknown): void {
   const agree = () => {
     closeSheet();
@@ -147,7 +147,7 @@ interface PromptProps {
   label: string;
   button: string;
   value?: string;
-  /** The sheet closes unless this returns a refusal. */
+  /** Handles the entered text. The dialog closes unless this returns an error. */
   submit: (text: string) => Promise<Refusal | undefined>;
 }
 

@@ -1,4 +1,4 @@
-// People's text. It becomes text nodes only, and a link only where the node names one.
+// Renders user text as text nodes, never as HTML. Only spans that the node marked as links become links.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { state } from "../model/state";
@@ -7,7 +7,7 @@ import { t } from "../words";
 import { askToJoin } from "./invite";
 import { closeSheet, openSheet, Sheet } from "./sheet";
 
-/** Shows where a link leads whose text does not tell that. */
+/** Shows a link's URL for confirmation, for links whose text hides the destination. */
 const AskLink = ({ link }: { link: string }) => (
   <Sheet title={t("PageOpenLink")}>
     <p class="address" dir="ltr">
@@ -61,7 +61,7 @@ function SpanView({ span }: { span: Span }) {
   return <>{view}</>;
 }
 
-/** With `reveal`, spoilers are covered, and a tap on one calls it. */
+/** Renders formatted text. If `reveal` is given, spoilers are hidden and tapping one calls `reveal`. */
 export const Spans = ({ spans, reveal }: { spans?: Span[]; reveal?: () => void }) => (
   <>
     {spans?.map((span, i) =>
@@ -76,7 +76,7 @@ export const Spans = ({ spans, reveal }: { spans?: Span[]; reveal?: () => void }
   </>
 );
 
-/** `end` follows the last line, on it if there is room. */
+/** Renders a message body. `end` is appended to the last line, and wraps if it does not fit. */
 export function Body({ body, end }: { body: Passage[]; end: ComponentChildren }) {
   const [revealed, setRevealed] = useState(false);
   return (

@@ -1,4 +1,4 @@
-// The projector: the cards of a room and its code, without controls.
+// The projector screen: a read-only display of a room's cards and its QR code for joining.
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { state } from "../model/state";
@@ -8,12 +8,12 @@ import { Closing, Heading, ItemLines, Mark, Outcome } from "./card";
 import { Icon } from "./icons";
 import { QR } from "./invite";
 
-/** The sizes of a column's letters, in percent. */
+/** The range and step of a column's font size, in percent. */
 const [largest, smallest, step] = [150, 30, 5];
 
 export function WallView({ wall }: { wall: Wall }) {
   const { poll, lists = [], address } = wall;
-  // Without a connection the code may be dead: the node may have stopped, or moved to another address.
+  // Hide the QR code while offline, because the node may have stopped or changed its address.
   const qr = state.online ? wall.qr : undefined;
   const main = [poll ?? [], lists].flat();
   const side = main.splice(2);
@@ -42,13 +42,13 @@ export function WallView({ wall }: { wall: Wall }) {
   );
 }
 
-/** Returns an address as lines to type, with its code in groups of four. The page ignores the dashes. */
+/** Formats a URL for typing by hand, with the access code in groups of four. parseCode ignores the dashes. */
 function typed(address: string): string {
   const [front, code = ""] = address.split("#");
   return `${front}#\n${code.replace(/.{4}(?!$)/g, "$&-").replace(/.{20}/g, "$&\n")}`;
 }
 
-/** Its letters are as large as lets all of it fit. */
+/** A column of cards, in the largest font size at which everything fits. */
 function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; children?: ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
