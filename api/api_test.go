@@ -83,7 +83,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Used: 1, Free: 2, Unconverted: 3, Outside: chat.OutsideNo, Mailbox: &mailboxStatus,
 		Warnings: []chat.Warning{{Kind: chat.WarnClock, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true}},
 		Rooms: []chat.RoomStatus{{Name: "x", ID: "ab", Order: chat.Leader, State: chat.Joined, Epoch: 1, View: []string{"n1"}, Leader: "n1", Leads: true, Term: 2, Voters: []string{"n1"}, FinalIndex: 3, OrderHash: "h", Tentative: 4, WaitingFor: []string{"n2"}, Clocks: map[string]uint64{"n1": 5}, Replicas: []chat.Replica{{NodeID: "n2", FinalIndex: 1, OrderHash: "g", Diverged: true}}, TailHash: "t", Parked: 6, Diverged: 7, Forked: []string{"n4"}, Titles: map[string]string{"n1": "Ana"},
-			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.Turn{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},
+			Links: []chat.Link{{A: "n1", B: "n2", RTT: 5, Relayed: true}}, Turns: []chat.LeaderChange{{Time: at, Type: chat.EventEpoch, Term: 1, Leader: "n1", Epoch: 2, Order: chat.Leader, View: []string{"n1"}, Reason: "left"}}}},
 	}
 	n.Answers.Members = []chat.Member{{Name: "n1", PeerID: "p", Fingerprint: "f", Creator: true, Admin: 1, Self: true, State: chat.PeerJoined, Title: "Ana", People: []chat.Person{ana}, LetInBy: "Eve", LinkedTo: "q", Seen: at, Settles: true}}
 	n.Answers.Comparison = chat.Comparison{Person: ana, Code: "12345 67890"}

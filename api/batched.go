@@ -13,12 +13,12 @@ const batchBytes = 16 << 10
 // each message, which costs both sides more than the message itself.
 type batch struct {
 	http.ResponseWriter
-	waiting *bufio.Writer
+	buf *bufio.Writer
 }
 
 func newBatch(w http.ResponseWriter) *batch { return &batch{w, bufio.NewWriterSize(w, batchBytes)} }
 
-func (b *batch) Write(p []byte) (int, error) { return b.waiting.Write(p) }
+func (b *batch) Write(p []byte) (int, error) { return b.buf.Write(p) }
 
 // Flush implements http.Flusher, and does nothing.
 func (b *batch) Flush() {}
@@ -28,7 +28,7 @@ func (b *batch) Unwrap() http.ResponseWriter { return b.ResponseWriter }
 
 // send flushes the buffer to the client.
 func (b *batch) send() error {
-	if err := b.waiting.Flush(); err != nil {
+	if err := b.buf.Flush(); err != nil {
 		return err
 	}
 	return http.NewResponseController(b.ResponseWriter).Flush()

@@ -11,8 +11,8 @@ import (
 	"tertulia/chat"
 )
 
-// exportedAtOnce is how many bytes of messages Export collects before it sends a response.
-const exportedAtOnce = 64 << 10
+// exportBatchBytes is how many bytes of messages Export collects before it sends a response.
+const exportBatchBytes = 64 << 10
 
 func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequest], stream *connect.ServerStream[pb.ExportResponse]) error {
 	release, err := s.open()
@@ -23,7 +23,7 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 	next, size := &pb.ExportResponse{}, 0
 	err = s.node(ctx).Export(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetTentative(), func(object []byte) error {
 		next.Messages = append(next.Messages, string(object))
-		if size += len(object); size < exportedAtOnce {
+		if size += len(object); size < exportBatchBytes {
 			return nil
 		}
 		full := next

@@ -15,8 +15,8 @@ import (
 	"tertulia/internal/remote/guest"
 )
 
-// mainMethod maps an RPC that guests may call to the node method that serves it, where the two names differ.
-var mainMethod = map[string]string{"SendMessage": "Send", "SendMessages": "SendAll", "Messages": "Finals", "History": "Finals"}
+// nodeMethodOfRPC maps an RPC that guests may call to the node method that serves it, where the two names differ.
+var nodeMethodOfRPC = map[string]string{"SendMessage": "Send", "SendMessages": "SendAll", "Messages": "Finals", "History": "Finals"}
 
 // guestGate rejects calls that a guest (a client on another machine) may not make, before reading the request
 // body. That includes the plain HTTP API.
@@ -24,7 +24,7 @@ func guestGate(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		call := strings.TrimPrefix(r.URL.Path, "/"+tertuliav1connect.ChatServiceName+"/")
 		call = strings.TrimPrefix(call, "/"+tertuliav1connect.CardServiceName+"/")
-		if guest.May(chat.GuestOf(r.Context()), cmp.Or(mainMethod[call], call)) {
+		if guest.May(chat.GuestOf(r.Context()), cmp.Or(nodeMethodOfRPC[call], call)) {
 			next.ServeHTTP(w, r)
 			return
 		}

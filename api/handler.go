@@ -45,20 +45,20 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	options := connect.WithHandlerOptions(connect.WithReadMaxBytes(maxRequestBytes),
 		connect.WithCompressMinBytes(minCompressed), connect.WithInterceptors(errorFilter{log}))
 	path, calls := tertuliav1connect.NewChatServiceHandler(s, options)
-	mux.Handle(path, textCalls(calls))
+	mux.Handle(path, transcodeJSON(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
 	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
-	mux.Handle(path, textCalls(calls))
+	mux.Handle(path, transcodeJSON(calls))
 	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)
-	mux.Handle(path, textCalls(calls))
+	mux.Handle(path, transcodeJSON(calls))
 	mailboxes, _ := n.(chat.Mailboxes)
 	path, calls = tertuliav1connect.NewMailboxServiceHandler(mailboxService{mailboxes}, options)
-	mux.Handle(path, textCalls(calls))
+	mux.Handle(path, transcodeJSON(calls))
 	admin, _ := n.(chat.MailboxAdmin)
 	path, calls = tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{admin}, options)
-	mux.Handle(path, textCalls(calls))
+	mux.Handle(path, transcodeJSON(calls))
 	s.handlePlain(mux)
-	return guestGate(textAddresses(mux))
+	return guestGate(requireUTF8URL(mux))
 }
 
 // service implements the calls; its errors go through errorFilter.

@@ -17,8 +17,8 @@ import (
 
 // Limits on the cost of health checks, which need no authentication.
 const (
-	checkWait = 5 * time.Second // timeout for one check
-	checkRest = time.Second     // how long a result is cached
+	checkTimeout   = 5 * time.Second // timeout for one check
+	checkCacheTime = time.Second     // how long a result is cached
 )
 
 // HandleHealth serves /healthz, /readyz and gRPC's health service, which reveal only whether the node works.
@@ -43,10 +43,10 @@ type health struct {
 func (h *health) ready() error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if time.Since(h.at) < checkRest {
+	if time.Since(h.at) < checkCacheTime {
 		return h.err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), checkWait)
+	ctx, cancel := context.WithTimeout(context.Background(), checkTimeout)
 	defer cancel()
 	h.err = h.check(ctx)
 	h.at = time.Now()

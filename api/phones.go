@@ -14,7 +14,7 @@ import (
 	"tertulia/chat"
 )
 
-var errElsewhere = chat.Errorf(chat.CodeForbidden, "This can only be done on the node's own computer.")
+var errNotLocal = chat.Errorf(chat.CodeForbidden, "This can only be done on the node's own computer.")
 
 // phoneService implements the calls for phones. guestGate keeps out guests without an owner's link.
 type phoneService struct {
@@ -34,8 +34,8 @@ func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.Op
 		Room: req.Msg.GetRoom(), Mine: req.Msg.GetMine(), Local: req.Msg.GetLocal(), Projector: req.Msg.GetProjector(),
 		Expires: time.Duration(req.Msg.GetExpiresMs()) * time.Millisecond,
 	}
-	if o.Local && !isHere(ctx, req.Peer().Addr) {
-		return nil, errElsewhere
+	if o.Local && !isLocalCaller(ctx, req.Peer().Addr) {
+		return nil, errNotLocal
 	}
 	if !o.Mine {
 		o.Room = roomRef(o.Room)
@@ -63,16 +63,16 @@ func (s phoneService) OfferInstallers(ctx context.Context, req *connect.Request[
 	if s.node == nil {
 		return nil, schema.ErrNoPhones
 	}
-	if !isHere(ctx, req.Peer().Addr) {
-		return nil, errElsewhere
+	if !isLocalCaller(ctx, req.Peer().Addr) {
+		return nil, errNotLocal
 	}
 	names, err := s.node.OfferInstallers(ctx, req.Msg.GetFolder())
 	return connect.NewResponse(&pb.OfferInstallersResponse{Names: schema.FileNames(names)}), err
 }
 
-// isHere reports whether the caller at address peer is on the node's computer. It is false for guests and for
+// isLocalCaller reports whether the caller at address peer is on the node's computer. It is false for guests and for
 // TCP connections from other hosts.
-func isHere(ctx context.Context, peer string) bool {
+func isLocalCaller(ctx context.Context, peer string) bool {
 	if chat.GuestOf(ctx) != nil {
 		return false
 	}

@@ -33,8 +33,8 @@ import (
 // See docs/bots.md.
 
 const (
-	quietTime = 20 * time.Second // idle time after which a stream sends a ping
-	plainName = "bot"            // default username of a sender
+	plainPingInterval = 20 * time.Second // idle time after which a stream sends a ping
+	defaultBotName    = "bot"            // default username of a sender
 )
 
 const filesHint = "A file goes to /v1/rooms/ROOM/files, as by curl -F file=@plan.pdf."
@@ -196,7 +196,7 @@ func plainDraft(r *http.Request) (chat.Draft, error) {
 
 func botDraft(said jsonline.Said, until string) (chat.Draft, error) {
 	d := said.Draft()
-	d.Username, d.Bot = cmp.Or(d.Username, plainName), true
+	d.Username, d.Bot = cmp.Or(d.Username, defaultBotName), true
 	if d.UntilFinal = until == "final"; !d.UntilFinal && cmp.Or(until, "sent") != "sent" {
 		return d, chat.Errorf(chat.CodeInvalid, "until is sent or final, not %q.", until)
 	}
@@ -313,13 +313,13 @@ func plainRequest(r *http.Request) (req *pb.MessagesRequest, tentative bool, err
 // plainStream writes to one client, as JSON lines or as server-sent events.
 type plainStream struct {
 	*batch
-	events bool
-	quiet  *time.Timer // fires when a ping is due
+	events    bool
+	pingTimer *time.Timer // fires when a ping is due
 }
 
 func newPlainStream(w http.ResponseWriter, r *http.Request) plainStream {
 	const events = "text/event-stream"
-	p := plainStream{newBatch(w), strings.Contains(r.Header.Get("Accept"), events), time.NewTimer(quietTime)}
+	p := plainStream{newBatch(w), strings.Contains(r.Header.Get("Accept"), events), time.NewTimer(plainPingInterval)}
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	if p.events {
 		w.Header().Set("Content-Type", events)
@@ -351,7 +351,7 @@ func (p plainStream) await(changes <-chan chat.Changes) (chat.Changes, error) {
 		select {
 		case c, open := <-changes:
 			return c, stoppingUnless(open)
-		case <-p.quiet.C:
+		case <-p.pingTimer.C:
 			err = cmp.Or(p.write(jsonline.Ping{Event: "ping"}, nil), p.send())
 		}
 	}
@@ -361,7 +361,7 @@ func (p plainStream) await(changes <-chan chat.Changes) (chat.Changes, error) {
 // write writes event as one line. A non-nil index is that of the last final message delivered, and becomes
 // the id of the server-sent event.
 func (p plainStream) write(event any, index *uint64) error {
-	p.quiet.Reset(quietTime)
+	p.pingTimer.Reset(plainPingInterval)
 	if p.events {
 		if index != nil {
 			fmt.Fprintf(p, "id: %d\n", *index)

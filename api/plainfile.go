@@ -145,7 +145,7 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	h.Set("Content-Type", "application/octet-stream") // keeps browsers from running untrusted content
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Content-Length", strconv.FormatInt(f.Size, 10))
-	out := &counted{ResponseWriter: w}
+	out := &writeTracker{ResponseWriter: w}
 	if err = s.node(r.Context()).ReadFile(r.Context(), room, id, out); err == nil {
 		return nil
 	}
@@ -156,13 +156,13 @@ func (s *service) readPlain(w http.ResponseWriter, r *http.Request) error {
 	return err
 }
 
-// counted notes whether anything was written.
-type counted struct {
+// writeTracker notes whether anything was written.
+type writeTracker struct {
 	http.ResponseWriter
 	written bool
 }
 
-func (c *counted) Write(b []byte) (int, error) {
+func (c *writeTracker) Write(b []byte) (int, error) {
 	c.written = true
 	return c.ResponseWriter.Write(b)
 }

@@ -12,28 +12,28 @@ const stallLimit = 2 * time.Minute
 // endStalled wraps h so that a write fails after blocking for stallLimit.
 func endStalled(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
-		h.ServeHTTP(answer{w}, req)
+		h.ServeHTTP(timeoutWriter{w}, req)
 	})
 }
 
-// answer is an http.ResponseWriter whose writes time out after stallLimit.
-type answer struct{ http.ResponseWriter }
+// timeoutWriter is an http.ResponseWriter whose writes time out after stallLimit.
+type timeoutWriter struct{ http.ResponseWriter }
 
-func (a answer) Write(b []byte) (n int, err error) {
+func (a timeoutWriter) Write(b []byte) (n int, err error) {
 	a.limit(func() { n, err = a.ResponseWriter.Write(b) })
 	return n, err
 }
 
 // Flush implements http.Flusher.
-func (a answer) Flush() {
+func (a timeoutWriter) Flush() {
 	a.limit(func() { http.NewResponseController(a.ResponseWriter).Flush() }) //nolint:errcheck // the next write tells
 }
 
 // Unwrap lets http.ResponseController reach the underlying writer.
-func (a answer) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+func (a timeoutWriter) Unwrap() http.ResponseWriter { return a.ResponseWriter }
 
 // limit makes write fail if it takes longer than stallLimit.
-func (a answer) limit(write func()) {
+func (a timeoutWriter) limit(write func()) {
 	ended := make(chan struct{})
 	timer := time.AfterFunc(stallLimit, func() {
 		defer close(ended)

@@ -11,9 +11,9 @@ import (
 	"tertulia/chat"
 )
 
-// stepMessages is how many messages a stream reads at once. It bounds the memory held for a stalled client to
+// messagesPerRead is how many messages a stream reads at once. It bounds the memory held for a stalled client to
 // 1 MB of text.
-const stepMessages = 16
+const messagesPerRead = 16
 
 // receiver is the output of a stream. It may buffer events and messages until await is called.
 type receiver interface {
@@ -58,7 +58,7 @@ func (c connectReceiver) await(changes <-chan chat.Changes) (chat.Changes, error
 	return changed, stoppingUnless(open)
 }
 
-// delivery is the state of one Messages stream.
+// messageStream is the state of one Messages stream.
 //
 // Final messages are read by index, so none is skipped. Tentative messages are split at mark, the highest
 // arrival number when the stream began. Those up to mark (the backlog) are sent first, in predicted order,
@@ -66,17 +66,17 @@ func (c connectReceiver) await(changes <-chan chat.Changes) (chat.Changes, error
 //
 // One goroutine reads both kinds, and skips final messages while it scans for tentative ones. A message is
 // therefore never sent as tentative after it was sent as final.
-type delivery struct {
+type messageStream struct {
 	ctx        context.Context
 	node       Node
 	room       string // room id
 	out        receiver
 	finalsOnly bool
 
-	index    uint64 // index of the last final message sent or skipped
-	mark     uint64 // last arrival number of the backlog, later the last one read
-	position string // position reached in the tentative backlog
-	walked   bool   // the whole backlog has been sent
+	index       uint64 // index of the last final message sent or skipped
+	mark        uint64 // last arrival number of the backlog, later the last one read
+	position    string // position reached in the tentative backlog
+	backlogSent bool   // the whole backlog has been sent
 
 	readers map[string]uint64 // read index last sent for each person; nil if not requested
 }
@@ -87,7 +87,7 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, out receiver,
 		return errStopping
 	}
 	changes := n.Changes(ctx) // before the first read, so that no change is missed
-	d := &delivery{ctx: ctx, node: n, out: out, finalsOnly: finalsOnly, position: chat.BeforeTentative}
+	d := &messageStream{ctx: ctx, node: n, out: out, finalsOnly: finalsOnly, position: chat.BeforeTentative}
 	room, err := d.attach(req)
 	if err != nil {
 		return err
@@ -124,7 +124,7 @@ func deliver(ctx context.Context, n Node, req *pb.MessagesRequest, out receiver,
 }
 
 // attach resolves the room and the starting point, and sends the Attached event.
-func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
+func (d *messageStream) attach(req *pb.MessagesRequest) (chat.Room, error) {
 	room, err := d.node.Room(d.ctx, roomRef(req.GetRoom()))
 	if err != nil {
 		return chat.Room{}, err
@@ -149,7 +149,7 @@ func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 		d.index = room.FinalIndex
 	}
 	if resume != nil && resume.GetPeerId() == view.PeerID {
-		d.mark, d.walked = resume.GetArrival(), resume.GetWalked()
+		d.mark, d.backlogSent = resume.GetArrival(), resume.GetWalked()
 		if p := string(resume.GetPosition()); p != "" {
 			d.position = p
 		}
@@ -169,7 +169,7 @@ func (d *delivery) attach(req *pb.MessagesRequest) (chat.Room, error) {
 
 // catchUp sends the requested final messages up to index last, then the tentative backlog and the CaughtUp
 // event.
-func (d *delivery) catchUp(last uint64) error {
+func (d *messageStream) catchUp(last uint64) error {
 	for d.index < last {
 		if sent, err := d.sendFinals(last); err != nil {
 			return err
@@ -177,8 +177,8 @@ func (d *delivery) catchUp(last uint64) error {
 			break
 		}
 	}
-	for !d.walked && !d.finalsOnly {
-		page, err := d.node.Page(d.ctx, chat.PageQuery{Room: d.room, After: d.position, Limit: stepMessages})
+	for !d.backlogSent && !d.finalsOnly {
+		page, err := d.node.Page(d.ctx, chat.PageQuery{Room: d.room, After: d.position, Limit: messagesPerRead})
 		if err != nil {
 			return err
 		}
@@ -191,15 +191,15 @@ func (d *delivery) catchUp(last uint64) error {
 				return err
 			}
 		}
-		d.walked = !page.Newer || len(page.Messages) == 0
+		d.backlogSent = !page.Newer || len(page.Messages) == 0
 	}
 	return d.out.event(&pb.MessagesResponse{Event: &pb.MessagesResponse_CaughtUp{CaughtUp: &pb.CaughtUp{}}})
 }
 
-// sendFinals sends the next final messages up to last, at most stepMessages, and
+// sendFinals sends the next final messages up to last, at most messagesPerRead, and
 // returns how many there were.
-func (d *delivery) sendFinals(last uint64) (int, error) {
-	messages, err := d.node.Finals(d.ctx, d.room, d.index, int(min(stepMessages, last-d.index)))
+func (d *messageStream) sendFinals(last uint64) (int, error) {
+	messages, err := d.node.Finals(d.ctx, d.room, d.index, int(min(messagesPerRead, last-d.index)))
 	if err != nil {
 		return 0, err
 	}
@@ -218,26 +218,26 @@ func (d *delivery) sendFinals(last uint64) (int, error) {
 
 // sendNew sends all messages that have become final or arrived. It alternates between batches of the two
 // kinds, so that neither is starved.
-func (d *delivery) sendNew() error {
+func (d *messageStream) sendNew() error {
 	for {
 		finals, err := d.sendFinals(math.MaxUint64)
 		if err != nil {
 			return err
 		}
 		arrived, err := d.sendArrived()
-		if err != nil || finals < stepMessages && arrived < stepMessages {
+		if err != nil || finals < messagesPerRead && arrived < messagesPerRead {
 			return err
 		}
 	}
 }
 
-// sendArrived reads up to stepMessages newly arrived messages and sends the tentative ones. It returns the
+// sendArrived reads up to messagesPerRead newly arrived messages and sends the tentative ones. It returns the
 // number read.
-func (d *delivery) sendArrived() (int, error) {
+func (d *messageStream) sendArrived() (int, error) {
 	if d.finalsOnly {
 		return 0, nil
 	}
-	arrived, err := d.node.Since(d.ctx, d.room, d.mark, stepMessages)
+	arrived, err := d.node.Since(d.ctx, d.room, d.mark, messagesPerRead)
 	for i := 0; i < len(arrived) && err == nil; i++ {
 		m := &arrived[i]
 		if m.State != chat.Final {
@@ -249,7 +249,7 @@ func (d *delivery) sendArrived() (int, error) {
 }
 
 // sendReaders sends the read positions that have advanced since the last call.
-func (d *delivery) sendReaders() error {
+func (d *messageStream) sendReaders() error {
 	if d.readers == nil {
 		return nil
 	}

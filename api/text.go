@@ -59,8 +59,8 @@ func checkFields(fields url.Values) error {
 	return nil
 }
 
-// textAddresses refuses requests whose path or query is not UTF-8.
-func textAddresses(next http.Handler) http.Handler {
+// requireUTF8URL refuses requests whose path or query is not UTF-8.
+func requireUTF8URL(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		fields := r.URL.Query()
 		fields.Add("path", r.URL.Path)
@@ -72,9 +72,9 @@ func textAddresses(next http.Handler) http.Handler {
 	})
 }
 
-// textCalls converts uncompressed unary JSON requests to UTF-8 before Connect parses them. Compressed and
+// transcodeJSON converts uncompressed unary JSON requests to UTF-8 before Connect parses them. Compressed and
 // streaming requests must already be UTF-8.
-func textCalls(next http.Handler) http.Handler {
+func transcodeJSON(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if mediaType(r) != "application/json" || r.Header.Get("Content-Encoding") != "" || r.ContentLength > maxRequestBytes {
 			next.ServeHTTP(w, r)

@@ -87,7 +87,7 @@ type RoomStatus struct {
 	Forked   []string          // members excluded from ordering for signing two entries with one seq
 	Titles   map[string]string // Member.Title by node id
 	Links    []Link            // known connections between members
-	Turns    []Turn            // leader and epoch changes since startup, newest last, at most MaxTurns
+	Turns    []LeaderChange    // leader and epoch changes since startup, newest last, at most MaxTurns
 }
 
 // Replica is the last reported state of another member's final order.
@@ -108,8 +108,8 @@ type Link struct {
 // MaxTurns limits the length of RoomStatus.Turns.
 const MaxTurns = 64
 
-// Turn records a change of leader or epoch in a room.
-type Turn struct {
+// LeaderChange records a change of leader or epoch in a room.
+type LeaderChange struct {
 	Time   time.Time
 	Type   EventType // EventLeader or EventEpoch
 	Term   uint64

@@ -120,7 +120,7 @@ func (b Build) env() command.Env {
 		root := serve.Command(env, desktop)
 		root.AddCommand(use.Commands(env)...)
 		root.AddCommand(upkeep.Commands(env)...)
-		root.SetFlagErrorFunc(func(cmd *cobra.Command, _ error) error { return answerOlder(env, cmd) })
+		root.SetFlagErrorFunc(func(cmd *cobra.Command, _ error) error { return explainLegacyFlags(env, cmd) })
 		return root
 	}}
 }

@@ -13,14 +13,14 @@ import (
 	"tertulia/client"
 )
 
-// olderFlags are flags of the two programs that Tertulia replaces.
-var olderFlags = []string{"--servers", "--node-port", "--id", "--peers"}
+// legacyFlags are flags of the two programs that Tertulia replaces.
+var legacyFlags = []string{"--servers", "--node-port", "--id", "--peers"}
 
-// answerOlder handles a command line written for the programs that Tertulia replaces, by explaining the
-// equivalent commands. It returns nil if none of [olderFlags] was given.
-func answerOlder(env command.Env, cmd *cobra.Command) error {
+// explainLegacyFlags handles a command line written for the programs that Tertulia replaces, by explaining the
+// equivalent commands. It returns nil if none of [legacyFlags] was given.
+func explainLegacyFlags(env command.Env, cmd *cobra.Command) error {
 	given := flagValues(env.Args)
-	i := slices.IndexFunc(olderFlags, func(name string) bool { _, ok := given[name]; return ok })
+	i := slices.IndexFunc(legacyFlags, func(name string) bool { _, ok := given[name]; return ok })
 	if i < 0 || cmd.HasParent() && cmd.Name() != "chat" {
 		return nil
 	}
@@ -31,8 +31,8 @@ func answerOlder(env command.Env, cmd *cobra.Command) error {
 		return " " + flag + " " + client.ShellWord(value)
 	}
 	name := with("--username", cmp.Or(given["--username"], given["--name"]))
-	env.Tell(olderFlags[i]+" is a flag of an older chat program.", "")
-	if olderFlags[i] == "--servers" {
+	env.Tell(legacyFlags[i]+" is a flag of an older chat program.", "")
+	if legacyFlags[i] == "--servers" {
 		links := strings.Repeat(",LINK", strings.Count(given["--servers"], ",")+1)[1:]
 		env.Tell("A link takes the place of a server's address. Make one at each server: tertulia attach-link"+name, "")
 		return chat.Errorf(chat.CodeInvalid, "Then talk: tertulia chat --connect %s", links).
@@ -44,7 +44,7 @@ func answerOlder(env command.Env, cmd *cobra.Command) error {
 	}
 	data := with("--data", cmp.Or(given["--data"], "node-"+cmp.Or(id, port, "1")))
 	node, order := "tertulia --headless"+data+with("--node-id", id)+with("--port", port), ""
-	if olderFlags[i] != "--node-port" { // flags of the legacy program that elects a leader
+	if legacyFlags[i] != "--node-port" { // flags of the legacy program that elects a leader
 		order = " --ordering leader"
 	}
 	env.Tell("Start the first node: "+node+" --bootstrap"+order, "")

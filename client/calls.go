@@ -18,7 +18,7 @@ func (c *Client) View(ctx context.Context) (chat.View, error) {
 	resp, err := call(ctx, c.service.View, &pb.ViewRequest{})
 	view := schema.ChatView(resp)
 	for _, r := range view.Rooms {
-		c.unsent.judge(r.Last)
+		c.unsent.markOwn(r.Last)
 	}
 	return view, err
 }
@@ -36,8 +36,8 @@ func (c *Client) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) 
 	})
 	messages := schema.ChatMessages(resp.GetMessages())
 	for i := range messages {
-		c.unsent.came(messages[i])
-		c.unsent.judge(&messages[i])
+		c.unsent.dropIfFinal(messages[i])
+		c.unsent.markOwn(&messages[i])
 	}
 	return chat.Page{
 		Messages: messages,
@@ -64,7 +64,7 @@ func (c *Client) Pins(ctx context.Context, room string) ([]chat.Message, error) 
 	resp, err := call(ctx, c.service.Pins, &pb.PinsRequest{Room: room})
 	pins := schema.ChatMessages(resp.GetMessages())
 	for i := range pins {
-		c.unsent.judge(&pins[i])
+		c.unsent.markOwn(&pins[i])
 	}
 	return pins, err
 }
@@ -79,7 +79,7 @@ func (c *Client) Hide(ctx context.Context, room string, ids []string) error {
 func (c *Client) Room(ctx context.Context, ref string) (chat.Room, error) {
 	resp, err := call(ctx, c.service.Room, &pb.RoomRequest{Room: ref})
 	room := schema.ChatRoom(resp.GetRoom())
-	c.unsent.judge(room.Last)
+	c.unsent.markOwn(room.Last)
 	return room, err
 }
 
@@ -341,7 +341,7 @@ func (c *Client) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message
 	resp, err := call(ctx, c.service.Search, schema.Search(&q))
 	found := schema.ChatMessages(resp.GetMessages())
 	for i := range found {
-		c.unsent.judge(&found[i])
+		c.unsent.markOwn(&found[i])
 	}
 	return found, err
 }

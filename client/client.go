@@ -22,11 +22,11 @@ const (
 	maxResponseBytes = 160 << 20
 )
 
-// patience holds the HTTP/2 keepalive timeouts: the idle time before a ping, and the time allowed for its
+// pingTimeouts holds the HTTP/2 keepalive timeouts: the idle time before a ping, and the time allowed for its
 // reply. For a local node they are only a fallback, because the connection closes when the node dies.
-type patience struct{ silence, answer time.Duration }
+type pingTimeouts struct{ silence, answer time.Duration }
 
-var localPatience = patience{15 * time.Second, 15 * time.Second}
+var localPingTimeouts = pingTimeouts{15 * time.Second, 15 * time.Second}
 
 // uncompressed disables response compression, which on a local connection takes longer than sending the data.
 var uncompressed = connect.WithAcceptCompression("gzip", nil, nil)
@@ -43,18 +43,18 @@ type Client struct {
 	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
 	transport    *http.Transport
 	unsent       unsent
-	mover        *mover  // nil unless created by NewRemote
-	writer       *Client // separate client for sending messages, or nil
-	end          func()  // called by Close, if set
+	failover     *failover // nil unless created by NewRemote
+	writer       *Client   // separate client for sending messages, or nil
+	onClose      func()    // called by Close, if set
 }
 
 // New returns the client of the node that dial connects to.
 func New(dial func(ctx context.Context) (net.Conn, error)) *Client {
-	return newClient(dial, "", localPatience)
+	return newClient(dial, "", localPingTimeouts)
 }
 
 // newClient returns a client that sends token, if not empty, with every call.
-func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p patience, options ...connect.ClientOption) *Client {
+func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p pingTimeouts, options ...connect.ClientOption) *Client {
 	var protocols http.Protocols
 	protocols.SetUnencryptedHTTP2(true)
 	transport := &http.Transport{
@@ -85,8 +85,8 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 // Close closes idle connections. Streams end with their contexts.
 func (c *Client) Close() {
 	c.transport.CloseIdleConnections()
-	if c.end != nil {
-		c.end()
+	if c.onClose != nil {
+		c.onClose()
 	}
 }
 

@@ -26,10 +26,10 @@ type Cursor struct {
 	repeats   map[clientKey][]string
 
 	// Progress through the tentative messages, valid only on the node peerID. See api/stream.go.
-	peerID   string
-	arrival  uint64
-	position string
-	walked   bool
+	peerID      string
+	arrival     uint64
+	position    string
+	backlogRead bool
 }
 
 // clientKey is a digest of a message's sender, client id and text. Duplicates of a message share a key.
@@ -56,13 +56,13 @@ func (c *Cursor) request() *pb.Cursor {
 	if !c.begun {
 		return nil
 	}
-	return &pb.Cursor{Arrival: c.arrival, Position: []byte(c.position), Walked: c.walked, PeerId: c.peerID, Index: c.index, Verify: c.hash != ""}
+	return &pb.Cursor{Arrival: c.arrival, Position: []byte(c.position), Walked: c.backlogRead, PeerId: c.peerID, Index: c.index, Verify: c.hash != ""}
 }
 
 // attach records the starting point of a new stream from the node peerID.
 func (c *Cursor) attach(peerID string, arrival, index uint64) {
 	if c.peerID != peerID {
-		c.peerID, c.position, c.walked = peerID, "", false
+		c.peerID, c.position, c.backlogRead = peerID, "", false
 	}
 	c.arrival = arrival
 	if !c.begun {
@@ -104,7 +104,7 @@ func (c *Cursor) read(m chat.Message, mark uint64) {
 		c.repeats[key] = append(c.repeats[key], m.ID)
 	}
 	if m.Arrival > mark {
-		c.arrival, c.walked = m.Arrival, true
+		c.arrival, c.backlogRead = m.Arrival, true
 	} else {
 		c.position = m.Position
 	}

@@ -14,8 +14,8 @@ import (
 
 const nextNodeAfter = 300 * time.Millisecond // delay before the next node is dialled in parallel
 
-// remotePatience detects a frozen node or a broken network within 3 s.
-var remotePatience = patience{1500 * time.Millisecond, 1500 * time.Millisecond}
+// remotePingTimeouts detects a frozen node or a broken network within 3 s.
+var remotePingTimeouts = pingTimeouts{1500 * time.Millisecond, 1500 * time.Millisecond}
 
 // ErrOver marks a permanent failure of the client, which retrying cannot fix.
 var ErrOver = errors.New("client: going on is not possible")
@@ -28,12 +28,12 @@ type Remote func(ctx context.Context) (net.Conn, error)
 // this client. Close calls end.
 func NewRemote(nodes []Remote, end func()) *Client {
 	ctx, cancel := context.WithCancel(context.Background())
-	m := &mover{nodes: nodes, turn: make(chan struct{}, 1), current: -1, open: make(map[*movingConn]bool)}
-	c := newClient(m.dial, "", remotePatience)
-	c.mover, m.unsent = m, &c.unsent
-	c.writer = newClient(m.dialToWrite, "", remotePatience)
-	m.moved = func() { m.tasks.Go(func() { c.handOver(ctx) }) }
-	c.end = func() {
+	m := &failover{nodes: nodes, dialSem: make(chan struct{}, 1), current: -1, open: make(map[*failoverConn]bool)}
+	c := newClient(m.dial, "", remotePingTimeouts)
+	c.failover, m.unsent = m, &c.unsent
+	c.writer = newClient(m.dialToWrite, "", remotePingTimeouts)
+	m.onSwitch = func() { m.tasks.Go(func() { c.resubmitWithRetry(ctx) }) }
+	c.onClose = func() {
 		cancel()
 		m.tasks.Wait()
 		c.writer.Close()
@@ -44,27 +44,27 @@ func NewRemote(nodes []Remote, end func()) *Client {
 
 // Move makes a remote client fail over to its next node.
 func (c *Client) Move() {
-	if c.mover != nil {
-		c.mover.leave()
+	if c.failover != nil {
+		c.failover.closeAll()
 	}
 }
 
-// mover implements failover. It keeps all of a client's connections on one node at a time.
-type mover struct {
-	nodes  []Remote
-	unsent *unsent
-	moved  func()         // called after a failover or reconnect
-	tasks  sync.WaitGroup // goroutines started by moved
-	turn   chan struct{}  // semaphore that allows one dial at a time
+// failover implements failover. It keeps all of a client's connections on one node at a time.
+type failover struct {
+	nodes    []Remote
+	unsent   *unsent
+	onSwitch func()         // called after a failover or reconnect
+	tasks    sync.WaitGroup // goroutines started by moved
+	dialSem  chan struct{}  // semaphore that allows one dial at a time
 
 	mu      sync.Mutex
-	current int                  // index of the node used last; -1 = none
-	open    map[*movingConn]bool // open connections to the current node
+	current int                    // index of the node used last; -1 = none
+	open    map[*failoverConn]bool // open connections to the current node
 }
 
 // dial connects to the current node if another connection to it is still open. Otherwise that node is
 // presumed down, and the others are tried first.
-func (m *mover) dial(ctx context.Context) (net.Conn, error) {
+func (m *failover) dial(ctx context.Context) (net.Conn, error) {
 	c, err := m.connect(ctx)
 	if err != nil {
 		return nil, err // avoids a typed nil in the interface
@@ -74,25 +74,25 @@ func (m *mover) dial(ctx context.Context) (net.Conn, error) {
 
 // dialToWrite dials the connection used for sending messages. It first resubmits the messages that are not
 // final yet, so that new ones cannot overtake them. Reads use another connection and are not delayed.
-func (m *mover) dialToWrite(ctx context.Context) (net.Conn, error) {
+func (m *failover) dialToWrite(ctx context.Context) (net.Conn, error) {
 	conn, err := m.connect(ctx)
 	if err != nil {
 		return nil, err
 	}
 	// Resubmit over a separate connection, because an HTTP/2 transport cannot hand its connection over.
-	c := newClient(m.nodes[conn.node], "", remotePatience)
+	c := newClient(m.nodes[conn.node], "", remotePingTimeouts)
 	defer c.Close()
-	if err := m.unsent.handTo(ctx, c); err != nil {
+	if err := m.unsent.resubmitTo(ctx, c); err != nil {
 		conn.Close()
 		return nil, err
 	}
 	return conn, nil
 }
 
-func (m *mover) connect(ctx context.Context) (*movingConn, error) {
+func (m *failover) connect(ctx context.Context) (*failoverConn, error) {
 	select {
-	case m.turn <- struct{}{}:
-		defer func() { <-m.turn }()
+	case m.dialSem <- struct{}{}:
+		defer func() { <-m.dialSem }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
@@ -101,9 +101,9 @@ func (m *mover) connect(ctx context.Context) (*movingConn, error) {
 	m.mu.Unlock()
 	if used {
 		if c, err := m.nodes[current](ctx); err == nil {
-			return m.enter(current, c), nil
+			return m.register(current, c), nil
 		}
-		m.leave()
+		m.closeAll()
 	}
 	return m.race(ctx, current+1)
 }
@@ -117,7 +117,7 @@ type attempt struct {
 
 // race dials the nodes in order, starting at index first, and returns the first connection established. It
 // starts another dial every nextNodeAfter, and whenever one fails.
-func (m *mover) race(ctx context.Context, first int) (*movingConn, error) {
+func (m *failover) race(ctx context.Context, first int) (*failoverConn, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	results := make(chan attempt)
 	asked, answered := 0, 0
@@ -149,19 +149,19 @@ func (m *mover) race(ctx context.Context, first int) (*movingConn, error) {
 		case a := <-results:
 			answered++
 			if a.err == nil {
-				return m.enter(a.node, a.conn), nil
+				return m.register(a.node, a.conn), nil
 			}
 			if failures = append(failures, a.err); len(failures) == len(m.nodes) {
-				return nil, worst(failures)
+				return nil, pickDialError(failures)
 			}
 			ask()
 		}
 	}
 }
 
-// worst picks the error to report when all dials failed. If every node denied access, the error wraps
+// pickDialError picks the error to report when all dials failed. If every node denied access, the error wraps
 // ErrOver.
-func worst(failures []error) error {
+func pickDialError(failures []error) error {
 	for _, err := range failures {
 		if chat.CodeOf(err) != chat.CodeForbidden {
 			return err
@@ -171,24 +171,24 @@ func worst(failures []error) error {
 	return told.WithCause(ErrOver)
 }
 
-// enter registers c and makes node the current node, closing any connections to the previous one.
-func (m *mover) enter(node int, c net.Conn) *movingConn {
+// register registers c and makes node the current node, closing any connections to the previous one.
+func (m *failover) register(node int, c net.Conn) *failoverConn {
 	m.mu.Lock()
 	moves := node != m.current || len(m.open) == 0
 	m.mu.Unlock()
 	if moves {
-		m.leave()
-		m.moved()
+		m.closeAll()
+		m.onSwitch()
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	moving := &movingConn{c, m, node}
+	moving := &failoverConn{c, m, node}
 	m.current, m.open[moving] = node, true
 	return moving
 }
 
-// leave closes the connections to the current node.
-func (m *mover) leave() {
+// closeAll closes the connections to the current node.
+func (m *failover) closeAll() {
 	m.mu.Lock()
 	open := slices.Collect(maps.Keys(m.open))
 	m.mu.Unlock()
@@ -197,16 +197,16 @@ func (m *mover) leave() {
 	}
 }
 
-// movingConn is a connection that unregisters from its [mover] when closed.
-type movingConn struct {
+// failoverConn is a connection that unregisters from its [mover] when closed.
+type failoverConn struct {
 	net.Conn
-	mover *mover
-	node  int
+	failover *failover
+	node     int
 }
 
-func (c *movingConn) Close() error {
-	c.mover.mu.Lock()
-	delete(c.mover.open, c)
-	c.mover.mu.Unlock()
+func (c *failoverConn) Close() error {
+	c.failover.mu.Lock()
+	delete(c.failover.open, c)
+	c.failover.mu.Unlock()
 	return c.Conn.Close()
 }

@@ -112,7 +112,7 @@ func (s *Stream) Next() bool {
 			_, tentative := s.Cursor.tentative[m.ID]
 			s.Message, s.pending = m, true
 			s.Known = tentative && m.State == chat.Final
-			s.unsent.came(m)
+			s.unsent.dropIfFinal(m)
 			return true
 		case *pb.MessagesResponse_Reader:
 			r := schema.ChatReader(event.Reader)
@@ -120,7 +120,7 @@ func (s *Stream) Next() bool {
 			return true
 		case *pb.MessagesResponse_CaughtUp:
 			s.CaughtUp = true
-			s.Cursor.walked = true
+			s.Cursor.backlogRead = true
 			return true
 		case *pb.MessagesResponse_Attached, nil:
 			s.failure = chat.Errorf(chat.CodeInternal, "The node sent something that this version cannot read.")

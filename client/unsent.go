@@ -32,18 +32,18 @@ func (c *Client) Keep(j *journal.Journal, person string) {
 	c.unsent.mu.Lock()
 	c.unsent.journal, c.unsent.person = j, person
 	c.unsent.mu.Unlock()
-	c.mover.moved()
+	c.failover.onSwitch()
 }
 
-// handOver resubmits the journal's messages, retrying after temporary errors, so that they are delivered even
+// resubmitWithRetry resubmits the journal's messages, retrying after temporary errors, so that they are delivered even
 // if the user sends nothing more.
-func (c *Client) handOver(ctx context.Context) {
-	sendretry.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.handIn(ctx)) })
+func (c *Client) resubmitWithRetry(ctx context.Context) {
+	sendretry.Retry(ctx, minRedial, maxRedial, func() bool { return ctx.Err() == nil && chat.Temporary(c.resubmit(ctx)) })
 }
 
-// handIn resubmits the journal's messages and removes those that are already final, because a stream might
+// resubmit resubmits the journal's messages and removes those that are already final, because a stream might
 // never report them.
-func (c *Client) handIn(ctx context.Context) error {
+func (c *Client) resubmit(ctx context.Context) error {
 	// Reading this many messages around one draft usually finds most of the other drafts too.
 	const near = 200
 	j, _ := c.unsent.kept()
@@ -67,7 +67,7 @@ func (c *Client) handIn(ctx context.Context) error {
 			return err
 		}
 		for _, m := range messages {
-			c.unsent.came(m)
+			c.unsent.dropIfFinal(m)
 			seen[m.RoomID+m.ClientID] = true
 		}
 	}
@@ -89,8 +89,8 @@ func (c *Client) Hold(drafts ...chat.Draft) error {
 	return nil
 }
 
-// came removes m from the journal if it is one of the user's messages and is final.
-func (u *unsent) came(m chat.Message) {
+// dropIfFinal removes m from the journal if it is one of the user's messages and is final.
+func (u *unsent) dropIfFinal(m chat.Message) {
 	j, person := u.kept()
 	if j == nil || m.State != chat.Final || m.SenderID != person || !m.Kind.Written() {
 		return
@@ -106,15 +106,15 @@ func (u *unsent) came(m chat.Message) {
 	_ = j.Done(done)
 }
 
-// judge marks whether m belongs to this client's user. m may be nil.
-func (u *unsent) judge(m *chat.Message) {
+// markOwn marks whether m belongs to this client's user. m may be nil.
+func (u *unsent) markOwn(m *chat.Message) {
 	if _, person := u.kept(); m != nil && person != "" {
 		guest.MarkOwn(m, person)
 	}
 }
 
-// handTo resubmits all of the journal's messages to node. It returns only temporary errors.
-func (u *unsent) handTo(ctx context.Context, node *Client) error {
+// resubmitTo resubmits all of the journal's messages to node. It returns only temporary errors.
+func (u *unsent) resubmitTo(ctx context.Context, node *Client) error {
 	j, _ := u.kept()
 	if j == nil {
 		return nil

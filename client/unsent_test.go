@@ -19,7 +19,7 @@ func TestTheJournalLetsGoOfAMessageThatReadsOtherwiseWhenItIsFinal(t *testing.T)
 			t.Fatal(err)
 		}
 		m.RoomID, m.ClientID, m.SenderID, m.Kind, m.State = "r", "c", "ana", chat.KindText, chat.Final
-		if u.came(m); len(j.Drafts()) > 0 {
+		if u.dropIfFinal(m); len(j.Drafts()) > 0 {
 			t.Errorf("it is kept after %+v", m)
 		}
 	}

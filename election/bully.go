@@ -33,7 +33,7 @@ type Config struct {
 // (docs/protocol.md#election). A wrong decision only costs time, because Raft guarantees at most one leader
 // per term.
 //
-// Every call re-evaluates the whole [Scene], so a lost message or a refused action only causes a delay (B4).
+// Every call re-evaluates the whole [Input], so a lost message or a refused action only causes a delay (B4).
 // Memory use is bounded by the number of voters.
 type Bully struct {
 	cfg     Config
@@ -47,10 +47,10 @@ type Bully struct {
 	suspects      bool
 	announcedTerm uint64    // term of the last COORDINATOR message sent (B7)
 	transferredAt time.Time // time of the last Transfer while draining (B9)
-	// formerLeads is when a former member was first seen leading, or the time of the last Depose. It is zero
+	// formerLeaderSince is when a former member was first seen leading, or the time of the last Depose. It is zero
 	// while a current member leads (B13).
-	formerLeads    time.Time
-	believedLeader ordering.Origin // used only by mutant.CoordinatorBelieved
+	formerLeaderSince time.Time
+	believedLeader    ordering.Origin // used only by mutant.CoordinatorBelieved
 	electionState
 }
 
@@ -59,9 +59,9 @@ type peer struct {
 	lastTerm, lastIndex uint64 // the voter's last log position, as it reported
 
 	// State of the current election.
-	reported bool // the voter has sent an election message
-	dropped  bool // timed out as the target; skipped until the next pause (B4)
-	freed    bool // the voter lost its leader during our campaign
+	reported   bool // the voter has sent an election message
+	dropped    bool // timed out as the target; skipped until the next pause (B4)
+	lostLeader bool // the voter lost its leader during our campaign
 
 	// State for takeovers and leadership transfers.
 	heard      bool // the voter was reachable at the last Update
@@ -80,9 +80,9 @@ func New(cfg Config) *Bully {
 	return &Bully{cfg: cfg, peers: make(map[ordering.Origin]*peer), rng: cfg.Seed}
 }
 
-// Update evaluates s and queues the resulting actions. Call it whenever the [Scene] changes and when the
+// Update evaluates s and queues the resulting actions. Call it whenever the [Input] changes and when the
 // Deadline expires.
-func (b *Bully) Update(s Scene) {
+func (b *Bully) Update(s Input) {
 	first := b.now.IsZero()
 	b.now, b.deadline = s.Now, time.Time{}
 	justWoke := s.Now.Before(b.wakePauseEnds) && len(s.Voters) > 1
@@ -116,7 +116,7 @@ func (b *Bully) Update(s Scene) {
 // observe updates a replica that is not a voter according to its own log. Such a replica never campaigns, but
 // its peers may already count it as a voter if it has yet to apply a seat change. It therefore forgets an
 // unreachable leader, so that Raft lets it vote.
-func (b *Bully) observe(s *Scene) {
+func (b *Bully) observe(s *Input) {
 	switch {
 	case s.Leader == (ordering.Origin{}) || s.Role != Follower:
 	case b.suspects:
@@ -128,7 +128,7 @@ func (b *Bully) observe(s *Scene) {
 
 // Hear handles an election message and re-evaluates s as Update does. The caller must have authenticated the
 // sender.
-func (b *Bully) Hear(s Scene, from ordering.Origin, m *ordering.Bully) {
+func (b *Bully) Hear(s Input, from ordering.Origin, m *ordering.Bully) {
 	b.mutateHear(&s, from, m)
 	v := s.voter(from)
 	if v == nil || from == b.cfg.Self || s.voter(b.cfg.Self) == nil {
@@ -185,7 +185,7 @@ func (b *Bully) Suspects() bool { return b.suspects }
 
 // hearsLeader reports whether the leader is directly reachable, or a relayed message from it arrived within
 // suspectAfter (B4).
-func (b *Bully) hearsLeader(s *Scene) bool {
+func (b *Bully) hearsLeader(s *Input) bool {
 	if s.Role == Leader || b.cfg.mutantCoordinatorBelieved() && b.hearsBelievedLeader(s) {
 		return true
 	}
@@ -200,7 +200,7 @@ func (b *Bully) hearsLeader(s *Scene) bool {
 }
 
 // rtt returns the longest round-trip time to a reachable voter, capped at maxRTT.
-func (b *Bully) rtt(s *Scene) time.Duration {
+func (b *Bully) rtt(s *Input) time.Duration {
 	var d time.Duration
 	for i := range s.Voters {
 		if v := &s.Voters[i]; v.Heard && v.Origin != b.cfg.Self {
@@ -224,7 +224,7 @@ func (b *Bully) compare(v, w *Voter) int {
 	return v.Rank.Compare(w.Rank)
 }
 
-func (b *Bully) send(s *Scene, to ordering.Origin, k ordering.BullyKind) {
+func (b *Bully) send(s *Input, to ordering.Origin, k ordering.BullyKind) {
 	m := &ordering.Bully{Kind: k, Term: s.Term, LastTerm: s.LastTerm, LastIndex: s.LastIndex}
 	if k == ordering.Alive || k == ordering.Coordinator {
 		if m.Leader = s.Leader; s.Role == Leader {

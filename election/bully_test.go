@@ -20,12 +20,12 @@ var kinds = map[ordering.BullyKind]string{
 type script struct {
 	*testing.T
 	*Bully
-	Scene
+	Input
 }
 
 func newScript(t *testing.T, self int) *script {
 	s := &script{T: t, Bully: New(Config{Self: origin(self), Seed: 1})}
-	s.Scene = Scene{Now: time.Unix(1000, 0), Term: 4, LastTerm: 4, LastIndex: 20, LeaderHeard: time.Unix(1000, 0)}
+	s.Input = Input{Now: time.Unix(1000, 0), Term: 4, LastTerm: 4, LastIndex: 20, LeaderHeard: time.Unix(1000, 0)}
 	for i := range names {
 		s.Voters = append(s.Voters, Voter{
 			Origin: origin(i), Rank: Rank{Name: names[i]}, Heard: true, Eligible: true,
@@ -61,13 +61,13 @@ func (s *script) did(when, want string) {
 func (s *script) after(d time.Duration, want string) {
 	s.Helper()
 	s.Now = s.Now.Add(d)
-	s.Update(s.Scene)
+	s.Update(s.Input)
 	s.did(fmt.Sprintf("after %v", d), want)
 }
 
 func (s *script) hear(from int, k ordering.BullyKind, term uint64, want string) {
 	s.Helper()
-	s.Hear(s.Scene, origin(from), &ordering.Bully{Kind: k, Term: term, LastTerm: 4, LastIndex: 20})
+	s.Hear(s.Input, origin(from), &ordering.Bully{Kind: k, Term: term, LastTerm: 4, LastIndex: 20})
 	s.did(fmt.Sprintf("%s of %d", kinds[k], from), want)
 }
 
@@ -158,7 +158,7 @@ func TestAVoterWithAnOldLogIsNotTheTarget(t *testing.T) {
 	s.Voters[3].Eligible = false
 	s.Voters[4].LastIndex = 15 // a report from before the election does not count
 	s.after(0, round2)
-	s.Hear(s.Scene, origin(4), &ordering.Bully{Kind: ordering.Election, Term: 4, LastTerm: 4, LastIndex: 19})
+	s.Hear(s.Input, origin(4), &ordering.Bully{Kind: ordering.Election, Term: 4, LastTerm: 4, LastIndex: 19})
 	s.did("the target reports its log", round2+" campaign")
 }
 
@@ -170,7 +170,7 @@ func TestNobodyIsTheTargetWithoutAMajority(t *testing.T) {
 	}
 	const round = "0<PROBE 1<PROBE 2<PROBE 3<PROBE"
 	s.after(0, round)
-	s.after(askAgain-1, "")
+	s.after(electionRetryDelay-1, "")
 	s.after(1, round)
 }
 
@@ -200,7 +200,7 @@ func TestOnlyVotersCampaign(t *testing.T) {
 	s.hear(4, ordering.Probe, 4, "")
 	s = newScript(t, 2)
 	s.Leader = origin(4)
-	s.Hear(s.Scene, ordering.Origin{Device: ordering.DeviceKey{99}}, &ordering.Bully{Kind: ordering.Probe, Term: 9})
+	s.Hear(s.Input, ordering.Origin{Device: ordering.DeviceKey{99}}, &ordering.Bully{Kind: ordering.Probe, Term: 9})
 	s.did("a stranger's probe", "")
 }
 
@@ -367,13 +367,13 @@ func TestMemoryIsBoundedByTheNumberOfVoters(t *testing.T) {
 	s.after(0, round2)
 	for i := range 1000 {
 		s.Voters[4].Origin.Instance = ordering.Instance{byte(i), byte(i >> 8)}
-		s.Hear(s.Scene, s.Voters[4].Origin, &ordering.Bully{Kind: ordering.Election, Term: 4})
+		s.Hear(s.Input, s.Voters[4].Origin, &ordering.Bully{Kind: ordering.Election, Term: 4})
 		s.Actions()
 	}
 	s.Actions()
 	for range 1000 { // nobody calls Actions
-		s.Hear(s.Scene, origin(3), &ordering.Bully{Kind: ordering.Probe, Term: 4})
-		s.Hear(s.Scene, origin(0), &ordering.Bully{Kind: ordering.Election, Term: 4})
+		s.Hear(s.Input, origin(3), &ordering.Bully{Kind: ordering.Probe, Term: 4})
+		s.Hear(s.Input, origin(0), &ordering.Bully{Kind: ordering.Election, Term: 4})
 		s.Now = s.Now.Add(50 * time.Millisecond)
 	}
 	if len(s.peers) > len(names) || len(s.actions) > 5*len(names) {

@@ -410,9 +410,9 @@ func (w *world) tick(n *node) {
 	w.replicate(n)
 }
 
-func (w *world) scene(n *node) Scene {
+func (w *world) scene(n *node) Input {
 	hears := n.hears(w.now)
-	s := Scene{
+	s := Input{
 		Now: w.now, Role: n.role, Term: n.term, LastTerm: n.lastTerm, LastIndex: n.lastIndex,
 		LeaderHeard: n.leadHeard, Leading: n.leading, Busy: n.transferee >= 0, Draining: n.draining,
 	}

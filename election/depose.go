@@ -8,26 +8,26 @@ const deposeAfter = time.Second
 
 // trackFormer records when a former member began to lead. A period without a leader does not reset the time,
 // because the former member may win again.
-func (b *Bully) trackFormer(s *Scene) {
+func (b *Bully) trackFormer(s *Input) {
 	switch l := s.voter(s.Leader); {
 	case l == nil:
 	case !l.Former:
-		b.formerLeads = time.Time{}
-	case b.formerLeads.IsZero():
-		b.formerLeads = s.Now
+		b.formerLeaderSince = time.Time{}
+	case b.formerLeaderSince.IsZero():
+		b.formerLeaderSince = s.Now
 	}
 }
 
 // depose forces an election if a former member fails to give up leadership (B13). Voters try in descending
 // order of rank, two campaign timeouts apart.
-func (b *Bully) depose(s *Scene, self *Voter) {
+func (b *Bully) depose(s *Input, self *Voter) {
 	if l := s.voter(s.Leader); l == nil || !l.Former || self.Former || !self.Eligible || b.cfg.mutantFollowsFormer() {
 		return
 	}
 	wait := deposeAfter + time.Duration(2*b.above(s))*(campaignWait+4*b.rtt(s))
-	if !s.Now.Before(b.formerLeads.Add(wait)) {
-		b.formerLeads = s.Now
+	if !s.Now.Before(b.formerLeaderSince.Add(wait)) {
+		b.formerLeaderSince = s.Now
 		b.act(Depose{})
 	}
-	b.wakeAt(b.formerLeads.Add(wait))
+	b.wakeAt(b.formerLeaderSince.Add(wait))
 }

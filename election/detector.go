@@ -115,14 +115,14 @@ func (d *Detector) PeerOffersIdle(now time.Time, idle bool) {
 // Ask reports whether the caller, having sent something important on a calm link, should request a heartbeat.
 // If so, the peer is suspected unless it responds within 3 s.
 func (d *Detector) Ask(now time.Time) bool {
-	if !d.calm || d.waits() || d.Silence(now) < answerWait {
+	if !d.calm || d.awaitsReply() || d.Silence(now) < answerWait {
 		return false
 	}
 	d.asked = now
 	return true
 }
 
-func (d *Detector) waits() bool { return d.calm && d.asked.After(d.alive) }
+func (d *Detector) awaitsReply() bool { return d.calm && d.asked.After(d.alive) }
 
 // Alive records a sign of life that does not change the rate.
 func (d *Detector) Alive(now time.Time) { d.alive = now }
@@ -133,7 +133,7 @@ func (d *Detector) Interval() time.Duration { return paces[d.pace].interval }
 // Timeout returns the silence after which the peer is suspected: on a busy link 300 ms + 4*jitter, at
 // most 2 s.
 func (d *Detector) Timeout() time.Duration {
-	if d.waits() {
+	if d.awaitsReply() {
 		return min(d.asked.Sub(d.alive)+answerWait, paces[d.pace].timeout)
 	}
 	if t := paces[d.pace].timeout; t > 0 {
@@ -146,7 +146,7 @@ func (d *Detector) Timeout() time.Duration {
 // longer gap between calls restarts the timeout.
 func (d *Detector) Suspects(now time.Time) bool {
 	due := d.checked.Add(d.Interval())
-	if d.waits() && d.checked.Before(d.Deadline()) {
+	if d.awaitsReply() && d.checked.Before(d.Deadline()) {
 		due = d.Deadline()
 	}
 	if now.Sub(due) > maxStall {

@@ -8,11 +8,11 @@ import (
 
 // Election timeouts and delays. The T_ names are those of docs/protocol.md#election.
 const (
-	okWait       = 50 * time.Millisecond  // T_ok; 2 RTT are added
-	leaderWait   = 100 * time.Millisecond // T_co; 4 RTT are added
-	campaignWait = 100 * time.Millisecond // T_camp; 4 RTT are added
-	rankPause    = 40 * time.Millisecond  // backoff per higher-ranking voter, and the maximum jitter (B6)
-	askAgain     = 500 * time.Millisecond // retry delay when no voter can lead (B4)
+	okWait             = 50 * time.Millisecond  // T_ok; 2 RTT are added
+	leaderWait         = 100 * time.Millisecond // T_co; 4 RTT are added
+	campaignWait       = 100 * time.Millisecond // T_camp; 4 RTT are added
+	rankPause          = 40 * time.Millisecond  // backoff per higher-ranking voter, and the maximum jitter (B6)
+	electionRetryDelay = 500 * time.Millisecond // retry delay when no voter can lead (B4)
 )
 
 // electionState is the state of an election, while there is no leader.
@@ -39,7 +39,7 @@ const (
 )
 
 // elect advances the election. Call it while no leader is reachable. See startRound for the algorithm.
-func (b *Bully) elect(s *Scene) {
+func (b *Bully) elect(s *Input) {
 	// Raft can forget a leader only in follower state. A delayed message may reinstate the leader, which then
 	// counts as alive for suspectAfter and is forgotten again (B4).
 	if s.Role == Follower && s.Leader != (ordering.Origin{}) {
@@ -61,7 +61,7 @@ func (b *Bully) elect(s *Scene) {
 }
 
 // trackVote records when this replica votes for another replica (B6).
-func (b *Bully) trackVote(s *Scene, first bool) {
+func (b *Bully) trackVote(s *Input, first bool) {
 	switch {
 	case first || !b.suspects: // the vote predates this Bully, or a leader was elected
 		b.votedTerm, b.votedAt = s.Term, time.Time{}
@@ -71,7 +71,7 @@ func (b *Bully) trackVote(s *Scene, first bool) {
 }
 
 // advance ends the current phase if it has timed out or is no longer needed.
-func (b *Bully) advance(s *Scene) {
+func (b *Bully) advance(s *Input) {
 	if b.mutantAsksOnce() {
 		return
 	}
@@ -107,7 +107,7 @@ func (b *Bully) advance(s *Scene) {
 //
 // The paper assumes a network that never fails. Ours can partition, so in step 2 the winner must also win a
 // Raft vote. Voters of lower rank get a PROBE, to which they reply ALIVE if they still have a leader.
-func (b *Bully) startRound(s *Scene) {
+func (b *Bully) startRound(s *Input) {
 	self := s.voter(b.cfg.Self)
 	for i := range s.Voters {
 		switch v := &s.Voters[i]; {
@@ -122,7 +122,7 @@ func (b *Bully) startRound(s *Scene) {
 	case b.cfg.Self: // step 2
 		b.campaign(s)
 	case ordering.Origin{}: // no voter can lead, so retry later
-		b.enter(pausing, s.Now.Add(askAgain))
+		b.enter(pausing, s.Now.Add(electionRetryDelay))
 		b.restoreTargets()
 	default: // step 3
 		b.target = t
@@ -131,10 +131,10 @@ func (b *Bully) startRound(s *Scene) {
 }
 
 // campaign asks the control log to request votes, and waits up to T_camp for the result.
-func (b *Bully) campaign(s *Scene) {
+func (b *Bully) campaign(s *Input) {
 	b.campaignSeen = false
 	for _, p := range b.peers {
-		p.freed = false
+		p.lostLeader = false
 	}
 	b.act(Campaign{})
 	b.enter(campaigning, s.Now.Add(campaignWait+4*b.rtt(s)))
@@ -142,7 +142,7 @@ func (b *Bully) campaign(s *Scene) {
 
 // chooseTarget returns the voter that should lead (B3); zero means that nobody can.
 // A sole voter chooses itself.
-func (b *Bully) chooseTarget(s *Scene) ordering.Origin {
+func (b *Bully) chooseTarget(s *Input) ordering.Origin {
 	if len(s.Voters) == 1 {
 		return b.cfg.Self
 	}
@@ -166,7 +166,7 @@ func (b *Bully) chooseTarget(s *Scene) ordering.Origin {
 // upToDate reports whether v's log is at least as recent as those of a majority, as far as known (B3).
 // Positions reported before this election are only lower bounds and go stale under load, so a voter that has
 // not reported since is assumed to be up to date.
-func (b *Bully) upToDate(s *Scene, v *Voter) bool {
+func (b *Bully) upToDate(s *Input, v *Voter) bool {
 	if v.Origin != b.cfg.Self && !b.peer(v.Origin).reported {
 		return true
 	}
@@ -181,7 +181,7 @@ func (b *Bully) upToDate(s *Scene, v *Voter) bool {
 }
 
 // lastEntry returns the end of v's log, as far as known.
-func (b *Bully) lastEntry(s *Scene, v *Voter) (term, index uint64) {
+func (b *Bully) lastEntry(s *Input, v *Voter) (term, index uint64) {
 	if v.Origin == b.cfg.Self {
 		return s.LastTerm, s.LastIndex
 	}
@@ -196,7 +196,7 @@ func newer(term, index, thanTerm, thanIndex uint64) bool {
 }
 
 // answer replies to an ELECTION or PROBE message (B5). Update must be called first.
-func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
+func (b *Bully) answer(s *Input, from *Voter, m *ordering.Bully) {
 	self := s.voter(b.cfg.Self)
 	if b.cfg.mutantElectsDespiteLeader() && b.abandonLeader(s, from, self) {
 		return
@@ -214,15 +214,15 @@ func (b *Bully) answer(s *Scene, from *Voter, m *ordering.Bully) {
 	}
 	// The sender ignored our pre-vote while it had a leader and would grant it now, so campaign again, at
 	// most once per voter. Past the pre-vote phase, restarting would discard the votes in flight.
-	if p := b.peer(from.Origin); s.Role == PreCandidate && b.phase == campaigning && !p.freed {
-		p.freed = true
+	if p := b.peer(from.Origin); s.Role == PreCandidate && b.phase == campaigning && !p.lostLeader {
+		p.lostLeader = true
 		b.act(Campaign{})
 	}
 }
 
 // awaitLeader starts waiting up to T_co for a leader, after the target replied OK or a peer reported a leader
 // (B4).
-func (b *Bully) awaitLeader(s *Scene) {
+func (b *Bully) awaitLeader(s *Input) {
 	if b.phase == awaitingOK {
 		b.enter(awaitingLeader, s.Now.Add(leaderWait+4*b.rtt(s)))
 		b.wakeAt(b.phaseEnds)
@@ -230,14 +230,14 @@ func (b *Bully) awaitLeader(s *Scene) {
 }
 
 // pause backs off after a lost campaign, so that higher-ranking voters retry first (B6).
-func (b *Bully) pause(s *Scene) {
+func (b *Bully) pause(s *Input) {
 	jitter := time.Duration(b.random() % uint64(rankPause))
 	b.enter(pausing, s.Now.Add(time.Duration(b.above(s))*rankPause+jitter+1))
 	b.restoreTargets()
 }
 
 // above returns how many voters rank above this one.
-func (b *Bully) above(s *Scene) (n int) {
+func (b *Bully) above(s *Input) (n int) {
 	self := s.voter(b.cfg.Self)
 	for i := range s.Voters {
 		if b.compare(&s.Voters[i], self) > 0 {

@@ -12,7 +12,7 @@ import (
 // highest remaining rank, so it campaigns. It announces itself only after Raft has elected it.
 func ExampleBully() {
 	origin := func(id byte) ordering.Origin { return ordering.Origin{Device: ordering.DeviceKey{id}} }
-	input := election.Scene{Now: time.Unix(1, 0), Term: 1, Voters: []election.Voter{
+	input := election.Input{Now: time.Unix(1, 0), Term: 1, Voters: []election.Voter{
 		{Origin: origin(1), Rank: election.Rank{Name: "1"}, Heard: true, Eligible: true},
 		{Origin: origin(2), Rank: election.Rank{Name: "2"}, Heard: true, Eligible: true},
 		{Origin: origin(3), Rank: election.Rank{Name: "3"}},

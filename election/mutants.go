@@ -19,14 +19,14 @@ func (c *Config) mutantTakesOverAtOnce() bool     { return c.Mutant == mutant.Ta
 func (c *Config) mutantTakesOverBehind() bool     { return c.Mutant == mutant.TakesOverBehind }
 func (c *Config) mutantWakesBlind() bool          { return c.Mutant == mutant.WakesBlind }
 
-func (b *Bully) mutateHear(s *Scene, from ordering.Origin, m *ordering.Bully) {
+func (b *Bully) mutateHear(s *Input, from ordering.Origin, m *ordering.Bully) {
 	if b.cfg.Mutant == mutant.CoordinatorBelieved {
 		b.believeCoordinator(s, from, m)
 	}
 }
 
 // believeCoordinator accepts the sender of a COORDINATOR message as the leader, whatever its term.
-func (b *Bully) believeCoordinator(s *Scene, from ordering.Origin, m *ordering.Bully) {
+func (b *Bully) believeCoordinator(s *Input, from ordering.Origin, m *ordering.Bully) {
 	if m.Kind != ordering.Coordinator {
 		return
 	}
@@ -37,20 +37,20 @@ func (b *Bully) believeCoordinator(s *Scene, from ordering.Origin, m *ordering.B
 }
 
 // hearsBelievedLeader reports whether the sender of the last COORDINATOR message is reachable.
-func (b *Bully) hearsBelievedLeader(s *Scene) bool {
+func (b *Bully) hearsBelievedLeader(s *Input) bool {
 	v := s.voter(b.believedLeader)
 	return v != nil && v.Heard
 }
 
 // outranksLeader reports whether this replica ranks above the leader, which may be nil.
-func (b *Bully) outranksLeader(s *Scene, leader *Voter) bool {
+func (b *Bully) outranksLeader(s *Input, leader *Voter) bool {
 	self := s.voter(b.cfg.Self)
 	return leader != nil && self != nil && b.compare(self, leader) > 0
 }
 
 // abandonLeader forgets a working leader if a higher-ranking voter calls an election, and reports whether it
 // did so.
-func (b *Bully) abandonLeader(s *Scene, from, self *Voter) bool {
+func (b *Bully) abandonLeader(s *Input, from, self *Voter) bool {
 	if s.Role != Follower || b.compare(from, self) <= 0 {
 		return false
 	}

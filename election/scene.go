@@ -37,8 +37,8 @@ type Voter struct {
 	RTT                 time.Duration // zero if unknown
 }
 
-// Scene is the complete input to a Bully's decisions.
-type Scene struct {
+// Input is the complete input to a Bully's decisions.
+type Input struct {
 	Now time.Time
 	// Voters includes both halves of a joint configuration, and the local replica if it votes.
 	Voters []Voter
@@ -55,7 +55,7 @@ type Scene struct {
 	Draining bool // shutting down, no longer a member, or disk not writable (B9)
 }
 
-func (s *Scene) voter(o ordering.Origin) *Voter {
+func (s *Input) voter(o ordering.Origin) *Voter {
 	for i := range s.Voters {
 		if s.Voters[i].Origin == o {
 			return &s.Voters[i]
@@ -64,7 +64,7 @@ func (s *Scene) voter(o ordering.Origin) *Voter {
 	return nil
 }
 
-func (s *Scene) majority() int { return len(s.Voters)/2 + 1 }
+func (s *Input) majority() int { return len(s.Voters)/2 + 1 }
 
 // Action is a request to the caller: a Send, Forget, Campaign, Depose or Transfer. All except Send map to
 // control log calls. If the control log refuses one, Bully retries.

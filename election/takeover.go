@@ -61,7 +61,7 @@ func (p *peer) flap(now time.Time) {
 // trackPeers records a flap for each voter that became unreachable since the last call, and drops the state
 // of former voters. It records no flaps after a sleep, or if a majority is unreachable, which suggests that
 // the local replica is the one cut off.
-func (b *Bully) trackPeers(s *Scene, justWoke bool) {
+func (b *Bully) trackPeers(s *Input, justWoke bool) {
 	heard := 0
 	for i := range s.Voters {
 		if v := &s.Voters[i]; v.Heard || v.Origin == b.cfg.Self {
@@ -90,7 +90,7 @@ func (b *Bully) trackPeers(s *Scene, justWoke bool) {
 
 // lead runs on the leader. It announces the leadership (B7), and transfers it when draining (B9) or when a
 // higher-ranking voter is ready (B8).
-func (b *Bully) lead(s *Scene, self *Voter) {
+func (b *Bully) lead(s *Input, self *Voter) {
 	if s.Leading && b.announcedTerm != s.Term {
 		b.announcedTerm = s.Term
 		for i := range s.Voters {
@@ -112,17 +112,17 @@ func (b *Bully) lead(s *Scene, self *Voter) {
 
 // handOver transfers the leadership to the best eligible voter, and to the next one
 // if that voter does not take it (B9).
-func (b *Bully) handOver(s *Scene, self *Voter) {
+func (b *Bully) handOver(s *Input, self *Voter) {
 	if retry := b.transferredAt.Add(transferRetry); !b.transferredAt.IsZero() && s.Now.Before(retry) {
 		b.wakeAt(retry)
 		return
 	}
-	best := b.bestHeir(s, self)
+	best := b.bestSuccessor(s, self)
 	if best == nil { // every voter was tried; start over
 		for _, p := range b.peers {
 			p.offered = false
 		}
-		best = b.bestHeir(s, self)
+		best = b.bestSuccessor(s, self)
 	}
 	if best == nil {
 		return
@@ -133,9 +133,9 @@ func (b *Bully) handOver(s *Scene, self *Voter) {
 	b.wakeAt(s.Now.Add(transferRetry))
 }
 
-// bestHeir returns the best transfer target that has not been tried yet. It prefers caught-up voters, then
+// bestSuccessor returns the best transfer target that has not been tried yet. It prefers caught-up voters, then
 // higher ranks.
-func (b *Bully) bestHeir(s *Scene, self *Voter) *Voter {
+func (b *Bully) bestSuccessor(s *Input, self *Voter) *Voter {
 	var best *Voter
 	for i := range s.Voters {
 		v := &s.Voters[i]
@@ -151,7 +151,7 @@ func (b *Bully) bestHeir(s *Scene, self *Voter) *Voter {
 
 // yield transfers leadership to the highest-ranking voter that outranks the local replica and has been ready
 // for its hold time (B8).
-func (b *Bully) yield(s *Scene, self *Voter) {
+func (b *Bully) yield(s *Input, self *Voter) {
 	var best *Voter
 	for i := range s.Voters {
 		v := &s.Voters[i]
@@ -171,7 +171,7 @@ func (b *Bully) yield(s *Scene, self *Voter) {
 
 // mayTakeOver reports whether v is caught up and has been ready for its hold time. If v is still waiting, it
 // sets the deadline for the next check.
-func (b *Bully) mayTakeOver(s *Scene, self, v *Voter) bool {
+func (b *Bully) mayTakeOver(s *Input, self, v *Voter) bool {
 	p := b.peer(v.Origin)
 	caughtUp := v.CaughtUp || b.cfg.mutantTakesOverBehind()
 	if caughtUp {

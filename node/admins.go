@@ -40,7 +40,7 @@ func (n *Node) memberCalled(ctx context.Context, r *replica.Room, name, about st
 	case len(found) == 0:
 		return m, d, chat.Errorf(chat.CodeNotFound, "%s has no member %q.", v.Meta.Name, name).WithHint("`tertulia members` lists them.")
 	}
-	if err := v.Administrator(about); err != nil {
+	if err := v.RequireAdmin(about); err != nil {
 		return m, d, err
 	}
 	m = found[0]
@@ -69,7 +69,7 @@ func (n *Node) DemoteMember(ctx context.Context, ref, member string) error {
 	return n.appoint(ctx, ref, member, ordering.Withdraw)
 }
 
-func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.Deed) error {
+func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.AdminAction) error {
 	r, err := n.rooms.FindOpen(ctx, ref)
 	if err != nil {
 		return err
@@ -91,9 +91,9 @@ func (n *Node) appoint(ctx context.Context, ref, member string, deed ordering.De
 		if v.IsAdmin(d) == (deed == ordering.Appoint) {
 			continue
 		}
-		s, err := r.Decides(ctx, ordering.Decision{Deed: deed, Device: d, Name: v.TitleOf(d)}, 0, nil)
+		s, err := r.AdminEntry(ctx, ordering.Decision{Deed: deed, Device: d, Name: v.TitleOf(d)}, 0, nil)
 		if err == nil {
-			err = r.SayAndWait(ctx, s)
+			err = r.WriteAndWait(ctx, s)
 		}
 		if err != nil {
 			return err
@@ -172,7 +172,7 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err != nil {
 		return err
 	}
-	if err := r.View().Administrator("switch its order"); err != nil {
+	if err := r.View().RequireAdmin("switch its order"); err != nil {
 		return err
 	}
 	if v := r.View(); mode == ordering.Lamport && slices.ContainsFunc(v.Settlers, v.IsMailbox) { // a voting mailbox requires leader mode (M4)
@@ -183,11 +183,11 @@ func (n *Node) SwitchOrder(ctx context.Context, ref string, order chat.Order) er
 	if err != nil || has {
 		return err
 	}
-	s, err := r.Decides(ctx, ordering.Decision{Deed: ordering.Reorder, Mode: mode}, ordering.LineSwitch, ordering.Switch{Mode: mode}.Encode())
+	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Reorder, Mode: mode}, ordering.LineSwitch, ordering.Switch{Mode: mode}.Encode())
 	if err != nil {
 		return err
 	}
-	return r.SayAndWait(ctx, s)
+	return r.WriteAndWait(ctx, s)
 }
 
 // RenameRoom renames a room. Only an administrator may call it. It returns once the entry is persisted
@@ -201,12 +201,12 @@ func (n *Node) RenameRoom(ctx context.Context, ref, name string) error {
 		return err
 	}
 	v := r.View()
-	if err := v.Administrator("rename it"); err != nil || v.Meta.Name == name {
+	if err := v.RequireAdmin("rename it"); err != nil || v.Meta.Name == name {
 		return err
 	}
-	s, err := r.Decides(ctx, ordering.Decision{Deed: ordering.Rename, Name: name}, ordering.LineTitle, ordering.Title{Name: name}.Encode())
+	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Rename, Name: name}, ordering.LineTitle, ordering.Title{Name: name}.Encode())
 	if err != nil {
 		return err
 	}
-	return r.SayAndWait(ctx, s)
+	return r.WriteAndWait(ctx, s)
 }

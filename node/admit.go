@@ -22,7 +22,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	if req.Declined {
 		if err == nil && r.View().IsAdmin(d) {
-			r.HearRefusal(ctx, replica.JoinerOf(req, name), d)
+			r.RecordRefusal(ctx, replica.JoinerOf(req, name), d)
 			n.desk.Decline(ctx, req)
 		}
 		return wire.JoinReply{Refused: wire.RefusedDeclined}
@@ -39,7 +39,7 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	}
 	shown := req.Invite // may be a nearby offer, which is replaced below
 	if !passedOn {
-		if req, err = n.honour(ctx, r, req); err != nil {
+		if req, err = n.redeemOffer(ctx, r, req); err != nil {
 			return wire.JoinReply{Refused: wire.RefusedNotMember}
 		}
 	}
@@ -53,8 +53,8 @@ func (n handler) AdmitJoin(ctx context.Context, d ordering.DeviceKey, req wire.J
 	case n.host.Mailbox && !passedOn:
 		return n.desk.Keep(ctx, r, req, reply)
 	case reply.Refused == wire.RefusedNeedsCreator && !passedOn:
-		if reply.Refused = r.PassOn(ctx, req); reply.Refused == wire.RefusedNeedsCreator {
-			reply.Admins, reply.Away = r.View().Doorkeepers()
+		if reply.Refused = r.ForwardJoin(ctx, req); reply.Refused == wire.RefusedNeedsCreator {
+			reply.Admins, reply.Away = r.View().Approvers()
 		}
 	}
 	return reply

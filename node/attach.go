@@ -37,7 +37,7 @@ func (n *Node) Grant(ctx context.Context, o chat.GrantOptions) (granted chat.Gra
 		return granted, secret, err
 	}
 	link := invite.Attach{
-		Node:   invite.Peer{Device: n.host.Device, Addrs: host.WorthTelling(n.host.Net.Addrs())},
+		Node:   invite.Peer{Device: n.host.Device, Addrs: host.InviteAddrs(n.host.Net.Addrs())},
 		Secret: secret, Username: granted.Username, Expires: granted.Expires,
 	}
 	return granted, link.String(), nil
@@ -55,13 +55,13 @@ func (n handler) AdmitClient(ctx context.Context, req wire.AttachRequest) (reply
 		return reply, nil
 	}
 	key, err := n.people.GuestKey(ctx, granted.Username, req.Person)
-	if err != nil || !n.guests.HasPlace(granted.ID) {
+	if err != nil || !n.guests.HasCapacity(granted.ID) {
 		reply.Refused = wire.RefusedBusy
 		return reply, nil
 	}
 	for _, r := range n.rooms.All() {
 		if r.Running() {
-			r.ReaderCame() // this may be the person's first use of this node
+			r.SyncReadPosition() // this may be the person's first use of this node
 		}
 	}
 	copy(reply.Person[:], key.Seed())

@@ -37,9 +37,9 @@ func TestARoomThatStandsStillWithAMajorityIsNamed(t *testing.T) {
 			var s status.Stalls
 			later := time.Now()
 			stalled := func() bool { // two looks, stallAfter apart
-				s.Look(later, b.rooms.All())
+				s.Check(later, b.rooms.All())
 				later = later.Add(status.StallAfter)
-				s.Look(later, b.rooms.All())
+				s.Check(later, b.rooms.All())
 				return len(s.Warnings([]*roomview.View{b.inner().View()})) > 0
 			}
 			b.say("all is well")

@@ -60,7 +60,7 @@ func (n *Node) markVerified(ctx context.Context, key ordering.PersonKey, verifie
 	if err := n.people.Verify(ctx, key, verified); err != nil {
 		return err
 	}
-	return n.rooms.ShowPeopleAnew(ctx)
+	return n.rooms.RefreshPeople(ctx)
 }
 
 // ownPerson returns a local user's public key. It fails if the user has not joined r.

@@ -75,7 +75,7 @@ func TestAnUnclearPersonIsNotCompared(t *testing.T) {
 	r := a.inner()
 	one, other := ordering.PersonKey{1, 2, 3, 4, 5, 6, 7, 8, 9}, ordering.PersonKey{1, 2, 3, 4, 5, 6, 7, 8, 10} // a pair that has one id
 	inRoom(a, func(r *replica.Room) bool {
-		r.Probe().Lines.Authors.Take([]storage.Author{{Device: a.device(), Person: one, Name: "Eva"}, {Device: a.device(), Person: other, Name: "Eva"}})
+		r.Probe().Lines.Authors.Update([]storage.Author{{Device: a.device(), Person: one, Name: "Eva"}, {Device: a.device(), Person: other, Name: "Eva"}})
 		r.Probe().Views.ShowTitles()
 		return true
 	})
@@ -87,7 +87,7 @@ func TestAnUnclearPersonIsNotCompared(t *testing.T) {
 		}
 	}
 	inRoom(a, func(r *replica.Room) bool {
-		r.Probe().Lines.Authors.Take([]storage.Author{{Device: a.device(), Person: ordering.PersonKey{9}, Name: "Kim"}, {Device: a.device(), Person: ordering.PersonKey{8}, Name: people.PersonOf(ordering.PersonKey{9}, "").ID}})
+		r.Probe().Lines.Authors.Update([]storage.Author{{Device: a.device(), Person: ordering.PersonKey{9}, Name: "Kim"}, {Device: a.device(), Person: ordering.PersonKey{8}, Name: people.PersonOf(ordering.PersonKey{9}, "").ID}})
 		r.Probe().Views.ShowTitles()
 		return true
 	})
@@ -118,7 +118,7 @@ func TestAPersonIsFoundByEveryNameThatIsShown(t *testing.T) {
 	introduced(a)
 	one, other, imitator := ordering.PersonKey{0x4b, 0x41, 0x61, 0xc9}, ordering.PersonKey{7}, ordering.PersonKey{8}
 	inRoom(a, func(r *replica.Room) bool {
-		r.Probe().Lines.Authors.Take([]storage.Author{
+		r.Probe().Lines.Authors.Update([]storage.Author{
 			{Device: a.device(), Person: other, Name: "Clara"}, {Device: a.device(), Person: one, Name: "Clara"},
 			{Device: a.device(), Person: imitator, Name: "Clara (4b41 61c9)"},
 		})

@@ -36,7 +36,7 @@ func TestADeletedConversationDoesNotComeBackByItsRequest(t *testing.T) {
 	id, _ := ana.writeTo("Bob", "oi")
 	bob.untilDirect(id, chat.WaitRequest, "oi")
 	r := ana.rooms.All()[1]
-	request := wire.DirectRequest{Genesis: must(r.Founding(ctx))(t)}
+	request := wire.DirectRequest{Genesis: must(r.GenesisRun(ctx))(t)}
 	bob.succeeds(bob.LeaveRoom(ctx, id))
 	bob.succeeds(bob.DeleteRoom(ctx, id, true))
 	handler{bob.Node}.ServeDirect(ctx, ana.device(), request)
@@ -66,7 +66,7 @@ func TestAnUnansweredRequestFetchesNoFiles(t *testing.T) {
 func TestLeavingIsFinishedAtTheNextStart(t *testing.T) {
 	t.Parallel()
 	a, ctx := party(t, "n1")[0], t.Context()
-	a.succeeds(a.inner().SayAndWait(ctx, replica.Act(ordering.KindLeave, nil, nil)))
+	a.succeeds(a.inner().WriteAndWait(ctx, replica.PlainEntry(ordering.KindLeave, nil, nil)))
 	a.stop()
 	a = a.again()
 	a.succeeds(a.DeleteRoom(ctx, lobby, false))

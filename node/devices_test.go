@@ -181,9 +181,9 @@ func TestARemovedDeviceGetsNoDirectMessagesThroughAnotherRoom(t *testing.T) {
 	laptop.join(bob.invite(chat.InviteOptions{Room: "trap"}))
 	ana, _ := desk.people.Profile()
 	bob.until("he knows of both", func() bool {
-		return bob.inner().View().Expelled(laptop.device()) && bob.rooms.All()[1].View().Authors.AtHome(laptop.device(), ana.Person)
+		return bob.inner().View().Expelled(laptop.device()) && bob.rooms.All()[1].View().Authors.IsOwnDevice(laptop.device(), ana.Person)
 	})
-	if homes := bob.rooms.HomesOf(ana.Person); len(homes) != 1 {
+	if homes := bob.rooms.DevicesOf(ana.Person); len(homes) != 1 {
 		t.Errorf("a request for Ana goes to %d devices", len(homes))
 	}
 }

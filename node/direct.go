@@ -45,7 +45,7 @@ func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (c
 			return chat.Room{}, err
 		}
 	}
-	return n.foundRoom(ctx, ordering.Genesis{Name: other.Name, Mode: ordering.Lamport, Pair: ordering.Pair{From: own, To: other.Key}})
+	return n.createFromGenesis(ctx, ordering.Genesis{Name: other.Name, Mode: ordering.Lamport, Pair: ordering.Pair{From: own, To: other.Key}})
 }
 
 // AnswerRequest accepts a request for a direct conversation, or refuses it and leaves the room. After a
@@ -63,7 +63,7 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	case v.Pair.Agreed:
 		return nil
 	case accept:
-		if err := r.SayAndWait(ctx, r.Person(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
+		if err := r.WriteAndWait(ctx, r.Person(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
 			return err
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change

@@ -94,7 +94,7 @@ func TestADirectRequestOutlivesRestartsAndWaitsForAYes(t *testing.T) {
 	if r.AskToAdmit(ctx, third).Refused == "" {
 		t.Fatal("Eve is admitted")
 	}
-	ana.succeeds(r.SayAndWait(ctx, replica.Act(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
+	ana.succeeds(r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, ordering.Invite{Key: third.Invite}.Encode(), nil))) // as a changed program could
 	r.AskToAdmit(ctx, third)
 	bob.until("Eve is named", func() bool { return slices.Equal(bob.state(id).Outsiders, []string{"Eve"}) })
 }

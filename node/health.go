@@ -13,8 +13,8 @@ import (
 // The clocks are compared about once a second. If the wall clock jumps by more than sleepJump relative to the
 // monotonic clock, the machine is assumed to have slept (B10).
 const (
-	sleepLook = time.Second
-	sleepJump = 2 * time.Second
+	sleepCheckInterval = time.Second
+	sleepJump          = 2 * time.Second
 )
 
 // watchClocks runs the periodic health checks. It notifies the rooms and the network after the machine has
@@ -25,11 +25,11 @@ func (n *Node) watchClocks(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-time.After(n.host.Net.UntilBeat(sleepLook)):
+		case <-time.After(n.host.Net.UntilBeat(sleepCheckInterval)):
 		}
 		now := time.Now()
 		if n.host.Steady(now) {
-			n.rooms.TellHealth()
+			n.rooms.BroadcastHealth()
 		}
 		if wall := now.Round(0).Sub(last.Round(0)); (wall - now.Sub(last)).Abs() > sleepJump {
 			n.host.Log.Info("the machine slept or its clock was set", "wall", wall, "monotonic", now.Sub(last))
@@ -37,13 +37,13 @@ func (n *Node) watchClocks(ctx context.Context) error {
 				r.Woke()
 			}
 		}
-		if now.Round(0).Sub(last.Round(0)) > sleepLook+sleepJump { // also true if only this process was suspended
+		if now.Round(0).Sub(last.Round(0)) > sleepCheckInterval+sleepJump { // also true if only this process was suspended
 			n.host.Net.Woke()
-			n.reporter.Stalls.Forget()
-			n.reporter.Outages.Forget()
+			n.reporter.Stalls.Reset()
+			n.reporter.Outages.Reset()
 		}
-		n.reporter.Outages.Look(now, n.host, n.rooms.All())
-		if n.reporter.Stalls.Look(now, n.rooms.All()) {
+		n.reporter.Outages.Check(now, n.host, n.rooms.All())
+		if n.reporter.Stalls.Check(now, n.rooms.All()) {
 			n.host.Notify(chat.Changes{Node: true})
 		}
 		last = now

@@ -26,7 +26,7 @@ func TestARoomIsDueOnlyWhenThereIsSomethingToDo(t *testing.T) {
 	b.stop()
 	a.until("nobody is connected", func() bool { return len(a.inner().View().Connected) == 0 })
 	inRoom(a, func(r *replica.Room) bool {
-		r.Probe().Lines.Wanted[ordering.KeyID{1}] = &replica.Wanted{At: longAgo, Pause: replica.KeysEvery}
+		r.Probe().Lines.Wanted[ordering.KeyID{1}] = &replica.KeyRetry{At: longAgo, Pause: replica.KeysEvery}
 		return true
 	})
 	if overdue() {

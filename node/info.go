@@ -105,7 +105,7 @@ func (n *Node) SetRoomSettings(ctx context.Context, ref string, s chat.RoomSetti
 		return err
 	}
 	if r.IsArchive() {
-		return n.archives.SetPlace(ctx, r.ID, s)
+		return n.archives.SetSettings(ctx, r.ID, s)
 	}
 	switch s.Notify {
 	case chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone:

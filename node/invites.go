@@ -77,13 +77,13 @@ func (n *Node) RevokeInvite(ctx context.Context, ref, id string) error {
 			WithHint("It was made by %s.", v.Titles[standing[at].By])
 	}
 	key := standing[at].Key
-	s := replica.Act(ordering.KindRevoke, ordering.Revoke{Key: key}.Encode(), nil)
+	s := replica.PlainEntry(ordering.KindRevoke, ordering.Revoke{Key: key}.Encode(), nil)
 	if standing[at].By != n.host.Device {
-		if s, err = r.Decides(ctx, ordering.Decision{Deed: ordering.EndInvite, Invite: key}, s.Kind, s.Body); err != nil {
+		if s, err = r.AdminEntry(ctx, ordering.Decision{Deed: ordering.EndInvite, Invite: key}, s.Kind, s.Body); err != nil {
 			return err
 		}
 	}
-	if err := r.SayAndWait(ctx, s); err != nil {
+	if err := r.WriteAndWait(ctx, s); err != nil {
 		return err
 	}
 	return n.host.Store.Put(ctx, invites.Of(r).SecretAt(key), nil)

@@ -166,7 +166,7 @@ func TestAnInviteNamesFewAddressesAndOneOfEachReach(t *testing.T) {
 		for i := range addrs {
 			addrs[i] += "/p2p/" + p2p.PeerIDOf(ordering.DeviceKey{2})
 		}
-		return host.WorthTelling(addrs)
+		return host.InviteAddrs(addrs)
 	}
 	got := tell("/ip4/172.17.0.1/tcp/1", "/ip4/172.18.0.1/tcp/1", "/ip4/172.17.0.1/udp/1/quic-v1", "/ip4/192.168.0.2/tcp/1", "/ip4/192.168.0.2/udp/1/quic-v1",
 		"/ip4/8.8.8.8/tcp/1", "/ip4/8.8.8.8/udp/1/quic-v1", relayed, "/ip4/127.0.0.1/tcp/1")

@@ -19,10 +19,10 @@ import (
 
 // Intervals and timeout of peer discovery through the DHT.
 const (
-	seekOften   = 30 * time.Second // while some room has no connected member
-	seekRarely  = 5 * time.Minute
-	offerAgain  = 30 * time.Minute // between announcements of a room with connected members
-	seekTimeout = 20 * time.Second
+	seekOften          = 30 * time.Second // while some room has no connected member
+	seekRarely         = 5 * time.Minute
+	reannounceInterval = 30 * time.Minute // between announcements of a room with connected members
+	seekTimeout        = 20 * time.Second
 )
 
 // CreateRoom makes a room with this device as its only member.
@@ -40,11 +40,11 @@ func (n *Node) CreateRoom(ctx context.Context, name string, order chat.Order) (c
 	if err != nil {
 		return chat.Room{}, err
 	}
-	return n.foundRoom(ctx, ordering.Genesis{Name: name, Mode: mode}) // no initial invite, as it would never expire
+	return n.createFromGenesis(ctx, ordering.Genesis{Name: name, Mode: mode}) // no initial invite, as it would never expire
 }
 
-// foundRoom creates a room with the genesis g. The caller must hold n.rooms.Entering.
-func (n *Node) foundRoom(ctx context.Context, g ordering.Genesis) (chat.Room, error) {
+// createFromGenesis creates a room with the genesis g. The caller must hold n.rooms.Entering.
+func (n *Node) createFromGenesis(ctx context.Context, g ordering.Genesis) (chat.Room, error) {
 	g.NodeName = n.host.NodeID
 	rand.Read(g.Salt[:])
 	n.host.Renewing.Lock()
@@ -108,7 +108,7 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 		return chat.Room{}, err
 	}
 	if r := n.rooms.Room(l.Room); r != nil { // left, removed or failed before, or asking with another invite
-		if err := r.AskBy(ctx, l); err != nil {
+		if err := r.JoinWith(ctx, l); err != nil {
 			return chat.Room{}, err
 		}
 		return n.history.RoomOf(ctx, r)
@@ -117,9 +117,9 @@ func (n *Node) JoinRoom(ctx context.Context, link string) (chat.Room, error) {
 	return n.open(ctx, &storage.Write{Room: l.Room, Meta: &meta})
 }
 
-// seek periodically announces the rooms in the DHT. While a room has no connected member, it also looks up
+// discoverPeers periodically announces the rooms in the DHT. While a room has no connected member, it also looks up
 // members there, and runs more often.
-func (n *Node) seek(ctx context.Context) error {
+func (n *Node) discoverPeers(ctx context.Context) error {
 	if n.cfg.NoDHT {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (n *Node) seek(ctx context.Context) error {
 			if v.Meta.State != string(chat.Joined) || v.Private() || len(v.Members) < 2 && len(n.host.Net.Peers()) == 0 {
 				continue
 			}
-			if len(v.Connected) > 0 && time.Since(offered[r.ID]) < offerAgain {
+			if len(v.Connected) > 0 && time.Since(offered[r.ID]) < reannounceInterval {
 				continue
 			}
 			lookup, cancel := context.WithTimeout(ctx, seekTimeout)

@@ -368,7 +368,7 @@ func TestAJoinThatStallsAsksAgainHoweverBusyItsRoomIs(t *testing.T) {
 	r := b.rooms.Room(link.Room)
 	err := r.Probe().Do(t.Context(), func() error {
 		r.Probe().Joining.StallAt = time.Now()
-		r.Probe().Joining.Pursue(time.Now())
+		r.Probe().Joining.CheckProgress(time.Now())
 		a.until("the newcomer has asked", func() bool { return a.state(lobby).Members == 2 })
 		return nil
 	})

@@ -101,7 +101,7 @@ func (r *rig) fill(n int) {
 	for at := 0; at < n; at += fillAtOnce {
 		count := min(fillAtOnce, n-at)
 		answers := make(chan error, count)
-		said := make([]*replica.Saying, count)
+		said := make([]*replica.PendingEntry, count)
 		for i := range said {
 			if at+i == n-unreadLast {
 				key = other
@@ -111,8 +111,8 @@ func (r *rig) fill(n int) {
 		}
 		if err := r.inner().Probe().Post(r.t.Context(), func() {
 			for _, s := range said {
-				r.inner().Probe().Outbox.Say(s)
-				r.inner().Probe().Outbox.Speak() // each in a run of its own, as people write
+				r.inner().Probe().Outbox.Enqueue(s)
+				r.inner().Probe().Outbox.WriteQueued() // each in a run of its own, as people write
 			}
 		}); err != nil {
 			r.t.Fatal(err)
@@ -167,7 +167,7 @@ func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
 	})
 }
 
-func (r *rig) message(key ed25519.PrivateKey, id, text string) *replica.Saying {
+func (r *rig) message(key ed25519.PrivateKey, id, text string) *replica.PendingEntry {
 	return r.inner().Person(key, ordering.LineMessage, id, ordering.Payload{Name: person, Text: text})
 }
 

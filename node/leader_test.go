@@ -510,7 +510,7 @@ func TestALeaderThatStopsHandsOver(t *testing.T) {
 func (r *rig) remove(who *rig) {
 	r.t.Helper()
 	remove := ordering.Remove{Device: who.device()}
-	if err := r.inner().SayAndWait(r.t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := r.inner().WriteAndWait(r.t.Context(), replica.PlainEntry(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		r.t.Fatal(err)
 	}
 }

@@ -33,7 +33,7 @@ func TestALinkedDeviceGetsANewGroupAndANewNameFromTheMailbox(t *testing.T) {
 				t.Fatal("the mailbox can read a letter")
 			}
 			var letter struct{ Invites []string }
-			ana.succeeds(json.Unmarshal(must(roomkey.OpenLetter(sealed, laptop.device(), ana.host.Key))(t), &letter))
+			ana.succeeds(json.Unmarshal(must(roomkey.DecryptLetter(sealed, laptop.device(), ana.host.Key))(t), &letter))
 			for _, link := range letter.Invites {
 				if l := must(invite.Parse(link, time.Time{}))(t); l.Room == id && slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == box.device() }) {
 					return true

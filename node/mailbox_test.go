@@ -230,7 +230,7 @@ func TestAMailboxKeepsAnAttestationThatItHandlesAfterTheSignerHasGone(t *testing
 	v := ana.inner().View()
 	last := &ordering.Attestation{From: v.Origin, FinalIndex: v.Order.FinalIndex + 1}
 	last.Sign(ana.host.Key, v.Meta.ID)
-	box.kept().Hear(ana.device(), last)
+	box.kept().HandleMessage(ana.device(), last)
 	box.until("it has saved the attestation", func() bool {
 		saved := must(box.host.Store.Get(t.Context(), host.SettingAttestations+v.Meta.ID.String()))(t)
 		return bytes.Contains(saved, ordering.EncodeSignal(last))

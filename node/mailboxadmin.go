@@ -31,12 +31,12 @@ func (n *Node) mayEnter() error {
 	return nil
 }
 
-// owner returns an error unless this node is a mailbox and the caller is its owner.
-func (n *Node) owner(ctx context.Context) error {
+// requireMailboxOwner returns an error unless this node is a mailbox and the caller is its owner.
+func (n *Node) requireMailboxOwner(ctx context.Context) error {
 	switch {
 	case !n.host.Mailbox:
 		return chat.Errorf(chat.CodeInvalid, "This node is no mailbox.").WithHint("Start one with --mailbox and its own --data.")
-	case !host.MayKnow(ctx):
+	case !host.IsOwner(ctx):
 		return chat.Errorf(chat.CodeForbidden, "Only the owner of this mailbox can do that.")
 	}
 	return nil
@@ -56,7 +56,7 @@ func (n *Node) MailboxLink(ctx context.Context) (string, error) {
 
 // NewMailboxLink implements chat.MailboxAdmin.
 func (n *Node) NewMailboxLink(ctx context.Context, label string) (chat.MailboxLink, error) {
-	if err := n.owner(ctx); err != nil {
+	if err := n.requireMailboxOwner(ctx); err != nil {
 		return chat.MailboxLink{}, err
 	}
 	return n.mailbox.NewLink(ctx, label)
@@ -64,7 +64,7 @@ func (n *Node) NewMailboxLink(ctx context.Context, label string) (chat.MailboxLi
 
 // MailboxLinks implements chat.MailboxAdmin.
 func (n *Node) MailboxLinks(ctx context.Context) ([]chat.MailboxLink, error) {
-	if err := n.owner(ctx); err != nil {
+	if err := n.requireMailboxOwner(ctx); err != nil {
 		return nil, err
 	}
 	return n.mailbox.Links(ctx)
@@ -72,7 +72,7 @@ func (n *Node) MailboxLinks(ctx context.Context) ([]chat.MailboxLink, error) {
 
 // RevokeMailboxLink implements chat.MailboxAdmin.
 func (n *Node) RevokeMailboxLink(ctx context.Context, id string) error {
-	if err := n.owner(ctx); err != nil {
+	if err := n.requireMailboxOwner(ctx); err != nil {
 		return err
 	}
 	return n.mailbox.Revoke(ctx, id)
@@ -80,7 +80,7 @@ func (n *Node) RevokeMailboxLink(ctx context.Context, id string) error {
 
 // SetMailboxLimits implements chat.MailboxAdmin.
 func (n *Node) SetMailboxLimits(ctx context.Context, room string, l chat.MailboxLimits) error {
-	if err := n.owner(ctx); err != nil {
+	if err := n.requireMailboxOwner(ctx); err != nil {
 		return err
 	}
 	return n.mailbox.SetLimits(ctx, room, l)
@@ -88,7 +88,7 @@ func (n *Node) SetMailboxLimits(ctx context.Context, room string, l chat.Mailbox
 
 // DropKeptRoom implements chat.MailboxAdmin.
 func (n *Node) DropKeptRoom(ctx context.Context, room string) error {
-	if err := n.owner(ctx); err != nil {
+	if err := n.requireMailboxOwner(ctx); err != nil {
 		return err
 	}
 	return n.mailbox.DropRoom(ctx, room)

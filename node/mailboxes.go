@@ -22,7 +22,7 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 	if err != nil {
 		return added, err
 	}
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return added, errMailboxGuest
 	}
 	if o.Room == "" {
@@ -47,7 +47,7 @@ func (n *Node) AddMailbox(ctx context.Context, o chat.MailboxOptions) (added cha
 
 // Mailboxes implements chat.Mailboxes.
 func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, error) {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return nil, errMailboxGuest
 	}
 	if room == "" {
@@ -62,7 +62,7 @@ func (n *Node) Mailboxes(ctx context.Context, room string) ([]chat.Mailbox, erro
 
 // RemoveMailbox implements chat.Mailboxes.
 func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return errMailboxGuest
 	}
 	if room == "" {
@@ -81,7 +81,7 @@ func (n *Node) RemoveMailbox(ctx context.Context, room, mailbox string) error {
 
 // Settle implements chat.Mailboxes.
 func (n *Node) Settle(ctx context.Context, o chat.SettleOptions) error {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return errMailboxGuest
 	}
 	if o.Room == "" {

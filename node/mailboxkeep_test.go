@@ -274,7 +274,7 @@ func TestAMailboxDropsARoomThatDoesNotNameItWithinADay(t *testing.T) {
 	ana.untilRead(ana.untilShown(ana.say("named").ID).Text, isMailed)
 	ana.create("other")
 	other := ana.rooms.All()[1]
-	keep := mailbox.RoomToKeep{Secret: must(invite.ParseMailbox(link))(t).Secret, Genesis: must(other.Founding(t.Context()))(t).Bytes()}
+	keep := mailbox.RoomToKeep{Secret: must(invite.ParseMailbox(link))(t).Secret, Genesis: must(other.GenesisRun(t.Context()))(t).Bytes()}
 	must(mailbox.KeepRoom.Ask(t.Context(), ana.host.Net, box.device(), other.ID, keep))(t)
 	box = box.restartedLater(host.SettingMailboxRoom, "Since", 1)
 	box.until("it keeps only the lobby", func() bool { k := box.keeps(); return len(k) == 1 && k[0].Name == lobby })

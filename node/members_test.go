@@ -113,7 +113,7 @@ func TestWhoIsRemovedGetsNothingMore(t *testing.T) {
 	sameLists(1, nodes...)
 	old := a.keyInUse()
 	remove := ordering.Remove{Device: c.device()}
-	if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := a.inner().WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range []*rig{a, b} {
@@ -136,7 +136,7 @@ func TestANewKeyIsOwedAcrossARestart(t *testing.T) {
 	b.stop()
 	// The room's goroutine stops before the new key's time has come.
 	remove := ordering.Remove{Device: b.device()}
-	if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindRemove, remove.Encode(), nil)); err != nil {
+	if err := a.inner().WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindRemove, remove.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	a.stop()
@@ -153,7 +153,7 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 	// A key that only its author is given, and cannot pass on for now.
 	hide := func() ordering.KeyID {
 		g := must(roomkey.Grant(roomkey.New(), []ordering.DeviceKey{a.device()}))(t)
-		if err := a.inner().SayAndWait(t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
+		if err := a.inner().WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindKey, g.Encode(), nil)); err != nil {
 			t.Fatal(err)
 		}
 		a.until("it has the key", func() bool { return a.holdsKey(g.ID) })
@@ -185,7 +185,7 @@ func TestAnEntryWithoutItsKeyIsUnreadableUntilTheKeyComes(t *testing.T) {
 			stamp, plain := roomkey.Stamped(must(a.people.ClientKey(t.Context(), "Ana"))(t), r.ID, a.device(), text, ordering.Payload{Name: "Ana", Text: text})
 			e := r.Probe().Core().Graph().Next(r.Host.Opened)
 			e.Kind, e.Client = ordering.LineMessage, stamp
-			e.Body = roomkey.Seal(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
+			e.Body = roomkey.Encrypt(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 			v := ordering.SignRun(r.Host.Key, ordering.Seal(e))
 			r.Probe().Core().Receive(time.Now(), r.Host.Device, v)
 			return e.ID()
@@ -223,7 +223,7 @@ func TestAfterARestartMissingKeysAreAskedForAgain(t *testing.T) {
 	a, b := nodes[0], nodes[1]
 	a.stop() // so that nobody can answer
 	g := must(roomkey.Grant(roomkey.New(), []ordering.DeviceKey{a.device()}))(t)
-	if err := b.inner().SayAndWait(t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
+	if err := b.inner().WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindKey, g.Encode(), nil)); err != nil {
 		t.Fatal(err)
 	}
 	b.stop()
@@ -259,7 +259,7 @@ func meetStranger(t *testing.T, a *rig) (s *stranger, key ed25519.PrivateKey, de
 		}
 	})
 	s.net.Remember(a.device(), a.Addrs())
-	s.net.Members(map[ordering.DeviceKey]p2p.Tie{a.device(): p2p.Quick})
+	s.net.Members(map[ordering.DeviceKey]p2p.LinkPriority{a.device(): p2p.Quick})
 	if _, ok := within(s.up); !ok {
 		t.Fatal("not connected")
 	}
@@ -479,9 +479,9 @@ func TestARemovedVoterHearsNothingOfPeople(t *testing.T) {
 	s, _, device, _ := meetStranger(t, a)
 	inRoom(a, func(r *replica.Room) bool {
 		r.Probe().Peers[device] = 1 // as with a seat
-		r.Probe().Presence.Again(time.Now())
-		r.Probe().Presence.Tell(time.Now().Add(receipts.ReceiptsEvery))
-		r.Probe().Presence.TellTyping(time.Now(), ordering.Typing{Name: "Ana"})
+		r.Probe().Presence.ResendAll(time.Now())
+		r.Probe().Presence.SendDue(time.Now().Add(receipts.ReceiptsEvery))
+		r.Probe().Presence.SendTyping(time.Now(), ordering.Typing{Name: "Ana"})
 		r.Host.Net.Send(device, r.ID, &ordering.Ephemeral{Typing: &ordering.Typing{Name: "the end"}})
 		return true
 	})

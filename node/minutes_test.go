@@ -200,7 +200,7 @@ func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	id := ana.says(chat.Draft{Text: opening.Card.Text()})
 	row := must(ana.Node.history.Row(t.Context(), r, id))(t)
 	saying := r.Person(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
-	must(0, r.Send(t.Context(), time.Now(), []replica.Message{{Saying: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
+	must(0, r.Send(t.Context(), time.Now(), []replica.Message{{PendingEntry: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
 	caughtUp(ana, bob)
 	for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {
 		if err == nil || !strings.Contains(err.Error(), "do not agree") {

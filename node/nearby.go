@@ -18,8 +18,8 @@ import (
 
 // Timing of room discovery on the local network.
 const (
-	nearbyLasts  = 3 * time.Second // lifetime of the cached result
-	nearbyAnswer = 5 * time.Second // timeout for all neighbours' replies
+	nearbyCacheTTL = 3 * time.Second // lifetime of the cached result
+	nearbyTimeout  = 5 * time.Second // timeout for all neighbours' replies
 )
 
 // nearby caches the rooms last discovered on the local network.
@@ -37,10 +37,10 @@ func (n *Node) Nearby(ctx context.Context) ([]chat.Nearby, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
-	if time.Since(n.nearby.at) < nearbyLasts {
+	if time.Since(n.nearby.at) < nearbyCacheTTL {
 		return slices.Clone(n.nearby.list), nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, nearbyAnswer)
+	ctx, cancel := context.WithTimeout(ctx, nearbyTimeout)
 	defer cancel()
 	var list []chat.Nearby
 	for d, reply := range n.host.Net.Nearby(ctx) {
@@ -81,9 +81,9 @@ func (n handler) ServeNearby(_ context.Context, d ordering.DeviceKey) (reply wir
 	return reply
 }
 
-// honour converts a join request based on one of this node's nearby offers into a request signed with a
+// redeemOffer converts a join request based on one of this node's nearby offers into a request signed with a
 // regular invite, which other members can verify. Other requests are returned unchanged.
-func (n *Node) honour(ctx context.Context, r *replica.Room, req wire.JoinRequest) (wire.JoinRequest, error) {
+func (n *Node) redeemOffer(ctx context.Context, r *replica.Room, req wire.JoinRequest) (wire.JoinRequest, error) {
 	if !n.offers.Holds(req.Origin.Device, r.ID, req.Invite) {
 		return req, nil
 	}

@@ -41,7 +41,7 @@ func TestARoomIsOfferedToWhoIsNear(t *testing.T) {
 	}
 	got := offer()
 	l := must(invite.Parse(got.Invite, time.Now()))(t)
-	if got.Room != "open" || got.By != "" || got.Node == "" || len(l.Peers) != 1 || l.Expires.IsZero() || time.Until(l.Expires) > access.OfferLasts {
+	if got.Room != "open" || got.By != "" || got.Node == "" || len(l.Peers) != 1 || l.Expires.IsZero() || time.Until(l.Expires) > access.OfferLifetime {
 		t.Errorf("offered %+v, %+v", got, l)
 	}
 	b.nearby.at = time.Time{}

@@ -97,8 +97,8 @@ type Node struct {
 	cache    *filecache.Cache
 	history  *history.History
 	sender   *compose.Sender
-	cards    *cards.Keeper
-	usher    *cards.Usher
+	cards    *cards.Manager
+	usher    *cards.SpeakerPruner
 	eraser   *erasure.Eraser
 	reporter *status.Reporter
 	archives *portable.Archives
@@ -111,8 +111,8 @@ type Node struct {
 	mailbox  *mailbox.Mailbox
 	mailing  *mailing.Client
 	personal *mailing.Personal
-	desk     *mailbox.Desk
-	courier  *mailing.Courier
+	desk     *mailbox.RequestQueue
+	courier  *mailing.Uploader
 
 	nearby    nearby
 	relays    []string // full multiaddrs
@@ -124,11 +124,11 @@ type Node struct {
 	disk     errgroup.Group // runs the storage committer, which Open starts
 	stopDisk func()
 
-	// telling is held while the rooms' members are collected and passed to the network, so that an older
+	// peerConfigMu is held while the rooms' members are collected and passed to the network, so that an older
 	// update cannot overwrite a newer one. Lock it before the connections' mutex.
-	telling    sync.Mutex
-	tieChanges atomic.Uint64 // number of calls of membersChanged
-	tiesTold   uint64        // how many of those calls have been applied; guarded by [Node.telling]
+	peerConfigMu      sync.Mutex
+	peerConfigVersion atomic.Uint64 // number of calls of membersChanged
+	peerConfigApplied uint64        // how many of those calls have been applied; guarded by [Node.telling]
 }
 
 // Open locks and loads the data directory. Errors that the user can fix are of type *chat.Error.
@@ -199,25 +199,25 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	if n.cfg.diskFits != nil {
 		n.mailbox.DiskFits = n.cfg.diskFits
 	}
-	n.courier = mailing.NewCourier(h, rooms, n.cache, n.eraser)
-	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.FileCame
+	n.courier = mailing.NewUploader(h, rooms, n.cache, n.eraser)
+	n.mailbox.OnNews, n.cache.OnWhole = n.courier.News, n.courier.OnFileComplete
 	if h.Mailbox {
-		n.cache.OnWhole = n.mailbox.FileCame
+		n.cache.OnWhole = n.mailbox.OnFileComplete
 	}
 	n.mailing = mailing.New(h, p, rooms)
-	n.desk = mailbox.NewDesk(h, rooms)
+	n.desk = mailbox.NewRequestQueue(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
-	n.history.Count, n.usher = n.cards.Count, cards.NewUsher(n.cards)
+	n.history.Count, n.usher = n.cards.Count, cards.NewSpeakerPruner(n.cards)
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
-		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.LookAtTexts,
+		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.Wake,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
-			n.cache.Came(r, w)
-			n.cards.Came(r, w)
-			n.usher.Came(r, w)
-			n.mailbox.Came(r, w)
-			n.courier.Came(r, w)
+			n.cache.OnCommit(r, w)
+			n.cards.OnCommit(r, w)
+			n.usher.OnCommit(r, w)
+			n.mailbox.OnCommit(r, w)
+			n.courier.OnCommit(r, w)
 		},
 		Order: core.Config{Priority: int32(n.cfg.Priority), Waits: core.Waits{Stable: n.cfg.Stability, Hold: n.cfg.Hold}, Keep: n.cfg.Keep},
 	}
@@ -264,7 +264,7 @@ func (n *Node) load(ctx context.Context) error {
 		n.rooms.Register(r)
 	}
 	if n.host.Moved {
-		if err := n.rooms.LeaveOriginal(ctx); err != nil {
+		if err := n.rooms.RenewCopiedInstance(ctx); err != nil {
 			return err
 		}
 	}
@@ -310,12 +310,12 @@ func (n *Node) Run(ctx context.Context) error {
 	var network errgroup.Group
 	network.Go(func() error { return n.host.Net.Run(netCtx) })
 	rooms.Go(func() error { return n.superviseRooms(roomsCtx, rooms) })
-	rooms.Go(func() error { return n.seek(roomsCtx) })
+	rooms.Go(func() error { return n.discoverPeers(roomsCtx) })
 	rooms.Go(func() error { return n.directs.Run(roomsCtx) })
 	rooms.Go(func() error { return n.desk.Run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
-	rooms.Go(func() error { return n.cache.KeepLimits(roomsCtx) })
+	rooms.Go(func() error { return n.cache.EnforceLimits(roomsCtx) })
 	rooms.Go(func() error { return n.mailbox.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.courier.Run(roomsCtx) })
 	rooms.Go(func() error { return n.phones.Run(roomsCtx) })
@@ -324,7 +324,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return roomsettings.RunUnarchive(roomsCtx, n.host, n.rooms, n.history) })
 	rooms.Go(func() error { return roomsettings.RunUnmute(roomsCtx, n.host, n.rooms) })
 
-	err := n.greet(roomsCtx)
+	err := n.startUp(roomsCtx)
 	if err == nil {
 		close(n.ready)
 		n.host.Go(n.devices.Run)
@@ -334,7 +334,7 @@ func (n *Node) Run(ctx context.Context) error {
 		err = nil // startup was interrupted, which is not an error
 	}
 	n.host.Draining.Store(true)
-	n.rooms.TellHealth()
+	n.rooms.BroadcastHealth()
 	stop()
 	// Stop the rooms first, so that their last messages are sent, then the network, and last the storage,
 	// which both use.
@@ -359,9 +359,9 @@ func (n *Node) superviseRooms(ctx context.Context, g *errgroup.Group) error {
 	}
 }
 
-// greet performs the startup tasks: it restores known peer addresses, starts the rooms, joins with the
+// startUp performs the startup tasks: it restores known peer addresses, starts the rooms, joins with the
 // configured invites and sets up the lobby.
-func (n *Node) greet(ctx context.Context) error {
+func (n *Node) startUp(ctx context.Context) error {
 	peers, err := n.host.Store.Peers(ctx)
 	if err != nil {
 		return err
@@ -392,14 +392,14 @@ func (n *Node) greet(ctx context.Context) error {
 		}
 	}
 	if n.cfg.Bootstrap {
-		return n.keepLobby(ctx)
+		return n.ensureLobby(ctx)
 	}
 	return nil
 }
 
-// keepLobby finds a bootstrap node's lobby room. It creates one only if the node is in no group, so a node
+// ensureLobby finds a bootstrap node's lobby room. It creates one only if the node is in no group, so a node
 // that joins another node's lobby does not create a second.
-func (n *Node) keepLobby(ctx context.Context) error {
+func (n *Node) ensureLobby(ctx context.Context) error {
 	alone := true
 	for _, r := range n.rooms.All() {
 		v := r.View()

@@ -61,13 +61,13 @@ func TestWhoIsAloneOrWritesLittleNeverWaits(t *testing.T) {
 	nodes[2].stop()
 	a.until("nothing becomes final", func() bool { return len(a.inner().View().Connected) == 0 })
 	for range replica.PaceFree {
-		if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > replica.PaceMost/2 {
+		if began := time.Now(); a.say("alone").ID == "" || time.Since(began) > replica.MaxPaceDelay/2 {
 			t.Error("who writes little waited")
 		}
 	}
 	began := time.Now()
 	a.sayMany("alone", 20*replica.PaceBatch)
-	if time.Since(began) > 10*replica.PaceMost {
+	if time.Since(began) > 10*replica.MaxPaceDelay {
 		t.Errorf("who is alone waited for %v", time.Since(began))
 	}
 }

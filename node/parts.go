@@ -30,7 +30,7 @@ func (n *Node) SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Clear
 // Space reports disk usage, including that of rooms that this node has left.
 func (n *Node) Space(ctx context.Context) (chat.Space, error) {
 	var kept []chat.KeptRoom
-	if n.owner(ctx) == nil {
+	if n.requireMailboxOwner(ctx) == nil {
 		kept = n.mailbox.Status().Rooms
 	}
 	return n.cache.Space(ctx, kept)
@@ -89,7 +89,7 @@ func (n *Node) Portrait(ctx context.Context, person string) ([]byte, error) {
 // Status returns the state of the node, its peers and its rooms, with any warnings.
 func (n *Node) Status(ctx context.Context) (chat.Status, error) {
 	s, err := n.reporter.Status(ctx)
-	if err == nil && n.owner(ctx) == nil {
+	if err == nil && n.requireMailboxOwner(ctx) == nil {
 		s.Mailbox = n.mailbox.Status()
 		s.Warnings = append(s.Warnings, n.mailbox.Warnings()...)
 		err = n.desk.Count(ctx, s.Mailbox.Rooms)

@@ -19,9 +19,9 @@ import (
 	"tertulia/p2p/wire"
 )
 
-// maxSought limits the members that a mailbox dials, newest rooms first. The other members must dial the
+// maxMailboxDials limits the members that a mailbox dials, newest rooms first. The other members must dial the
 // mailbox.
-const maxSought = 32
+const maxMailboxDials = 32
 
 // membersChanged recomputes which peers the network should stay connected to, and sends each peer the list of
 // rooms shared with it.
@@ -29,21 +29,21 @@ func (n *Node) membersChanged() {
 	if n.host.Net == nil {
 		return // still loading
 	}
-	change := n.tieChanges.Add(1)
-	n.telling.Lock()
-	defer n.telling.Unlock()
-	if n.tiesTold >= change {
+	change := n.peerConfigVersion.Add(1)
+	n.peerConfigMu.Lock()
+	defer n.peerConfigMu.Unlock()
+	if n.peerConfigApplied >= change {
 		// A concurrent call already covered this change. That is common, because a connecting peer changes
 		// all its rooms at once.
 		return
 	}
-	n.tiesTold = n.tieChanges.Load()
+	n.peerConfigApplied = n.peerConfigVersion.Load()
 	addrs := map[ordering.DeviceKey][]string{} // mailbox addresses last passed to Remember
 	// sharers has the connected peers and all mailboxes, whose addresses are relayed even while they are
 	// offline.
 	sharers := map[ordering.DeviceKey]bool{}
 	topics := map[ordering.RoomID][]ordering.DeviceKey{}
-	ties, sought := map[ordering.DeviceKey]p2p.Tie{}, 0
+	ties, sought := map[ordering.DeviceKey]p2p.LinkPriority{}, 0
 	for _, r := range slices.Backward(n.rooms.All()) {
 		v := r.View()
 		if v.Meta.State != string(chat.Joined) && v.Meta.State != string(chat.Joining) {
@@ -56,7 +56,7 @@ func (n *Node) membersChanged() {
 		for _, b := range v.Mailboxes {
 			sharers[b.Device] = true
 			if !b.Former {
-				ties[b.Device] = max(ties[b.Device], tieWith(v, b.Device))
+				ties[b.Device] = max(ties[b.Device], mailboxLinkPriority(v, b.Device))
 			}
 			if !b.Former && !slices.Equal(addrs[b.Device], b.Addrs) {
 				addrs[b.Device] = b.Addrs
@@ -71,12 +71,12 @@ func (n *Node) membersChanged() {
 		}
 		near, quick := v.Near, v.Quick
 		if v.Kept {
-			near, quick = v.Unmet(maxSought-sought), v.OtherVoters()
+			near, quick = v.Unmet(maxMailboxDials-sought), v.OtherVoters()
 			sought += len(near)
 		}
 		for tie, devices := range [...][]ordering.DeviceKey{p2p.Distant: present, p2p.Calm: near, p2p.Quick: quick} {
 			for _, d := range devices {
-				ties[d] = max(ties[d], p2p.Tie(tie))
+				ties[d] = max(ties[d], p2p.LinkPriority(tie))
 			}
 		}
 	}
@@ -101,9 +101,9 @@ func (n *Node) membersChanged() {
 	n.rooms.ReconcileAll()
 }
 
-// tieWith returns the priority of the link to a mailbox. Fast failure detection is needed only if both ends
+// mailboxLinkPriority returns the priority of the link to a mailbox. Fast failure detection is needed only if both ends
 // are voters.
-func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
+func mailboxLinkPriority(v *roomview.View, mailbox ordering.DeviceKey) p2p.LinkPriority {
 	if slices.Contains(v.OtherVoters(), mailbox) {
 		return p2p.Quick
 	}
@@ -112,8 +112,8 @@ func tieWith(v *roomview.View, mailbox ordering.DeviceKey) p2p.Tie {
 
 // share sends a peer the list of rooms that this node shares with it.
 func (n *Node) share(d ordering.DeviceKey) {
-	n.telling.Lock()
-	defer n.telling.Unlock()
+	n.peerConfigMu.Lock()
+	defer n.peerConfigMu.Unlock()
 	n.shareLocked(d)
 }
 
@@ -135,14 +135,14 @@ type handler struct{ *Node }
 func (n handler) PeerUp(d ordering.DeviceKey, hello wire.Hello) {
 	n.host.Connections.Add(d, naming.Shown(hello.Name, ""))
 	n.share(d)
-	n.tellPeer(d, n.rooms.NameOf(d), chat.PeerConnected)
+	n.emitPeerEvent(d, n.rooms.NameOf(d), chat.PeerConnected)
 	n.host.Notify(chat.Changes{Node: true})
 	n.cache.PeerUp(d)
-	n.cache.LookAtLimits()
+	n.cache.ScheduleLimitCheck()
 }
 
-// tellPeer emits an event for a change in a peer's state.
-func (n *Node) tellPeer(d ordering.DeviceKey, name string, state chat.PeerState) {
+// emitPeerEvent emits an event for a change in a peer's state.
+func (n *Node) emitPeerEvent(d ordering.DeviceKey, name string, state chat.PeerState) {
 	e := chat.Event{Type: chat.EventPeer, NodeID: name, State: string(state)}
 	if slices.ContainsFunc(n.rooms.All(), func(r *replica.Room) bool { return r.View().Member[d] }) {
 		e.Title = n.rooms.TitleOf(d)
@@ -173,7 +173,7 @@ func (n handler) PeerDown(d ordering.DeviceKey, reason p2p.DownReason) {
 	n.host.Connections.Remove(d)
 	n.rooms.ReconcileAll()
 	n.directs.Wake()
-	n.tellPeer(d, name, chat.PeerLeft)
+	n.emitPeerEvent(d, name, chat.PeerLeft)
 	n.host.Log.Debug("peer down", "peer", name, "reason", reason)
 	n.host.Notify(chat.Changes{Node: true})
 }
@@ -187,17 +187,17 @@ func (n handler) PeerSuspected(d ordering.DeviceKey, suspected bool) {
 			n.host.Notify(chat.Changes{Node: true})
 		})
 	}
-	n.observe(d, func(v *core.Vital) { v.Suspected = suspected })
+	n.observe(d, func(v *core.PeerHealth) { v.Suspected = suspected })
 	// End the grace period only after clearing Suspected, so that the peer never appears offline in between.
 	if !suspected {
 		n.host.Connections.Change(d, (*host.Peer).EndGrace)
 	}
-	n.tellPeer(d, n.rooms.NameOf(d), state)
+	n.emitPeerEvent(d, n.rooms.NameOf(d), state)
 	n.host.Notify(chat.Changes{Node: true})
 }
 
 func (n handler) PeerHears(d ordering.DeviceKey, hears []ordering.DeviceKey) {
-	n.observe(d, func(v *core.Vital) { v.Hears = hears })
+	n.observe(d, func(v *core.PeerHealth) { v.Hears = hears })
 	n.phones.Wake()
 }
 
@@ -209,11 +209,11 @@ func (n handler) TwinFound() {
 }
 
 func (n handler) PeerHealth(d ordering.DeviceKey, health p2p.Health) {
-	n.observe(d, func(v *core.Vital) { v.DiskOK, v.Draining = health.DiskOK, health.Draining })
+	n.observe(d, func(v *core.PeerHealth) { v.DiskOK, v.Draining = health.DiskOK, health.Draining })
 }
 
 // observe applies a failure detector update to the peer's health and passes it to the rooms.
-func (n *Node) observe(d ordering.DeviceKey, change func(*core.Vital)) {
+func (n *Node) observe(d ordering.DeviceKey, change func(*core.PeerHealth)) {
 	rtt := n.host.Net.RTT(d)
 	p, ok := n.host.Connections.Change(d, func(p *host.Peer) {
 		change(&p.Vital)
@@ -248,7 +248,7 @@ func (n handler) SharedRooms(d ordering.DeviceKey, rooms []ordering.RoomID, name
 		n.phones.Wake()
 	}
 	if named {
-		n.tellPeer(d, n.rooms.NameOf(d), chat.PeerConnected)
+		n.emitPeerEvent(d, n.rooms.NameOf(d), chat.PeerConnected)
 	}
 }
 
@@ -279,9 +279,9 @@ func (n *Node) bootstraps() []string {
 
 func (n handler) Message(d ordering.DeviceKey, id ordering.RoomID, m ordering.Message) {
 	if notice, ok := m.(*ordering.Notice); ok {
-		n.phones.Hear(d, id, notice)
+		n.phones.HandleNotice(d, id, notice)
 	} else if r := n.rooms.Room(id); r != nil {
-		r.Hear(d, m)
+		r.HandleMessage(d, m)
 	} else {
 		n.host.Count(ordering.NotMember)
 	}

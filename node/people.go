@@ -15,7 +15,7 @@ import (
 
 // SetBlocked blocks or unblocks a person, who is looked up in room, or in all rooms if room is "".
 func (n *Node) SetBlocked(ctx context.Context, room, person string, blocked bool) error {
-	if keys := n.people.Blocks.Called(person); !blocked && len(keys) == 1 {
+	if keys := n.people.Blocks.Lookup(person); !blocked && len(keys) == 1 {
 		return n.block(ctx, keys[0], "")
 	}
 	c, err := n.rooms.ContactCalled(ctx, room, person)
@@ -36,7 +36,7 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 		return err
 	}
 	defer n.membersChanged()
-	return n.rooms.ShowPeopleAnew(ctx)
+	return n.rooms.RefreshPeople(ctx)
 }
 
 // Examine checks dir for damage that would make Open fail. It runs storage.Examine and also checks the device
@@ -64,7 +64,7 @@ func (n *Node) SetUsername(ctx context.Context, name string) error {
 	}
 	for _, r := range n.rooms.All() {
 		if r.Running() {
-			if err := r.PresentSelf(ctx); err != nil {
+			if err := r.AnnounceSelf(ctx); err != nil {
 				return err
 			}
 		}

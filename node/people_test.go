@@ -182,8 +182,8 @@ func TestForgedReceiptsAreRefusedAndCounted(t *testing.T) {
 	elsewhere := ordering.SignReceipt(b.host.Key, person, ordering.RoomID{1}, "Bea", 7)
 	refused := func(reason ordering.Reason) uint64 { return must(a.Status(t.Context()))(t).Refused[string(reason)] }
 
-	r.Probe().Presence.Heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{further, another, foreign, elsewhere, told}})
-	r.Probe().Presence.Heard(strange, &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
+	r.Probe().Presence.HandleEphemeral(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{further, another, foreign, elsewhere, told}})
+	r.Probe().Presence.HandleEphemeral(strange, &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
 	a.untilReads("Bea", 5)
 	if bad, strangers := refused(ordering.BadSignature), refused(ordering.NotMember); bad != 3 || strangers != 1 {
 		t.Errorf("%d bad signatures and %d of strangers are counted, want 3 and 1", bad, strangers)
@@ -200,7 +200,7 @@ func TestAReceiptWaitsUntilItsDeviceIsAMember(t *testing.T) {
 	a, b := nodes[0], nodes[1]
 	c := start(t, loopback(t, "n3"))
 	early := ordering.SignReceipt(c.host.Key, must(c.people.ClientKey(t.Context(), "Cid"))(t), a.inner().ID, "Cid", 1)
-	b.inner().Probe().Presence.Heard(a.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{early}})
+	b.inner().Probe().Presence.HandleEphemeral(a.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{early}})
 	if held := inRoom(b, func(r *replica.Room) int { return len(r.Probe().Presence.Early) }); held != 1 || b.reads("Cid") != 0 {
 		t.Fatalf("%d are held, and read up to %d", held, b.reads("Cid"))
 	}
@@ -219,7 +219,7 @@ func TestAMemberCannotSayThatOthersHaveRead(t *testing.T) {
 	nobody, _ := testDevice(77)
 	tells := func(key ed25519.PrivateKey, name string, upTo uint64) {
 		told := ordering.SignReceipt(b.host.Key, key, a.inner().ID, name, upTo)
-		a.inner().Probe().Presence.Heard(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
+		a.inner().Probe().Presence.HandleEphemeral(b.device(), &ordering.Ephemeral{Receipts: []ordering.Receipt{told}})
 	}
 	tells(nobody, "Bob", 1)      // nobody has written with this key
 	tells(eve, "Bob", m.Index)   // under another name
@@ -373,7 +373,7 @@ func TestTheCreatorGivesARoomAnotherName(t *testing.T) {
 	d.until("a newcomer has the name", func() bool { return d.state(room).Name == "foyer" })
 
 	// A member's own pen does not write it either.
-	err := b.inner().SayAndWait(t.Context(), replica.Act(ordering.LineTitle, ordering.Title{Name: "mine"}.Encode(), nil))
+	err := b.inner().WriteAndWait(t.Context(), replica.PlainEntry(ordering.LineTitle, ordering.Title{Name: "mine"}.Encode(), nil))
 	if refusal, ok := errors.AsType[*ordering.Refusal](err); !ok || refusal.Reason != ordering.NotAllowed {
 		t.Errorf("another member renames it: %v", err)
 	}
@@ -390,7 +390,7 @@ func TestStatusTellsOfLinksAndTurns(t *testing.T) {
 		})
 	})
 	turns := a.status().Turns
-	if len(turns) == 0 || turns[0].Time.IsZero() || !slices.ContainsFunc(turns, func(x chat.Turn) bool { return x.Type == chat.EventLeader && x.Leader == "n1" }) {
+	if len(turns) == 0 || turns[0].Time.IsZero() || !slices.ContainsFunc(turns, func(x chat.LeaderChange) bool { return x.Type == chat.EventLeader && x.Leader == "n1" }) {
 		t.Errorf("turns: %+v", turns)
 	}
 }

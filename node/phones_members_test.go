@@ -342,9 +342,9 @@ func TestAMemberThatLiesAboutPhonesAchievesNothing(t *testing.T) {
 
 	room := eve.inner()
 	own, _ := eve.people.Profile()
-	entry := replica.Act(ordering.LineDecision, ordering.Dismissal{By: "Ana", Person: keyOfPass(passOf(address, 1, "")), Name: "Kim"}.Encode(), nil)
+	entry := replica.PlainEntry(ordering.LineDecision, ordering.Dismissal{By: "Ana", Person: keyOfPass(passOf(address, 1, "")), Name: "Kim"}.Encode(), nil)
 	entry.Client = ordering.SignClient(own.Key, room.ID, 0, eve.device(), rand.Text(), entry.Body)
-	noError(t, room.SayAndWait(t.Context(), entry))
+	noError(t, room.WriteAndWait(t.Context(), entry))
 	a.untilShown(eve.say("after that").ID)
 	if kim.Ended.Err() != nil || a.state(lobby).Phones != 1 || len(a.phoneLines(chat.KindRemoved)) > 0 {
 		t.Error("a member without the right has removed Kim")

@@ -36,7 +36,7 @@ func (n *Node) SetPortrait(ctx context.Context, username string, jpeg []byte) er
 	n.host.Notify(chat.Changes{Node: true})
 	for _, r := range n.rooms.All() {
 		if r.Running() {
-			if err := r.PresentPortraits(ctx); err != nil {
+			if err := r.AnnouncePortraits(ctx); err != nil {
 				return err
 			}
 		}

@@ -25,7 +25,7 @@ import (
 func (r *rig) founds(from, to *rig) *replica.Room {
 	a, _ := from.people.Profile()
 	b, _ := to.people.Profile()
-	made := must(r.foundRoom(r.t.Context(), ordering.Genesis{Name: "x", Mode: ordering.Lamport, Pair: ordering.Pair{From: a.Person, To: b.Person}}))(r.t)
+	made := must(r.createFromGenesis(r.t.Context(), ordering.Genesis{Name: "x", Mode: ordering.Lamport, Pair: ordering.Pair{From: a.Person, To: b.Person}}))(r.t)
 	return must(r.rooms.Find(r.t.Context(), made.ID))(r.t)
 }
 
@@ -35,7 +35,7 @@ func TestNoInviteLeadsIntoAPrivateRoom(t *testing.T) {
 	ana, eve := nodes[0], nodes[2]
 	for _, from := range nodes[:2] {
 		trap := eve.founds(from, ana)
-		id := must(ana.JoinRoom(ctx, must(invites.Of(trap).BringIn(ctx, ana.device(), "Ana"))(t).String()))(t).ID
+		id := must(ana.JoinRoom(ctx, must(invites.Of(trap).InviteLinkedDevice(ctx, ana.device(), "Ana"))(t).String()))(t).ID
 		ana.until("joining ends", func() bool { return ana.state(id).State != chat.Joining })
 		if room := ana.state(id); room.State != chat.Failed || room.Private() {
 			t.Errorf("the room is %s, of kind %q", room.State, room.Kind)
@@ -64,7 +64,7 @@ func TestNothingIsMergedIntoAPrivateRoomWithOutsiders(t *testing.T) {
 	t.Parallel()
 	ana := acquainted(t, "Ana")[0]
 	next := ana.foundsNotes(0)
-	must(invites.Of(next).BringIn(t.Context(), start(t, loopback(t, "Eve")).device(), "Eve"))(t)
+	must(invites.Of(next).InviteLinkedDevice(t.Context(), start(t, loopback(t, "Eve")).device(), "Eve"))(t)
 	ana.until("Eve is named", func() bool { return ana.state(next.ID.String()).Outsiders != nil })
 	old := ana.foundsNotes(1)
 	ana.succeeds(ana.directs.Merge(t.Context(), old))
@@ -97,11 +97,11 @@ func TestADeletionWhileNotesAreMergedErasesTheCopy(t *testing.T) {
 	old, to := ana.foundsNotes(1), ana.inner()
 	ref, id := ana.writeTo("", strings.Repeat("secret", 50))
 	row := must(ana.Node.history.Row(ctx, old, id))(t)
-	ana.succeeds(ana.directs.SayAllIn(ctx, old, to))
+	ana.succeeds(ana.directs.RepostAll(ctx, old, to))
 	copied, _, err := ana.host.Store.Client(ctx, to.ID, row.ClientKey, row.ClientID)
 	ana.succeeds(err)
 	must(ana.Send(ctx, chat.Draft{Room: ref, Kind: chat.KindDeleted, ReplyTo: id}))(t)
-	ana.succeeds(ana.directs.SayAllIn(ctx, old, to))
+	ana.succeeds(ana.directs.RepostAll(ctx, old, to))
 	ana.until("the copy is erased", func() bool {
 		e, _, err := ana.host.Store.Entry(ctx, to.ID, copied.ID)
 		return err == nil && e.Erased

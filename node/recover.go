@@ -14,8 +14,8 @@ import (
 
 // Polling interval and timeout of RecoverRoom.
 const (
-	recoverLook = 200 * time.Millisecond
-	recoverMost = 30 * time.Second
+	recoverPollInterval = 200 * time.Millisecond
+	recoverTimeout      = 30 * time.Second
 )
 
 // RecoverRoom resumes ordering without voters that are permanently lost (P11). Only the room's creator, or an
@@ -29,14 +29,14 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 	err = r.RecoverOrder(ctx)
 	switch {
 	case errors.Is(err, core.ErrNotCreator):
-		return cmp.Or(v.CreatorAlone("go on without the others"), err)
+		return cmp.Or(v.RequireCreator("go on without the others"), err)
 	case errors.Is(err, core.ErrNotLost):
 		return chat.Errorf(chat.CodeInvalid, "%s does not need this: enough members can be reached to make messages final.", v.Meta.Name)
 	case err != nil:
 		return err
 	}
 	r.Log.Info("going on without the voters that are lost", "voters", v.NamesOf(v.Order.WaitingFor))
-	until := time.Now().Add(recoverMost)
+	until := time.Now().Add(recoverTimeout)
 	for time.Now().Before(until) {
 		done, err := replica.Inspect(ctx, r, func(c *core.Core) bool {
 			o := c.Order()
@@ -46,7 +46,7 @@ func (n *Node) RecoverRoom(ctx context.Context, ref string) error {
 			return err
 		}
 		select {
-		case <-time.After(recoverLook):
+		case <-time.After(recoverPollInterval):
 		case <-ctx.Done():
 			return ctx.Err()
 		}

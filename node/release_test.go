@@ -29,7 +29,7 @@ func (r *rig) decrypts(word string) bool {
 		}
 	}
 	return slices.ContainsFunc(entries, func(e *ordering.Entry) bool {
-		plain, _ := r.inner().Probe().Keys.Ring.Open(e)
+		plain, _ := r.inner().Probe().Keys.Ring.Decrypt(e)
 		return bytes.Contains(plain, []byte(word))
 	})
 }

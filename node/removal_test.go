@@ -257,8 +257,8 @@ func TestTheHistorySaysThatARemovedMemberIsBack(t *testing.T) {
 	b.say("and a restart adds none")
 	a.until("that is here", func() bool { return len(a.history()) == 1 })
 	inRoom(b, func(r *replica.Room) bool {
-		r.Probe().Outbox.PresentAgain()
-		r.Probe().Outbox.PresentSelf()
+		r.Probe().Outbox.AnnounceRejoin()
+		r.Probe().Outbox.AnnounceSelf()
 		return true
 	})
 	b.say("nor does a repeat")

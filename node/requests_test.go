@@ -217,17 +217,17 @@ func TestLookingAgainGetsRarerAndEnds(t *testing.T) {
 		was := *r.Probe().Meta
 		r.Probe().Meta.State, r.Probe().Meta.Reason = string(chat.Failed), string(chat.WaitDeclined)
 		began := time.Now()
-		r.Probe().Joining.Looks = replica.Looks{Since: began, Next: began, Until: began.Add(replica.LookLasts)}
+		r.Probe().Joining.Looks = replica.RetrySchedule{Since: began, Next: began, Until: began.Add(replica.RefusalPollDuration)}
 		const most = 250
 		count, last := 0, began
 		for ; !r.Probe().Joining.Looks.Next.IsZero() && count <= most; count++ {
 			last = r.Probe().Joining.Looks.Next
-			r.Probe().Joining.LookAgain(last)
+			r.Probe().Joining.PollAdmission(last)
 		}
-		if count > most || last.Sub(began) < replica.LookLasts {
+		if count > most || last.Sub(began) < replica.RefusalPollDuration {
 			t.Errorf("%d looks in %s", count, last.Sub(began))
 		}
-		*r.Probe().Meta, r.Probe().Joining.Looks = was, replica.Looks{}
+		*r.Probe().Meta, r.Probe().Joining.Looks = was, replica.RetrySchedule{}
 		return true
 	})
 }
@@ -323,7 +323,7 @@ func TestFewNewcomersAreShownAtATime(t *testing.T) {
 	if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != replica.MaxRequests {
 		t.Errorf("%d newcomers are kept, want %d", got, replica.MaxRequests)
 	}
-	asks(1, began.Add(replica.RequestLasts+time.Second))
+	asks(1, began.Add(replica.RequestTTL+time.Second))
 	if got := inRoom(a, func(r *replica.Room) int { return len(r.Probe().Requests.List) }); got != 1 {
 		t.Errorf("%d newcomers are left after a day, want 1", got)
 	}

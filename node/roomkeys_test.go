@@ -119,7 +119,7 @@ func TestAMessageThatComesWithItsKeyIsReadableAtOnce(t *testing.T) {
 		first := ordering.SignRun(b.host.Key, ordering.Seal(handsOut))
 		e := ordering.Entry{Room: r.ID, Origin: b.host.Opened, Seq: handsOut.Seq + 1, TS: handsOut.TS + 1, Prev: first.Run().Last().Hash(), Kind: ordering.LineMessage}
 		stamp, plain := roomkey.Stamped(b.host.Key, r.ID, b.device(), "c1", ordering.Payload{Name: "Bea", Text: "with its key"})
-		e.Client, e.Body = stamp, roomkey.Seal(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
+		e.Client, e.Body = stamp, roomkey.Encrypt(key, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 		for _, run := range []ordering.Verified{first, ordering.SignRun(b.host.Key, ordering.Seal(e))} {
 			if err := r.Probe().Core().Receive(time.Now(), b.device(), run); err != nil {
 				t.Error(err)
@@ -146,7 +146,7 @@ func (r *rig) handsOut(k ordering.RoomKey, to ...*rig) {
 		devices = append(devices, x.device())
 	}
 	g := must(roomkey.Grant(k, devices))(r.t)
-	if err := r.inner().SayAndWait(r.t.Context(), replica.Act(ordering.KindKey, g.Encode(), nil)); err != nil {
+	if err := r.inner().WriteAndWait(r.t.Context(), replica.PlainEntry(ordering.KindKey, g.Encode(), nil)); err != nil {
 		r.t.Fatal(err)
 	}
 }
@@ -187,8 +187,8 @@ func TestAMemberCannotMakeOthersChangeTheKey(t *testing.T) {
 	keeps("one has left")
 	// A removal by a member that may not remove anybody.
 	called(map[*rig]string{b: "Bob"})
-	claim := must(b.inner().Decides(t.Context(), ordering.Decision{Deed: ordering.Expel, Device: a.device(), Name: "Ana"}, 0, nil))(t)
-	if err := b.inner().SayAndWait(t.Context(), claim); err != nil {
+	claim := must(b.inner().AdminEntry(t.Context(), ordering.Decision{Deed: ordering.Expel, Device: a.device(), Name: "Ana"}, 0, nil))(t)
+	if err := b.inner().WriteAndWait(t.Context(), claim); err != nil {
 		t.Fatal(err)
 	}
 	keeps("one claims to remove somebody")
@@ -204,7 +204,7 @@ func TestAllMembersAreAskedUntilNoKeyIsMissing(t *testing.T) {
 	c := nodes[2]
 	inRoom(c, func(r *replica.Room) bool {
 		for _, k := range k {
-			r.Probe().Lines.Wanted[k.ID()] = &replica.Wanted{At: time.Now(), Pause: time.Hour} // there is one round
+			r.Probe().Lines.Wanted[k.ID()] = &replica.KeyRetry{At: time.Now(), Pause: time.Hour} // there is one round
 		}
 		r.Probe().Lines.AskKeys(time.Now())
 		return true

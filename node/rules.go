@@ -23,18 +23,18 @@ func (n *Node) SetRule(ctx context.Context, ref string, rule chat.Rule, on bool)
 		if name != rule {
 			continue
 		}
-		if err := r.View().Administrator("change its rules"); err != nil {
+		if err := r.View().RequireAdmin("change its rules"); err != nil {
 			return err
 		}
 		has, err := replica.Inspect(ctx, r, func(c *core.Core) bool { return c.Graph().HasRule(known) })
 		if err != nil || has == on {
 			return err
 		}
-		s, err := r.Decides(ctx, ordering.Decision{Deed: ordering.Restrict, Rule: known, On: on}, 0, nil)
+		s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Restrict, Rule: known, On: on}, 0, nil)
 		if err != nil {
 			return err
 		}
-		if err := r.SayAndWait(ctx, s); err != nil {
+		if err := r.WriteAndWait(ctx, s); err != nil {
 			return err
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change

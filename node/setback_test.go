@@ -330,7 +330,7 @@ func TestWhatWasSetAsideIsKeptUntilItIsFinal(t *testing.T) {
 				t.Fatal(err)
 			}
 			if run.Last().ID().String() == id {
-				said += must(r.Probe().Orphans.SayAgain(t.Context(), run))(t)
+				said += must(r.Probe().Orphans.Repost(t.Context(), run))(t)
 			}
 		}
 		return said

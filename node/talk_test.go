@@ -260,7 +260,7 @@ func TestRepeatsInOneBatchAreOneMessage(t *testing.T) {
 	inRoom(r, func(room *replica.Room) bool {
 		for i := range count {
 			stamp, plain := roomkey.Stamped(key, room.ID, room.Host.Device, "same", ordering.Payload{Name: "Ana", Text: fmt.Sprintf("text %d", i%2)})
-			room.Probe().Outbox.Say(&replica.Saying{Draft: core.Draft{Kind: ordering.LineMessage, Client: stamp}, Payload: plain, Reply: func(ref ordering.Ref, duplicate bool, err error) {
+			room.Probe().Outbox.Enqueue(&replica.PendingEntry{Draft: core.Draft{Kind: ordering.LineMessage, Client: stamp}, Payload: plain, Reply: func(ref ordering.Ref, duplicate bool, err error) {
 				answers <- answer{ref, duplicate, err}
 			}})
 		}

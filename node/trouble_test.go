@@ -28,7 +28,7 @@ func TestWhatWasVerifiedBeforeItsKeyCameIsReadable(t *testing.T) {
 		e := r.Probe().Core().Graph().Next(r.Host.Opened)
 		stamp, plain := roomkey.Stamped(key, r.ID, r.Host.Device, "c1", ordering.Payload{Name: "Ana", Text: "hello"})
 		e.Kind, e.Client = ordering.LineMessage, stamp
-		e.Body = roomkey.Seal(k, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
+		e.Body = roomkey.Encrypt(k, plain, ordering.BodyPlace(r.ID, 0, e.ID(), e.Kind))
 		l := r.Probe().Lines.Line(ordering.Seal(e), nil) // as if the key had come after the check
 		return l.Readable && l.Text == "hello"
 	})

@@ -24,7 +24,7 @@ func TestASenderMayWaitForTheIndex(t *testing.T) {
 	nodes[2].stop()
 	d.ClientID = "2"
 	a.untilShown(must(a.Send(t.Context(), chat.Draft{Room: lobby, Text: d.Text, ClientID: d.ClientID}))(t).ID)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*replica.FinalLook)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*replica.FinalPollInterval)
 	defer cancel()
 	if sent := must(a.Send(ctx, d))(t); sent.Index != 0 || ctx.Err() == nil {
 		t.Errorf("without a majority the answer is %+v, %v", sent, ctx.Err())

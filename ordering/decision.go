@@ -2,21 +2,21 @@ package ordering
 
 import "fmt"
 
-// Deed is the kind of administrative action in a Decision.
-type Deed uint8
+// AdminAction is the kind of administrative action in a Decision.
+type AdminAction uint8
 
 // The administrative actions. The comments refer to the fields of Decision. Unknown actions are ignored.
 const (
-	Appoint   Deed = 1  // Device becomes an administrator
-	Withdraw  Deed = 2  // Device is no longer an administrator
-	Expel     Deed = 3  // Device is removed
-	EndInvite Deed = 4  // Invite is revoked
-	Rename    Deed = 5  // the room is renamed to Name
-	Reorder   Deed = 6  // the room switches to Mode
-	Restrict  Deed = 7  // Rule is turned on or off
-	Delete    Deed = 8  // the message Message is deleted
-	Mailbox   Deed = 10 // Device is added or removed as a mailbox (M1)
-	Settle    Deed = 11 // Device joins or leaves the designated voters (M3)
+	Appoint   AdminAction = 1  // Device becomes an administrator
+	Withdraw  AdminAction = 2  // Device is no longer an administrator
+	Expel     AdminAction = 3  // Device is removed
+	EndInvite AdminAction = 4  // Invite is revoked
+	Rename    AdminAction = 5  // the room is renamed to Name
+	Reorder   AdminAction = 6  // the room switches to Mode
+	Restrict  AdminAction = 7  // Rule is turned on or off
+	Delete    AdminAction = 8  // the message Message is deleted
+	Mailbox   AdminAction = 10 // Device is added or removed as a mailbox (M1)
+	Settle    AdminAction = 11 // Device joins or leaves the designated voters (M3)
 )
 
 // Rule is an optional restriction on a room. A new room has none.
@@ -34,7 +34,7 @@ const (
 // Older versions accept every Decision as a line of unknown kind, and may write entries that depend on it.
 // Replicas must therefore accept any body from any member; an unauthorized Decision simply has no effect.
 type Decision struct {
-	Deed   Deed
+	Deed   AdminAction
 	By     string    // name of the person who decides
 	Device DeviceKey // for Appoint, Withdraw, Expel, Mailbox and Settle
 	Name   string    // name of Device's user, of the mailbox, or of the room
@@ -104,7 +104,7 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 		return d, ErrOversize
 	}
 	r := openBody(b)
-	d.Deed = Deed(r.U8())
+	d.Deed = AdminAction(r.U8())
 	d.By = r.Name()
 	switch d.Deed {
 	case Appoint, Withdraw, Expel:

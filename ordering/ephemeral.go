@@ -75,14 +75,14 @@ func receiptMessage(room RoomID, r *Receipt) []byte {
 	return e.B
 }
 
-// aboutPhones is the prefix of an encoded Ephemeral with Phones set: an empty Ephemeral followed by a flag.
-const aboutPhones = "\x00\x00\x01"
+// phonesPrefix is the prefix of an encoded Ephemeral with Phones set: an empty Ephemeral followed by a flag.
+const phonesPrefix = "\x00\x00\x01"
 
 // EncodeEphemeral returns the encoding of an Ephemeral.
 func EncodeEphemeral(m *Ephemeral) []byte {
 	var e Encoder
 	if m.Phones {
-		e.Raw([]byte(aboutPhones))
+		e.Raw([]byte(phonesPrefix))
 	}
 	e.U8(uint8(len(m.Receipts)))
 	for i := range m.Receipts {
@@ -107,7 +107,7 @@ func DecodeEphemeral(b []byte) (*Ephemeral, error) {
 	if len(b) > MaxEphemeral {
 		return nil, ErrOversize
 	}
-	b, phones := bytes.CutPrefix(b, []byte(aboutPhones))
+	b, phones := bytes.CutPrefix(b, []byte(phonesPrefix))
 	d := Decoder{B: b}
 	n := int(d.U8())
 	if n > MaxReceipts {

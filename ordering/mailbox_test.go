@@ -42,7 +42,7 @@ func TestAMailboxWithTooManyOrTooLongAddressesIsRefused(t *testing.T) {
 
 func TestOnlyAddingAndRemovingAMailboxIncludesAndExcludesIt(t *testing.T) {
 	box := DeviceKey{7}
-	for _, deed := range []Deed{Mailbox, Settle} {
+	for _, deed := range []AdminAction{Mailbox, Settle} {
 		for _, on := range []bool{true, false} {
 			e := &Entry{Kind: LineDecision, Body: Decision{Deed: deed, By: "Ana", Device: box, Name: "box", On: on}.Encode()}
 			in, includes := e.Includes()

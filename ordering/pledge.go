@@ -2,10 +2,10 @@ package ordering
 
 import "crypto/ed25519"
 
-// Pledge is a signed summary of a replica's durable state: its Raft term, vote and log position, and its
+// SignedHardState is a signed summary of a replica's durable state: its Raft term, vote and log position, and its
 // acknowledgements. Peers store the newest one and send it back on reconnecting. A replica whose disk is
 // behind its own signed state has proof that the disk was rolled back (docs/protocol.md#set-back).
-type Pledge struct {
+type SignedHardState struct {
 	Origin Origin
 	Term   uint64 // current Raft term
 	Vote   uint64 // Raft id voted for in Term, or 0
@@ -20,28 +20,28 @@ type Pledge struct {
 	Sig [ed25519.SignatureSize]byte
 }
 
-const pledgeDomain = "tertulia pledge v1\x00"
+const hardStateDomain = "tertulia pledge v1\x00"
 
 // Sign signs the pledge with the key of its origin's device.
-func (p *Pledge) Sign(key ed25519.PrivateKey, room RoomID) {
+func (p *SignedHardState) Sign(key ed25519.PrivateKey, room RoomID) {
 	copy(p.Sig[:], ed25519.Sign(key, p.message(room)))
 }
 
 // Verify reports whether the signature is valid.
-func (p *Pledge) Verify(room RoomID) bool {
+func (p *SignedHardState) Verify(room RoomID) bool {
 	return ed25519.Verify(p.Origin.Device[:], p.message(room), p.Sig[:])
 }
 
-func (p *Pledge) message(room RoomID) []byte {
-	e := Encoder{B: []byte(pledgeDomain)}
+func (p *SignedHardState) message(room RoomID) []byte {
+	e := Encoder{B: []byte(hardStateDomain)}
 	e.Raw(room[:])
-	e.promises(p)
+	e.hardStateFields(p)
 	return e.B
 }
 
 // Covers reports whether the state p includes every commitment in q. The state only advances, so a replica's
 // newer state covers its older ones.
-func (p *Pledge) Covers(q *Pledge) bool {
+func (p *SignedHardState) Covers(q *SignedHardState) bool {
 	switch {
 	case q.Term > p.Term, q.Term == p.Term && (q.Match > p.Match || q.Vote != 0 && q.Vote != p.Vote):
 		return false
@@ -57,27 +57,27 @@ func (p *Pledge) Covers(q *Pledge) bool {
 }
 
 // EncodePledge returns the encoding of p. A nil p encodes as one byte.
-func EncodePledge(p *Pledge) []byte {
+func EncodePledge(p *SignedHardState) []byte {
 	var e Encoder
-	e.pledge(p)
+	e.signedHardState(p)
 	return e.B
 }
 
 // DecodePledge decodes the output of EncodePledge. It returns nil for empty input.
-func DecodePledge(b []byte) (*Pledge, error) {
+func DecodePledge(b []byte) (*SignedHardState, error) {
 	d := Decoder{B: b}
-	p := d.pledge()
+	p := d.signedHardState()
 	return p, d.End()
 }
 
-func (e *Encoder) pledge(p *Pledge) {
+func (e *Encoder) signedHardState(p *SignedHardState) {
 	if e.Flag(p != nil); p != nil {
-		e.promises(p)
+		e.hardStateFields(p)
 		e.Raw(p.Sig[:])
 	}
 }
 
-func (e *Encoder) promises(p *Pledge) {
+func (e *Encoder) hardStateFields(p *SignedHardState) {
 	e.Origin(p.Origin)
 	for _, v := range []uint64{p.Term, p.Vote, p.Match, p.Epoch, p.Clock} {
 		e.U64(v)
@@ -93,12 +93,12 @@ func (e *Encoder) promises(p *Pledge) {
 	}
 }
 
-// pledge decodes an optional [Pledge], which older versions do not send.
-func (d *Decoder) pledge() *Pledge {
+// signedHardState decodes an optional [SignedHardState], which older versions do not send.
+func (d *Decoder) signedHardState() *SignedHardState {
 	if len(d.B) == 0 || !d.Flag() {
 		return nil
 	}
-	p := &Pledge{Origin: d.Origin()}
+	p := &SignedHardState{Origin: d.Origin()}
 	for _, v := range []*uint64{&p.Term, &p.Vote, &p.Match, &p.Epoch, &p.Clock} {
 		*v = d.U64()
 	}

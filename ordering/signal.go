@@ -12,11 +12,11 @@ const (
 	maxSeat   = 16 << 10        // bytes of Standing.Seat
 )
 
-// bareClaims is the size in bytes of an obsolete part of [Standing], in which older versions sent unsigned
+// legacyClaimsSize is the size in bytes of an obsolete part of [ReplicaStatus], in which older versions sent unsigned
 // claims about the receiver's state. Its last byte counts the 8-byte values that follow.
-const bareClaims = 34
+const legacyClaimsSize = 34
 
-// Signal is a control message of the ordering protocol: a pointer to a [Raft], [Bully], [Standing], [Ack],
+// Signal is a control message of the ordering protocol: a pointer to a [Raft], [Bully], [ReplicaStatus], [Ack],
 // [SealAsk], [SealOK], [CutWant], [CutHave], [Votes] or [Attestation]. A lost signal is resent or superseded.
 type Signal interface {
 	Message
@@ -26,15 +26,15 @@ type Signal interface {
 type signalKind uint8
 
 const (
-	signalRaft     signalKind = 1
-	signalBully    signalKind = 2
-	signalStanding signalKind = 3
-	signalAck      signalKind = 4
-	signalSeal     signalKind = 5
-	signalSealOK   signalKind = 6
-	signalCutWant  signalKind = 7
-	signalCutHave  signalKind = 8
-	signalVotes    signalKind = 9
+	signalRaft    signalKind = 1
+	signalBully   signalKind = 2
+	signalStatus  signalKind = 3
+	signalAck     signalKind = 4
+	signalSeal    signalKind = 5
+	signalSealOK  signalKind = 6
+	signalCutWant signalKind = 7
+	signalCutHave signalKind = 8
+	signalVotes   signalKind = 9
 
 	signalAttestation signalKind = 10
 )
@@ -42,8 +42,8 @@ const (
 // Raft carries a control log message, which is opaque outside package control.
 type Raft struct {
 	Data   []byte
-	Pledge *Pledge   // the sender's signed hard state; nil if there is no new one
-	Votes  []*Pledge // the votes that elected the sender; sent once to each peer
+	Pledge *SignedHardState   // the sender's signed hard state; nil if there is no new one
+	Votes  []*SignedHardState // the votes that elected the sender; sent once to each peer
 }
 
 // BullyKind is the kind of a Bully message.
@@ -68,9 +68,9 @@ type Bully struct {
 	Leader    Origin // set for Alive and Coordinator
 }
 
-// Standing reports a replica's state and progress. It is sent when two replicas connect, when it changes, and
+// ReplicaStatus reports a replica's state and progress. It is sent when two replicas connect, when it changes, and
 // in reply to a Probe.
-type Standing struct {
+type ReplicaStatus struct {
 	Origin   Origin // the sender
 	Priority int32  // the sender's election priority
 	Leader   Origin // the sender's current leader, or zero
@@ -94,15 +94,15 @@ type Standing struct {
 	// Seen is the sender's record of the receiver's progress. The receiver uses it to detect a disk rollback
 	// (docs/protocol.md#set-back).
 	Seen   Seen
-	Pledge *Pledge // the sender's signed hard state
+	Pledge *SignedHardState // the sender's signed hard state
 }
 
 // Seen is a replica's last known progress, as persisted by one of its peers.
 type Seen struct {
 	Origin Origin
-	Seq    uint64  // last known seq of Origin's chain
-	Hash   Hash    // hash of the entry at Seq
-	Pledge *Pledge // newest signed hard state received from Origin, or nil
+	Seq    uint64           // last known seq of Origin's chain
+	Hash   Hash             // hash of the entry at Seq
+	Pledge *SignedHardState // newest signed hard state received from Origin, or nil
 }
 
 // Tip is the end of a chain: a seq and the first bytes of the entry's hash. An empty
@@ -129,7 +129,7 @@ type Ack struct {
 	Sealed   bool   // the sender has frozen its Acks for this epoch (L9)
 	Ask      bool   // requests the receiver's Ack in reply
 	Late     uint16 // bitmask of the view members that block finality at the sender (L10)
-	Pledge   *Pledge
+	Pledge   *SignedHardState
 }
 
 // SealAsk asks a replica to seal an epoch, that is, to acknowledge no further entries in it (L9, step 1).
@@ -142,7 +142,7 @@ type SealOK struct {
 	Instance    Instance // the sender's instance
 	Epoch, Term uint64
 	Have        []Tip
-	Pledge      *Pledge
+	Pledge      *SignedHardState
 }
 
 // CutWant asks whether a voter has persisted all entries up to Cut, the tips at which the epoch will end (L9,
@@ -157,13 +157,13 @@ type CutHave struct {
 	Instance    Instance // the sender's instance
 	Epoch, Term uint64
 	Have        []Tip
-	Pledge      *Pledge
+	Pledge      *SignedHardState
 }
 
 // Votes proves that a replica voted twice. It holds two of the replica's signed hard states with different
 // votes in the same term.
 type Votes struct {
-	Pledges []*Pledge
+	Pledges []*SignedHardState
 }
 
 const maxVotes = 16 // signed hard states per message
@@ -179,26 +179,26 @@ type Relay struct {
 	Sig      [ed25519.SignatureSize]byte
 }
 
-func (*Raft) message()     {}
-func (*Bully) message()    {}
-func (*Standing) message() {}
-func (*Relay) message()    {}
-func (*Ack) message()      {}
-func (*SealAsk) message()  {}
-func (*SealOK) message()   {}
-func (*CutWant) message()  {}
-func (*CutHave) message()  {}
-func (*Votes) message()    {}
+func (*Raft) message()          {}
+func (*Bully) message()         {}
+func (*ReplicaStatus) message() {}
+func (*Relay) message()         {}
+func (*Ack) message()           {}
+func (*SealAsk) message()       {}
+func (*SealOK) message()        {}
+func (*CutWant) message()       {}
+func (*CutHave) message()       {}
+func (*Votes) message()         {}
 
-func (*Raft) signal() signalKind     { return signalRaft }
-func (*Bully) signal() signalKind    { return signalBully }
-func (*Standing) signal() signalKind { return signalStanding }
-func (*Ack) signal() signalKind      { return signalAck }
-func (*SealAsk) signal() signalKind  { return signalSeal }
-func (*SealOK) signal() signalKind   { return signalSealOK }
-func (*CutWant) signal() signalKind  { return signalCutWant }
-func (*CutHave) signal() signalKind  { return signalCutHave }
-func (*Votes) signal() signalKind    { return signalVotes }
+func (*Raft) signal() signalKind          { return signalRaft }
+func (*Bully) signal() signalKind         { return signalBully }
+func (*ReplicaStatus) signal() signalKind { return signalStatus }
+func (*Ack) signal() signalKind           { return signalAck }
+func (*SealAsk) signal() signalKind       { return signalSeal }
+func (*SealOK) signal() signalKind        { return signalSealOK }
+func (*CutWant) signal() signalKind       { return signalCutWant }
+func (*CutHave) signal() signalKind       { return signalCutHave }
+func (*Votes) signal() signalKind         { return signalVotes }
 
 // EncodeSignal returns the encoding of a signal.
 func EncodeSignal(s Signal) []byte {
@@ -207,7 +207,7 @@ func EncodeSignal(s Signal) []byte {
 	switch s := s.(type) {
 	case *Raft:
 		e.Bytes(s.Data)
-		e.pledge(s.Pledge)
+		e.signedHardState(s.Pledge)
 		e.votes(s.Votes)
 	case *Bully:
 		e.U8(uint8(s.Kind))
@@ -215,7 +215,7 @@ func EncodeSignal(s Signal) []byte {
 		e.U64(s.LastTerm)
 		e.U64(s.LastIndex)
 		e.Origin(s.Leader)
-	case *Standing:
+	case *ReplicaStatus:
 		e.Origin(s.Origin)
 		e.U32(uint32(s.Priority))
 		e.Origin(s.Leader)
@@ -231,10 +231,10 @@ func EncodeSignal(s Signal) []byte {
 		e.Origin(s.Seen.Origin)
 		e.U64(s.Seen.Seq)
 		e.Raw(s.Seen.Hash[:])
-		e.Raw(make([]byte, bareClaims))
+		e.Raw(make([]byte, legacyClaimsSize))
 		e.Str(s.Seat)
-		e.pledge(s.Seen.Pledge)
-		e.pledge(s.Pledge)
+		e.signedHardState(s.Seen.Pledge)
+		e.signedHardState(s.Pledge)
 	case *Ack:
 		e.Raw(s.Instance[:])
 		e.U64(s.Epoch)
@@ -243,7 +243,7 @@ func EncodeSignal(s Signal) []byte {
 		e.Flag(s.Sealed)
 		e.Flag(s.Ask)
 		e.U16(s.Late)
-		e.pledge(s.Pledge)
+		e.signedHardState(s.Pledge)
 	case *SealAsk:
 		e.U64(s.Epoch)
 		e.U64(s.Term)
@@ -252,7 +252,7 @@ func EncodeSignal(s Signal) []byte {
 		e.U64(s.Epoch)
 		e.U64(s.Term)
 		e.tips(s.Have)
-		e.pledge(s.Pledge)
+		e.signedHardState(s.Pledge)
 	case *CutWant:
 		e.U64(s.Epoch)
 		e.U64(s.Term)
@@ -262,7 +262,7 @@ func EncodeSignal(s Signal) []byte {
 		e.U64(s.Epoch)
 		e.U64(s.Term)
 		e.tips(s.Have)
-		e.pledge(s.Pledge)
+		e.signedHardState(s.Pledge)
 	case *Votes:
 		e.votes(s.Pledges)
 	case *Attestation:
@@ -272,21 +272,21 @@ func EncodeSignal(s Signal) []byte {
 	return e.B
 }
 
-func (e *Encoder) votes(list []*Pledge) {
+func (e *Encoder) votes(list []*SignedHardState) {
 	e.U8(uint8(len(list)))
 	for _, p := range list {
-		e.pledge(p)
+		e.signedHardState(p)
 	}
 }
 
 // votes decodes an optional list of signed votes, which older versions do not send.
-func (d *Decoder) votes() (list []*Pledge) {
+func (d *Decoder) votes() (list []*SignedHardState) {
 	if len(d.B) == 0 {
 		return nil
 	}
 	n := int(d.U8())
 	for d.Check(n <= maxVotes); d.Err == nil && len(list) < n; {
-		p := d.pledge()
+		p := d.signedHardState()
 		d.Check(p != nil)
 		list = append(list, p)
 	}
@@ -324,13 +324,13 @@ func DecodeSignal(b []byte) (Signal, error) {
 	var s Signal
 	switch signalKind(d.U8()) {
 	case signalRaft:
-		s = &Raft{Data: d.Bytes(MaxRaft), Pledge: d.pledge(), Votes: d.votes()}
+		s = &Raft{Data: d.Bytes(MaxRaft), Pledge: d.signedHardState(), Votes: d.votes()}
 	case signalBully:
 		m := &Bully{Kind: BullyKind(d.U8()), Term: d.U64(), LastTerm: d.U64(), LastIndex: d.U64(), Leader: d.Origin()}
 		d.Check(m.Kind >= Election && m.Kind <= Probe)
 		s = m
-	case signalStanding:
-		m := &Standing{Origin: d.Origin(), Priority: int32(d.U32()), Leader: d.Origin()}
+	case signalStatus:
+		m := &ReplicaStatus{Origin: d.Origin(), Priority: int32(d.U32()), Leader: d.Origin()}
 		for _, n := range []*uint64{&m.Term, &m.Commit, &m.LastTerm, &m.LastIndex, &m.Applied, &m.Epoch, &m.FinalIndex} {
 			*n = d.U64()
 		}
@@ -341,22 +341,22 @@ func DecodeSignal(b []byte) (Signal, error) {
 		m.Diverged = d.Flag()
 		m.Ask = d.Flag()
 		m.Seen = Seen{Origin: d.Origin(), Seq: d.U64(), Hash: d.Hash()}
-		d.Raw(bareClaims - 1)
+		d.Raw(legacyClaimsSize - 1)
 		d.Raw(8 * int(d.U8()))
 		m.Seat = d.Str(maxSeat)
-		m.Seen.Pledge = d.pledge()
-		m.Pledge = d.pledge()
+		m.Seen.Pledge = d.signedHardState()
+		m.Pledge = d.signedHardState()
 		s = m
 	case signalAck:
-		s = &Ack{Instance: d.Instance(), Epoch: d.U64(), Clock: d.U64(), Have: d.tips(), Sealed: d.Flag(), Ask: d.Flag(), Late: d.U16(), Pledge: d.pledge()}
+		s = &Ack{Instance: d.Instance(), Epoch: d.U64(), Clock: d.U64(), Have: d.tips(), Sealed: d.Flag(), Ask: d.Flag(), Late: d.U16(), Pledge: d.signedHardState()}
 	case signalSeal:
 		s = &SealAsk{Epoch: d.U64(), Term: d.U64()}
 	case signalSealOK:
-		s = &SealOK{Instance: d.Instance(), Epoch: d.U64(), Term: d.U64(), Have: d.tips(), Pledge: d.pledge()}
+		s = &SealOK{Instance: d.Instance(), Epoch: d.U64(), Term: d.U64(), Have: d.tips(), Pledge: d.signedHardState()}
 	case signalCutWant:
 		s = &CutWant{Epoch: d.U64(), Term: d.U64(), Cut: d.tips()}
 	case signalCutHave:
-		s = &CutHave{Instance: d.Instance(), Epoch: d.U64(), Term: d.U64(), Have: d.tips(), Pledge: d.pledge()}
+		s = &CutHave{Instance: d.Instance(), Epoch: d.U64(), Term: d.U64(), Have: d.tips(), Pledge: d.signedHardState()}
 	case signalVotes:
 		d.Check(len(d.B) > 0)
 		s = &Votes{Pledges: d.votes()}

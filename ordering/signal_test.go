@@ -8,8 +8,8 @@ import (
 	. "tertulia/ordering"
 )
 
-func pledge() *Pledge {
-	p := &Pledge{Origin: origin(2), Term: 5, Vote: 77, Match: 30, Epoch: 3, Sealed: true, Clock: 990, Have: [MaxView]uint64{4, 0, 6}}
+func pledge() *SignedHardState {
+	p := &SignedHardState{Origin: origin(2), Term: 5, Vote: 77, Match: 30, Epoch: 3, Sealed: true, Clock: 990, Have: [MaxView]uint64{4, 0, 6}}
 	p.Sign(key(2), RoomID(fill(0x77)))
 	return p
 }
@@ -17,13 +17,13 @@ func pledge() *Pledge {
 func signals() map[string]Signal {
 	tips := []Tip{{Seq: 4, Hash: [8]byte{1}}, {}, {Seq: 6, Hash: [8]byte{2}}}
 	return map[string]Signal{
-		"raft":    &Raft{Data: []byte("a message of package control"), Pledge: pledge(), Votes: []*Pledge{pledge()}},
+		"raft":    &Raft{Data: []byte("a message of package control"), Pledge: pledge(), Votes: []*SignedHardState{pledge()}},
 		"ack":     &Ack{Instance: Instance{1}, Epoch: 3, Clock: 990, Have: tips, Late: 5, Pledge: pledge()},
 		"sealok":  &SealOK{Instance: Instance{1}, Epoch: 3, Term: 5, Have: tips, Pledge: pledge()},
 		"cuthave": &CutHave{Instance: Instance{1}, Epoch: 3, Term: 5, Have: tips, Pledge: pledge()},
-		"votes":   &Votes{Pledges: []*Pledge{pledge(), pledge()}},
+		"votes":   &Votes{Pledges: []*SignedHardState{pledge(), pledge()}},
 		"bully":   &Bully{Kind: Alive, Term: 5, LastTerm: 4, LastIndex: 99, Leader: origin(3)},
-		"standing": &Standing{
+		"standing": &ReplicaStatus{
 			Origin: origin(1), Priority: -7, Leader: origin(2), Term: 5, Commit: 40, LastTerm: 4, LastIndex: 41, Applied: 39,
 			Epoch: 3, FinalIndex: 700, OrderHash: fill(0x55), CheckIndex: 512, CheckHash: fill(0x66), Clock: 1000, Diverged: true, Seat: "a proof",
 			Seen: Seen{Origin: origin(2), Seq: 8, Pledge: pledge()}, Pledge: pledge(),
@@ -123,15 +123,15 @@ func TestAPledgeNeedsTheSignatureOfItsReplica(t *testing.T) {
 	if !pledge().Verify(room) || pledge().Verify(RoomID{}) {
 		t.Error("a pledge counts in one room")
 	}
-	for name, change := range map[string]func(*Pledge){
-		"origin": func(p *Pledge) { p.Origin.Instance[0]++ },
-		"term":   func(p *Pledge) { p.Term++ },
-		"vote":   func(p *Pledge) { p.Vote++ },
-		"match":  func(p *Pledge) { p.Match++ },
-		"epoch":  func(p *Pledge) { p.Epoch++ },
-		"seal":   func(p *Pledge) { p.Sealed = false },
-		"clock":  func(p *Pledge) { p.Clock++ },
-		"chain":  func(p *Pledge) { p.Have[1]++ },
+	for name, change := range map[string]func(*SignedHardState){
+		"origin": func(p *SignedHardState) { p.Origin.Instance[0]++ },
+		"term":   func(p *SignedHardState) { p.Term++ },
+		"vote":   func(p *SignedHardState) { p.Vote++ },
+		"match":  func(p *SignedHardState) { p.Match++ },
+		"epoch":  func(p *SignedHardState) { p.Epoch++ },
+		"seal":   func(p *SignedHardState) { p.Sealed = false },
+		"clock":  func(p *SignedHardState) { p.Clock++ },
+		"chain":  func(p *SignedHardState) { p.Have[1]++ },
 	} {
 		forged := pledge()
 		if change(forged); forged.Verify(room) {
@@ -142,14 +142,14 @@ func TestAPledgeNeedsTheSignatureOfItsReplica(t *testing.T) {
 
 func TestANewerPledgeCoversTheOlder(t *testing.T) {
 	now := pledge()
-	for name, older := range map[string]func(*Pledge){
-		"the same":               func(*Pledge) {},
-		"a term before":          func(p *Pledge) { p.Term, p.Vote, p.Match = 4, 1, 99 },
-		"before the vote":        func(p *Pledge) { p.Vote = 0 },
-		"before the last record": func(p *Pledge) { p.Match-- },
-		"an epoch before":        func(p *Pledge) { p.Epoch, p.Clock, p.Have[1] = 2, 999, 9 },
-		"before the seal":        func(p *Pledge) { p.Sealed = false },
-		"a clock before":         func(p *Pledge) { p.Clock, p.Have[2] = 980, 5 },
+	for name, older := range map[string]func(*SignedHardState){
+		"the same":               func(*SignedHardState) {},
+		"a term before":          func(p *SignedHardState) { p.Term, p.Vote, p.Match = 4, 1, 99 },
+		"before the vote":        func(p *SignedHardState) { p.Vote = 0 },
+		"before the last record": func(p *SignedHardState) { p.Match-- },
+		"an epoch before":        func(p *SignedHardState) { p.Epoch, p.Clock, p.Have[1] = 2, 999, 9 },
+		"before the seal":        func(p *SignedHardState) { p.Sealed = false },
+		"a clock before":         func(p *SignedHardState) { p.Clock, p.Have[2] = 980, 5 },
 	} {
 		p := pledge()
 		if older(p); !now.Covers(p) || name != "the same" && p.Covers(now) {

@@ -165,7 +165,7 @@ func PhoneIPs() (ips []netip.Addr) { return phoneIPs(netwatch.Read()) }
 func phoneIPs(state netwatch.State) (ips []netip.Addr) {
 	rank := func(a netwatch.Addr) int {
 		switch {
-		case a.Kind == netwatch.Guests:
+		case a.Kind == netwatch.Virtual:
 			return 3
 		case a.Tunnelled:
 			return 2

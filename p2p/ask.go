@@ -66,7 +66,7 @@ func exchange[T any, F interface {
 	if err != nil {
 		return reply, err
 	}
-	c.extendDeadline(d, s, &pace{window: wait}, wait)
+	c.extendDeadline(d, s, &throughputCheck{window: wait}, wait)
 	f, err := expect[F](s, wait)
 	s.end(err)
 	if err != nil {
@@ -78,10 +78,10 @@ func exchange[T any, F interface {
 
 // extendDeadline makes each read on s move the read deadline to wait from now, or sooner if the throughput is
 // too low. Fresh bytes also count as a sign of life for the session on the same connection.
-func (c *client) extendDeadline(d ordering.DeviceKey, s *conn, rate *pace, wait time.Duration) {
-	s.came = func(bytes int, waited time.Duration) {
+func (c *client) extendDeadline(d ordering.DeviceKey, s *conn, rate *throughputCheck, wait time.Duration) {
+	s.onRead = func(bytes int, waited time.Duration) {
 		rate.wait(waited)
-		rate.moved(bytes)
+		rate.addBytes(bytes)
 		_ = s.SetReadDeadline(time.Now().Add(min(wait, rate.left()))) // if the stream is broken, the next read fails
 		if bytes == 0 || waited < freshAfter {
 			return
@@ -121,13 +121,13 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 		return err
 	}
 	defer func() { s.end(err) }()
-	rate := pace{window: c.slowest}
+	rate := throughputCheck{window: c.slowest}
 	if id == protocolFile {
 		rate.window = pieceWait
 	}
 	c.extendDeadline(d, s, &rate, s.wait)
-	if extend := s.came; came != nil {
-		s.came = func(bytes int, waited time.Duration) {
+	if extend := s.onRead; came != nil {
+		s.onRead = func(bytes int, waited time.Duration) {
 			extend(bytes, waited)
 			came(bytes)
 		}
@@ -145,7 +145,7 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 		if err != nil || last {
 			return err
 		}
-		if rate.came(0); rate.left() == 0 {
+		if rate.addFrame(0); rate.left() == 0 {
 			return fmt.Errorf("p2p: ask %s by %s: %w", PeerIDOf(d), id, errSlow)
 		}
 	}
@@ -153,28 +153,28 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 
 var errSlow = errors.New("the peer answers too slowly")
 
-// pace enforces a minimum throughput on a multi-frame reply. Its time window restarts whenever enough data
+// throughputCheck enforces a minimum throughput on a multi-frame reply. Its time window restarts whenever enough data
 // has arrived. Only time spent waiting for the network counts, not time spent in the consumer.
-type pace struct {
+type throughputCheck struct {
 	window, waited time.Duration
 	runs, bytes    int // since the window began
 }
 
 // left returns the time remaining in the window. Zero means that the reply is too slow.
-func (p *pace) left() time.Duration { return max(0, p.window-p.waited) }
+func (p *throughputCheck) left() time.Duration { return max(0, p.window-p.waited) }
 
-func (p *pace) wait(d time.Duration) { p.waited += d }
+func (p *throughputCheck) wait(d time.Duration) { p.waited += d }
 
-// came counts a received frame, and any of its bytes not yet passed to [pace.moved].
-func (p *pace) came(bytes int) {
+// addFrame counts a received frame, and any of its bytes not yet passed to [pace.moved].
+func (p *throughputCheck) addFrame(bytes int) {
 	p.runs++
-	p.moved(bytes)
+	p.addBytes(bytes)
 }
 
-func (p *pace) moved(bytes int) {
+func (p *throughputCheck) addBytes(bytes int) {
 	p.bytes += bytes
 	if p.left() > 0 && (p.runs >= fetchLeastRuns || p.bytes >= fetchLeastBytes) {
-		*p = pace{window: p.window}
+		*p = throughputCheck{window: p.window}
 	}
 }
 

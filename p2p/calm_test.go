@@ -15,8 +15,8 @@ import (
 func calmPair(t *testing.T) (a, b *node) {
 	t.Helper()
 	a, b = pair(t)
-	a.Members(map[ordering.DeviceKey]Tie{b.Self(): Calm})
-	b.Members(map[ordering.DeviceKey]Tie{a.Self(): Calm})
+	a.Members(map[ordering.DeviceKey]LinkPriority{b.Self(): Calm})
+	b.Members(map[ordering.DeviceKey]LinkPriority{a.Self(): Calm})
 	eventually(t, "the link is calm", func() bool { return a.isCalmWith(b) && b.isCalmWith(a) })
 	return a, b
 }
@@ -44,7 +44,7 @@ func (x *node) beforeTheNextBeat(t *testing.T) {
 func TestStrangersHaveACalmLinkUnlessOneIsABootstrapNode(t *testing.T) {
 	a, b := start(t, 1), start(t, 2)
 	a.Remember(b.Self(), b.Addrs())
-	if err := a.keeper.open(t.Context(), b.Self(), patience); err != nil {
+	if err := a.connManager.open(t.Context(), b.Self(), patience); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "the link is calm", func() bool { return a.isCalmWith(b) })
@@ -58,7 +58,7 @@ func TestACalmLinkSoonTellsOfANewcomer(t *testing.T) {
 	a.Share(b.Self(), []ordering.RoomID{testRoom})
 	a.Share(c.Self(), []ordering.RoomID{testRoom})
 	a.Remember(c.Self(), c.Addrs())
-	a.Members(map[ordering.DeviceKey]Tie{b.Self(): Calm, c.Self(): Calm})
+	a.Members(map[ordering.DeviceKey]LinkPriority{b.Self(): Calm, c.Self(): Calm})
 	for heard := false; !heard; {
 		heard = slices.Contains(b.await(t, "hears", a.Self()).([]ordering.DeviceKey), c.Self())
 	}
@@ -90,7 +90,7 @@ func TestASuspicionThatHasEndedIsNotToldLate(t *testing.T) {
 	go func() {
 		defer close(told)
 		for next := time.Hour; next > silenceExtra; { // it judges nothing while the reader is busy
-			next, _ = s.judge(time.Now())
+			next, _ = s.checkLiveness(time.Now())
 		}
 	}()
 	eventually(t, "the suspicion", func() bool { return s.status().suspected })
@@ -109,7 +109,7 @@ func TestASuspicionThatHasEndedIsNotToldLate(t *testing.T) {
 func TestAnUnusedConnectionWithADistantMemberIsClosed(t *testing.T) {
 	a, near := pair(t)
 	distant := start(t, 3)
-	a.Members(map[ordering.DeviceKey]Tie{near.Self(): Quick, distant.Self(): Distant})
+	a.Members(map[ordering.DeviceKey]LinkPriority{near.Self(): Quick, distant.Self(): Distant})
 	if err := a.host.Connect(t.Context(), peer.AddrInfo{ID: distant.host.ID(), Addrs: distant.host.Addrs()}); err != nil {
 		t.Fatal(err)
 	}

@@ -23,7 +23,7 @@ type conn struct {
 	wait time.Duration // timeout for a write that makes no progress
 	stop func() bool   // detaches the stream from the context
 
-	came func(bytes int, waited time.Duration) // optional callback for every read
+	onRead func(bytes int, waited time.Duration) // optional callback for every read
 }
 
 func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
@@ -37,8 +37,8 @@ func newConn(ctx context.Context, s network.Stream, wait time.Duration) *conn {
 func (c *conn) Read(b []byte) (int, error) {
 	began := time.Now()
 	n, err := c.Track.Read(b)
-	if c.came != nil {
-		c.came(n, time.Since(began))
+	if c.onRead != nil {
+		c.onRead(n, time.Since(began))
 	}
 	return n, err
 }

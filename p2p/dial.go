@@ -22,27 +22,27 @@ import (
 )
 
 const (
-	callAfter     = time.Second           // after dialling a LAN peer this long, ask it to dial back
+	dialBackDelay = time.Second           // after dialling a LAN peer this long, ask it to dial back
 	staleHandicap = 20 * time.Millisecond // dial delay for addresses not announced over mDNS
 )
 
 // errInterrupted cancels a dial so that it is restarted.
 var errInterrupted = errors.New("p2p: the dial was overtaken")
 
-// noCall is a context key that suppresses the mDNS dial-back request when greeting a discovered node.
+// noDialBack is a context key that suppresses the mDNS dial-back request when greeting a discovered node.
 // Otherwise two nodes that cannot reach each other would exchange such requests forever.
-type noCall struct{}
+type noDialBack struct{}
 
 // connect ensures a connection to a device for streams of protocol p. An unreachable LAN peer is asked over
 // mDNS to dial back.
 func (b *base) connect(ctx context.Context, d ordering.DeviceKey, p protocol.ID) error {
 	id := idOf(d)
 	call := func() {
-		if ctx.Value(noCall{}) == nil {
+		if ctx.Value(noDialBack{}) == nil {
 			b.mdns.Call(id)
 		}
 	}
-	defer time.AfterFunc(callAfter, call).Stop()
+	defer time.AfterFunc(dialBackDelay, call).Stop()
 	err := errInterrupted
 	for errors.Is(err, errInterrupted) {
 		err = b.connectOnce(network.WithAllowLimitedConn(ctx, string(p)), id)
@@ -53,7 +53,7 @@ func (b *base) connect(ctx context.Context, d ordering.DeviceKey, p protocol.ID)
 	if !errors.Is(ctx.Err(), context.Canceled) && !hasConn(b.host, id) {
 		heard, port := b.mdns.Heard(id)
 		if b.obstacles.unreached(time.Now(), d, heard, port) {
-			b.tellCauses()
+			b.notifyCausesChanged()
 		}
 		call()
 	}
@@ -80,11 +80,11 @@ func (b *base) connectOnce(ctx context.Context, id peer.ID) error {
 func (b *base) watchConnections() {
 	b.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		if d, err := deviceOf(c.RemotePeer()); err == nil && b.obstacles.reached(d, false) {
-			b.tellCauses()
+			b.notifyCausesChanged()
 		}
 		if c.Stat().Direction == network.DirInbound {
 			b.dialling.interrupt(c.RemotePeer())
-			b.news.tell()
+			b.news.broadcast()
 		}
 	}})
 }
@@ -134,13 +134,13 @@ func (b *base) dial(ctx context.Context, d ordering.DeviceKey, p protocol.ID) (n
 	s, err := b.host.NewStream(network.WithAllowLimitedConn(ctx, string(p)), id, p)
 	if err == nil {
 		if b.obstacles.reached(d, true) {
-			b.tellCauses()
+			b.notifyCausesChanged()
 		}
 		return s, nil
 	}
 	version := b.otherVersion(id)
 	if version != nil && b.obstacles.mismatched(time.Now(), d, version) {
-		b.tellCauses()
+		b.notifyCausesChanged()
 	}
 	return nil, fmt.Errorf("p2p: open a stream to %s: %w", id, errors.Join(version, err))
 }

@@ -44,7 +44,7 @@ func (s *session) beatDue() time.Time {
 	s.mu.Lock()
 	pause := s.detector.Interval()
 	s.mu.Unlock()
-	if pause > newsPause && s.hasNews() {
+	if pause > newsPause && s.reachableChanged() {
 		return s.beat.at.Add(newsPause)
 	}
 	// Align the heartbeats to all peers, so that an idle node wakes up rarely.
@@ -57,11 +57,11 @@ func (b *base) UntilBeat(interval time.Duration) time.Duration {
 	return interval - time.Since(b.epoch)%interval
 }
 
-// hasNews reports whether the set of reachable members may have changed since it was last reported to the
+// reachableChanged reports whether the set of reachable members may have changed since it was last reported to the
 // peer.
-func (s *session) hasNews() bool {
-	hears := s.k.peers.hears.Load()
-	if hears != s.beat.hears && time.Since(s.beat.at) >= newsPause && slices.Equal(s.k.peers.heardWith(s.device), s.beat.told) {
+func (s *session) reachableChanged() bool {
+	hears := s.k.peers.reachable.Load()
+	if hears != s.beat.hears && time.Since(s.beat.at) >= newsPause && slices.Equal(s.k.peers.reachableSharedWith(s.device), s.beat.told) {
 		s.beat.hears = hears
 	}
 	return hears != s.beat.hears
@@ -83,7 +83,7 @@ func (s *session) sent(f *wire.Room) {
 	defer s.mu.Unlock()
 	if s.detector.Ask(time.Now()) {
 		s.asks.Store(true)
-		s.look.Wake()
+		s.checkNow.Wake()
 	}
 }
 
@@ -103,14 +103,14 @@ func (s *session) sentBulk(bytes int) {
 // heartbeat builds the next heartbeat and records it as sent.
 func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	last := s.beat
-	s.beat = beat{now, last.counter + 1, s.k.peers.hears.Load(), last.told, s.k.health.Load(), s.link.calm()}
+	s.beat = beat{now, last.counter + 1, s.k.peers.reachable.Load(), last.told, s.k.health.Load(), s.link.calm()}
 	h := &wire.Heartbeat{
 		Counter: s.beat.counter, SentNS: uint64(now.Sub(s.k.epoch)),
 		DiskOK: s.beat.health.DiskOK, Draining: s.beat.health.Draining, Clock: now.UnixMilli(), Twin: s.link.twins.recent(), Calm: s.beat.calm, Ask: s.asks.Swap(false),
 	}
 	s.asked.Store(false)
 	if s.beat.hears != last.hears {
-		s.beat.told = s.k.peers.heardWith(s.device)
+		s.beat.told = s.k.peers.reachableSharedWith(s.device)
 		h.HearsChanged, h.Hears = last.hears == nil || !slices.Equal(s.beat.told, last.told), s.beat.told
 	}
 	s.mu.Lock()
@@ -127,8 +127,8 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	return h
 }
 
-// beaten processes a heartbeat received from the peer.
-func (s *session) beaten(f *wire.Heartbeat) {
+// handleHeartbeat processes a heartbeat received from the peer.
+func (s *session) handleHeartbeat(f *wire.Heartbeat) {
 	now := time.Now()
 	health := Health{f.DiskOK, f.Draining}
 	s.mu.Lock()
@@ -161,7 +161,7 @@ func (s *session) beaten(f *wire.Heartbeat) {
 		s.state.hears = f.Hears
 	}
 	s.mu.Unlock()
-	s.judge(now)
+	s.checkLiveness(now)
 	if f.Ask {
 		s.asked.Store(true)
 	}
@@ -172,11 +172,11 @@ func (s *session) beaten(f *wire.Heartbeat) {
 		s.hearOfTwin()
 	}
 	if changed {
-		s.pass(func(h Handler) { h.PeerHealth(s.device, health) })
+		s.callHandlerFromReader(func(h Handler) { h.PeerHealth(s.device, health) })
 	}
 	if f.HearsChanged {
 		s.k.peers.retryMissing(f.Hears)
-		s.pass(func(h Handler) { h.PeerHears(s.device, f.Hears) })
+		s.callHandlerFromReader(func(h Handler) { h.PeerHears(s.device, f.Hears) })
 	}
 }
 
@@ -186,7 +186,7 @@ func (s *session) update(change func(*election.Detector)) {
 	rate := s.detector.Interval()
 	if change(s.detector); s.detector.Interval() != rate {
 		s.out.Ready.Wake()
-		s.look.Wake()
+		s.checkNow.Wake()
 	}
 }
 
@@ -194,7 +194,7 @@ func (s *session) update(change func(*election.Detector)) {
 // Both ends of a session must classify messages identically.
 func traffic(f *wire.Room) bool {
 	switch f.Msg.(type) {
-	case *ordering.Digest, *ordering.Standing, *ordering.Ephemeral:
+	case *ordering.Digest, *ordering.ReplicaStatus, *ordering.Ephemeral:
 		return false
 	}
 	return true
@@ -211,10 +211,10 @@ func (s *session) note(event func(*election.Detector, time.Time)) {
 // when the peer seems to have changed networks, because libp2p does not redial a peer that still has a
 // connection.
 func (s *session) watch() {
-	place := whereabouts{s: s, known: s.k.host.Peerstore().Addrs(s.link.id)}
+	place := migrationDetector{s: s, known: s.k.host.Peerstore().Addrs(s.link.id)}
 	for {
 		now := time.Now()
-		next, dead := s.judge(now)
+		next, dead := s.checkLiveness(now)
 		if dead || place.hasLeft(now) {
 			s.closeSilent()
 			return
@@ -227,15 +227,15 @@ func (s *session) watch() {
 			return
 		case <-s.k.ctx.Done():
 			return
-		case <-s.look:
+		case <-s.checkNow:
 		case <-time.After(next):
 		}
 	}
 }
 
-// judge updates whether the peer is suspected of having failed (B1). It returns the time until the next
+// checkLiveness updates whether the peer is suspected of having failed (B1). It returns the time until the next
 // check, and whether the peer has been silent long enough to close the connection.
-func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
+func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
 	changed := false
 	s.mu.Lock()
 	if !s.busy.Load() {
@@ -254,16 +254,16 @@ func (s *session) judge(now time.Time) (next time.Duration, dead bool) {
 	s.mu.Unlock()
 	if changed {
 		s.k.peers.mu.Lock()
-		s.k.peers.renewHears()
+		s.k.peers.updateReachable()
 		s.k.peers.mu.Unlock()
-		s.tell(s.tellSuspicion)
+		s.callHandler(s.reportSuspicion)
 	}
 	return max(next, time.Millisecond), dead
 }
 
-// tellSuspicion notifies the Handler if the peer's suspected state differs from the last one reported. Both
+// reportSuspicion notifies the Handler if the peer's suspected state differs from the last one reported. Both
 // the reader and the watch goroutine call [session.judge], so either may report first.
-func (s *session) tellSuspicion(h Handler) {
+func (s *session) reportSuspicion(h Handler) {
 	if now := s.status().suspected; now != s.toldSuspected {
 		s.toldSuspected = now
 		h.PeerSuspected(s.device, now)

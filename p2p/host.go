@@ -55,7 +55,7 @@ const (
 // spare these.
 func connWatermarks(cfg Config) (low, high int) {
 	if cfg.Bootstrap {
-		return connsLow + 2*relayPlaces, connsHigh + 2*relayPlaces
+		return connsLow + 2*maxReservations, connsHigh + 2*maxReservations
 	}
 	return connsLow, connsHigh
 }

@@ -58,7 +58,7 @@ func (c *client) Join(ctx context.Context, addrs []string, others []ordering.Dev
 				return nil
 			case answer.Refused == "":
 				cancel() // the others are not asked
-			case refused > 0 && !tellsMore(&answer, &reply):
+			case refused > 0 && !moreInformative(&answer, &reply):
 				refused++
 				return nil
 			default:
@@ -87,16 +87,16 @@ var refusals = []string{
 	wire.RefusedNeedsCreator, wire.RefusedFull, wire.RefusedUsedUp, wire.RefusedRevoked, wire.RefusedExpired, wire.RefusedRemoved, wire.RefusedDeclined,
 }
 
-// tellsMore reports whether refusal a is more informative than b. For equal reasons, it prefers the member
+// moreInformative reports whether refusal a is more informative than b. For equal reasons, it prefers the member
 // that can reach an administrator.
-func tellsMore(a, b *wire.JoinReply) bool {
+func moreInformative(a, b *wire.JoinReply) bool {
 	if a.Refused == b.Refused {
 		return len(a.Admins) > 0 && !a.Away && (b.Away || len(b.Admins) == 0)
 	}
-	return tells(a.Refused) > tells(b.Refused)
+	return refusalRank(a.Refused) > refusalRank(b.Refused)
 }
 
-func tells(refused string) int {
+func refusalRank(refused string) int {
 	if rank := slices.Index(refusals, refused); rank >= 0 {
 		return rank
 	}

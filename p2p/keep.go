@@ -19,22 +19,22 @@ import (
 // Timeouts and limits for dialling. A peer is dialled immediately and then with exponential backoff. Early
 // attempts time out quickly, because a restarted peer answers only packets sent after its start.
 const (
-	redialFirst  = 100 * time.Millisecond
-	redialMost   = 5 * time.Second
-	redialTired  = 30 * time.Second // retry delay after failing for [tiredAfter]
-	tiredAfter   = 5 * time.Minute
-	attemptShort = 500 * time.Millisecond // timeout of the first quickAttempts dials
-	attemptLong  = 10 * time.Second
-	// attemptBetween is the timeout of the first dial relayed through other members, and doubles with each
+	redialFirst     = 100 * time.Millisecond
+	redialMost      = 5 * time.Second
+	redialSlow      = 30 * time.Second // retry delay after failing for [slowRedialAfter]
+	slowRedialAfter = 5 * time.Minute
+	attemptShort    = 500 * time.Millisecond // timeout of the first quickAttempts dials
+	attemptLong     = 10 * time.Second
+	// attemptRelayed is the timeout of the first dial relayed through other members, and doubles with each
 	// failure. Such a dial fails if the peer has no reservation there yet, but libp2p keeps waiting for the
 	// peer's other addresses.
-	attemptBetween = time.Second
+	attemptRelayed = time.Second
 	quickAttempts  = 4
 	lookupEvery    = 8                // failed attempts between two DHT lookups
 	lookupWait     = 10 * time.Second // timeout of one DHT lookup
 	helloWait      = 5 * time.Second  // timeout for a peer's hello; unknown peers get strangerWait
 
-	crossing = 2 * time.Second // streams opened within this time count as simultaneous
+	simultaneousOpenWindow = 2 * time.Second // streams opened within this time count as simultaneous
 
 	partAfter = 10 * time.Second // delay before closing the session with a Distant member
 
@@ -49,32 +49,32 @@ const (
 // memberTag protects members' connections from libp2p's connection trimming.
 const memberTag = "member"
 
-// keeper maintains one session with each peer that this node wants to stay connected to, redialling as
+// connManager maintains one session with each peer that this node wants to stay connected to, redialling as
 // needed.
-type keeper struct {
+type connManager struct {
 	*base
-	peers   *peers
-	records *records
-	places  *places
-	hello   wire.Hello    // this node's handshake frame
-	dials   chan struct{} // semaphore that limits concurrent dials
-	health  atomic.Pointer[Health]
+	peers        *peers
+	records      *records
+	reservations *reservations
+	hello        wire.Hello    // this node's handshake frame
+	dials        chan struct{} // semaphore that limits concurrent dials
+	health       atomic.Pointer[Health]
 }
 
-// Tie is the priority of the connection to a member. It determines whether the member is dialled and how
+// LinkPriority is the priority of the connection to a member. It determines whether the member is dialled and how
 // often heartbeats are sent.
-type Tie int
+type LinkPriority int
 
 // Connection priorities, lowest first.
 const (
-	Distant Tie = iota // accepted but not dialled; other members forward its messages
-	Calm               // kept connected, with infrequent heartbeats
-	Quick              // kept connected, with fast failure detection
+	Distant LinkPriority = iota // accepted but not dialled; other members forward its messages
+	Calm                        // kept connected, with infrequent heartbeats
+	Quick                       // kept connected, with fast failure detection
 )
 
 // Members replaces the set of members of all rooms and their priorities. All but Distant members are dialled,
 // until [maxHeld] are connected.
-func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
+func (k *connManager) Members(ties map[ordering.DeviceKey]LinkPriority) {
 	var joined []ordering.DeviceKey
 	k.peers.mu.Lock()
 	for d, l := range k.peers.links {
@@ -104,10 +104,10 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 		if l.retry.Wake(); l.near {
 			k.start(l)
 		} else if !k.cfg.Mailbox {
-			k.spawn(func() { k.part(l) })
+			k.spawn(func() { k.closeIfDistant(l) })
 		}
 	}
-	k.peers.renewHears()
+	k.peers.updateReachable()
 	k.peers.mu.Unlock()
 	for _, d := range joined {
 		k.records.hold(d)
@@ -116,7 +116,7 @@ func (k *keeper) Members(ties map[ordering.DeviceKey]Tie) {
 
 // Meet connects to the devices at the given full multiaddrs, such as those of an invite, and stays connected
 // even if they are not members. Invalid addresses are skipped.
-func (k *keeper) Meet(addrs []string) {
+func (k *connManager) Meet(addrs []string) {
 	infos := k.infos(addrs)
 	discovery.Remember(k.host, infos...)
 	k.seek(infos)
@@ -124,7 +124,7 @@ func (k *keeper) Meet(addrs []string) {
 
 // seek keeps this node connected to the given peers and to the relays in their addresses, treating them as
 // bootstrap nodes.
-func (k *keeper) seek(infos []peer.AddrInfo) {
+func (k *connManager) seek(infos []peer.AddrInfo) {
 	relays := discovery.Relays(infos)
 	discovery.Remember(k.host, relays...)
 	infos = append(relays, infos...)
@@ -145,7 +145,7 @@ func (k *keeper) seek(infos []peer.AddrInfo) {
 
 // Remember adds saved addresses of a device to the peerstore. It skips addresses that are invalid or belong
 // to another device.
-func (k *keeper) Remember(d ordering.DeviceKey, addrs []string) {
+func (k *connManager) Remember(d ordering.DeviceKey, addrs []string) {
 	for _, i := range k.infos(addrs) {
 		if i.ID == idOf(d) {
 			discovery.Remember(k.host, i)
@@ -156,7 +156,7 @@ func (k *keeper) Remember(d ordering.DeviceKey, addrs []string) {
 
 // FindPeers asks the DHT for devices in a room. Their addresses are remembered, so that
 // Join and Members reach them.
-func (k *keeper) FindPeers(ctx context.Context, room ordering.RoomID) (devices []ordering.DeviceKey, err error) {
+func (k *connManager) FindPeers(ctx context.Context, room ordering.RoomID) (devices []ordering.DeviceKey, err error) {
 	if k.cfg.NoDHT {
 		return nil, errNoDHT
 	}
@@ -176,7 +176,7 @@ func (k *keeper) FindPeers(ctx context.Context, room ordering.RoomID) (devices [
 
 // SetHealth sets the health that this node's heartbeats report. A change is sent immediately, so that peers
 // see that a node is draining before it stops.
-func (k *keeper) SetHealth(diskOK, draining bool) {
+func (k *connManager) SetHealth(diskOK, draining bool) {
 	h := Health{diskOK, draining}
 	if *k.health.Load() == h {
 		return
@@ -188,7 +188,7 @@ func (k *keeper) SetHealth(diskOK, draining bool) {
 }
 
 // helloTo returns the handshake frame for a peer. Non-members are not given the node's name or version.
-func (k *keeper) helloTo(d ordering.DeviceKey) *wire.Hello {
+func (k *connManager) helloTo(d ordering.DeviceKey) *wire.Hello {
 	hello := k.hello
 	if _, member := k.peers.access(d); !member {
 		hello.Name, hello.Version = "~"+ordering.Origin{Device: k.self}.Tag(), "" // older versions require a name
@@ -203,9 +203,9 @@ func (l *link) setQuick(quick bool) {
 	}
 }
 
-// part closes the session with a member that is still Distant after [partAfter]. If the member reconnects
+// closeIfDistant closes the session with a member that is still Distant after [partAfter]. If the member reconnects
 // later, it may stay, because it evidently knows fewer members that forward messages.
-func (k *keeper) part(l *link) {
+func (k *connManager) closeIfDistant(l *link) {
 	select {
 	case <-time.After(partAfter):
 	case <-k.ctx.Done():
@@ -220,14 +220,14 @@ func (k *keeper) part(l *link) {
 
 // start launches the goroutine that keeps a peer connected, unless it is running. The caller must hold
 // peers.mu.
-func (k *keeper) start(l *link) {
+func (k *connManager) start(l *link) {
 	if !l.kept {
 		l.kept = k.spawn(func() { k.keep(l) })
 	}
 }
 
 // keep dials a peer whenever there is no session with it, for as long as it is wanted.
-func (k *keeper) keep(l *link) {
+func (k *connManager) keep(l *link) {
 	fails, since := 0, time.Now()
 	for {
 		k.peers.mu.Lock()
@@ -237,11 +237,11 @@ func (k *keeper) keep(l *link) {
 		kept := l.kept
 		k.peers.mu.Unlock()
 		if !kept {
-			l.settle(k.cfg.Handler)
+			l.reportDown(k.cfg.Handler)
 			return
 		}
 		if cur != nil {
-			k.attend(l, cur)
+			k.maintainSession(l, cur)
 			continue
 		}
 		if lost := l.lost(); lost != nil {
@@ -255,7 +255,7 @@ func (k *keeper) keep(l *link) {
 			}
 			fails++
 		}
-		if k.rest(l, fails, since) {
+		if k.waitBackoff(l, fails, since) {
 			fails, since = 0, time.Now()
 		}
 	}
@@ -263,7 +263,7 @@ func (k *keeper) keep(l *link) {
 
 // reopen makes a single quick redial after a stream broke (B1). If it succeeds in time, no PeerDown is
 // reported to the Handler.
-func (k *keeper) reopen(l *link, lost status) {
+func (k *connManager) reopen(l *link, lost status) {
 	if lost.down != Left {
 		wait := max(lostStreamRedial, 2*lost.rtt)
 		ctx, cancel := context.WithTimeout(k.ctx, wait)
@@ -272,12 +272,12 @@ func (k *keeper) reopen(l *link, lost status) {
 			k.log.Debug("peer lost", "peer", l.id, "err", err)
 		}
 	}
-	l.settle(k.cfg.Handler)
+	l.reportDown(k.cfg.Handler)
 }
 
 // attempt dials a peer once. The dial is aborted if the peer connects to us first, so that the caller can
 // look after that session.
-func (k *keeper) attempt(l *link, fails int) error {
+func (k *connManager) attempt(l *link, fails int) error {
 	abort, end := context.WithCancel(k.ctx)
 	defer end()
 	k.peers.mu.Lock()
@@ -291,8 +291,8 @@ func (k *keeper) attempt(l *link, fails int) error {
 		k.lookup(abort, l.id)
 	}
 	wait := attemptShort
-	if k.approach(abort, l) {
-		wait = backoff.Delay(attemptBetween, attemptLong, fails)
+	if k.prepareRelays(abort, l) {
+		wait = backoff.Delay(attemptRelayed, attemptLong, fails)
 	} else if fails >= quickAttempts {
 		wait = attemptLong
 	}
@@ -304,7 +304,7 @@ func (k *keeper) attempt(l *link, fails int) error {
 }
 
 // lookup asks the DHT for a peer's addresses. Usually there are none if the peer is off.
-func (k *keeper) lookup(ctx context.Context, id peer.ID) {
+func (k *connManager) lookup(ctx context.Context, id peer.ID) {
 	ctx, cancel := context.WithTimeout(ctx, lookupWait)
 	defer cancel()
 	if info, err := k.dht.FindPeer(ctx, id); err == nil {
@@ -312,11 +312,11 @@ func (k *keeper) lookup(ctx context.Context, id peer.ID) {
 	}
 }
 
-// rest sleeps for the backoff before the next dial. It returns true if l.retry ended the wait early.
-func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
+// waitBackoff sleeps for the backoff before the next dial. It returns true if l.retry ended the wait early.
+func (k *connManager) waitBackoff(l *link, fails int, since time.Time) (news bool) {
 	pause := backoff.Delay(redialFirst, redialMost, fails-1)
-	if time.Since(since) > tiredAfter {
-		pause = redialTired
+	if time.Since(since) > slowRedialAfter {
+		pause = redialSlow
 	}
 	pause += rand.N(pause / 4) // jitter, so that two peers do not dial in lockstep
 	select {
@@ -330,7 +330,7 @@ func (k *keeper) rest(l *link, fails int, since time.Time) (news bool) {
 
 // open dials a peer and returns when hellos have been exchanged. The timeout wait applies to the dial and
 // then again to the hello, because a peer that has received our hello considers itself connected.
-func (k *keeper) open(ctx context.Context, d ordering.DeviceKey, wait time.Duration) error {
+func (k *connManager) open(ctx context.Context, d ordering.DeviceKey, wait time.Duration) error {
 	dial, stop := context.WithTimeout(ctx, wait)
 	defer stop()
 	// Peers recently seen on mDNS bypass the dial limit, so they do not queue behind offline members.
@@ -365,7 +365,7 @@ func (k *keeper) open(ctx context.Context, d ordering.DeviceKey, wait time.Durat
 }
 
 // accept serves a session stream that a peer opened.
-func (k *keeper) accept(stream network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
+func (k *connManager) accept(stream network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	s := k.newSession(d, stream, false)
 	hello, err := expect[*wire.Hello](s.conn, min(wait, helloWait))
 	release()
@@ -378,7 +378,7 @@ func (k *keeper) accept(stream network.Stream, d ordering.DeviceKey, wait time.D
 }
 
 // run serves a session until it ends. hello is nil if the peer's hello has not been read yet.
-func (k *keeper) run(s *session, hello *wire.Hello) {
+func (k *connManager) run(s *session, hello *wire.Hello) {
 	if k.claim(s, hello) {
 		s.serve(hello)
 	} else if hello != nil && s.link.twins.recent() {
@@ -392,11 +392,11 @@ func (k *keeper) run(s *session, hello *wire.Hello) {
 	}
 	kept := l.wanted() && l.kept
 	k.peers.forget(l)
-	k.peers.renewHears()
+	k.peers.updateReachable()
 	close(s.ended)
 	k.peers.mu.Unlock()
 	if !kept || s.status().down == Left {
-		l.settle(k.cfg.Handler)
+		l.reportDown(k.cfg.Handler)
 	}
 }
 
@@ -408,7 +408,7 @@ func (k *keeper) run(s *session, hello *wire.Hello) {
 //     the new stream wins.
 //   - When a replaced boot ID reconnects, two processes share one device key. The newer process keeps the
 //     session.
-func (k *keeper) claim(s *session, hello *wire.Hello) bool {
+func (k *connManager) claim(s *session, hello *wire.Hello) bool {
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()
 	l := k.peers.link(s.device)
@@ -425,7 +425,7 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 				l.twins.note()
 			}
 		}
-		moved := first != nil && !restarted && time.Since(l.began) > crossing
+		moved := first != nil && !restarted && time.Since(l.began) > simultaneousOpenWindow
 		if s.opened || !restarted && !moved && old.opened && k.self.Compare(l.device) < 0 || returned {
 			return false
 		}
@@ -436,7 +436,7 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 		if restarted || moved {
 			k.closeOthers(s)
 		}
-	} else if !s.opened && !l.member && !l.wanted() && !k.hasRoom() {
+	} else if !s.opened && !l.member && !l.wanted() && !k.acceptsStranger() {
 		return false
 	}
 	l.cur, l.began = s, time.Now()
@@ -450,7 +450,7 @@ func (k *keeper) claim(s *session, hello *wire.Hello) bool {
 }
 
 // closeOthers closes the connections that a peer had before it restarted or moved.
-func (k *keeper) closeOthers(s *session) {
+func (k *connManager) closeOthers(s *session) {
 	for _, c := range k.host.Network().ConnsToPeer(s.link.id) {
 		if c != s.Conn() {
 			k.spawn(func() { _ = c.Close() }) // its other end is gone already
@@ -458,8 +458,8 @@ func (k *keeper) closeOthers(s *session) {
 	}
 }
 
-// hasRoom reports whether another non-member may open a session. The caller must hold peers.mu.
-func (k *keeper) hasRoom() bool {
+// acceptsStranger reports whether another non-member may open a session. The caller must hold peers.mu.
+func (k *connManager) acceptsStranger() bool {
 	most := maxStrangers
 	if k.cfg.Bootstrap {
 		most = maxGuests
@@ -477,8 +477,8 @@ func (l *link) lost() *session {
 	return nil
 }
 
-// settle calls PeerDown if the session last reported by PeerUp has ended.
-func (l *link) settle(h Handler) {
+// reportDown calls PeerDown if the session last reported by PeerUp has ended.
+func (l *link) reportDown(h Handler) {
 	l.deliver.Lock()
 	defer l.deliver.Unlock()
 	if s := l.told; s != nil && s.over() {

@@ -27,8 +27,8 @@ const (
 	relayLeft   = time.Minute      // delay before the relayed connection is closed after migration
 )
 
-// straighten migrates a relayed session to a direct connection, if there is one.
-func (k *keeper) straighten(s *session) {
+// migrateToDirect migrates a relayed session to a direct connection, if there is one.
+func (k *connManager) migrateToDirect(s *session) {
 	if s == nil || k.self.Compare(s.device) > 0 || !netaddr.IsRelayed(s.Conn().RemoteMultiaddr()) || !k.isDirect(idOf(s.device)) {
 		return
 	}
@@ -39,7 +39,7 @@ func (k *keeper) straighten(s *session) {
 	})
 }
 
-func (k *keeper) move(s *session) error {
+func (k *connManager) move(s *session) error {
 	ctx, cancel := context.WithTimeout(network.WithNoDial(s.ctx, "move"), helloWait)
 	defer cancel()
 	next, err := k.host.NewStream(ctx, idOf(s.device), protocolMove)
@@ -57,7 +57,7 @@ func (k *keeper) move(s *session) error {
 }
 
 // takeOver moves a session to a stream that the peer opened for it.
-func (k *keeper) takeOver(next network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
+func (k *connManager) takeOver(next network.Stream, d ordering.DeviceKey, wait time.Duration, release func()) {
 	defer release()
 	c := newConn(k.ctx, next, wait)
 	hello, err := expect[*wire.Hello](c, min(wait, helloWait))
@@ -73,7 +73,7 @@ func (k *keeper) takeOver(next network.Stream, d ordering.DeviceKey, wait time.D
 
 // leaveRelay closes a peer's relayed connections after a migration. It waits for [relayLeft], so that other
 // streams can finish.
-func (k *keeper) leaveRelay(s *session) {
+func (k *connManager) leaveRelay(s *session) {
 	k.spawn(func() {
 		select {
 		case <-time.After(relayLeft):
@@ -99,7 +99,7 @@ func (b *base) isDirect(id peer.ID) bool {
 }
 
 // dialDirect tries to connect directly to a relayed peer, first by dialling and then by hole punching.
-func (k *keeper) dialDirect(id peer.ID) {
+func (k *connManager) dialDirect(id peer.ID) {
 	ctx, cancel := context.WithTimeout(k.ctx, directWait)
 	defer cancel()
 	dial, stop := context.WithTimeout(network.WithForceDirectDial(ctx, "direct"), nat.PunchWait)
@@ -115,16 +115,16 @@ func (k *keeper) dialDirect(id peer.ID) {
 
 // watchDirect migrates a session as soon as a direct connection appears. Any new connection also triggers a
 // check of whether the peer has abandoned the old one; see [whereabouts].
-func (k *keeper) watchDirect() {
+func (k *connManager) watchDirect() {
 	k.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		d, err := deviceOf(c.RemotePeer())
 		if err != nil {
 			return
 		}
 		if s := k.peers.session(d); s != nil {
-			s.look.Wake()
+			s.checkNow.Wake()
 			if !netaddr.IsRelayed(c.RemoteMultiaddr()) {
-				k.straighten(s)
+				k.migrateToDirect(s)
 			}
 		}
 	}})

@@ -83,7 +83,7 @@ func TestOnlyBootstrapNodesRelayForStrangers(t *testing.T) {
 		defer cancel()
 		b.Meet(a.Addrs())
 		b.await(t, "up", a.Self())
-		if err := b.places.reserve(ctx, a.host.ID()); (err == nil) != bootstrap {
+		if err := b.reservations.reserve(ctx, a.host.ID()); (err == nil) != bootstrap {
 			t.Errorf("at a bootstrap node: %v; a stranger reserves a place: %v", bootstrap, err)
 		}
 	}

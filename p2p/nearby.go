@@ -32,17 +32,17 @@ func (n *Network) heardNearby(found discovery.Neighbour) {
 		return
 	}
 	for _, c := range n.host.Network().ConnsToPeer(found.ID) {
-		if time.Since(c.Stat().Opened) > crossing {
+		if time.Since(c.Stat().Opened) > simultaneousOpenWindow {
 			n.probe(c)
 		}
 	}
 	n.dialling.interrupt(found.ID)
-	n.news.tell()
+	n.news.broadcast()
 }
 
 // foundNearby records a discovered node, and dials it if it is a wanted peer or requests a dial-back.
 // Non-members are dialled once, unless the network is crowded.
-func (k *keeper) foundNearby(found discovery.Neighbour) {
+func (k *connManager) foundNearby(found discovery.Neighbour) {
 	d, err := deviceOf(found.ID)
 	if err != nil || d == k.self {
 		return
@@ -78,7 +78,7 @@ func (k *keeper) foundNearby(found discovery.Neighbour) {
 
 // greetNearby dials a neighbour once. The node with the larger key waits longer, and so dials only if the other
 // one cannot.
-func (k *keeper) greetNearby(l *link, called bool) {
+func (k *connManager) greetNearby(l *link, called bool) {
 	wait := greetAfter
 	if called {
 		wait = 0
@@ -93,7 +93,7 @@ func (k *keeper) greetNearby(l *link, called bool) {
 	due := l.cur == nil && k.peers.links[l.device] == l && (called || len(k.peers.found) <= maxNearby)
 	k.peers.mu.Unlock()
 	if due {
-		if err := k.open(context.WithValue(k.ctx, noCall{}, true), l.device, attemptLong); err != nil {
+		if err := k.open(context.WithValue(k.ctx, noDialBack{}, true), l.device, attemptLong); err != nil {
 			k.log.Debug("neighbour not reached", "peer", l.id, "err", err)
 		}
 	}

@@ -33,15 +33,15 @@ const (
 // be called at any time, including from the Handler.
 type Network struct {
 	*base
-	*peers   // known peers and their permissions
-	*keeper  // dials peers and maintains sessions
-	*records // distributes signed addresses
-	*client  // sends requests
-	*server  // answers requests
-	*gossip  // reaches members that are not directly connected
-	*places  // this node's reservations at relays
-	*relay   // relays for other nodes
-	*roamer  // handles network changes
+	*peers        // known peers and their permissions
+	*connManager  // dials peers and maintains sessions
+	*records      // distributes signed addresses
+	*client       // sends requests
+	*server       // answers requests
+	*gossip       // reaches members that are not directly connected
+	*reservations // this node's reservations at relays
+	*relay        // relays for other nodes
+	*roamer       // handles network changes
 }
 
 // New returns a Network that is already listening. Use CheckListen first to detect unavailable addresses. Run
@@ -109,15 +109,15 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	p := newPeers(b)
 	r := &records{base: b, peers: p, changed: wake.New(), signed: map[ordering.DeviceKey]discovery.Signed{}}
 	hello := wire.Hello{BootID: rand.Uint64(), Instance: b.cfg.Instance, Name: b.cfg.Name, Version: b.cfg.Version}
-	held, err := newPlaces(b)
+	held, err := newReservations(b)
 	if err != nil {
 		return nil, err
 	}
 	if b.own.Name != "" {
 		// Sign the addresses again. The host first did so before the ports for the DNS name were known.
-		held.tellAddrs()
+		held.refreshAddrs()
 	}
-	k := &keeper{base: b, peers: p, records: r, places: held, hello: hello, dials: make(chan struct{}, maxDials)}
+	k := &connManager{base: b, peers: p, records: r, reservations: held, hello: hello, dials: make(chan struct{}, maxDials)}
 	k.health.Store(&Health{DiskOK: true})
 	s := newServer(b, p)
 	s.handle(protocolPeer, anybody, k.accept)
@@ -129,7 +129,7 @@ func (b *base) listen(bootstraps []peer.AddrInfo) (n *Network, err error) {
 	if err != nil {
 		return nil, err
 	}
-	roam := &roamer{base: b, peers: p, places: held, announce: wake.New()}
+	roam := &roamer{base: b, peers: p, reservations: held, announce: wake.New()}
 	return &Network{b, p, k, r, &client{base: b, peers: p, slowest: fetchWindow}, s, g, held, relay, roam}, nil
 }
 
@@ -143,7 +143,7 @@ func (n *Network) Run(ctx context.Context) error {
 		n.spawn(n.keepAnnouncing)
 	}
 	if !netaddr.OnlyLoopback(n.cfg.Listen) {
-		n.spawn(func() { n.own.Run(n.ctx, n.follow) })
+		n.spawn(func() { n.own.Run(n.ctx, n.handleNetworkChange) })
 	}
 	if !n.cfg.NoDHT {
 		if err := n.dht.Bootstrap(n.ctx); err != nil {
@@ -208,7 +208,7 @@ type base struct {
 
 	dialling  dialling
 	obstacles obstacles
-	news      news
+	news      redialSignal
 
 	ctx     context.Context // ends when Run is asked to stop
 	cancel  context.CancelFunc
@@ -235,8 +235,8 @@ func (b *base) spawn(f func()) bool {
 	return true
 }
 
-// tellCauses calls Config.CausesChanged, because the result of Offline or Obstacles may have changed.
-func (b *base) tellCauses() {
+// notifyCausesChanged calls Config.CausesChanged, because the result of Offline or Obstacles may have changed.
+func (b *base) notifyCausesChanged() {
 	if b.cfg.CausesChanged != nil {
 		b.cfg.CausesChanged()
 	}

@@ -254,8 +254,8 @@ func start(t testing.TB, seed byte, change ...func(*Config)) *node {
 }
 
 // keeps says who the members are, as in a small room.
-func (k *keeper) keeps(members []ordering.DeviceKey) {
-	ties := map[ordering.DeviceKey]Tie{}
+func (k *connManager) keeps(members []ordering.DeviceKey) {
+	ties := map[ordering.DeviceKey]LinkPriority{}
 	for _, d := range members {
 		ties[d] = Quick
 	}
@@ -527,7 +527,7 @@ func TestOnlyAMemberIsBelievedThatThereIsATwin(t *testing.T) {
 		a.peers.mu.Lock()
 		s := a.peers.links[b.Self()].cur
 		a.peers.mu.Unlock()
-		s.beaten(&wire.Heartbeat{Counter: 1, DiskOK: true, Twin: true})
+		s.handleHeartbeat(&wire.Heartbeat{Counter: 1, DiskOK: true, Twin: true})
 	}
 	if says(); a.HasTwin() {
 		t.Error("a stranger is believed")
@@ -767,7 +767,7 @@ func TestRefusalsAreRanked(t *testing.T) {
 		wire.RefusedRemoved, wire.RefusedExpired, wire.RefusedRevoked, wire.RefusedUsedUp, wire.RefusedFull,
 		wire.RefusedNeedsCreator, wire.RefusedUnknownInvite, "of a later version", wire.RefusedNotMember,
 	}
-	if !slices.IsSortedFunc(order, func(a, b string) int { return tells(b) - tells(a) }) {
+	if !slices.IsSortedFunc(order, func(a, b string) int { return refusalRank(b) - refusalRank(a) }) {
 		t.Errorf("%v are not in order", order)
 	}
 }
@@ -914,11 +914,11 @@ func TestPaceAsksForBytesOrRuns(t *testing.T) {
 		{"few small", fetchLeastRuns - 1, 100, true},
 		{"nothing", 0, 0, true},
 	} {
-		p := pace{window: fetchWindow}
+		p := throughputCheck{window: fetchWindow}
 		for range 3 {
 			p.wait(fetchWindow - time.Nanosecond)
 			for range x.runs {
-				p.came(x.size)
+				p.addFrame(x.size)
 			}
 		}
 		if got := p.left() == 0; got != x.slow {

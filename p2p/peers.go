@@ -56,9 +56,9 @@ func (l *link) session() *session {
 // peers is the table of the other nodes.
 type peers struct {
 	*base
-	// hears lists the members that are connected and responding. The pointer is also replaced when shares
+	// reachable lists the members that are connected and responding. The pointer is also replaced when shares
 	// changes.
-	hears atomic.Pointer[[]ordering.DeviceKey]
+	reachable atomic.Pointer[[]ordering.DeviceKey]
 
 	mu       sync.Mutex
 	links    map[ordering.DeviceKey]*link
@@ -72,7 +72,7 @@ func newPeers(b *base) *peers {
 		base: b, links: map[ordering.DeviceKey]*link{}, shares: map[ordering.DeviceKey][]ordering.RoomID{},
 		welcomed: map[ordering.DeviceKey]bool{}, found: map[ordering.DeviceKey]time.Time{},
 	}
-	p.renewHears()
+	p.updateReachable()
 	return p
 }
 
@@ -191,15 +191,15 @@ func (p *peers) shared(rooms []ordering.RoomID) *wire.Rooms {
 	return &wire.Rooms{IDs: rooms, Name: p.cfg.Name, Version: p.cfg.Version}
 }
 
-// heardWith returns the reachable members that share a room with d.
-func (p *peers) heardWith(d ordering.DeviceKey) (both []ordering.DeviceKey) {
+// reachableSharedWith returns the reachable members that share a room with d.
+func (p *peers) reachableSharedWith(d ordering.DeviceKey) (both []ordering.DeviceKey) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	in := map[ordering.RoomID]bool{}
 	for _, r := range p.shares[d] {
 		in[r] = true
 	}
-	for _, other := range *p.hears.Load() {
+	for _, other := range *p.reachable.Load() {
 		if slices.ContainsFunc(p.shares[other], func(r ordering.RoomID) bool { return in[r] }) {
 			both = append(both, other)
 		}
@@ -207,8 +207,8 @@ func (p *peers) heardWith(d ordering.DeviceKey) (both []ordering.DeviceKey) {
 	return both
 }
 
-// renewHears recomputes the list of reachable members that heartbeats report. The caller must hold p.mu.
-func (p *peers) renewHears() {
+// updateReachable recomputes the list of reachable members that heartbeats report. The caller must hold p.mu.
+func (p *peers) updateReachable() {
 	var hears []ordering.DeviceKey
 	for d, l := range p.links {
 		if s := l.session(); l.member && s != nil && !s.status().suspected && len(hears) < wire.MaxHears {
@@ -216,7 +216,7 @@ func (p *peers) renewHears() {
 		}
 	}
 	slices.SortFunc(hears, ordering.DeviceKey.Compare)
-	p.hears.Store(&hears)
+	p.reachable.Store(&hears)
 	for _, l := range p.links {
 		if l.cur != nil {
 			l.cur.out.Ready.Wake()

@@ -16,7 +16,7 @@ func TestPhonesAreToldOfTheWirelessNetworkFirst(t *testing.T) {
 		{Prefix: at("192.168.1.7/24"), Kind: netwatch.Physical, Running: true},
 		{Prefix: at("fd00::7/64"), Kind: netwatch.Physical, Running: true},
 		{Prefix: at("192.168.2.7/24"), Kind: netwatch.Physical},
-		{Prefix: at("172.17.0.1/16"), Kind: netwatch.Guests, Running: true},
+		{Prefix: at("172.17.0.1/16"), Kind: netwatch.Virtual, Running: true},
 		{Prefix: at("127.0.0.1/8"), Kind: netwatch.Loopback, Running: true},
 	})
 	if fmt.Sprint(got) != "[192.168.1.7 198.51.100.7 10.8.0.2 172.17.0.1]" {

@@ -20,24 +20,24 @@ import (
 	"tertulia/p2p/internal/netaddr"
 )
 
-const maxPlaceReply = 4 << 10 // bytes
+const maxReservationReply = 4 << 10 // bytes
 
-// places tracks this node's reservations at relays.
-type places struct {
+// reservations tracks this node's reservations at relays.
+type reservations struct {
 	*base
 	tell event.Emitter // publishes the relay addresses to the host
 
 	mu   sync.Mutex
-	kept map[peer.ID]*place
+	kept map[peer.ID]*reservation
 }
 
-func newPlaces(b *base) (*places, error) {
+func newReservations(b *base) (*reservations, error) {
 	// This event makes the host advertise the relay addresses, unless it is directly reachable.
 	tell, err := b.host.EventBus().Emitter(new(event.EvtAutoRelayAddrsUpdated), eventbus.Stateful)
 	if err != nil {
 		return nil, fmt.Errorf("p2p: tell of relays: %w", err)
 	}
-	p := &places{base: b, tell: tell, kept: map[peer.ID]*place{}}
+	p := &reservations{base: b, tell: tell, kept: map[peer.ID]*reservation{}}
 	b.host.Network().Notify(&network.NotifyBundle{DisconnectedF: func(n network.Network, c network.Conn) {
 		if id := c.RemotePeer(); n.Connectedness(id) != network.Connected {
 			p.change(id, nil)
@@ -46,32 +46,32 @@ func newPlaces(b *base) (*places, error) {
 	return p, nil
 }
 
-// place is a reservation at one relay.
-type place struct {
+// reservation is a reservation at one relay.
+type reservation struct {
 	addrs []ma.Multiaddr // the relay's addresses
 	taken time.Time
 }
 
 // reserve obtains or renews a relay reservation at a connected peer.
-func (p *places) reserve(ctx context.Context, at peer.ID) error {
+func (p *reservations) reserve(ctx context.Context, at peer.ID) error {
 	p.mu.Lock()
 	kept := p.kept[at]
 	p.mu.Unlock()
-	if kept != nil && time.Since(kept.taken) < placeRenewed {
+	if kept != nil && time.Since(kept.taken) < reservationRenewAfter {
 		return nil
 	}
 	addrs, err := p.request(ctx, at)
 	if err != nil {
 		return fmt.Errorf("p2p: reserve a place at %s: %w", at, err)
 	}
-	p.change(at, &place{addrs, time.Now()})
+	p.change(at, &reservation{addrs, time.Now()})
 	return nil
 }
 
 // request asks a relay for a reservation and returns the relay's addresses. libp2p's own client is not used,
 // because it compares the two clocks and fails if they differ by an hour.
-func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr, err error) {
-	ctx, cancel := context.WithTimeout(network.WithNoDial(ctx, "relay"), placeWait)
+func (p *reservations) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr, err error) {
+	ctx, cancel := context.WithTimeout(network.WithNoDial(ctx, "relay"), reservationTimeout)
 	defer cancel()
 	s, err := p.host.NewStream(ctx, at, proto.ProtoIDv2Hop)
 	if err != nil {
@@ -83,7 +83,7 @@ func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr,
 		return nil, err
 	}
 	var reply pb.HopMessage
-	replies := util.NewDelimitedReader(s, maxPlaceReply)
+	replies := util.NewDelimitedReader(s, maxReservationReply)
 	defer replies.Close()
 	if err := replies.ReadMsg(&reply); err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (p *places) request(ctx context.Context, at peer.ID) (addrs []ma.Multiaddr,
 }
 
 // AwaitRelay waits until this node has a relay address. It returns false if ctx is done first.
-func (p *places) AwaitRelay(ctx context.Context) bool {
+func (p *reservations) AwaitRelay(ctx context.Context) bool {
 	changes, err := p.host.EventBus().Subscribe(new(event.EvtLocalAddressesUpdated), eventbus.Name("tertulia"))
 	if err != nil {
 		return false
@@ -117,7 +117,7 @@ func (p *places) AwaitRelay(ctx context.Context) bool {
 }
 
 // change records a reservation, or its loss if r is nil.
-func (p *places) change(at peer.ID, r *place) {
+func (p *reservations) change(at peer.ID, r *reservation) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if old := p.kept[at]; old == nil && r == nil {
@@ -133,15 +133,15 @@ func (p *places) change(at peer.ID, r *place) {
 	p.emit()
 }
 
-// tellAddrs makes the host recompute its addresses and announce any change to its peers.
-func (p *places) tellAddrs() {
+// refreshAddrs makes the host recompute its addresses and announce any change to its peers.
+func (p *reservations) refreshAddrs() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.emit()
 }
 
 // emit publishes the relay addresses to the host. The caller must hold p.mu.
-func (p *places) emit() {
+func (p *reservations) emit() {
 	var addrs []ma.Multiaddr
 	for _, r := range p.kept {
 		for _, a := range r.addrs {

@@ -50,7 +50,7 @@ func (r *records) Share(with ordering.DeviceKey, rooms []ordering.RoomID) {
 		s.out.Share(p.shared(rooms))
 	}
 	if changed {
-		p.renewHears()
+		p.updateReachable()
 		r.changed.Wake()
 	}
 	p.mu.Unlock()
@@ -71,7 +71,7 @@ func (r *records) watchIdentified() {
 				return
 			case e := <-sub.Out():
 				done := e.(event.EvtPeerIdentificationCompleted)
-				r.punch.See(done.ObservedAddr)
+				r.punch.AddObserved(done.ObservedAddr)
 				if d, err := deviceOf(done.Peer); err == nil && done.SignedPeerRecord != nil {
 					if rec, err := discovery.Pack(done.SignedPeerRecord); err == nil {
 						r.learn(d, rec)
@@ -215,23 +215,23 @@ func (r *records) spread() (again time.Duration) {
 				}
 			}
 		}
-		again = min(again, s.tellRecords(due))
+		again = min(again, s.sendRecords(due))
 	}
 	return max(again, recordsAgain)
 }
 
-// telling records when one device's signed addresses were last sent to a peer.
-type telling struct {
+// sentRecord records when one device's signed addresses were last sent to a peer.
+type sentRecord struct {
 	seq   uint64
 	at    time.Time
 	pause time.Duration
 }
 
-// tellRecords queues the records that are due for the peer, and returns the time until the next are due. A
+// sendRecords queues the records that are due for the peer, and returns the time until the next are due. A
 // peer discards records until it recognizes this node as a member, so each is resent until the peer can reach
 // its device. A peer on a Calm link is not expected to connect to everybody, so it gets each record only
 // twice, in batches.
-func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) (again time.Duration) {
+func (s *session) sendRecords(due map[ordering.DeviceKey]discovery.Signed) (again time.Duration) {
 	now, again := time.Now(), recordsRest
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -242,19 +242,19 @@ func (s *session) tellRecords(due map[ordering.DeviceKey]discovery.Signed) (agai
 	for d, rec := range due {
 		t := s.told[d]
 		if t.seq < rec.Seq {
-			t = telling{}
+			t = sentRecord{}
 		} else if s.peerCalm && t.pause > recordsAgain || slices.Contains(s.state.hears, d) {
 			continue
 		}
 		if now.Sub(t.at) >= t.pause {
-			t = telling{rec.Seq, now, max(recordsAgain, 2*t.pause)}
+			t = sentRecord{rec.Seq, now, max(recordsAgain, 2*t.pause)}
 			s.told[d], s.toldAt = t, now
 			envelopes = append(envelopes, rec.Bytes)
 		}
 		again = min(again, t.pause-now.Sub(t.at))
 	}
 	for part := range slices.Chunk(envelopes, wire.MaxPeerRecords) {
-		s.out.Tell(&wire.PeerRecords{Envelopes: part})
+		s.out.PutRecords(&wire.PeerRecords{Envelopes: part})
 	}
 	return again
 }

@@ -25,20 +25,20 @@ import (
 
 // Limits of a relay. Ordinary nodes relay for members, bootstrap nodes for everybody.
 const (
-	relayPlaces        = 128                // maximum reservations
-	mailboxPlaces      = 1024               // maximum reservations at a mailbox
-	relayCircuits      = maxHeld            // relayed connections per node
-	relayCircuitBytes  = 256 << 20          // per direction; the peers must then reconnect
-	relayCircuitLength = 7 * 24 * time.Hour // maximum lifetime of a relayed connection
-	relayBuffer        = 16 << 10           // buffer bytes per connection and direction
-	placeLasts         = time.Hour          // lifetime of a reservation
-	placeRenewed       = placeLasts / 2     // age at which a reservation is renewed
-	placeWait          = 5 * time.Second    // timeout of a reservation request
-	maxBetween         = 3                  // members asked to relay to one peer
+	maxReservations        = 128                // maximum reservations
+	maxMailboxReservations = 1024               // maximum reservations at a mailbox
+	relayCircuits          = maxHeld            // relayed connections per node
+	relayCircuitBytes      = 256 << 20          // per direction; the peers must then reconnect
+	relayCircuitLength     = 7 * 24 * time.Hour // maximum lifetime of a relayed connection
+	relayBuffer            = 16 << 10           // buffer bytes per connection and direction
+	reservationTTL         = time.Hour          // lifetime of a reservation
+	reservationRenewAfter  = reservationTTL / 2 // age at which a reservation is renewed
+	reservationTimeout     = 5 * time.Second    // timeout of a reservation request
+	maxBetween             = 3                  // members asked to relay to one peer
 )
 
 // relayLoad is what the host's resource manager has to allow, so that the limits above are the ones that apply.
-var relayLoad = transports.Relay{Circuits: relayPlaces * relayCircuits, CircuitsPerPeer: relayCircuits, BufferBytes: relayBuffer}
+var relayLoad = transports.Relay{Circuits: maxReservations * relayCircuits, CircuitsPerPeer: relayCircuits, BufferBytes: relayBuffer}
 
 // relayTag protects connections to relays from libp2p's connection trimming.
 const relayTag = "relay"
@@ -64,14 +64,14 @@ func (r *relay) Relaying() Relaying {
 // newRelay starts the relay service.
 func newRelay(b *base, p *peers) (r *relay, err error) {
 	r = &relay{}
-	places := relayPlaces
+	places := maxReservations
 	if b.cfg.Mailbox {
-		places = mailboxPlaces
+		places = maxMailboxReservations
 	}
-	r.service, err = relayv2.New(b.host, relayv2.WithACL(relayed{p}), relayv2.WithMetricsTracer(tally{r}), relayv2.WithResources(relayv2.Resources{
+	r.service, err = relayv2.New(b.host, relayv2.WithACL(relayACL{p}), relayv2.WithMetricsTracer(tally{r}), relayv2.WithResources(relayv2.Resources{
 		Limit:          &relayv2.RelayLimit{Duration: relayCircuitLength, Data: relayCircuitBytes},
-		ReservationTTL: placeLasts, MaxReservations: places, MaxCircuits: relayCircuits, BufferSize: relayBuffer,
-		MaxReservationsPerIP: relayPlaces, MaxReservationsPerASN: relayPlaces,
+		ReservationTTL: reservationTTL, MaxReservations: places, MaxCircuits: relayCircuits, BufferSize: relayBuffer,
+		MaxReservationsPerIP: maxReservations, MaxReservationsPerASN: maxReservations,
 	}))
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start the relay: %w", err)
@@ -102,27 +102,27 @@ func (t tally) ReservationAllowed(renewed bool) {
 	}
 }
 
-// relayed decides which peers may use this node as a relay.
-type relayed struct{ *peers }
+// relayACL decides which peers may use this node as a relay.
+type relayACL struct{ *peers }
 
 // AllowReserve implements relayv2.ACLFilter.
-func (r relayed) AllowReserve(p peer.ID, _ ma.Multiaddr) bool {
+func (r relayACL) AllowReserve(p peer.ID, _ ma.Multiaddr) bool {
 	d, err := deviceOf(p)
 	_, member := r.access(d)
 	return err == nil && (member || r.cfg.Bootstrap)
 }
 
 // AllowConnect implements relayv2.ACLFilter.
-func (r relayed) AllowConnect(from peer.ID, addr ma.Multiaddr, _ peer.ID) bool {
+func (r relayACL) AllowConnect(from peer.ID, addr ma.Multiaddr, _ peer.ID) bool {
 	return r.AllowReserve(from, addr)
 }
 
-// approach prepares to reach a peer through members that are connected to both sides, and reports whether
+// prepareRelays prepares to reach a peer through members that are connected to both sides, and reports whether
 // there are any. Both sides make reservations at those members, and the side with the smaller key dials.
-func (k *keeper) approach(ctx context.Context, l *link) bool {
-	between := k.peers.between(l.device)
+func (k *connManager) prepareRelays(ctx context.Context, l *link) bool {
+	between := k.peers.relayCandidates(l.device)
 	for _, id := range between {
-		if err := k.places.reserve(ctx, id); err != nil {
+		if err := k.reservations.reserve(ctx, id); err != nil {
 			k.log.Debug("a member does not relay", "peer", id, "err", err)
 		} else if k.self.Compare(l.device) < 0 {
 			k.host.Peerstore().AddAddr(l.id, ma.StringCast("/p2p/"+id.String()).Encapsulate(viaRelay), peerstore.TempAddrTTL)
@@ -131,8 +131,8 @@ func (k *keeper) approach(ctx context.Context, l *link) bool {
 	return len(between) > 0
 }
 
-// between returns possible relays to d: directly connected members that report d as reachable.
-func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
+// relayCandidates returns possible relays to d: directly connected members that report d as reachable.
+func (p *peers) relayCandidates(d ordering.DeviceKey) (ids []peer.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, l := range p.links {
@@ -144,21 +144,21 @@ func (p *peers) between(d ordering.DeviceKey) (ids []peer.ID) {
 	return ids
 }
 
-// attend maintains a session until it ends. At a bootstrap node it renews a relay reservation, so that others
+// maintainSession maintains a session until it ends. At a bootstrap node it renews a relay reservation, so that others
 // can reach this node there. For a relayed peer it keeps trying to connect directly.
-func (k *keeper) attend(l *link, s *session) {
-	for pause, again := directFirst, placeWait; ; {
+func (k *connManager) maintainSession(l *link, s *session) {
+	for pause, again := directFirst, reservationTimeout; ; {
 		k.peers.mu.Lock()
 		addr := s.Conn().RemoteMultiaddr()
 		serves := l.bootstrap && l.session() == s && !netaddr.IsNear(addr) && !netaddr.IsRelayed(addr)
 		k.peers.mu.Unlock()
 		var renew, direct <-chan time.Time
 		if serves {
-			if err := k.places.reserve(k.ctx, l.id); err != nil {
+			if err := k.reservations.reserve(k.ctx, l.id); err != nil {
 				k.log.Debug("a bootstrap node does not relay", "peer", l.id, "err", err)
-				renew, again = time.After(again), backoff.Double(again, placeRenewed)
+				renew, again = time.After(again), backoff.Double(again, reservationRenewAfter)
 			} else {
-				renew = time.After(placeRenewed / 2)
+				renew = time.After(reservationRenewAfter / 2)
 			}
 		}
 		// libp2p accepts hole punching only from the side that was dialled.

@@ -23,7 +23,7 @@ func askRelay(t *testing.T, from host.Host, relay *node, request *pb.HopMessage)
 	}
 	var reply pb.HopMessage
 	if err = util.NewDelimitedWriter(s).WriteMsg(request); err == nil {
-		err = util.NewDelimitedReader(s, maxPlaceReply).ReadMsg(&reply)
+		err = util.NewDelimitedReader(s, maxReservationReply).ReadMsg(&reply)
 	}
 	if err != nil {
 		t.Fatalf("%v with %+v: %v", request.GetType(), relay.Relaying(), err)
@@ -36,12 +36,12 @@ func askRelay(t *testing.T, from host.Host, relay *node, request *pb.HopMessage)
 
 // acceptCircuit agrees to a circuit, and leaves it open without a handshake.
 func acceptCircuit(s network.Stream) {
-	util.NewDelimitedReader(s, maxPlaceReply).ReadMsg(&pb.StopMessage{})
+	util.NewDelimitedReader(s, maxReservationReply).ReadMsg(&pb.StopMessage{})
 	util.NewDelimitedWriter(s).WriteMsg(&pb.StopMessage{Type: pb.StopMessage_STATUS.Enum(), Status: pb.Status_OK.Enum()})
 }
 
 func TestARelayCarriesItsDocumentedLoadAndStillRenewsReservations(t *testing.T) {
-	count := relayPlaces
+	count := maxReservations
 	if testing.Short() {
 		count = 2
 	}
@@ -68,8 +68,8 @@ func TestARelayCarriesItsDocumentedLoadAndStillRenewsReservations(t *testing.T) 
 		}
 	}
 	reserve("under full load")
-	if low := relay.host.ConnManager().(*connmgr.BasicConnMgr).GetInfo().LowWater; low < relayPlaces {
-		t.Errorf("the relay trims its connections to %d, but has %d reservations to give", low, relayPlaces)
+	if low := relay.host.ConnManager().(*connmgr.BasicConnMgr).GetInfo().LowWater; low < maxReservations {
+		t.Errorf("the relay trims its connections to %d, but has %d reservations to give", low, maxReservations)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestARelayWithoutMemoryForAnotherCircuitStillRenewsReservations(t *testing.
 		for span.ReserveMemory(2*relayBuffer, network.ReservationPriorityHigh) == nil {
 			circuits++
 		}
-		if circuits < relayPlaces*relayCircuits {
+		if circuits < maxReservations*relayCircuits {
 			return fmt.Errorf("there is memory for %d circuits", circuits)
 		}
 		return nil

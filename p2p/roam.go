@@ -26,8 +26,8 @@ const (
 // roamer restores connectivity when the computer changes networks or wakes from sleep.
 type roamer struct {
 	*base
-	peers  *peers
-	places *places
+	peers        *peers
+	reservations *reservations
 
 	announce wake.Signal // restarts mDNS
 	probing  sync.Map    // set of network.Conn being probed
@@ -41,10 +41,10 @@ func (r *roamer) Offline() bool {
 	return !netaddr.OnlyLoopback(r.cfg.Listen) && !r.own.State().Online()
 }
 
-// follow restarts everything that depends on the network after a change. old is nil after a sleep.
-func (r *roamer) follow(old, now netwatch.State) {
+// handleNetworkChange restarts everything that depends on the network after a change. old is nil after a sleep.
+func (r *roamer) handleNetworkChange(old, now netwatch.State) {
 	r.log.Info("the network changed", "online", now.Online(), "slept", old == nil)
-	r.places.tellAddrs()
+	r.reservations.refreshAddrs()
 	r.announce.Wake()
 	if r.ports != nil && (old == nil || !slices.Equal(old.Routes(), now.Routes())) {
 		r.ports.Renew()
@@ -63,8 +63,8 @@ func (r *roamer) follow(old, now netwatch.State) {
 	r.peers.forgetNeighbours()
 	r.dialling.interrupt("")
 	r.peers.retryAll()
-	r.news.tell()
-	r.tellCauses()
+	r.news.broadcast()
+	r.notifyCausesChanged()
 }
 
 // keepAnnouncing runs mDNS until Run ends, restarting it after each network change.
@@ -122,8 +122,8 @@ func (r *roamer) heardOn(c network.Conn) bool {
 	return s != nil && s.Conn() == c && time.Since(s.heardAt()) < probeWait/2
 }
 
-// news is a broadcast signal that a failed dial may now succeed.
-type news struct {
+// redialSignal is a broadcast signal that a failed dial may now succeed.
+type redialSignal struct {
 	mu   sync.Mutex
 	next chan struct{}
 }
@@ -138,7 +138,7 @@ func (b *base) News() <-chan struct{} {
 	return b.news.next
 }
 
-func (n *news) tell() {
+func (n *redialSignal) broadcast() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.next != nil {

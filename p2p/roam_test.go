@@ -56,7 +56,7 @@ func TestADialThatHangsIsOvertaken(t *testing.T) {
 		"the peer dials":                     func(a, b *node) { b.Meet(a.Addrs()) },
 		"the network changes": func(a, b *node) {
 			a.Remember(b.Self(), b.Addrs())
-			a.follow(nil, a.own.State())
+			a.handleNetworkChange(nil, a.own.State())
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -109,7 +109,7 @@ func TestAPeerThatLostItsStreamGetsANewOne(t *testing.T) {
 	a.await(t, "up", b.Self())
 	old := a.session(b.Self())
 	a.peers.mu.Lock()
-	old.link.began = old.link.began.Add(-crossing)
+	old.link.began = old.link.began.Add(-simultaneousOpenWindow)
 	a.peers.mu.Unlock()
 	s, err := b.dial(t.Context(), a.Self(), protocolPeer)
 	if err != nil {
@@ -175,8 +175,8 @@ func TestAWrongClockDoesNotCostThePlaceAtARelay(t *testing.T) {
 		relay.SetStreamHandler(proto.ProtoIDv2Hop, func(s network.Stream) {
 			defer s.Close()
 			asked.Add(1)
-			ends, at := uint64(time.Now().Add(off+placeLasts).Unix()), ma.StringCast("/ip4/127.0.0.1/tcp/1/p2p/"+relay.ID().String())
-			util.NewDelimitedReader(s, maxPlaceReply).ReadMsg(&pb.HopMessage{})
+			ends, at := uint64(time.Now().Add(off+reservationTTL).Unix()), ma.StringCast("/ip4/127.0.0.1/tcp/1/p2p/"+relay.ID().String())
+			util.NewDelimitedReader(s, maxReservationReply).ReadMsg(&pb.HopMessage{})
 			util.NewDelimitedWriter(s).WriteMsg(&pb.HopMessage{
 				Type: pb.HopMessage_STATUS.Enum(), Status: pb.Status_OK.Enum(), Reservation: &pb.Reservation{Expire: &ends, Addrs: [][]byte{at.Bytes()}},
 			})
@@ -187,9 +187,9 @@ func TestAWrongClockDoesNotCostThePlaceAtARelay(t *testing.T) {
 				t.Fatalf("%v off: %v", off, err)
 			}
 		}
-		a.places.mu.Lock()
-		a.places.kept[relay.ID()].taken = time.Now().Add(-placeRenewed)
-		a.places.mu.Unlock()
+		a.reservations.mu.Lock()
+		a.reservations.kept[relay.ID()].taken = time.Now().Add(-reservationRenewAfter)
+		a.reservations.mu.Unlock()
 		if err := a.reserve(t.Context(), relay.ID()); err != nil || asked.Load() != 2 {
 			t.Errorf("%v off: asked %d times, want once and for one renewal: %v", off, asked.Load(), err)
 		}

@@ -33,20 +33,20 @@ const (
 // detector, even while the writer is blocked.
 type session struct {
 	*conn
-	k       *keeper
-	device  ordering.DeviceKey
-	link    *link // set by [keeper.claim]
-	opened  bool  // this side opened the stream
-	out     *outbox.Queue
-	ctx     context.Context
-	cancel  context.CancelFunc
-	up      chan struct{} // closed when the handshake is complete
-	ended   chan struct{} // closed when the session has ended
-	look    wake.Signal   // triggers an immediate liveness check
-	parting wake.Signal   // makes the writer close the session cleanly
-	busy    atomic.Bool   // the reader is inside a Handler call
-	asked   atomic.Bool   // the peer requested a heartbeat
-	asks    atomic.Bool   // our next heartbeat requests one in reply
+	k        *connManager
+	device   ordering.DeviceKey
+	link     *link // set by [keeper.claim]
+	opened   bool  // this side opened the stream
+	out      *outbox.Queue
+	ctx      context.Context
+	cancel   context.CancelFunc
+	up       chan struct{} // closed when the handshake is complete
+	ended    chan struct{} // closed when the session has ended
+	checkNow wake.Signal   // triggers an immediate liveness check
+	parting  wake.Signal   // makes the writer close the session cleanly
+	busy     atomic.Bool   // the reader is inside a Handler call
+	asked    atomic.Bool   // the peer requested a heartbeat
+	asks     atomic.Bool   // our next heartbeat requests one in reply
 
 	beat    beat        // writer only
 	unasked bool        // writer only: bulk was sent since the last heartbeat request
@@ -62,7 +62,7 @@ type session struct {
 	peerCalm bool          // the peer accepts infrequent heartbeats
 	echo     uint64        // SentNS of the peer's last heartbeat
 	echoAt   time.Time     // when that heartbeat arrived
-	told     map[ordering.DeviceKey]telling
+	told     map[ordering.DeviceKey]sentRecord
 	toldAt   time.Time // when signed addresses were queued last
 }
 
@@ -77,22 +77,22 @@ type status struct {
 	down      DownReason // the reason to report if the session ends now
 }
 
-func (k *keeper) newSession(d ordering.DeviceKey, stream network.Stream, opened bool) *session {
+func (k *connManager) newSession(d ordering.DeviceKey, stream network.Stream, opened bool) *session {
 	// Do not derive this from Run's context. The session must outlive it to send the Leaving frame.
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &session{
 		conn: newConn(ctx, stream, writeWait), k: k, device: d, opened: opened, out: outbox.New(), ctx: ctx, cancel: cancel,
-		up: make(chan struct{}), ended: make(chan struct{}), look: wake.New(), parting: wake.New(),
+		up: make(chan struct{}), ended: make(chan struct{}), checkNow: wake.New(), parting: wake.New(),
 		state: status{health: Health{DiskOK: true}, down: Lost}, detector: election.NewDetector(time.Now()),
-		told: map[ordering.DeviceKey]telling{}, window: bulk.Window{Least: freeBytes},
+		told: map[ordering.DeviceKey]sentRecord{}, window: bulk.Window{Least: freeBytes},
 	}
 	s.w = wire.NewWriter(s)
-	s.came = func(bytes int, _ time.Duration) {
+	s.onRead = func(bytes int, _ time.Duration) {
 		if bytes > 0 { // count partial reads, since a large frame can take seconds
 			s.note((*election.Detector).Alive)
 		}
 	}
-	s.Moved = func() { s.tell(func(h Handler) { h.PeerMoved(d) }) }
+	s.Moved = func() { s.callHandler(func(h Handler) { h.PeerMoved(d) }) }
 	return s
 }
 
@@ -171,7 +171,7 @@ func (s *session) read(hello *wire.Hello) (err error) {
 			return nil
 		}
 		if err == nil {
-			err = s.take(f)
+			err = s.handleFrame(f)
 		}
 		switch {
 		case err == nil || errors.Is(err, ordering.ErrUnknown): // skip frames from newer versions
@@ -196,7 +196,7 @@ func (s *session) greet(hello *wire.Hello) {
 	if rooms := p.shares[s.device]; len(rooms) > 0 {
 		s.out.Share(p.shared(rooms))
 	}
-	p.renewHears()
+	p.updateReachable()
 }
 
 // named records the name and version that a peer reveals once it shares a room with this node.
@@ -228,26 +228,26 @@ func (s *session) announce(hello *wire.Hello) {
 	close(s.up)
 	s.link.retry.Wake()
 	s.k.records.changed.Wake()
-	s.k.straighten(s)
+	s.k.migrateToDirect(s)
 }
 
-// take handles one frame. It returns ErrMalformed for a frame type that is not allowed on a session.
-func (s *session) take(f wire.Frame) error {
+// handleFrame handles one frame. It returns ErrMalformed for a frame type that is not allowed on a session.
+func (s *session) handleFrame(f wire.Frame) error {
 	switch f := f.(type) {
 	case *wire.Heartbeat:
-		s.beaten(f)
+		s.handleHeartbeat(f)
 	case *wire.Rooms:
 		s.note((*election.Detector).Alive)
 		s.named(f)
 		if s.shared == nil || !slices.Equal(s.shared.IDs, f.IDs) {
 			s.shared = f
-			s.pass(func(h Handler) { h.SharedRooms(s.device, f.IDs, f.Name) })
+			s.callHandlerFromReader(func(h Handler) { h.SharedRooms(s.device, f.IDs, f.Name) })
 		}
 	case *wire.Room:
 		if traffic(f) {
 			s.note((*election.Detector).Heard)
 		}
-		s.pass(func(h Handler) { h.Message(s.device, f.Room, f.Msg) })
+		s.callHandlerFromReader(func(h Handler) { h.Message(s.device, f.Room, f.Msg) })
 	case *wire.PeerRecords:
 		s.note((*election.Detector).Alive)
 		s.k.records.learnAll(s.device, f.Envelopes)
@@ -257,8 +257,8 @@ func (s *session) take(f wire.Frame) error {
 	return nil
 }
 
-// tell calls f with the Handler, but only between this session's PeerUp and PeerDown.
-func (s *session) tell(f func(Handler)) {
+// callHandler calls f with the Handler, but only between this session's PeerUp and PeerDown.
+func (s *session) callHandler(f func(Handler)) {
 	s.link.deliver.Lock()
 	defer s.link.deliver.Unlock()
 	if s.link.told == s {
@@ -266,11 +266,11 @@ func (s *session) tell(f func(Handler)) {
 	}
 }
 
-// pass is like [session.tell], for the reader goroutine. It pauses failure detection during the call, because
+// callHandlerFromReader is like [session.tell], for the reader goroutine. It pauses failure detection during the call, because
 // nothing is read from the peer meanwhile.
-func (s *session) pass(f func(Handler)) {
+func (s *session) callHandlerFromReader(f func(Handler)) {
 	s.busy.Store(true)
-	s.tell(f)
+	s.callHandler(f)
 	s.note((*election.Detector).Alive)
 	s.busy.Store(false)
 }

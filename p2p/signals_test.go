@@ -25,7 +25,7 @@ func room(m ordering.Message) *wire.Room { return &wire.Room{Room: testRoom, Msg
 func TestSignalsAndRelaysArriveAsTheyWereSaid(t *testing.T) {
 	a, b := pair(t)
 	bully := &ordering.Bully{Kind: ordering.Election, Term: 3}
-	for _, m := range []ordering.Message{&ordering.Raft{Data: []byte{1}}, bully, &ordering.Standing{Term: 3, Diverged: true}, testRelay(bully)} {
+	for _, m := range []ordering.Message{&ordering.Raft{Data: []byte{1}}, bully, &ordering.ReplicaStatus{Term: 3, Diverged: true}, testRelay(bully)} {
 		a.Send(b.Self(), testRoom, m)
 		if got := b.await(t, "message", a.Self()); !reflect.DeepEqual(got, m) {
 			t.Errorf("%+v arrives as %+v", m, got)
@@ -81,7 +81,7 @@ func TestWhatIdleRoomsSayIsNoTraffic(t *testing.T) {
 		want bool
 	}{
 		{&ordering.Push{}, true}, {&ordering.Have{}, true}, {&ordering.Raft{}, true}, {&ordering.Bully{}, true},
-		{&ordering.Relay{}, true}, {&ordering.Digest{}, false}, {&ordering.Standing{}, false},
+		{&ordering.Relay{}, true}, {&ordering.Digest{}, false}, {&ordering.ReplicaStatus{}, false},
 	} {
 		if got := traffic(room(x.m)); got != x.want {
 			t.Errorf("%T is traffic: %v", x.m, got)

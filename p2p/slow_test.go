@@ -111,11 +111,11 @@ func TestAPauseIsOutlastedUnlessThePeerIsElsewhere(t *testing.T) {
 	defer fake.Close()
 	a.await(t, "suspected", d)
 	s := a.session(d)
-	place := whereabouts{s: s, known: a.host.Peerstore().Addrs(fake.ID())}
+	place := migrationDetector{s: s, known: a.host.Peerstore().Addrs(fake.ID())}
 	s.mu.Lock()
 	s.detector.Alive(time.Now().Add(-4 * time.Second))
 	s.mu.Unlock()
-	if _, dead := s.judge(time.Now()); dead || place.hasLeft(time.Now()) {
+	if _, dead := s.checkLiveness(time.Now()); dead || place.hasLeft(time.Now()) {
 		t.Error("a silence of 4 s ends the session")
 	}
 	a.host.Peerstore().AddAddr(fake.ID(), ma.StringCast("/ip4/127.0.0.1/tcp/1"), peerstore.TempAddrTTL)

@@ -15,7 +15,7 @@ import (
 const unusedAfter = 20 * time.Second
 
 // closeUnused closes the unused connections with members until Run ends.
-func (k *keeper) closeUnused() {
+func (k *connManager) closeUnused() {
 	for {
 		select {
 		case <-k.ctx.Done():
@@ -26,7 +26,7 @@ func (k *keeper) closeUnused() {
 	}
 }
 
-func (k *keeper) closeUnusedAt(now time.Time) {
+func (k *connManager) closeUnusedAt(now time.Time) {
 	for _, c := range k.host.Network().Conns() {
 		if now.Sub(c.Stat().Opened) < unusedAfter || !k.isSpare(c) || slices.ContainsFunc(c.GetStreams(), isWork) {
 			continue
@@ -40,7 +40,7 @@ func (k *keeper) closeUnusedAt(now time.Time) {
 
 // isSpare reports whether c is a redundant connection to a member: either the member need not stay connected,
 // or its session uses another direct connection. Simultaneous dials can create several.
-func (k *keeper) isSpare(c network.Conn) bool {
+func (k *connManager) isSpare(c network.Conn) bool {
 	d, err := deviceOf(c.RemotePeer())
 	k.peers.mu.Lock()
 	defer k.peers.mu.Unlock()

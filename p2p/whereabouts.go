@@ -8,20 +8,20 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// doubtWait, plus two round trips, is the time in which a peer that may have moved must answer a heartbeat.
-const doubtWait = time.Second
+// migrationProbeTimeout, plus two round trips, is the time in which a peer that may have moved must answer a heartbeat.
+const migrationProbeTimeout = time.Second
 
-// whereabouts distinguishes a peer that restarted or changed networks from one that is only briefly silent.
+// migrationDetector distinguishes a peer that restarted or changed networks from one that is only briefly silent.
 // The former has a new connection or address and does not answer on the old connection. Only the session's
 // watch goroutine uses it.
-type whereabouts struct {
+type migrationDetector struct {
 	s       *session
 	known   []ma.Multiaddr // the peer's addresses when it answered last
 	doubted time.Time      // when a heartbeat was requested; zero once answered
 }
 
 // hasLeft reports whether the peer has abandoned the session's connection.
-func (w *whereabouts) hasLeft(now time.Time) bool {
+func (w *migrationDetector) hasLeft(now time.Time) bool {
 	s := w.s
 	addrs, heard, state := s.k.host.Peerstore().Addrs(s.link.id), s.heardAt(), s.status()
 	if !w.doubted.IsZero() && (heard.After(w.doubted) || s.busy.Load()) {
@@ -37,7 +37,7 @@ func (w *whereabouts) hasLeft(now time.Time) bool {
 		s.asks.Store(true)
 		s.out.Ready.Wake()
 	}
-	return state.suspected || now.Sub(w.doubted) > doubtWait+2*state.rtt
+	return state.suspected || now.Sub(w.doubted) > migrationProbeTimeout+2*state.rtt
 }
 
 // heardAt returns the time of the peer's last sign of life.

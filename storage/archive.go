@@ -16,7 +16,7 @@ const spareSeqs = 1 << 62
 // The lines are stored as final and already read. They are not deduplicated and do not form a graph. A line
 // whose ID is already in use gets a new ID.
 func (s *Store) AppendArchived(ctx context.Context, w *Write) error {
-	return s.hand(ctx, newJob("write to an archive", w.size(), func(t *writer) {
+	return s.submit(ctx, newJob("write to an archive", w.size(), func(t *writer) {
 		t.apply(&Write{Room: w.Room, Meta: w.Meta, Authors: w.Authors})
 		room, now, shown := t.room(w.Room), time.Now().UnixMilli(), 0
 		r := newRow{stored: stored{place: FinalPlace(0)}}
@@ -44,8 +44,8 @@ func (s *Store) Replace(ctx context.Context, draft ordering.RoomID, meta Room) (
 		t.Exec(`UPDATE rooms SET id = x'' WHERE num = ?`, made)
 		rooms, _ := t.Exec(`UPDATE rooms SET id = ?, state = ? WHERE id = ?`, draft[:], StateDropped, meta.ID[:])
 		t.Exec(`UPDATE rooms SET id = ? WHERE num = ?`, meta.ID[:], made)
-		t.keepRoom(made, &meta)
-		t.forget()
+		t.storeRoom(made, &meta)
+		t.resetCaches()
 		replaced = rooms > 0
 	})
 	return err == nil && replaced, err

@@ -10,9 +10,9 @@ import (
 	"tertulia/storage/internal/query"
 )
 
-// keepBacklog writes the journal records in r to the database. It processes each room's records together, so
+// storeBacklog writes the journal records in r to the database. It processes each room's records together, so
 // a line that has since become final is written only once.
-func (t *writer) keepBacklog(r *round) {
+func (t *writer) storeBacklog(r *flushRound) {
 	if r.upTo == t.journaled {
 		return
 	}
@@ -23,22 +23,22 @@ func (t *writer) keepBacklog(r *round) {
 		byRoom[room] = append(byRoom[room], x)
 	}
 	for room, records := range byRoom {
-		t.keepLog(room, records)
+		t.storeLog(room, records)
 		for len(records) > 0 && t.Err == nil {
 			x := t.emission(room)
 			if bytes.Equal(x.readTail, tailBegins) && len(t.asidesOf(records[0].Room, room)) == 0 {
-				x.keepRecords(records)
+				x.storeRecords(records)
 				break
 			}
 			// Apply the records one by one: which lines count as read depends on the intermediate states.
-			t.keepRecord(room, records[0])
+			t.storeRecord(room, records[0])
 			records = records[1:]
 		}
 	}
 }
 
-// keepLog stores the control log changes and the Seen values of records.
-func (t *writer) keepLog(room int64, records []*record) {
+// storeLog stores the control log changes and the Seen values of records.
+func (t *writer) storeLog(room int64, records []*record) {
 	var sum control.Save
 	var appended control.Saved
 	var mark []byte
@@ -56,21 +56,21 @@ func (t *writer) keepLog(room int64, records []*record) {
 		if r.Mark != nil {
 			mark = r.Mark
 		}
-		t.keepSeen(room, r.Seen)
+		t.storeSeen(room, r.Seen)
 	}
 	sum.Append = appended.Log
-	t.keepControl(room, &sum, mark, runsOf(records))
+	t.storeControl(room, &sum, mark, runsOf(records))
 }
 
-// keepRecord stores the entries of a journal record, then its finals.
-func (t *writer) keepRecord(room int64, r *record) {
-	t.emission(room).keepRecords([]*record{{&Write{Room: r.Room, Entries: r.Entries}, r.first, r.arrivedMS}})
-	t.readAgain(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
-	t.keepFinals(room, r.Finals)
+// storeRecord stores the entries of a journal record, then its finals.
+func (t *writer) storeRecord(room int64, r *record) {
+	t.emission(room).storeRecords([]*record{{&Write{Room: r.Room, Entries: r.Entries}, r.first, r.arrivedMS}})
+	t.restoreReadFlags(r.Room, room, r.first, r.first+int64(len(r.Entries))-1)
+	t.storeFinals(room, r.Finals)
 }
 
-// keepRecords applies the finals of records first, then inserts their entries in the resulting state.
-func (x *emission) keepRecords(records []*record) {
+// storeRecords applies the finals of records first, then inserts their entries in the resulting state.
+func (x *emission) storeRecords(records []*record) {
 	count := 0
 	for _, r := range records {
 		count += len(r.Entries)

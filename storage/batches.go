@@ -83,8 +83,8 @@ type signedRow struct {
 	entry *ordering.Entry
 }
 
-// whole expands a brief batch to the original record data.
-func (r *batchReader) whole(ctx context.Context, brief []byte) ([]byte, error) {
+// expand expands a brief batch to the original record data.
+func (r *batchReader) expand(ctx context.Context, brief []byte) ([]byte, error) {
 	d := ordering.Decoder{B: brief}
 	batch := ordering.Batch{Epoch: d.Uvarint(), Leader: d.Origin()}
 	for len(d.B) > 0 && d.Err == nil {

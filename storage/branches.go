@@ -77,7 +77,7 @@ func (x *emission) toChain(all []stored, i int) {
 	if named.branch == 0 {
 		return
 	}
-	x.now.others = true
+	x.delta.invalidates = true
 	x.Exec(setBranch, -1, named.num) // temporary value that keeps branch numbers unique
 	if first.branch == 0 {
 		x.Exec(setBranch, named.branch, first.num)

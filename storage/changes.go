@@ -20,14 +20,14 @@ func (s *Store) Deletions(ctx context.Context, room ordering.RoomID, after uint6
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
 			AND EXISTS (SELECT 1 FROM entries t WHERE t.room = e.room AND (t.text <> '' OR t.file IS NOT NULL) AND (t.origin = e.about AND t.seq = e.about_seq
-				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
+				OR t.about = e.about AND t.about_seq = e.about_seq)) AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }
 
 // AllDeletions is like Deletions but includes deletions whose target is already erased.
 func (s *Store) AllDeletions(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "deletions", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about > 0 AND readable = 1 AND text = '' AND pin IS NULL AND move = 0
-			AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
+			AND num > ?3 ORDER BY num LIMIT ?2`, args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }
 
 // RepeatsOfErased returns up to limit (at most chat.MaxPage) hidden duplicates that still have their text or
@@ -36,7 +36,7 @@ func (s *Store) RepeatsOfErased(ctx context.Context, room ordering.RoomID, limit
 	return query.All(ctx, s.stmts, "repeats", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_twins
 		WHERE room = `+roomNum+` AND hidden = 1 AND stamp IS NOT NULL AND (text <> '' OR file IS NOT NULL)
 			AND EXISTS (SELECT 1 FROM entries t INDEXED BY lines_stamp WHERE t.room = e.room AND t.stamp = e.stamp AND t.payload = e.payload
-				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
+				AND t.hidden = 0 AND t.text = '' AND t.file IS NULL) LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // maxChanges limits how many changes to one line are considered.
@@ -67,7 +67,7 @@ func (s *Store) FilesNamed(ctx context.Context) (map[ordering.Hash]bool, error) 
 // Files returns up to limit (at most chat.MaxPage) of the newest lines that have a file.
 func (s *Store) Files(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "files", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_files
-		WHERE room = `+roomNum+` AND file IS NOT NULL AND hidden = 0 ORDER BY num DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
+		WHERE room = `+roomNum+` AND file IS NOT NULL AND hidden = 0 ORDER BY num DESC LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // AllFiles yields the lines of a room that have a file, in arrival order.

@@ -112,7 +112,7 @@ func newJob(task string, bytes int, apply func(*writer)) *job {
 // If the disk fails, the error is a chat.Error with CodeDisk and nothing of w is stored. Other errors mean
 // that w is invalid. If ctx ends first, w may or may not be persisted.
 func (s *Store) Commit(ctx context.Context, w *Write) error {
-	return s.hand(ctx, writeJob(w))
+	return s.submit(ctx, writeJob(w))
 }
 
 func writeJob(w *Write) *job {
@@ -123,11 +123,11 @@ func writeJob(w *Write) *job {
 
 // do runs apply in a write transaction and waits for the commit. task describes the change in error messages.
 func (s *Store) do(ctx context.Context, task string, apply func(*writer)) error {
-	return s.hand(ctx, newJob(task, 0, apply))
+	return s.submit(ctx, newJob(task, 0, apply))
 }
 
-// hand queues j, blocking while the queue is full, and waits for its result.
-func (s *Store) hand(ctx context.Context, j *job) error {
+// submit queues j, blocking while the queue is full, and waits for its result.
+func (s *Store) submit(ctx context.Context, j *job) error {
 	select {
 	case s.slots <- struct{}{}:
 		defer func() { <-s.slots }()
@@ -141,7 +141,7 @@ func (s *Store) hand(ctx context.Context, j *job) error {
 	}
 	s.waiting = append(s.waiting, j)
 	s.mu.Unlock()
-	if patient := ctx.Done() == nil; !patient || !s.committer.commitHere() {
+	if patient := ctx.Done() == nil; !patient || !s.committer.commitInline() {
 		s.wake.Wake()
 	}
 	select {
@@ -167,7 +167,7 @@ func (s *Store) stop() {
 		j.done <- ErrClosed
 	}
 	s.waiting = nil
-	s.hasStopped()
+	s.markStopped()
 }
 
 // takeGroup dequeues jobs until their total size reaches maxGroupBytes.

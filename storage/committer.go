@@ -17,10 +17,10 @@ import (
 // Thresholds and delays for flushing the journal to the database and for background maintenance. A reader can
 // force an earlier flush.
 const (
-	maxBacklogBytes = 2 << 20
-	tidyPause       = time.Second           // delay from a write until it is flushed and indexed
-	tidyAgain       = time.Minute           // retry delay after a flush or maintenance failed
-	chorePause      = 20 * time.Millisecond // pause between outlines when idle, or conversion steps
+	maxBacklogBytes      = 2 << 20
+	maintenanceDelay     = time.Second           // delay from a write until it is flushed and indexed
+	maintenanceRetry     = time.Minute           // retry delay after a flush or maintenance failed
+	maintenanceStepPause = 20 * time.Millisecond // pause between outlines when idle, or conversion steps
 	// Outlines and conversion are postponed if at least busyRecords records were journaled since the last
 	// maintenance.
 	busyRecords = 32
@@ -35,31 +35,31 @@ const minFreeBytes = 16 * journal.MaxBytes
 // journal's backlog. The fields are guarded by turn.
 type committer struct {
 	*Store
-	turn     sync.Mutex // held by Run except while it sleeps
-	asleep   bool
-	w        *writer // owned by the flush goroutine during a flush
-	journal  *journal.File
-	forecast *forecast
-	direct   bool // a database commit failed; bypass the journal
-	shortLog bool // the write-ahead log is limited; also bypasses the journal
+	turn      sync.Mutex // held by Run except while it sleeps
+	asleep    bool
+	w         *writer // owned by the flush goroutine during a flush
+	journal   *journal.File
+	tailCache *tailCache
+	direct    bool // a database commit failed; bypass the journal
+	shortLog  bool // the write-ahead log is limited; also bypasses the journal
 
-	backlog  []*record // journal records not yet in the database
-	bytes    int       // size of the backlog that no flush has picked up yet
-	readers  []*job    // jobs waiting for the next flush
-	round    *round    // flush in progress, or nil
-	ended    chan error
-	tidyAt   <-chan time.Time // maintenance timer; nil if none is scheduled
-	tidyDue  bool
-	tidiedTo uint64 // newest record number at the last maintenance
+	backlog          []*record   // journal records not yet in the database
+	bytes            int         // size of the backlog that no flush has picked up yet
+	readers          []*job      // jobs waiting for the next flush
+	round            *flushRound // flush in progress, or nil
+	ended            chan error
+	maintenanceTimer <-chan time.Time // maintenance timer; nil if none is scheduled
+	maintenanceDue   bool
+	maintainedTo     uint64 // newest record number at the last maintenance
 }
 
-// round is one transaction that flushes journal records to the database.
-type round struct {
-	records []*record
-	upTo    uint64 // number of the last record
-	readers []*job
-	chores  []*job // low-priority maintenance jobs
-	synced  bool   // if false, the journal must be kept in case of a power cut
+// flushRound is one transaction that flushes journal records to the database.
+type flushRound struct {
+	records     []*record
+	upTo        uint64 // number of the last record
+	readers     []*job
+	maintenance []*job // low-priority maintenance jobs
+	synced      bool   // if false, the journal must be kept in case of a power cut
 }
 
 // recover replays into the database the records that a killed process left in the journal.
@@ -95,7 +95,7 @@ func (s *Store) Run(ctx context.Context) error {
 
 // sleep releases c.turn and blocks until there may be work.
 func (c *committer) sleep(ctx context.Context) {
-	tidyAt, due := c.tidyAt, false
+	tidyAt, due := c.maintenanceTimer, false
 	c.asleep = true
 	c.turn.Unlock()
 	select {
@@ -105,14 +105,14 @@ func (c *committer) sleep(ctx context.Context) {
 	case <-ctx.Done():
 	}
 	c.turn.Lock()
-	if c.asleep = false; due && tidyAt == c.tidyAt {
-		c.tidyAt, c.tidyDue = nil, true
+	if c.asleep = false; due && tidyAt == c.maintenanceTimer {
+		c.maintenanceTimer, c.maintenanceDue = nil, true
 	}
 }
 
-// commitHere commits one group on the caller's goroutine if Run is asleep, which saves two goroutine
+// commitInline commits one group on the caller's goroutine if Run is asleep, which saves two goroutine
 // switches. If it returns false, the caller must wake Run. Jobs queued in the meantime wake Run themselves.
-func (c *committer) commitHere() bool {
+func (c *committer) commitInline() bool {
 	if !c.turn.TryLock() {
 		return false
 	}
@@ -120,8 +120,8 @@ func (c *committer) commitHere() bool {
 	if !c.asleep {
 		return false
 	}
-	tidyAt := c.tidyAt
-	return !c.commitGroup() && c.tidyAt == tidyAt
+	tidyAt := c.maintenanceTimer
+	return !c.commitGroup() && c.maintenanceTimer == tidyAt
 }
 
 // commitWaiting commits all queued jobs, one group at a time.
@@ -158,11 +158,11 @@ func (c *committer) commit(group []*job) {
 	if err == nil {
 		c.transactions.Add(1)
 	}
-	answer(group, err)
+	finishJobs(group, err)
 }
 
-// answer sends each job its result. A non-nil disk error overrides the job's own error.
-func answer(jobs []*job, disk error) {
+// finishJobs sends each job its result. A non-nil disk error overrides the job's own error.
+func finishJobs(jobs []*job, disk error) {
 	for _, j := range jobs {
 		if disk != nil {
 			j.err = disk
@@ -176,13 +176,13 @@ func (c *committer) toJournal(group []*job) bool {
 	if c.direct || c.shortLog || len(c.backlog) == 0 && !c.hasSpace() {
 		return false
 	}
-	records, told := make([]*record, len(group)), make([]*news, len(group))
+	records, told := make([]*record, len(group)), make([]*lineDelta, len(group))
 	sync := false
 	for i, j := range group {
 		if j.write == nil || j.bytes > maxGroupBytes {
 			return false
 		}
-		if records[i], told[i] = c.forecast.take(j.write); records[i] == nil {
+		if records[i], told[i] = c.tailCache.take(j.write); records[i] == nil {
 			return false
 		}
 		c.bytes += j.bytes
@@ -194,7 +194,7 @@ func (c *committer) toJournal(group []*job) bool {
 	c.backlog = append(c.backlog, records...)
 	c.journaled.Store(c.journal.Last)
 	for i, r := range records {
-		c.newest.take(r.Room, told[i])
+		c.lineCache.update(r.Room, told[i])
 	}
 	return true
 }
@@ -220,14 +220,14 @@ func (c *committer) toDatabase(group []*job) error {
 		c.endRound(<-c.ended)
 	}
 	c.limitLog()
-	c.forecast = newForecast(c.asIs, &c.stamps)
+	c.tailCache = newTailCache(c.noFlush, &c.stamps)
 	r := c.newRound(true)
 	err := c.w.commit(r, group)
 	if err != nil || slices.ContainsFunc(group, func(j *job) bool { return j.write == nil || j.write.Install != nil || j.err != nil }) {
-		c.newest.forget()
+		c.lineCache.reset()
 	} else {
-		for room, n := range c.w.news {
-			c.newest.take(room, n)
+		for room, n := range c.w.deltas {
+			c.lineCache.update(room, n)
 		}
 	}
 	return c.caughtUp(r, err)
@@ -242,34 +242,34 @@ func (c *committer) plan() {
 	}
 	switch {
 	case c.round != nil:
-	case c.tidyDue || len(c.readers) > 0 || c.bytes >= maxBacklogBytes:
-		r := c.newRound(c.tidyDue)
-		calm := c.tidyDue && r.upTo-c.tidiedTo < busyRecords
-		if c.tidyDue {
-			c.tidiedTo = r.upTo
-			r.chores = append(r.chores, newJob("index words", 0, indexWords))
+	case c.maintenanceDue || len(c.readers) > 0 || c.bytes >= maxBacklogBytes:
+		r := c.newRound(c.maintenanceDue)
+		calm := c.maintenanceDue && r.upTo-c.maintainedTo < busyRecords
+		if c.maintenanceDue {
+			c.maintainedTo = r.upTo
+			r.maintenance = append(r.maintenance, newJob("index words", 0, indexWords))
 		}
 		if calm {
-			r.chores = append(r.chores, newJob("make an outline", 0, (*writer).outlineSome))
+			r.maintenance = append(r.maintenance, newJob("make an outline", 0, (*writer).outlineSome))
 		}
 		if calm && c.mayConvert() {
-			r.chores = append(r.chores, newJob("convert", 0, convertSome))
+			r.maintenance = append(r.maintenance, newJob("convert", 0, convertSome))
 		}
-		if c.tidyDue || c.shortLog {
+		if c.maintenanceDue || c.shortLog {
 			c.limitLog()
 		}
-		c.round, c.tidyDue = r, false
+		c.round, c.maintenanceDue = r, false
 		go func() {
-			c.ended <- c.w.commit(r, r.chores)
+			c.ended <- c.w.commit(r, r.maintenance)
 			c.wake.Wake()
 		}()
-	case c.tidyAt != nil:
+	case c.maintenanceTimer != nil:
 	case c.mayConvert():
-		c.tidyAt = time.After(chorePause)
+		c.maintenanceTimer = time.After(maintenanceStepPause)
 	case c.journal.End > 0 || c.w.words.Unindexed > 0 || c.w.scrub:
-		c.tidyAt = time.After(tidyPause)
+		c.maintenanceTimer = time.After(maintenanceDelay)
 	case len(c.w.grown) > 0:
-		c.tidyAt = time.After(chorePause)
+		c.maintenanceTimer = time.After(maintenanceStepPause)
 	}
 }
 
@@ -277,8 +277,8 @@ func (c *committer) plan() {
 // not be called during a flush.
 func (c *committer) mayConvert() bool { return (c.w.words.Renewing || c.w.converting) && c.hasSpace() }
 
-func (c *committer) newRound(synced bool) *round {
-	r := &round{records: c.backlog, upTo: c.journal.Last, readers: c.readers, synced: synced}
+func (c *committer) newRound(synced bool) *flushRound {
+	r := &flushRound{records: c.backlog, upTo: c.journal.Last, readers: c.readers, synced: synced}
 	c.bytes, c.readers = 0, nil
 	return r
 }
@@ -286,23 +286,23 @@ func (c *committer) newRound(synced bool) *round {
 func (c *committer) endRound(err error) {
 	r := c.round
 	c.round = nil
-	if c.caughtUp(r, err) != nil || slices.ContainsFunc(r.chores, func(j *job) bool { return j.err != nil }) {
-		c.tidyAt = time.After(tidyAgain) // back off, leaving any free space to messages
+	if c.caughtUp(r, err) != nil || slices.ContainsFunc(r.maintenance, func(j *job) bool { return j.err != nil }) {
+		c.maintenanceTimer = time.After(maintenanceRetry) // back off, leaving any free space to messages
 	}
 }
 
 // caughtUp records the result of the flush r and releases the readers waiting for it. It returns err as a
 // user-facing error.
-func (c *committer) caughtUp(r *round, err error) error {
+func (c *committer) caughtUp(r *flushRound, err error) error {
 	c.unindexed.Store(c.w.words.Unindexed > 0)
 	if err != nil {
 		c.direct, err = true, datadir.Explain(c.dir, err)
-		answer(r.readers, err)
+		finishJobs(r.readers, err)
 		return err
 	}
 	c.backlog = slices.Delete(c.backlog, 0, len(r.records))
 	c.applied.Store(r.upTo)
-	answer(r.readers, nil)
+	finishJobs(r.readers, nil)
 	if r.synced && len(c.backlog) == 0 {
 		c.journal.Rewind()
 		c.direct = false
@@ -318,7 +318,7 @@ func (s *Store) catchUp(ctx context.Context) error {
 	if s.applied.Load() >= s.journaled.Load() {
 		return nil
 	}
-	err := s.hand(ctx, newJob("catch up", 0, nil))
+	err := s.submit(ctx, newJob("catch up", 0, nil))
 	if errors.Is(err, ErrClosed) {
 		<-s.stopped // Run flushes the journal before it returns
 		if s.applied.Load() >= s.journaled.Load() {

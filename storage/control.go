@@ -13,9 +13,9 @@ import (
 
 const cutLog = `DELETE FROM control_log WHERE room = ? AND idx >= ?`
 
-// keepControl applies d to the stored control log, like control.Saved.Apply, and replaces the mark (the saved
+// storeControl applies d to the stored control log, like control.Saved.Apply, and replaces the mark (the saved
 // linearizer state). A nil d or mark leaves that part unchanged. runs must be stored in the same transaction.
-func (t *writer) keepControl(room int64, d *control.Save, mark []byte, runs storedRuns) {
+func (t *writer) storeControl(room int64, d *control.Save, mark []byte, runs storedRuns) {
 	if d == nil {
 		d = &control.Save{}
 	}
@@ -98,7 +98,7 @@ func readLog(ctx context.Context, q query.Reader, room ordering.RoomID) (log []c
 	batches := batchReader{q, room, make(map[uint64]signedRow)}
 	for _, r := range rows {
 		if r.brief {
-			if r.Data, err = batches.whole(ctx, r.Data); err != nil {
+			if r.Data, err = batches.expand(ctx, r.Data); err != nil {
 				return nil, err
 			}
 		}

@@ -170,7 +170,7 @@ func TestWhatWasSeenIsReplacedByOrigin(t *testing.T) {
 	s := openAgain(t)
 	room := testRoom(1)
 	a, b := newAuthor(1, room).origin, newAuthor(2, room).origin
-	old, pledge := &ordering.Pledge{Origin: a, Term: 2}, &ordering.Pledge{Origin: a, Term: 1<<64 - 1, Match: 8, Epoch: 3, Have: [ordering.MaxView]uint64{1: 7}, Sealed: true, Sig: [64]byte{9}}
+	old, pledge := &ordering.SignedHardState{Origin: a, Term: 2}, &ordering.SignedHardState{Origin: a, Term: 1<<64 - 1, Match: 8, Epoch: 3, Have: [ordering.MaxView]uint64{1: 7}, Sealed: true, Sig: [64]byte{9}}
 	s.write(&Write{Room: room, Seen: []ordering.Seen{{Origin: a, Seq: 1, Pledge: old}, {Origin: b, Seq: 4}}})
 	s.write(&Write{Room: room, Seen: []ordering.Seen{{Origin: a, Seq: 9, Pledge: pledge}}})
 	s.restart()

@@ -22,6 +22,6 @@ func convertSome(t *writer) {
 
 // Unconverted returns the percentage of the background conversion that remains, or 0 when it is complete.
 func (s *Store) Unconverted(ctx context.Context) (int, error) {
-	return query.First(ctx, s.asIs, "progress of the conversion", `SELECT (50 * ((`+packed.Unconverted+`) + min(last, iif(folding = folding(), old_up_to, last))) + last - 1) / last
-		FROM converted, searchable WHERE done < last`, nil, query.Itself[int])
+	return query.First(ctx, s.noFlush, "progress of the conversion", `SELECT (50 * ((`+packed.Unconverted+`) + min(last, iif(folding = folding(), old_up_to, last))) + last - 1) / last
+		FROM converted, searchable WHERE done < last`, nil, query.OneColumn[int])
 }

@@ -80,7 +80,7 @@ func TestConvertingOutlastsKillsAndShrinksTheDatabase(t *testing.T) {
 		defer end()
 		wantSound(t, s)
 		wantFound(t, s, "number1234", "number1234")
-		return must(s.LinesAfter(t.Context(), room, []byte{0}))(t), must(query.First(t.Context(), s.stmts, "size", `PRAGMA page_count`, nil, query.Itself[int]))(t)
+		return must(s.LinesAfter(t.Context(), room, []byte{0}))(t), must(query.First(t.Context(), s.stmts, "size", `PRAGMA page_count`, nil, query.OneColumn[int]))(t)
 	}
 	want, large := look()
 	var rows []Row

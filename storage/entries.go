@@ -20,8 +20,8 @@ const (
 
 var errPlaceTaken = errors.New("another entry has its place")
 
-// keepEntries stores w's entries and updates the room's line count.
-func (t *writer) keepEntries(room int64, w *Write) {
+// storeEntries stores w's entries and updates the room's line count.
+func (t *writer) storeEntries(room int64, w *Write) {
 	var first, last int64 // range of the new row numbers; may include other rows
 	text, shown := 0, 0
 	for i := range w.Entries {
@@ -29,10 +29,10 @@ func (t *writer) keepEntries(room int64, w *Write) {
 		if x.Entry.Room != w.Room && x.Entry.Kind != ordering.KindGenesis {
 			t.Fail(errors.New("it is of another room"))
 		}
-		if x.Run == 0 && !runGoesOn(w.Entries[i:]) {
+		if x.Run == 0 && !runContinues(w.Entries[i:]) {
 			t.Fail(errors.New("its run is cut"))
 		}
-		num, more := t.keepEntry(w.Room, room, x)
+		num, more := t.storeEntry(w.Room, room, x)
 		if t.Failed("keep entry %s", x.Entry.ID()) {
 			return
 		}
@@ -50,7 +50,7 @@ func (t *writer) keepEntries(room int64, w *Write) {
 	}
 	t.words.Unindexed += text
 	if first > 0 {
-		t.readAgain(w.Room, room, first, last)
+		t.restoreReadFlags(w.Room, room, first, last)
 	}
 	t.count(room, shown)
 }
@@ -62,9 +62,9 @@ func (t *writer) count(room int64, shown int) {
 	}
 }
 
-// keepEntry stores an entry and, if it has a duplicate, decides which of the two is shown. It returns the row
+// storeEntry stores an entry and, if it has a duplicate, decides which of the two is shown. It returns the row
 // number, or 0 if the entry was already stored, and the change in the room's count of shown lines.
-func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64, shown int) {
+func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64, shown int) {
 	origin := t.origin(x.Entry.Origin)
 	r := t.newRow(room, x, 0, time.Now().UnixMilli())
 	if !x.Beside {
@@ -72,12 +72,12 @@ func (t *writer) keepEntry(id ordering.RoomID, room int64, x *Entry) (num int64,
 	}
 	if num > 0 {
 		if x.Line != nil {
-			t.now.lines = append(t.now.lines, rowOf(num, x))
+			t.delta.lines = append(t.delta.lines, rowOf(num, x))
 			t.stamps.add(id, r.stamp)
-			t.keepPortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
-			shown = 1 + t.settle(room, num, r.place, r.stamp)
+			t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
+			shown = 1 + t.deduplicate(room, num, r.place, r.stamp)
 			if x.Line.Changes {
-				shown, t.now.others, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
+				shown, t.delta.invalidates, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
 			}
 		}
 	} else if r.branch = t.freeBranch(room, origin, x); r.branch > 0 {
@@ -135,8 +135,8 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 	return num
 }
 
-// runGoesOn reports whether rest[0] is followed in rest by the next entry of its origin's chain.
-func runGoesOn(rest []Entry) bool {
+// runContinues reports whether rest[0] is followed in rest by the next entry of its origin's chain.
+func runContinues(rest []Entry) bool {
 	for _, x := range rest[1:] {
 		if x.Entry.Origin == rest[0].Entry.Origin {
 			return x.Entry.Seq == rest[0].Entry.Seq+1
@@ -189,13 +189,13 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	}
 	st := stampOf(e.Client, &o.Line)
 	t.stamps.add(id, st)
-	t.keepPortrait(room, o.ID.Origin.Device, o.Line.Portrait)
-	t.now.others = true
+	t.storePortrait(room, o.ID.Origin.Device, o.Line.Portrait)
+	t.delta.invalidates = true
 	about, aboutSeq := t.about(&o.Line)
 	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, move, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
 		append(append(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, lineValues(&o.Line)...), num)...)
 	if !hidden {
-		if fewer := t.settle(room, num, place, st); !o.Line.Changes {
+		if fewer := t.deduplicate(room, num, place, st); !o.Line.Changes {
 			t.count(room, fewer)
 		}
 	}
@@ -259,11 +259,11 @@ func lineValues(l *Line) []any {
 	return []any{l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded}
 }
 
-// settle deduplicates the shown line num. If another shown line has the same stamp, the one later in room
+// deduplicate deduplicates the shown line num. If another shown line has the same stamp, the one later in room
 // order is hidden, regardless of which arrived first (L7). If both are final, both stay, because the final
 // list cannot change. It returns the change in the room's count of shown lines.
-func (t *writer) settle(room, num int64, place []byte, st stamp) (shown int) {
-	twin, twinPlace := t.shownTwin(room, num, st)
+func (t *writer) deduplicate(room, num int64, place []byte, st stamp) (shown int) {
+	twin, twinPlace := t.shownDuplicate(room, num, st)
 	if twin == 0 || isFinal(place) && isFinal(twinPlace) {
 		return 0
 	}
@@ -275,13 +275,13 @@ func (t *writer) settle(room, num int64, place []byte, st stamp) (shown int) {
 }
 
 func (t *writer) hide(num int64, hidden bool) {
-	t.now.others = true
+	t.delta.invalidates = true
 	t.Exec(`UPDATE entries SET hidden = ? WHERE num = ?`, hidden, num)
 }
 
-// shownTwin returns the last shown line other than num that has stamp st, or 0 if there is none. The result
+// shownDuplicate returns the last shown line other than num that has stamp st, or 0 if there is none. The result
 // is tentative only if no final line has the stamp.
-func (t *writer) shownTwin(room, num int64, st stamp) (twin int64, place []byte) {
+func (t *writer) shownDuplicate(room, num int64, st stamp) (twin int64, place []byte) {
 	if st.client != nil {
 		t.Find(`SELECT num, place FROM entries INDEXED BY lines_stamp
 			WHERE room = ? AND stamp = ? AND payload = ? AND hidden = 0 AND num <> ? ORDER BY place DESC LIMIT 1`,

@@ -42,7 +42,7 @@ func TestExamineFindsDamageInEveryPage(t *testing.T) {
 	m, a := openMortal(t, t.TempDir()), newAuthor(1, testRoom(1))
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{a.say(1, strings.Repeat("long ", 2000))}}))
 	check(t, m.follow(true))
-	free := must(query.First(t.Context(), m.asIs, "free pages", `SELECT * FROM pragma_freelist_count`, nil, query.Itself[int]))(t)
+	free := must(query.First(t.Context(), m.noFlush, "free pages", `SELECT * FROM pragma_freelist_count`, nil, query.OneColumn[int]))(t)
 	check(t, m.Close())
 	const pageBytes = 4096
 	whole, passed := m.file(DatabaseFile), 0

@@ -30,16 +30,16 @@ const (
 
 // newestIndex returns the last index of the room's final list.
 func newestIndex(ctx context.Context, q query.Reader, room ordering.RoomID) (uint64, error) {
-	return query.First(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, query.Itself[uint64])
+	return query.First(ctx, q, "end of the final list", `SELECT final`+newestFinals, args{room[:], 1}, query.OneColumn[uint64])
 }
 
 // Finals returns up to limit (at most chat.MaxPage) lines of the final list after
 // an index.
 func (s *Store) Finals(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
-	if rows, known := s.newest.finals(room, after, bound(limit)); known {
+	if rows, known := s.lineCache.finals(room, after, clampLimit(limit)); known {
 		return rows, nil
 	}
-	return query.All(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, (*Row).columns)
+	return query.All(ctx, s.stmts, "finals", `SELECT `+rowColumns+nextFinals, args{room[:], FinalPlace(after), clampLimit(limit)}, (*Row).columns)
 }
 
 // LinesAfter returns all lines after place from one consistent snapshot, so a line that becomes final
@@ -52,7 +52,7 @@ func (s *Store) LinesAfter(ctx context.Context, room ordering.RoomID, place []by
 // Records returns the original imported objects of up to limit (at most chat.MaxPage) archive lines after the
 // given index.
 func (s *Store) Records(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([][]byte, error) {
-	return query.All(ctx, s.stmts, "records", `SELECT record`+nextFinals, args{room[:], FinalPlace(after), bound(limit)}, query.Itself[[]byte])
+	return query.All(ctx, s.stmts, "records", `SELECT record`+nextFinals, args{room[:], FinalPlace(after), clampLimit(limit)}, query.OneColumn[[]byte])
 }
 
 // Listed returns up to limit (at most MaxListed) items of the final list after the given index.

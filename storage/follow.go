@@ -19,11 +19,11 @@ const (
 	maxRecentBytes = 512 << 10 // total text size
 )
 
-// news describes how a commit changed a room's lines.
-type news struct {
-	lines  []*Row // new lines, in arrival order
-	finals []finalLine
-	others bool // existing lines were hidden, unhidden or decrypted
+// lineDelta describes how a commit changed a room's lines.
+type lineDelta struct {
+	lines       []*Row // new lines, in arrival order
+	finals      []finalLine
+	invalidates bool // existing lines were hidden, unhidden or decrypted
 }
 
 // finalLine identifies a line that became final.
@@ -32,14 +32,14 @@ type finalLine struct {
 	*linear.Final
 }
 
-// newest caches the latest lines of each room that was written to since the store was opened.
-type newest struct {
+// lineCache caches the latest lines of each room that was written to since the store was opened.
+type lineCache struct {
 	mu    sync.Mutex
-	rooms map[ordering.RoomID]*recent
+	rooms map[ordering.RoomID]*roomLines
 }
 
-// recent caches the latest shown lines of one room, mirroring the disk.
-type recent struct {
+// roomLines caches the latest shown lines of one room, mirroring the disk.
+type roomLines struct {
 	rows       []*Row // all lines with Arrival > afterLine, in arrival order
 	finals     []*Row // the subset of rows with Index > afterFinal, by index
 	bytes      int
@@ -47,19 +47,19 @@ type recent struct {
 	afterFinal uint64 // math.MaxUint64 until a line becomes final
 }
 
-// take applies a commit's changes to the cache. Every commit must call either this method or [newest.forget].
-func (n *newest) take(room ordering.RoomID, w *news) {
+// update applies a commit's changes to the cache. Every commit must call either this method or [newest.forget].
+func (n *lineCache) update(room ordering.RoomID, w *lineDelta) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	r := n.rooms[room]
 	switch {
-	case w.others:
+	case w.invalidates:
 		delete(n.rooms, room)
 		return
 	case r == nil && len(w.lines) == 0:
 		return // the room's last arrival number is unknown
 	case r == nil:
-		r = &recent{afterLine: w.lines[0].Arrival - 1, afterFinal: math.MaxUint64}
+		r = &roomLines{afterLine: w.lines[0].Arrival - 1, afterFinal: math.MaxUint64}
 		n.rooms[room] = r
 	}
 	r.rows = append(r.rows, w.lines...)
@@ -67,12 +67,12 @@ func (n *newest) take(room ordering.RoomID, w *news) {
 		r.bytes += len(row.Line.Text)
 	}
 	for _, f := range w.finals {
-		r.settle(f)
+		r.markFinal(f)
 	}
 	r.trim()
 }
 
-func (r *recent) settle(f finalLine) {
+func (r *roomLines) markFinal(f finalLine) {
 	if r.afterFinal == math.MaxUint64 {
 		r.afterFinal = f.Index - 1
 	}
@@ -85,11 +85,11 @@ func (r *recent) settle(f finalLine) {
 }
 
 // find returns the position in r.rows where arrival is or would be inserted, and whether it was found.
-func (r *recent) find(arrival uint64) (int, bool) {
+func (r *roomLines) find(arrival uint64) (int, bool) {
 	return slices.BinarySearchFunc(r.rows, arrival, func(x *Row, a uint64) int { return cmp.Compare(x.Arrival, a) })
 }
 
-func (r *recent) trim() {
+func (r *roomLines) trim() {
 	for len(r.rows) > maxRecent || r.bytes > maxRecentBytes {
 		old := r.rows[0]
 		r.rows, r.afterLine = dropFirst(r.rows, 1), old.Arrival
@@ -115,7 +115,7 @@ func copyFirst(rows []*Row, limit int) []Row {
 }
 
 // since answers Store.Since from the cache. It returns false on a miss.
-func (n *newest) since(room ordering.RoomID, arrival uint64, limit int) ([]Row, bool) {
+func (n *lineCache) since(room ordering.RoomID, arrival uint64, limit int) ([]Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	r := n.rooms[room]
@@ -127,7 +127,7 @@ func (n *newest) since(room ordering.RoomID, arrival uint64, limit int) ([]Row, 
 }
 
 // finals answers Store.Finals from the cache. It returns false on a miss.
-func (n *newest) finals(room ordering.RoomID, after uint64, limit int) ([]Row, bool) {
+func (n *lineCache) finals(room ordering.RoomID, after uint64, limit int) ([]Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	r := n.rooms[room]
@@ -138,7 +138,7 @@ func (n *newest) finals(room ordering.RoomID, after uint64, limit int) ([]Row, b
 }
 
 // line answers Store.Find from the cache. It returns false on a miss.
-func (n *newest) line(room ordering.RoomID, originTag string, seq uint64) (Row, bool) {
+func (n *lineCache) line(room ordering.RoomID, originTag string, seq uint64) (Row, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if r := n.rooms[room]; r != nil {
@@ -151,9 +151,9 @@ func (n *newest) line(room ordering.RoomID, originTag string, seq uint64) (Row, 
 	return Row{}, false
 }
 
-// forget clears the cache. It is called after changes that [news] cannot describe.
-func (n *newest) forget() {
+// reset clears the cache. It is called after changes that [news] cannot describe.
+func (n *lineCache) reset() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.rooms = make(map[ordering.RoomID]*recent)
+	n.rooms = make(map[ordering.RoomID]*roomLines)
 }

@@ -46,9 +46,9 @@ func TestWhoFollowsARoomSeesWhatEachCommitBrought(t *testing.T) {
 }
 
 func TestOnlyTheLastLinesAreRemembered(t *testing.T) {
-	n, room := &newest{rooms: map[ordering.RoomID]*recent{}}, testRoom(1)
+	n, room := &lineCache{rooms: map[ordering.RoomID]*roomLines{}}, testRoom(1)
 	for i := range uint64(maxRecent + 9) {
-		n.take(room, &news{lines: []*Row{{Arrival: i + 1, Line: Line{Text: "x"}}}, finals: []finalLine{{i + 1, &linear.Final{Index: i + 1}}}})
+		n.update(room, &lineDelta{lines: []*Row{{Arrival: i + 1, Line: Line{Text: "x"}}}, finals: []finalLine{{i + 1, &linear.Final{Index: i + 1}}}})
 	}
 	for name, read := range map[string]func(ordering.RoomID, uint64, int) ([]Row, bool){"new": n.since, "final": n.finals} {
 		if _, known := read(room, 8, 3); known {
@@ -63,7 +63,7 @@ func TestOnlyTheLastLinesAreRemembered(t *testing.T) {
 			t.Errorf("%s: %v, %t; want 10, 11 and 12", name, got, known)
 		}
 	}
-	n.take(room, &news{lines: []*Row{{Arrival: 999, Line: Line{Text: strings.Repeat("x", maxRecentBytes)}}}})
+	n.update(room, &lineDelta{lines: []*Row{{Arrival: 999, Line: Line{Text: strings.Repeat("x", maxRecentBytes)}}}})
 	if size := len(n.rooms[room].rows); size != 1 {
 		t.Errorf("%d lines beside one that fills the memory", size)
 	}

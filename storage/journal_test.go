@@ -129,7 +129,7 @@ func (s *Store) dump(t *testing.T) (all []string) {
 			}
 			row += ` || ' ' || quote(` + c + `)`
 		}
-		rows, err := query.All(t.Context(), s.asIs, table, `SELECT `+row+` FROM `+table+` e`, nil, query.Itself[string])
+		rows, err := query.All(t.Context(), s.noFlush, table, `SELECT `+row+` FROM `+table+` e`, nil, query.OneColumn[string])
 		check(t, err)
 		all = append(all, rows...)
 	}
@@ -168,7 +168,7 @@ func TestTheJournalKeepsWhatTransactionsWouldThroughKillsAndPowerCuts(t *testing
 			w := p.next()
 			writes = append(writes, w)
 			w.Control, w.Mark = nextSave(p.r, &log), fmt.Append(nil, len(writes))
-			w.Seen = []ordering.Seen{{Origin: p.authors[p.r.IntN(2)].origin, Seq: p.r.Uint64(), Pledge: &ordering.Pledge{Term: p.r.Uint64()}}}
+			w.Seen = []ordering.Seen{{Origin: p.authors[p.r.IntN(2)].origin, Seq: p.r.Uint64(), Pledge: &ordering.SignedHardState{Term: p.r.Uint64()}}}
 			if w.Follows = chance(p.r, 50); !w.Follows {
 				promised = len(writes)
 			}
@@ -230,7 +230,7 @@ func TestFollowersNeedNotWaitForTheDatabaseAndTheJournalShowsNoText(t *testing.T
 	x := a.handed(1, seed(9), "id", "a secret")
 	x.Line.Bot, x.Line.ReplyTo = true, &ordering.EntryID{Origin: a.origin, Seq: 9}
 	check(t, m.put(&Write{Room: a.room, Entries: []Entry{x}}))
-	rows, known := m.newest.since(a.room, 0, 9)
+	rows, known := m.lineCache.since(a.room, 0, 9)
 	if !known || len(m.backlog) != 1 || bytes.Contains(m.file(journal.Name), []byte("secret")) {
 		t.Fatalf("known %t, %d records, or the text is plain", known, len(m.backlog))
 	}

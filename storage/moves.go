@@ -40,7 +40,7 @@ func (s *Store) Moves(ctx context.Context, room ordering.RoomID, card ordering.E
 // newest first.
 func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
-		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`, args{room[:], bound(limit)}, (*Row).columns)
+		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 ORDER BY place DESC LIMIT ?2`, args{room[:], clampLimit(limit)}, (*Row).columns)
 }
 
 // ErasedFramingMoves returns the framing moves whose text was erased along with their card. It returns up to
@@ -48,5 +48,5 @@ func (s *Store) FramingMoves(ctx context.Context, room ordering.RoomID, limit in
 func (s *Store) ErasedFramingMoves(ctx context.Context, room ordering.RoomID, after uint64, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "erased framing moves", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
 		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`,
-		args{room[:], bound(limit), query.Number(after)}, (*Row).columns)
+		args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }

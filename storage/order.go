@@ -41,7 +41,7 @@ func (t *writer) emission(room int64) *emission {
 	return x
 }
 
-func (t *writer) keepFinals(room int64, finals []linear.Final) {
+func (t *writer) storeFinals(room int64, finals []linear.Final) {
 	if len(finals) == 0 {
 		return
 	}
@@ -67,7 +67,7 @@ func (x *emission) emitAll(finals []linear.Final) {
 func (x *emission) emit(f *linear.Final) {
 	e := x.choose(f)
 	if e != nil && e.place != nil && e.lines == 0 {
-		x.now.others, x.changes = true, x.changes || e.move != OtherMove
+		x.delta.invalidates, x.changes = true, x.changes || e.move != OtherMove
 	}
 	switch {
 	case e == nil: // choose has recorded the error
@@ -90,7 +90,7 @@ func (x *emission) show(f *linear.Final, e *stored) {
 	was := e.place
 	if e.hidden { // only a hidden line can have a shown duplicate
 		x.shown += e.lines
-		if twin, twinPlace := x.shownTwin(x.room, e.num, e.stamp); twin != 0 && !isFinal(twinPlace) {
+		if twin, twinPlace := x.shownDuplicate(x.room, e.num, e.stamp); twin != 0 && !isFinal(twinPlace) {
 			x.hide(twin, true)
 			x.shown -= e.lines
 			if bytes.Compare(twinPlace, was) < 0 {
@@ -105,19 +105,19 @@ func (x *emission) show(f *linear.Final, e *stored) {
 		x.readFinal, x.moved, read = place, true, false
 	}
 	x.put(f, e, place, false, read)
-	x.now.finals = append(x.now.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
+	x.delta.finals = append(x.delta.finals, finalLine{uint64(e.num), f}) //nolint:gosec // SQLite counts from 1
 }
 
 // consume emits an entry without an index and hides its line, if any. If that leaves no copy of the message
 // shown, a tentative duplicate is unhidden.
 func (x *emission) consume(f *linear.Final, e *stored) {
 	x.put(f, e, e.place, e.place != nil, false)
-	x.now.others = x.now.others || e.place != nil
+	x.delta.invalidates = x.delta.invalidates || e.place != nil
 	if e.place == nil || e.hidden {
 		return
 	}
 	x.shown -= e.lines
-	twin, _ := x.shownTwin(x.room, e.num, e.stamp)
+	twin, _ := x.shownDuplicate(x.room, e.num, e.stamp)
 	if twin == 0 && e.stamp.client != nil && x.Find(`SELECT num FROM entries INDEXED BY lines_repeated
 			WHERE room = ? AND stamp = ? AND payload = ? AND hidden = 1 AND final IS NULL ORDER BY place LIMIT 1`,
 		args{x.room, e.stamp.client, e.stamp.payload}, &twin) {
@@ -167,12 +167,12 @@ func (x *emission) end() {
 			x.room, x.origin(e.Origin), int64(e.Seq), e.Hash[:])
 	}
 	x.count(x.room, x.shown)
-	x.keepReading(x.readTail)
+	x.storeReadPositions(x.readTail)
 }
 
-// keepReading stores the read positions. The tail position is lowered to the last tentative line at or before
+// storeReadPositions stores the read positions. The tail position is lowered to the last tentative line at or before
 // upTo, so a line that later arrives in that range is unread, even if all the others have become final.
-func (x *emission) keepReading(upTo []byte) {
+func (x *emission) storeReadPositions(upTo []byte) {
 	tail := tailBegins
 	if !bytes.Equal(upTo, tailBegins) {
 		x.Find(`SELECT coalesce((SELECT place FROM entries INDEXED BY lines_shown
@@ -205,7 +205,7 @@ func (t *writer) markRead(room int64, to []byte) {
 	if final := FinalPlace(min(index, x.head)); index > 0 && bytes.Compare(final, x.readFinal) > 0 {
 		x.readFinal, x.moved = final, true
 	}
-	x.keepReading(tail)
+	x.storeReadPositions(tail)
 }
 
 // indexOf returns the final index of a line that was tentative, or 0 if it was emitted without one. For a
@@ -230,7 +230,7 @@ func (t *writer) install(room int64, in *control.Install) {
 	}
 	t.Exec(`DELETE FROM control WHERE room = ?`, room)
 	replace := in.Saved.Replace()
-	t.keepControl(room, &replace, in.Mark, nil)
+	t.storeControl(room, &replace, in.Mark, nil)
 	x := t.emission(room)
 	for i, l := range in.Order {
 		x.emit(&linear.Final{

@@ -375,16 +375,16 @@ func (p *play) compareWithDisk(what string) {
 		name   string
 		read   func(context.Context, ordering.RoomID, uint64, int) ([]Row, error)
 		memory func(ordering.RoomID, uint64, int) ([]Row, bool)
-	}{{"new", p.s.Since, p.s.newest.since}, {"final", p.s.Finals, p.s.newest.finals}} {
+	}{{"new", p.s.Since, p.s.lineCache.since}, {"final", p.s.Finals, p.s.lineCache.finals}} {
 		got, known := q.memory(p.room, after, limit)
 		if !known {
 			continue
 		}
 		p.remembered++
-		memory := p.s.newest.rooms
-		p.s.newest.forget()
+		memory := p.s.lineCache.rooms
+		p.s.lineCache.reset()
 		want, err := q.read(p.t.Context(), p.room, after, limit)
-		p.s.newest.rooms = memory
+		p.s.lineCache.rooms = memory
 		if err != nil || len(got) != len(want) || len(got) > 0 && !reflect.DeepEqual(got, want) {
 			p.t.Fatalf("%s: %s lines after %d from memory: %+v\nwant %+v, %v", what, q.name, after, got, want, err)
 		}

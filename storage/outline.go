@@ -33,7 +33,7 @@ func (s *Store) Outlines(ctx context.Context, room ordering.RoomID) iter.Seq2[Ou
 	return func(yield func(Outline, error) bool) {
 		old, err := s.beforeRecent(ctx, room)
 		for o := (Outline{}); err == nil; {
-			o, err = query.First(ctx, s.asIs, "outline", `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
+			o, err = query.First(ctx, s.noFlush, "outline", `SELECT up_to, graph, brief, finals FROM outlines JOIN rooms r ON r.num = room
 				WHERE r.id = ? AND up_to > ? AND `+noFork+` ORDER BY up_to LIMIT 1`, args{room[:], query.Number(o.UpTo)}, func(o *Outline) []any {
 				var brief bool
 				return []any{&o.UpTo, &o.Graph, &brief, query.Blob(func(b []byte) error { return o.decodeRecent(b, brief, old) })}
@@ -51,7 +51,7 @@ func (s *Store) beforeRecent(ctx context.Context, room ordering.RoomID) (uint64,
 	if err := s.catchUp(ctx); err != nil {
 		return 0, err
 	}
-	head, err := newestIndex(ctx, s.asIs, room)
+	head, err := newestIndex(ctx, s.noFlush, room)
 	return head - min(head, linear.Window), err
 }
 

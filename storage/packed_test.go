@@ -83,7 +83,7 @@ func TestPackedEntriesStayAsTheyWereSigned(t *testing.T) {
 	wantSigned(t, s, "at first", all)
 
 	// People's disks have this encoding.
-	stored := must(query.All(t.Context(), s.stmts, "rows", `SELECT bytes FROM entries UNION ALL SELECT shared FROM contexts`, nil, query.Itself[[]byte]))(t)
+	stored := must(query.All(t.Context(), s.stmts, "rows", `SELECT bytes FROM entries UNION ALL SELECT shared FROM contexts`, nil, query.OneColumn[[]byte]))(t)
 	if got := fmt.Sprintf("%.8x", sha256.Sum256(slices.Concat(stored...))); got != "5e7a81f937ca4cf9" {
 		t.Errorf("the encoding has changed to %s", got)
 	}
@@ -114,7 +114,7 @@ func TestAPackedEntryIsShortAndNeverLeavesWithOtherWords(t *testing.T) {
 	s, room := open(t, t.TempDir()), testRoom(1)
 	x := newAuthor(1, room).encrypted(testKey, "1", ordering.Payload{Name: "Ana", Text: strings.Repeat("long ", 200)})
 	keep(t, s, &Write{Room: room, Keys: []ordering.RoomKey{testKey}, Entries: []Entry{x}})
-	if n := must(query.First(t.Context(), s.stmts, "row", `SELECT length(bytes) FROM entries`, nil, query.Itself[int]))(t); n > 136 {
+	if n := must(query.First(t.Context(), s.stmts, "row", `SELECT length(bytes) FROM entries`, nil, query.OneColumn[int]))(t); n > 136 {
 		t.Errorf("it has %d bytes", n)
 	}
 	check(t, s.do(t.Context(), "damage", func(w *writer) { w.Exec(`UPDATE entries SET text = upper(text)`) }))
@@ -148,7 +148,7 @@ func TestABatchIsKeptInBriefOnlyIfItsRunsAreHereByteForByte(t *testing.T) {
 	check(t, m.put(&Write{Room: room, Entries: append([]Entry{one}, two...), Control: &control.Save{Append: log}}))
 	m = m.die(nil)
 	defer run(t, m.Store)()
-	if brief := must(query.All(t.Context(), m.stmts, "log", `SELECT brief FROM control_log ORDER BY idx`, nil, query.Itself[int]))(t); !slices.Equal(brief, []int{1, 0, 0}) {
+	if brief := must(query.All(t.Context(), m.stmts, "log", `SELECT brief FROM control_log ORDER BY idx`, nil, query.OneColumn[int]))(t); !slices.Equal(brief, []int{1, 0, 0}) {
 		t.Errorf("in brief: %v", brief)
 	}
 	if !reflect.DeepEqual(must(readLog(t.Context(), m.stmts, room))(t), log) {

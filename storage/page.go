@@ -32,7 +32,7 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 		return nil, false, false, err
 	}
 	defer end()
-	previews, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`)`, args{room[:]}, query.Itself[bool])
+	previews, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`)`, args{room[:]}, query.OneColumn[bool])
 	if err != nil {
 		return nil, false, false, err
 	}
@@ -47,7 +47,7 @@ type pager struct {
 }
 
 func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer bool, err error) {
-	limit := bound(q.Limit)
+	limit := clampLimit(q.Limit)
 	switch {
 	case q.Around != nil:
 		at, err := readLine(ctx, p.now, p.room, ordering.OriginTag(q.Around.Origin), q.Around.Seq)
@@ -112,7 +112,7 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 		rows, _, err := p.read(ctx, after, place, 1)
 		return err == nil && len(rows) > 0 && rows[0].WallMS < at.UnixMilli(), err
 	}
-	index, err := halve(0, last, func(n uint64) (bool, error) { return earlier(FinalPlace(n + 1)) })
+	index, err := bisect(0, last, func(n uint64) (bool, error) { return earlier(FinalPlace(n + 1)) })
 	if err != nil || index < last {
 		return FinalPlace(index), err
 	}
@@ -122,7 +122,7 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	if err != nil || len(rows) == 0 || rows[0].Final.Index > 0 {
 		return tailBegins, err
 	}
-	earliest, err := halve(0, min(rows[0].TS, math.MaxInt64)+1, func(ts uint64) (bool, error) { return earlier(inTail(ts + 1)) })
+	earliest, err := bisect(0, min(rows[0].TS, math.MaxInt64)+1, func(ts uint64) (bool, error) { return earlier(inTail(ts + 1)) })
 	if err != nil {
 		return nil, err
 	}
@@ -137,9 +137,9 @@ func (p *pager) writtenAt(ctx context.Context, at time.Time) ([]byte, error) {
 	}
 }
 
-// halve uses binary search to find the smallest n in [low, high) for which before(n) is false. It returns
+// bisect uses binary search to find the smallest n in [low, high) for which before(n) is false. It returns
 // high if there is none. before must be true up to some n and false afterwards.
-func halve(low, high uint64, before func(uint64) (bool, error)) (uint64, error) {
+func bisect(low, high uint64, before func(uint64) (bool, error)) (uint64, error) {
 	for low < high {
 		middle := low + (high-low)/2
 		yes, err := before(middle)
@@ -186,5 +186,5 @@ func (p *pager) read(ctx context.Context, s side, place []byte, limit int) ([]Ro
 	return rows[:min(len(rows), limit)], len(rows) > limit, err
 }
 
-// bound clamps limit to the range from 1 to chat.MaxPage.
-func bound(limit int) int { return max(1, min(limit, chat.MaxPage)) }
+// clampLimit clamps limit to the range from 1 to chat.MaxPage.
+func clampLimit(limit int) int { return max(1, min(limit, chat.MaxPage)) }

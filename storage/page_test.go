@@ -265,7 +265,7 @@ func TestAStoredLineReplacesItsPreview(t *testing.T) {
 	for _, e := range []Entry{same, b.handed(5, seed(50), "id", "same words")} {
 		commit(t, s, room, e)
 	}
-	left, err := query.All(t.Context(), s.stmts, "previews", `SELECT text FROM previews`, nil, query.Itself[string])
+	left, err := query.All(t.Context(), s.stmts, "previews", `SELECT text FROM previews`, nil, query.OneColumn[string])
 	if err != nil || !slices.Equal(left, []string{"preview"}) {
 		t.Errorf("previews: %q, %v", left, err)
 	}

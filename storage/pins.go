@@ -29,5 +29,5 @@ func (s *Store) Pinned(ctx context.Context, room ordering.RoomID, by []ordering.
 			GROUP BY about, about_seq) p
 		CROSS JOIN entries e ON e.room = p.room AND e.origin = p.about AND e.seq = p.about_seq AND e.branch = 0
 		WHERE p.pin = 1 AND e.hidden = 0 AND e.about IS NULL AND (e.text <> '' OR e.file IS NOT NULL) ORDER BY p.latest DESC LIMIT ?3`,
-		args{room[:], string(devices), bound(limit)}, (*Row).columns)
+		args{room[:], string(devices), clampLimit(limit)}, (*Row).columns)
 }

@@ -19,11 +19,11 @@ type Portrait struct {
 
 // KeepPortrait stores the profile picture of a local user.
 func (s *Store) KeepPortrait(ctx context.Context, p Portrait) error {
-	return s.do(ctx, "keep a profile picture", func(t *writer) { t.keepPortrait(0, ordering.DeviceKey{}, &p) })
+	return s.do(ctx, "keep a profile picture", func(t *writer) { t.storePortrait(0, ordering.DeviceKey{}, &p) })
 }
 
-// keepPortrait stores p, unless it is nil or a newer version is stored for the room and device.
-func (t *writer) keepPortrait(room int64, by ordering.DeviceKey, p *Portrait) {
+// storePortrait stores p, unless it is nil or a newer version is stored for the room and device.
+func (t *writer) storePortrait(room int64, by ordering.DeviceKey, p *Portrait) {
 	if p == nil {
 		return
 	}

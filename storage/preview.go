@@ -47,7 +47,7 @@ func (t *writer) preview(room int64, x *Entry) {
 	place := tailPlace(e.Key())
 	st := stampOf(e.Client, x.Line)
 	if st.client != nil {
-		if other, _ := t.shownTwin(room, 0, st); other != 0 {
+		if other, _ := t.shownDuplicate(room, 0, st); other != 0 {
 			return
 		}
 		var earlier bool
@@ -64,8 +64,8 @@ func (t *writer) preview(room int64, x *Entry) {
 
 const dropSamePreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`
 
-// previewOf is a map key that identifies a preview by either its place or its stamp.
-type previewOf struct {
+// previewKey is a map key that identifies a preview by either its place or its stamp.
+type previewKey struct {
 	room  int64
 	place string
 	stamp stamp
@@ -74,7 +74,7 @@ type previewOf struct {
 // dropPreviewsOf removes the previews that a stored line replaces.
 func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 	if t.previewed == nil {
-		t.previewed = map[previewOf]bool{}
+		t.previewed = map[previewKey]bool{}
 		type preview struct {
 			room  int64
 			place []byte
@@ -83,14 +83,14 @@ func (t *writer) dropPreviewsOf(room int64, place []byte, st stamp) {
 		for _, p := range query.FindAll(t.Writer, `SELECT room, place, stamp, payload FROM previews`, nil, func(p *preview) []any {
 			return []any{&p.room, &p.place, &p.stamp.client, &p.stamp.payload}
 		}) {
-			t.previewed[previewOf{room: p.room, place: string(p.place)}] = true
-			t.previewed[previewOf{room: p.room, stamp: p.stamp}] = true
+			t.previewed[previewKey{room: p.room, place: string(p.place)}] = true
+			t.previewed[previewKey{room: p.room, stamp: p.stamp}] = true
 		}
 	}
-	if t.previewed[previewOf{room: room, place: string(place)}] {
+	if t.previewed[previewKey{room: room, place: string(place)}] {
 		t.Exec(`DELETE FROM previews WHERE room = ? AND place = ?`, room, place)
 	}
-	if st.client != nil && t.previewed[previewOf{room: room, stamp: st}] {
+	if st.client != nil && t.previewed[previewKey{room: room, stamp: st}] {
 		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
 }

@@ -13,5 +13,5 @@ import (
 func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ordering.PersonKey, limit int) ([]Row, error) {
 	return query.All(ctx, s.stmts, "quiet lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_changing
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about = 0 AND about_seq IS NULL AND move = 0
-			AND readable = 1 AND `+packed.SenderKey+` = ?2 ORDER BY place DESC LIMIT ?3`, args{room[:], person[:], bound(limit)}, (*Row).columns)
+			AND readable = 1 AND `+packed.SenderKey+` = ?2 ORDER BY place DESC LIMIT ?3`, args{room[:], person[:], clampLimit(limit)}, (*Row).columns)
 }

@@ -36,7 +36,7 @@ func (s *Store) Rooms(ctx context.Context) ([]Room, error) {
 
 // Get returns a setting, nil when there is none.
 func (s *Store) Get(ctx context.Context, key string) ([]byte, error) {
-	return query.First(ctx, s.asIs, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, query.Itself[[]byte])
+	return query.First(ctx, s.noFlush, "setting "+key, `SELECT value FROM settings WHERE key = ?`, args{key}, query.OneColumn[[]byte])
 }
 
 // Settings returns the settings whose key begins with prefix, at most
@@ -46,7 +46,7 @@ func (s *Store) Settings(ctx context.Context, prefix string) (map[string][]byte,
 		key   string
 		value []byte
 	}
-	list, err := query.All(ctx, s.asIs, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
+	list, err := query.All(ctx, s.noFlush, "settings", `SELECT key, value FROM settings WHERE substr(key, 1, length(?1)) = ?1 ORDER BY key LIMIT ?2`,
 		args{prefix, MaxSettings}, func(x *setting) []any { return []any{&x.key, &x.value} })
 	found := make(map[string][]byte, len(list))
 	for _, x := range list {
@@ -68,24 +68,24 @@ func (s *Store) Keys(ctx context.Context, room ordering.RoomID) ([]ordering.Room
 
 // Size returns the total size of a room's entries in bytes. It scans all of them.
 func (s *Store) Size(ctx context.Context, room ordering.RoomID) (int, error) {
-	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(`+packed.Size+`), 0) FROM entries e WHERE room = `+roomNum, args{room[:]}, query.Itself[int])
+	return query.First(ctx, s.stmts, "size", `SELECT coalesce(sum(`+packed.Size+`), 0) FROM entries e WHERE room = `+roomNum, args{room[:]}, query.OneColumn[int])
 }
 
 // Since returns up to limit (at most chat.MaxPage) lines whose Row.Arrival is greater than arrival, in
 // arrival order. Hidden lines are omitted. Use Finals to learn when a line later becomes final.
 func (s *Store) Since(ctx context.Context, room ordering.RoomID, arrival uint64, limit int) ([]Row, error) {
-	if rows, known := s.newest.since(room, arrival, bound(limit)); known {
+	if rows, known := s.lineCache.since(room, arrival, clampLimit(limit)); known {
 		return rows, nil
 	}
 	return query.All(ctx, s.stmts, "new lines", `SELECT `+rowColumns+` FROM entries e INDEXED BY entries_room
 		WHERE room = `+roomNum+` AND num > ?2 AND place IS NOT NULL AND hidden = 0 ORDER BY num LIMIT ?3`,
-		args{room[:], query.Number(arrival), bound(limit)}, (*Row).columns)
+		args{room[:], query.Number(arrival), clampLimit(limit)}, (*Row).columns)
 }
 
 // Find returns the line or preview with the given origin tag and seq, even if it is hidden. It returns
 // ErrNotFound if there is none.
 func (s *Store) Find(ctx context.Context, room ordering.RoomID, originTag string, seq uint64) (Row, error) {
-	if row, known := s.newest.line(room, originTag, seq); known {
+	if row, known := s.lineCache.line(room, originTag, seq); known {
 		return row, nil
 	}
 	return readLine(ctx, s.stmts, room, originTag, seq)
@@ -178,7 +178,7 @@ func (s *Store) Total(ctx context.Context, room ordering.RoomID) (uint64, error)
 
 // Tentative returns the number of lines after the given final index, including lines that modify others.
 func (s *Store) Tentative(ctx context.Context, room ordering.RoomID, final uint64) (uint64, error) {
-	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.Itself[uint64])
+	return query.First(ctx, s.stmts, "tentative lines", `SELECT count(*)`+fromShown+` AND place > ?2`, args{room[:], FinalPlace(final)}, query.OneColumn[uint64])
 }
 
 // FirstUnread returns the first of the lines that Counts counts as unread. The
@@ -193,7 +193,7 @@ func (s *Store) FirstUnread(ctx context.Context, room ordering.RoomID) (ordering
 
 // ReadUpTo returns the index up to which every final line has been read, or 0.
 func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, error) {
-	place, err := query.First(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, query.Itself[[]byte])
+	place, err := query.First(ctx, s.stmts, "how far a room was read", `SELECT read_final FROM rooms WHERE id = ?`, args{room[:]}, query.OneColumn[[]byte])
 	if len(place) != finalPlaceSize {
 		return 0, err
 	}
@@ -204,12 +204,12 @@ func (s *Store) ReadUpTo(ctx context.Context, room ordering.RoomID) (uint64, err
 // decrypted, in arrival order.
 func (s *Store) Unreadable(ctx context.Context, room ordering.RoomID, key ordering.KeyID, limit int) ([]*ordering.Entry, error) {
 	return query.All(ctx, s.stmts, "unreadable lines", `SELECT `+packed.Bytes+` FROM entries e INDEXED BY lines_sealed
-		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], bound(limit)}, query.OneEntry)
+		WHERE room = `+roomNum+` AND sealed_by = ?2 AND readable = 0 AND branch = 0 ORDER BY num LIMIT ?3`, args{room[:], key[:], clampLimit(limit)}, query.OneEntry)
 }
 
-// sealedText selects distinct key IDs by skipping through the index, so its cost depends on the number of
+// missingKeysQuery selects distinct key IDs by skipping through the index, so its cost depends on the number of
 // keys, not lines.
-const sealedText = `WITH RECURSIVE steps (id) AS (
+const missingKeysQuery = `WITH RECURSIVE steps (id) AS (
 		SELECT min(sealed_by) FROM entries INDEXED BY lines_sealed
 			WHERE room = ` + roomNum + ` AND readable = 0 AND sealed_by > x''
 		UNION ALL
@@ -220,6 +220,6 @@ const sealedText = `WITH RECURSIVE steps (id) AS (
 // Sealed returns the distinct IDs of the keys needed to decrypt the room's unreadable lines, at most
 // MaxSealed.
 func (s *Store) Sealed(ctx context.Context, room ordering.RoomID) ([]ordering.KeyID, error) {
-	return query.All(ctx, s.stmts, "keys of unreadable lines", sealedText, args{room[:], MaxSealed},
+	return query.All(ctx, s.stmts, "keys of unreadable lines", missingKeysQuery, args{room[:], MaxSealed},
 		func(id *ordering.KeyID) []any { return []any{query.Array(id[:])} })
 }

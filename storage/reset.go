@@ -48,7 +48,7 @@ func (t *writer) setAside(id ordering.RoomID) {
 	old := t.room(id)
 	as := t.freeAside(id)
 	t.words.CatchUp()
-	t.forget() // the ID is about to refer to a different row
+	t.resetCaches() // the ID is about to refer to a different row
 	t.words.Remove(`room = ?`, old)
 	t.Exec(`DELETE FROM previews WHERE room = ?`, old)
 	t.Exec(`UPDATE rooms SET id = ?, listed = 0 WHERE num = ?`, as[:], old)
@@ -73,9 +73,9 @@ func (t *writer) asidesOf(id ordering.RoomID, room int64) []int64 {
 	return asides
 }
 
-// readAgain marks the entries in rows first to last as read if they were read in a set-aside copy of the
+// restoreReadFlags marks the entries in rows first to last as read if they were read in a set-aside copy of the
 // room.
-func (t *writer) readAgain(id ordering.RoomID, room, first, last int64) {
+func (t *writer) restoreReadFlags(id ordering.RoomID, room, first, last int64) {
 	for _, aside := range t.asidesOf(id, room) {
 		t.Exec(`UPDATE entries SET was_read = 1 WHERE room = ? AND num BETWEEN ? AND ? AND EXISTS (
 			SELECT 1 FROM entries old JOIN rooms r ON r.num = old.room
@@ -103,7 +103,7 @@ func (s *Store) Asides(ctx context.Context, room ordering.RoomID) ([]Aside, erro
 	var all []Aside
 	for n := range maxAside {
 		a := Aside{ID: asideID(room, n+1)}
-		num, err := query.First(ctx, s.stmts, "what is set aside", `SELECT num FROM rooms WHERE id = ?`, args{a.ID[:]}, query.Itself[int64])
+		num, err := query.First(ctx, s.stmts, "what is set aside", `SELECT num FROM rooms WHERE id = ?`, args{a.ID[:]}, query.OneColumn[int64])
 		if err != nil {
 			return nil, err
 		}
@@ -139,7 +139,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 		return false
 	}
 	t.words.CatchUp()
-	t.forget()
+	t.resetCaches()
 	const some = `num IN (SELECT num FROM entries INDEXED BY entries_room WHERE room = ? ORDER BY num LIMIT ?)`
 	t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 0)`) // too slow in bulk; Shrink erases the traces
 	t.words.Remove(some, num, maxDrops)
@@ -151,7 +151,7 @@ func (t *writer) dropSome(id ordering.RoomID) (more bool) {
 	delete(t.grown, num)
 	t.Exec(`DELETE FROM settings WHERE instr(key, ?) > 0`, "/"+id.String())
 	for _, table := range query.FindAll(t.Writer, `SELECT m.name FROM sqlite_schema m, pragma_table_info(m.name) c
-		WHERE m.type = 'table' AND m.name <> 'old_words' AND c.name = 'room'`, nil, query.Itself[string]) {
+		WHERE m.type = 'table' AND m.name <> 'old_words' AND c.name = 'room'`, nil, query.OneColumn[string]) {
 		t.Exec(`DELETE FROM `+table+` WHERE room = ?`, num)
 	}
 	t.Exec(`DELETE FROM rooms WHERE num = ?`, num)

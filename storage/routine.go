@@ -16,12 +16,12 @@ import (
 // maxLookups limits how many finals of a routine write may need a database lookup for their entry.
 const maxLookups = 512
 
-// forecast caches the ends of each room's chains and final list as they will be once the journal is flushed.
+// tailCache caches the ends of each room's chains and final list as they will be once the journal is flushed.
 // Each value is loaded from the database on first use, which is safe because no journal record can have
 // changed it before then. A non-routine write invalidates the cache.
-type forecast struct {
+type tailCache struct {
 	db     query.Reader
-	stamps *stamps
+	stamps *stampFilter
 	last   int64 // highest entry row number; 0 if not loaded yet
 	rooms  map[ordering.RoomID]*roomEnd
 }
@@ -47,13 +47,13 @@ type tentative struct {
 	line bool
 }
 
-func newForecast(db query.Reader, s *stamps) *forecast {
-	return &forecast{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
+func newTailCache(db query.Reader, s *stampFilter) *tailCache {
+	return &tailCache{db: db, stamps: s, rooms: make(map[ordering.RoomID]*roomEnd)}
 }
 
 // take applies a routine write to the cache and returns its journal record and line changes. It returns nils
 // if w is not routine.
-func (f *forecast) take(w *Write) (*record, *news) {
+func (f *tailCache) take(w *Write) (*record, *lineDelta) {
 	if w.Meta != nil || w.Install != nil || w.ReadTo != nil || len(w.Opened)+len(w.Keys)+len(w.Read)+len(w.Authors)+len(w.Put) > 0 {
 		return nil, nil
 	}
@@ -61,14 +61,14 @@ func (f *forecast) take(w *Write) (*record, *news) {
 	if err != nil {
 		return nil, nil
 	}
-	r, n := &record{w, f.last + 1, time.Now().UnixMilli()}, &news{}
+	r, n := &record{w, f.last + 1, time.Now().UnixMilli()}, &lineDelta{}
 	if !f.takeEntries(room, w.Entries, n) || !f.takeFinals(room, w.Finals, n) {
 		return nil, nil
 	}
 	return r, n
 }
 
-func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
+func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bool {
 	run := 0 // entries seen in the current run
 	for i := range entries {
 		x, e := &entries[i], entries[i].Entry
@@ -94,7 +94,7 @@ func (f *forecast) takeEntries(room *roomEnd, entries []Entry, n *news) bool {
 	return run == 0
 }
 
-func (f *forecast) takeFinals(room *roomEnd, finals []linear.Final, n *news) bool {
+func (f *tailCache) takeFinals(room *roomEnd, finals []linear.Final, n *lineDelta) bool {
 	lookups := 0
 	for i := range finals {
 		x := &finals[i]
@@ -121,12 +121,12 @@ func (f *forecast) takeFinals(room *roomEnd, finals []linear.Final, n *news) boo
 	return true
 }
 
-func (f *forecast) room(id ordering.RoomID) (_ *roomEnd, err error) {
+func (f *tailCache) room(id ordering.RoomID) (_ *roomEnd, err error) {
 	if r := f.rooms[id]; r != nil {
 		return r, nil
 	}
 	if f.last == 0 {
-		f.last, err = query.First(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, query.Itself[int64])
+		f.last, err = query.First(context.Background(), f.db, "newest entry", `SELECT coalesce(max(num), 0) FROM entries`, nil, query.OneColumn[int64])
 		if err != nil {
 			return nil, err
 		}
@@ -138,7 +138,7 @@ func (f *forecast) room(id ordering.RoomID) (_ *roomEnd, err error) {
 }
 
 // chain returns the end of o's chain, or nil if the chain has forked or cannot be read.
-func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
+func (f *tailCache) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 	if c := room.chains[o]; c != nil {
 		return c
 	}
@@ -154,7 +154,7 @@ func (f *forecast) chain(room *roomEnd, o ordering.Origin) *chainEnd {
 
 // lookUp finds a tentative entry in the database. It returns the zero value on error, or if the entry is
 // missing, emitted, hidden or modifies another line.
-func (f *forecast) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
+func (f *tailCache) lookUp(room ordering.RoomID, id ordering.EntryID) tentative {
 	e, _ := query.First(context.Background(), f.db, "entry", `SELECT num, place IS NOT NULL FROM entries `+ofOrigin+
 		`AND seq = ?3 AND final IS NULL AND hidden = 0 AND about IS NULL`,
 		args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}, func(e *tentative) []any { return []any{&e.num, &e.line} })

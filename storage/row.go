@@ -18,7 +18,7 @@ type Row struct {
 	TS        uint64
 	WallMS    int64
 	Kind      ordering.Kind
-	Deed      ordering.Deed // the admin action, if Kind is LineDecision
+	Deed      ordering.AdminAction // the admin action, if Kind is LineDecision
 	ClientKey [32]byte
 	ClientID  string
 	// ClientHash is the payload digest that the client signed.

@@ -24,7 +24,7 @@ const (
 	// small requests in a large room and for a peer that is far behind.
 	maxAhead = 64
 
-	maxBeside = 1 << 16 // runs on fork branches returned per origin
+	maxForkedRuns = 1 << 16 // runs on fork branches returned per origin
 )
 
 // accepted is an entry with its row number, which increases in acceptance order.
@@ -83,9 +83,9 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 	for {
 		var upTo int64
 		if err == nil {
-			upTo, err = query.First(ctx, s.asIs, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
+			upTo, err = query.First(ctx, s.noFlush, "numbers of entries", `SELECT coalesce(max(num), 0) FROM
 				(SELECT num FROM entries INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 ORDER BY num LIMIT ?3)`,
-				args{room[:], after, restoreEntries}, query.Itself[int64])
+				args{room[:], after, restoreEntries}, query.OneColumn[int64])
 		}
 		if err == nil && upTo == 0 {
 			return
@@ -97,7 +97,7 @@ func (s *Store) restore(ctx context.Context, room ordering.RoomID, after int64, 
 			return
 		}
 		go func(after int64) {
-			entries, err := query.All(ctx, s.asIs, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), `+packed.Bytes+`
+			entries, err := query.All(ctx, s.noFlush, "entries", `SELECT run, branch > 0, iif(final > ?4, final, 0), iif(final > ?4, order_hash, NULL), `+packed.Bytes+`
 				FROM entries e INDEXED BY entries_room WHERE room = `+roomNum+` AND num > ?2 AND num <= ?3 ORDER BY num`,
 				args{room[:], after, upTo, query.Number(old)}, (*Restored).columns)
 			part <- restoredPart{entries, err}
@@ -140,7 +140,7 @@ const (
 
 // runEnds executes a query built from selectEnds and ofOrigin. values are bound from ?3 on.
 func (s *Store) runEnds(ctx context.Context, room ordering.RoomID, o ordering.Origin, text string, values ...any) ([]runEnd, error) {
-	ends, err := query.All(ctx, s.asIs, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
+	ends, err := query.All(ctx, s.noFlush, "ends of runs", text, append(args{room[:], o.Bytes()}, values...), func(e *runEnd) []any {
 		return []any{&e.num, &e.seq, &e.length, query.Array(e.sig[:]), query.Entry(&e.only)}
 	})
 	for i := range ends {
@@ -157,20 +157,20 @@ type cursor struct {
 	full   bool
 }
 
-// beside returns a cursor over the origin's runs on fork branches. These are rare, so it loads them all at
+// forkedRuns returns a cursor over the origin's runs on fork branches. These are rare, so it loads them all at
 // once.
-func (s *Store) beside(ctx context.Context, room ordering.RoomID, w ordering.Want, high int64) (*cursor, error) {
+func (s *Store) forkedRuns(ctx context.Context, room ordering.RoomID, w ordering.Want, high int64) (*cursor, error) {
 	ahead, err := s.runEnds(ctx, room, w.Origin, selectEnds+`INDEXED BY entries_beside `+ofOrigin+
-		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, query.Number(w.After), high, maxBeside)
+		`AND branch > 0 AND seq > ?3 AND run > 0 AND num <= ?4 ORDER BY num LIMIT ?5`, query.Number(w.After), high, maxForkedRuns)
 	return &cursor{ahead: ahead}, err
 }
 
-// holding returns a cursor over the one run that contains the entry w.Tip. The cursor is empty if there is no
+// runContaining returns a cursor over the one run that contains the entry w.Tip. The cursor is empty if there is no
 // such run.
-func (s *Store) holding(ctx context.Context, room ordering.RoomID, w ordering.Want) (*cursor, error) {
+func (s *Store) runContaining(ctx context.Context, room ordering.RoomID, w ordering.Want) (*cursor, error) {
 	seq := w.After + 1
 	ends, err := s.runEnds(ctx, room, w.Origin, selectEnds+ofOrigin+`AND seq BETWEEN ?3 AND ?4 AND run > seq - ?3 ORDER BY seq LIMIT ?5`,
-		query.Number(seq), query.Number(seq+ordering.MaxRunEntries-1), maxBeside)
+		query.Number(seq), query.Number(seq+ordering.MaxRunEntries-1), maxForkedRuns)
 	if err != nil {
 		return nil, err
 	}
@@ -231,7 +231,7 @@ func (s *Store) Runs(ctx context.Context, room ordering.RoomID, wants []ordering
 }
 
 func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering.Want, limitBytes int, yield func(ordering.Run, error) bool) error {
-	high, err := query.First(ctx, s.stmts, "newest entry", `SELECT coalesce(max(num), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.Itself[int64])
+	high, err := query.First(ctx, s.stmts, "newest entry", `SELECT coalesce(max(num), 0) FROM entries WHERE room = `+roomNum, args{room[:]}, query.OneColumn[int64])
 	if err != nil {
 		return err
 	}
@@ -244,7 +244,7 @@ func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering
 	}
 	for _, w := range wants {
 		if w.Tip != (ordering.Tip{}) {
-			if err := add(s.holding(ctx, room, w)); err != nil {
+			if err := add(s.runContaining(ctx, room, w)); err != nil {
 				return err
 			}
 			continue
@@ -253,7 +253,7 @@ func (s *Store) runs(ctx context.Context, room ordering.RoomID, wants []ordering
 		if err := add(c, c.fill(ctx, s, room, w.After, high)); err != nil {
 			return err
 		}
-		if err := add(s.beside(ctx, room, w, high)); err != nil {
+		if err := add(s.forkedRuns(ctx, room, w, high)); err != nil {
 			return err
 		}
 	}
@@ -292,7 +292,7 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 	if e.only != nil {
 		return ordering.Run{Entries: []*ordering.Entry{e.only}, Sig: e.sig}, nil
 	}
-	all, err := query.All(ctx, s.asIs, "run", `SELECT num, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
+	all, err := query.All(ctx, s.noFlush, "run", `SELECT num, `+packed.Bytes+` FROM entries e `+ofOrigin+`AND seq BETWEEN ?3 AND ?4 ORDER BY seq`,
 		args{room[:], e.origin.Bytes(), query.Number(e.seq - uint64(e.length) + 1), query.Number(e.seq)},
 		func(n *accepted) []any { return []any{&n.num, query.Entry(&n.Entry.Entry)} })
 	if err != nil {
@@ -315,7 +315,7 @@ func (s *Store) run(ctx context.Context, room ordering.RoomID, e runEnd) (orderi
 // the room, in acceptance order.
 func (s *Store) Newest(ctx context.Context, room ordering.RoomID, n int) ([]ordering.Run, error) {
 	ids, err := query.All(ctx, s.stmts, "newest lines", `SELECT `+originBytes+`, seq`+fromShown+` ORDER BY place DESC LIMIT ?2`,
-		args{room[:], bound(n)}, query.IDColumns)
+		args{room[:], clampLimit(n)}, query.IDColumns)
 	if err != nil {
 		return nil, err
 	}

@@ -187,7 +187,7 @@ func TestSealedNamesTheKeysOfUnreadableLines(t *testing.T) {
 
 func TestSealedReadsTheIndexAlone(t *testing.T) {
 	s := open(t, t.TempDir())
-	rows, err := s.conn.QueryContext(t.Context(), "EXPLAIN QUERY PLAN "+sealedText, make([]byte, 32), MaxSealed)
+	rows, err := s.conn.QueryContext(t.Context(), "EXPLAIN QUERY PLAN "+missingKeysQuery, make([]byte, 32), MaxSealed)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -74,7 +74,7 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 			return nil, err
 		}
 	}
-	text, values := searchTraits, append(args{bound(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), room.num}, f.traits()...)
+	text, values := searchTraits, append(args{clampLimit(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), room.num}, f.traits()...)
 	switch match := wordindex.Match(words, room.inMatch, f.Has != ""); {
 	case words != nil:
 		text, values = searchWords, append(values, match, wordindex.MatchOld(words))

@@ -34,9 +34,9 @@ func clientNumber(key [32]byte, id string) int64 {
 	return int64(binary.BigEndian.Uint64(h[:]))
 }
 
-// stamps is an in-memory filter that can prove a client ID new in a room without a query. It keeps 32 bits
+// stampFilter is an in-memory filter that can prove a client ID new in a room without a query. It keeps 32 bits
 // per ID. With a million lines, one new ID in 4,000 is a false positive and falls back to the database.
-type stamps struct {
+type stampFilter struct {
 	mu      sync.Mutex
 	rooms   map[ordering.RoomID]*roomStamps // rooms written to since the store was opened
 	loading sync.WaitGroup
@@ -51,7 +51,7 @@ func shorten(client int64) int32 { return int32(client >> 32) }
 
 // isNew reports whether client, a clientNumber, is certainly not used by a shown line, and whether the filter
 // tracks the room.
-func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
+func (s *stampFilter) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	r := s.rooms[room]
@@ -63,7 +63,7 @@ func (s *stamps) isNew(room ordering.RoomID, client int64) (isNew, known bool) {
 }
 
 // add records the stamp of a line that is being stored.
-func (s *stamps) add(room ordering.RoomID, st stamp) {
+func (s *stampFilter) add(room ordering.RoomID, st stamp) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if r := s.rooms[room]; r != nil && st.client != nil {
@@ -73,7 +73,7 @@ func (s *stamps) add(room ordering.RoomID, st stamp) {
 
 // addNew records the stamp of a line that is about to be journaled. It returns true if the line is certainly
 // not a duplicate.
-func (s *stamps) addNew(db query.Reader, room *roomEnd, st stamp) bool {
+func (s *stampFilter) addNew(db query.Reader, room *roomEnd, st stamp) bool {
 	if st.client == nil {
 		return true
 	}
@@ -91,14 +91,14 @@ func (s *stamps) addNew(db query.Reader, room *roomEnd, st stamp) bool {
 const maxStampsAwaited = 4096
 
 // begin starts loading a room's stamps. Until they are loaded, the room's lines bypass the journal.
-func (s *stamps) begin(db query.Reader, room *roomEnd) {
+func (s *stampFilter) begin(db query.Reader, room *roomEnd) {
 	id, r := room.id, &roomStamps{added: make(map[int32]bool)}
 	s.mu.Lock()
 	s.rooms[id] = r
 	s.mu.Unlock()
 	load := func() {
 		stored, err := query.All(context.Background(), db, "stamps", `SELECT stamp >> 32 FROM entries INDEXED BY lines_stamp
-			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, query.Itself[int32])
+			WHERE room = `+roomNum+` AND hidden = 0 AND stamp IS NOT NULL ORDER BY stamp`, args{id[:]}, query.OneColumn[int32])
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		if err == nil {
@@ -112,7 +112,7 @@ func (s *stamps) begin(db query.Reader, room *roomEnd) {
 	}
 }
 
-func (s *stamps) forget(room ordering.RoomID) {
+func (s *stampFilter) forget(room ordering.RoomID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.rooms, room)

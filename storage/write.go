@@ -30,27 +30,27 @@ type writer struct {
 	words     wordindex.Index
 	packer    packed.Packer
 	log       *dbfile.Log
-	stamps    *stamps
+	stamps    *stampFilter
 	journaled uint64 // number of the newest journal record in the database
 
 	rooms      map[ordering.RoomID]int64
 	origins    map[ordering.Origin]int64
-	previewed  map[previewOf]bool        // superset of the stored previews; nil if not loaded
-	asides     map[int64][]int64         // set-aside copies, by room number
-	news       map[ordering.RoomID]*news // line changes in this transaction
-	now        *news                     // line changes in the room being written
-	changes    bool                      // the current Write has lines that modify others
-	grown      map[int64]bool            // rooms that may have enough entries for another outline
-	converting bool                      // the packer may have rows to convert
-	scrub      bool                      // the WAL needs truncating, e.g. after an erasure
-	scrubAt    time.Time                 // earliest time for the next attempt to truncate
+	previewed  map[previewKey]bool            // superset of the stored previews; nil if not loaded
+	asides     map[int64][]int64              // set-aside copies, by room number
+	deltas     map[ordering.RoomID]*lineDelta // line changes in this transaction
+	delta      *lineDelta                     // line changes in the room being written
+	changes    bool                           // the current Write has lines that modify others
+	grown      map[int64]bool                 // rooms that may have enough entries for another outline
+	converting bool                           // the packer may have rows to convert
+	scrub      bool                           // the WAL needs truncating, e.g. after an erasure
+	scrubAt    time.Time                      // earliest time for the next attempt to truncate
 }
 
 // newWriter returns a writer that has exclusive use of conn until it is closed.
-func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
+func newWriter(conn *sql.Conn, s *stampFilter) (*writer, error) {
 	t := &writer{Writer: &query.Writer{}, stamps: s, grown: make(map[int64]bool)}
 	t.words.DB = t.Writer
-	t.forget()
+	t.resetCaches()
 	t.Err = conn.Raw(func(c any) (err error) {
 		t.Conn = c.(driver.Conn).Raw()
 		t.log, err = dbfile.LogOf(t.Conn)
@@ -59,14 +59,14 @@ func newWriter(conn *sql.Conn, s *stamps) (*writer, error) {
 	t.Find(`SELECT up_to FROM journaled`, nil, &t.journaled)
 	t.words.Load()
 	t.Find(packed.Unconverted, nil, &t.converting)
-	for _, room := range query.FindAll(t.Writer, `SELECT room FROM control`, nil, query.Itself[int64]) {
+	for _, room := range query.FindAll(t.Writer, `SELECT room FROM control`, nil, query.OneColumn[int64]) {
 		t.grown[room] = true
 	}
 	return t, t.Err
 }
 
-// forget clears the caches, which may describe rows that were rolled back.
-func (t *writer) forget() {
+// resetCaches clears the caches, which may describe rows that were rolled back.
+func (t *writer) resetCaches() {
 	t.rooms = map[ordering.RoomID]int64{}
 	t.origins = map[ordering.Origin]int64{}
 	t.packer = packed.Packer{DB: t.Writer}
@@ -78,11 +78,11 @@ func (t *writer) forget() {
 // commit applies the journal records in r and then the jobs, in one transaction. An invalid job is rolled
 // back alone and gets its error in job.err. The returned error is a disk error, which fails the whole
 // transaction.
-func (t *writer) commit(r *round, group []*job) error {
+func (t *writer) commit(r *flushRound, group []*job) error {
 	t.Err = nil
-	t.news, t.now = make(map[ordering.RoomID]*news), &news{} // journaled lines are already cached
+	t.deltas, t.delta = make(map[ordering.RoomID]*lineDelta), &lineDelta{} // journaled lines are already cached
 	t.Exec(`BEGIN IMMEDIATE`)
-	t.keepBacklog(r)
+	t.storeBacklog(r)
 	for _, j := range group {
 		t.run(j, len(group) == 1 && r.upTo == t.journaled)
 	}
@@ -102,7 +102,7 @@ func (t *writer) commit(r *round, group []*job) error {
 		return nil
 	}
 	err := t.Err
-	t.forget()
+	t.resetCaches()
 	t.Err = nil
 	t.Exec(`ROLLBACK`) // fails harmlessly if SQLite has already rolled back
 	return err
@@ -123,7 +123,7 @@ func (t *writer) run(j *job, alone bool) {
 			return
 		}
 		j.err, t.Err = fmt.Errorf("storage: %s: %w", j.task, t.Err), nil
-		t.forget()
+		t.resetCaches()
 		if alone {
 			t.Exec(`ROLLBACK`)
 			t.Exec(`BEGIN IMMEDIATE`) // the caller expects an open transaction
@@ -151,12 +151,12 @@ func (t *writer) apply(w *Write) {
 	t.changes = false
 	defer func() { w.changes = t.changes }()
 	room := t.room(w.Room)
-	if t.now = t.news[w.Room]; t.now == nil {
-		t.now = &news{}
-		t.news[w.Room] = t.now
+	if t.delta = t.deltas[w.Room]; t.delta == nil {
+		t.delta = &lineDelta{}
+		t.deltas[w.Room] = t.delta
 	}
 	if w.Meta != nil {
-		t.keepRoom(room, w.Meta)
+		t.storeRoom(room, w.Meta)
 	}
 	for _, k := range w.Keys {
 		t.Exec(`INSERT INTO room_keys (room, key) VALUES (?, ?) ON CONFLICT DO NOTHING`, room, k[:])
@@ -173,13 +173,13 @@ func (t *writer) apply(w *Write) {
 				namesake = excluded.namesake, namesake_line = excluded.namesake_line, namesake_ms = excluded.namesake_ms`,
 			room, a.Device[:], a.Person[:], a.Name, a.Marks, a.Namesake.Of[:], a.Namesake.Line, a.Namesake.SeenMS)
 	}
-	t.keepEntries(room, w)
+	t.storeEntries(room, w)
 	for i := range w.Opened {
 		t.openLine(w.Room, room, &w.Opened[i])
 	}
-	t.keepFinals(room, w.Finals)
-	t.keepControl(room, w.Control, w.Mark, nil)
-	t.keepSeen(room, w.Seen)
+	t.storeFinals(room, w.Finals)
+	t.storeControl(room, w.Control, w.Mark, nil)
+	t.storeSeen(room, w.Seen)
 	if w.Install != nil {
 		t.install(room, w.Install)
 	}
@@ -188,14 +188,14 @@ func (t *writer) apply(w *Write) {
 	}
 }
 
-func (t *writer) keepSeen(room int64, seen []ordering.Seen) {
+func (t *writer) storeSeen(room int64, seen []ordering.Seen) {
 	for _, s := range seen {
 		t.Exec(`INSERT OR REPLACE INTO seen (room, origin, seq, pledge) VALUES (?, ?, ?, ?)`,
 			room, t.origin(s.Origin), int64(s.Seq), ordering.EncodePledge(s.Pledge))
 	}
 }
 
-func (t *writer) keepRoom(num int64, r *Room) {
+func (t *writer) storeRoom(num int64, r *Room) {
 	var target ordering.Encoder
 	if len(r.Target) > 0 {
 		target.Vector(r.Target)

@@ -51,7 +51,7 @@ func (g *gallery) AddFile(ctx context.Context, name string, file io.Reader, o ch
 
 // Send refuses a file called "busy" until it has been added a second time.
 func (g *gallery) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
-	if strings.HasPrefix(d.File, "busy") && len(g.Said("add file busy")) < 2 {
+	if strings.HasPrefix(d.File, "busy") && len(g.CallsWithPrefix("add file busy")) < 2 {
 		return chat.Sent{}, chat.Errorf(chat.CodeBusy, "Too many files are fetched already.")
 	}
 	return g.Node.Send(ctx, d)
@@ -141,7 +141,7 @@ func TestNoFileOfABatchIsSentBeforeADamagedOneIsWarnedOf(t *testing.T) {
 	s.untilAttached(2)
 	s.Press(phrase.Send)
 	s.Until("the warning", func() bool { return strings.Contains(s.Words(), phrase.KeepsPlaceDamaged) })
-	if sent := n.Said("send"); len(sent) > 0 {
+	if sent := n.CallsWithPrefix("send"); len(sent) > 0 {
 		t.Errorf("before the warning it sent %q", sent)
 	}
 	s.Press(phrase.Send)

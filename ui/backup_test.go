@@ -17,7 +17,7 @@ import (
 
 func TestABackupIsMadeInTheSettings(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	var asked []string
 	home, there := t.TempDir(), true
 	t.Setenv("HOME", home)

@@ -140,7 +140,7 @@ func TestWhatIsWrittenWhileNoNodeAnswersIsSentOnce(t *testing.T) {
 		one, two := s.rowsThatSay("one"), s.rowsThatSay("two")
 		return len(one) == 1 && len(two) == 1 && strings.HasPrefix(one[0].Key, "sent/") && strings.HasPrefix(two[0].Key, "sent/")
 	})
-	if read := n.Said("read b"); len(read) == 0 {
+	if read := n.CallsWithPrefix("read b"); len(read) == 0 {
 		t.Error("the next node does not know that the other room was read")
 	}
 }

@@ -18,7 +18,7 @@ type leavingStage struct {
 func withUndelivered(t *testing.T, tray bool) *leavingStage {
 	t.Helper()
 	s := &leavingStage{node: fakenode.New()}
-	fakenode.Furnish(s.node)
+	fakenode.Populate(s.node)
 	s.stage = newStageWith(t, s.node, Config{Settings: stageSettings(), HasTray: func() bool { return tray }})
 	s.win.OnClosed(func() { s.closed = true })
 	s.Until("the rooms", s.win.main.Visible)

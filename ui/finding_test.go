@@ -81,7 +81,7 @@ func TestTheOpenRoomStaysMarkedAsUnreadUntilItIsChosenAgain(t *testing.T) {
 	s.win.rooms.List.Select(0)
 	s.Until("no mark", func() bool { return !marked() })
 	s.chooseFor("b", phrase.MarkRead)
-	s.Until("that b is read", func() bool { return len(n.Said("read b")) > 0 })
+	s.Until("that b is read", func() bool { return len(n.CallsWithPrefix("read b")) > 0 })
 }
 
 func TestAPersonIsFoundByNameAndThenOnlyTheirConversation(t *testing.T) {

@@ -64,8 +64,8 @@ func TestNoSheetIsCutAtTheLargestTextInTheSmallestWindow(t *testing.T) {
 	t.Cleanup(func() { kit.SetTextSize("normal") })
 	for _, language := range []Language{LanguageEnglish, LanguagePortuguese} {
 		n := fakenode.New()
-		fakenode.Furnish(n)
-		n.People, n.Details, n.Link = fakenode.ThreeMembers(), fakenode.AboutMessage(), fakenode.SomeInvite(time.Time{})
+		fakenode.Populate(n)
+		n.People, n.Details, n.Link = fakenode.ThreeMembers(), fakenode.SampleInfo(), fakenode.SomeInvite(time.Time{})
 		n.People[1].Title, n.People[1].People = "Bob", []chat.Person{{Name: "Bob", ID: "id-Bob", Owner: true}}
 		set, yes := DefaultSettings(), func() bool { return true }
 		set.Language, set.TextSize, set.Look = language, TextLargest, LookLight

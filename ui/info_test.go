@@ -16,7 +16,7 @@ import (
 func TestAClickOnAParentGoesThereAndTheSheetCanBeCopied(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 2000)
-	n.Details = fakenode.AboutMessage()
+	n.Details = fakenode.SampleInfo()
 	s := newStage(t, n)
 	s.Until("a page", func() bool { return len(s.win.shown.Messages) == present.PageMessages })
 	overlays := s.win.win.Canvas().Overlays()

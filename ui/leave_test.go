@@ -17,7 +17,7 @@ func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.Until("a question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
-	s.Until("the next one", func() bool { return len(n.Said("leaving")) == 1 && s.win.shown.Room == "b" })
+	s.Until("the next one", func() bool { return len(n.CallsWithPrefix("leaving")) == 1 && s.win.shown.Room == "b" })
 	if s.SheetOpen() || s.win.room.Closed.Root.Visible() || present.HasRoom(s.win.shown.View.Rooms, "a") {
 		t.Error("what is being left is still shown")
 	}

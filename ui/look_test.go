@@ -136,7 +136,7 @@ func TestSearchFindsAsOneTypesAndGoesToTheMessage(t *testing.T) {
 
 func TestKeysGoFromRoomToRoom(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStage(t, n)
 	in := func(room string) func() bool { return func() bool { return s.win.shown.Room == room } }
 	s.Until("the first room", in("a"))
@@ -166,7 +166,7 @@ func TestKeysGoFromRoomToRoom(t *testing.T) {
 
 func TestTheUnreadLineStandsWhereReadingEnded(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n) // room b has 40 messages, 3 of them unread
+	fakenode.Populate(n) // room b has 40 messages, 3 of them unread
 	for i := range n.Messages["b"] {
 		n.Messages["b"][i].Mine = false
 	}
@@ -215,16 +215,16 @@ func TestReadingIsToldAgainWhenLinesSettle(t *testing.T) {
 	n := fakenode.New()
 	fakenode.Lobby(n, 5)
 	s := newStage(t, n)
-	s.Until("the mark in the tail", func() bool { return slices.Equal(n.Said("read"), []string{"read lobby 01000000000040"}) })
+	s.Until("the mark in the tail", func() bool { return slices.Equal(n.CallsWithPrefix("read"), []string{"read lobby 01000000000040"}) })
 	n.Mu.Lock()
 	for i := range n.Messages["lobby"] {
 		fakenode.Finalize(&n.Messages["lobby"][i], uint64(i)+1)
 	}
 	n.Mu.Unlock()
 	n.Signal()
-	s.Until("the mark among the final", func() bool { return slices.Contains(n.Said("read"), "read lobby 000000000000000005") })
+	s.Until("the mark among the final", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby 000000000000000005") })
 	s.elsewhere(n)
-	if got := n.Said("read"); len(got) != 2 {
+	if got := n.CallsWithPrefix("read"); len(got) != 2 {
 		t.Errorf("told %q; nothing changed after the second", got)
 	}
 }

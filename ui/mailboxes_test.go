@@ -23,7 +23,7 @@ import (
 func withMailboxes(t *testing.T, boxes ...chat.Mailbox) (*stage, *fakenode.Node) {
 	t.Helper()
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.People, n.State.Rooms[0].Admin, n.State.Rooms[0].Mailboxes = fakenode.ThreeMembers(), true, boxes
 	s := newStage(t, n)
 	s.Until("the room", func() bool { return s.win.shown.Room == "a" })
@@ -88,7 +88,7 @@ func TestNothingChangesBeforeOneSaysToGoOnWithoutALostMailbox(t *testing.T) {
 	s.pictureIfWanted("mailbox-info")
 	s.chooseForMailbox(0)
 	s.Until("the offer", func() bool { return s.Reads("lost for good") })
-	if len(n.Said("recover"))+len(n.Said("mailbox")) > 0 {
+	if len(n.CallsWithPrefix("recover"))+len(n.CallsWithPrefix("mailbox")) > 0 {
 		t.Error("it went on unasked")
 	}
 	s.Press(phrase.SettleLostGo)
@@ -121,7 +121,7 @@ func TestAnyMemberPastesTheNewLinkOfAMailboxThatHasMoved(t *testing.T) {
 	field, other := sheetstest.OnTop[*kit.Entry](s)[0], link
 	other.Node.Device[0]++
 	field.SetText(other.String())
-	if s.Press(phrase.MailboxMovedNow); !s.Reads(phrase.MailboxOther) || len(n.Said("mailbox")) > 0 {
+	if s.Press(phrase.MailboxMovedNow); !s.Reads(phrase.MailboxOther) || len(n.CallsWithPrefix("mailbox")) > 0 {
 		t.Fatal("another mailbox of the same name is accepted")
 	}
 	field.SetText(link.String())
@@ -145,7 +145,7 @@ func TestAnAdminLetsAMemberSettleTheOrder(t *testing.T) {
 	s.Press(phrase.SettleStop)
 	s.Until("the offer to go on", func() bool { return s.Reads("n3 is offline") })
 	s.Press(phrase.SettleLostGo)
-	if s.WaitForCalls(n, "recover", "recover a"); len(n.Said("mailbox remove")) > 0 {
+	if s.WaitForCalls(n, "recover", "recover a"); len(n.CallsWithPrefix("mailbox remove")) > 0 {
 		t.Error("a member was removed as a mailbox")
 	}
 }

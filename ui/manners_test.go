@@ -409,7 +409,7 @@ func TestSheetsOfTheProgram(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := fakenode.New()
-			fakenode.Furnish(n)
+			fakenode.Populate(n)
 			config := (&drawer{}).config()
 			config.Settings, config.HasTray = c.set, func() bool { return c.tray }
 			config.Dir = "/home/ana/.local/share/tertulia"

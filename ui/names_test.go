@@ -14,7 +14,7 @@ import (
 
 func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()
 	n.People[1].People = []chat.Person{{ID: "id-Bob", Name: "Robert"}}
 	old := fakenode.Message(0, "Bob")
@@ -41,7 +41,7 @@ func TestWhoHasAnotherNameHasItAboveOldMessagesToo(t *testing.T) {
 
 func TestInAClassTheMessagesOfAdminsHaveAMark(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()
 	n.People[1].Admin, n.People[1].People = 2, []chat.Person{{ID: "id-Bob", Name: "Bob", Owner: true}, {ID: "id-Carol", Name: "Carol"}}
 	n.Messages["a"] = []chat.Message{fakenode.Message(0, "Bob"), fakenode.Message(1, "Carol")}
@@ -67,7 +67,7 @@ func TestPeopleOfOneNameCanBeToldApartEverywhere(t *testing.T) {
 	one.Text, other.Text = "xyz", "xyz"
 
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.Messages["a"] = []chat.Message{one, other}
 	s := newStage(t, n)
 	s.Until("the messages", func() bool { return len(s.win.shown.Messages) == 2 })

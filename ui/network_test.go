@@ -12,7 +12,7 @@ import (
 
 func TestTheNetworkOpensInPlaceOfTheMessagesAndFollowsChanges(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStage(t, n)
 	s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 	page := s.win.pages.network

@@ -15,7 +15,7 @@ import (
 // underLock is a window on data that *opens opens; "" is no passphrase.
 func underLock(t *testing.T, opens *string) *stage {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStageWith(t, n, Config{
 		HasPassphrase: func() bool { return *opens != "" },
 		SetPassphrase: func(now, next string) error {

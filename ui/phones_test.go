@@ -27,7 +27,7 @@ func changeNode(n *fakenode.Node, change func()) {
 func TestPhonesAreOneClickFromTheInviteAndFromTheSettings(t *testing.T) {
 	n, s := inRooms(t)
 	s.win.room.Header.OnInvite()
-	if made := n.Said("phones"); made != nil {
+	if made := n.CallsWithPrefix("phones"); made != nil {
 		t.Errorf("before anybody chose phones: %q", made)
 	}
 	s.Press(phrase.ByPhone)
@@ -86,7 +86,7 @@ func TestPicturesOfPhones(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			n, set := fakenode.New(), DefaultSettings()
-			fakenode.Furnish(n)
+			fakenode.Populate(n)
 			n.People[0].Title, n.People[0].People = "Ana", fakenode.OnPhones(300)
 			n.ChangeRoom("a", func(r *chat.Room) {
 				r.Phones, r.PhonesHere = 300, 200

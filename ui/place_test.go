@@ -50,19 +50,19 @@ func TestARoomOpensAtItsFirstUnreadMessage(t *testing.T) {
 	}
 	// What came into view was read, and nothing below.
 	readTo := func() string {
-		all := n.Said("read")
+		all := n.CallsWithPrefix("read")
 		return strings.TrimPrefix(all[len(all)-1], "read lobby ")
 	}
 	lowest := func() string {
 		return n.Messages["lobby"][present.IndexOf(n.Messages["lobby"], l.Rows[l.Last-1].Key)].Position
 	}
-	s.Until("the mark of what is in view", func() bool { return len(n.Said("read")) > 0 && readTo() == lowest() })
+	s.Until("the mark of what is in view", func() bool { return len(n.CallsWithPrefix("read")) > 0 && readTo() == lowest() })
 	l.ScrollBy(-400)
 	s.Until("the mark of what was scrolled to", func() bool { return readTo() == lowest() })
-	told := len(n.Said("read"))
+	told := len(n.CallsWithPrefix("read"))
 	l.ScrollBy(400)
 	s.elsewhere(n)
-	if got := n.Said("read"); len(got) != told {
+	if got := n.CallsWithPrefix("read"); len(got) != told {
 		t.Errorf("scrolling back is told too: %q", got)
 	}
 	s.elsewhere(n)
@@ -83,7 +83,7 @@ func TestARoomWithoutItsFirstUnreadMessageOpensAtItsEnd(t *testing.T) {
 
 func TestARoomOpensWhereItWasLeft(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.Messages["a"] = fakenode.Messages(1000)
 	n.State.Rooms[1].FirstUnread = ""
 	s := newStage(t, n)
@@ -185,11 +185,11 @@ func TestWritingIsToldAndCounted(t *testing.T) {
 	fakenode.Lobby(n, 3)
 	s := newStage(t, n)
 	s.Until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
-	if len(n.Said("typing")) != 0 {
+	if len(n.CallsWithPrefix("typing")) != 0 {
 		t.Error("nobody writes yet")
 	}
 	test.Type(s.win.room.Editor.Field, "hi")
-	s.Until("the node to know", func() bool { return slices.Contains(n.Said("typing"), "typing lobby") })
+	s.Until("the node to know", func() bool { return slices.Contains(n.CallsWithPrefix("typing"), "typing lobby") })
 	if s.win.room.Editor.Left.Root.Visible() {
 		t.Error("two letters are counted")
 	}
@@ -209,7 +209,7 @@ func TestALinkToARoomAsksWhetherToJoin(t *testing.T) {
 	s := newStage(t, n)
 	s.Until("three messages", func() bool { return len(s.win.shown.Messages) == 3 })
 	s.win.room.OpenLink("Tertulia:abcdefgh")
-	if len(n.Said("join")) != 0 || len(s.win.win.Canvas().Overlays().List()) != 1 {
+	if len(n.CallsWithPrefix("join")) != 0 || len(s.win.win.Canvas().Overlays().List()) != 1 {
 		t.Fatal("a link joins without asking")
 	}
 }
@@ -225,7 +225,7 @@ func TestWhatWasSeenOfOneRoomIsNotReadInAnother(t *testing.T) {
 	s.win.openRoom("b")
 	s.Until("the other room", func() bool { return s.win.shown.Room == "b" && len(s.win.room.List.Rows) > 0 })
 	s.elsewhere(n)
-	if last := n.Messages["b"][59].Position; slices.Contains(n.Said("read"), "read b "+last) {
+	if last := n.Messages["b"][59].Position; slices.Contains(n.CallsWithPrefix("read"), "read b "+last) {
 		t.Error("what is far below the view counts as read")
 	}
 }

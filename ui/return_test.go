@@ -80,13 +80,13 @@ func TestARoomThatWasLeftAmongUnreadMessagesOpensThere(t *testing.T) {
 	n.ChangeRoom("a", func(r *chat.Room) { r.Unread, r.FirstUnread = 994, "m/6" })
 	s := newStage(t, n)
 	s.goTo("m/600")
-	at, read := s.onScreen("m/600"), len(n.Said("read a"))
+	at, read := s.onScreen("m/600"), len(n.CallsWithPrefix("read a"))
 	s.reopen()
 	if !near(s.onScreen("m/600"), at) || !s.win.room.Skipped.Visible() || s.win.room.List.Find(present.UnreadKey) >= 0 {
 		t.Fatalf("it is at %.1f, not %.1f; the way back is shown: %t", s.onScreen("m/600"), at, s.win.room.Skipped.Visible())
 	}
 	s.visit("b")
-	if said := n.Said("read a"); len(said) != read {
+	if said := n.CallsWithPrefix("read a"); len(said) != read {
 		t.Errorf("the return has read %v", said[read:])
 	}
 	s.visit("a")

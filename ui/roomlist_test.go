@@ -43,7 +43,7 @@ func TestNothingIsCutInAWindowOf600PixelsWithTheLargestText(t *testing.T) {
 			stageLanguage = language
 			t.Cleanup(func() { stageLanguage = LanguageEnglish })
 			n := fakenode.New()
-			fakenode.Furnish(n)
+			fakenode.Populate(n)
 			n.State.Rooms[0].Name = "Choir of the old town, tenors"
 			n.State.Rooms[0].Settings.Notify = chat.NotifyNone
 			s := newStage(t, n)

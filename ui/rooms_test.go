@@ -25,7 +25,7 @@ import (
 func inRooms(t *testing.T) (*fakenode.Node, *stage) {
 	t.Helper()
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	n.People = fakenode.ThreeMembers()
 	s := newStage(t, n)
 	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
@@ -120,7 +120,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.Until("the question", s.SheetOpen)
 	s.escape()
-	if s.SheetOpen() || len(n.Said("leave")) != 0 {
+	if s.SheetOpen() || len(n.CallsWithPrefix("leave")) != 0 {
 		t.Fatal("Escape does not leave it at that")
 	}
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
@@ -177,7 +177,7 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 	}
 	s.Press(phrase.Revoke) // Bob's is not one's own to end
 	s.WaitForCalls(n, "revoke", "revoke a 2")
-	s.Until("another link in place of the one that was shown", func() bool { return len(n.Said("invite")) == 2 })
+	s.Until("another link in place of the one that was shown", func() bool { return len(n.CallsWithPrefix("invite")) == 2 })
 	s.Until("the shorter list", func() bool { return s.Button(phrase.Revoke) == nil })
 }
 
@@ -208,7 +208,7 @@ func TestAnInviteIsReadWhileItIsTyped(t *testing.T) {
 		if !c.valid {
 			press(field, fyne.KeyReturn)
 		}
-		if len(n.Said("join")) > 0 {
+		if len(n.CallsWithPrefix("join")) > 0 {
 			t.Fatalf("joined by %.20q", c.typed)
 		}
 	}
@@ -231,7 +231,7 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 	if s.win.onboarding.Invite.Link != link || s.win.win.Canvas().Focused() != s.win.onboarding.Join {
 		t.Fatal("the invite is not there to be taken by one key")
 	}
-	if got := n.Said("join"); len(got) != 0 {
+	if got := n.CallsWithPrefix("join"); len(got) != 0 {
 		t.Fatalf("calls = %q", got)
 	}
 	n.Hold = make(chan struct{}) // the room may be seen before the call returns
@@ -247,20 +247,20 @@ func TestALinkFromOutsideNeverJoinsByItself(t *testing.T) {
 		t.Error("an invite that was taken is offered after all")
 	}
 	s.win.OpenInvite(link) // while it runs
-	if !s.SheetOpen() || s.win.win.Canvas().Focused() != s.Button(phrase.Join) || len(n.Said("join")) != 1 {
+	if !s.SheetOpen() || s.win.win.Canvas().Focused() != s.Button(phrase.Join) || len(n.CallsWithPrefix("join")) != 1 {
 		t.Error("the invite is not offered in a sheet")
 	}
 }
 
 func TestALinkFromOutsideWaitsForTheRooms(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStage(t, n)
 	s.win.OpenInvite(fakenode.SomeInvite(time.Time{}))
 	s.Until("the offer", func() bool { return s.Button(phrase.Join) != nil && !s.Button(phrase.Join).Disabled() })
 	s.closeSheets()
 	s.elsewhere(n)
-	if s.SheetOpen() || len(n.Said("join")) != 0 {
+	if s.SheetOpen() || len(n.CallsWithPrefix("join")) != 0 {
 		t.Error("an invite that was waved away is back")
 	}
 }

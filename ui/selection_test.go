@@ -16,7 +16,7 @@ import (
 // While the messages have the focus, what is typed or pasted goes into the composer.
 func TestWritingAfterAClickOnAMessage(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStage(t, n)
 	s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 	c, l := s.win.win.Canvas(), s.win.room.List

@@ -55,7 +55,7 @@ func TestPicturesOfRooms(t *testing.T) {
 			test.Type(s.win.onboarding.Invite.Entry, "tertulia:ab")
 			s.picture(name + "-r1-start")
 			n.Mu.Lock()
-			fakenode.Furnish(n)
+			fakenode.Populate(n)
 			for i := range n.Messages["a"] {
 				m := &n.Messages["a"][i]
 				m.Verified = m.Sender == "Bob"

@@ -43,7 +43,7 @@ func TestPictures(t *testing.T) {
 			n.Signal()
 			s.Until("the room's step", s.win.onboarding.Starting.Visible)
 			s.picture(name + "-2-start")
-			fakenode.Furnish(n)
+			fakenode.Populate(n)
 			n.Signal()
 			s.Until("the talk", func() bool { return len(s.win.shown.Messages) == len(fakenode.Talk()) })
 			s.picture(name + "-3-talk")
@@ -157,7 +157,7 @@ func (s *stage) pictureNetwork(name string) {
 	s.picture(name + "-h-network-small-middle")
 	s.win.win.Resize(fyne.NewSize(1280, 800))
 	show("-i-network-alarm", func() {
-		n.Health = fakenode.AboutNetwork()
+		n.Health = fakenode.SampleStatus()
 		n.Health.Rooms[0].Replicas[2].OrderHash = strings.Repeat("0b", 32)
 	})
 	show("-j-network-many", func() { n.Health, n.People = fakenode.Crowd(12) })

@@ -71,7 +71,7 @@ func (w *Window) connect(s Source) {
 	w.viewState = restoreViewState(&s.State)
 	l.OpenFirst(s.State.Room, w.viewState.places[s.State.Room])
 	for id, r := range s.State.Rooms {
-		l.Owe(id, strings.Fields(r.Mentions))
+		l.RestoreUnseenMentions(id, strings.Fields(r.Mentions))
 	}
 	l.saved.Store(&s.State)
 }

@@ -34,7 +34,7 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 				t.Error("the next change would lead to the end again")
 			}
 			s.Until("the first of them", func() bool { return slices.Contains(s.win.session.IdsInView(), "m/40") })
-			read := func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[len(all)-1].Position) }
+			read := func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[len(all)-1].Position) }
 			if read() {
 				t.Error("all count as read")
 			}
@@ -49,7 +49,7 @@ func withNews(t *testing.T) (*fakenode.Node, *stage, []chat.Message) {
 	t.Helper()
 	all := fakenode.Messages(100)
 	n, s := among(t, all[:40:40]...)
-	s.Until("it is read", func() bool { return len(n.Said("read")) > 0 })
+	s.Until("it is read", func() bool { return len(n.CallsWithPrefix("read")) > 0 })
 	s.win.room.List.Jump(0)
 	n.Mu.Lock()
 	n.Messages["lobby"] = all
@@ -68,7 +68,7 @@ func (s *stage) untilInView(id string) {
 
 func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
 	n, s, all := withNews(t)
-	before := len(n.Said("read"))
+	before := len(n.CallsWithPrefix("read"))
 	for _, hit := range []string{"m/80", "m/99", "m/60"} {
 		s.win.room.GoTo(hit)
 		s.untilInView(hit)
@@ -78,24 +78,24 @@ func TestAJumpPastUnreadMessagesLeavesThemUnread(t *testing.T) {
 	}
 	s.win.room.GoTo("m/1") // by now the session has heard of all those views
 	s.untilInView("m/1")
-	if read := n.Said("read")[before:]; len(read) > 0 {
+	if read := n.CallsWithPrefix("read")[before:]; len(read) > 0 {
 		t.Fatalf("the jumps have read %v", read)
 	}
 	s.win.room.GoTo("m/99")
 	s.untilInView("m/99")
 	test.Tap(s.win.room.Skipped)
 	s.untilInView("m/40")
-	s.Until("reading goes on", func() bool { return len(n.Said("read")) > before && !s.win.shown.Skipped })
+	s.Until("reading goes on", func() bool { return len(n.CallsWithPrefix("read")) > before && !s.win.shown.Skipped })
 	s.win.room.GoTo("m/75")
 	s.untilInView("m/75")
 	test.Tap(s.win.room.Newest)
-	s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
+	s.Until("the end", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[99].Position) })
 }
 
 func TestAMentionIsOfferedUntilItWasInView(t *testing.T) {
 	n, s, all := withNews(t)
 	s.win.room.ToNewest()
-	s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
+	s.Until("the end", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[99].Position) })
 	n.Mu.Lock()
 	n.ChangeRoom("lobby", func(r *chat.Room) { r.Unread, r.FirstUnread, r.Mentioned, r.Mentions = 0, "", false, nil })
 	n.Mu.Unlock()

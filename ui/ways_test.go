@@ -39,7 +39,7 @@ func TestKeysLeadToAMentionAndToTheEnd(t *testing.T) {
 			keys(s, s.win.room.Mention)
 			s.untilInView("m/70")
 			keys(s, s.win.room.Newest)
-			s.Until("the end", func() bool { return slices.Contains(n.Said("read"), "read lobby "+all[99].Position) })
+			s.Until("the end", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+all[99].Position) })
 			if text := s.win.room.Editor.Field.Text; text != "" {
 				t.Errorf("the composer has %q", text)
 			}
@@ -49,18 +49,18 @@ func TestKeysLeadToAMentionAndToTheEnd(t *testing.T) {
 
 func TestAnAnswerAfterAJumpLeavesTheRestUnread(t *testing.T) {
 	n, s, all := withNews(t)
-	before := len(n.Said("read"))
+	before := len(n.CallsWithPrefix("read"))
 	s.win.room.ToMention()
 	s.untilInView("m/70")
 	s.writes("yes")
 	s.win.room.GoTo("m/50") // by now the session has heard of the answer
 	s.untilInView("m/50")
-	if read := n.Said("read")[before:]; len(read) > 0 || !s.win.room.Skipped.Visible() {
+	if read := n.CallsWithPrefix("read")[before:]; len(read) > 0 || !s.win.room.Skipped.Visible() {
 		t.Fatalf("the answer has read %v", read)
 	}
 	press(s.win.room.Editor.Field, fyne.KeyEnd)
 	s.Until("End reads all", func() bool {
-		return slices.ContainsFunc(n.Said("read"), func(said string) bool { return said >= "read lobby "+all[99].Position })
+		return slices.ContainsFunc(n.CallsWithPrefix("read"), func(said string) bool { return said >= "read lobby "+all[99].Position })
 	})
 }
 

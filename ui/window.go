@@ -146,7 +146,7 @@ func (w *Window) rebuild() {
 	}
 	w.show(&was)
 	if at != (present.Place{}) {
-		w.room.List.GoTo(present.Aim{Kind: present.AimPlace, Key: at.ID, Bottom: at.Bottom})
+		w.room.List.GoTo(present.ScrollTarget{Kind: present.ScrollToPlace, Key: at.ID, Bottom: at.Bottom})
 	}
 	w.session.LookAgain() // rebuilds the rows in the new language
 }
@@ -198,7 +198,7 @@ func (w *Window) show(s *present.Snapshot) {
 	}
 	w.shown = *s
 	pictures.Portraits.Set(s.View.Portraits)
-	kit.Seating = s.Seating()
+	kit.Seating = s.AvatarColors()
 	if s.Looks != before.Looks || !slices.EqualFunc(s.View.Rooms, before.View.Rooms, sameParticipants) {
 		w.dialogs.MembersChanged()
 	}
@@ -247,7 +247,7 @@ func (w *Window) show(s *present.Snapshot) {
 	w.room.Listed = s.Room
 	if s.Room != before.Room {
 		w.room.List.Several.Clear()
-		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.AimEnd)
+		w.room.List.Clear(s.Jumps == before.Jumps || s.Aim.Kind == present.ScrollToEnd)
 		if s.Room == present.SuccessorOf(before.Room, before.View.Rooms, s.View.Rooms) {
 			w.viewState.work.Drafts[s.Room] = composer.Draft{Text: w.room.Editor.Field.Text}
 		}
@@ -267,7 +267,7 @@ func (w *Window) show(s *present.Snapshot) {
 	w.viewState.advise(w.notice.Advice, &room, s.View.Warnings, entered, trouble != "")
 	writesAgain := w.room.AllowWriting(&room, whyClosed)
 	w.room.ShowMessages(s, room.Total, s.Jumps != before.Jumps)
-	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.AimMessage {
+	if s.Room != before.Room || s.Jumps != before.Jumps && s.Aim.Kind == present.ScrollToMessage {
 		w.pages.closeShared()
 	}
 	w.pages.shared.Reload()

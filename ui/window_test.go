@@ -27,7 +27,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 		t.Error("the cursor is not in the name's field")
 	}
 	test.Tap(o.Next)
-	if !o.Name.Remark.Text.Visible() || len(n.Said("name")) > 0 {
+	if !o.Name.Remark.Text.Visible() || len(n.CallsWithPrefix("name")) > 0 {
 		t.Error("an empty name was not refused at its field")
 	}
 	test.Type(o.Name.Entry, " Ana ")
@@ -40,7 +40,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 	test.Type(o.Room.Entry, "Friday")
 	test.Tap(o.Create)
 	s.Until("the room", func() bool { return s.win.main.Visible() && s.win.room.Header.Room.Name == "Friday" })
-	if got, want := n.Said(""), []string{"name Ana", "create Friday lamport"}; !slices.Equal(got, want) {
+	if got, want := n.CallsWithPrefix(""), []string{"name Ana", "create Friday lamport"}; !slices.Equal(got, want) {
 		t.Errorf("calls = %q, want %q", got, want)
 	}
 }
@@ -112,11 +112,11 @@ func TestSentMessageIsShownAndReadIsMarked(t *testing.T) {
 	test.Type(s.win.room.Editor.Field, "hello")
 	s.win.room.Editor.Field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	s.Until("the message", func() bool { return len(s.win.shown.Messages) == 6 })
-	if got, want := n.Said("send"), []string{"send hello"}; !slices.Equal(got, want) {
+	if got, want := n.CallsWithPrefix("send"), []string{"send hello"}; !slices.Equal(got, want) {
 		t.Errorf("calls = %q, want %q", got, want)
 	}
 	last := s.win.shown.Messages[5]
-	s.Until("read mark", func() bool { return slices.Contains(n.Said("read"), "read lobby "+last.Position) })
+	s.Until("read mark", func() bool { return slices.Contains(n.CallsWithPrefix("read"), "read lobby "+last.Position) })
 }
 
 func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
@@ -137,7 +137,7 @@ func TestMessageThatCouldNotBeSentReturnsToItsAuthor(t *testing.T) {
 
 func TestWhatIsBeingWrittenStaysWithItsRoom(t *testing.T) {
 	n := fakenode.New()
-	fakenode.Furnish(n)
+	fakenode.Populate(n)
 	s := newStage(t, n)
 	s.Until("the first room", func() bool { return s.win.shown.Room == "a" })
 	test.Type(s.win.room.Editor.Field, "for a")

@@ -138,7 +138,7 @@ func (n *Node) SetReceived(name, id string, members int) {
 // Skip drops an index from the final list, to simulate a faulty node.
 func (n *Node) Skip(name string, index uint64) {
 	n.change(name, func(r *room) {
-		r.finals = slices.DeleteFunc(r.finals, func(l *line) bool { return l.Index == index })
+		r.finals = slices.DeleteFunc(r.finals, func(l *storedMessage) bool { return l.Index == index })
 	})
 }
 

@@ -13,19 +13,19 @@ import (
 
 type room struct {
 	chat.Room
-	shown    []*line                 // by position
-	arrivals []*line                 // by arrival
-	finals   []*line                 // by index
+	shown    []*storedMessage        // by position
+	arrivals []*storedMessage        // by arrival
+	finals   []*storedMessage        // by index
 	sent     map[string]chat.Message // by client id
 }
 
-// line is a stored message in its current state.
-type line struct {
+// storedMessage is a stored message in its current state.
+type storedMessage struct {
 	chat.Message
 	hidden bool // duplicate of a final message
 }
 
-func byPosition(l *line, position string) int { return strings.Compare(l.Position, position) }
+func byPosition(l *storedMessage, position string) int { return strings.Compare(l.Position, position) }
 
 // put stores m as written by the node origin.
 func (r *room) put(origin string, m chat.Message) chat.Message {
@@ -39,7 +39,7 @@ func (r *room) put(origin string, m chat.Message) chat.Message {
 	m.Time = Start.Add(time.Duration(m.Arrival) * time.Second)
 	final := m.State == chat.Final
 	m.State = chat.Tentative
-	l := &line{Message: m}
+	l := &storedMessage{Message: m}
 	l.hidden = l.ClientID != "" && slices.ContainsFunc(r.finals, l.repeats)
 	r.arrivals = append(r.arrivals, l)
 	if !l.hidden {
@@ -51,24 +51,24 @@ func (r *room) put(origin string, m chat.Message) chat.Message {
 	return l.Message
 }
 
-func (r *room) show(l *line) {
+func (r *room) show(l *storedMessage) {
 	at, _ := slices.BinarySearchFunc(r.shown, l.Position, byPosition)
 	r.shown = slices.Insert(r.shown, at, l)
 }
 
-func (r *room) hide(l *line) {
+func (r *room) hide(l *storedMessage) {
 	if at, ok := slices.BinarySearchFunc(r.shown, l.Position, byPosition); ok {
 		r.shown = slices.Delete(r.shown, at, at+1)
 	}
 }
 
 // repeats reports whether l and o are the same message, submitted twice.
-func (l *line) repeats(o *line) bool {
+func (l *storedMessage) repeats(o *storedMessage) bool {
 	return l.ClientID == o.ClientID && l.SenderID == o.SenderID && l.Text == o.Text
 }
 
 // finalise gives l the next index and hides its duplicates.
-func (r *room) finalise(l *line) {
+func (r *room) finalise(l *storedMessage) {
 	if l.hidden {
 		return
 	}
@@ -95,7 +95,7 @@ func (r *room) finalise(l *line) {
 
 // arrivalOf returns the place of a message in arrivals, -1 if it is not there.
 func (r *room) arrivalOf(id string) int {
-	return slices.IndexFunc(r.arrivals, func(l *line) bool { return l.ID == id })
+	return slices.IndexFunc(r.arrivals, func(l *storedMessage) bool { return l.ID == id })
 }
 
 // page returns the part of shown that q asks for.

@@ -41,7 +41,7 @@ func (n *Node) with(ref string, f func(*room) error) error {
 }
 
 // copies returns copies of the messages in lines and adds their number to the Read counter.
-func (n *Node) copies(lines []*line) []chat.Message {
+func (n *Node) copies(lines []*storedMessage) []chat.Message {
 	n.read += len(lines)
 	list := make([]chat.Message, len(lines))
 	for i, l := range lines {
@@ -92,7 +92,7 @@ func (n *Node) Page(_ context.Context, q chat.PageQuery) (page chat.Page, err er
 
 func (n *Node) Since(_ context.Context, ref string, arrival uint64, limit int) (later []chat.Message, err error) {
 	err = n.with(ref, func(r *room) error {
-		var lines []*line
+		var lines []*storedMessage
 		for i := int(arrival); i < len(r.arrivals) && len(lines) < limit; i++ {
 			if !r.arrivals[i].hidden {
 				lines = append(lines, r.arrivals[i])
@@ -109,7 +109,7 @@ func (n *Node) Finals(_ context.Context, ref string, after uint64, limit int) (f
 		n.OnFinals()
 	}
 	err = n.with(ref, func(r *room) error {
-		begin, _ := slices.BinarySearchFunc(r.finals, after+1, func(l *line, index uint64) int { return cmp.Compare(l.Index, index) })
+		begin, _ := slices.BinarySearchFunc(r.finals, after+1, func(l *storedMessage, index uint64) int { return cmp.Compare(l.Index, index) })
 		finals = n.copies(r.finals[begin:min(begin+limit, len(r.finals))])
 		return nil
 	})

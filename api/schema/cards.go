@@ -61,14 +61,14 @@ func ChatCards(cards []*pb.Card) []chat.Card { return each(cards, chatCard) }
 
 func card(c chat.Card) *pb.Card {
 	return &pb.Card{
-		Id: c.ID, RoomId: c.RoomID, Spec: CardSpec(&c.CardSpec), Author: somebody(c.Author), TimeUnixMs: UnixMS(c.Time), Unofficial: c.Unofficial,
-		Voted: int64(c.Voted), Quiz: c.Quiz, Closed: c.Closed, ClosedBy: somebody(c.ClosedBy), State: string(c.State), Index: c.Index,
+		Id: c.ID, RoomId: c.RoomID, Spec: CardSpec(&c.CardSpec), Author: optionalPerson(c.Author), TimeUnixMs: UnixMS(c.Time), Unofficial: c.Unofficial,
+		Voted: int64(c.Voted), Quiz: c.Quiz, Closed: c.Closed, ClosedBy: optionalPerson(c.ClosedBy), State: string(c.State), Index: c.Index,
 		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late,
 		Listed: int64(c.Listed), Missing: each(c.Missing, person), Verdict: string(c.Verdict), Seconds: int64(c.Seconds),
 		Items: each(c.Items, func(i chat.CardItem) *pb.CardItem {
 			return &pb.CardItem{
-				Id: i.ID, Text: i.Text, By: somebody(i.By), TimeUnixMs: UnixMS(i.Time), Count: int64(i.Count), People: each(i.People, person),
+				Id: i.ID, Text: i.Text, By: optionalPerson(i.By), TimeUnixMs: UnixMS(i.Time), Count: int64(i.Count), People: each(i.People, person),
 				Chosen: i.Chosen, Own: i.Own, Now: i.Now, Done: i.Done,
 			}
 		}),
@@ -98,8 +98,8 @@ func chatResult(c *pb.Card) *chat.Card {
 	return new(chatCard(c))
 }
 
-// somebody converts p to its protobuf form, or returns nil for the zero Person.
-func somebody(p chat.Person) *pb.Person {
+// optionalPerson converts p to its protobuf form, or returns nil for the zero Person.
+func optionalPerson(p chat.Person) *pb.Person {
 	if p == (chat.Person{}) {
 		return nil
 	}

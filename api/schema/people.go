@@ -79,15 +79,15 @@ func chatLink(l *pb.Link) chat.Link {
 	return chat.Link{A: l.GetA(), B: l.GetB(), RTT: time.Duration(l.GetRttNs()), Relayed: l.GetRelayed()}
 }
 
-func turn(t chat.Turn) *pb.Turn {
+func turn(t chat.LeaderChange) *pb.Turn {
 	return &pb.Turn{
 		TimeUnixMs: UnixMS(t.Time), Type: string(t.Type), Term: t.Term, Leader: t.Leader,
 		Epoch: t.Epoch, Ordering: string(t.Order), View: t.View, Reason: t.Reason,
 	}
 }
 
-func chatTurn(t *pb.Turn) chat.Turn {
-	return chat.Turn{
+func chatTurn(t *pb.Turn) chat.LeaderChange {
+	return chat.LeaderChange{
 		Time: ChatTime(t.GetTimeUnixMs()), Type: chat.EventType(t.GetType()), Term: t.GetTerm(), Leader: t.GetLeader(),
 		Epoch: t.GetEpoch(), Order: chat.Order(t.GetOrdering()), View: t.GetView(), Reason: t.GetReason(),
 	}

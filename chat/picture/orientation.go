@@ -65,15 +65,15 @@ func Orientation(tiff []byte) uint16 {
 	return 0
 }
 
-// turns maps each Exif orientation to the transform that makes the image upright: flip horizontally (x), flip
+// transforms maps each Exif orientation to the transform that makes the image upright: flip horizontally (x), flip
 // vertically (y), then transpose (swap).
-var turns = map[uint16]struct{ x, y, swap bool }{
+var transforms = map[uint16]struct{ x, y, swap bool }{
 	2: {x: true}, 3: {x: true, y: true}, 4: {y: true},
 	5: {swap: true}, 6: {y: true, swap: true}, 7: {x: true, y: true, swap: true}, 8: {x: true, swap: true},
 }
 
 func upright(p *image.RGBA, orientation uint16) *image.RGBA {
-	turn, needed := turns[orientation]
+	turn, needed := transforms[orientation]
 	if !needed {
 		return p
 	}

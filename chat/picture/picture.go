@@ -50,7 +50,7 @@ func Decode(file []byte, most int) (*image.RGBA, error) {
 // Size returns a picture's dimensions after applying its Exif orientation, without decoding the pixels.
 func Size(file []byte) (image.Point, error) {
 	size, err := check(file)
-	if turns[orientationOf(file)].swap {
+	if transforms[orientationOf(file)].swap {
 		size.X, size.Y = size.Y, size.X
 	}
 	return size, err

@@ -5,9 +5,9 @@ import (
 	"slices"
 )
 
-// telling lists the magic numbers of formats that can contain location metadata and that package photo cannot
+// uncleanableMagic lists the magic numbers of formats that can contain location metadata and that package photo cannot
 // clean.
-var telling = map[int][]string{ // by file offset
+var uncleanableMagic = map[int][]string{ // by file offset
 	0: {
 		"II*\x00", "MM\x00*", "II+\x00", "MM\x00+", // TIFF, and most raw photos
 		"IIRO", "IIRS", "MMOR", "IIU\x00", "II\x1a\x00", "FUJIFILM", "FOVb", "\x00MRM", // other raw photos
@@ -21,17 +21,17 @@ var telling = map[int][]string{ // by file offset
 // KeepsPlace reports whether head is the start of a picture or video whose location and camera metadata
 // cannot be removed.
 func KeepsPlace(head []byte) bool {
-	for at, marks := range telling {
+	for at, marks := range uncleanableMagic {
 		if slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(head[min(at, len(head)):], []byte(mark)) }) {
 			return true
 		}
 	}
-	return inPackets(head, 0, 188) || inPackets(head, 4, 192)
+	return isTransportStream(head, 0, 188) || isTransportStream(head, 4, 192)
 }
 
-// inPackets reports whether head starts with three packets of an MPEG transport stream, as camcorders write.
+// isTransportStream reports whether head starts with three packets of an MPEG transport stream, as camcorders write.
 // It also requires a zero byte, to rule out text that has the sync byte ('G') at the same offsets.
-func inPackets(head []byte, at, size int) bool {
+func isTransportStream(head []byte, at, size int) bool {
 	const sync = 0x47
 	return len(head) > at+2*size && head[at] == sync && head[at+size] == sync && head[at+2*size] == sync && bytes.IndexByte(head, 0) >= 0
 }

@@ -78,8 +78,8 @@ func schemeLink(s, scheme string) (length int, address string) {
 // Top-level domains recognized in links without a scheme. The second set could also be file extensions, or
 // words typed right after a period, so they need a "www." prefix or a path.
 var (
-	surely  = endings("com org net edu gov de uk fr br nl ch dk cz jp cn kr ru ua mx au nz")
-	perhaps = endings("app ai at be ca cc cl cloud co dev es eu fi fm gg gr ie il in info io is it me no page pl pt rs se sh site so to tv us za")
+	clearTLDs     = endings("com org net edu gov de uk fr br nl ch dk cz jp cn kr ru ua mx au nz")
+	ambiguousTLDs = endings("app ai at be ca cc cl cloud co dev es eu fi fm gg gr ie il in info io is it me no page pl pt rs se sh site so to tv us za")
 )
 
 func endings(list string) map[string]bool {
@@ -104,7 +104,7 @@ func bareLink(s string) (length int, address string) {
 	name, ending, ok := cutLast(host, ".")
 	path := len(host) == end && (strings.ContainsRune("/?#", next) || next == ':' && end+1 < len(s) && s[end+1] >= '0' && s[end+1] <= '9')
 	if !ok || strings.Contains(host, "..") || strings.Trim(name, "0123456789.-") == "" ||
-		!surely[ending] && !(perhaps[ending] && (path && next == '/' || strings.HasPrefix(host, "www."))) {
+		!clearTLDs[ending] && !(ambiguousTLDs[ending] && (path && next == '/' || strings.HasPrefix(host, "www."))) {
 		return end, ""
 	}
 	length = len(host)

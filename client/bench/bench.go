@@ -47,7 +47,7 @@ func Run(ctx context.Context, cfg Config, each func(Result) error) error {
 
 // measure performs all runs for one ordering mode, in a single room.
 func (cfg Config) measure(ctx context.Context, order chat.Order, each func(Result) error) error {
-	g, ctx, err := gather(ctx, cfg.Program, cfg.Nodes, order)
+	g, ctx, err := startGroup(ctx, cfg.Program, cfg.Nodes, order)
 	defer g.end()
 	if err != nil {
 		return cause(ctx, err)

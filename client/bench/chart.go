@@ -200,7 +200,7 @@ func (p *picture) deaths(results []Result) {
 		most := max(1, slices.Max(bins))
 		p.text(chartMargin+20, y+12, "bold", "order: "+string(r.Order))
 		p.text(chartMargin+20, y+30, "small", r.load())
-		p.text(chartMargin+20, y+48, "small", r.Death.Node+" "+r.duty())
+		p.text(chartMargin+20, y+48, "small", r.Death.Node+" "+r.killedRole())
 		p.text(chartMargin+20, y+68, "gaptext", "gap: "+spaced(r.Death.Gap.Round(time.Millisecond)))
 		p.text(plotLeft-8, y+9, "muted small right", fmt.Sprint(most))
 		p.text(plotLeft-8, bottom, "muted small right", "0")

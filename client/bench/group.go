@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	agreeLimit = 60 * time.Second      // timeout for all nodes to converge
-	look       = 50 * time.Millisecond // interval between status polls
+	agreeLimit   = 60 * time.Second      // timeout for all nodes to converge
+	pollInterval = 50 * time.Millisecond // interval between status polls
 )
 
 // group is a cluster of node processes that share one room.
@@ -28,9 +28,9 @@ type group struct {
 	fail    context.CancelCauseFunc
 }
 
-// gather starts the nodes and joins them in one room. The returned context is cancelled if a node exits
+// startGroup starts the nodes and joins them in one room. The returned context is cancelled if a node exits
 // unexpectedly. The caller must call end, even after an error.
-func gather(ctx context.Context, program string, nodes int, order chat.Order) (*group, context.Context, error) {
+func startGroup(ctx context.Context, program string, nodes int, order chat.Order) (*group, context.Context, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	g := &group{program: program, order: order, fail: fail}
 	var err error
@@ -78,7 +78,7 @@ func (g *group) end() {
 // await polls the room's status on all nodes until the predicate so returns true, for at most agreeLimit.
 func (g *group) await(ctx context.Context, failure string, so func([]chat.RoomStatus) bool) error {
 	deadline := time.After(agreeLimit)
-	again := time.NewTicker(look)
+	again := time.NewTicker(pollInterval)
 	defer again.Stop()
 	for {
 		rooms, err := g.rooms(ctx)

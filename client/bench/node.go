@@ -17,7 +17,7 @@ import (
 
 const (
 	startLimit = 60 * time.Second // for a node to start
-	settled    = "1s"             // uptime required before a member may vote or lead
+	minUptime  = "1s"             // uptime required before a member may vote or lead
 )
 
 // node is a process on a data directory of its own.
@@ -36,7 +36,7 @@ func (g *group) start(ctx context.Context, n *node, more ...string) (invite stri
 		"--headless", "--json", "--data", n.dir, "--node-id", n.name, "--passphrase-file", g.passphrase(),
 		"--listen", "/ip4/127.0.0.1/tcp/0", "--no-mdns", "--no-dht", "--log", "warn",
 		"--api", "127.0.0.1:0", // a node that is killed would leave its unix socket behind
-		"--leader-stability", settled, "--leader-hold", settled,
+		"--leader-stability", minUptime, "--leader-hold", minUptime,
 	}
 	n.cmd = exec.Command(g.program, append(args, more...)...)
 	n.cmd.Env = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "TERTULIA_") })

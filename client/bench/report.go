@@ -98,7 +98,7 @@ func (r Result) String() string {
 		line += fmt.Sprintf("%6s%5s%6s", short(Percentile(times, 50)), short(Percentile(times, 99)), short(Percentile(times, 100)))
 	}
 	if d := r.Death; d != nil {
-		line += fmt.Sprintf("\n        Meanwhile %s was killed, which %s: no message became final for %s.", d.Node, r.duty(), spaced(d.Gap.Round(time.Millisecond)))
+		line += fmt.Sprintf("\n        Meanwhile %s was killed, which %s: no message became final for %s.", d.Node, r.killedRole(), spaced(d.Gap.Round(time.Millisecond)))
 	}
 	return line
 }

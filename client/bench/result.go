@@ -40,17 +40,17 @@ type Death struct {
 	Finals []time.Duration
 }
 
-// deathEcho is how long after a kill the resulting gap may begin. Until then, messages in flight can still
+// maxGapDelay is how long after a kill the resulting gap may begin. Until then, messages in flight can still
 // become final.
-const deathEcho = 500 * time.Millisecond
+const maxGapDelay = 500 * time.Millisecond
 
 // Sound reports whether every message is final once, and in the same order everywhere.
 func (r Result) Sound() bool {
 	return r.Lost+r.Repeated+r.Misplaced == 0 && r.OrderHash != ""
 }
 
-// duty describes the killed node's role, for the report.
-func (r Result) duty() string {
+// killedRole describes the killed node's role, for the report.
+func (r Result) killedRole() string {
 	if r.Order == chat.Lamport {
 		return "moved the epochs"
 	}
@@ -73,17 +73,17 @@ func Percentile(times []time.Duration, hundredths int) time.Duration {
 	return times[max(0, (len(times)*hundredths+99)/100-1)]
 }
 
-// judge computes a Result by comparing what the users sent with what each received. d is nil unless a node
+// evaluate computes a Result by comparing what the users sent with what each received. d is nil unless a node
 // was killed.
-func judge(users []*user, d *death) Result {
+func evaluate(users []*user, d *death) Result {
 	var r Result
 	var begin, end time.Time
 	for _, u := range users {
 		r.Misplaced += differences(users[0].order, u.order)
 		before := uint64(0) // index of this user's previous message
-		for _, m := range u.said {
+		for _, m := range u.sent {
 			r.Messages++
-			f := fateOf(m, u, users, d)
+			f := summarizeDelivery(m, u, users, d)
 			switch {
 			case f.lost:
 				r.Lost++
@@ -127,14 +127,14 @@ func differences(a, b []string) (count int) {
 	return count
 }
 
-// fate summarises the delivery of one message across all clients.
-type fate struct {
+// deliverySummary summarises the delivery of one message across all clients.
+type deliverySummary struct {
 	lost, repeated bool
 	index          uint64
 	shown, final   time.Time // when the last client had it
 }
 
-func fateOf(m said, author *user, users []*user, d *death) (f fate) {
+func summarizeDelivery(m sentMessage, author *user, users []*user, d *death) (f deliverySummary) {
 	for _, u := range users {
 		a := u.read[m.text]
 		if a == nil || a.times == 0 {
@@ -179,7 +179,7 @@ func (d *death) seenBy(users []*user) *Death {
 		}
 		slices.Sort(finals)
 		for i, next := range finals[min(1, len(finals)):] {
-			if gap := next - finals[i]; next > 0 && finals[i] < deathEcho && gap > seen.Gap {
+			if gap := next - finals[i]; next > 0 && finals[i] < maxGapDelay && gap > seen.Gap {
 				seen.Gap, seen.From, seen.Finals = gap, finals[i], finals
 			}
 		}

@@ -23,7 +23,7 @@ func pair(texts ...string) (writer, reader *user) {
 	writer = &user{node: &node{name: "n1"}, read: make(map[string]*arrival)}
 	reader = &user{node: &node{name: "n2"}, read: make(map[string]*arrival)}
 	for i, text := range texts {
-		writer.said = append(writer.said, said{text, begin.Add(time.Duration(i) * 10 * time.Millisecond), time.Millisecond})
+		writer.sent = append(writer.sent, sentMessage{text, begin.Add(time.Duration(i) * 10 * time.Millisecond), time.Millisecond})
 	}
 	return writer, reader
 }
@@ -52,7 +52,7 @@ func TestAMessageCountsOnlyWhenEveryClientHasItOnceAndInOrder(t *testing.T) {
 		writer, reader := pair("a", "b")
 		writer.reads(test.atWriter...)
 		reader.reads(test.atReader...)
-		r := judge([]*user{writer, reader}, nil)
+		r := evaluate([]*user{writer, reader}, nil)
 		if r.Messages != 2 || r.Lost != test.lost || r.Repeated != test.repeated || r.Misplaced != test.misplaced {
 			t.Errorf("%s: %d messages, %d lost, %d repeated, %d misplaced", test.name, r.Messages, r.Lost, r.Repeated, r.Misplaced)
 		}
@@ -68,7 +68,7 @@ func TestTheGapIsThatOfTheClientThatWaitedLongest(t *testing.T) {
 		reader.note(chat.Message{Text: text, State: chat.Final}, at.Add(time.Duration(i*i)*100*time.Millisecond))
 		third.note(chat.Message{Text: text, State: chat.Final}, begin.Add(time.Hour)) // it was dead
 	}
-	r := judge([]*user{writer, reader, third}, &death{node: third.node, at: begin.Add(10 * time.Millisecond), back: begin.Add(time.Hour)})
+	r := evaluate([]*user{writer, reader, third}, &death{node: third.node, at: begin.Add(10 * time.Millisecond), back: begin.Add(time.Hour)})
 	if r.Lost > 0 || r.Death == nil || r.Death.Node != "n3" || r.Death.Gap != 1100*time.Millisecond || r.Death.From != -10*time.Millisecond {
 		t.Errorf("%+v, death %+v", r, r.Death)
 	}

@@ -57,7 +57,7 @@ func (g *group) run(ctx context.Context, number int, l load) (Result, error) {
 	if broken := readers.Wait(); !errors.Is(broken, context.Canceled) {
 		return Result{}, broken
 	}
-	r := judge(users, d)
+	r := evaluate(users, d)
 	r.Order, r.Nodes, r.Clients, r.Interval, r.OrderHash = g.order, len(g.nodes), l.clients, l.interval, hash
 	return r, err
 }

@@ -23,14 +23,14 @@ type user struct {
 	cursor client.Cursor
 	stream *client.Stream
 
-	said  []said              // messages sent
+	sent  []sentMessage       // messages sent
 	read  map[string]*arrival // messages received, by text
 	order []string            // ids of the final messages received, in order
 	index atomic.Uint64       // index of the last final message received
 }
 
-// said records a message that a node has accepted and persisted.
-type said struct {
+// sentMessage records a message that a node has accepted and persisted.
+type sentMessage struct {
 	text string
 	at   time.Time     // time of the first attempt to send
 	took time.Duration // until the node had it on its disk
@@ -88,12 +88,12 @@ func (u *user) note(m chat.Message, now time.Time) {
 func (u *user) write(ctx context.Context, run int, l load, enough <-chan struct{}) error {
 	next := time.Now()
 	for i := range l.messages {
-		m := said{text: fmt.Sprintf("message %d of %s in run %d", i+1, u.name, run), at: time.Now()}
+		m := sentMessage{text: fmt.Sprintf("message %d of %s in run %d", i+1, u.name, run), at: time.Now()}
 		if err := u.send(ctx, m.text); err != nil {
 			return err
 		}
 		m.took = time.Since(m.at)
-		u.said = append(u.said, m)
+		u.sent = append(u.sent, m)
 		next = next.Add(l.interval)
 		if now := time.Now(); next.Before(now) {
 			next = now

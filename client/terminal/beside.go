@@ -8,14 +8,14 @@ import (
 	"tertulia/internal/remote/sendretry"
 )
 
-// goBeside runs work in the background, so that later input lines are not held up. work must not touch the
+// runInBackground runs work in the background, so that later input lines are not held up. work must not touch the
 // session's state. It returns a function that prints the outcome, which is called on the run goroutine.
-func (s *session) goBeside(in input, work func() (show func(), err error)) {
-	s.beside = append(s.beside, &in)
+func (s *session) runInBackground(in input, work func() (show func(), err error)) {
+	s.background = append(s.background, &in)
 	s.spawn(func() {
 		show, err := work()
 		s.post(s.ctx, func() {
-			s.beside = slices.DeleteFunc(s.beside, func(other *input) bool { return other == &in })
+			s.background = slices.DeleteFunc(s.background, func(other *input) bool { return other == &in })
 			s.done(in, show, err)
 		})
 	})
@@ -24,7 +24,7 @@ func (s *session) goBeside(in input, work func() (show func(), err error)) {
 // get saves a message's file in the background.
 func (s *session) get(in input) {
 	room := s.listener.room
-	s.goBeside(in, func() (show func(), err error) { return s.transfers.get(in, room) })
+	s.runInBackground(in, func() (show func(), err error) { return s.transfers.get(in, room) })
 }
 
 // done shows the outcome of a command.
@@ -48,7 +48,7 @@ func (s *session) commandSent(in input, d chat.Draft, sent chat.Sent) {
 		return
 	}
 	in.transfer, d.ClientID = nil, sent.ClientID
-	s.goBeside(in, func() (show func(), err error) {
+	s.runInBackground(in, func() (show func(), err error) {
 		sendretry.Retry(s.ctx, minPause, roomPoll, func() bool {
 			id, _ := s.finalID(d, sent.ID) // errors are retried
 			return id == ""

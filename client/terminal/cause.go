@@ -22,22 +22,22 @@ func CauseWords(room chat.Room, warnings []chat.Warning) string {
 	return message + " " + hint
 }
 
-// stuck explains to the user why their messages reach no other member.
-type stuck struct {
+// deliveryMonitor explains to the user why their messages reach no other member.
+type deliveryMonitor struct {
 	*loop
 	node  *client.Client
 	print *Printer
 
-	room   string // room id
-	newest *item  // last message typed in this room and sent to the node
-	asking bool   // a query to the node is scheduled or running
-	again  bool   // something changed meanwhile, so query again
-	told   string // cause last printed; cleared once a message is delivered
+	room      string // room id
+	newest    *item  // last message typed in this room and sent to the node
+	asking    bool   // a query to the node is scheduled or running
+	again     bool   // something changed meanwhile, so query again
+	lastCause string // cause last printed; cleared once a message is delivered
 }
 
 // explainLater prints why the user's last message is undelivered, if it still is after stallAfter. It is
 // called after every change.
-func (k *stuck) explainLater() {
+func (k *deliveryMonitor) explainLater() {
 	if k.newest == nil || k.newest.progress != ownStored {
 		k.unstuck()
 		return
@@ -55,8 +55,8 @@ func (k *stuck) explainLater() {
 			switch {
 			case waits.progress != ownStored || id != k.room:
 				k.unstuck()
-			case cause != "" && cause != k.told:
-				k.told = cause
+			case cause != "" && cause != k.lastCause:
+				k.lastCause = cause
 				k.print.status(cause)
 			}
 			if k.again {
@@ -67,16 +67,16 @@ func (k *stuck) explainLater() {
 }
 
 // unstuck clears the reported cause and, if delivery has resumed, prints a notice.
-func (k *stuck) unstuck() {
-	if k.told != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
+func (k *deliveryMonitor) unstuck() {
+	if k.lastCause != "" && k.newest != nil && (k.newest.progress == ownReceived || k.newest.progress == ownRead) {
 		k.print.status("Your messages arrive again.")
 	}
-	k.told = ""
+	k.lastCause = ""
 }
 
 // askCause asks the node why a room's messages are undelivered. It returns "" if the cause is unknown or the
 // call fails.
-func (k *stuck) askCause(id string) string {
+func (k *deliveryMonitor) askCause(id string) string {
 	ctx, cancel := context.WithTimeout(k.ctx, stallAfter)
 	defer cancel()
 	room, err := k.node.Room(ctx, id)

@@ -44,11 +44,11 @@ type console struct {
 	pane     *pane
 	username string
 
-	room   chat.Room
-	shown  bool // the room's recent messages are on the screen
-	stuck  stuck
-	readTo uint64   // index of the last read receipt sent
-	rooms  []string // room names, for tab completion
+	room     chat.Room
+	shown    bool // the room's recent messages are on the screen
+	delivery deliveryMonitor
+	readTo   uint64   // index of the last read receipt sent
+	rooms    []string // room names, for tab completion
 
 	refreshing bool // a tick refresh is in progress
 	stale      bool // something changed after that refresh began
@@ -62,7 +62,7 @@ type console struct {
 func (c *console) enter(room chat.Room) {
 	c.pane.clear()
 	c.room, c.shown, c.readTo = room, false, 0
-	c.stuck.room, c.stuck.newest, c.stuck.told = room.ID, nil, ""
+	c.delivery.room, c.delivery.newest, c.delivery.lastCause = room.ID, nil, ""
 	c.pane.room, c.pane.screen.prompt = room.ID, prompt(room)
 }
 
@@ -71,7 +71,7 @@ func (c *console) changed(changes chat.Changes) {
 	if _, here := changes.Rooms[c.room.ID]; here || changes.All {
 		c.refreshTicks()
 	}
-	c.stuck.explainLater()
+	c.delivery.explainLater()
 	if len(changes.Rooms) > 0 || changes.All {
 		c.scheduleNews()
 	}
@@ -81,8 +81,8 @@ func (c *console) changed(changes chat.Changes) {
 func (c *console) sent(clientID string, o chat.Outcome) {
 	c.pane.sent(clientID, o)
 	c.refreshTicks()
-	c.stuck.newest = c.pane.typed(clientID)
-	c.stuck.explainLater()
+	c.delivery.newest = c.pane.typed(clientID)
+	c.delivery.explainLater()
 }
 
 // confirmRead sends a read receipt for the messages on the screen, on the assumption that a user who is
@@ -180,9 +180,9 @@ func (c *console) tellNewcomer(room, id, name, remover string) {
 	c.print.status(message + "/accept NAME or /refuse NAME")
 }
 
-// eventCame prints the node events that need attention: join requests, direct conversation requests, a second
+// handleEvent prints the node events that need attention: join requests, direct conversation requests, a second
 // running copy of this device, and removal from the room.
-func (c *console) eventCame(e chat.Event) {
+func (c *console) handleEvent(e chat.Event) {
 	if e.Type == chat.EventNewcomer {
 		c.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
 	}
@@ -214,7 +214,7 @@ func (c *console) refreshTicks() {
 		c.post(c.ctx, func() {
 			c.refreshing = false
 			c.pane.refresh(page.Messages, readers)
-			c.stuck.explainLater()
+			c.delivery.explainLater()
 			if c.stale {
 				c.refreshTicks()
 			}

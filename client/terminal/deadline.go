@@ -9,9 +9,9 @@ import (
 // or the history replay makes progress.
 
 const (
-	// transferSilence is how long a started transfer may stay idle. Even a slow link delivers a piece in that
+	// transferIdleTimeout is how long a started transfer may stay idle. Even a slow link delivers a piece in that
 	// time.
-	transferSilence = 30 * time.Second
+	transferIdleTimeout = 30 * time.Second
 	// slowDisk is the assumed rate, in bytes per second, at which a node strips a file's metadata and syncs
 	// it before responding.
 	slowDisk     = 5 << 20
@@ -23,11 +23,11 @@ type transfer struct {
 	due atomic.Pointer[time.Time] // when the transfer counts as stalled; nil until it starts
 }
 
-// expect sets the transfer's stall deadline to d from now.
-func (t *transfer) expect(d time.Duration) { t.due.Store(new(time.Now().Add(d))) }
+// extendDeadline sets the transfer's stall deadline to d from now.
+func (t *transfer) extendDeadline(d time.Duration) { t.due.Store(new(time.Now().Add(d))) }
 
-// patience returns the time left until the transfer counts as stalled. t may be nil.
-func (t *transfer) patience() time.Duration {
+// timeLeft returns the time left until the transfer counts as stalled. t may be nil.
+func (t *transfer) timeLeft() time.Duration {
 	if t == nil || t.due.Load() == nil {
 		return 0
 	}
@@ -46,7 +46,7 @@ func (t *transfers) meter(in input) *meter { return &meter{transfer: in.transfer
 // Write implements io.Writer.
 func (m *meter) Write(b []byte) (int, error) {
 	m.bytes += int64(len(b))
-	m.expect(m.silence + time.Duration(m.bytes/slowDisk)*time.Second)
+	m.extendDeadline(m.silence + time.Duration(m.bytes/slowDisk)*time.Second)
 	return len(b), nil
 }
 
@@ -54,10 +54,10 @@ func (m *meter) Write(b []byte) (int, error) {
 func (s *session) expire() {
 	rest := s.cfg.Wait - time.Since(s.waitFrom)
 	if len(s.sending) > 0 {
-		rest = max(rest, s.sending[0].transfer.patience())
+		rest = max(rest, s.sending[0].transfer.timeLeft())
 	}
-	for _, in := range s.beside {
-		rest = max(rest, in.transfer.patience())
+	for _, in := range s.background {
+		rest = max(rest, in.transfer.timeLeft())
 	}
 	if rest <= 0 {
 		s.over, s.expired = true, true

@@ -8,8 +8,8 @@ import (
 	"tertulia/chat"
 )
 
-// moves reports whether the line is a command to switch rooms, or probably a mistyped one.
-func (in input) moves() bool {
+// switchesRoom reports whether the line is a command to switch rooms, or probably a mistyped one.
+func (in input) switchesRoom() bool {
 	return slices.Contains(roomCommands, in.meant) || (in.meant == "/rooms" || in.command == "/") && in.argument != ""
 }
 

@@ -130,7 +130,7 @@ func (t *transfers) get(in input, room chat.Room) (show func(), err error) {
 		}
 	})
 	if now, _ := t.node.Room(t.ctx, room.ID); now.Online > 1 { // the first piece may be on its way
-		in.transfer.expect(t.silence)
+		in.transfer.extendDeadline(t.silence)
 	}
 	sendretry.Retry(t.ctx, minPause, maxPause, func() bool {
 		show, err = t.saveFile(in, room, begun)
@@ -229,7 +229,7 @@ func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func
 		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
 		if f.Here > here || f.Arriving {
 			here = max(here, f.Here)
-			m.expect(m.silence)
+			m.extendDeadline(m.silence)
 		}
 		switch {
 		case line != told:

@@ -107,7 +107,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		}
 		return input{kind: d.Kind, text: d.Text, replyTo: d.ReplyTo, clientID: d.ClientID}, true
 	}
-	if in, ok := misspelledMove(line); ok {
+	if in, ok := misspelledRoomSwitch(line); ok {
 		return in, true
 	}
 	return input{text: line}, true
@@ -118,7 +118,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 func readLines(ctx context.Context, r io.Reader, jsonMode bool, lines chan<- input) {
 	defer close(lines)
 	text := charset.NewLines(r, maxLineBytes)
-	o := objects{jsonMode: jsonMode, send: func(in input) {
+	o := jsonJoiner{jsonMode: jsonMode, send: func(in input) {
 		select {
 		case lines <- in:
 		case <-ctx.Done():

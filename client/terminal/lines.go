@@ -71,12 +71,12 @@ func MemberWords(m chat.Member) string {
 	}
 	for _, p := range m.People {
 		if !p.Phone {
-			text += doubtWords(p.Name, p.Namesake)
+			text += namesakeWarning(p.Name, p.Namesake)
 		}
 	}
 	if len(m.People) == 0 {
 		claimed, _, _ := strings.Cut(m.Title, " (") // drop the parenthesised suffix
-		text += doubtWords(claimed, m.Namesake())
+		text += namesakeWarning(claimed, m.Namesake())
 	}
 	if m.Settles {
 		text += ", settles the order"
@@ -92,7 +92,7 @@ func MemberWords(m chat.Member) string {
 	}
 	for _, p := range m.People {
 		if p.Phone {
-			text += "\n  " + PersonWords(p) + ", on a phone" + presenceWords(p) + doubtWords(p.Name, p.Namesake)
+			text += "\n  " + PersonWords(p) + ", on a phone" + presenceWords(p) + namesakeWarning(p.Name, p.Namesake)
 		}
 	}
 	return text
@@ -152,8 +152,8 @@ func NewcomerWords(n chat.Newcomer) string {
 	return text
 }
 
-// doubtWords returns a warning if name is also that of the user or of a known person, and "" otherwise.
-func doubtWords(name string, n chat.Namesake) string {
+// namesakeWarning returns a warning if name is also that of the user or of a known person, and "" otherwise.
+func namesakeWarning(name string, n chat.Namesake) string {
 	switch n {
 	case chat.NamesakeOwn:
 		return ", wrote under your name: " + Escape(name)
@@ -262,7 +262,7 @@ func RoomWords(r chat.Room) string {
 		about = "order not known yet"
 	}
 	if r.Private() {
-		about = privateWords(&r) + doubtWords(r.With.Name, r.With.Namesake)
+		about = privateWords(&r) + namesakeWarning(r.With.Name, r.With.Namesake)
 	}
 	text := fmt.Sprintf("%-20s %.12s  %s, %s", Escape(r.Name), r.ID, about, count(r.Total, "message"))
 	if r.Unread > 0 {

@@ -18,8 +18,8 @@ type listener struct {
 	node       *client.Client
 	print      *Printer
 	cfg        Config
-	console    *console // nil unless the session is interactive
-	stall      *stall   // set only for non-interactive text output to a terminal
+	console    *console      // nil unless the session is interactive
+	stall      *stallMonitor // set only for non-interactive text output to a terminal
 	onMessage  func(chat.Message)
 	onCaughtUp func()
 
@@ -131,7 +131,7 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 		return l.nowCaughtUp
 	case stream.Reader != nil:
 		r := *stream.Reader
-		return func() { l.readerCame(r) }
+		return func() { l.handleReader(r) }
 	}
 	m, known, tentative := stream.Message, stream.Known, stream.Tentative()
 	var about *chat.Message
@@ -140,7 +140,7 @@ func (l *listener) event(ctx context.Context, stream *client.Stream) func() {
 			about = &info.Message
 		}
 	}
-	return func() { l.messageCame(m, about, known, tentative) }
+	return func() { l.handleMessage(m, about, known, tentative) }
 }
 
 func (l *listener) nowAttached(a client.Attached, index uint64) {
@@ -175,10 +175,10 @@ func (l *listener) nowCaughtUp() {
 	}
 }
 
-// messageCame handles a message from the stream. known means that m is final and was delivered as tentative
+// handleMessage handles a message from the stream. known means that m is final and was delivered as tentative
 // before. tentative is the number of messages not yet final. about is the message that m replies to or
 // changes, or nil.
-func (l *listener) messageCame(m chat.Message, about *chat.Message, known bool, tentative int) {
+func (l *listener) handleMessage(m chat.Message, about *chat.Message, known bool, tentative int) {
 	switch {
 	case l.console != nil:
 		if !l.caughtUp && !l.cfg.Replay {
@@ -200,9 +200,9 @@ func (l *listener) messageCame(m chat.Message, about *chat.Message, known bool, 
 	}
 }
 
-// readerCame prints how far a person has read. The node repeats that after each
+// handleReader prints how far a person has read. The node repeats that after each
 // reconnection, so only higher indexes are printed.
-func (l *listener) readerCame(r chat.Reader) {
+func (l *listener) handleReader(r chat.Reader) {
 	key := readerKey{l.room.ID, r.ID}
 	if before := l.readers[key]; r.UpTo > before && (before > 0 || len(l.readers) < maxReaders) {
 		l.readers[key] = r.UpTo

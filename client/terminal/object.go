@@ -22,10 +22,10 @@ var (
 	indented   = regexp.MustCompile(`^([\s"]|$)`)
 )
 
-// objects turns lines into inputs. It joins the lines of a pretty-printed JSON value that starts with { or [
+// jsonJoiner turns lines into inputs. It joins the lines of a pretty-printed JSON value that starts with { or [
 // alone on a line; parse then rejects arrays. Any other unterminated object is rejected at once, as are
 // following lines that look like part of it.
-type objects struct {
+type jsonJoiner struct {
 	jsonMode bool
 	send     func(input)
 
@@ -35,7 +35,7 @@ type objects struct {
 }
 
 // next returns the next line of text. It rejects the open object if no line arrives within objectPause.
-func (o *objects) next(text *charset.Lines) (string, error) {
+func (o *jsonJoiner) next(text *charset.Lines) (string, error) {
 	if o.held != nil {
 		refused := make(chan struct{})
 		late := time.AfterFunc(objectPause, func() { o.flush(); close(refused) })
@@ -49,7 +49,7 @@ func (o *objects) next(text *charset.Lines) (string, error) {
 }
 
 // add takes a line. problem is not nil if the line could not be read whole.
-func (o *objects) add(line string, problem *input) {
+func (o *jsonJoiner) add(line string, problem *input) {
 	inside := o.depth > 0 && (objectRest.MatchString(line) || o.pretty && indented.MatchString(line))
 	if !inside {
 		o.flush()
@@ -80,12 +80,12 @@ func (o *objects) add(line string, problem *input) {
 }
 
 // flush parses the buffered lines and sends the result, which is an error unless they form a complete object.
-func (o *objects) flush() {
+func (o *jsonJoiner) flush() {
 	o.parse(strings.TrimSuffix(string(o.held), "\n"))
 	o.held = nil
 }
 
-func (o *objects) parse(text string) {
+func (o *jsonJoiner) parse(text string) {
 	if in, ok := parse(text, o.jsonMode); ok {
 		o.send(in)
 	}

@@ -11,12 +11,12 @@ import (
 
 const maxRemembered = 1000 // limit on tracked own messages (unless keepAll), and on room cursors
 
-// ownLines tracks the user's messages until they are both sent and final.
-type ownLines struct {
+// ownMessages tracks the user's messages until they are both sent and final.
+type ownMessages struct {
 	name     string // the user's name
 	personID string // the user's SenderID; "" until the stream echoes a message
 	keepAll  bool   // if false, keep only the newest maxRemembered
-	lines    map[ownKey]*ownLine
+	lines    map[ownKey]*ownMessage
 	count    uint64 // messages added so far
 	// replaced is called when a message is final under another id than the node gave it.
 	replaced func(id, by, clientID string)
@@ -24,7 +24,7 @@ type ownLines struct {
 
 type ownKey struct{ roomID, clientID string }
 
-type ownLine struct {
+type ownMessage struct {
 	number  uint64 // sequence number, from 1
 	room    chat.Room
 	input                     // with the text truncated
@@ -34,22 +34,22 @@ type ownLine struct {
 }
 
 // add starts tracking a message that is about to be sent.
-func (o *ownLines) add(in input, room chat.Room) {
+func (o *ownMessages) add(in input, room chat.Room) {
 	key := ownKey{room.ID, in.clientID}
 	if o.lines[key] != nil {
 		return // only the first message with a client id is tracked
 	}
 	o.count++
-	l := &ownLine{number: o.count, room: room, input: in, digest: sha256.Sum256([]byte(in.text))}
+	l := &ownMessage{number: o.count, room: room, input: in, digest: sha256.Sum256([]byte(in.text))}
 	l.text = quote(in.text)
 	o.lines[key] = l
 	if !o.keepAll && len(o.lines) > maxRemembered {
-		maps.DeleteFunc(o.lines, func(_ ownKey, l *ownLine) bool { return l.number < o.count-maxRemembered })
+		maps.DeleteFunc(o.lines, func(_ ownKey, l *ownMessage) bool { return l.number < o.count-maxRemembered })
 	}
 }
 
 // find returns the line with the client id and the text of in, nil if there is none.
-func (o *ownLines) find(in input, room chat.Room) *ownLine {
+func (o *ownMessages) find(in input, room chat.Room) *ownMessage {
 	l := o.lines[ownKey{room.ID, in.clientID}]
 	if l == nil || l.digest != sha256.Sum256([]byte(in.text)) {
 		return nil
@@ -57,7 +57,7 @@ func (o *ownLines) find(in input, room chat.Room) *ownLine {
 	return l
 }
 
-func (o *ownLines) refused(in input, room chat.Room) {
+func (o *ownMessages) refused(in input, room chat.Room) {
 	if l := o.find(in, room); l != nil && l.sentID == "" {
 		delete(o.lines, ownKey{room.ID, in.clientID})
 	}
@@ -65,15 +65,15 @@ func (o *ownLines) refused(in input, room chat.Room) {
 
 // sent records the id that the node assigned to a message. finalID is the id of a duplicate that is already
 // final, or "".
-func (o *ownLines) sent(in input, room chat.Room, id, finalID string) {
+func (o *ownMessages) sent(in input, room chat.Room, id, finalID string) {
 	if l := o.find(in, room); l != nil {
 		l.sentID, l.finalID = id, cmp.Or(l.finalID, finalID)
 		o.settle(l)
 	}
 }
 
-// came handles a message from the stream, and reports whether it is a tracked message or a duplicate of one.
-func (o *ownLines) came(m chat.Message) bool {
+// observe handles a message from the stream, and reports whether it is a tracked message or a duplicate of one.
+func (o *ownMessages) observe(m chat.Message) bool {
 	l := o.lines[ownKey{m.RoomID, m.ClientID}]
 	if l == nil || !m.Kind.Written() {
 		return false
@@ -94,7 +94,7 @@ func (o *ownLines) came(m chat.Message) bool {
 }
 
 // settle stops tracking l if it is both sent and final.
-func (o *ownLines) settle(l *ownLine) {
+func (o *ownMessages) settle(l *ownMessage) {
 	if l.sentID == "" || l.finalID == "" {
 		return
 	}
@@ -105,6 +105,6 @@ func (o *ownLines) settle(l *ownLine) {
 }
 
 // inOrder returns the tracked messages, oldest first.
-func (o *ownLines) inOrder() []*ownLine {
-	return slices.SortedFunc(maps.Values(o.lines), func(a, b *ownLine) int { return cmp.Compare(a.number, b.number) })
+func (o *ownMessages) inOrder() []*ownMessage {
+	return slices.SortedFunc(maps.Values(o.lines), func(a, b *ownMessage) int { return cmp.Compare(a.number, b.number) })
 }

@@ -23,10 +23,10 @@ const (
 
 // sendQueue has the lines that are not sent yet.
 type sendQueue struct {
-	queue   []input
-	sending []input // in flight: one command, or a batch of messages
-	awaited string  // client id of the last message sent, until the stream echoes it
-	astray  bool    // the last room switch failed in a non-interactive session
+	queue        []input
+	sending      []input // in flight: one command, or a batch of messages
+	awaited      string  // client id of the last message sent, until the stream echoes it
+	switchFailed bool    // the last room switch failed in a non-interactive session
 
 	wroteIn []string // ids of the rooms to which a message or a file was sent
 
@@ -35,11 +35,11 @@ type sendQueue struct {
 }
 
 func (s *session) full() bool {
-	return len(s.queue)+len(s.sending)+len(s.beside) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
+	return len(s.queue)+len(s.sending)+len(s.background) >= maxQueue || s.cfg.UntilFinal && len(s.own.lines) >= maxUnfinal
 }
 
-// take validates an input line and queues it.
-func (s *session) take(in input) {
+// enqueue validates an input line and queues it.
+func (s *session) enqueue(in input) {
 	if in.problem == nil {
 		in.problem = in.resolve(s.print.pane)
 	}
@@ -54,16 +54,16 @@ func (s *session) take(in input) {
 	if in.command == "/get" || in.command == "/file" || in.command == "/original" {
 		in.transfer = new(transfer)
 	}
-	if !s.moving() && s.refuseAstray(in) {
+	if !s.switchPending() && s.refuseAfterFailedSwitch(in) {
 		return
 	}
-	if in.command == "/get" && !s.moving() {
+	if in.command == "/get" && !s.switchPending() {
 		s.get(in)
 		return
 	}
 	d := s.draft(in, s.listener.room)
 	// After a pending /room, the target room is unknown, so the message is journalled only when it is sent.
-	if in.command == "" && !s.moving() {
+	if in.command == "" && !s.switchPending() {
 		if err := s.node.Hold(d); err != nil {
 			s.refuse(in, err)
 			return
@@ -77,9 +77,9 @@ func (s *session) take(in input) {
 	s.queue = append(s.queue, in)
 }
 
-// moving reports whether a room switch is queued or in flight.
-func (s *session) moving() bool {
-	return slices.ContainsFunc(s.queue, input.moves) || slices.ContainsFunc(s.sending, input.moves)
+// switchPending reports whether a room switch is queued or in flight.
+func (s *session) switchPending() bool {
+	return slices.ContainsFunc(s.queue, input.switchesRoom) || slices.ContainsFunc(s.sending, input.switchesRoom)
 }
 
 func (s *session) draft(in input, room chat.Room) chat.Draft {
@@ -94,9 +94,9 @@ func (s *session) refuse(in input, why error) {
 	}
 }
 
-// refuseAstray rejects a message or file that follows a failed room switch, and reports whether it did.
-func (s *session) refuseAstray(in input) bool {
-	astray := s.astray && (in.command == "" || in.transfer != nil)
+// refuseAfterFailedSwitch rejects a message or file that follows a failed room switch, and reports whether it did.
+func (s *session) refuseAfterFailedSwitch(in input) bool {
+	astray := s.switchFailed && (in.command == "" || in.transfer != nil)
 	if astray {
 		s.refuse(in, chat.Errorf(chat.CodeInvalid, "Left out, because the change of room before it has failed: %s", s.named(in)))
 	}
@@ -106,14 +106,14 @@ func (s *session) refuseAstray(in input) bool {
 // sendNext sends the next command or batch of messages, unless one is in flight. A room switch waits until
 // the stream has echoed the last message sent.
 func (s *session) sendNext() {
-	for len(s.sending) == 0 && len(s.queue) > 0 && s.refuseAstray(s.queue[0]) {
+	for len(s.sending) == 0 && len(s.queue) > 0 && s.refuseAfterFailedSwitch(s.queue[0]) {
 		s.queue = s.queue[1:]
 	}
 	for len(s.sending) == 0 && len(s.queue) > 0 && s.queue[0].command == "/get" { // it was queued behind a room switch
 		s.get(s.queue[0])
 		s.queue = s.queue[1:]
 	}
-	if !s.listener.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].moves() && s.awaited != "" {
+	if !s.listener.attached || len(s.sending) > 0 || len(s.queue) == 0 || s.queue[0].switchesRoom() && s.awaited != "" {
 		return
 	}
 	first, room := s.queue[0], s.listener.room
@@ -123,8 +123,8 @@ func (s *session) sendNext() {
 			show, err := s.command(first, room)
 			s.post(s.ctx, func() {
 				s.sending = nil
-				if first.moves() {
-					s.astray = err != nil && s.console == nil
+				if first.switchesRoom() {
+					s.switchFailed = err != nil && s.console == nil
 				}
 				s.done(first, show, err)
 			})
@@ -223,14 +223,14 @@ func (s *session) noteWritten(room string) {
 	}
 }
 
-// messageCame updates the session's state after a message from the stream was printed.
-func (s *session) messageCame(m chat.Message) {
-	s.came++
+// handleMessage updates the session's state after a message from the stream was printed.
+func (s *session) handleMessage(m chat.Message) {
+	s.received++
 	s.cards.Came(&m)
 	if !s.listener.caughtUp {
 		s.waitFrom = time.Now()
 	}
-	if s.own.came(m) && s.awaited == m.ClientID {
+	if s.own.observe(m) && s.awaited == m.ClientID {
 		s.awaited = ""
 	}
 }

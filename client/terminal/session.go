@@ -34,10 +34,10 @@ type session struct {
 	lines     chan input // lines from In; unused in an interactive session
 
 	sendQueue
-	own      ownLines
-	beside   []*input  // commands running in the background
-	waitFrom time.Time // start of the Config.Wait timeout
-	came     uint64    // number of messages received
+	own        ownMessages
+	background []*input  // commands running in the background
+	waitFrom   time.Time // start of the Config.Wait timeout
+	received   uint64    // number of messages received
 
 	ended    bool // the input has ended
 	follow   bool // keep printing after the input ends
@@ -49,24 +49,24 @@ type session struct {
 func newSession(ctx context.Context, c *client.Client, cfg Config, print *Printer) (*session, error) {
 	l := &loop{ctx: ctx, posted: make(chan func())}
 	s := &session{loop: l, node: c, cfg: cfg, print: print, lines: make(chan input), follow: cfg.Follow}
-	s.own = ownLines{
+	s.own = ownMessages{
 		name:     strings.TrimSpace(norm.NFC.String(cfg.Username)), // normalised as the node does it
 		keepAll:  cfg.UntilFinal,
-		lines:    make(map[ownKey]*ownLine),
+		lines:    make(map[ownKey]*ownMessage),
 		replaced: print.replaced,
 	}
 	s.commands = commands{ctx: ctx, node: c, print: print, username: cfg.Username, enter: s.enter}
-	s.transfers = transfers{loop: l, node: c, print: print, silence: max(cfg.Wait, cmp.Or(cfg.silence, transferSilence)), watching: cfg.JSON || cfg.Quiet}
+	s.transfers = transfers{loop: l, node: c, print: print, silence: max(cfg.Wait, cmp.Or(cfg.silence, transferIdleTimeout)), watching: cfg.JSON || cfg.Quiet}
 	s.cards = cardReader{loop: l, node: c, print: print, cfg: cfg, refuse: s.refuse}
 	s.listener = listener{
-		loop: l, node: c, print: print, cfg: cfg, onMessage: s.messageCame, onCaughtUp: func() { s.cards.Attached() },
+		loop: l, node: c, print: print, cfg: cfg, onMessage: s.handleMessage, onCaughtUp: func() { s.cards.Attached() },
 		cursors: make(map[string]*client.Cursor), readers: make(map[readerKey]uint64),
 	}
 	if cfg.Console != nil {
 		return s, s.openConsole(cfg.Console)
 	}
 	if !cfg.JSON && !cfg.Quiet && cfg.Width != 0 {
-		s.listener.stall = &stall{loop: l, node: c, print: print}
+		s.listener.stall = &stallMonitor{loop: l, node: c, print: print}
 	}
 	go readLines(ctx, cfg.In, cfg.JSON, s.lines) // not awaited, because a read of stdin cannot be interrupted
 	return s, nil
@@ -90,12 +90,12 @@ func (s *session) run() error {
 		}
 		select {
 		case <-s.ctx.Done():
-			return s.verdict()
+			return s.exitError()
 		case in, open := <-lines:
 			if !open || in.quits() {
 				s.end(open)
 			} else {
-				s.take(in)
+				s.enqueue(in)
 			}
 		case f := <-s.posted:
 			f()
@@ -106,13 +106,13 @@ func (s *session) run() error {
 		case s.print.Err != nil:
 			return s.cutShort(&chat.Error{Code: chat.CodeInternal, Message: "The output is closed.", Err: s.print.Err})
 		case !s.over:
-			s.moveOn()
+			s.enterSuccessor()
 			s.sendNext()
 			s.cards.read()
 			s.finish()
 		}
 	}
-	return s.verdict()
+	return s.exitError()
 }
 
 // end records that the input has ended. quit means that the user asked to leave, which overrides Follow.
@@ -133,7 +133,7 @@ func (s *session) end(quit bool) {
 
 // finish ends the session if nothing is left to wait for.
 func (s *session) finish() {
-	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.beside) > 0 || !s.listener.caughtUp {
+	if !s.ended || s.follow || len(s.sending)+len(s.queue)+len(s.background) > 0 || !s.listener.caughtUp {
 		return
 	}
 	switch {
@@ -143,10 +143,10 @@ func (s *session) finish() {
 		s.over = s.cards.settled() || !s.listener.attached
 	case !s.lastWait: // the stream has not echoed the last message yet
 		s.lastWait = true
-		before := s.came
+		before := s.received
 		s.after(showWait, func() {
 			s.lastWait = false
-			if s.came == before {
+			if s.received == before {
 				s.awaited = ""
 			}
 		})
@@ -157,7 +157,7 @@ func (s *session) finish() {
 // room has such a message.
 func (s *session) returnToUnfinal() {
 	open := s.own.inOrder()
-	if !slices.ContainsFunc(open, func(l *ownLine) bool { return l.room.ID == s.listener.room.ID }) {
+	if !slices.ContainsFunc(open, func(l *ownMessage) bool { return l.room.ID == s.listener.room.ID }) {
 		s.enter(open[0].room)
 	}
 }

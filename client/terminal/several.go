@@ -14,21 +14,21 @@ import (
 
 // withIDs replaces the leading list of message numbers in argument with ids.
 func (p *pane) withIDs(argument string) (_ string, problem *chat.Error) {
-	names, rest := several(argument)
+	names, rest := splitMessageList(argument)
 	for i := 0; i < len(names) && problem == nil; i++ {
 		names[i], problem = p.idOf(names[i])
 	}
 	return strings.Join(names, ",") + " " + rest, problem
 }
 
-func several(argument string) (messages []string, rest string) {
+func splitMessageList(argument string) (messages []string, rest string) {
 	list, rest, _ := strings.Cut(argument, " ")
 	return strings.FieldsFunc(list, func(r rune) bool { return r == ',' }), strings.TrimSpace(rest)
 }
 
 // hide deletes messages on the node alone.
 func (c *commands) hide(argument string, room chat.Room) (show func(), err error) {
-	ids, rest := several(argument)
+	ids, rest := splitMessageList(argument)
 	if len(ids) == 0 || rest != "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/hide needs messages, with only commas between them.").WithHint("As in: /hide 12,14")
 	}
@@ -55,7 +55,7 @@ func (p *pane) hide(ids []string) {
 
 // forward sends messages of a room on to another one.
 func (s *session) forward(in input, room chat.Room) (show func(), err error) {
-	ids, name := several(in.argument)
+	ids, name := splitMessageList(in.argument)
 	if len(ids) == 0 || name == "" {
 		return nil, chat.Errorf(chat.CodeInvalid, "/forward needs messages and a room.").WithHint("As in: /forward 12,14 club")
 	}

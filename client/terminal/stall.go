@@ -14,8 +14,8 @@ import (
 
 const stallAfter = 3 * time.Second // time without progress before a stall is explained
 
-// stall reports when messages stop becoming final. It is used where the output has no delivery ticks.
-type stall struct {
+// stallMonitor reports when messages stop becoming final. It is used where the output has no delivery ticks.
+type stallMonitor struct {
 	*loop
 	node  *client.Client
 	print *Printer
@@ -27,10 +27,10 @@ type stall struct {
 	waitsFor  string    // members named in the last notice
 }
 
-func (s *stall) enter(room string) { s.room, s.tentative, s.waitsFor = room, 0, "" }
+func (s *stallMonitor) enter(room string) { s.room, s.tentative, s.waitsFor = room, 0, "" }
 
 // noteProgress records the number of tentative messages. final means that a message has just become final.
-func (s *stall) noteProgress(tentative int, final bool) {
+func (s *stallMonitor) noteProgress(tentative int, final bool) {
 	if final || s.tentative == 0 {
 		s.progress = time.Now()
 	}
@@ -43,7 +43,7 @@ func (s *stall) noteProgress(tentative int, final bool) {
 	}
 }
 
-func (s *stall) checkLater(d time.Duration) {
+func (s *stallMonitor) checkLater(d time.Duration) {
 	if !s.checking {
 		s.checking = true
 		s.after(d, s.checkStall)
@@ -51,7 +51,7 @@ func (s *stall) checkLater(d time.Duration) {
 }
 
 // checkStall asks the node for which members the room waits.
-func (s *stall) checkStall() {
+func (s *stallMonitor) checkStall() {
 	s.checking = false
 	if s.tentative == 0 {
 		return
@@ -73,7 +73,7 @@ func (s *stall) checkStall() {
 	})
 }
 
-func (s *stall) tellStall(r chat.RoomStatus) {
+func (s *stallMonitor) tellStall(r chat.RoomStatus) {
 	names := make([]string, len(r.WaitingFor))
 	for i, node := range r.WaitingFor {
 		names[i] = cmp.Or(r.Titles[node], node)

@@ -40,8 +40,8 @@ func (l *listener) awaitSuccessor(ctx context.Context, room chat.Room) {
 	}
 }
 
-// moveOn switches to the room that replaced the current one, if any, once no lines are in flight.
-func (s *session) moveOn() {
+// enterSuccessor switches to the room that replaced the current one, if any, once no lines are in flight.
+func (s *session) enterSuccessor() {
 	if s.listener.successor == nil || len(s.sending) > 0 {
 		return
 	}

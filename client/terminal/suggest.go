@@ -70,10 +70,10 @@ func withinEdits(a, b []rune, n int) bool {
 		swapped && withinEdits(a[2:], b[2:], n-1)
 }
 
-// misspelledMove recognizes a complete room-switch command with white space before the slash, or with a
+// misspelledRoomSwitch recognizes a complete room-switch command with white space before the slash, or with a
 // backslash instead. Any other line without a leading slash is a message, because scripts indent their text
 // and escape a leading slash with a space.
-func misspelledMove(line string) (in input, ok bool) {
+func misspelledRoomSwitch(line string) (in input, ok bool) {
 	start := strings.TrimLeftFunc(line, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
 	if !strings.HasPrefix(start, "/") && !strings.HasPrefix(start, `\`) || strings.Contains(line, "\n") {
 		return input{}, false

@@ -41,7 +41,7 @@ type Config struct {
 	UntilFinal bool                // at the end of In, wait until every line is final, not only sent
 	Advice     func(string) string // as Printer.Advice
 
-	silence time.Duration // overrides [transferSilence] in tests
+	silence time.Duration // overrides [transferIdleTimeout] in tests
 }
 
 // ErrRefused is returned by Run if some lines were rejected. The reasons were printed to Out.
@@ -53,7 +53,7 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	print := Printer{Out: cfg.Out, JSON: cfg.JSON, Colour: cfg.Colour, Width: cfg.Width, Advice: cfg.Advice}
 	wait, told := cfg.Wait, false
 	if cfg.Console != nil {
-		wait = forAsLongAsItTakes
+		wait = noTimeout
 	}
 	room, err := AwaitRoom(ctx, c, cfg.Room, wait, func(room chat.Room) {
 		c.JoinUser(ctx, room.ID, cfg.Username) //nolint:errcheck // members read who asks; an older node cannot tell them
@@ -88,9 +88,9 @@ func Run(ctx context.Context, c *client.Client, cfg Config) error {
 	return s.run()
 }
 
-// forAsLongAsItTakes disables the join timeout for interactive users, who can see the reason for the wait and
+// noTimeout disables the join timeout for interactive users, who can see the reason for the wait and
 // quit.
-const forAsLongAsItTakes = time.Duration(math.MaxInt64)
+const noTimeout = time.Duration(math.MaxInt64)
 
 const roomPoll = 500 * time.Millisecond // polling interval for a room that is being joined
 
@@ -116,7 +116,7 @@ func AwaitRoom(ctx context.Context, c *client.Client, ref string, wait time.Dura
 			return chat.Room{}, chat.Errorf(chat.CodeForbidden, "The room %s could not be joined. %s", room.Name, WaitingWords(room.ID, room.Waiting))
 		case chat.Joining:
 		}
-		if words := WaitingWords(room.ID, room.Waiting); words != told || room.Progress.Want > 0 && time.Since(counted) > countAgain {
+		if words := WaitingWords(room.ID, room.Waiting); words != told || room.Progress.Want > 0 && time.Since(counted) > progressInterval {
 			told, counted = words, time.Now()
 			tell(room)
 		}

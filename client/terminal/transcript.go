@@ -39,8 +39,8 @@ func (t *Transcript) Add(m chat.Message) error {
 // End writes the end of the transcript.
 func (t *Transcript) End() error { return t.w.End() }
 
-func transcribed(m *chat.Message) transcript.Told {
-	told := transcript.Told{Name: m.Author(), Text: textOf(m)}
+func transcribed(m *chat.Message) transcript.MessageText {
+	told := transcript.MessageText{Name: m.Author(), Text: textOf(m)}
 	if !m.Kind.Said() {
 		told.Text = jsonline.ChangeWords(m)
 	} else if m.Unreadable {

@@ -19,7 +19,7 @@ func (s *session) openConsole(c *Console) error {
 	s.print.pane = &pane{screen: screen, print: s.print, name: s.own.name}
 	s.console = &console{
 		loop: s.loop, node: s.node, print: s.print, pane: s.print.pane, username: s.cfg.Username,
-		stuck: stuck{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
+		delivery: deliveryMonitor{loop: s.loop, node: s.node, print: s.print}, unread: make(map[string]int),
 	}
 	s.listener.console, screen.editor.Complete = s.console, s.console.complete
 	s.print.write("\x1b[?2004h") // enable bracketed paste
@@ -29,7 +29,7 @@ func (s *session) openConsole(c *Console) error {
 	}
 	each(s.loop, c.Resized, func(os.Signal) { screen.resize(c.Size()) })
 	each(s.loop, s.node.Changes(s.ctx), s.console.changed)
-	each(s.loop, s.node.Events(s.ctx), s.console.eventCame)
+	each(s.loop, s.node.Events(s.ctx), s.console.handleEvent)
 	go s.restoring(s.readKeys) // not awaited, because a read of stdin cannot be interrupted
 	return nil
 }
@@ -86,6 +86,6 @@ func (s *session) enterLine(line string) {
 	case in.command == "/help": // works even while the node is unreachable
 		s.print.replyHelp()
 	default:
-		s.take(in)
+		s.enqueue(in)
 	}
 }

@@ -18,9 +18,9 @@ const (
 	maxArgumentRunes = 300 // length of a quoted command argument
 )
 
-// verdict prints the session's closing notices and returns the result of Run.
-func (s *session) verdict() error {
-	err := s.undone()
+// exitError prints the session's closing notices and returns the result of Run.
+func (s *session) exitError() error {
+	err := s.unfinished()
 	if err == nil && s.cfg.UntilFinal && s.own.count > 0 && !s.cfg.JSON && !s.cfg.Quiet {
 		s.print.status("all your messages are final")
 	}
@@ -48,11 +48,11 @@ func (s *session) tellUndelivered() {
 	}
 }
 
-// undone returns nil if everything was done (with UntilFinal: is final), else an
+// unfinished returns nil if everything was done (with UntilFinal: is final), else an
 // error that names what was not.
-func (s *session) undone() error {
+func (s *session) unfinished() error {
 	var commands []input
-	for _, in := range s.beside {
+	for _, in := range s.background {
 		commands = append(commands, *in)
 	}
 	commands = slices.DeleteFunc(slices.Concat(commands, s.sending, s.queue), func(in input) bool { return in.command == "" })
@@ -64,10 +64,10 @@ func (s *session) undone() error {
 		undone = append(undone, "Not all earlier messages were printed.")
 	}
 	if len(undone) == 0 {
-		return s.undoneMessages()
+		return s.unfinishedMessages()
 	}
 	hint := "See whether the node and other members can be reached: tertulia status. --wait gives them more time."
-	if told, ok := errors.AsType[*chat.Error](s.undoneMessages()); ok {
+	if told, ok := errors.AsType[*chat.Error](s.unfinishedMessages()); ok {
 		undone, hint = append(undone, told.Message), cmp.Or(told.Hint, hint)
 	}
 	return chat.Errorf(chat.CodeUnreachable, "%s", strings.Join(undone, " ")).WithHint("%s", hint)
@@ -75,7 +75,7 @@ func (s *session) undone() error {
 
 // cutShort appends the list of unfinished lines to why, the error that aborts the session.
 func (s *session) cutShort(why error) error {
-	undone, ok := errors.AsType[*chat.Error](s.undone())
+	undone, ok := errors.AsType[*chat.Error](s.unfinished())
 	if !ok {
 		return why
 	}
@@ -83,9 +83,9 @@ func (s *session) cutShort(why error) error {
 	return &chat.Error{Code: chat.CodeOf(why), Message: message + " " + undone.Message, Hint: hint, Err: why}
 }
 
-// undoneMessages returns an error for unsent messages and rejected lines, or nil. An interactive session
+// unfinishedMessages returns an error for unsent messages and rejected lines, or nil. An interactive session
 // ignores rejected lines, because the user has seen the errors.
-func (s *session) undoneMessages() error {
+func (s *session) unfinishedMessages() error {
 	open := slices.Concat(s.sending, s.queue)
 	if s.cfg.UntilFinal {
 		open = nil

@@ -50,14 +50,14 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		return "This data also runs on another computer, or in another directory: as a copy, or from a backup. Members talk to one of the two at a time.",
 			"Stop the one that you do not need any more, and never start it again."
 	case chat.WarnBehind:
-		return fmt.Sprintf("Messages that are final here have not reached %s for %s, though connected.", people, inTime(w.Time)),
+		return fmt.Sprintf("Messages that are final here have not reached %s for %s, though connected.", people, formatDuration(w.Time)),
 			"Look at the disk and the log there."
 	case chat.WarnClock:
 		side := "ahead of"
 		if w.Time < 0 {
 			side = "behind"
 		}
-		return fmt.Sprintf("The clock here is %s %s that of %s.", inTime(w.Time.Abs()), side, people),
+		return fmt.Sprintf("The clock here is %s %s that of %s.", formatDuration(w.Time.Abs()), side, people),
 			"Set the one that is wrong: messages show its time. On Linux: timedatectl set-ntp true"
 	case chat.WarnUnreachable:
 		return "Other networks cannot reach this node, though it is to help others to find each other.",
@@ -98,7 +98,7 @@ func WarningWords(w chat.Warning) (message, hint string) {
 		if len(w.Members) > 0 {
 			where = "at " + people
 		}
-		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", inTime(w.Time)),
+		return fmt.Sprintf("Nothing has become final for %s, though enough members are online.", formatDuration(w.Time)),
 			fmt.Sprintf("No message is lost. Restart Tertulia %s. If that does not help, report it with: tertulia doctor --bundle FILE", where)
 	}
 	return "This node warns of something that this program does not know (" + string(w.Kind) + ").", "Update this program."
@@ -136,8 +136,8 @@ func removedBefore(by string) string {
 	return " " + by + " removed this member before."
 }
 
-// inTime formats d in whole seconds, minutes, hours or days.
-func inTime(d time.Duration) string {
+// formatDuration formats d in whole seconds, minutes, hours or days.
+func formatDuration(d time.Duration) string {
 	switch {
 	case d < 2*time.Minute:
 		return fmt.Sprintf("%.0f seconds", d.Seconds())

@@ -31,8 +31,8 @@ func hasPhones(r *chat.Room) bool {
 	return r.Waiting.Reason == chat.WaitAlone && r.Phones > 0 || r.Waiting.Reason == chat.WaitNobody && r.PhonesHere > 0
 }
 
-// countAgain is the interval between progress lines while a room's history downloads.
-const countAgain = 5 * time.Second
+// progressInterval is the interval between progress lines while a room's history downloads.
+const progressInterval = 5 * time.Second
 
 // joiningWords describes what a join is waiting for, and how much history has been downloaded.
 func joiningWords(room chat.Room) string {

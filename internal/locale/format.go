@@ -14,8 +14,8 @@ import (
 // maxNamed is the number of names listed before the rest are summarized as a count.
 const maxNamed = 3
 
-// Enough formats the members that a room is waiting for, and returns how many of them must come online.
-func (l Language) Enough(w *chat.Waiting) (names string, some int) {
+// AwaitedNames formats the members that a room is waiting for, and returns how many of them must come online.
+func (l Language) AwaitedNames(w *chat.Waiting) (names string, some int) {
 	all := len(w.Members)
 	switch {
 	case w.Enough == 1 && all > 1: // any one of them is enough
@@ -161,9 +161,9 @@ func (l Language) FullTime(t time.Time) string {
 	return l.Date(zone.Local(t), time.Time{}) + ", " + zone.Local(t).Format("15:04:05")
 }
 
-// Moment formats t compactly: the time if it is today, the weekday within the last week, and otherwise the
+// ShortTime formats t compactly: the time if it is today, the weekday within the last week, and otherwise the
 // date.
-func (l Language) Moment(t, now time.Time) string {
+func (l Language) ShortTime(t, now time.Time) string {
 	switch {
 	case t.IsZero():
 		return ""
@@ -180,7 +180,7 @@ func (l Language) Absence(seen, now time.Time) string {
 	if seen.IsZero() {
 		return l.Tr(phrase.Away)
 	}
-	return l.Tr(phrase.LastSeen, Args{"When": l.Moment(zone.Local(seen), now)})
+	return l.Tr(phrase.LastSeen, Args{"When": l.ShortTime(zone.Local(seen), now)})
 }
 
 // SameDay reports whether two times are of the same local calendar day.

@@ -23,7 +23,7 @@ const (
 )
 
 // serveCalls handles the page's calls one at a time until the channel fails or the session ends.
-func (v *visit) serveCalls() error {
+func (v *pageSession) serveCalls() error {
 	for {
 		var c call
 		if err := v.conn.Receive(v.ctx, maxCallBytes, &c); err != nil {
@@ -33,7 +33,7 @@ func (v *visit) serveCalls() error {
 		if c.Call == "search" || c.Call == "members" || c.Call == "names" || c.Call == "voters" {
 			cost = costlyCall
 		}
-		if err := v.may.calls.WaitN(v.ctx, cost); err != nil {
+		if err := v.quota.calls.WaitN(v.ctx, cost); err != nil {
 			return err
 		}
 		a := answer{ID: c.ID}
@@ -48,18 +48,18 @@ func (v *visit) serveCalls() error {
 
 // serveCall handles the calls that are available to every page. The node itself restricts a phone guest to
 // its room.
-func (v *visit) serveCall(c *call, a *answer) error {
+func (v *pageSession) serveCall(c *call, a *answer) error {
 	shown := v.shown.Load()
 	switch c.Call {
 	case "send":
 		if err := v.spend(c.Draft.size()); err != nil {
 			return err
 		}
-		return v.say(&c.Draft, "")
+		return v.sendDraft(&c.Draft, "")
 	case "typing":
 		v.session.Typing(c.Room)
 	case "look":
-		v.look(shown, c)
+		v.updateViewport(shown, c)
 	case "read":
 		mark := reader.ParseMark(c.Text)
 		return v.node.MarkRead(v.ctx, mark.Room, mark.Position)
@@ -99,18 +99,18 @@ func (v *visit) serveCall(c *call, a *answer) error {
 }
 
 // spend charges one message of the given size to the person's rate limits.
-func (v *visit) spend(bytes int) error {
+func (v *pageSession) spend(bytes int) error {
 	switch {
-	case !v.may.messages.Allow():
+	case !v.quota.messages.Allow():
 		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebTooFast), Hint: v.screen.Lang.Tr(phrase.TryAgain)}
-	case !v.may.bytes.AllowN(time.Now(), bytes):
+	case !v.quota.bytes.AllowN(time.Now(), bytes):
 		return &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebTooMuch)}
 	}
 	return nil
 }
 
-// say sends a draft to the node. file is the result of AddFile, or "".
-func (v *visit) say(d *draft, file string) error {
+// sendDraft sends a draft to the node. file is the result of AddFile, or "".
+func (v *pageSession) sendDraft(d *draft, file string) error {
 	kind := chat.Kind(d.Kind)
 	if d.Card != nil {
 		d.Card.Language = string(v.screen.Lang)
@@ -125,9 +125,9 @@ func (v *visit) say(d *draft, file string) error {
 	return err
 }
 
-// look records which messages the page displays. It ignores the scroll state if the session has requested a
+// updateViewport records which messages the page displays. It ignores the scroll state if the session has requested a
 // jump since.
-func (v *visit) look(shown *present.Snapshot, c *call) {
+func (v *pageSession) updateViewport(shown *present.Snapshot, c *call) {
 	if c.Room == shown.Room && c.Jump == shown.Jumps && !v.session.HasJumped(shown) {
 		followed := ""
 		if c.Following && !shown.Newer {
@@ -141,7 +141,7 @@ func (v *visit) look(shown *present.Snapshot, c *call) {
 	v.session.SetSeen(c.Seen && c.Room == shown.Room)
 }
 
-func (v *visit) goTo(room, message string) error {
+func (v *pageSession) goTo(room, message string) error {
 	r, err := v.node.Room(v.ctx, room)
 	switch {
 	case err != nil:
@@ -156,7 +156,7 @@ func (v *visit) goTo(room, message string) error {
 	return err
 }
 
-func (v *visit) search(shown *present.Snapshot, c *call, a *answer) error {
+func (v *pageSession) search(shown *present.Snapshot, c *call, a *answer) error {
 	q := chat.SearchQuery{Room: c.Room, Before: c.Before, Limit: maxHits}
 	if err := search.Parse(&q, c.Text, v.screen.Now()); err != nil {
 		return err
@@ -171,7 +171,7 @@ func (v *visit) search(shown *present.Snapshot, c *call, a *answer) error {
 	return err
 }
 
-func (v *visit) members(shown *present.Snapshot, c *call, a *answer) error {
+func (v *pageSession) members(shown *present.Snapshot, c *call, a *answer) error {
 	v.watching.Store(c.Watch)
 	members, err := v.reader.Members(v.ctx, c.Room)
 	me := ""

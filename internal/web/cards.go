@@ -25,7 +25,7 @@ func (d *draft) size() int {
 }
 
 // wholeCard fetches a card, including the names of all participants.
-func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, error) {
+func (v *pageSession) wholeCard(ctx context.Context, room, id string) (*chat.Card, error) {
 	cards, err := v.marks.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
 	if err != nil {
 		return nil, err
@@ -37,7 +37,7 @@ func (v *visit) wholeCard(ctx context.Context, room, id string) (*chat.Card, err
 }
 
 // noteOpenCards extends each member's removal confirmation with the effect on open votes and speaker lists.
-func (v *visit) noteOpenCards(room string, members []view.Member) {
+func (v *pageSession) noteOpenCards(room string, members []view.Member) {
 	notes := cardview.RemovalNotes(v.ctx, v.marks, room, v.screen.Lang)
 	for i := range members {
 		if m := &members[i]; m.MayRemove {
@@ -46,17 +46,17 @@ func (v *visit) noteOpenCards(room string, members []view.Member) {
 	}
 }
 
-func (v *visit) names(c *call, a *answer) error {
+func (v *pageSession) names(c *call, a *answer) error {
 	whole, err := v.wholeCard(v.ctx, c.Room, c.Key)
 	if err == nil {
-		a.Card = cardview.Whole(whole, cardview.Reader{Lang: v.screen.Lang, Now: v.screen.Now()})
+		a.Card = cardview.WithAllNames(whole, cardview.Reader{Lang: v.screen.Lang, Now: v.screen.Now()})
 	}
 	return err
 }
 
 // sendOfCard sends the result of a card, or minutes, as a file.
-func (v *visit) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) error {
-	if err := v.may.calls.WaitN(ctx, costlyCall); err != nil {
+func (v *pageSession) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) error {
+	if err := v.quota.calls.WaitN(ctx, costlyCall); err != nil {
 		return err
 	}
 	whole, err := v.wholeCard(ctx, d.Room, d.ID)

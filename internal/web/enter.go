@@ -35,8 +35,8 @@ func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 		return
 	}
 	lang := locale.Match(h.Lang)
-	if found, ok := s.visits.Load(h.Ticket); ok {
-		lang, err = found.(*visit).screen.Lang, found.(*visit).transfer(ctx, c, &h)
+	if found, ok := s.sessions.Load(h.Ticket); ok {
+		lang, err = found.(*pageSession).screen.Lang, found.(*pageSession).transfer(ctx, c, &h)
 	} else if h.Ticket != "" {
 		err = &refusal{Code: chat.CodeUnreachable, Text: lang.Tr(phrase.TryAgain)}
 	} else {
@@ -69,11 +69,11 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
 	pass.Seed, pass.Name = [len(pass.Seed)]byte(e.Seed), e.Name
-	may := s.people.of(sha256.Sum256(e.Seed))
-	if !may.pages.take() {
+	may := s.quotas.of(sha256.Sum256(e.Seed))
+	if !may.pages.tryAcquire() {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
 	}
-	defer may.pages.give()
+	defer may.pages.release()
 	if err := may.messages.Wait(ctx); err != nil { // rate-limited, because each login can post a name to the room
 		return err
 	}
@@ -87,7 +87,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err != nil {
 		return err
 	}
-	return s.newVisit(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
+	return s.newPageSession(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
 }
 
 func (s *server) isLocal(c *sealed.Conn) bool {

@@ -16,15 +16,15 @@ import (
 )
 
 // transfer serves a channel that uploads or downloads one file. It is cancelled when the page's session ends.
-func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
-	if !v.may.transfers.take() {
+func (v *pageSession) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
+	if !v.quota.transfers.tryAcquire() {
 		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebManyFiles)}
 	}
-	defer v.may.transfers.give()
+	defer v.quota.transfers.release()
 	ctx, cancel := context.WithCancel(v.ctx)
 	defer cancel()
 	defer context.AfterFunc(channel, cancel)()
-	err := v.may.calls.Wait(ctx)
+	err := v.quota.calls.Wait(ctx)
 	switch {
 	case err != nil:
 	case h.Upload != nil:
@@ -43,11 +43,11 @@ func (v *visit) transfer(channel context.Context, c *sealed.Conn, h *hello) erro
 	return err
 }
 
-func (v *visit) tooLarge(limit int64) error {
+func (v *pageSession) tooLarge(limit int64) error {
 	return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebTooLarge, locale.Args{"Size": v.screen.Lang.FileSize(limit)})}
 }
 
-func (v *visit) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
+func (v *pageSession) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
 	if u.Size < 0 || u.Size > maxUpload {
 		return v.tooLarge(maxUpload)
 	}
@@ -58,17 +58,17 @@ func (v *visit) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
 	if err != nil {
 		return err
 	}
-	return v.say(&u.Draft, file)
+	return v.sendDraft(&u.Draft, file)
 }
 
-func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error {
+func (v *pageSession) download(ctx context.Context, c *sealed.Conn, d *download) error {
 	if d.As == "portrait" { // already validated by the node, so not re-encoded
 		person, _, _ := strings.Cut(d.ID, ".")
 		jpeg, err := v.node.Portrait(ctx, person)
 		if err != nil {
 			return err
 		}
-		return sendPicture(c, drawn{mediaType: "image/jpeg", data: jpeg})
+		return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: jpeg})
 	}
 	if d.As == "blur" {
 		return v.sendBlur(ctx, c, d)
@@ -98,7 +98,7 @@ func (v *visit) download(ctx context.Context, c *sealed.Conn, d *download) error
 }
 
 // sendBlur sends a picture's blurred preview, which is available before the node has downloaded the picture.
-func (v *visit) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
+func (v *pageSession) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
 	f, err := v.fileOf(ctx, d)
 	if err != nil {
 		return err
@@ -111,10 +111,10 @@ func (v *visit) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error
 	if err := png.Encode(&out, blur); err != nil {
 		return err
 	}
-	return sendPicture(c, drawn{mediaType: "image/png", data: out.Bytes()})
+	return sendPicture(c, encodedPicture{mediaType: "image/png", data: out.Bytes()})
 }
 
-func (v *visit) fileOf(ctx context.Context, d *download) (*chat.File, error) {
+func (v *pageSession) fileOf(ctx context.Context, d *download) (*chat.File, error) {
 	page, err := v.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
 	if err != nil {
 		return nil, err
@@ -126,7 +126,7 @@ func (v *visit) fileOf(ctx context.Context, d *download) (*chat.File, error) {
 }
 
 // fetch waits until the node has downloaded a message's attachment, starting the download if needed.
-func (v *visit) fetch(ctx context.Context, d *download) (*chat.File, error) {
+func (v *pageSession) fetch(ctx context.Context, d *download) (*chat.File, error) {
 	changes := v.node.Changes(ctx)
 	for asked := false; ; asked = true {
 		switch f, err := v.fileOf(ctx, d); {
@@ -149,7 +149,7 @@ func (v *visit) fetch(ctx context.Context, d *download) (*chat.File, error) {
 	}
 }
 
-func sendPicture(c *sealed.Conn, p drawn) error {
+func sendPicture(c *sealed.Conn, p encodedPicture) error {
 	if err := c.Send(frame{File: &file{Type: p.mediaType, Size: int64(len(p.data))}}); err != nil {
 		return err
 	}

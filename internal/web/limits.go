@@ -20,17 +20,17 @@ const (
 
 // Per-person limits.
 const (
-	maxPages      = 8 // open pages
-	maxTransfers  = 8 // concurrent file transfers
-	messagesEach  = 3 // messages per second, including reactions and edits
-	messagesBurst = 30
-	callsEach     = 20 // calls per second; excess calls are delayed
-	callsBurst    = 60
-	costlyCall    = 10          // an expensive call, such as a search, counts as this many
-	bytesAnHour   = 256_000_000 // bytes of text and files sent per hour
-	maxUpload     = 64_000_000  // bytes
-	maxWritten    = 32_000_000  // bytes of exported minutes, which the node buffers in memory
-	maxDownload   = 256_000_000 // bytes; the page holds the whole file in memory
+	maxPages          = 8 // open pages
+	maxTransfers      = 8 // concurrent file transfers
+	messagesPerSecond = 3 // messages per second, including reactions and edits
+	messagesBurst     = 30
+	callsPerSecond    = 20 // calls per second; excess calls are delayed
+	callsBurst        = 60
+	costlyCall        = 10          // an expensive call, such as a search, counts as this many
+	bytesAnHour       = 256_000_000 // bytes of text and files sent per hour
+	maxUpload         = 64_000_000  // bytes
+	maxWritten        = 32_000_000  // bytes of exported minutes, which the node buffers in memory
+	maxDownload       = 256_000_000 // bytes; the page holds the whole file in memory
 )
 
 // connections counts open TCP connections, and closes new ones that exceed the limits.
@@ -69,16 +69,16 @@ func (cs *connections) count(c net.Conn, state http.ConnState) {
 	}
 }
 
-// allowance holds one person's rate limits and quotas, shared by all their pages.
-type allowance struct {
+// quota holds one person's rate limits and quotas, shared by all their pages.
+type quota struct {
 	messages, calls, bytes *rate.Limiter
-	pages, transfers       places
+	pages, transfers       semaphore
 }
 
-// places is a non-blocking counting semaphore.
-type places chan struct{}
+// semaphore is a non-blocking counting semaphore.
+type semaphore chan struct{}
 
-func (p places) take() bool {
+func (p semaphore) tryAcquire() bool {
 	select {
 	case p <- struct{}{}:
 		return true
@@ -87,24 +87,24 @@ func (p places) take() bool {
 	}
 }
 
-func (p places) give() { <-p }
+func (p semaphore) release() { <-p }
 
-// people stores each person's limits under the hash of their key, so that reloading the page does not reset
+// quotaTable stores each person's limits under the hash of their key, so that reloading the page does not reset
 // them.
-type people struct {
+type quotaTable struct {
 	mu    sync.Mutex
-	known map[[32]byte]*allowance
+	known map[[32]byte]*quota
 	kept  int // size of known after the last sweep of idle entries
 }
 
-func (ps *people) of(seed [32]byte) *allowance {
+func (ps *quotaTable) of(seed [32]byte) *quota {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
 	if a := ps.known[seed]; a != nil {
 		return a
 	}
 	if len(ps.known) >= 2*ps.kept {
-		used := make(map[[32]byte]*allowance)
+		used := make(map[[32]byte]*quota)
 		for key, a := range ps.known {
 			if len(a.pages) > 0 || a.bytes.Tokens() < bytesAnHour || a.messages.Tokens() < messagesBurst {
 				used[key] = a
@@ -112,10 +112,10 @@ func (ps *people) of(seed [32]byte) *allowance {
 		}
 		ps.known, ps.kept = used, len(used)
 	}
-	a := &allowance{
-		messages: rate.NewLimiter(messagesEach, messagesBurst), calls: rate.NewLimiter(callsEach, callsBurst),
+	a := &quota{
+		messages: rate.NewLimiter(messagesPerSecond, messagesBurst), calls: rate.NewLimiter(callsPerSecond, callsBurst),
 		bytes: rate.NewLimiter(rate.Limit(bytesAnHour/time.Hour.Seconds()), bytesAnHour),
-		pages: make(places, maxPages), transfers: make(places, maxTransfers),
+		pages: make(semaphore, maxPages), transfers: make(semaphore, maxTransfers),
 	}
 	ps.known[seed] = a
 	return a

@@ -16,7 +16,7 @@ import (
 )
 
 // serveOwn handles the calls that only the node's owner may make.
-func (v *visit) serveOwn(c *call, a *answer) (err error) {
+func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
 	if !v.Mine {
 		return unknown
@@ -43,7 +43,7 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 	default:
 		return unknown
 	}
-	if a.Room, a.QR = opened.ID, squaresOf(a.Text); a.Room != "" {
+	if a.Room, a.QR = opened.ID, qrRows(a.Text); a.Room != "" {
 		v.session.OpenRoom(a.Room, present.Place{})
 	}
 	return err
@@ -51,7 +51,7 @@ func (v *visit) serveOwn(c *call, a *answer) (err error) {
 
 // inviteLink returns a link to a room. If the page already shows a link, it returns the same invite with the current
 // addresses, and never makes a new one.
-func (v *visit) inviteLink(room, shown string) (string, error) {
+func (v *pageSession) inviteLink(room, shown string) (string, error) {
 	if shown == "" {
 		return v.node.Invite(v.ctx, chat.InviteOptions{Room: room})
 	}
@@ -70,7 +70,7 @@ func (v *visit) inviteLink(room, shown string) (string, error) {
 
 // phoneAddress opens a room to phones and returns the address. If id is set, it only looks up that address,
 // so a revoked code is not reopened.
-func (v *visit) phoneAddress(room, id string) (chat.PhoneAddress, error) {
+func (v *pageSession) phoneAddress(room, id string) (chat.PhoneAddress, error) {
 	if id == "" {
 		return v.node.OpenPhones(v.ctx, chat.PhoneOptions{Room: room})
 	}
@@ -83,11 +83,11 @@ func (v *visit) phoneAddress(room, id string) (chat.PhoneAddress, error) {
 	return chat.PhoneAddress{}, cmp.Or(err, v.codeEnded())
 }
 
-func (v *visit) codeEnded() error {
+func (v *pageSession) codeEnded() error {
 	return &refusal{Code: chat.CodeExpired, Text: v.screen.Lang.Tr(phrase.PhonesEnded)}
 }
 
-func (v *visit) openPhones(c *call, a *answer) error {
+func (v *pageSession) openPhones(c *call, a *answer) error {
 	lang := v.screen.Lang
 	room, err := v.node.Room(v.ctx, c.Room)
 	if err != nil {
@@ -115,7 +115,7 @@ func (v *visit) openPhones(c *call, a *answer) error {
 }
 
 // stopPhones revokes all addresses through which phones can join a room.
-func (v *visit) stopPhones(room string) error {
+func (v *pageSession) stopPhones(room string) error {
 	addresses, err := v.node.PhoneAddresses(v.ctx)
 	for _, address := range addresses {
 		if !address.Mine && !address.Projector && address.RoomID == room {
@@ -125,7 +125,7 @@ func (v *visit) stopPhones(room string) error {
 	return err
 }
 
-func (v *visit) leave(room string) error {
+func (v *pageSession) leave(room string) error {
 	left := make(chan error, 1)
 	v.session.Leave(room, func(err error) { left <- err })
 	select {
@@ -136,7 +136,7 @@ func (v *visit) leave(room string) error {
 	}
 }
 
-func (v *visit) admit(c *call) error {
+func (v *pageSession) admit(c *call) error {
 	switch {
 	case c.Key == "":
 		return v.node.AnswerRequest(v.ctx, c.Room, c.Yes)
@@ -146,9 +146,9 @@ func (v *visit) admit(c *call) error {
 	return v.node.RefuseNewcomer(v.ctx, c.Room, c.Key)
 }
 
-// squaresOf encodes text as a QR code, one string of '0' and '1' per row. It returns nil if text is empty or
+// qrRows encodes text as a QR code, one string of '0' and '1' per row. It returns nil if text is empty or
 // too long.
-func squaresOf(text string) (lines []string) {
+func qrRows(text string) (lines []string) {
 	code, err := qr.Encode(text, qr.L)
 	if err != nil || text == "" {
 		return nil

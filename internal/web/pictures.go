@@ -16,18 +16,18 @@ import (
 
 // Limits of pictures for pages.
 const (
-	thumbnailSide = 640  // pixels
-	pictureSide   = 2048 // pixels
-	jpegQuality   = 82
-	maxFilmBytes  = 4 << 20 // larger animated GIFs are sent as still images
-	keptPictures  = 1024
-	keptBytes     = 32 << 20
+	thumbnailSide     = 640  // pixels
+	pictureSide       = 2048 // pixels
+	jpegQuality       = 82
+	maxAnimationBytes = 4 << 20 // larger animated GIFs are sent as still images
+	keptPictures      = 1024
+	keptBytes         = 32 << 20
 )
 
-// drawn is a picture that is safe to send to a page: either re-encoded by this node, so that it contains only
+// encodedPicture is a picture that is safe to send to a page: either re-encoded by this node, so that it contains only
 // pixels, or a validated animated GIF. data is nil if decoding failed. Failures are cached too, because they
 // can take as long as a successful decode.
-type drawn struct {
+type encodedPicture struct {
 	mediaType string
 	data      []byte
 	failure   error // why there is no data
@@ -38,26 +38,26 @@ type pictureKey struct {
 	large bool
 }
 
-// pictures is an LRU cache of re-encoded pictures, shared by all pages. It processes one picture at a time.
-type pictures struct {
+// pictureCache is an LRU cache of re-encoded pictures, shared by all pages. It processes one picture at a time.
+type pictureCache struct {
 	drawing sync.Mutex
 
 	mu    sync.Mutex // guards the fields below
-	kept  *simplelru.LRU[pictureKey, drawn]
+	kept  *simplelru.LRU[pictureKey, encodedPicture]
 	bytes int
 }
 
-func newPictures() *pictures {
-	ps := &pictures{}
-	ps.kept, _ = simplelru.NewLRU(keptPictures, func(_ pictureKey, p drawn) { ps.bytes -= len(p.data) }) // fails only for a non-positive size
+func newPictureCache() *pictureCache {
+	ps := &pictureCache{}
+	ps.kept, _ = simplelru.NewLRU(keptPictures, func(_ pictureKey, p encodedPicture) { ps.bytes -= len(p.data) }) // fails only for a non-positive size
 	return ps
 }
 
 // get returns the thumbnail or large version of f. On a cache miss, it calls read to obtain the original.
-func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (drawn, error) {
+func (ps *pictureCache) get(f *chat.File, large bool, read func(io.Writer) error) (encodedPicture, error) {
 	key := pictureKey{f.ID, large}
 	if !present.IsPicture(f) {
-		return drawn{}, nil
+		return encodedPicture{}, nil
 	}
 	if p, ok := ps.lookup(key); ok {
 		return p, nil
@@ -69,11 +69,11 @@ func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (d
 	}
 	var original bytes.Buffer
 	if err := read(&original); err != nil {
-		return drawn{}, err
+		return encodedPicture{}, err
 	}
-	p, err := draw(original.Bytes(), large)
+	p, err := reencode(original.Bytes(), large)
 	if err != nil {
-		p = drawn{failure: err}
+		p = encodedPicture{failure: err}
 	}
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
@@ -84,29 +84,29 @@ func (ps *pictures) get(f *chat.File, large bool, read func(io.Writer) error) (d
 	return p, nil
 }
 
-func (ps *pictures) lookup(key pictureKey) (drawn, bool) {
+func (ps *pictureCache) lookup(key pictureKey) (encodedPicture, bool) {
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
 	return ps.kept.Get(key)
 }
 
-func draw(file []byte, large bool) (drawn, error) {
+func reencode(file []byte, large bool) (encodedPicture, error) {
 	side := thumbnailSide
 	if large {
 		side = pictureSide
 	}
 	pixels, err := picture.Decode(file, side)
 	if err != nil {
-		return drawn{}, err
+		return encodedPicture{}, err
 	}
-	if len(file) <= maxFilmBytes && picture.FilmOf(file) != nil {
-		return drawn{mediaType: "image/gif", data: file}, nil
+	if len(file) <= maxAnimationBytes && picture.FilmOf(file) != nil {
+		return encodedPicture{mediaType: "image/gif", data: file}, nil
 	}
 	var out bytes.Buffer
 	if !pixels.Opaque() {
 		err = png.Encode(&out, pixels)
-		return drawn{mediaType: "image/png", data: out.Bytes()}, err
+		return encodedPicture{mediaType: "image/png", data: out.Bytes()}, err
 	}
 	err = jpeg.Encode(&out, pixels, &jpeg.Options{Quality: jpegQuality})
-	return drawn{mediaType: "image/jpeg", data: out.Bytes()}, err
+	return encodedPicture{mediaType: "image/jpeg", data: out.Bytes()}, err
 }

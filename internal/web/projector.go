@@ -22,11 +22,11 @@ const wallCards = 20
 // project serves a read-only projector page. It has no session or ticket, and is sent a new [view.Wall]
 // whenever the content changes.
 func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, lang locale.Language, zone *time.Location) error {
-	may := s.people.of(sha256.Sum256([]byte("projector " + pass.Secret)))
-	if !may.pages.take() {
+	may := s.quotas.of(sha256.Sum256([]byte("projector " + pass.Secret)))
+	if !may.pages.tryAcquire() {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.WebManyPages)}
 	}
-	defer may.pages.give()
+	defer may.pages.release()
 	in, err := s.node.Visit(ctx, pass, nil)
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 	ctx, end := context.WithCancelCause(in.Ended)
 	defer end(nil)
 	group.Go(func() { end(refuseCalls(ctx, c, may, lang)) })
-	changes := s.audiences.Watch(ctx, in.RoomID)
+	changes := s.roomCaches.Watch(ctx, in.RoomID)
 	var shown view.Wall
 	var results view.Results
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
@@ -70,7 +70,7 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wal
 			return wall, err
 		}
 		wall.Address = joinURL(addresses, in.RoomID, host)
-		wall.QR = squaresOf(wall.Address)
+		wall.QR = qrRows(wall.Address)
 	}
 	ctx = chat.WithGuest(ctx, in.Guest)
 	room, err := s.node.Room(ctx, in.RoomID)
@@ -87,7 +87,7 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wal
 }
 
 // refuseCalls rejects every call from a projector until the channel fails.
-func refuseCalls(ctx context.Context, conn *sealed.Conn, may *allowance, lang locale.Language) (err error) {
+func refuseCalls(ctx context.Context, conn *sealed.Conn, may *quota, lang locale.Language) (err error) {
 	for err == nil {
 		var c call
 		if err = conn.Receive(ctx, maxHelloBytes, &c); err == nil {

@@ -27,16 +27,16 @@ const (
 // channel stays open for longer, so that a pause in the Wi-Fi does not abort its transfers.
 const awayAfter = 8 * time.Second
 
-// visit is the server side of one admitted page. It uses four goroutines: one runs the [present.Session], one
+// pageSession is the server side of one admitted page. It uses four goroutines: one runs the [present.Session], one
 // handles calls, one watches for silence, and one sends view updates. A slow page blocks only the last, and
 // newer snapshots replace the pending one.
-type visit struct {
+type pageSession struct {
 	*server
 	chat.Visit
 	ctx     context.Context // carries the caller's identity; cancelled by end
 	end     context.CancelCauseFunc
 	conn    *sealed.Conn
-	may     *allowance
+	quota   *quota
 	zone    *time.Location
 	screen  *view.Screen
 	reader  present.Node
@@ -52,8 +52,8 @@ type visit struct {
 	others []chat.PageServer
 }
 
-func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang locale.Language, zone *time.Location) *visit {
-	v := &visit{server: s, Visit: in, conn: c, may: may, zone: zone, posts: make(chan func(), maxPosts)}
+func (s *server) newPageSession(c *sealed.Conn, in chat.Visit, may *quota, lang locale.Language, zone *time.Location) *pageSession {
+	v := &pageSession{server: s, Visit: in, conn: c, quota: may, zone: zone, posts: make(chan func(), maxPosts)}
 	v.ctx, v.end = context.WithCancelCause(in.Ended)
 	if in.Guest != nil {
 		v.ctx = chat.WithGuest(v.ctx, in.Guest)
@@ -65,12 +65,12 @@ func (s *server) newVisit(c *sealed.Conn, in chat.Visit, may *allowance, lang lo
 
 // serve serves the page and returns the error that ended the session. fastBeats is false for older pages,
 // whose heartbeats are too infrequent to detect absence.
-func (v *visit) serve(e *enter, fastBeats bool) error {
+func (v *pageSession) serve(e *enter, fastBeats bool) error {
 	defer v.end(nil)
 	v.openSession(e)
 	ticket := rand.Text()
-	v.visits.Store(ticket, v)
-	defer v.visits.Delete(ticket)
+	v.sessions.Store(ticket, v)
+	defer v.sessions.Delete(ticket)
 	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes}, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
@@ -89,12 +89,12 @@ func (v *visit) serve(e *enter, fastBeats bool) error {
 	}
 }
 
-func (v *visit) openSession(e *enter) {
+func (v *pageSession) openSession(e *enter) {
 	if v.Mine {
 		v.marks = reader.NewOwn(v.node, v.zone)
 		v.reader = v.marks
 	} else {
-		phone := v.audiences.NewPhone(v.ctx, v.RoomID, v.Person, v.zone, reader.ParseMark(e.Read))
+		phone := v.roomCaches.NewPhone(v.ctx, v.RoomID, v.Person, v.zone, reader.ParseMark(e.Read))
 		v.reader, v.marks, e.Room = phone, phone.Own, v.RoomID
 	}
 	s := present.Open(v.reader, nil, v.screen.Lang, v.post)
@@ -119,21 +119,21 @@ func (v *visit) openSession(e *enter) {
 	v.session = s
 }
 
-func (v *visit) post(f func()) {
+func (v *pageSession) post(f func()) {
 	select {
 	case v.posts <- f:
 	case <-v.ctx.Done():
 	}
 }
 
-func (v *visit) send(f frame) {
+func (v *pageSession) send(f frame) {
 	if err := v.conn.Send(f); err != nil {
 		v.end(err)
 	}
 }
 
 // draw sends the page the differences between s and the previous snapshot.
-func (v *visit) draw(s *present.Snapshot) {
+func (v *pageSession) draw(s *present.Snapshot) {
 	if old := v.shown.Swap(s); old.Looks != s.Looks && v.watching.Swap(false) {
 		v.send(frame{Stale: true})
 	}
@@ -151,14 +151,14 @@ func (v *visit) draw(s *present.Snapshot) {
 		v.send(frame{View: u})
 	}
 	if !v.Mine && s.Looks != v.looks {
-		v.tellOthers()
+		v.sendFailoverServers()
 		v.looks = s.Looks
 	}
 }
 
-// tellOthers sends the page the list of servers that it can fail over to, initially and whenever the list
+// sendFailoverServers sends the page the list of servers that it can fail over to, initially and whenever the list
 // changes.
-func (v *visit) tellOthers() {
+func (v *pageSession) sendFailoverServers() {
 	servers := v.node.PageServers(v.ctx, v.RoomID)
 	if v.looks > 0 && slices.Equal(servers, v.others) {
 		return

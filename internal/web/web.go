@@ -53,17 +53,17 @@ const (
 
 type server struct {
 	Config
-	node      Node
-	audiences reader.Audiences
-	people    people
-	pictures  *pictures
-	visits    sync.Map       // active page sessions, by ticket
-	channels  sync.WaitGroup // counts open connections, which outlive their channels
+	node       Node
+	roomCaches reader.RoomCaches
+	quotas     quotaTable
+	pictures   *pictureCache
+	sessions   sync.Map       // active page sessions, by ticket
+	channels   sync.WaitGroup // counts open connections, which outlive their channels
 }
 
 // Serve serves the page until ctx ends, and then returns nil.
 func Serve(ctx context.Context, n Node, cfg Config) error {
-	s := &server{Config: cfg, node: n, audiences: reader.Audiences{Node: n}, pictures: newPictures()}
+	s := &server{Config: cfg, node: n, roomCaches: reader.RoomCaches{Node: n}, pictures: newPictureCache()}
 	channels := &sealed.Server{Key: n.PageKey(), Serve: s.serveChannel, Max: maxChannels, MaxHost: maxHostChannels}
 	connections := &connections{maxHost: maxHostConnections, open: &s.channels}
 	if cfg.Proxied {

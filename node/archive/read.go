@@ -124,7 +124,7 @@ func (r *reader) next() (Line, error) {
 	}
 	line, err := Decode(compact.Bytes())
 	bad, ok := errors.AsType[*json.UnmarshalTypeError](err)
-	switch known := line.isOfAHistory(r.read == 1); {
+	switch known := line.looksLikeRecord(r.read == 1); {
 	case known && err == nil:
 		return line, nil
 	case !known && r.read == 1:

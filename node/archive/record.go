@@ -63,9 +63,9 @@ type Record struct {
 	Digest string `json:"digest,omitempty"`
 }
 
-// isOfAHistory reports whether r looks like a history record and not like unrelated JSON. After the first
+// looksLikeRecord reports whether r looks like a history record and not like unrelated JSON. After the first
 // record, any non-empty Type is enough.
-func (r *Record) isOfAHistory(first bool) bool {
+func (r *Record) looksLikeRecord(first bool) bool {
 	switch strings.ToLower(r.Type) {
 	case Chat, System, ReadConfirm, "join", "leave":
 		return !first || r.Message != "" || r.Timestamp != 0

@@ -173,18 +173,18 @@ func examineBoxes(p *Plan) error {
 			continue
 		}
 		if end = b.to; c.err == nil {
-			c.settle()
+			c.checkpoint()
 		}
 	}
 	if !filmed && !pictured {
 		return errDamaged
 	}
 	if end > c.file.size || fragmented && top[len(top)-1].to != c.file.size { // more fragments may follow the damage
-		c.doubt(chat.UncleanedDamaged)
+		c.markUncleaned(chat.UncleanedDamaged)
 		end, c.opaque = c.file.size, c.opaque || fragmented
 	}
 	if c.opaque {
-		c.doubt(chat.UncleanedPart)
+		c.markUncleaned(chat.UncleanedPart)
 		return c.err
 	}
 	c.wipeStores()

@@ -25,8 +25,8 @@ const exifText, exifShort, exifLong, exifRatio, exifRaw = 2, 3, 4, 5, 7
 
 var exifBytes = map[uint16]uint32{exifText: 1, exifShort: 2, exifLong: 4, exifRatio: 8, exifRaw: 1}
 
-// shown lists the Exif fields that are kept because they affect display, sorted by tag.
-var shown = []exifField{
+// displayFields lists the Exif fields that are kept because they affect display, sorted by tag.
+var displayFields = []exifField{
 	{0x0112, exifShort, 1, nil}, // Orientation
 	{0x011a, exifRatio, 1, nil}, // XResolution
 	{0x011b, exifRatio, 1, nil}, // YResolution
@@ -70,7 +70,7 @@ func (s *source) exif(part span) []byte {
 	default:
 		return nil
 	}
-	values := c.read(c.order.Uint32(c.from[4:]), shown)
+	values := c.read(c.order.Uint32(c.from[4:]), displayFields)
 	if len(values) == 0 {
 		return nil
 	}

@@ -25,7 +25,7 @@ func examineGIF(p *Plan) error {
 			return nil
 		case kind == gifImage:
 			pictured = true
-			p.settle()
+			p.checkpoint()
 			f.skip(8) // the image's position and size
 			f.skip(paletteBytes(f.next(1)) + 1)
 			skipBlocks(f)

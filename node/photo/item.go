@@ -94,7 +94,7 @@ func (c *container) itemFates(iinf box, shown map[int64]bool) map[int64]fate {
 			fates[id] = itemKept
 		case shown[id]: // unknown format, such as JPEG, that may embed Exif data
 			fates[id] = itemKept
-			c.doubt(chat.UncleanedPart)
+			c.markUncleaned(chat.UncleanedPart)
 			continue
 		case name == "Exif":
 			fates[id] = itemExif
@@ -182,7 +182,7 @@ func (c *container) itemProperties(iprp box, fates map[int64]fate) {
 		switch {
 		case properties[b.name]:
 		case essential[int64(i)+1]:
-			c.doubt(chat.UncleanedPart)
+			c.markUncleaned(chat.UncleanedPart)
 		default:
 			c.free(b)
 		}

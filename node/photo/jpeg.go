@@ -44,7 +44,7 @@ func examineJPEG(p *Plan) error {
 			return errDamaged
 		case marker == markerScan && framed:
 			scanned = true
-			p.settle()
+			p.checkpoint()
 		case marker >= markerFrame && marker <= markerLastFrame:
 			framed = framed || marker != markerHuffman && marker != markerCoding
 		case marker > markerScan && marker <= markerLastTable:

@@ -95,7 +95,7 @@ func (c *container) track(trak box, chapters map[int64]bool) {
 	case kind == "vide" && !chapters[id], kind == "pict", kind == "auxv", kind == "soun":
 	case !chapters[id] && (kind == "sbtl" || kind == "subt" || kind == "text" || kind == "clcp"):
 		// Subtitles are kept, but drones and dashcams write positions into them.
-		c.doubt(chat.UncleanedPart)
+		c.markUncleaned(chat.UncleanedPart)
 	default:
 		c.free(trak)
 		c.dropChunks(table)
@@ -105,7 +105,7 @@ func (c *container) track(trak box, chapters map[int64]bool) {
 	for _, b := range list {
 		switch {
 		case b.name == "uuid" && c.file.begins(b.span, sphereID):
-			c.doubt(chat.UncleanedPart)
+			c.markUncleaned(chat.UncleanedPart)
 		case b.name == "tref" && slices.ContainsFunc(c.boxes(b.span), func(r box) bool { return neededReferences[r.name] }):
 		case !trackBoxes[b.name]:
 			c.free(b)
@@ -141,6 +141,6 @@ func (c *container) coding(b box, kind string) {
 		c.overwrite(b.after(compressorAt).first(compressorBytes), nil)
 		c.keep(c.boxes(b.after(boxesAt)), codingBoxes)
 	default:
-		c.doubt(chat.UncleanedPart)
+		c.markUncleaned(chat.UncleanedPart)
 	}
 }

@@ -114,12 +114,12 @@ func (p *Plan) overwrite(s span, with []byte) {
 	}
 }
 
-// settle marks the edits so far as safe. It is called when an expected part is found, which shows that
+// checkpoint marks the edits so far as safe. It is called when an expected part is found, which shows that
 // parsing was correct up to there.
-func (p *Plan) settle() { p.settled = len(p.edits) }
+func (p *Plan) checkpoint() { p.settled = len(p.edits) }
 
-// doubt records that metadata may remain, without stopping the analysis.
-func (p *Plan) doubt(why chat.Uncleaned) { p.Uncleaned = cmp.Or(p.Uncleaned, why) }
+// markUncleaned records that metadata may remain, without stopping the analysis.
+func (p *Plan) markUncleaned(why chat.Uncleaned) { p.Uncleaned = cmp.Or(p.Uncleaned, why) }
 
 // Changes reports whether the plan modifies the file.
 func (p *Plan) Changes() bool { return len(p.edits) > 0 }

@@ -31,7 +31,7 @@ func examinePNG(p *Plan) error {
 		size, name := f.next(4), f.name()
 		data := span{f.from, f.from + size}
 		if pngChunks[name] {
-			p.settle()
+			p.checkpoint()
 		}
 		f.skip(size + 4)
 		switch whole := (span{start, f.from}); {

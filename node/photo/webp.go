@@ -21,7 +21,7 @@ type webp struct {
 	*Plan
 	flags    int64 // offset of the VP8X flags, or 0 if absent
 	pictured bool  // a coded picture was seen
-	turned   bool  // an Exif chunk is kept
+	exifKept bool  // an Exif chunk is kept
 }
 
 // examineWebP plans the cleaning of a WebP file. A damaged file is left unchanged, because partial edits
@@ -38,7 +38,7 @@ func examineWebP(p *Plan) error {
 	p.replace(span{end, p.file.size}, nil)
 	if w.flags > 0 {
 		flags := p.file.byte(w.flags) &^ flagXMP
-		if !w.turned {
+		if !w.exifKept {
 			flags &^= flagExif
 		}
 		p.replace(span{w.flags, w.flags + 1}, []byte{flags})
@@ -68,9 +68,9 @@ func (w *webp) chunks(parent int64, within span) (shrunk int64, err error) {
 			}
 		default:
 			var with []byte
-			if name == "EXIF" && parent == 0 && !w.turned {
+			if name == "EXIF" && parent == 0 && !w.exifKept {
 				with = webpChunk(name, w.file.exif(data))
-				w.turned = with != nil
+				w.exifKept = with != nil
 			}
 			w.replace(whole, with)
 			shrunk += whole.to - whole.from - int64(len(with))

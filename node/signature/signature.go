@@ -21,10 +21,10 @@ import (
 // Limits of a Verifier.
 const (
 	// A key gets a table after this many valid signatures. Building one costs about 40 verifications.
-	often     = 64
-	maxTables = 64          // each table takes 490 kB
-	maxKeys   = 4096        // keys whose signatures are counted
-	keptFor   = time.Minute // all tables and counts are dropped after this long
+	tableThreshold = 64
+	maxTables      = 64          // each table takes 490 kB
+	maxKeys        = 4096        // keys whose signatures are counted
+	tableTTL       = time.Minute // all tables and counts are dropped after this long
 )
 
 // Window sizes: the bits of a scalar that one table lookup covers. A window must fit within two bytes.
@@ -82,12 +82,12 @@ func (v *Verifier) count(k key) {
 	defer v.mu.Unlock()
 	if v.counts == nil {
 		v.counts, v.tables = make(map[key]int), make(map[key]*table)
-		time.AfterFunc(keptFor, v.forget)
+		time.AfterFunc(tableTTL, v.forget)
 	}
 	if v.counts[k] > 0 || len(v.counts) < maxKeys {
 		v.counts[k]++
 	}
-	if v.counts[k] == often && len(v.tables) < maxTables {
+	if v.counts[k] == tableThreshold && len(v.tables) < maxTables {
 		v.tables[k] = tableOf(k)
 	}
 }

@@ -135,15 +135,15 @@ func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
 		}
 		public, private := signer(1)
 		sig := ed25519.Sign(private, nil)
-		for i := range 2 * often {
+		for i := range 2 * tableThreshold {
 			if !v.Verify(public, nil, sig) || v.Verify(public, []byte("forged"), sig) {
 				t.Fatalf("wrong verdict %d", i)
 			}
-			if has := tables() > 0; has != (i+1 >= often) {
+			if has := tables() > 0; has != (i+1 >= tableThreshold) {
 				t.Fatalf("after %d signatures there are %d tables", i+1, tables())
 			}
 		}
-		<-time.After(keptFor)
+		<-time.After(tableTTL)
 		if synctest.Wait(); tables() > 0 {
 			t.Error("the table stays")
 		}
@@ -174,7 +174,7 @@ func stampedRun(entries, forged int) ordering.Run {
 func TestARunIsJudgedAsWithoutTablesWhicheverSignatureIsWrong(t *testing.T) {
 	const entries = 4
 	var v Verifier
-	for range often + 2 { // the person gets a table first, then the device
+	for range tableThreshold + 2 { // the person gets a table first, then the device
 		for forged := -1; forged <= entries; forged++ {
 			run := stampedRun(entries, forged)
 			_, want := ordering.VerifyRun(run)

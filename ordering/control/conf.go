@@ -26,7 +26,7 @@ type Conf struct {
 	Voters   []ordering.Origin
 	Outgoing []ordering.Origin // the old voters in a joint configuration; a majority of them is needed, too
 	Learners []ordering.Origin
-	Warrants []Warrant // prove the seats to replicas with an older log (P9)
+	Warrants []VoterCertificate // prove the seats to replicas with an older log (P9)
 }
 
 // Joint reports whether the configuration is joint (P13).
@@ -44,7 +44,7 @@ func (c Conf) Seats(o ordering.Origin) bool { return c.Votes(o) || slices.Contai
 // removes either. A change to more than one seat goes through a joint configuration.
 type Change struct {
 	Learn, Promote, Remove []ordering.Origin
-	Warrants               []Warrant // certificates for Learn; absent in records from older versions
+	Warrants               []VoterCertificate // certificates for Learn; absent in records from older versions
 }
 
 func (c Change) size() int { return len(c.Learn) + len(c.Promote) + len(c.Remove) }
@@ -58,7 +58,7 @@ func (c Conf) next(cfg Config, ch Change) (Conf, error) {
 		if !c.Joint() {
 			return Conf{}, errChange
 		}
-		return Conf{Voters: c.Voters, Learners: c.Learners, Warrants: c.Warrants}.withWarrants(nil), nil
+		return Conf{Voters: c.Voters, Learners: c.Learners, Warrants: c.Warrants}.withCertificates(nil), nil
 	}
 	if c.Joint() || len(c.Voters) == 0 || ch.size() > maxChanges {
 		return Conf{}, errChange
@@ -66,13 +66,13 @@ func (c Conf) next(cfg Config, ch Change) (Conf, error) {
 	voters, learners := slices.Clone(c.Voters), slices.Clone(c.Learners)
 	moved := map[uint64]bool{}
 	move := func(o ordering.Origin) bool {
-		id := cfg.seat(o)
+		id := cfg.raftID(o)
 		again := moved[id]
 		moved[id] = true
 		return !again
 	}
 	taken := func(o ordering.Origin) bool {
-		return slices.ContainsFunc(slices.Concat(c.Voters, c.Learners), func(p ordering.Origin) bool { return cfg.seat(p) == cfg.seat(o) })
+		return slices.ContainsFunc(slices.Concat(c.Voters, c.Learners), func(p ordering.Origin) bool { return cfg.raftID(p) == cfg.raftID(o) })
 	}
 	without := func(list []ordering.Origin, o ordering.Origin) []ordering.Origin {
 		return slices.DeleteFunc(list, func(p ordering.Origin) bool { return p == o })
@@ -107,14 +107,14 @@ func (c Conf) next(cfg Config, ch Change) (Conf, error) {
 	if ch.size() > 1 {
 		n.Outgoing = c.Voters
 	}
-	return n.withWarrants(ch.Warrants), nil
+	return n.withCertificates(ch.Warrants), nil
 }
 
 // state returns the Conf as raft's type.
 func (c Conf) state(cfg Config) *raftpb.ConfState {
 	ids := func(list []ordering.Origin) (ids []uint64) {
 		for _, o := range list {
-			ids = append(ids, cfg.seat(o))
+			ids = append(ids, cfg.raftID(o))
 		}
 		slices.Sort(ids)
 		return ids
@@ -136,7 +136,7 @@ func encodeConf(c Conf) []byte {
 		}
 	}
 	if len(c.Warrants) > 0 {
-		encodeWarrants(&e, c.Warrants)
+		encodeCertificates(&e, c.Warrants)
 	}
 	return e.B
 }
@@ -171,7 +171,7 @@ func decodeConf(b []byte) (Conf, error) {
 		}
 	}
 	if len(d.B) > 0 {
-		c.Warrants = decodeWarrants(&d, maxWarrants)
+		c.Warrants = decodeCertificates(&d, maxCertificates)
 	}
 	if err := d.End(); err != nil {
 		return Conf{}, err
@@ -192,14 +192,14 @@ func raftChange(cfg Config, ch Change) *raftpb.ConfChangeV2 {
 		list []ordering.Origin
 	}{{raftpb.ConfChangeAddLearnerNode, ch.Learn}, {raftpb.ConfChangeAddNode, ch.Promote}, {raftpb.ConfChangeRemoveNode, ch.Remove}} {
 		for _, o := range part.list {
-			id := cfg.seat(o)
+			id := cfg.raftID(o)
 			cc.Changes = append(cc.Changes, &raftpb.ConfChangeSingle{Type: part.kind.Enum(), NodeId: &id})
 			cc.Context = append(cc.Context, o.Bytes()...)
 		}
 	}
 	if len(ch.Warrants) > 0 {
 		e := ordering.Encoder{B: cc.Context}
-		encodeWarrants(&e, ch.Warrants)
+		encodeCertificates(&e, ch.Warrants)
 		cc.Context = e.B
 	}
 	return cc
@@ -246,7 +246,7 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 	var ch Change
 	for _, s := range singles {
 		o := d.Origin()
-		if d.Err == nil && (s.id != cfg.seat(o) || s.kind > uint64(raftpb.ConfChangeAddLearnerNode)) {
+		if d.Err == nil && (s.id != cfg.raftID(o) || s.kind > uint64(raftpb.ConfChangeAddLearnerNode)) {
 			return Change{}, fmt.Errorf("control: %x is not the raft id of %s", s.id, o.Tag())
 		}
 		switch raftpb.ConfChangeType(s.kind) {
@@ -261,7 +261,7 @@ func decodeChange(cfg Config, data []byte) (Change, error) {
 		}
 	}
 	if len(d.B) > 0 {
-		ch.Warrants = decodeWarrants(&d, maxChanges)
+		ch.Warrants = decodeCertificates(&d, maxChanges)
 	}
 	return ch, d.End()
 }

@@ -20,7 +20,7 @@ func (l *Log) FeedsSnapshot(peerCommit uint64) bool {
 	if _, ok := l.store.termOf(peerCommit); !ok {
 		return true
 	}
-	applied := min(l.lin, l.store.last())
+	applied := min(l.listApplied, l.store.last())
 	if peerCommit >= applied {
 		return false
 	}

@@ -9,10 +9,10 @@ import (
 
 const seatDomain = "tertulia seat v1\x00"
 
-// seat returns the Raft id of an origin in this room. The id is nonzero and below 2^63, because Raft reserves
+// raftID returns the Raft id of an origin in this room. The id is nonzero and below 2^63, because Raft reserves
 // higher ids. It is derived from the origin, so a device cannot use another's id and gets a new id if its
 // disk is wiped.
-func (c Config) seat(o ordering.Origin) uint64 {
+func (c Config) raftID(o ordering.Origin) uint64 {
 	c.mutateSeatOrigin(&o)
 	h := sha256.New()
 	h.Write([]byte(seatDomain))
@@ -21,9 +21,9 @@ func (c Config) seat(o ordering.Origin) uint64 {
 	return max(binary.BigEndian.Uint64(h.Sum(nil))>>1, 1)
 }
 
-// maxMet is how many senders outside the Conf a Log tracks in order to reply to them. Such a sender can even
+// maxUnknownSenders is how many senders outside the Conf a Log tracks in order to reply to them. Such a sender can even
 // be the leader, if this replica missed a configuration change.
-const maxMet = 64
+const maxUnknownSenders = 64
 
 // directory finds the origin of a raft id.
 type directory struct {
@@ -34,26 +34,26 @@ type directory struct {
 
 func (c Config) directory(conf Conf) directory {
 	d := directory{seated: map[uint64]ordering.Origin{}, met: map[uint64]ordering.Origin{}}
-	d.seat(c, conf)
+	d.setConf(c, conf)
 	return d
 }
 
-// seat rebuilds d.seated from conf.
-func (d *directory) seat(c Config, conf Conf) {
+// setConf rebuilds d.seated from conf.
+func (d *directory) setConf(c Config, conf Conf) {
 	clear(d.seated)
 	for _, list := range [][]ordering.Origin{conf.Voters, conf.Outgoing, conf.Learners} {
 		for _, o := range list {
-			d.seated[c.seat(o)] = o
+			d.seated[c.raftID(o)] = o
 		}
 	}
 }
 
-// meet remembers the origin of an id outside the Conf.
-func (d *directory) meet(id uint64, o ordering.Origin) {
+// addSender remembers the origin of an id outside the Conf.
+func (d *directory) addSender(id uint64, o ordering.Origin) {
 	if _, ok := d.met[id]; ok {
 		return
 	}
-	if len(d.order) == maxMet {
+	if len(d.order) == maxUnknownSenders {
 		delete(d.met, d.order[0])
 		d.order = d.order[1:]
 	}

@@ -20,15 +20,15 @@ func (l *Log) Tick() {
 	if term := l.node.BasicStatus().GetTerm(); term != l.ledTerm {
 		l.ledTerm, l.ledSince = term, l.ticks
 	}
-	if !l.answered(l.conf.Voters) || l.conf.Joint() && !l.answered(l.conf.Outgoing) {
+	if !l.quorumActive(l.conf.Voters) || l.conf.Joint() && !l.quorumActive(l.conf.Outgoing) {
 		l.stepDown()
 	}
 	l.noteLead()
 }
 
-// answered reports whether a majority of voters, counting the leader itself, responded within the last
+// quorumActive reports whether a majority of voters, counting the leader itself, responded within the last
 // electionTicks.
-func (l *Log) answered(voters []ordering.Origin) bool {
+func (l *Log) quorumActive(voters []ordering.Origin) bool {
 	n := 0
 	for _, v := range voters {
 		if v == l.cfg.Self || l.ticks-max(l.answers[v].tick, l.ledSince) <= electionTicks {
@@ -73,16 +73,16 @@ func (l *Log) ForgetLeader() {
 // Transfer starts a leadership transfer to a voter. The leader rejects proposals until the transfer ends.
 func (l *Log) Transfer(to ordering.Origin) {
 	if !l.ended && l.leads() && l.conf.Votes(to) {
-		l.node.TransferLeader(l.cfg.seat(to))
+		l.node.TransferLeader(l.cfg.raftID(to))
 	}
 }
 
 // Unreachable reports to Raft that a message to o could not be delivered (P13).
-func (l *Log) Unreachable(o ordering.Origin) { l.node.ReportUnreachable(l.cfg.seat(o)) }
+func (l *Log) Unreachable(o ordering.Origin) { l.node.ReportUnreachable(l.cfg.raftID(o)) }
 
 // SnapshotFailed reports to Raft that o did not acknowledge a snapshot in time (P13).
 func (l *Log) SnapshotFailed(o ordering.Origin) {
-	l.node.ReportSnapshot(l.cfg.seat(o), raft.SnapshotFailure)
+	l.node.ReportSnapshot(l.cfg.raftID(o), raft.SnapshotFailure)
 	l.noteLead()
 }
 
@@ -161,7 +161,7 @@ func (l *Log) confPending() bool {
 // Unseated reports whether a peer's status shows that our leader, which is being removed from the voters, has
 // stepped down. A removed leader does not start an election and its last commit may have been lost, so
 // followers must detect this themselves (B4).
-func (s *Status) Unseated(of *ordering.Standing) bool {
+func (s *Status) Unseated(of *ordering.ReplicaStatus) bool {
 	led := of.Origin == s.Leader && of.Term == s.Term && of.LastTerm == of.Term
 	return led && of.Leader != of.Origin && s.Role == Follower && !slices.Contains(s.Conf.Voters, s.Leader)
 }

@@ -64,15 +64,15 @@ type Log struct {
 	applied     uint64 // the last record that a Ready has returned as committed
 	confApplied uint64 // the last configuration change up to applied
 	confLast    uint64 // the last configuration change in the store
-	lin         uint64 // the last record that the final list has applied
+	listApplied uint64 // the last record that the final list has applied
 	durable     uint64 // the last record on disk
 
-	conf      Conf
-	proof     string // encoded certificate chain for the local seat
-	shown     map[ordering.DeviceKey]shown
-	proposing bool   // a configuration change was proposed since the last Ready
-	proposed  uint64 // records proposed since the last Ready
-	hard      Hard   // as of the last Ready
+	conf        Conf
+	proof       string // encoded certificate chain for the local seat
+	provenSeats map[ordering.DeviceKey]provenSeat
+	proposing   bool   // a configuration change was proposed since the last Ready
+	proposed    uint64 // records proposed since the last Ready
+	hard        Hard   // as of the last Ready
 
 	current  *raft.Ready // the outstanding Ready; nil after Advance
 	pending  Save        // changes queued for the next Ready, such as a compaction
@@ -84,9 +84,9 @@ type Log struct {
 	ledTerm  uint64 // the term of the last tick
 	ledSince uint64 // the first tick of that term
 	diverged bool
-	recovery Warrant // newest recovery reported by a peer; may not be in our log (P11)
-	replaced bool    // see Replaced
-	ended    bool    // set by Installed; the Log is closed
+	recovery VoterCertificate // newest recovery reported by a peer; may not be in our log (P11)
+	replaced bool             // see Replaced
+	ended    bool             // set by Installed; the Log is closed
 }
 
 // source says who supplied a snapshot. A snapshot from a later source replaces one from an earlier source, even if
@@ -130,11 +130,11 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 		return nil, err
 	}
 	l := &Log{
-		cfg: cfg, self: cfg.seat(cfg.Self), store: newStore(cfg, saved, conf), seats: cfg.directory(conf),
-		answers: make(map[ordering.Origin]answer), shown: make(map[ordering.DeviceKey]shown), conf: conf, applied: saved.RaftApplied, confApplied: saved.Snapshot.Index, lin: saved.LinApplied, hard: saved.Hard,
+		cfg: cfg, self: cfg.raftID(cfg.Self), store: newStore(cfg, saved, conf), seats: cfg.directory(conf),
+		answers: make(map[ordering.Origin]answer), provenSeats: make(map[ordering.DeviceKey]provenSeat), conf: conf, applied: saved.RaftApplied, confApplied: saved.Snapshot.Index, listApplied: saved.LinApplied, hard: saved.Hard,
 	}
 	l.store.make = l.snapshot
-	l.prove()
+	l.rebuildProof()
 	l.durable = l.store.last()
 	l.tail = l.store.tail()
 	for i, e := range l.store.entries {
@@ -143,7 +143,7 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 				l.confApplied = e.GetIndex()
 			}
 		}
-		if e.GetIndex() > l.lin && e.GetIndex() <= l.applied {
+		if e.GetIndex() > l.listApplied && e.GetIndex() <= l.applied {
 			l.backlog = append(l.backlog, committed(l.store.entries[i]))
 		}
 	}
@@ -157,7 +157,7 @@ func Open(cfg Config, saved Saved) (*Log, error) {
 // raft returns the settings of raft.
 func (c Config) raft(self uint64, s *store, applied uint64) *raft.Config {
 	return &raft.Config{
-		ID: self, Storage: s, Applied: applied, Logger: silent{},
+		ID: self, Storage: s, Applied: applied, Logger: nopLogger{},
 		ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks,
 		PreVote: true, CheckQuorum: true, ReadOnlyOption: raft.ReadOnlySafe, DisableProposalForwarding: true, StepDownOnRemoval: true,
 		MaxSizePerMsg: maxMessageBytes, MaxCommittedSizePerReady: maxApplyBytes, MaxUncommittedEntriesSize: maxUncommitted,
@@ -264,8 +264,8 @@ func (l *Log) apply(entries []*raftpb.Entry, r *Ready) {
 			continue
 		}
 		l.conf = conf
-		l.prove()
-		l.seats.seat(l.cfg, conf)
+		l.rebuildProof()
+		l.seats.setConf(l.cfg, conf)
 		l.node.ApplyConfChange(raftChange(l.cfg, ch))
 		r.Save.Conf = encodeConf(conf)
 	}
@@ -293,7 +293,7 @@ func (l *Log) Backlog() []Committed { return l.backlog }
 
 // LinApplied records that the final list has applied the records up to index. Compaction keeps all later
 // records. The caller must persist the list's position no later than the next Save.
-func (l *Log) LinApplied(index uint64) { l.lin = max(l.lin, min(index, l.applied)) }
+func (l *Log) LinApplied(index uint64) { l.listApplied = max(l.listApplied, min(index, l.applied)) }
 
 // Compact makes a snapshot and drops the records below keepFrom that the final list has
 // applied (P8). Both are in the Save of the next Ready. If no snapshot can be made now,
@@ -303,7 +303,7 @@ func (l *Log) Compact(keepFrom uint64) {
 	if !ok || keepFrom < 2 {
 		return
 	}
-	limit := min(l.lin, s.Index)
+	limit := min(l.listApplied, s.Index)
 	limit = l.mutateCompactLimit(limit)
 	// The disk keeps one extra record to preserve its term.
 	to := min(keepFrom-1, limit)

@@ -245,7 +245,7 @@ func TestNewVotersCatchUpBySnapshotsAndCanTakeOver(t *testing.T) {
 	if got := three.log.Status().Conf; !reflect.DeepEqual(got, Conf{Voters: members(2, 3)}) {
 		t.Fatalf("seats %+v", got)
 	}
-	if _, ok := three.log.seats.seated[three.log.cfg.seat(member(1))]; ok {
+	if _, ok := three.log.seats.seated[three.log.cfg.raftID(member(1))]; ok {
 		t.Error("the removed voter is still seated")
 	}
 	three.log.Propose(command(3))
@@ -590,14 +590,14 @@ func TestAnotherInstanceHasAnotherRaftID(t *testing.T) {
 	again := member(1)
 	again.Instance[0] = 99
 	cfg := Config{Room: testRoom}
-	if cfg.seat(member(1)) == cfg.seat(again) {
+	if cfg.raftID(member(1)) == cfg.raftID(again) {
 		t.Error("two instances of a device have the same id")
 	}
 	cfg.Mutant = mutant.SeatOfDevice
-	if cfg.seat(member(1)) != cfg.seat(again) {
+	if cfg.raftID(member(1)) != cfg.raftID(again) {
 		t.Error("the mutant has no effect")
 	}
-	if got := (Config{Room: testRoom}).seat(member(1)); got != 0x74f93488dad8ee27 {
+	if got := (Config{Room: testRoom}).raftID(member(1)); got != 0x74f93488dad8ee27 {
 		t.Errorf("the id of the first member is %#x", got)
 	}
 }

@@ -46,7 +46,7 @@ func TestEveryMutantBreaksItsRule(t *testing.T) {
 		{mutant.CompactUnapplied, func(m mutant.Mutant) bool {
 			_, three := lead(m)
 			l := three[0].log
-			l.lin, three[0].lin = 4, 4
+			l.listApplied, three[0].lin = 4, 4
 			l.Compact(7)
 			rd, _ := l.Ready()
 			return rd.Save.CompactTo != 3

@@ -27,11 +27,11 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 	if l.ended || l.current != nil || l.Held() != nil || l.applied == 0 || l.applied != st.GetCommit() || !l.mayRecover(l.cfg.Self.Device) {
 		return false
 	}
-	if end := l.settled(); end > st.GetCommit() && !l.cfg.mutantForgetTail() {
-		l.begin(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
+	if end := l.maybeCommitted(); end > st.GetCommit() && !l.cfg.mutantForgetTail() {
+		l.restartRaft(Hard{Term: st.GetTerm(), Vote: l.hard.Vote, Commit: end})
 		return false
 	}
-	term := max(heard, st.GetTerm()) + recoverTerms + l.ownTerms()
+	term := max(heard, st.GetTerm()) + recoverTerms + l.termOffset()
 	if l.cfg.mutantRecoverInTerm() {
 		term = max(heard, st.GetTerm())
 	}
@@ -44,13 +44,13 @@ func (l *Log) Recover(heard uint64, next *ordering.Epoch) bool {
 		records = append(records, entryOf(Record{Index: at, Term: term, Kind: KindNormal, Data: ordering.EncodeCommand(next)}))
 	}
 	l.append(records, &l.pending)
-	l.begin(Hard{Term: term, Vote: l.self, Commit: l.store.last()})
+	l.restartRaft(Hard{Term: term, Vote: l.self, Commit: l.store.last()})
 	return true
 }
 
-// ownTerms returns a device-specific term offset, so that two devices that recover concurrently are unlikely
+// termOffset returns a device-specific term offset, so that two devices that recover concurrently are unlikely
 // to pick the same term.
-func (l *Log) ownTerms() uint64 {
+func (l *Log) termOffset() uint64 {
 	if d := l.cfg.Self.Device; d != l.cfg.Creator.Device {
 		return uint64(binary.BigEndian.Uint16(d[:]))
 	}
@@ -61,10 +61,10 @@ func (l *Log) mayRecover(d ordering.DeviceKey) bool {
 	return d == l.cfg.Creator.Device || l.cfg.IsFounder != nil && l.cfg.IsFounder(d)
 }
 
-// settled returns the index of the last record that may have been committed locally. Committing a batch is
+// maybeCommitted returns the index of the last record that may have been committed locally. Committing a batch is
 // not synced, so a power cut can lose that fact, and no quorum is left to restore it. Commits of epochs and
 // configuration changes are always synced.
-func (l *Log) settled() uint64 {
+func (l *Log) maybeCommitted() uint64 {
 	end := l.node.BasicStatus().GetCommit()
 	for end < l.store.last() {
 		next := committed(l.store.at(end + 1))
@@ -76,8 +76,8 @@ func (l *Log) settled() uint64 {
 	return end
 }
 
-// begin restarts the Raft node with the hard state h.
-func (l *Log) begin(h Hard) {
+// restartRaft restarts the Raft node with the hard state h.
+func (l *Log) restartRaft(h Hard) {
 	l.hard = h
 	l.pending.Hard, l.pending.Promises = new(h), true
 	l.store.hard = &raftpb.HardState{Term: new(h.Term), Vote: new(h.Vote), Commit: new(h.Commit)}
@@ -108,7 +108,7 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	if !conf.Seats(self) && !change(Change{Learn: []ordering.Origin{self}}) {
 		return nil, false
 	}
-	alone := Change{Warrants: []Warrant{l.warrant(self, at+1)}}
+	alone := Change{Warrants: []VoterCertificate{l.issueCertificate(self, at+1)}}
 	if !conf.Votes(self) {
 		alone.Promote = []ordering.Origin{self}
 	}
@@ -116,36 +116,36 @@ func (l *Log) takeover(term uint64) (records []*raftpb.Entry, ok bool) {
 	return records, change(alone) && (!conf.Joint() || change(Change{}))
 }
 
-// beganAnew returns the certificate of the latest recovery: the newest one that a device entitled to recover
+// latestRecovery returns the certificate of the latest recovery: the newest one that a device entitled to recover
 // issued to itself (P11). Its Index is zero if there was no recovery.
-func (l *Log) beganAnew(warrants []Warrant) (newest Warrant) {
+func (l *Log) latestRecovery(warrants []VoterCertificate) (newest VoterCertificate) {
 	for _, w := range warrants {
-		if w.selfGiven() && l.mayRecover(w.Seat.Device) && l.beats(w, newest) {
+		if w.selfSigned() && l.mayRecover(w.Seat.Device) && l.supersedes(w, newest) {
 			newest = w
 		}
 	}
 	return newest
 }
 
-// beats reports whether recovery a supersedes recovery b. The higher log index wins, then the higher origin.
-func (l *Log) beats(a, b Warrant) bool {
+// supersedes reports whether recovery a supersedes recovery b. The higher log index wins, then the higher origin.
+func (l *Log) supersedes(a, b VoterCertificate) bool {
 	if l.cfg.mutantBothRecover() {
 		return a.Index > b.Index
 	}
 	return cmp.Or(cmp.Compare(a.Index, b.Index), a.Seat.Compare(b.Seat)) > 0
 }
 
-// beaten reports whether a certificate chain's root is a recovery that was superseded by the recovery in the
+// superseded reports whether a certificate chain's root is a recovery that was superseded by the recovery in the
 // local log.
-func (l *Log) beaten(root Warrant) bool {
-	return root.selfGiven() && !slices.Contains(l.conf.Warrants, root) && l.beats(l.beganAnew(l.conf.Warrants), root)
+func (l *Log) superseded(root VoterCertificate) bool {
+	return root.selfSigned() && !slices.Contains(l.conf.Warrants, root) && l.supersedes(l.latestRecovery(l.conf.Warrants), root)
 }
 
 // learnRecovery records a recovery found in a peer's certificate chain, if it is valid and newer than any
 // known locally. A local leader then steps down.
-func (l *Log) learnRecovery(proof []Warrant) {
-	w := l.beganAnew(proof)
-	if !l.beats(w, l.beganAnew(l.conf.Warrants)) || !l.beats(w, l.recovery) || !w.valid(l.cfg.Room) {
+func (l *Log) learnRecovery(proof []VoterCertificate) {
+	w := l.latestRecovery(proof)
+	if !l.supersedes(w, l.latestRecovery(l.conf.Warrants)) || !l.supersedes(w, l.recovery) || !w.valid(l.cfg.Room) {
 		return
 	}
 	l.recovery = w
@@ -156,7 +156,7 @@ func (l *Log) learnRecovery(proof []Warrant) {
 
 // Outdated reports whether the local configuration predates a known recovery. An outdated replica neither
 // votes nor campaigns.
-func (l *Log) Outdated() bool { return l.beats(l.recovery, l.beganAnew(l.conf.Warrants)) }
+func (l *Log) Outdated() bool { return l.supersedes(l.recovery, l.latestRecovery(l.conf.Warrants)) }
 
 // Replaced reports whether a recovery elsewhere has overwritten records that are committed locally (P11). If
 // so, this replica must start over as a new instance.

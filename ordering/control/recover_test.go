@@ -135,7 +135,7 @@ func TestOfTwoRecoveriesAtOneRecordTheWinnerBelievesNoSeatOfTheLoser(t *testing.
 
 	// The loser has gone on, and has given a seat.
 	var proof ordering.Encoder
-	encodeWarrants(&proof, []Warrant{loser.log.warrant(heir.self, 100), loser.log.beganAnew(loser.log.conf.Warrants)})
+	encodeCertificates(&proof, []VoterCertificate{loser.log.issueCertificate(heir.self, 100), loser.log.latestRecovery(loser.log.conf.Warrants)})
 	winner.log.Learn(heir.self, string(proof.B))
 	if winner.log.MayHaveSeat(heir.self.Device) || winner.log.Outdated() {
 		t.Error("the winner believes the other side")

@@ -54,7 +54,7 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 		//exhaustive:ignore
 		switch m.GetType() {
 		case raftpb.MsgApp, raftpb.MsgSnap, raftpb.MsgHeartbeat, raftpb.MsgVote, raftpb.MsgPreVote:
-			l.seats.meet(m.GetFrom(), m.from)
+			l.seats.addSender(m.GetFrom(), m.from)
 		case raftpb.MsgTimeoutNow:
 			return ordering.NotMember
 		default:
@@ -128,7 +128,7 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	}
 	if m.GetTerm() >= st.GetTerm() {
 		if l.contradicts(m, st.GetCommit()) {
-			return l.differ()
+			return l.handleConflict()
 		}
 		if m.fed {
 			l.trim(m, st.GetCommit())
@@ -163,9 +163,9 @@ func (l *Log) restoreLeader(before raft.BasicStatus) {
 	}
 }
 
-// differ handles a peer's conflicting committed record. After a recovery (P11) this means that the local log
+// handleConflict handles a peer's conflicting committed record. After a recovery (P11) this means that the local log
 // was replaced; otherwise the logs have diverged.
-func (l *Log) differ() ordering.Reason {
+func (l *Log) handleConflict() ordering.Reason {
 	if l.Outdated() {
 		l.replaced = true
 		return ""
@@ -234,7 +234,7 @@ func (l *Log) stepSnap(m *message, st raft.BasicStatus) ordering.Reason {
 	}
 	if s.Index <= st.GetCommit() {
 		if t, ok := l.tail.termOf(l.store, s.Index); ok && t != s.Term {
-			return l.differ()
+			return l.handleConflict()
 		}
 		l.answerSnap(m)
 		return ""

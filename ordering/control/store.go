@@ -196,21 +196,21 @@ func (t *tail) append(s *store, entries []*raftpb.Entry) {
 	}
 }
 
-// silent is a raft.Logger that discards its output; use Status for diagnostics. Raft calls the panicking
+// nopLogger is a raft.Logger that discards its output; use Status for diagnostics. Raft calls the panicking
 // methods only if this package has a bug.
-type silent struct{}
+type nopLogger struct{}
 
-func (silent) Debug(...any)            {}
-func (silent) Debugf(string, ...any)   {}
-func (silent) Error(...any)            {}
-func (silent) Errorf(string, ...any)   {}
-func (silent) Info(...any)             {}
-func (silent) Infof(string, ...any)    {}
-func (silent) Warning(...any)          {}
-func (silent) Warningf(string, ...any) {}
-func (silent) Fatal(v ...any)          { panic(fmt.Sprint(v...)) }
-func (silent) Fatalf(f string, v ...any) {
+func (nopLogger) Debug(...any)            {}
+func (nopLogger) Debugf(string, ...any)   {}
+func (nopLogger) Error(...any)            {}
+func (nopLogger) Errorf(string, ...any)   {}
+func (nopLogger) Info(...any)             {}
+func (nopLogger) Infof(string, ...any)    {}
+func (nopLogger) Warning(...any)          {}
+func (nopLogger) Warningf(string, ...any) {}
+func (nopLogger) Fatal(v ...any)          { panic(fmt.Sprint(v...)) }
+func (nopLogger) Fatalf(f string, v ...any) {
 	panic(fmt.Sprintf(f, v...))
 }
-func (silent) Panic(v ...any)            { panic(fmt.Sprint(v...)) }
-func (silent) Panicf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }
+func (nopLogger) Panic(v ...any)            { panic(fmt.Sprint(v...)) }
+func (nopLogger) Panicf(f string, v ...any) { panic(fmt.Sprintf(f, v...)) }

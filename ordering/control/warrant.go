@@ -8,9 +8,9 @@ import (
 	"tertulia/ordering"
 )
 
-// Warrant is a certificate, signed by the leader By, stating that it added the origin Seat to the Raft
+// VoterCertificate is a certificate, signed by the leader By, stating that it added the origin Seat to the Raft
 // configuration (P9).
-type Warrant struct {
+type VoterCertificate struct {
 	Seat, By ordering.Origin
 	Index    uint64 // index of the record that added Seat
 	Sig      [ed25519.SignatureSize]byte
@@ -18,21 +18,21 @@ type Warrant struct {
 
 // Limits on voter certificates.
 const (
-	maxWarrants = 256 // certificates in a Conf; the newest are kept
-	maxProof    = 64  // length of a certificate chain back to the creator
+	maxCertificates = 256 // certificates in a Conf; the newest are kept
+	maxProof        = 64  // length of a certificate chain back to the creator
 )
 
-const warrantDomain = "tertulia seat warrant v1\x00"
+const certificateDomain = "tertulia seat warrant v1\x00"
 
-func (w *Warrant) message(room ordering.RoomID) []byte {
-	e := ordering.Encoder{B: []byte(warrantDomain)}
+func (w *VoterCertificate) message(room ordering.RoomID) []byte {
+	e := ordering.Encoder{B: []byte(certificateDomain)}
 	e.Raw(room[:])
 	e.Origin(w.Seat)
 	e.U64(w.Index)
 	return e.B
 }
 
-func (w *Warrant) valid(room ordering.RoomID) bool {
+func (w *VoterCertificate) valid(room ordering.RoomID) bool {
 	return ed25519.Verify(w.By.Device[:], w.message(room), w.Sig[:])
 }
 
@@ -42,25 +42,25 @@ func (l *Log) sign(c *Change) {
 		return
 	}
 	for _, o := range c.Learn {
-		c.Warrants = append(c.Warrants, l.warrant(o, l.store.last()+l.proposed+1))
+		c.Warrants = append(c.Warrants, l.issueCertificate(o, l.store.last()+l.proposed+1))
 	}
 }
 
-// warrant returns a signed certificate stating that the record at index gives o a seat.
-func (l *Log) warrant(o ordering.Origin, index uint64) Warrant {
-	w := Warrant{Seat: o, By: l.cfg.Self, Index: index}
+// issueCertificate returns a signed certificate stating that the record at index gives o a seat.
+func (l *Log) issueCertificate(o ordering.Origin, index uint64) VoterCertificate {
+	w := VoterCertificate{Seat: o, By: l.cfg.Self, Index: index}
 	copy(w.Sig[:], ed25519.Sign(l.cfg.Key, w.message(l.cfg.Room)))
 	return w
 }
 
-// selfGiven reports whether the certificate is self-signed, which marks a recovery (P11).
-func (w *Warrant) selfGiven() bool { return w.Seat == w.By }
+// selfSigned reports whether the certificate is self-signed, which marks a recovery (P11).
+func (w *VoterCertificate) selfSigned() bool { return w.Seat == w.By }
 
 // chain returns the certificate chain for o's seat: o's certificate, then its signer's, and so on. The
 // indexes strictly decrease, so the loop terminates.
-func chain(all []Warrant, o ordering.Origin) (links []Warrant) {
+func chain(all []VoterCertificate, o ordering.Origin) (links []VoterCertificate) {
 	for before := uint64(maxIndex); ; {
-		newest := Warrant{}
+		newest := VoterCertificate{}
 		for _, w := range all {
 			if w.Seat == o && w.Index < before && w.Index > newest.Index {
 				newest = w
@@ -70,18 +70,18 @@ func chain(all []Warrant, o ordering.Origin) (links []Warrant) {
 			return links
 		}
 		links = append(links, newest)
-		if newest.selfGiven() {
+		if newest.selfSigned() {
 			return links
 		}
 		o, before = newest.By, newest.Index
 	}
 }
 
-// withWarrants returns c with the given certificates added, and with those that no seat's chain needs
+// withCertificates returns c with the given certificates added, and with those that no seat's chain needs
 // removed.
-func (c Conf) withWarrants(added []Warrant) Conf {
+func (c Conf) withCertificates(added []VoterCertificate) Conf {
 	all := slices.Concat(c.Warrants, added)
-	c.Warrants = slices.DeleteFunc(slices.Clone(all), func(w Warrant) bool { return !w.selfGiven() }) // always keep recoveries; see [Log.beganAnew]
+	c.Warrants = slices.DeleteFunc(slices.Clone(all), func(w VoterCertificate) bool { return !w.selfSigned() }) // always keep recoveries; see [Log.latestRecovery]
 	for _, o := range slices.Concat(c.Voters, c.Outgoing, c.Learners) {
 		for _, w := range chain(all, o) {
 			if !slices.Contains(c.Warrants, w) {
@@ -89,12 +89,12 @@ func (c Conf) withWarrants(added []Warrant) Conf {
 			}
 		}
 	}
-	slices.SortFunc(c.Warrants, func(a, b Warrant) int { return cmp.Or(cmp.Compare(b.Index, a.Index), a.Seat.Compare(b.Seat)) })
-	c.Warrants = c.Warrants[:min(len(c.Warrants), maxWarrants)]
+	slices.SortFunc(c.Warrants, func(a, b VoterCertificate) int { return cmp.Or(cmp.Compare(b.Index, a.Index), a.Seat.Compare(b.Seat)) })
+	c.Warrants = c.Warrants[:min(len(c.Warrants), maxCertificates)]
 	return c
 }
 
-func encodeWarrants(e *ordering.Encoder, list []Warrant) {
+func encodeCertificates(e *ordering.Encoder, list []VoterCertificate) {
 	e.U16(uint16(len(list)))
 	for _, w := range list {
 		e.Origin(w.Seat)
@@ -104,9 +104,9 @@ func encodeWarrants(e *ordering.Encoder, list []Warrant) {
 	}
 }
 
-func decodeWarrants(d *ordering.Decoder, most int) (list []Warrant) {
+func decodeCertificates(d *ordering.Decoder, most int) (list []VoterCertificate) {
 	for range d.Count(0, most) {
-		w := Warrant{Seat: d.Origin(), By: d.Origin(), Index: d.U64()}
+		w := VoterCertificate{Seat: d.Origin(), By: d.Origin(), Index: d.U64()}
 		d.Fill(w.Sig[:])
 		list = append(list, w)
 	}
@@ -117,12 +117,12 @@ func decodeWarrants(d *ordering.Decoder, most int) (list []Warrant) {
 // none.
 func (l *Log) Proof() string { return l.proof }
 
-// prove rebuilds l.proof after a configuration change.
-func (l *Log) prove() {
+// rebuildProof rebuilds l.proof after a configuration change.
+func (l *Log) rebuildProof() {
 	links := chain(l.conf.Warrants, l.cfg.Self)
 	if l.proof = ""; l.conf.Seats(l.cfg.Self) && len(links) > 0 && len(links) <= maxProof {
 		var e ordering.Encoder
-		encodeWarrants(&e, links)
+		encodeCertificates(&e, links)
 		l.proof = string(e.B)
 	}
 }
@@ -130,11 +130,11 @@ func (l *Log) prove() {
 // Learn verifies and records o's certificate chain, as returned by Proof. The chain is trusted only until the
 // local log reaches the record that granted the seat.
 func (l *Log) Learn(o ordering.Origin, proof string) {
-	if proof == "" || l.shown[o.Device].proof == proof || len(l.shown) >= ordering.MaxMembers {
+	if proof == "" || l.provenSeats[o.Device].proof == proof || len(l.provenSeats) >= ordering.MaxMembers {
 		return
 	}
 	d := ordering.Decoder{B: []byte(proof)}
-	links := decodeWarrants(&d, maxProof)
+	links := decodeCertificates(&d, maxProof)
 	if d.End() != nil || len(links) == 0 {
 		return
 	}
@@ -149,7 +149,7 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 		}
 		seat, before = w.By, w.Index
 	}
-	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfGiven() && l.mayRecover(seat.Device)) {
+	if root := links[len(links)-1]; seat != l.cfg.Creator && !l.conf.Seats(seat) && !(root.selfSigned() && l.mayRecover(seat.Device)) {
 		return
 	}
 	for _, w := range slices.Backward(links) { // start at the root, so a forged chain costs one signature check
@@ -157,14 +157,14 @@ func (l *Log) Learn(o ordering.Origin, proof string) {
 			return
 		}
 	}
-	l.shown[o.Device] = shown{links[0].Index, proof, links[len(links)-1]}
+	l.provenSeats[o.Device] = provenSeat{links[0].Index, proof, links[len(links)-1]}
 }
 
-// shown is a seat that a peer has proved by certificate but that is not yet in the local log.
-type shown struct {
+// provenSeat is a seat that a peer has proved by certificate but that is not yet in the local log.
+type provenSeat struct {
 	index uint64
 	proof string
-	root  Warrant // oldest certificate in the chain
+	root  VoterCertificate // oldest certificate in the chain
 }
 
 // MayHaveSeat reports whether a device is a voter or learner, according to the local log or to a certificate
@@ -175,6 +175,6 @@ func (l *Log) MayHaveSeat(d ordering.DeviceKey) bool {
 			return true
 		}
 	}
-	s := l.shown[d]
-	return s.index > l.applied && !l.beaten(s.root)
+	s := l.provenSeats[d]
+	return s.index > l.applied && !l.superseded(s.root)
 }

@@ -37,7 +37,7 @@ func TestAReplicaThatWasAwayBelievesOnlyASignedSeat(t *testing.T) {
 	creator.ProposeChange(Change{Learn: []ordering.Origin{voter.cfg.Self}})
 	finish(creator)
 	voter.conf = creator.conf
-	voter.prove()
+	voter.rebuildProof()
 	if voter.Proof() == "" {
 		t.Fatal("a seat without a proof")
 	}
@@ -49,7 +49,7 @@ func TestAReplicaThatWasAwayBelievesOnlyASignedSeat(t *testing.T) {
 	forged := Change{Learn: []ordering.Origin{liar.cfg.Self}}
 	liar.sign(&forged)
 	liar.conf.Learners, liar.conf.Warrants = forged.Learn, forged.Warrants
-	liar.prove()
+	liar.rebuildProof()
 	newcomer.Learn(liar.cfg.Self, liar.Proof())
 	if newcomer.MayHaveSeat(liar.cfg.Self.Device) {
 		t.Error("a device gives itself a seat")

@@ -124,7 +124,7 @@ func decodeMessage(cfg Config, device ordering.DeviceKey, data []byte) (*message
 	}
 	kind := wireKind(d.U8())
 	from := ordering.Origin{Device: device, Instance: d.Instance()}
-	id, to, term := cfg.seat(from), d.U64(), d.U64()
+	id, to, term := cfg.raftID(from), d.U64(), d.U64()
 	typ, known := raftTypes[kind]
 	if !known {
 		return nil, errMessage

@@ -17,34 +17,34 @@ import (
 // maxDecisions limits the decisions per device; further ones have no effect.
 const maxDecisions = 1024
 
-// founding is the index of the genesis fact, which makes the creator the most senior administrator.
-const founding = 0
+// genesisFact is the index of the genesis fact, which makes the creator the most senior administrator.
+const genesisFact = 0
 
-// takes reports whether f ends d's administrator rights.
-func (f *fact) takes(d ordering.DeviceKey) bool {
-	return f.device == d && (f.removes() || f.deed == ordering.Withdraw || f.kind == ordering.KindLeave)
+// revokesRightsOf reports whether f ends d's administrator rights.
+func (f *fact) revokesRightsOf(d ordering.DeviceKey) bool {
+	return f.device == d && (f.removes() || f.action == ordering.Withdraw || f.kind == ordering.KindLeave)
 }
 
-// officeOf returns the index of the fact that made d an administrator, or false if d is not one.
-func (m *membership) officeOf(set *facts, d ordering.DeviceKey) (office int, ok bool) {
+// appointmentOf returns the index of the fact that made d an administrator, or false if d is not one.
+func (m *membership) appointmentOf(set *facts, d ordering.DeviceKey) (office int, ok bool) {
 	if !m.isMember(set, d) {
 		return 0, false
 	}
 	if d == m.creator.Device {
-		return founding, true
+		return genesisFact, true
 	}
 	var ends, offices []int
 	for i, f := range m.of(set, d) {
 		switch {
-		case !m.counts(set, i):
-		case f.takes(d):
+		case !m.inEffect(set, i):
+		case f.revokesRightsOf(d):
 			ends = append(ends, i)
-		case f.deed == ordering.Appoint:
+		case f.action == ordering.Appoint:
 			offices = append(offices, i)
 		}
 	}
 	for _, i := range offices {
-		if f := &m.list[i]; f.past.hasAll(ends) && (!ok || m.elder(i, office)) {
+		if f := &m.list[i]; f.past.hasAll(ends) && (!ok || m.moreSenior(i, office)) {
 			office, ok = i, true
 		}
 	}
@@ -52,64 +52,66 @@ func (m *membership) officeOf(set *facts, d ordering.DeviceKey) (office int, ok 
 }
 
 func (m *membership) isAdmin(set *facts, d ordering.DeviceKey) bool {
-	_, is := m.officeOf(set, d)
+	_, is := m.appointmentOf(set, d)
 	return is
 }
 
 // admins returns the administrators, most senior first.
 func (m *membership) admins(set *facts) (list []ordering.DeviceKey) {
 	office := make(map[ordering.DeviceKey]int)
-	for _, f := range m.where(set, func(f *fact) bool { return f.kind == ordering.KindGenesis || f.deed == ordering.Appoint }) {
-		if i, is := m.officeOf(set, f.device); is {
+	for _, f := range m.where(set, func(f *fact) bool { return f.kind == ordering.KindGenesis || f.action == ordering.Appoint }) {
+		if i, is := m.appointmentOf(set, f.device); is {
 			office[f.device] = i
 		}
 	}
 	return slices.SortedFunc(maps.Keys(office), func(a, b ordering.DeviceKey) int {
-		if m.elder(office[a], office[b]) {
+		if m.moreSenior(office[a], office[b]) {
 			return -1
 		}
 		return 1
 	})
 }
 
-// elder reports whether the appointment at index a precedes the one at index b.
-func (m *membership) elder(a, b int) bool { return a != b && earlier(&m.list[a], &m.list[b]) }
+// moreSenior reports whether the appointment at index a precedes the one at index b.
+func (m *membership) moreSenior(a, b int) bool { return a != b && earlier(&m.list[a], &m.list[b]) }
 
 // mayDecide reports whether the author of decision f was authorized to make it, given its causal past seen.
 // It also records the author's appointment in f.
 func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
-	if f.agreed { // removal by consent needs no admin rights, just like leaving
+	if f.consented { // removal by consent needs no admin rights, just like leaving
 		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
 	}
-	if m.pair && f.ofMailboxes() { // in a direct conversation, either person may manage mailboxes
+	if m.pair && f.changesRoles() { // in a direct conversation, either person may manage mailboxes
 		may = m.isMember(seen, f.author)
 	} else {
-		f.office, may = m.officeOf(seen, f.author)
+		f.appointment, may = m.appointmentOf(seen, f.author)
 	}
 	if !may {
 		return false
 	}
 	made := 0
 	// Count mailbox decisions separately, because older versions do not count them.
-	for range m.where(seen, func(g *fact) bool { return g.deed != 0 && g.author == f.author && g.ofMailboxes() == f.ofMailboxes() }) {
+	for range m.where(seen, func(g *fact) bool {
+		return g.action != 0 && g.author == f.author && g.changesRoles() == f.changesRoles()
+	}) {
 		made++
 	}
 	if made >= maxDecisions {
 		return false
 	}
-	other, isAdmin := m.officeOf(seen, f.device)
-	switch f.deed {
+	other, isAdmin := m.appointmentOf(seen, f.device)
+	switch f.action {
 	case ordering.Appoint:
 		return !isAdmin && m.isMember(seen, f.device)
 	case ordering.Withdraw: // administrators may also resign
-		return isAdmin && other != founding && (f.device == f.author || m.elder(f.office, other))
+		return isAdmin && other != genesisFact && (f.device == f.author || m.moreSenior(f.appointment, other))
 	case ordering.Expel:
-		return m.isMember(seen, f.device) && f.device != f.author && (!isAdmin || m.elder(f.office, other))
+		return m.isMember(seen, f.device) && f.device != f.author && (!isAdmin || m.moreSenior(f.appointment, other))
 	case ordering.EndInvite:
 		invite := m.find(seen, f.invite.Key)
 		return invite >= 0 && !m.ended(seen, invite)
 	case ordering.Mailbox, ordering.Settle:
-		return m.mayChangeKeepers(seen, f)
+		return m.mayChangeRoles(seen, f)
 	case ordering.Rename, ordering.Reorder, ordering.Restrict, ordering.Delete:
 	}
 	return true
@@ -119,16 +121,16 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 // older version would have ignored, and marks it ineffective if they forbid it. An Admit that requires
 // administrator rights is treated as a decision.
 func (m *membership) judgeAdmit(seen *facts, f *fact) {
-	if m.undecided(seen) == seen {
+	if m.withoutDecisions(seen) == seen {
 		return
 	}
-	f.idle = m.checkInvite(seen, f.invite.Key, f.author, f.device, 0) != ""
-	if _, out := m.removals(seen, f.device); (out || m.adminsAdmit(seen)) && !f.idle {
-		f.office, _ = m.officeOf(seen, f.author)
+	f.forbidden = m.checkInvite(seen, f.invite.Key, f.author, f.device, 0) != ""
+	if _, out := m.removals(seen, f.device); (out || m.adminsAdmit(seen)) && !f.forbidden {
+		f.appointment, _ = m.appointmentOf(seen, f.author)
 	}
 }
 
-// counts reports whether fact i is in effect. A decision is not in effect if its author's appointment is not,
+// inEffect reports whether fact i is in effect. A decision is not in effect if its author's appointment is not,
 // or if a concurrent decision by a more senior administrator:
 //
 //   - ends the author's rights (as does the author's leaving);
@@ -136,58 +138,58 @@ func (m *membership) judgeAdmit(seen *facts, f *fact) {
 //   - sets the same rule, mailbox or designated voter the opposite way.
 //
 // The recursion terminates because it only visits decisions by more senior administrators.
-func (m *membership) counts(set *facts, i int) bool {
+func (m *membership) inEffect(set *facts, i int) bool {
 	f := &m.list[i]
-	if f.office == founding || set.old {
-		return !f.idle || set.old
+	if f.appointment == genesisFact || set.old {
+		return !f.forbidden || set.old
 	}
-	counts, known := set.counts[i]
+	counts, known := set.inEffect[i]
 	if known {
 		return counts
 	}
-	counts = m.counts(set, f.office)
+	counts = m.inEffect(set, f.appointment)
 	for j, g := range m.where(set, func(g *fact) bool {
-		return g.takes(f.author) || g.deed == ordering.Appoint && f.takes(g.device) || f.reverses(g)
+		return g.revokesRightsOf(f.author) || g.action == ordering.Appoint && f.revokesRightsOf(g.device) || f.reverses(g)
 	}) {
-		office := g.office
-		if g.deed == ordering.Appoint {
+		office := g.appointment
+		if g.action == ordering.Appoint {
 			office = j
 		}
-		if i != j && !f.past.has(j) && !g.past.has(i) && m.elder(office, f.office) && m.counts(set, j) {
+		if i != j && !f.past.has(j) && !g.past.has(i) && m.moreSenior(office, f.appointment) && m.inEffect(set, j) {
 			counts = counts && m.mutantYoungerDecides()
 		}
 	}
-	if set.counts == nil {
-		set.counts = make(map[int]bool)
+	if set.inEffect == nil {
+		set.inEffect = make(map[int]bool)
 	}
-	set.counts[i] = counts
+	set.inEffect[i] = counts
 	return counts
 }
 
-// undecided returns set without administrator decisions, which is how older versions see it.
-func (m *membership) undecided(set *facts) *facts {
+// withoutDecisions returns set without administrator decisions, which is how older versions see it.
+func (m *membership) withoutDecisions(set *facts) *facts {
 	if set == nil || set.old || len(m.decided) == 0 {
 		return set
 	}
-	if set.undecided != nil {
-		return set.undecided
+	if set.withoutDecisions != nil {
+		return set.withoutDecisions
 	}
 	bits := slices.Clone(set.bits)
 	for i := range min(len(bits), len(m.decided)) {
 		bits[i] &^= m.decided[i]
 	}
-	set.undecided = set
+	set.withoutDecisions = set
 	if !slices.Equal(bits, set.bits) {
-		set.undecided = &facts{bits: bits, old: true}
+		set.withoutDecisions = &facts{bits: bits, old: true}
 	}
-	return set.undecided
+	return set.withoutDecisions
 }
 
 // Overruled returns the decisions that were authorized but lost to a conflicting decision by a more senior
 // administrator.
 func (g *Graph) Overruled() (list []ordering.EntryID) {
-	for i, f := range g.members.where(g.members.all, func(f *fact) bool { return f.deed != 0 }) {
-		if !g.members.counts(g.members.all, i) {
+	for i, f := range g.members.where(g.members.all, func(f *fact) bool { return f.action != 0 }) {
+		if !g.members.inEffect(g.members.all, i) {
 			list = append(list, f.at.EntryID)
 		}
 	}
@@ -202,7 +204,7 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 			return false
 		}
 		_, out := g.members.removals(f.past, f.device)
-		return f.deed != 0 || f.office != founding && out
+		return f.action != 0 || f.appointment != genesisFact && out
 	})
 }
 
@@ -211,7 +213,7 @@ func (g *Graph) Decided(r ordering.Ref) bool {
 func (g *Graph) HadOffice(r ordering.Ref) bool {
 	v, is := g.find(r)
 	if is {
-		_, is = g.members.officeOf(v.past, r.Origin.Device)
+		_, is = g.members.appointmentOf(v.past, r.Origin.Device)
 	}
 	return is
 }
@@ -225,12 +227,12 @@ func (g *Graph) ByAdministrator(r ordering.Ref) bool {
 	if !held {
 		return false
 	}
-	office, is := m.officeOf(v.past, author)
-	if !is || !m.counts(m.all, office) {
+	office, is := m.appointmentOf(v.past, author)
+	if !is || !m.inEffect(m.all, office) {
 		return false
 	}
 	for i, f := range m.of(m.all, author) {
-		if f.takes(author) && !v.past.has(i) && f.at.TS <= v.ts && m.counts(m.all, i) {
+		if f.revokesRightsOf(author) && !v.past.has(i) && f.at.TS <= v.ts && m.inEffect(m.all, i) {
 			return false
 		}
 	}

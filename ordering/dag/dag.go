@@ -118,7 +118,7 @@ func (g *Graph) acceptOne(p *parked) ([]Accepted, *ordering.Refusal) {
 	}
 	var root ordering.Hash
 	if e := run.Entries[skip]; !g.continues(e) {
-		if !needed && !g.neededLater(run) && g.tooManyBeside(o, len(run.Entries)-skip) {
+		if !needed && !g.neededLater(run) && g.tooManySideEntries(o, len(run.Entries)-skip) {
 			g.forkOf(o).full = true
 			return nil, ordering.Refuse(ordering.Fork, e.ID())
 		}
@@ -133,10 +133,10 @@ func (g *Graph) acceptOne(p *parked) ([]Accepted, *ordering.Refusal) {
 
 // Limits on the number of chains. A device starts a new chain when its disk is lost or rolled back.
 const (
-	keptChains = ordering.MaxMembers     // slots reserved for devices with fewer than fewChains
-	fewChains  = 4                       // enough for a device to recover from disk rollbacks
-	manyChains = 64                      // per device; more only while the room is below halfChains
-	halfChains = ordering.MaxOrigins / 2 // half of the room's limit
+	reservedChains = ordering.MaxMembers     // slots reserved for devices with fewer than fewChains
+	fewChains      = 4                       // enough for a device to recover from disk rollbacks
+	manyChains     = 64                      // per device; more only while the room is below halfChains
+	halfChains     = ordering.MaxOrigins / 2 // half of the room's limit
 )
 
 // hasPlaceFor reports whether o may start a new chain. The tiered limits keep one device from using up all
@@ -152,7 +152,7 @@ func (g *Graph) hasPlaceFor(o ordering.Origin) bool {
 	case own < fewChains:
 		return all < ordering.MaxOrigins
 	case own < manyChains:
-		return all < ordering.MaxOrigins-keptChains
+		return all < ordering.MaxOrigins-reservedChains
 	default:
 		return all < halfChains
 	}

@@ -44,7 +44,7 @@ func TestARunIsRefusedWhen(t *testing.T) {
 		{"its author has forked too often", ordering.Fork, func(s *scene, ana, bob, eva *author) (*author, ordering.Verified) {
 			e := bob.next()
 			ana.hear(bob.say(1))
-			for range maxBesideOfOrigin {
+			for range maxSideEntriesPerOrigin {
 				e.WallMS++
 				ana.hear(bob.sign(e))
 			}

@@ -18,12 +18,12 @@ const MaxWants = 64
 // Limits on the entries in fork side branches. They do not apply to entries that another member depends on or
 // that the final order references.
 const (
-	maxBesideOfOrigin = 256
-	maxBeside         = 4096 // per room
+	maxSideEntriesPerOrigin = 256
+	maxSideEntries          = 4096 // per room
 )
 
-// branched is an entry on a side branch of a forked chain.
-type branched struct {
+// sideEntry is an entry on a side branch of a forked chain.
+type sideEntry struct {
 	vertex
 	ref  ordering.Ref
 	prev ordering.Hash
@@ -46,7 +46,7 @@ func (g *Graph) find(r ordering.Ref) (vertex, bool) {
 	if c := g.chains[r.Origin]; r.Seq > 0 && r.Seq <= uint64(len(c)) && c[r.Seq-1].hash == r.Hash {
 		return c[r.Seq-1], true
 	}
-	b, ok := g.beside[r.Hash]
+	b, ok := g.sideEntries[r.Hash]
 	return b.vertex, ok && b.ref == r
 }
 
@@ -70,7 +70,7 @@ func (g *Graph) continues(e *ordering.Entry) bool {
 // rootOf returns the hash of the first entry of e's side branch, which is e's own hash if e starts the
 // branch.
 func (g *Graph) rootOf(e *ordering.Entry) ordering.Hash {
-	if b, ok := g.beside[e.Prev]; ok {
+	if b, ok := g.sideEntries[e.Prev]; ok {
 		return b.root
 	}
 	return e.Hash()
@@ -85,13 +85,13 @@ func (g *Graph) forkOf(o ordering.Origin) *fork {
 	return f
 }
 
-// tooManyBeside reports whether n more side-branch entries by o would exceed a limit.
-func (g *Graph) tooManyBeside(o ordering.Origin, n int) bool {
+// tooManySideEntries reports whether n more side-branch entries by o would exceed a limit.
+func (g *Graph) tooManySideEntries(o ordering.Origin, n int) bool {
 	of := 0
 	if f := g.forks[o]; f != nil {
 		of = f.entries
 	}
-	return of+n > maxBesideOfOrigin || len(g.beside)+n > maxBeside
+	return of+n > maxSideEntriesPerOrigin || len(g.sideEntries)+n > maxSideEntries
 }
 
 // neededLater reports whether a parked run of another member waits for this run, directly or
@@ -128,11 +128,11 @@ func (g *Graph) Forks() []ordering.Origin {
 // Sync returns the vector that replicas exchange to compare their graphs. For a forked origin it uses the
 // longest branch. The caller must not modify it.
 func (g *Graph) Sync() ordering.Vector {
-	if len(g.beside) == 0 {
+	if len(g.sideEntries) == 0 {
 		return g.have
 	}
 	v := g.have.Clone()
-	for _, b := range g.beside {
+	for _, b := range g.sideEntries {
 		v[b.ref.Origin] = max(v[b.ref.Origin], b.ref.Seq)
 	}
 	return v
@@ -144,7 +144,7 @@ func (g *Graph) At(tip ordering.Ref, seq uint64) (ordering.Hash, bool) {
 		return ordering.Hash{}, false
 	}
 	for {
-		b, ok := g.beside[tip.Hash]
+		b, ok := g.sideEntries[tip.Hash]
 		switch {
 		case !ok:
 			return g.chains[tip.Origin][seq-1].hash, true
@@ -164,7 +164,7 @@ func (g *Graph) Resolve(o ordering.Origin, t ordering.Tip) (ordering.Ref, bool) 
 	if !g.Forked(o) {
 		return ordering.Ref{}, false
 	}
-	for _, b := range g.beside {
+	for _, b := range g.sideEntries {
 		if b.ref.EntryID == id && ordering.TipOf(t.Seq, b.ref.Hash) == t {
 			return b.ref, true
 		}

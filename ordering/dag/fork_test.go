@@ -96,7 +96,7 @@ func TestAnEntryThatAMemberDependsOnIsAcceptedBeyondTheLimitOfForks(t *testing.T
 	_, ana, bob, eva := trio(t)
 	e := bob.next()
 	ana.hear(bob.say(1))
-	for range maxBesideOfOrigin {
+	for range maxSideEntriesPerOrigin {
 		e.WallMS++
 		ana.hear(bob.sign(e))
 	}

@@ -10,7 +10,7 @@ import (
 // covers the creator's device, any device that removed a founder with its consent, and any that revoked a
 // designated voter (M5). Once true, it stays true.
 func (g *Graph) IsFounder(d ordering.DeviceKey) bool {
-	return slices.Contains(g.members.founders(), d) || g.members.tookBack(d)
+	return slices.Contains(g.members.founders(), d) || g.members.hasRevokedSettler(d)
 }
 
 // Founder returns the device that currently has the creator's right to recover the control log: the first
@@ -29,7 +29,7 @@ func (m *membership) founders() []ordering.DeviceKey {
 	list := []ordering.DeviceKey{m.creator.Device}
 	for i := 0; i < len(list) && !m.mutantNoHeir(); i++ {
 		for _, f := range m.of(m.all, list[i]) {
-			if f.agreed && !slices.Contains(list, f.author) {
+			if f.consented && !slices.Contains(list, f.author) {
 				list = append(list, f.author)
 			}
 		}

@@ -10,14 +10,14 @@ import (
 
 // Graph is the graph of one room. Use New.
 type Graph struct {
-	room    ordering.RoomID
-	chains  map[ordering.Origin][]vertex // main branch of each origin: the one stored first
-	beside  map[ordering.Hash]branched   // entries on the side branches of forks
-	forks   map[ordering.Origin]*fork
-	heads   map[ordering.Hash]head // entries that no other entry depends on
-	clock   uint64                 // the highest ts
-	have    ordering.Vector        // the ends of chains
-	members membership
+	room        ordering.RoomID
+	chains      map[ordering.Origin][]vertex // main branch of each origin: the one stored first
+	sideEntries map[ordering.Hash]sideEntry  // entries on the side branches of forks
+	forks       map[ordering.Origin]*fork
+	heads       map[ordering.Hash]head // entries that no other entry depends on
+	clock       uint64                 // the highest ts
+	have        ordering.Vector        // the ends of chains
+	members     membership
 
 	parked   map[ordering.Hash]*parked   // keyed by the hash of the run's last entry
 	waiting  map[ordering.Hash][]*parked // parked runs, keyed by missing dependency
@@ -44,17 +44,17 @@ type head struct {
 // mutant.None except in tests.
 func New(room ordering.RoomID, m mutant.Mutant) *Graph {
 	return &Graph{
-		room:    room,
-		chains:  make(map[ordering.Origin][]vertex),
-		beside:  make(map[ordering.Hash]branched),
-		forks:   make(map[ordering.Origin]*fork),
-		heads:   make(map[ordering.Hash]head),
-		have:    make(ordering.Vector),
-		members: newMembership(m),
-		parked:  make(map[ordering.Hash]*parked),
-		waiting: make(map[ordering.Hash][]*parked),
-		loadOf:  make(map[ordering.DeviceKey]load),
-		refused: make(map[ordering.Reason]uint64),
+		room:        room,
+		chains:      make(map[ordering.Origin][]vertex),
+		sideEntries: make(map[ordering.Hash]sideEntry),
+		forks:       make(map[ordering.Origin]*fork),
+		heads:       make(map[ordering.Hash]head),
+		have:        make(ordering.Vector),
+		members:     newMembership(m),
+		parked:      make(map[ordering.Hash]*parked),
+		waiting:     make(map[ordering.Hash][]*parked),
+		loadOf:      make(map[ordering.DeviceKey]load),
+		refused:     make(map[ordering.Reason]uint64),
 	}
 }
 
@@ -168,7 +168,7 @@ func (g *Graph) add(e *ordering.Entry, root ordering.Hash) {
 		g.chains[e.Origin] = append(g.chains[e.Origin], v)
 		g.have[e.Origin] = e.Seq
 	} else {
-		g.beside[v.hash] = branched{v, e.Ref(), e.Prev, root}
+		g.sideEntries[v.hash] = sideEntry{v, e.Ref(), e.Prev, root}
 		g.forkOf(e.Origin).entries++
 	}
 	g.heads[v.hash] = head{e.Ref(), e.TS}

@@ -61,11 +61,11 @@ func (m *membership) present(set *facts, admitted map[ordering.DeviceKey]bool) (
 // inviting or admitting them. The creator is exempt.
 const maxGuests = 64
 
-// bringsTooMany reports whether admitting d would put a member over maxGuests, the limit that keeps one
+// exceedsGuestLimit reports whether admitting d would put a member over maxGuests, the limit that keeps one
 // member from filling the room. Devices removed by an administrator's decision still count, to agree with
 // older versions, which ignore decisions.
-func (m *membership) bringsTooMany(set *facts, key ordering.InviteKey, by, d ordering.DeviceKey) bool {
-	set = m.undecided(set)
+func (m *membership) exceedsGuestLimit(set *facts, key ordering.InviteKey, by, d ordering.DeviceKey) bool {
+	set = m.withoutDecisions(set)
 	makers, admits := make(map[ordering.InviteKey]*fact), make(map[ordering.DeviceKey]*fact) // the earliest fact wins, as elsewhere
 	for _, f := range m.where(set, func(*fact) bool { return true }) {
 		if (f.kind == ordering.KindInvite || f.kind == ordering.KindGenesis) && earlier(f, makers[f.invite.Key]) {
@@ -132,22 +132,22 @@ func (m *membership) ended(set *facts, made int) bool {
 	if m.hasRule(set, ordering.Class) && !m.isAdmin(set, invite.author) {
 		return true
 	}
-	for i, f := range m.where(set, func(f *fact) bool { return f.ends }) {
-		ends := f.past.has(made) && !(f.deed == ordering.Restrict && m.isAdmin(f.past, invite.author))
+	for i, f := range m.where(set, func(f *fact) bool { return f.endsInvites }) {
+		ends := f.past.has(made) && !(f.action == ordering.Restrict && m.isAdmin(f.past, invite.author))
 		// Limit the effect of unlinking a device, or any member could invalidate all invites.
-		if f.agreed && !m.isAdmin(f.past, f.author) {
-			ends = ends && (m.cameBy(f.past, f.device, invite) || m.cameBy(f.past, f.author, invite))
+		if f.consented && !m.isAdmin(f.past, f.author) {
+			ends = ends && (m.admittedWith(f.past, f.device, invite) || m.admittedWith(f.past, f.author, invite))
 		}
 		byRemovedDevice := f.device == invite.author && !invite.past.has(i)
-		if (ends || byRemovedDevice) && m.counts(set, i) && !m.mutantInviteOutlives() {
+		if (ends || byRemovedDevice) && m.inEffect(set, i) && !m.mutantInviteOutlives() {
 			return true
 		}
 	}
 	return m.revoked(set, invite.invite.Key)
 }
 
-// cameBy reports whether d was admitted with the given invite.
-func (m *membership) cameBy(set *facts, d ordering.DeviceKey, invite *fact) bool {
+// admittedWith reports whether d was admitted with the given invite.
+func (m *membership) admittedWith(set *facts, d ordering.DeviceKey, invite *fact) bool {
 	for _, f := range m.of(set, d) {
 		if f.kind == ordering.KindAdmit && f.invite.Key == invite.invite.Key {
 			return true
@@ -159,9 +159,9 @@ func (m *membership) cameBy(set *facts, d ordering.DeviceKey, invite *fact) bool
 // revoked reports whether an invite was explicitly revoked.
 func (m *membership) revoked(set *facts, key ordering.InviteKey) bool {
 	for i := range m.where(set, func(f *fact) bool {
-		return (f.kind == ordering.KindRevoke || f.deed == ordering.EndInvite) && f.invite.Key == key
+		return (f.kind == ordering.KindRevoke || f.action == ordering.EndInvite) && f.invite.Key == key
 	}) {
-		if m.counts(set, i) {
+		if m.inEffect(set, i) {
 			return true
 		}
 	}

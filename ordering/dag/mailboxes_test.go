@@ -9,7 +9,7 @@ import (
 )
 
 // turn writes a decision about a mailbox or a settling device.
-func (a *author) turn(deed ordering.Deed, about *author, on bool, addrs ...string) {
+func (a *author) turn(deed ordering.AdminAction, about *author, on bool, addrs ...string) {
 	a.t.Helper()
 	a.hear(a.deciding(ordering.Decision{Deed: deed, By: "somebody", Device: about.origin.Device, Name: "box", On: on, Addrs: addrs}))
 }

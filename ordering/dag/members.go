@@ -118,7 +118,7 @@ func (g *Graph) CheckInvite(key ordering.InviteKey, by, d ordering.DeviceKey, no
 	if p := g.members.checkInvite(g.members.all, key, by, d, nowMS); p != "" {
 		return p
 	}
-	if g.members.bringsTooMany(g.members.all, key, by, d) {
+	if g.members.exceedsGuestLimit(g.members.all, key, by, d) {
 		return UsedUp
 	}
 	return ""

@@ -36,41 +36,41 @@ type membership struct {
 
 // fact is a decoded membership entry or administrator decision.
 type fact struct {
-	at     ordering.Key
-	hash   ordering.Hash // distinguishes fork branches that have the same key
-	kind   ordering.Kind
-	author ordering.DeviceKey
-	device ordering.DeviceKey // the affected device
-	invite ordering.Invite    // for KindAdmit and KindRevoke, only Key is set
-	deed   ordering.Deed      // for LineDecision
-	rule   ordering.Rule      // for Restrict
-	on     bool               // for Restrict, Mailbox and Settle
-	addrs  []string           // for Mailbox
-	ends   bool               // invalidates earlier invites
-	name   string
-	past   *facts
-	office int  // for decisions: index of the fact that made the author an admin
-	agreed bool // for Expel: device consented to removal by author
-	idle   bool // for KindAdmit: forbidden by an earlier decision, so ineffective
+	at          ordering.Key
+	hash        ordering.Hash // distinguishes fork branches that have the same key
+	kind        ordering.Kind
+	author      ordering.DeviceKey
+	device      ordering.DeviceKey   // the affected device
+	invite      ordering.Invite      // for KindAdmit and KindRevoke, only Key is set
+	action      ordering.AdminAction // for LineDecision
+	rule        ordering.Rule        // for Restrict
+	on          bool                 // for Restrict, Mailbox and Settle
+	addrs       []string             // for Mailbox
+	endsInvites bool                 // invalidates earlier invites
+	name        string
+	past        *facts
+	appointment int  // for decisions: index of the fact that made the author an admin
+	consented   bool // for Expel: device consented to removal by author
+	forbidden   bool // for KindAdmit: forbidden by an earlier decision, so ineffective
 
-	takesBack bool // revokes device's role as a designated voter (M5)
+	revokesSettler bool // revokes device's role as a designated voter (M5)
 }
 
 func (f *fact) ref() ordering.Ref { return ordering.Ref{EntryID: f.at.EntryID, Hash: f.hash} }
 
 // removes reports whether a fact removes its device.
-func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.deed == ordering.Expel }
+func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.action == ordering.Expel }
 
 // facts is a bitset of indexes into membership.list. It is immutable apart from its caches.
 type facts struct {
-	bits      []uint64
-	member    map[ordering.DeviceKey]bool // caches [membership.isMember]
-	counts    map[int]bool                // caches [membership.counts]
-	rules     map[ordering.Rule]bool      // caches [membership.hasRule]
-	known     []Member                    // caches [membership.known]
-	keepers   *keepers                    // caches [membership.keepers]
-	undecided *facts                      // caches [membership.undecided]
-	old       bool                        // this set is a result of [membership.undecided]
+	bits             []uint64
+	member           map[ordering.DeviceKey]bool // caches [membership.isMember]
+	inEffect         map[int]bool                // caches [membership.counts]
+	rules            map[ordering.Rule]bool      // caches [membership.hasRule]
+	known            []Member                    // caches [membership.known]
+	roles            *deviceRoles                // caches [membership.keepers]
+	withoutDecisions *facts                      // caches [membership.undecided]
+	old              bool                        // this set is a result of [membership.undecided]
 }
 
 func (f *facts) has(i int) bool {
@@ -101,7 +101,7 @@ func changesRights(k ordering.Kind) bool {
 // Older versions ignore administrator decisions and may build on any entry that they accept. An entry is
 // therefore valid if it is authorized either with or without the decisions.
 func (m *membership) check(seen *facts, e *ordering.Entry) ordering.Reason {
-	before := m.undecided(seen)
+	before := m.withoutDecisions(seen)
 	reason := m.checkBy(before, e)
 	if reason != "" && before != seen {
 		reason = m.checkBy(seen, e)
@@ -129,7 +129,7 @@ func (m *membership) checkBy(seen *facts, e *ordering.Entry) ordering.Reason {
 	case ordering.KindAdmit:
 		// Skip the expiry check: only the admitting member performs it, using its own clock.
 		allowed = m.checkInvite(seen, f.invite.Key, author, f.device, 0) == "" &&
-			(e.Version == 1 && m.old || !m.bringsTooMany(seen, f.invite.Key, author, f.device)) // earlier versions had no such limit
+			(e.Version == 1 && m.old || !m.exceedsGuestLimit(seen, f.invite.Key, author, f.device)) // earlier versions had no such limit
 	case ordering.KindRemove:
 		allowed = author == m.creator.Device && m.isMember(seen, f.device)
 	case ordering.KindRevoke:
@@ -173,7 +173,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	case ordering.KindRemove:
 		var r ordering.Remove
 		r, err = ordering.DecodeRemove(e.Body)
-		f.device, f.ends = r.Device, !r.KeepsInvites
+		f.device, f.endsInvites = r.Device, !r.KeepsInvites
 	case ordering.KindKey:
 		_, err = ordering.DecodeKeyGrant(e.Body)
 	case ordering.KindLeave, ordering.KindNull:
@@ -191,10 +191,10 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 	case ordering.LineDecision:
 		var d ordering.Decision
 		d, err = ordering.DecodeDecision(e.Body)
-		f.deed, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
+		f.action, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
 		f.name, f.addrs = d.Name, d.Addrs
-		f.agreed = e.Consented() || m.mutantAnyConsent() && d.Consent != ordering.Consent{}
-		f.ends = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
+		f.consented = e.Consented() || m.mutantAnyConsent() && d.Consent != ordering.Consent{}
+		f.endsInvites = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}
 	return f, err == nil
 }
@@ -217,7 +217,7 @@ func (m *membership) record(seen *facts, e *ordering.Entry) *facts {
 	if e.Kind == ordering.KindAdmit {
 		m.judgeAdmit(seen, &f)
 	}
-	f.takesBack = m.takesBack(seen, &f)
+	f.revokesSettler = m.revokesSettler(seen, &f)
 	i := len(m.list)
 	m.list = append(m.list, f)
 	m.about[f.device] = append(m.about[f.device], i)
@@ -306,7 +306,7 @@ func (m *membership) admits(set *facts, d ordering.DeviceKey) (admits []int, kno
 	for i, f := range m.of(set, d) {
 		known = true
 		switch {
-		case !m.counts(set, i):
+		case !m.inEffect(set, i):
 		case f.removes():
 			admits, removals = nil, append(removals, i)
 		case admitting(f) && f.past.hasAll(removals):
@@ -361,7 +361,7 @@ func (m *membership) known() []Member {
 		}
 		if list[i].Former {
 			removals, out := m.removals(m.all, f.device)
-			list[i].Removed, list[i].Unlinked = out, out && m.list[removals[len(removals)-1]].agreed
+			list[i].Removed, list[i].Unlinked = out, out && m.list[removals[len(removals)-1]].consented
 		}
 	}
 	for i, d := range m.admins(m.all) {
@@ -385,7 +385,7 @@ func earlier(a, b *fact) bool {
 func (m *membership) removals(set *facts, d ordering.DeviceKey) (list []int, out bool) {
 	for i, f := range m.of(set, d) {
 		switch {
-		case !m.counts(set, i):
+		case !m.inEffect(set, i):
 		case f.removes():
 			list, out = append(list, i), true
 		case f.kind == ordering.KindAdmit && f.past.hasAll(list):

@@ -22,7 +22,7 @@ var (
 // portrait returns the same text for equal graphs.
 func portrait(g *Graph) string {
 	heads := slices.SortedFunc(maps.Keys(g.heads), compareHashes)
-	return fmt.Sprint(g.Sync().Hash(), g.have.Count()+uint64(len(g.beside)), g.clock, heads, g.Known(), g.MembersVersion(), g.Creator())
+	return fmt.Sprint(g.Sync().Hash(), g.have.Count()+uint64(len(g.sideEntries)), g.clock, heads, g.Known(), g.MembersVersion(), g.Creator())
 }
 
 // tentative returns a hash of all entries in the tentative order.
@@ -99,7 +99,7 @@ func chronicle(t testing.TB, r *rand.Rand) (*scene, []ordering.Verified) {
 			for n > 102 && !a.g.members.isAdmin(a.g.members.all, a.origin.Device) {
 				a = people[r.Intn(len(people))]
 			}
-			deed := []ordering.Deed{ordering.Appoint, ordering.Appoint, ordering.Appoint, ordering.Withdraw, ordering.Expel, ordering.EndInvite}[r.Intn(6)]
+			deed := []ordering.AdminAction{ordering.Appoint, ordering.Appoint, ordering.Appoint, ordering.Withdraw, ordering.Expel, ordering.EndInvite}[r.Intn(6)]
 			v = a.deciding(ordering.Decision{Deed: deed, Device: b.origin.Device, Name: "b", Invite: invite})
 		case n < 40:
 			meet(a, b, r.Intn(len(b.log)+1))
@@ -199,7 +199,7 @@ func TestEqualSetsOfEntriesGiveEqualGraphs(t *testing.T) {
 					}
 				}
 				for i := range at.g.members.list {
-					if at.g.members.list[i].deed != 0 && !at.g.members.counts(at.g.members.all, i) {
+					if at.g.members.list[i].action != 0 && !at.g.members.inEffect(at.g.members.all, i) {
 						overruled++
 					}
 				}

@@ -24,7 +24,7 @@ func (m *membership) mayLackBody(past *facts, e *ordering.Entry) bool {
 		return true
 	}
 	others := &facts{bits: slices.Clone(past.bits)}
-	for i := range m.where(past, func(f *fact) bool { return f.deed != 0 && f.author == e.Origin.Device }) {
+	for i := range m.where(past, func(f *fact) bool { return f.action != 0 && f.author == e.Origin.Device }) {
 		others.bits[i/64] &^= 1 << (i % 64)
 	}
 	return slices.ContainsFunc(m.admins(others), func(d ordering.DeviceKey) bool { return e.ReleasedBy(d) })

@@ -14,8 +14,8 @@ func (g *Graph) RuleLapsed(r ordering.Rule) bool {
 // turnedOn reports whether the latest effective decision about r enables it.
 func (m *membership) turnedOn(set *facts, r ordering.Rule) bool {
 	var newest *fact
-	for i, f := range m.where(set, func(f *fact) bool { return f.deed == ordering.Restrict && f.rule == r }) {
-		if m.counts(set, i) && (newest == nil || earlier(newest, f)) {
+	for i, f := range m.where(set, func(f *fact) bool { return f.action == ordering.Restrict && f.rule == r }) {
+		if m.inEffect(set, i) && (newest == nil || earlier(newest, f)) {
 			newest = f
 		}
 	}
@@ -46,5 +46,5 @@ func (m *membership) adminsAdmit(set *facts) bool {
 
 // reverses reports whether one of two facts turns something on and the other turns it off.
 func (f *fact) reverses(g *fact) bool {
-	return (f.deed == ordering.Restrict || f.ofMailboxes()) && f.deed == g.deed && f.rule == g.rule && f.device == g.device && f.on != g.on
+	return (f.action == ordering.Restrict || f.changesRoles()) && f.action == g.action && f.rule == g.rule && f.device == g.device && f.on != g.on
 }

@@ -151,7 +151,7 @@ func (a *author) deciding(d ordering.Decision) ordering.Verified {
 	return a.sign(e)
 }
 
-func (a *author) decide(deed ordering.Deed, about *author) ordering.Verified {
+func (a *author) decide(deed ordering.AdminAction, about *author) ordering.Verified {
 	v := a.deciding(ordering.Decision{Deed: deed, Device: about.origin.Device, Name: "somebody"})
 	a.hear(v)
 	return v
@@ -222,7 +222,7 @@ func (a *author) check() {
 			}
 		}
 	}
-	if n := g.have.Count() + uint64(len(g.beside)); n != uint64(len(by)) || g.clock != clock {
+	if n := g.have.Count() + uint64(len(g.sideEntries)); n != uint64(len(by)) || g.clock != clock {
 		a.t.Fatalf("%d entries and clock %d, want %d and %d", n, g.clock, len(by), clock)
 	}
 	for o, chain := range g.chains {

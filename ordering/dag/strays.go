@@ -12,33 +12,33 @@ import (
 func (g *Graph) Strays() (list []ordering.DeviceKey) {
 	m := &g.members
 	for _, d := range m.known() {
-		if admits, _ := m.admits(m.all, d.Device); len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return !m.strayed(i) && !m.slipped(i) }) {
+		if admits, _ := m.admits(m.all, d.Device); len(admits) > 0 && !slices.ContainsFunc(admits, func(i int) bool { return !m.racedWithRemoval(i) && !m.racedWithRule(i) }) {
 			list = append(list, d.Device)
 		}
 	}
 	return list
 }
 
-// slipped reports whether a non-administrator wrote the Admit concurrently with a decision that restricts
+// racedWithRule reports whether a non-administrator wrote the Admit concurrently with a decision that restricts
 // admission to administrators.
-func (m *membership) slipped(admit int) bool {
+func (m *membership) racedWithRule(admit int) bool {
 	f := &m.list[admit]
-	for i, r := range m.where(m.all, func(f *fact) bool { return f.deed == ordering.Restrict && f.on }) {
-		if !f.past.has(i) && !r.past.has(admit) && m.counts(m.all, i) && !m.isAdmin(f.past, f.author) {
+	for i, r := range m.where(m.all, func(f *fact) bool { return f.action == ordering.Restrict && f.on }) {
+		if !f.past.has(i) && !r.past.has(admit) && m.inEffect(m.all, i) && !m.isAdmin(f.past, f.author) {
 			return true
 		}
 	}
 	return false
 }
 
-// strayed reports whether the Admit was written concurrently with a removal that invalidated its invite.
-func (m *membership) strayed(admit int) bool {
+// racedWithRemoval reports whether the Admit was written concurrently with a removal that invalidated its invite.
+func (m *membership) racedWithRemoval(admit int) bool {
 	f := &m.list[admit]
 	made := m.find(f.past, f.invite.Key)
 	if made < 0 {
 		return false
 	}
-	for i, removal := range m.where(m.all, func(f *fact) bool { return f.ends }) {
+	for i, removal := range m.where(m.all, func(f *fact) bool { return f.endsInvites }) {
 		known := &facts{bits: make([]uint64, i/64+1)}
 		known.bits[i/64] = 1 << (i % 64)
 		if !f.past.has(i) && !removal.past.has(admit) && m.ended(m.union(removal.past, known), made) {

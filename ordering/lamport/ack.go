@@ -48,7 +48,7 @@ func (q *Queue) Ack(now time.Time) (ordering.Ack, bool) {
 	}
 	a := q.currentAck()
 	q.lastAck, q.lastAckAt, q.pause = a, now, AckPause
-	if a.Ask = len(q.natives) > 0 && !now.Before(q.askedAt.Add(ackRepeat)); a.Ask {
+	if a.Ask = len(q.viewEntries) > 0 && !now.Before(q.askedAt.Add(ackRepeat)); a.Ask {
 		q.askedAt = now
 	}
 	for _, o := range q.Late(now) {
@@ -64,7 +64,7 @@ func (q *Queue) Sent(listeners int) { q.pause = min(AckPause, time.Duration(list
 // AckDue returns when Ack has something to send if nothing changes until then; zero means
 // never.
 func (q *Queue) AckDue() time.Time {
-	waits := len(q.natives) > 0
+	waits := len(q.viewEntries) > 0
 	if !q.Member() {
 		if !waits || q.cfg.mutantSilentObserver() {
 			return time.Time{}

@@ -34,7 +34,7 @@ type Change struct {
 	have     map[ordering.Origin][]ordering.Tip // what each replica has on disk, as far as known
 	heardAt  map[ordering.Origin]time.Time      // time of each replica's last reply
 	forked   bool                               // see Forget
-	enoughAt time.Time
+	quorumAt time.Time
 	askAt    time.Time
 }
 
@@ -59,13 +59,13 @@ func (c *Change) SealedBy(o ordering.Origin, have []ordering.Tip, now time.Time)
 	if !c.forked {
 		c.have[o] = have
 	}
-	if c.enoughAt.IsZero() && c.enough() {
-		c.enoughAt, c.askAt = now, time.Time{} // send the next request, about the cut, without delay
+	if c.quorumAt.IsZero() && c.hasQuorum() {
+		c.quorumAt, c.askAt = now, time.Time{} // send the next request, about the cut, without delay
 	}
 }
 
-// enough reports whether a majority of the voters, including a view member, have sealed the epoch.
-func (c *Change) enough() bool {
+// hasQuorum reports whether a majority of the voters, including a view member, have sealed the epoch.
+func (c *Change) hasQuorum() bool {
 	members := 0
 	for o := range c.sealed {
 		if slices.Contains(c.View, o) {
@@ -79,11 +79,11 @@ func (c *Change) enough() bool {
 // remaining seals are a quorum (L9, step 2). Otherwise the cut could include entries that cannot be fetched.
 func (c *Change) LeaveOut(o ordering.Origin, now time.Time) {
 	have, ok := c.sealed[o]
-	if !ok || o == c.self || c.enoughAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait)) {
+	if !ok || o == c.self || c.quorumAt.IsZero() || now.Before(c.heardAt[o].Add(silentWait)) {
 		return
 	}
 	delete(c.sealed, o)
-	if !c.enough() {
+	if !c.hasQuorum() {
 		c.sealed[o] = have
 	}
 }
@@ -118,7 +118,7 @@ func (c *Change) Forget() {
 // Union returns the cut at which the epoch ends: the highest sealed tip of each view member's chain (L9, step
 // 3). It returns false while more seals are needed or expected.
 func (c *Change) Union(now time.Time) ([]ordering.Tip, bool) {
-	if c.enoughAt.IsZero() || len(c.sealed) < len(c.Asked()) && now.Before(c.enoughAt.Add(lateAnswer)) {
+	if c.quorumAt.IsZero() || len(c.sealed) < len(c.Asked()) && now.Before(c.quorumAt.Add(lateAnswer)) {
 		return nil, false
 	}
 	cut := make([]ordering.Tip, len(c.View))
@@ -175,10 +175,10 @@ func (c *Change) AskAt() time.Time { return c.askAt }
 
 // Due returns when Union stops waiting for more seals, or zero if there is no quorum yet.
 func (c *Change) Due() time.Time {
-	if c.enoughAt.IsZero() {
+	if c.quorumAt.IsZero() {
 		return time.Time{}
 	}
-	return c.enoughAt.Add(lateAnswer)
+	return c.quorumAt.Add(lateAnswer)
 }
 
 // Unsealed returns the replicas that have not answered with a seal.

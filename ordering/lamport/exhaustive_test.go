@@ -137,14 +137,14 @@ func (r *room) touch(o ordering.Origin) *person {
 	c.keeper = &keeper{books: maps.Clone(p.books), have: p.have.Clone()}
 	q := *p.Queue
 	q.cfg.Chains = c.keeper
-	q.held, q.natives, q.others = make(map[ordering.Hash]*entry, len(q.held)), nil, nil
+	q.held, q.viewEntries, q.others = make(map[ordering.Hash]*entry, len(q.held)), nil, nil
 	copied := make(map[*entry]*entry, len(q.held))
 	for id, x := range p.Queue.held {
 		y := *x
 		q.held[id], copied[x] = &y, &y
 	}
-	for _, x := range p.natives {
-		q.natives = append(q.natives, copied[x])
+	for _, x := range p.viewEntries {
+		q.viewEntries = append(q.viewEntries, copied[x])
 	}
 	for _, x := range p.others {
 		q.others = append(q.others, copied[x])

@@ -18,10 +18,10 @@ import (
 )
 
 const (
-	adoptAfter = 200 * time.Millisecond // delay before linking to entries from outside the view (L8)
-	adoptStep  = 50 * time.Millisecond  // extra delay per preceding member of the view
-	lateAfter  = 5 * time.Second        // how long a member may block an entry before eviction (L10)
-	lateMost   = 15 * time.Second       // replaces lateAfter if more than half of the view is blocking
+	adoptAfter        = 200 * time.Millisecond // delay before linking to entries from outside the view (L8)
+	adoptStep         = 50 * time.Millisecond  // extra delay per preceding member of the view
+	lateAfter         = 5 * time.Second        // how long a member may block an entry before eviction (L10)
+	majorityLateAfter = 15 * time.Second       // replaces lateAfter if more than half of the view is blocking
 )
 
 // Chains looks up the hashes of locally stored entries. On a forked chain, HashOf uses the branch that was
@@ -46,9 +46,9 @@ type Queue struct {
 	openedAt  time.Time
 	adoptedAt time.Time // time of the last Adopted call
 
-	held    map[ordering.Hash]*entry
-	natives []*entry // entries by view members, sorted by key (L5)
-	others  []*entry // all other entries, in order of acceptance
+	held        map[ordering.Hash]*entry
+	viewEntries []*entry // entries by view members, sorted by key (L5)
+	others      []*entry // all other entries, in order of acceptance
 
 	have    ordering.Vector // persisted end of each chain
 	clock   uint64          // the highest ts on disk
@@ -114,15 +114,17 @@ func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 	if on := q.held[e.Prev]; on != nil {
 		on.linked = true
 	}
-	if !q.isNative(x) {
+	if !q.isViewEntry(x) {
 		q.others = append(q.others, x)
 		return
 	}
-	i, _ := slices.BinarySearchFunc(q.natives, x.Key(), func(y *entry, k ordering.Key) int { return y.Key().Compare(k) })
-	q.natives = slices.Insert(q.natives, i, x)
+	i, _ := slices.BinarySearchFunc(q.viewEntries, x.Key(), func(y *entry, k ordering.Key) int { return y.Key().Compare(k) })
+	q.viewEntries = slices.Insert(q.viewEntries, i, x)
 }
 
-func (q *Queue) isNative(x *entry) bool { return !x.otherBranch && slices.Contains(q.view, x.Origin) }
+func (q *Queue) isViewEntry(x *entry) bool {
+	return !x.otherBranch && slices.Contains(q.view, x.Origin)
+}
 
 // Pending returns the number of accepted entries that are not yet on disk. Read it before a commit and pass
 // it to Persisted afterwards.
@@ -160,10 +162,10 @@ func (q *Queue) Open(epoch uint64, view []ordering.Origin, seal *Seal, now time.
 		all = append(all, x)
 	}
 	slices.SortFunc(all, compareEntries)
-	q.natives, q.others = nil, nil
+	q.viewEntries, q.others = nil, nil
 	for _, x := range all {
-		if q.isNative(x) {
-			q.natives = append(q.natives, x)
+		if q.isViewEntry(x) {
+			q.viewEntries = append(q.viewEntries, x)
 		} else {
 			q.others = append(q.others, x)
 		}
@@ -197,7 +199,7 @@ func (q *Queue) remove(h ordering.Hash, x *entry) {
 
 func (q *Queue) compact() {
 	removed := func(x *entry) bool { return x.removed }
-	q.natives = slices.DeleteFunc(q.natives, removed)
+	q.viewEntries = slices.DeleteFunc(q.viewEntries, removed)
 	q.others = slices.DeleteFunc(q.others, removed)
 }
 
@@ -206,10 +208,10 @@ func (q *Queue) Len() int { return len(q.held) }
 
 // Since returns when the first queued entry by a view member was accepted, or zero if there is none.
 func (q *Queue) Since() time.Time {
-	if len(q.natives) == 0 {
+	if len(q.viewEntries) == 0 {
 		return time.Time{}
 	}
-	return q.natives[0].addedAt
+	return q.viewEntries[0].addedAt
 }
 
 // AdoptDue returns when this member should adopt entries from outside the view, or zero if there is no need.

@@ -18,7 +18,7 @@ import (
 // all further entries will have higher timestamps. We also require that every member of the view has stored
 // the entry (L6), and put the entry's queued dependencies before it (L7).
 func (q *Queue) Stable(have ordering.Vector) []*ordering.Entry {
-	if len(q.natives) == 0 || q.forked() {
+	if len(q.viewEntries) == 0 || q.forked() {
 		return nil
 	}
 	// Find the lowest clock that a member of the view has acknowledged.
@@ -33,10 +33,10 @@ func (q *Queue) Stable(have ordering.Vector) []*ordering.Entry {
 	}
 	// The queue is sorted by timestamp, so the stable entries are a prefix of it.
 	n := 0
-	for n < len(q.natives) && q.natives[n].TS <= clock && q.covered(q.natives[n], acks) {
+	for n < len(q.viewEntries) && q.viewEntries[n].TS <= clock && q.covered(q.viewEntries[n], acks) {
 		n++
 	}
-	return q.withPast(q.natives[:n])
+	return q.withPast(q.viewEntries[:n])
 }
 
 // usableAck returns the latest Ack of the i-th member of the view, and whether Stable may rely on it. Lamport
@@ -89,26 +89,26 @@ func (q *Queue) covered(x *entry, acks []ordering.Ack) bool {
 
 // WaitsFor returns the view members whose missing acknowledgements block the head of the queue.
 func (q *Queue) WaitsFor() []ordering.Origin {
-	if len(q.natives) == 0 {
+	if len(q.viewEntries) == 0 {
 		return nil
 	}
-	first := q.natives[0]
+	first := q.viewEntries[0]
 	var missing []ordering.Origin
 	for _, o := range q.view {
 		a, ok := q.acks[o]
 		if o == q.cfg.Self {
 			a, ok = q.currentAck(), true
 		}
-		if !ok || a.Epoch != q.epoch || a.Clock < first.TS || !q.backs(o, a, first) {
+		if !ok || a.Epoch != q.epoch || a.Clock < first.TS || !q.ackCovers(o, a, first) {
 			missing = append(missing, o)
 		}
 	}
 	return missing
 }
 
-// backs reports whether o's Ack counts towards making x final. The Ack must cover x and match the local
+// ackCovers reports whether o's Ack counts towards making x final. The Ack must cover x and match the local
 // branches, and its tips for o and for x's author must be stored locally.
-func (q *Queue) backs(o ordering.Origin, a ordering.Ack, x *entry) bool {
+func (q *Queue) ackCovers(o ordering.Origin, a ordering.Ack, x *entry) bool {
 	for i, t := range a.Have {
 		h, held := q.cfg.Chains.HashOf(ordering.EntryID{Origin: q.view[i], Seq: t.Seq})
 		needed := q.view[i] == x.Origin || q.view[i] == o
@@ -124,11 +124,11 @@ func (q *Queue) backs(o ordering.Origin, a ordering.Ack, x *entry) bool {
 // blocking, and does not apply if the local replica is itself blocking.
 func (q *Queue) Late(now time.Time) []ordering.Origin {
 	late := slices.DeleteFunc(slices.Clone(q.view), func(o ordering.Origin) bool { return !q.backdated[o] })
-	if len(q.natives) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.mutantWaitForever() {
+	if len(q.viewEntries) == 0 || now.Before(later(q.Since(), q.openedAt).Add(lateAfter)) || q.cfg.mutantWaitForever() {
 		return late
 	}
 	slow := q.WaitsFor()
-	patient := 2*len(slow) > len(q.view) && now.Before(later(q.Since(), q.openedAt).Add(lateMost))
+	patient := 2*len(slow) > len(q.view) && now.Before(later(q.Since(), q.openedAt).Add(majorityLateAfter))
 	if !patient && !slices.Contains(slow, q.cfg.Self) {
 		late = append(late, slow...)
 	}

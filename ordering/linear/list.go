@@ -235,7 +235,7 @@ func (l *List) Finalize(entries []*ordering.Entry) []Final {
 		case emittable:
 			finals = append(finals, l.emit(e, c, by))
 		case onLostBranch:
-			finals = append(finals, l.passOver(e, by))
+			finals = append(finals, l.skipLost(e, by))
 		case alreadyEmitted, pastMissing:
 		}
 		if l.frozen {
@@ -278,7 +278,7 @@ func (l *List) applyBatch(c *ordering.Batch, term uint64, again bool) (a Applied
 			case emittable:
 				a.Finals = append(a.Finals, l.emit(e, to, by))
 			case onLostBranch:
-				a.Finals = append(a.Finals, l.passOver(e, by))
+				a.Finals = append(a.Finals, l.skipLost(e, by))
 			case pastMissing:
 				a.Skipped = true
 			case alreadyEmitted:
@@ -340,8 +340,8 @@ func (l *List) Passed(e *ordering.Entry) bool {
 	return lost || e.Seq <= l.emitted[e.Origin] || l.overflow[e.Origin] && l.check(e, l.chain(e.Origin), false) == onLostBranch
 }
 
-// passOver records that e is on a losing fork branch and returns it with fate Lost.
-func (l *List) passOver(e *ordering.Entry, by ordering.Source) Final {
+// skipLost records that e is on a losing fork branch and returns it with fate Lost.
+func (l *List) skipLost(e *ordering.Entry, by ordering.Source) Final {
 	if l.lost[e.Hash()] = e.ID(); len(l.lost) > maxLost {
 		l.overflow[e.Origin] = true
 	}

@@ -26,9 +26,9 @@ type attested struct {
 // forwarded records the attestations that a mailbox last forwarded to a member, and the member's status at
 // the time.
 type forwarded struct {
-	list     []*ordering.Attestation
-	standing *ordering.Standing
-	at       time.Time
+	list   []*ordering.Attestation
+	status *ordering.ReplicaStatus
+	at     time.Time
 }
 
 // loadAttestations reads what save wrote. It skips damaged data, because signers attest again when they next connect.
@@ -46,7 +46,7 @@ func loadAttestations(l *ledger, saved []byte) *attestations {
 // makeReady sends, saves and forwards the attestations that are due. Call it after the status messages have
 // been added to the Ready.
 func (as *attestations) makeReady() {
-	if as.silent {
+	if as.rolledBack {
 		return
 	}
 	as.attest()
@@ -62,12 +62,12 @@ func (as *attestations) attest() {
 	}
 	for _, b := range as.graph.Mailboxes() {
 		p := as.peers.connected[b.Device]
-		if p == nil || !p.met || b.Former || as.peers.hasSeat(b.Device) {
+		if p == nil || !p.handshakeDone || b.Former || as.peers.hasSeat(b.Device) {
 			continue
 		}
 		grown, next := p.attested.finalIndex != as.list.Index(), p.attested.at.Add(StandingInterval)
 		switch {
-		case p.attested.at.Before(p.told.at), grown && (as.peers.own.Draining || !as.now.Before(next)):
+		case p.attested.at.Before(p.lastSent.at), grown && (as.peers.own.Draining || !as.now.Before(next)):
 			p.attested = attested{as.now, as.list.Index()}
 			as.send(b.Device, as.sign())
 		case grown:
@@ -150,8 +150,8 @@ func (as *attestations) forward() {
 		return
 	}
 	for _, p := range as.peers.all() {
-		s := as.peers.standing(as.peers.live[p.device])
-		if !p.met || p.lacks > 0 || s == nil || s.FinalIndex >= as.list.Index() {
+		s := as.peers.statusOf(as.peers.live[p.device])
+		if !p.handshakeDone || p.catchUpClock > 0 || s == nil || s.FinalIndex >= as.list.Index() {
 			continue
 		}
 		list, last := as.usefulTo(p, s), p.forwarded
@@ -165,17 +165,17 @@ func (as *attestations) forward() {
 	}
 }
 
-func (as *attestations) mayRepeat(last forwarded, s *ordering.Standing) bool {
-	advanced := s.FinalIndex != last.standing.FinalIndex || s.Commit != last.standing.Commit || s.Clock != last.standing.Clock
-	return advanced || s != last.standing && as.now.Sub(last.at) >= DigestInterval
+func (as *attestations) mayRepeat(last forwarded, s *ordering.ReplicaStatus) bool {
+	advanced := s.FinalIndex != last.status.FinalIndex || s.Commit != last.status.Commit || s.Clock != last.status.Clock
+	return advanced || s != last.status && as.now.Sub(last.at) >= DigestInterval
 }
 
 // usefulTo returns the attestations of signers that neither this mailbox nor a member can reach, if one of them is
 // ahead of the member. It leaves out those that are ahead of this mailbox, which could not supply their final list.
-func (as *attestations) usefulTo(p *peer, s *ordering.Standing) (list []*ordering.Attestation) {
+func (as *attestations) usefulTo(p *peer, s *ordering.ReplicaStatus) (list []*ordering.Attestation) {
 	ahead := false
 	for _, a := range as.kept {
-		if d := a.From.Device; as.peers.connected[d] == nil && !p.hears[d] && as.vouches(a.From) && a.FinalIndex <= as.list.Index() {
+		if d := a.From.Device; as.peers.connected[d] == nil && !p.reaches[d] && as.vouches(a.From) && a.FinalIndex <= as.list.Index() {
 			list, ahead = append(list, a), ahead || a.FinalIndex > s.FinalIndex
 		}
 	}

@@ -26,7 +26,7 @@ func (f *finality) feed() {
 		return
 	}
 	f.feedDue = false
-	if f.silent {
+	if f.rolledBack {
 		return
 	}
 	for _, v := range slices.SortedFunc(maps.Keys(f.peers.known), ordering.Origin.Compare) {
@@ -34,13 +34,13 @@ func (f *finality) feed() {
 		if !f.feeds(v, k) {
 			continue
 		}
-		has := k.standing.Commit
-		if has != k.had {
-			k.had, k.hadAt = has, f.now
+		has := k.status.Commit
+		if has != k.lastCommit {
+			k.lastCommit, k.lastCommitAt = has, f.now
 		}
-		stuck := !k.at.Before(k.hadAt.Add(feedRetry)) && !f.cfg.mutantFeedsOnward() // no progress, even though newer records were sent
+		stuck := !k.at.Before(k.lastCommitAt.Add(feedRetry)) && !f.cfg.mutantFeedsOnward() // no progress, even though newer records were sent
 		if k.fed <= has || stuck || !f.now.Before(k.fedAt.Add(feedRetry)) {
-			k.fed, k.installs, k.hadAt = has, false, f.now
+			k.fed, k.installs, k.lastCommitAt = has, false, f.now
 		}
 		for k.fed < f.status.Commit && k.fed < has+feedAhead && !k.installs {
 			snapshot := f.log.FeedsSnapshot(k.fed)
@@ -57,12 +57,12 @@ func (f *finality) feed() {
 // feeds reports whether this replica should send committed records to v. The leader serves all observers, and
 // other seat holders serve those that cannot reach the leader. The creator also serves those with no known
 // leader: seats granted by older versions have no certificate, so such observers trust only the creator (P9).
-func (f *finality) feeds(v ordering.Origin, k *known) bool {
-	s := k.standing
-	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.keeps(v.Device) {
+func (f *finality) feeds(v ordering.Origin, k *replicaInfo) bool {
+	s := k.status
+	if s == nil || s.Commit == 0 || s.Commit >= f.status.Commit || v == f.cfg.Self || !f.isReplica(v.Device) {
 		return false
 	}
-	if f.graph.IsFounder(v.Device) && f.peers.hears(v) && len(f.lostVoters()) > 0 {
+	if f.graph.IsFounder(v.Device) && f.peers.reachable(v) && len(f.lostVoters()) > 0 {
 		return true // v may have to recover the room and needs every record (P11)
 	}
 	if f.status.Conf.Seats(v) || !f.status.Conf.Seats(f.cfg.Self) && f.cfg.Self != f.graph.Creator() {
@@ -73,7 +73,7 @@ func (f *finality) feeds(v ordering.Origin, k *known) bool {
 	if p == nil {
 		return leads && !k.direct // only if v's status arrived through a relay
 	}
-	return p.met && !p.vital.Suspected && (leads || lost || f.status.Leader == ordering.Origin{} || !p.hears[f.status.Leader.Device])
+	return p.handshakeDone && !p.health.Suspected && (leads || lost || f.status.Leader == ordering.Origin{} || !p.reaches[f.status.Leader.Device])
 }
 
 // install installs a snapshot that the control log has received (P8). It waits until the graph has all the
@@ -89,13 +89,13 @@ type install struct {
 // snapshot is a pending snapshot and the part of its final list fetched so far.
 type snapshot struct {
 	control.Snapshot
-	state  linear.State
-	base   uint64 // index after which order begins
-	order  []ordering.Listed
-	got    bool               // the last fetch returned data
-	failed ordering.DeviceKey // the last peer whose fetch failed
-	again  time.Time          // earliest time of the next attempt
-	done   bool               // installed, or unusable
+	state   linear.State
+	base    uint64 // index after which order begins
+	order   []ordering.Listed
+	got     bool               // the last fetch returned data
+	failed  ordering.DeviceKey // the last peer whose fetch failed
+	retryAt time.Time          // earliest time of the next attempt
+	done    bool               // installed, or unusable
 }
 
 // proceed advances the installation of the pending snapshot, if any.
@@ -116,9 +116,9 @@ func (in *install) proceed() {
 		in.done = err != nil || state.Index < in.base
 	}
 	switch {
-	case in.done || in.now.Before(in.again):
+	case in.done || in.now.Before(in.retryAt):
 	case !in.holdsChains():
-		in.again = in.now.Add(FetchRetry)
+		in.retryAt = in.now.Add(FetchRetry)
 		in.exchange.scheduleFetch()
 	case uint64(len(in.order)) == in.state.Index-in.base:
 		in.finish()
@@ -130,7 +130,7 @@ func (in *install) proceed() {
 // wake cancels the retry delay, unless it is due to a failed fetch of the list.
 func (in *install) wake() {
 	if in.failed == (ordering.DeviceKey{}) {
-		in.again = time.Time{}
+		in.retryAt = time.Time{}
 	}
 }
 
@@ -160,7 +160,7 @@ func (in *install) fetch() {
 	var from ordering.DeviceKey
 	found := false
 	for _, p := range in.peers.all() {
-		s := in.peers.standing(in.peers.live[p.device])
+		s := in.peers.statusOf(in.peers.live[p.device])
 		if s != nil && s.FinalIndex >= in.state.Index && !s.Diverged && (!found || from == in.failed) {
 			from, found = p.device, true
 		}
@@ -169,7 +169,7 @@ func (in *install) fetch() {
 		for _, p := range in.peers.all() {
 			p.regained = p.regained || in.isLarge() // request a fresh status; in large rooms it may be stale
 		}
-		in.again = in.now.Add(FetchRetry)
+		in.retryAt = in.now.Add(FetchRetry)
 		return
 	}
 	in.from, in.busy, in.got = from, true, false
@@ -192,7 +192,7 @@ func (in *install) ended(from ordering.DeviceKey, err error) {
 	}
 	in.busy = false
 	if err != nil || !in.got {
-		in.again, in.failed = in.now.Add(FetchRetry), from
+		in.retryAt, in.failed = in.now.Add(FetchRetry), from
 	}
 }
 
@@ -215,7 +215,7 @@ func (in *install) finish() {
 		sources = ordering.NextSourceHash(sources, f.Source)
 	}
 	if len(hashes) != len(in.order) || hash != in.state.OrderHash || sources != in.state.SourceHash {
-		in.order, in.again, in.failed = nil, in.now.Add(FetchRetry), in.from
+		in.order, in.retryAt, in.failed = nil, in.now.Add(FetchRetry), in.from
 		return
 	}
 	in.ready.Install = &control.Install{
@@ -230,5 +230,5 @@ func (in *install) deadline() time.Time {
 	if in.log.Held() == nil || in.busy || in.done {
 		return time.Time{}
 	}
-	return in.again
+	return in.retryAt
 }

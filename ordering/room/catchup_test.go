@@ -59,7 +59,7 @@ func TestAFinalListThatIsMadeUpIsNotInstalled(t *testing.T) {
 			in.finish()
 			got := c.ready.Install
 			if name != "truth" {
-				if got != nil || len(in.order) > 0 || in.failed != other.Device || !in.again.After(w.now) {
+				if got != nil || len(in.order) > 0 || in.failed != other.Device || !in.retryAt.After(w.now) {
 					t.Errorf("installed %+v; %+v", got, in)
 				}
 				return

@@ -97,37 +97,37 @@ func (k Keep) withDefaults() Keep {
 // Core is the state machine of a room. Use New, then Restore and Resume.
 type Core struct {
 	*shared
-	peers     *peers
-	exchange  *exchange
-	standings *standings
-	finality  *finality // nil until the genesis entry arrives
-	disk      *stored   // state loaded from disk; nil once finality is created
-	taken     bool      // a Ready was taken, and Advance not called yet
+	peers    *peers
+	exchange *exchange
+	statuses *statusExchange
+	finality *finality // nil until the genesis entry arrives
+	disk     *stored   // state loaded from disk; nil once finality is created
+	taken    bool      // a Ready was taken, and Advance not called yet
 }
 
 // shared is the state common to all components of a Core.
 type shared struct {
-	cfg    Config
-	now    time.Time      // time of the last input
-	graph  *dag.Graph     // all stored entries
-	status control.Status // latest control log status; zero until the log is opened
-	silent bool           // this replica was rolled back and must stop sending
-	opened bool           // an epoch was opened since the last Ready
-	ready  Ready          // the next Ready, which all components add to
+	cfg        Config
+	now        time.Time      // time of the last input
+	graph      *dag.Graph     // all stored entries
+	status     control.Status // latest control log status; zero until the log is opened
+	rolledBack bool           // this replica was rolled back and must stop sending
+	opened     bool           // an epoch was opened since the last Ready
+	ready      Ready          // the next Ready, which all components add to
 }
 
 func (s *shared) send(to ordering.DeviceKey, m ordering.Message) {
 	s.ready.Send = append(s.ready.Send, Envelope{to, m})
 }
 
-func (s *shared) tellPeople(e Event) { s.ready.Events = append(s.ready.Events, e) }
+func (s *shared) addEvent(e Event) { s.ready.Events = append(s.ready.Events, e) }
 
-// fallSilent stops this replica from sending and emits a SetBack event, upon which the owner restarts it as a
+// markRolledBack stops this replica from sending and emits a SetBack event, upon which the owner restarts it as a
 // new instance.
-func (s *shared) fallSilent() {
-	if !s.silent {
-		s.silent = true
-		s.tellPeople(Event{Kind: SetBack})
+func (s *shared) markRolledBack() {
+	if !s.rolledBack {
+		s.rolledBack = true
+		s.addEvent(Event{Kind: RolledBack})
 	}
 }
 
@@ -164,8 +164,8 @@ type stored struct {
 
 type storedEntry struct {
 	*ordering.Entry
-	run    int  // length of the run that this entry ends, or 0
-	beside bool // the entry is on a side branch of a fork
+	run        int  // length of the run that this entry ends, or 0
+	sideBranch bool // the entry is on a side branch of a fork
 }
 
 // New returns a Core with an empty graph. Next, call Restore for every entry on disk, then Resume. If there
@@ -183,7 +183,7 @@ func New(cfg Config, saved Saved) *Core {
 	for _, e := range saved.Emitted {
 		disk.emitted[e.Origin] = e.Seq
 	}
-	return &Core{shared: s, peers: ps, exchange: x, standings: &standings{shared: s, peers: ps, exchange: x}, disk: disk}
+	return &Core{shared: s, peers: ps, exchange: x, statuses: &statusExchange{shared: s, peers: ps, exchange: x}, disk: disk}
 }
 
 // Found creates the genesis entry of a new room. The entry's hash is the room's id.
@@ -246,8 +246,8 @@ func (c *Core) begin() (err error) {
 	if c.finality, err = newFinality(c.exchange, c.disk); err != nil {
 		return err
 	}
-	c.standings.finality, c.disk = c.finality, nil
-	c.standings.review()
+	c.statuses.finality, c.disk = c.finality, nil
+	c.statuses.review()
 	return nil
 }
 
@@ -322,7 +322,7 @@ func (c *Core) enqueue(accepted []dag.Accepted) {
 func (c *Core) Connect(now time.Time, d ordering.DeviceKey) {
 	c.now = now
 	if d != c.cfg.Self.Device {
-		c.standings.send(c.peers.connect(d), false)
+		c.statuses.send(c.peers.connect(d), false)
 		c.wake()
 	}
 }
@@ -348,7 +348,7 @@ func (c *Core) Connected() []ordering.DeviceKey {
 }
 
 // Observe updates the failure detector's report on a connected member.
-func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v Vital) {
+func (c *Core) Observe(now time.Time, d ordering.DeviceKey, v PeerHealth) {
 	c.now = now
 	if p := c.peers.connected[d]; p != nil {
 		c.peers.observe(p, v)
@@ -387,7 +387,7 @@ func (c *Core) Woke(now time.Time) {
 	c.now = now
 	if f := c.finality; f != nil {
 		f.bully.Woke(now)
-		f.leader.sleptTo = now
+		f.leader.wokeAt = now
 		f.wake()
 	}
 }
@@ -430,10 +430,10 @@ func (c *Core) handleSignal(d ordering.DeviceKey, s ordering.Signal, direct bool
 	if !direct && !c.peers.mayOrder(d) {
 		return ordering.Refuse(ordering.NotMember, ordering.EntryID{})
 	}
-	if s, ok := s.(*ordering.Standing); ok {
-		return c.standings.handle(d, s, direct)
+	if s, ok := s.(*ordering.ReplicaStatus); ok {
+		return c.statuses.handle(d, s, direct)
 	}
-	if p := c.peers.connected[d]; p != nil && !p.met || c.finality == nil || c.silent {
+	if p := c.peers.connected[d]; p != nil && !p.handshakeDone || c.finality == nil || c.rolledBack {
 		return nil // wait for the status handshake, which detects rollbacks
 	}
 	return c.finality.handle(d, s)
@@ -463,7 +463,7 @@ func (c *Core) Fetching() bool {
 func (c *Core) CatchUp(now time.Time, d ordering.DeviceKey, since time.Time) bool {
 	c.now = now
 	p := c.peers.connected[d]
-	if p == nil || !p.met {
+	if p == nil || !p.handshakeDone {
 		return false
 	}
 	if p.vectorAt.Before(since) {
@@ -509,7 +509,7 @@ func (c *Core) Tick(now time.Time) {
 
 // Deadline returns when Tick should next be called. The zero time means never.
 func (c *Core) Deadline() time.Time {
-	due := earliest(c.exchange.deadline(), c.standings.due)
+	due := earliest(c.exchange.deadline(), c.statuses.due)
 	if c.finality != nil {
 		due = earliest(due, c.finality.deadline())
 	}
@@ -525,7 +525,7 @@ func (c *Core) Ready() Ready {
 		c.finality.makeReady()
 	}
 	c.peers.markCalm()
-	c.standings.tick()
+	c.statuses.tick()
 	c.noteFinalHolders()
 	if c.finality != nil {
 		c.finality.attestations.makeReady()

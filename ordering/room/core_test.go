@@ -130,7 +130,7 @@ func TestFetchesWithoutEndKeepNothingWaiting(t *testing.T) {
 			ref := honest.say(line)[0]
 			honest.drive()
 			w.run(time.Minute, func() bool {
-				if n := len(x.core.exchange.fetch.asked); n > maxFetches {
+				if n := len(x.core.exchange.fetch.active); n > maxFetches {
 					t.Fatalf("%d fetches at once", n)
 				}
 				return x.core.Graph().HoldsRef(ref)
@@ -150,8 +150,8 @@ func TestAFetchGoesElsewhereWhenItsPeerGoes(t *testing.T) {
 	x := w.nodes[2]
 	x.connect(w.nodes[0])
 	x.connect(w.nodes[1])
-	w.run(time.Second, func() bool { return len(x.core.exchange.fetch.asked) > 0 })
-	first := w.find(x.core.exchange.fetch.asked[0].from)
+	w.run(time.Second, func() bool { return len(x.core.exchange.fetch.active) > 0 })
+	first := w.find(x.core.exchange.fetch.active[0].from)
 	x.disconnect(first)
 	if took := w.run(time.Minute, w.equal); took > 200*time.Millisecond {
 		t.Errorf("it took %s", took)
@@ -166,7 +166,7 @@ func TestANewPeerIsAskedAtOnceThoughAnotherRests(t *testing.T) {
 	x, liar := w.nodes[2], w.nodes[0]
 	liar.liar = true
 	x.connect(liar)
-	w.run(time.Second, func() bool { return len(x.fetches) == 1 && len(x.core.exchange.fetch.asked) == 0 })
+	w.run(time.Second, func() bool { return len(x.fetches) == 1 && len(x.core.exchange.fetch.active) == 0 })
 	w.run(50*time.Millisecond, nil)
 	x.connect(w.nodes[1])
 	if took := w.run(time.Minute, w.equal); took > 200*time.Millisecond {
@@ -181,11 +181,11 @@ func TestAnEmptyVectorIsAnsweredOnceItsSenderIsMet(t *testing.T) {
 	x.core.Hear(w.now, y.self.Device, &ordering.Have{Answer: true})
 	x.say(line)
 	for _, m := range x.take().Send {
-		if _, ok := m.Msg.(*ordering.Standing); !ok {
+		if _, ok := m.Msg.(*ordering.ReplicaStatus); !ok {
 			t.Errorf("a %T goes to a peer that is not met", m.Msg)
 		}
 	}
-	x.core.Hear(w.now, y.self.Device, &ordering.Standing{Origin: y.self, Seen: ordering.Seen{Origin: x.self}})
+	x.core.Hear(w.now, y.self.Device, &ordering.ReplicaStatus{Origin: y.self, Seen: ordering.Seen{Origin: x.self}})
 	var vectors int
 	for _, m := range x.take().Send {
 		if _, ok := m.Msg.(*ordering.Have); ok {
@@ -263,7 +263,7 @@ func TestStrangersAreNotHeard(t *testing.T) {
 	for _, m := range []ordering.Message{&ordering.Have{Answer: true}, &ordering.Digest{}} {
 		x.core.Hear(w.now, y.self.Device, m)
 	}
-	x.core.Observe(w.now, y.self.Device, Vital{})
+	x.core.Observe(w.now, y.self.Device, PeerHealth{})
 	x.core.Fetched(w.now, y.self.Device, nil)
 	x.core.Disconnect(w.now, y.self.Device)
 	x.core.Connect(w.now, x.self.Device)

@@ -12,12 +12,12 @@ import (
 // elect runs the election logic if its input changed or its deadline passed.
 func (f *finality) elect() {
 	due := f.bully.Deadline()
-	if f.silent || !f.electDue && (due.IsZero() || f.now.Before(due)) {
+	if f.rolledBack || !f.electDue && (due.IsZero() || f.now.Before(due)) {
 		return
 	}
 	for range 4 { // repeat, because the actions may change the input
 		f.electDue = false
-		f.bully.Update(f.scene())
+		f.bully.Update(f.electionInput())
 		if !f.act() {
 			return
 		}
@@ -50,15 +50,15 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 	if !ok {
 		return
 	}
-	if k := f.peers.known[from]; k != nil && k.standing != nil && m.Kind != ordering.Coordinator {
-		s := *k.standing
+	if k := f.peers.known[from]; k != nil && k.status != nil && m.Kind != ordering.Coordinator {
+		s := *k.status
 		s.Term, s.LastTerm, s.LastIndex = m.Term, m.LastTerm, m.LastIndex
-		k.standing = &s
+		k.status = &s
 	}
 	if p := f.peers.connected[d]; p != nil && m.Kind == ordering.Probe {
-		p.told.owed = true
+		p.lastSent.resend = true
 	}
-	f.bully.Hear(f.scene(), from, m)
+	f.bully.Hear(f.electionInput(), from, m)
 	f.act()
 	f.electDue = true
 }
@@ -75,10 +75,10 @@ func (f *finality) becameLeader() {
 	f.wake()
 }
 
-// scene builds the input for the election logic.
-func (f *finality) scene() election.Scene {
+// electionInput builds the input for the election logic.
+func (f *finality) electionInput() election.Input {
 	st := &f.status
-	s := election.Scene{
+	s := election.Input{
 		Now: f.now, Role: role(st.Role), Term: st.Term, LastTerm: st.LastTerm, LastIndex: st.LastIndex, Voted: st.Voted,
 		Leader: st.Leader, LeaderHeard: f.peers.heard[st.Leader], Leading: st.Leading,
 		Busy:     st.ConfPending || st.Conf.Joint() || f.leader.epochAt > 0 || st.Transferring != ordering.Origin{},
@@ -109,19 +109,19 @@ func (f *finality) voter(v ordering.Origin, voters []ordering.Origin) election.V
 	x := election.Voter{Origin: v, Rank: f.peers.rank(v), Former: f.peers.former(v.Device)}
 	if v == f.cfg.Self {
 		x.Heard, x.CaughtUp, x.LastTerm, x.LastIndex = true, true, f.status.LastTerm, f.status.LastIndex
-		x.Eligible = f.peers.own.healthy() && majority(voters, func(w ordering.Origin) bool { return w == v || f.peers.hears(w) })
+		x.Eligible = f.peers.own.healthy() && majority(voters, func(w ordering.Origin) bool { return w == v || f.peers.reachable(w) })
 		return x
 	}
-	if s := f.peers.standing(v); s != nil {
+	if s := f.peers.statusOf(v); s != nil {
 		x.LastTerm, x.LastIndex = s.LastTerm, s.LastIndex
 	}
 	p := f.peers.connected[v.Device]
 	if p == nil || f.peers.live[v.Device] != v {
 		return x
 	}
-	x.Heard = p.met && !p.vital.Suspected && p.vital.DiskOK // a replica with a failed disk cannot take part
-	x.Eligible = p.vital.healthy() && f.peers.liars[v] == nil && majority(voters, func(w ordering.Origin) bool { return w == v || p.hears[w.Device] })
-	x.RTT = p.vital.RTT
+	x.Heard = p.handshakeDone && !p.health.Suspected && p.health.DiskOK // a replica with a failed disk cannot take part
+	x.Eligible = p.health.healthy() && f.peers.doubleVoters[v] == nil && majority(voters, func(w ordering.Origin) bool { return w == v || p.reaches[w.Device] })
+	x.RTT = p.health.RTT
 	if g := f.progress(v); g.Origin == v {
 		x.CaughtUp = g.Active && !g.SnapshotPending && g.Match+sequencer.InFlight >= f.status.Commit // Raft replicates the remainder before a transfer
 		x.CaughtUp = x.CaughtUp && !f.peers.catchingUp(v.Device)

@@ -13,75 +13,75 @@ import (
 
 // Limits and timeouts of the entry exchange.
 const (
-	DigestInterval = 10 * time.Second      // interval between digests to each peer
-	calmInterval   = time.Minute           // digest interval for low-priority peers and idle rooms
-	FetchDelay     = 20 * time.Millisecond // delay before a fetch, in case pushes in flight fill the gap
-	FetchRetry     = 2 * time.Second       // retry delay after a failed or empty fetch
-	maxFetch       = 10_000                // cap on a peer's entry count when choosing where to fetch
-	slowFetch      = 2 * time.Second       // age at which a fetch stops blocking other fetches
-	racePause      = time.Minute           // how long to avoid parallel fetches after two returned the same run
-	fetchStands    = 5 * time.Second       // time without new entries after which a fetch is stalled
-	maxFetches     = 2                     // concurrent fetches; a new one replaces the oldest
+	DigestInterval    = 10 * time.Second      // interval between digests to each peer
+	calmInterval      = time.Minute           // digest interval for low-priority peers and idle rooms
+	FetchDelay        = 20 * time.Millisecond // delay before a fetch, in case pushes in flight fill the gap
+	FetchRetry        = 2 * time.Second       // retry delay after a failed or empty fetch
+	maxFetch          = 10_000                // cap on a peer's entry count when choosing where to fetch
+	slowFetch         = 2 * time.Second       // age at which a fetch stops blocking other fetches
+	racePause         = time.Minute           // how long to avoid parallel fetches after two returned the same run
+	fetchStallTimeout = 5 * time.Second       // time without new entries after which a fetch is stalled
+	maxFetches        = 2                     // concurrent fetches; a new one replaces the oldest
 )
 
 // exchange replicates every entry to every member (docs/protocol.md#exchange). It adds runs to the graph,
 // pushes them to peers and fetches missing entries.
 type exchange struct {
 	*shared
-	peers   *peers
-	holders holders
-	fetch   fetch
-	tips    map[tipOf]bool     // missing entries on fork branches
-	proofs  []ordering.EntryID // fork points that sendProofs has yet to broadcast
-	grown   time.Time          // when the graph last accepted a run
+	peers          *peers
+	holders        holders
+	fetch          fetch
+	tips           map[tipOf]bool     // missing entries on fork branches
+	proofs         []ordering.EntryID // fork points that sendProofs has yet to broadcast
+	lastAcceptedAt time.Time          // when the graph last accepted a run
 }
 
 // fetch schedules the fetches of missing entries. They run one at a time unless the current one is slow.
 type fetch struct {
-	asked []*ask    // fetches in progress, oldest first; at most one per peer
-	wants bool      // entries may be missing
-	due   time.Time // earliest time of the next fetch
-	turn  int       // index of the next peer to ask for fork branches
-	again time.Time // earliest time of the next fetch of fork branches
-	alone time.Time // until then, only a stalled fetch allows a parallel one
+	active         []*activeFetch // fetches in progress, oldest first; at most one per peer
+	wants          bool           // entries may be missing
+	due            time.Time      // earliest time of the next fetch
+	turn           int            // index of the next peer to ask for fork branches
+	branchRetryAt  time.Time      // earliest time of the next fetch of fork branches
+	exclusiveUntil time.Time      // until then, only a stalled fetch allows a parallel one
 }
 
-// ask is a fetch in progress.
-type ask struct {
-	from     ordering.DeviceKey
-	began    time.Time
-	moved    time.Time // when the last new run arrived
-	got      bool      // at least one new run has arrived
-	branches bool      // requests specific fork branch entries only
+// activeFetch is a fetch in progress.
+type activeFetch struct {
+	from       ordering.DeviceKey
+	began      time.Time
+	progressAt time.Time // when the last new run arrived
+	got        bool      // at least one new run has arrived
+	branches   bool      // requests specific fork branch entries only
 }
 
 // of returns the fetch in progress from d, or nil.
-func (f *fetch) of(d ordering.DeviceKey) *ask {
-	if i := slices.IndexFunc(f.asked, func(a *ask) bool { return a.from == d }); i >= 0 {
-		return f.asked[i]
+func (f *fetch) of(d ordering.DeviceKey) *activeFetch {
+	if i := slices.IndexFunc(f.active, func(a *activeFetch) bool { return a.from == d }); i >= 0 {
+		return f.active[i]
 	}
 	return nil
 }
 
-func (f *fetch) end(a *ask) {
-	f.asked = slices.DeleteFunc(f.asked, func(b *ask) bool { return a == b })
+func (f *fetch) end(a *activeFetch) {
+	f.active = slices.DeleteFunc(f.active, func(b *activeFetch) bool { return a == b })
 }
 
 // slowAt returns when the newest fetch starts to count as slow, or zero if no fetch is in progress.
 func (f *fetch) slowAt() time.Time {
-	if len(f.asked) == 0 {
+	if len(f.active) == 0 {
 		return time.Time{}
 	}
-	return f.asked[len(f.asked)-1].began.Add(slowFetch)
+	return f.active[len(f.active)-1].began.Add(slowFetch)
 }
 
 // freeAt returns when the fetches in progress allow another to start. The zero time means now.
 func (f *fetch) freeAt() time.Time {
 	free := f.slowAt()
-	if len(f.asked) == 0 || !f.alone.After(free) {
+	if len(f.active) == 0 || !f.exclusiveUntil.After(free) {
 		return free
 	}
-	if until := earliest(f.alone, f.asked[0].moved.Add(fetchStands)); until.After(free) {
+	if until := earliest(f.exclusiveUntil, f.active[0].progressAt.Add(fetchStallTimeout)); until.After(free) {
 		return until
 	}
 	return free
@@ -97,7 +97,7 @@ func newExchange(ps *peers) *exchange {
 // write signs drafts as one run, and puts it into the graph.
 func (x *exchange) write(wall time.Time, drafts ...Draft) ([]ordering.Ref, []dag.Accepted, error) {
 	switch {
-	case x.silent:
+	case x.rolledBack:
 		return nil, nil, ErrSetBack
 	case !x.graph.IsMember(x.cfg.Self.Device):
 		return nil, nil, ErrNotMember
@@ -130,8 +130,8 @@ func (x *exchange) write(wall time.Time, drafts ...Draft) ([]ordering.Ref, []dag
 // accept adds a run to the graph (L2). It returns the run and any parked runs that it unblocked, or nothing
 // if the run has missing dependencies.
 func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed bool) ([]dag.Accepted, error) {
-	if from != x.cfg.Self.Device && x.forgot(run.Run()) {
-		x.fallSilent()
+	if from != x.cfg.Self.Device && x.provesRollback(run.Run()) {
+		x.markRolledBack()
 	}
 	accepted, err := x.graph.Accept(from, run)
 	p, last := x.peers.connected[from], run.Run().Last()
@@ -163,14 +163,14 @@ func (x *exchange) accept(from ordering.DeviceKey, run ordering.Verified, pushed
 // pulled updates fetch a with the result of accepting one of its runs. A slow fetch that delivers a duplicate
 // is ended if another fetch is running, since both may share one slow link, or if its peer has nothing else
 // that we lack.
-func (x *exchange) pulled(a *ask, err error) {
+func (x *exchange) pulled(a *activeFetch, err error) {
 	f, p := &x.fetch, x.peers.connected[a.from]
 	switch {
 	case err == nil:
-		a.got, a.moved = true, x.now
+		a.got, a.progressAt = true, x.now
 	case refusalOf(err) != ordering.Duplicate || a.branches || p == nil || x.now.Sub(a.began) < slowFetch:
-	case len(f.asked) > 1:
-		f.alone = x.now.Add(racePause)
+	case len(f.active) > 1:
+		f.exclusiveUntil = x.now.Add(racePause)
 		x.fetched(a.from, nil)
 	default:
 		if _, n := x.lacking(x.graph.Reach(), p.holds); n == 0 {
@@ -179,9 +179,9 @@ func (x *exchange) pulled(a *ask, err error) {
 	}
 }
 
-// forgot reports whether run was signed by this replica but is missing from its disk, which proves a rollback
+// provesRollback reports whether run was signed by this replica but is missing from its disk, which proves a rollback
 // (docs/protocol.md#set-back).
-func (x *exchange) forgot(run ordering.Run) bool {
+func (x *exchange) provesRollback(run ordering.Run) bool {
 	last := run.Last()
 	return last.Origin == x.cfg.Self && (last.Room == x.cfg.Room || last.Hash() == ordering.Hash(x.cfg.Room)) && !x.graph.HoldsRef(last.Ref())
 }
@@ -190,7 +190,7 @@ func (x *exchange) forgot(run ordering.Run) bool {
 // reveal a fork.
 func (x *exchange) accepted(runs []dag.Accepted, pushed bool) {
 	for _, a := range runs {
-		x.ready.Persist, x.grown = append(x.ready.Persist, a), x.now
+		x.ready.Persist, x.lastAcceptedAt = append(x.ready.Persist, a), x.now
 		x.holders.noteDeps(a.Run.Run().First())
 		if a.Branch != (ordering.Hash{}) {
 			x.foundFork(a)
@@ -221,8 +221,8 @@ func (x *exchange) push(a dag.Accepted) {
 	run := a.Run.Run()
 	last, members, all := run.Last(), x.graph.MemberCount(), x.peers.all()
 	// Do not gossip before a peer has confirmed that we were not rolled back (docs/protocol.md#set-back).
-	met := slices.ContainsFunc(all, func(p *peer) bool { return p.met })
-	spreader, spreads := x.peers.spreader()
+	met := slices.ContainsFunc(all, func(p *peer) bool { return p.handshakeDone })
+	spreader, spreads := x.peers.forwarder()
 	if met && last.Origin.Device == x.cfg.Self.Device && len(all)-x.peers.mailboxes() < members-1 && !spreads {
 		x.ready.Publish = append(x.ready.Publish, run)
 	}
@@ -244,7 +244,7 @@ func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	_, removes := last.Excludes()
 	author, sender := last.Origin.Device, x.peers.connected[a.From]
 	switch {
-	case !p.met || p.device == author || p.device == a.From || !x.keeps(p.device) && !removes:
+	case !p.handshakeDone || p.device == author || p.device == a.From || !x.isReplica(p.device) && !removes:
 		return false
 	case a.Branch != ordering.Hash{}:
 		return true
@@ -253,15 +253,15 @@ func (x *exchange) needs(p *peer, a dag.Accepted, spreads bool) bool {
 	case author == x.cfg.Self.Device:
 		return true
 	case spreads:
-		return !p.hears[author] && !x.cfg.mutantNoSpreading()
+		return !p.reaches[author] && !x.cfg.mutantNoSpreading()
 	}
-	return !p.calm && !p.hears[author] && (sender == nil || !sender.hears[p.device])
+	return !p.calm && !p.reaches[author] && (sender == nil || !sender.reaches[p.device])
 }
 
 // compare starts comparing stored entries with p. The side with the higher key sends its vector, and the
 // other a digest.
 func (x *exchange) compare(p *peer, answer bool) {
-	if x.opens(p) || p.owed {
+	if x.opens(p) || p.vectorDeferred {
 		x.sendVector(p, answer)
 	} else {
 		x.sendDigest(p)
@@ -278,7 +278,7 @@ func (x *exchange) sendDigest(p *peer) {
 // sendVector sends p our version vector. It is deferred until the status handshake completes: if our disk was
 // rolled back, the peer would fetch entries that fork our chain.
 func (x *exchange) sendVector(p *peer, answer bool) {
-	if p.owed = !p.met && !x.cfg.mutantEarlyVector(); p.owed {
+	if p.vectorDeferred = !p.handshakeDone && !x.cfg.mutantEarlyVector(); p.vectorDeferred {
 		return
 	}
 	x.send(p.device, &ordering.Have{Vector: x.graph.Sync().Clone(), Answer: answer})
@@ -297,8 +297,8 @@ func (x *exchange) handleVector(p *peer, m *ordering.Have) {
 	clear(p.holds)
 	p.holds.Merge(m.Vector)
 	x.holders.replace(p.device, m.Vector)
-	if p.lacks > 0 && x.lacksOnlyFormer(m.Vector) && !x.cfg.mutantApartForEver() {
-		p.lacks = 0
+	if p.catchUpClock > 0 && x.lacksOnlyFormer(m.Vector) && !x.cfg.mutantApartForEver() {
+		p.catchUpClock = 0
 	}
 	if m.Answer {
 		x.sendVector(p, false)
@@ -344,7 +344,7 @@ func (x *exchange) handleTips(d ordering.DeviceKey, view []ordering.Origin, tips
 // scheduleFetch starts a fetch after FetchDelay, if something is missing by then.
 func (x *exchange) scheduleFetch() {
 	delay := FetchDelay
-	if _, spreads := x.peers.spreader(); spreads && !x.peers.hasSeat(x.cfg.Self.Device) {
+	if _, spreads := x.peers.forwarder(); spreads && !x.peers.hasSeat(x.cfg.Self.Device) {
 		delay = calmFetchDelay
 	}
 	if due := x.now.Add(delay); !x.fetch.wants || due.Before(x.fetch.due) {
@@ -355,7 +355,7 @@ func (x *exchange) scheduleFetch() {
 // tick sends the digests that are due, and starts the next fetch.
 func (x *exchange) tick() {
 	for _, p := range x.peers.all() {
-		if p.met && !x.now.Before(x.digestDue(p)) {
+		if p.handshakeDone && !x.now.Before(x.digestDue(p)) {
 			p.digest, p.differs = x.now, false
 			x.sendDigest(p)
 		}
@@ -371,7 +371,7 @@ func (x *exchange) tick() {
 // digestDue returns when to send p the next digest. Low-frequency digests are aligned to one per-device
 // instant across all peers and rooms, so that they share packets and an idle node rarely wakes.
 func (x *exchange) digestDue(p *peer) time.Time {
-	if p.differs || !p.calm && p.digest.Before(x.grown.Add(calmInterval)) {
+	if p.differs || !p.calm && p.digest.Before(x.lastAcceptedAt.Add(calmInterval)) {
 		return p.digest.Add(DigestInterval)
 	}
 	phase := calmInterval * time.Duration(x.cfg.Self.Device[0]) / 256
@@ -383,7 +383,7 @@ func (x *exchange) digestDue(p *peer) time.Time {
 // deadline returns when tick next has work to do.
 func (x *exchange) deadline() (due time.Time) {
 	for _, p := range x.peers.connected {
-		if p.met {
+		if p.handshakeDone {
 			due = earliest(due, x.digestDue(p))
 		}
 	}
@@ -429,7 +429,7 @@ func (x *exchange) fetchChains() {
 		case n == 0 || x.fetch.of(p.device) != nil:
 		case x.now.Before(p.failed):
 			again = earliest(again, p.failed)
-		case best == nil || len(x.fetch.asked) == 0 && n > most || len(x.fetch.asked) > 0 && p.fetched.Before(best.fetched):
+		case best == nil || len(x.fetch.active) == 0 && n > most || len(x.fetch.active) > 0 && p.fetched.Before(best.fetched):
 			best, missing, most = p, wants, n
 		}
 	}
@@ -438,7 +438,7 @@ func (x *exchange) fetchChains() {
 		return
 	}
 	if len(x.branchWants()) > 0 {
-		again = earliest(again, x.fetch.again)
+		again = earliest(again, x.fetch.branchRetryAt)
 	}
 	if !again.IsZero() {
 		x.fetch.wants, x.fetch.due = true, again
@@ -446,10 +446,10 @@ func (x *exchange) fetchChains() {
 }
 
 func (x *exchange) startFetch(f Fetch, branches bool) {
-	if len(x.fetch.asked) == maxFetches {
-		x.fetch.end(x.fetch.asked[0])
+	if len(x.fetch.active) == maxFetches {
+		x.fetch.end(x.fetch.active[0])
 	}
-	x.fetch.asked = append(x.fetch.asked, &ask{from: f.From, began: x.now, branches: branches})
+	x.fetch.active = append(x.fetch.active, &activeFetch{from: f.From, began: x.now, branches: branches})
 	x.peers.connected[f.From].fetched = x.now
 	x.ready.Fetch = &f
 }
@@ -491,7 +491,7 @@ func (x *exchange) fetched(from ordering.DeviceKey, err error) {
 		f.turn = max(0, f.turn-1) // ask the same peer again: it also has the branch's earlier entries
 	}
 	for _, p := range x.peers.all() {
-		if p.device != from && p.met && (!p.calm || x.status.Leading) {
+		if p.device != from && p.handshakeDone && (!p.calm || x.status.Leading) {
 			x.compare(p, false)
 		}
 	}

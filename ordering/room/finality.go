@@ -25,13 +25,13 @@ type finality struct {
 
 	attestations *attestations
 
-	electDue bool   // the election's input has changed
-	feedDue  bool   // an observer may lack committed records
-	inReady  bool   // the current Ready includes a Ready of the control log
-	durable  int    // number of hold-back queue entries that the current Ready persists
-	marked   bool   // the list changed since the last Ready
-	loading  bool   // a Ready.Load request is outstanding
-	differs  uint64 // index of the divergence reported to the user, or 0
+	electDue    bool   // the election's input has changed
+	feedDue     bool   // an observer may lack committed records
+	inReady     bool   // the current Ready includes a Ready of the control log
+	durable     int    // number of hold-back queue entries that the current Ready persists
+	listChanged bool   // the list changed since the last Ready
+	loading     bool   // a Ready.Load request is outstanding
+	differs     uint64 // index of the divergence reported to the user, or 0
 
 	ackedAll ordering.Ack // the last Ack that went to all members
 
@@ -45,16 +45,16 @@ type finality struct {
 // yet.
 type ledger struct {
 	*shared
-	peers    *peers
-	exchange *exchange
-	log      *control.Log
-	list     *linear.List
-	queue    *sequencer.Queue // runs waiting to be ordered by a leader
-	holdback *lamport.Queue   // entries that wait for acknowledgements
-	began    ordering.Mode    // the room's initial mode
+	peers       *peers
+	exchange    *exchange
+	log         *control.Log
+	list        *linear.List
+	queue       *sequencer.Queue // runs waiting to be ordered by a leader
+	holdback    *lamport.Queue   // entries that wait for acknowledgements
+	initialMode ordering.Mode    // the room's initial mode
 
-	pledged   *ordering.Pledge // our latest signed hard state
-	pledgedAt time.Time
+	signedState *ordering.SignedHardState // our latest signed hard state
+	signedAt    time.Time
 }
 
 // isLamport reports whether the open epoch has no leader.
@@ -69,7 +69,7 @@ func (l *ledger) frozen() bool {
 
 // sendRaft sends a message of the control log to its replica.
 func (l *ledger) sendRaft(m control.Envelope) {
-	own := l.pledge()
+	own := l.hardStateUpdate()
 	l.peers.signal(m.To.Device, &ordering.Raft{Data: m.Data, Pledge: own, Votes: l.votesFor(m.To)})
 }
 
@@ -99,7 +99,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 		return nil, err
 	}
 	l := &ledger{
-		shared: s, peers: x.peers, exchange: x, log: log, list: list, began: disk.mode,
+		shared: s, peers: x.peers, exchange: x, log: log, list: list, initialMode: disk.mode,
 		queue:    sequencer.New(sequencer.Config{Self: s.cfg.Self, Mutant: s.cfg.Mutant}),
 		holdback: lamport.New(lamport.Config{Self: s.cfg.Self, Chains: s.graph, Mutant: s.cfg.Mutant}, s.graph.Have(), s.graph.Clock()),
 	}
@@ -108,11 +108,11 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 			l.queue.Restore(e.Ref(), e.Seq-uint64(e.run)+1, s.now)
 		}
 		if !list.Passed(e.Entry) {
-			l.holdback.Restore(e.Entry, e.beside, s.now)
+			l.holdback.Restore(e.Entry, e.sideBranch, s.now)
 		}
 	}
 	f := &finality{
-		ledger: l, leader: newLeader(l), install: &install{ledger: l}, waiting: log.Backlog(), marked: isNew,
+		ledger: l, leader: newLeader(l), install: &install{ledger: l}, waiting: log.Backlog(), listChanged: isNew,
 		attestations: loadAttestations(l, disk.Attestations),
 		bully:        election.New(election.Config{Self: s.cfg.Self, Hold: s.cfg.Waits.Hold, Seed: s.cfg.Seed, Mutant: s.cfg.Mutant}),
 	}
@@ -120,7 +120,7 @@ func newFinality(x *exchange, disk *stored) (*finality, error) {
 	f.openEpoch(seal)
 	f.wake()
 	if s.graph.Forked(s.cfg.Self) {
-		s.fallSilent()
+		s.markRolledBack()
 	}
 	return f, nil
 }
@@ -180,8 +180,8 @@ func (f *finality) makeReady() {
 	f.adopt()
 	f.acknowledge()
 	f.refresh()
-	if f.marked {
-		f.marked = false
+	if f.listChanged {
+		f.listChanged = false
 		f.ready.Mark = f.list.Mark()
 	}
 	f.feed()
@@ -224,7 +224,7 @@ func (f *finality) refresh() {
 	was, now := f.status, f.log.Status()
 	f.status = now
 	if now.Term != was.Term || now.Leader != was.Leader {
-		f.tellPeople(Event{Kind: LeaderChanged, Term: now.Term, Leader: now.Leader})
+		f.addEvent(Event{Kind: LeaderChanged, Term: now.Term, Leader: now.Leader})
 	}
 	if now.Leading && !was.Leading {
 		f.becameLeader()
@@ -253,7 +253,7 @@ func (f *finality) refresh() {
 		f.diverged(f.list.Index())
 	}
 	if f.log.Replaced() {
-		f.fallSilent() // a recovery elsewhere replaced our log (P11)
+		f.markRolledBack() // a recovery elsewhere replaced our log (P11)
 	}
 }
 
@@ -299,8 +299,8 @@ func (f *finality) takeBatch(b *ordering.Batch) (_ ordering.Command, ok bool) {
 		if err != nil {
 			return true
 		}
-		if f.exchange.forgot(run) {
-			f.fallSilent()
+		if f.exchange.provesRollback(run) {
+			f.markRolledBack()
 		}
 		accepted, err := f.graph.AcceptFinal(f.cfg.Self.Device, v)
 		f.exchange.accepted(accepted, false)
@@ -332,7 +332,7 @@ func (f *finality) settledBy(b *ordering.Batch, r ordering.Ref) bool {
 // apply applies a record to the final list.
 func (f *finality) apply(r control.Committed) {
 	a := f.list.Apply(r.Index, r.Term, r.Command)
-	f.marked = true
+	f.listChanged = true
 	f.log.LinApplied(r.Index)
 	f.emitted(a.Finals)
 	switch c := r.Command.(type) {
@@ -353,7 +353,7 @@ func (f *finality) apply(r control.Committed) {
 			f.queue.Reset()
 			f.openEpoch(nil)
 			e := f.list.Epoch()
-			f.tellPeople(Event{Kind: EpochOpened, Epoch: e.N, Mode: e.Mode, View: e.View, Reason: c.Reason})
+			f.addEvent(Event{Kind: EpochOpened, Epoch: e.N, Mode: e.Mode, View: e.View, Reason: c.Reason})
 			f.wake()
 		}
 	case *ordering.Checkpoint, nil:
@@ -369,7 +369,7 @@ func (f *finality) emitted(finals []linear.Final) {
 	if len(finals) == 0 {
 		return
 	}
-	f.marked = true
+	f.listChanged = true
 	f.ready.Final = append(f.ready.Final, finals...)
 	hashes := make([]ordering.Hash, len(finals))
 	for i, x := range finals {
@@ -392,7 +392,7 @@ func (f *finality) emitted(finals []linear.Final) {
 func (f *finality) diverged(at uint64) {
 	if f.differs == 0 {
 		f.differs = max(at, 1)
-		f.tellPeople(Event{Kind: Diverged, Index: at})
+		f.addEvent(Event{Kind: Diverged, Index: at})
 	}
 }
 
@@ -434,7 +434,7 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 	case *ordering.Attestation:
 		f.wake() // its voter certificate may reveal a recovery
 		return f.attestations.handle(d, s)
-	case *ordering.Standing: // handled by [standings]
+	case *ordering.ReplicaStatus: // handled by [standings]
 	}
 	return nil
 }
@@ -451,20 +451,20 @@ func (f *finality) handleRaft(d ordering.DeviceKey, m *ordering.Raft) error {
 		return nil
 	}
 	f.peers.heard[v] = f.now
-	f.remember(v, m.Pledge)
+	f.recordHardState(v, m.Pledge)
 	f.handleVotes(m.Votes)
 	return nil
 }
 
 // tick drives the leader's clock, resends overdue runs and compacts the log.
 func (f *finality) tick() {
-	if f.silent {
+	if f.rolledBack {
 		return
 	}
 	if f.leader.tick() {
 		f.electDue, f.feedDue = true, true
 		f.refresh()
-		f.leader.restIfIdle()
+		f.leader.quiesceIfIdle()
 	}
 	f.offerOverdue()
 	f.compact()
@@ -481,7 +481,7 @@ func (f *finality) offerOverdue() {
 	}
 	p := f.peers.connected[leader.Device]
 	for _, run := range f.queue.Overdue(f.now) {
-		if p != nil && p.met && !f.install.covers(run) {
+		if p != nil && p.handshakeDone && !f.install.covers(run) {
 			f.send(p.device, &ordering.Push{Run: run})
 		}
 	}
@@ -489,7 +489,7 @@ func (f *finality) offerOverdue() {
 
 // deadline returns when tick or makeReady next has work to do, or zero if no timer is pending.
 func (f *finality) deadline() time.Time {
-	if f.silent {
+	if f.rolledBack {
 		return time.Time{}
 	}
 	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
@@ -518,7 +518,7 @@ func (f *finality) compact() {
 	keep := f.list.Applied() - min(f.list.Applied(), f.cfg.Keep.Behind)
 	if records < 4*f.cfg.Keep.Records && bytes < 4*f.cfg.Keep.Bytes {
 		for _, g := range f.status.Progress {
-			if p := f.peers.connected[g.Origin.Device]; p != nil && !p.vital.Suspected {
+			if p := f.peers.connected[g.Origin.Device]; p != nil && !p.health.Suspected {
 				keep = min(keep, g.Match)
 			}
 		}

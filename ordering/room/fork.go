@@ -23,13 +23,13 @@ func provesFork(a dag.Accepted) bool {
 func (x *exchange) foundFork(a dag.Accepted) {
 	first := a.Entries()[0]
 	if provesFork(a) {
-		x.tellPeople(Event{Kind: Forked, Origin: first.Origin})
+		x.addEvent(Event{Kind: Forked, Origin: first.Origin})
 		if len(x.proofs) < dag.MaxWants {
 			x.proofs = append(x.proofs, first.ID())
 		}
 	}
 	if first.Origin == x.cfg.Self {
-		x.fallSilent() // another process is writing under our origin
+		x.markRolledBack() // another process is writing under our origin
 	}
 }
 
@@ -53,7 +53,7 @@ func (x *exchange) sendProofs(runs []ordering.Run) {
 			continue
 		}
 		for _, p := range x.peers.all() {
-			if p.met {
+			if p.handshakeDone {
 				x.send(p.device, &ordering.Push{Run: run})
 			}
 		}
@@ -72,7 +72,7 @@ func (x *exchange) seekTip(o ordering.Origin, t ordering.Tip) {
 	if len(x.tips) < dag.MaxWants {
 		x.tips[tipOf{o, t}] = true
 	}
-	if !x.now.Before(x.fetch.again) && len(x.branchWants()) > 0 {
+	if !x.now.Before(x.fetch.branchRetryAt) && len(x.branchWants()) > 0 {
 		x.scheduleFetch()
 	}
 }
@@ -105,7 +105,7 @@ func (x *exchange) branchWants() []ordering.Want {
 // fetchBranches asks the next peer for missing branches, and reports whether it asked.
 func (x *exchange) fetchBranches() bool {
 	f := &x.fetch
-	if x.now.Before(f.again) {
+	if x.now.Before(f.branchRetryAt) {
 		return false
 	}
 	wants := x.branchWants()
@@ -116,11 +116,11 @@ func (x *exchange) fetchBranches() bool {
 	for peers := x.peers.all(); f.turn < len(peers); {
 		p := peers[f.turn]
 		f.turn++
-		if p.met && !p.vital.Suspected && f.of(p.device) == nil {
+		if p.handshakeDone && !p.health.Suspected && f.of(p.device) == nil {
 			x.startFetch(Fetch{From: p.device, Wants: wants}, true)
 			return true
 		}
 	}
-	f.turn, f.again = 0, x.now.Add(FetchRetry) // all peers were tried; retry later
+	f.turn, f.branchRetryAt = 0, x.now.Add(FetchRetry) // all peers were tried; retry later
 	return false
 }

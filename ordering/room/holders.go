@@ -53,7 +53,7 @@ func (c *Core) noteFinalHolders() {
 	}
 	list := c.finality.list
 	for _, o := range c.peers.instances() {
-		if s := c.peers.standing(o); s != nil && !s.Diverged && s.FinalIndex >= list.Index() {
+		if s := c.peers.statusOf(o); s != nil && !s.Diverged && s.FinalIndex >= list.Index() {
 			h.linkedUpTo(o.Device, list.Emitted())
 		}
 	}

@@ -19,7 +19,7 @@ func (f *finality) openEpoch(seal *lamport.Seal) {
 		view = nil
 	}
 	f.holdback.Open(e.N, view, seal, f.now)
-	f.leader.change, f.leader.accused, f.leader.ends = nil, nil, false
+	f.leader.change, f.leader.reportedLate, f.leader.mustEndEpoch = nil, nil, false
 }
 
 // closeEpoch finalizes the view members' entries up to e.Cut (L9, step 5). It returns false if some of them
@@ -70,7 +70,7 @@ func (l *ledger) needsSeal(d ordering.DeviceKey) bool {
 // acknowledge sends peers an Ack for the entries on the local disk, if one is due (L3). A replica outside the
 // view requests the view members' Acks instead (L12).
 func (f *finality) acknowledge() {
-	if f.silent {
+	if f.rolledBack {
 		return
 	}
 	f.askAfterHistory()
@@ -80,13 +80,13 @@ func (f *finality) acknowledge() {
 	}
 	if !f.holdback.Member() {
 		for _, v := range f.holdback.WaitsFor() {
-			if !f.peers.ahead(v.Device) && (!f.cfg.mutantSparesTheView() || !f.peers.apart(v.Device)) {
+			if !f.peers.ahead(v.Device) && (!f.cfg.mutantSparesTheView() || !f.peers.eitherCatchingUp(v.Device)) {
 				f.peers.signal(v.Device, &a)
 			}
 		}
 		return
 	}
-	a.Pledge = f.pledge()
+	a.Pledge = f.hardStateUpdate()
 	f.holdback.Sent(f.graph.MemberCount() - 1)
 	// In a large room, do not broadcast an Ack that is a repeat or only raises the clock. A higher clock
 	// alone makes nothing final, and peers re-request lost Acks.
@@ -97,7 +97,7 @@ func (f *finality) acknowledge() {
 	}
 	view := f.list.Epoch().View
 	for _, p := range f.peers.all() {
-		needs := p.lacks == 0 || slices.ContainsFunc(view, func(v ordering.Origin) bool { return v.Device == p.device })
+		needs := p.catchUpClock == 0 || slices.ContainsFunc(view, func(v ordering.Origin) bool { return v.Device == p.device })
 		if all && needs || f.peers.hasSeat(p.device) {
 			f.peers.signal(p.device, &a)
 		}
@@ -131,10 +131,10 @@ func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 	e := f.list.Epoch()
 	from := ordering.Origin{Device: d, Instance: a.Instance}
 	f.mutateAckSender(&from, e.View)
-	f.remember(from, a.Pledge)
+	f.recordHardState(from, a.Pledge)
 	if f.holdback.Hear(from, *a) {
 		if mine, ok := f.holdback.Answer(); ok {
-			mine.Pledge = f.pledge()
+			mine.Pledge = f.hardStateUpdate()
 			f.peers.signal(d, &mine)
 		}
 	}
@@ -146,7 +146,7 @@ func (f *finality) handleAck(d ordering.DeviceKey, a *ordering.Ack) {
 		f.wake() // L9: a sealed epoch must end
 	}
 	if a.Late != 0 && f.status.Leading {
-		f.leader.heardLate(from, a.Late)
+		f.leader.handleLateReport(from, a.Late)
 	}
 }
 
@@ -160,12 +160,12 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 	case *ordering.SealAsk:
 		if s.Epoch == e.N && f.mayLead(d, s.Term) {
 			have := f.seal().Have
-			f.peers.signal(d, &ordering.SealOK{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: have, Pledge: f.fullPledge()})
+			f.peers.signal(d, &ordering.SealOK{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: have, Pledge: f.signedHardState()})
 		}
 	case *ordering.SealOK:
 		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term && f.needsSeal(d) {
 			from := ordering.Origin{Device: d, Instance: s.Instance}
-			f.remember(from, s.Pledge)
+			f.recordHardState(from, s.Pledge)
 			f.exchange.handleTips(d, e.View, s.Have)
 			ch.SealedBy(from, s.Have, f.now)
 		}
@@ -173,12 +173,12 @@ func (f *finality) handleViewChange(d ordering.DeviceKey, s ordering.Signal) {
 		if s.Epoch == e.N && len(s.Cut) == len(e.View) && f.mayLead(d, s.Term) {
 			f.exchange.handleTips(d, e.View, s.Cut)
 			f.acceptSealed(s.Cut)
-			f.peers.signal(d, &ordering.CutHave{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: f.holding(s.Cut), Pledge: f.fullPledge()})
+			f.peers.signal(d, &ordering.CutHave{Instance: f.cfg.Self.Instance, Epoch: e.N, Term: s.Term, Have: f.holding(s.Cut), Pledge: f.signedHardState()})
 		}
 	case *ordering.CutHave:
 		if ch != nil && s.Epoch == ch.Epoch && s.Term == ch.Term {
 			from := ordering.Origin{Device: d, Instance: s.Instance}
-			f.remember(from, s.Pledge)
+			f.recordHardState(from, s.Pledge)
 			ch.Holds(from, s.Have, f.now)
 		}
 	}
@@ -242,13 +242,13 @@ func (f *finality) adoptDue() time.Time {
 	if due.IsZero() {
 		return due
 	}
-	switch spreader, spreads := f.peers.spreader(); {
+	switch spreader, spreads := f.peers.forwarder(); {
 	case !spreads:
 		return due
 	case spreader == f.cfg.Self.Device:
 		return f.holdback.AdoptedAt().Add(adoptPause)
 	}
-	return due.Add(adoptPatience)
+	return due.Add(followerAdoptDelay)
 }
 
 // lamportDeadline returns when acknowledge or adopt is next due.

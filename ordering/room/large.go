@@ -15,28 +15,28 @@ const SmallRoom = ordering.MaxView
 
 // Delays used in large rooms.
 const (
-	adoptPause     = 50 * time.Millisecond  // minimum interval between the leader's empty linking entries (L8)
-	adoptPatience  = time.Second            // extra delay for non-leaders; each such entry costs every member work
-	calmFetchDelay = 250 * time.Millisecond // replaces FetchDelay when the leader forwards entries to us
+	adoptPause         = 50 * time.Millisecond  // minimum interval between the leader's empty linking entries (L8)
+	followerAdoptDelay = time.Second            // extra delay for non-leaders; each such entry costs every member work
+	calmFetchDelay     = 250 * time.Millisecond // replaces FetchDelay when the leader forwards entries to us
 )
 
 // isLarge reports whether the room has too many members for a full mesh.
 func (s *shared) isLarge() bool { return s.graph.MemberCount() > s.cfg.Small }
 
-// spreader returns the leader of a large room, which forwards entries to all members. It returns false if the
+// forwarder returns the leader of a large room, which forwards entries to all members. It returns false if the
 // room is small or no leader is reachable.
-func (ps *peers) spreader() (ordering.DeviceKey, bool) {
+func (ps *peers) forwarder() (ordering.DeviceKey, bool) {
 	if !ps.isLarge() {
 		return ordering.DeviceKey{}, false
 	}
 	leader := ps.leader()
-	return leader.Device, leader == ps.cfg.Self || ps.hears(leader)
+	return leader.Device, leader == ps.cfg.Self || ps.reachable(leader)
 }
 
 // Spreader returns the leader of a large room, which forwards messages to all members. It returns zero if the
 // room is small or no leader is reachable.
 func (c *Core) Spreader() ordering.DeviceKey {
-	if d, ok := c.peers.spreader(); ok {
+	if d, ok := c.peers.forwarder(); ok {
 		return d
 	}
 	return ordering.DeviceKey{}
@@ -45,15 +45,15 @@ func (c *Core) Spreader() ordering.DeviceKey {
 // markCalm marks the peers that need only infrequent progress updates from us: those that the leader of a
 // large room serves, unless both we and the peer have a seat. The leader itself always gets prompt updates.
 func (ps *peers) markCalm() {
-	spreader, spreads := ps.spreader()
+	spreader, spreads := ps.forwarder()
 	leads, seated := spreader == ps.cfg.Self.Device, ps.hasSeat(ps.cfg.Self.Device)
 	for _, p := range ps.all() {
-		p.calm = spreads && (leads || p.device != spreader && ps.connected[spreader].hears[p.device]) && !(seated && ps.hasSeat(p.device))
+		p.calm = spreads && (leads || p.device != spreader && ps.connected[spreader].reaches[p.device]) && !(seated && ps.hasSeat(p.device))
 	}
 }
 
 // withoutProgress returns s with the fields that change on every message cleared.
-func withoutProgress(s ordering.Standing) ordering.Standing {
+func withoutProgress(s ordering.ReplicaStatus) ordering.ReplicaStatus {
 	s.Commit, s.LastIndex, s.Applied, s.FinalIndex, s.Clock = 0, 0, 0, 0, 0
 	s.OrderHash, s.Seen.Pledge = ordering.Hash{}, nil
 	return s

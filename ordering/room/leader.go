@@ -10,32 +10,32 @@ import (
 
 // The leader's intervals and timeouts.
 const (
-	tick         = 100 * time.Millisecond  // control log tick interval; only the leader ticks
-	restAfter    = 10 * time.Second        // ticking continues this long after a member, seat or connection change
-	restSoon     = 1500 * time.Millisecond // ticking continues this long after pending work; enough to step down (B11)
-	snapshotWait = 5 * time.Second         // timeout for a snapshot to be acknowledged (P13)
+	tick               = 100 * time.Millisecond  // control log tick interval; only the leader ticks
+	quiesceAfterChange = 10 * time.Second        // ticking continues this long after a member, seat or connection change
+	quiesceAfterWork   = 1500 * time.Millisecond // ticking continues this long after pending work; enough to step down (B11)
+	snapshotWait       = 5 * time.Second         // timeout for a snapshot to be acknowledged (P13)
 )
 
 // leader implements the tasks of the control log's leader. It orders runs, chooses the voters and the view
 // (planning.go), and runs the view changes between Lamport epochs (viewchange.go).
 type leader struct {
 	*ledger
-	epochAt uint64                        // log index of our proposed but unapplied Epoch, or 0
-	checked uint64                        // index of the last Checkpoint proposed
-	sleptTo time.Time                     // when the process woke from sleep; reset once a quorum responds (B10)
-	tickAt  time.Time                     // when the next tick is due
-	restAt  time.Time                     // when ticking stops if nothing is pending
-	rests   bool                          // ticking has stopped because nothing is pending
-	snaps   map[ordering.Origin]time.Time // when each unacknowledged snapshot was sent
-	planAt  time.Time                     // when to re-evaluate the seats and the view; zero if not scheduled
-	joint   time.Time                     // when the joint configuration became idle
-	flaps   map[ordering.Origin]flap      // each member's evictions from the view
-	learns  map[ordering.Origin]learning
-	change  *lamport.Change   // the view change in progress, or nil
-	sealing bool              // our seal for the view change is not yet persisted
-	accused []ordering.Origin // view members that other voters report as blocking finality
-	ends    bool              // the epoch must end because a non-voter reports being blocked
-	endedAt time.Time
+	epochAt      uint64                        // log index of our proposed but unapplied Epoch, or 0
+	checked      uint64                        // index of the last Checkpoint proposed
+	wokeAt       time.Time                     // when the process woke from sleep; reset once a quorum responds (B10)
+	tickAt       time.Time                     // when the next tick is due
+	quiesceAt    time.Time                     // when ticking stops if nothing is pending
+	quiesced     bool                          // ticking has stopped because nothing is pending
+	snaps        map[ordering.Origin]time.Time // when each unacknowledged snapshot was sent
+	planAt       time.Time                     // when to re-evaluate the seats and the view; zero if not scheduled
+	joint        time.Time                     // when the joint configuration became idle
+	flaps        map[ordering.Origin]flap      // each member's evictions from the view
+	learns       map[ordering.Origin]learning
+	change       *lamport.Change   // the view change in progress, or nil
+	sealing      bool              // our seal for the view change is not yet persisted
+	reportedLate []ordering.Origin // view members that other voters report as blocking finality
+	mustEndEpoch bool              // the epoch must end because a non-voter reports being blocked
+	endedAt      time.Time
 }
 
 func newLeader(l *ledger) *leader {
@@ -45,15 +45,15 @@ func newLeader(l *ledger) *leader {
 // wake resumes ticking and schedules a re-evaluation of the seats and the view.
 func (l *leader) wake() {
 	l.planAt = l.now
-	l.keepTicking(restAfter)
+	l.keepTicking(quiesceAfterChange)
 }
 
 // keepTicking keeps the log ticking for at least d.
 func (l *leader) keepTicking(d time.Duration) {
-	if at := l.now.Add(d); at.After(l.restAt) {
-		l.restAt = at
+	if at := l.now.Add(d); at.After(l.quiesceAt) {
+		l.quiesceAt = at
 	}
-	l.rests = false
+	l.quiesced = false
 }
 
 // lead runs the leader's pending tasks: planning, view changes and proposals.
@@ -82,15 +82,15 @@ func (f *finality) lead() {
 
 // mayPropose reports whether this replica is the leader and may currently propose records.
 func (l *leader) mayPropose() bool {
-	return l.status.Leading && !l.silent && l.status.Transferring == (ordering.Origin{}) && l.isAwake()
+	return l.status.Leading && !l.rolledBack && l.status.Transferring == (ordering.Origin{}) && l.isAwake()
 }
 
 // isAwake reports whether a quorum has responded since the process last woke from sleep (B10).
 func (l *leader) isAwake() bool {
-	if !l.sleptTo.IsZero() && majority(l.voters(), func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.heard[v].After(l.sleptTo) }) {
-		l.sleptTo = time.Time{}
+	if !l.wokeAt.IsZero() && majority(l.voters(), func(v ordering.Origin) bool { return v == l.cfg.Self || l.peers.heard[v].After(l.wokeAt) }) {
+		l.wokeAt = time.Time{}
 	}
-	return l.sleptTo.IsZero()
+	return l.wokeAt.IsZero()
 }
 
 // proposeBatches puts runs that are not final into the log (P1).
@@ -105,7 +105,7 @@ func (l *leader) proposeBatches() {
 			return
 		}
 		l.queue.Proposed(b)
-		l.keepTicking(restSoon)
+		l.keepTicking(quiesceAfterWork)
 	}
 }
 
@@ -117,13 +117,13 @@ func (l *leader) proposeCheckpoint() {
 	}
 	if h, ok := l.list.HashAt(at); ok && l.log.Propose(&ordering.Checkpoint{Index: at, Hash: h}) {
 		l.checked = at
-		l.keepTicking(restSoon)
+		l.keepTicking(quiesceAfterWork)
 	}
 }
 
 // tick ticks the log if that is due, and reports whether it was.
 func (l *leader) tick() bool {
-	if l.status.Role != control.Leader || l.rests || l.now.Before(l.tickAt) {
+	if l.status.Role != control.Leader || l.quiesced || l.now.Before(l.tickAt) {
 		return false
 	}
 	l.tickAt = l.now.Add(tick)
@@ -146,26 +146,26 @@ func (l *leader) tick() bool {
 	return true
 }
 
-// restIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
+// quiesceIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
 // only while it is reachable, directly or by relay.
-func (l *leader) restIfIdle() {
+func (l *leader) quiesceIfIdle() {
 	pending := l.holdback.Len() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
 	for _, p := range l.status.Progress {
-		if l.peers.hears(p.Origin) {
+		if l.peers.reachable(p.Origin) {
 			pending = pending || p.Match < l.status.LastIndex
 		} else if k := l.peers.known[p.Origin]; k != nil {
-			pending = pending || l.now.Sub(k.at) < restAfter
+			pending = pending || l.now.Sub(k.at) < quiesceAfterChange
 		}
 	}
 	if pending {
-		l.keepTicking(restSoon)
+		l.keepTicking(quiesceAfterWork)
 	}
-	l.rests = !l.now.Before(l.restAt) || !pending && l.cfg.mutantRestAtOnce()
+	l.quiesced = !l.now.Before(l.quiesceAt) || !pending && l.cfg.mutantRestAtOnce()
 }
 
 // deadline returns when the leader's next timer expires, or zero.
 func (l *leader) deadline() (due time.Time) {
-	if l.status.Role == control.Leader && !l.rests {
+	if l.status.Role == control.Leader && !l.quiesced {
 		due = l.tickAt
 	}
 	if l.mayPropose() {

@@ -11,8 +11,8 @@ import (
 // A mailbox is a replica that stores and forwards entries but writes none. It can be designated as a voter
 // (docs/protocol.md#mailboxes).
 
-// keeps reports whether d is a member or mailbox, and so should receive the room's entries and records (M1).
-func (s *shared) keeps(d ordering.DeviceKey) bool {
+// isReplica reports whether d is a member or mailbox, and so should receive the room's entries and records (M1).
+func (s *shared) isReplica(d ordering.DeviceKey) bool {
 	return s.graph.IsMember(d) || s.graph.IsMailbox(d) && !s.cfg.mutantMailboxUnserved()
 }
 
@@ -31,8 +31,8 @@ func (ps *peers) settlers() []ordering.DeviceKey {
 	return list
 }
 
-// entitled reports whether the rules of the room let a device vote (M3, H5).
-func (ps *peers) entitled(d ordering.DeviceKey) bool {
+// mayVote reports whether the rules of the room let a device vote (M3, H5).
+func (ps *peers) mayVote(d ordering.DeviceKey) bool {
 	settlers := ps.settlers()
 	switch {
 	case slices.Contains(settlers, d):
@@ -52,7 +52,7 @@ func (l *ledger) nextMode() ordering.Mode {
 	if slices.ContainsFunc(l.graph.Mailboxes(), orders) && !l.cfg.mutantMailboxWithoutLeader() {
 		return ordering.Leader
 	}
-	return cmp.Or(l.list.AskedMode(), l.began)
+	return cmp.Or(l.list.AskedMode(), l.initialMode)
 }
 
 // waitsForLeader reports whether v is a mailbox that cannot get a seat until the room switches to leader mode

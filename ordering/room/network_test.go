@@ -406,7 +406,7 @@ func (x *replica) met() {
 		}
 		for p := range x.nodes {
 			if x.peers[p] {
-				x.nodes[p].core.Observe(x.now, x.self.Device, Vital{DiskOK: true, Hears: all})
+				x.nodes[p].core.Observe(x.now, x.self.Device, PeerHealth{DiskOK: true, Hears: all})
 			}
 		}
 	})
@@ -447,7 +447,7 @@ func (w *network) run(d time.Duration, done func() bool) time.Duration {
 			if t := ticks.core.Deadline(); t.IsZero() || t.After(w.now) {
 				again = 0
 			} else if again++; again > 1 { // once is right for a leader that rested
-				w.t.Fatalf("node %d wants to tick without end: standings %v, order %v", ticks.n, ticks.core.standings.due, ticks.core.finality.deadline())
+				w.t.Fatalf("node %d wants to tick without end: standings %v, order %v", ticks.n, ticks.core.statuses.due, ticks.core.finality.deadline())
 			}
 		case at >= 0:
 			do := w.events[at].do

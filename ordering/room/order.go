@@ -47,10 +47,10 @@ type Replica struct {
 
 // Order returns the current ordering state.
 func (c *Core) Order() Order {
-	v := Order{SetBack: c.silent, Forks: slices.Concat(c.graph.Forks(), c.peers.accused())}
+	v := Order{SetBack: c.rolledBack, Forks: slices.Concat(c.graph.Forks(), c.peers.sortedDoubleVoters())}
 	v.Replicas = slices.Grow(v.Replicas, len(c.peers.connected))
 	for _, o := range c.peers.instances() {
-		if s := c.peers.standing(o); s != nil {
+		if s := c.peers.statusOf(o); s != nil {
 			v.Replicas = append(v.Replicas, Replica{Origin: o, FinalIndex: s.FinalIndex, OrderHash: s.OrderHash, Clock: s.Clock, Diverged: s.Diverged, CatchingUp: c.peers.catchingUp(o.Device)})
 		}
 	}
@@ -68,7 +68,7 @@ func (c *Core) Order() Order {
 	v.Differs = c.finality.differs
 	if checked := c.finality.checkedBy; checked != nil {
 		for _, m := range c.graph.Members() {
-			if p := c.peers.connected[m.Device]; m.Device != c.cfg.Self.Device && !checked[m.Device] && (p == nil || !p.met) {
+			if p := c.peers.connected[m.Device]; m.Device != c.cfg.Self.Device && !checked[m.Device] && (p == nil || !p.handshakeDone) {
 				v.Awaited = append(v.Awaited, m.Device)
 			}
 		}
@@ -86,7 +86,7 @@ func (l *ledger) missingMembers() []ordering.Origin {
 		return slices.DeleteFunc(late, func(v ordering.Origin) bool { return v == l.cfg.Self })
 	}
 	view := l.list.Epoch().View
-	if l.holdback.Len() == 0 || l.holdback.Member() || slices.ContainsFunc(view, l.peers.hears) {
+	if l.holdback.Len() == 0 || l.holdback.Member() || slices.ContainsFunc(view, l.peers.reachable) {
 		return nil
 	}
 	return slices.Clone(view)
@@ -99,7 +99,7 @@ func (l *ledger) missingVoters() []ordering.Origin {
 	if st.Role != control.Leader && st.Leader != (ordering.Origin{}) && l.now.Sub(l.peers.heard[st.Leader]) < 2*time.Second {
 		return nil
 	}
-	return l.votersOtherThan(l.peers.hears)
+	return l.votersOtherThan(l.peers.reachable)
 }
 
 // lostVoters is like missingVoters, but for deciding on a recovery (P11). Unless a current member leads, it
@@ -108,7 +108,7 @@ func (l *ledger) lostVoters() []ordering.Origin {
 	if !l.peers.former(l.status.Leader.Device) && l.status.Leader != (ordering.Origin{}) {
 		return l.missingVoters()
 	}
-	return l.votersOtherThan(func(v ordering.Origin) bool { return l.peers.hears(v) && !l.peers.former(v.Device) })
+	return l.votersOtherThan(func(v ordering.Origin) bool { return l.peers.reachable(v) && !l.peers.former(v.Device) })
 }
 
 // votersOtherThan returns the voters for which present is false, if the rest, including this replica, are not
@@ -144,7 +144,7 @@ func (c *Core) MayLeave() bool {
 		return true
 	}
 	return !slices.ContainsFunc(slices.Concat(conf.Voters, c.peers.instances()), func(v ordering.Origin) bool {
-		heir := c.peers.entitled(v.Device) || !c.peers.entitled(c.cfg.Self.Device) && !c.wasMailbox(v.Device)
-		return v != c.cfg.Self && c.peers.hears(v) && c.peers.trusted(v) && heir
+		heir := c.peers.mayVote(v.Device) || !c.peers.mayVote(c.cfg.Self.Device) && !c.wasMailbox(v.Device)
+		return v != c.cfg.Self && c.peers.reachable(v) && c.peers.trusted(v) && heir
 	})
 }

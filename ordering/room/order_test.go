@@ -77,7 +77,7 @@ func resting(t *testing.T) (w *network, away, other, leader *replica) {
 	away.disconnect(leader)
 	leader.say(line)
 	leader.drive()
-	w.run(3*restAfter, nil)
+	w.run(3*quiesceAfterChange, nil)
 	if due := leader.core.finality.deadline(); !due.IsZero() && due.Sub(w.now) <= tick {
 		t.Fatalf("with nothing to do the leader is due in %s", due.Sub(w.now))
 	}
@@ -91,7 +91,7 @@ func TestALeaderRestsWhileAVoterIsAway(t *testing.T) {
 	if took := w.run(time.Minute, func() bool { return len(other.shown()) == 2 }); took > time.Second {
 		t.Errorf("what it says is final after %s", took)
 	}
-	w.run(3*restAfter, nil)
+	w.run(3*quiesceAfterChange, nil)
 	away.connect(other) // and not with the leader
 	if took := w.run(time.Minute, func() bool { return w.allFinal(2) }); took > 2*distantInterval {
 		t.Errorf("the voter that came back has everything after %s", took)
@@ -215,7 +215,7 @@ func TestTheOrderOfARoomIsSwitchedThereAndBack(t *testing.T) {
 func TestANewcomerFollowsARoomWhoseSeatsNothingProves(t *testing.T) {
 	w := newNetworkOf(t, 11, 4, ordering.Leader)
 	w.lose = func(_, _ int, m ordering.Message) bool {
-		if s, ok := m.(*ordering.Standing); ok {
+		if s, ok := m.(*ordering.ReplicaStatus); ok {
 			s.Seat = ""
 		}
 		return false

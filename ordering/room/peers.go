@@ -10,8 +10,8 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// Vital is the failure detector's report on a connected peer (B1).
-type Vital struct {
+// PeerHealth is the failure detector's report on a connected peer (B1).
+type PeerHealth struct {
 	Suspected bool
 	DiskOK    bool
 	Draining  bool // shutting down
@@ -20,42 +20,42 @@ type Vital struct {
 }
 
 // healthy reports whether a replica has a writable disk and is not shutting down.
-func (v Vital) healthy() bool { return v.DiskOK && !v.Draining }
+func (v PeerHealth) healthy() bool { return v.DiskOK && !v.Draining }
 
 // peers tracks the connected peers and each replica's reported status. Other components use it to find
 // available replicas and to send signals (relay.go).
 type peers struct {
 	*shared
-	own       Vital        // local health; only DiskOK and Draining are used
-	removal   ordering.Ref // set by ShowRemoval; applies until the graph has the entry
-	connected map[ordering.DeviceKey]*peer
-	sorted    []*peer                                // cache of connected, sorted by device; nil if stale
-	known     map[ordering.Origin]*known             // all known replicas, connected or not
-	live      map[ordering.DeviceKey]ordering.Origin // each device's current instance, as it reported
-	heard     map[ordering.Origin]time.Time          // time of each replica's last Raft message
-	relays    relays
-	liars     map[ordering.Origin]*ordering.Votes // proofs against replicas that voted twice in a term
+	own          PeerHealth   // local health; only DiskOK and Draining are used
+	removal      ordering.Ref // set by ShowRemoval; applies until the graph has the entry
+	connected    map[ordering.DeviceKey]*peer
+	sorted       []*peer                                // cache of connected, sorted by device; nil if stale
+	known        map[ordering.Origin]*replicaInfo       // all known replicas, connected or not
+	live         map[ordering.DeviceKey]ordering.Origin // each device's current instance, as it reported
+	heard        map[ordering.Origin]time.Time          // time of each replica's last Raft message
+	relays       relays
+	doubleVoters map[ordering.Origin]*ordering.Votes // proofs against replicas that voted twice in a term
 }
 
 // peer is a connected member.
 type peer struct {
-	device   ordering.DeviceKey
-	vital    Vital
-	hears    map[ordering.DeviceKey]bool // the members that the peer can reach, as a set
-	since    time.Time                   // start of the peer's current uninterrupted uptime
-	down     time.Time                   // when the peer became suspected; zero if it is not
-	calm     bool                        // needs only infrequent progress updates (large.go)
-	lacks    uint64                      // our Lamport clock at connect time; 0 once the peer reaches it
-	ahead    uint64                      // the first Lamport clock that the peer reported
-	farAhead bool                        // was over longHistory ahead; its Ack is yet to be requested (L12)
+	device       ordering.DeviceKey
+	health       PeerHealth
+	reaches      map[ordering.DeviceKey]bool // the members that the peer can reach, as a set
+	since        time.Time                   // start of the peer's current uninterrupted uptime
+	down         time.Time                   // when the peer became suspected; zero if it is not
+	calm         bool                        // needs only infrequent progress updates (large.go)
+	catchUpClock uint64                      // our Lamport clock at connect time; 0 once the peer reaches it
+	ahead        uint64                      // the first Lamport clock that the peer reported
+	farAhead     bool                        // was over longHistory ahead; its Ack is yet to be requested (L12)
 
 	// State of the status exchange.
 	// met is set once the peer has sent its record of our progress and that showed no rollback. Until then we
 	// send the peer only our status.
-	met      bool
-	told     told // the last status that we sent to the peer
-	asked    bool // the peer has requested our status
-	regained bool // reachable again; messages may have been lost in both directions
+	handshakeDone bool
+	lastSent      sentStatus // the last status that we sent to the peer
+	asked         bool       // the peer has requested our status
+	regained      bool       // reachable again; messages may have been lost in both directions
 
 	// State for checking the peer's claim that we wrote an entry that our disk lacks.
 	doubted     bool          // a claim was made on this connection; later ones are ignored
@@ -64,11 +64,11 @@ type peer struct {
 	claimSought bool // the entry has been requested
 
 	// State of the entry exchange.
-	holds   ordering.Vector // entries that the peer has or that we sent it
-	digest  time.Time       // when we last sent a digest, or the connect time
-	differs bool            // the peer has sent a mismatching digest since our last digest
-	owed    bool            // our vector is deferred until the status handshake completes
-	failed  time.Time       // end of the backoff after a failed fetch
+	holds          ordering.Vector // entries that the peer has or that we sent it
+	digest         time.Time       // when we last sent a digest, or the connect time
+	differs        bool            // the peer has sent a mismatching digest since our last digest
+	vectorDeferred bool            // our vector is deferred until the status handshake completes
+	failed         time.Time       // end of the backoff after a failed fetch
 
 	vectorAt time.Time // when its last vector arrived
 	fetched  time.Time // when the last fetch from it began
@@ -79,36 +79,36 @@ type peer struct {
 	forwarded forwarded
 }
 
-// known is the state kept for a replica across connections: its last status and our persisted record of its
+// replicaInfo is the state kept for a replica across connections: its last status and our persisted record of its
 // progress.
-type known struct {
-	standing *ordering.Standing // latest status; nil if none arrived since startup
-	at       time.Time          // when the replica was last known to be up
-	gone     bool               // disconnected, and an immediate reconnect failed
-	direct   bool               // the latest status was not relayed
-	seated   bool               // the replica has a seat, according to our log or its certificate
-	seen     ordering.Seen      // persisted record of the replica's progress
-	dirty    bool               // seen has unsaved changes
-	fed      uint64             // index of the last control log record sent (P5)
-	fedAt    time.Time
-	had      uint64    // the replica's commit index when we last sent records
-	hadAt    time.Time // when we began sending the records after that index
-	installs bool      // a snapshot was sent; no records follow until it is installed
-	shown    uint64    // last term in which we sent the votes that elected us
+type replicaInfo struct {
+	status        *ordering.ReplicaStatus // latest status; nil if none arrived since startup
+	at            time.Time               // when the replica was last known to be up
+	gone          bool                    // disconnected, and an immediate reconnect failed
+	direct        bool                    // the latest status was not relayed
+	seated        bool                    // the replica has a seat, according to our log or its certificate
+	seen          ordering.Seen           // persisted record of the replica's progress
+	dirty         bool                    // seen has unsaved changes
+	fed           uint64                  // index of the last control log record sent (P5)
+	fedAt         time.Time
+	lastCommit    uint64    // the replica's commit index when we last sent records
+	lastCommitAt  time.Time // when we began sending the records after that index
+	installs      bool      // a snapshot was sent; no records follow until it is installed
+	votesSentTerm uint64    // last term in which we sent the votes that elected us
 }
 
 func newPeers(s *shared) *peers {
 	return &peers{
-		shared: s, own: Vital{DiskOK: true}, connected: make(map[ordering.DeviceKey]*peer),
-		known: make(map[ordering.Origin]*known), live: make(map[ordering.DeviceKey]ordering.Origin),
-		heard: make(map[ordering.Origin]time.Time), liars: make(map[ordering.Origin]*ordering.Votes), relays: relays{seen: make(map[relayID]bool), flooded: make(map[ordering.DeviceKey]time.Time)},
+		shared: s, own: PeerHealth{DiskOK: true}, connected: make(map[ordering.DeviceKey]*peer),
+		known: make(map[ordering.Origin]*replicaInfo), live: make(map[ordering.DeviceKey]ordering.Origin),
+		heard: make(map[ordering.Origin]time.Time), doubleVoters: make(map[ordering.Origin]*ordering.Votes), relays: relays{seen: make(map[relayID]bool), flooded: make(map[ordering.DeviceKey]time.Time)},
 	}
 }
 
 func (ps *peers) connect(d ordering.DeviceKey) *peer {
 	p := &peer{
-		device: d, vital: Vital{DiskOK: true}, since: ps.now, hears: make(map[ordering.DeviceKey]bool),
-		holds: make(ordering.Vector), digest: ps.now, lacks: ps.graph.Clock(),
+		device: d, health: PeerHealth{DiskOK: true}, since: ps.now, reaches: make(map[ordering.DeviceKey]bool),
+		holds: make(ordering.Vector), digest: ps.now, catchUpClock: ps.graph.Clock(),
 	}
 	ps.connected[d], ps.sorted = p, nil
 	return p
@@ -128,18 +128,18 @@ func (ps *peers) disconnect(d ordering.DeviceKey) {
 }
 
 // observe applies the failure detector's report on p.
-func (ps *peers) observe(p *peer, v Vital) {
+func (ps *peers) observe(p *peer, v PeerHealth) {
 	switch {
-	case v.Suspected && !p.vital.Suspected:
+	case v.Suspected && !p.health.Suspected:
 		p.down = ps.now
 		delete(ps.heard, ps.live[p.device]) // only newer messages count as signs of life
-	case !v.Suspected && p.vital.Suspected:
+	case !v.Suspected && p.health.Suspected:
 		p.since, p.down, p.regained = ps.now, time.Time{}, true
 	}
-	p.vital = v
-	clear(p.hears)
+	p.health = v
+	clear(p.reaches)
 	for _, d := range v.Hears {
-		p.hears[d] = true
+		p.reaches[d] = true
 	}
 }
 
@@ -164,10 +164,10 @@ func (ps *peers) instances() []ordering.Origin {
 
 // knownOf returns the record for v, creating it if needed. Beyond MaxOrigins records, a new one is not
 // retained.
-func (ps *peers) knownOf(v ordering.Origin) *known {
+func (ps *peers) knownOf(v ordering.Origin) *replicaInfo {
 	k := ps.known[v]
 	if k == nil {
-		k = &known{seen: ordering.Seen{Origin: v}}
+		k = &replicaInfo{seen: ordering.Seen{Origin: v}}
 		if len(ps.known) < ordering.MaxOrigins {
 			ps.known[v] = k
 		}
@@ -175,31 +175,31 @@ func (ps *peers) knownOf(v ordering.Origin) *known {
 	return k
 }
 
-// standing returns the latest status received from v, or nil.
-func (ps *peers) standing(v ordering.Origin) *ordering.Standing {
+// statusOf returns the latest status received from v, or nil.
+func (ps *peers) statusOf(v ordering.Origin) *ordering.ReplicaStatus {
 	if k := ps.known[v]; k != nil {
-		return k.standing
+		return k.status
 	}
 	return nil
 }
 
-// hears reports whether v is directly connected, past the status handshake and not suspected.
-func (ps *peers) hears(v ordering.Origin) bool {
+// reachable reports whether v is directly connected, past the status handshake and not suspected.
+func (ps *peers) reachable(v ordering.Origin) bool {
 	p := ps.connected[v.Device]
-	return p != nil && p.met && !p.vital.Suspected && ps.live[v.Device] == v
+	return p != nil && p.handshakeDone && !p.health.Suspected && ps.live[v.Device] == v
 }
 
 // catchingUp reports whether a peer is still fetching the entries that we had when it connected (L11).
 func (ps *peers) catchingUp(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
-	return p != nil && p.lacks > 0 && !ps.cfg.mutantSeatWithoutHistory()
+	return p != nil && p.catchUpClock > 0 && !ps.cfg.mutantSeatWithoutHistory()
 }
 
-// apart reports whether either we or d is still downloading the other's history. Progress updates are useless
+// eitherCatchingUp reports whether either we or d is still downloading the other's history. Progress updates are useless
 // until that ends, and would compete for the link.
-func (ps *peers) apart(d ordering.DeviceKey) bool {
+func (ps *peers) eitherCatchingUp(d ordering.DeviceKey) bool {
 	p := ps.connected[d]
-	return p != nil && p.lacks > 0 || ps.ahead(d)
+	return p != nil && p.catchUpClock > 0 || ps.ahead(d)
 }
 
 // ahead reports whether we are still catching up with the connected peer d.
@@ -223,7 +223,7 @@ func (ps *peers) departs() bool { return ps.own.Draining || ps.former(ps.cfg.Sel
 
 // trusted reports whether a replica may have a seat and be in the view.
 func (ps *peers) trusted(v ordering.Origin) bool {
-	return ps.keeps(v.Device) && !ps.graph.Forked(v) && ps.liars[v] == nil
+	return ps.isReplica(v.Device) && !ps.graph.Forked(v) && ps.doubleVoters[v] == nil
 }
 
 // mayTakePart reports whether the room's rules allow d in the view. The Class rule allows only administrators
@@ -233,15 +233,15 @@ func (ps *peers) mayTakePart(d ordering.DeviceKey) bool {
 		ps.cfg.mutantSelfRank() && ps.priority(ps.live[d]) > 0
 }
 
-// suits reports whether this replica, as leader, may rely on v. v must be trusted and, if the Class rule
+// eligibleForView reports whether this replica, as leader, may rely on v. v must be trusted and, if the Class rule
 // allows the local device in the view, be allowed too.
-func (ps *peers) suits(v ordering.Origin) bool {
+func (ps *peers) eligibleForView(v ordering.Origin) bool {
 	return ps.trusted(v) && (ps.mayTakePart(v.Device) || !ps.mayTakePart(ps.cfg.Self.Device))
 }
 
 // available reports whether v is reachable, healthy and trusted.
 func (ps *peers) available(v ordering.Origin) bool {
-	return ps.hears(v) && ps.connected[v.Device].vital.healthy() && ps.trusted(v)
+	return ps.reachable(v) && ps.connected[v.Device].health.healthy() && ps.trusted(v)
 }
 
 // lastUp returns when an unreachable replica was last up. If that is unknown, it records and returns the
@@ -262,7 +262,7 @@ func (ps *peers) priority(v ordering.Origin) int32 {
 	if v == ps.cfg.Self {
 		return ps.cfg.Priority
 	}
-	if s := ps.standing(v); s != nil {
+	if s := ps.statusOf(v); s != nil {
 		return s.Priority
 	}
 	return 0
@@ -271,7 +271,7 @@ func (ps *peers) priority(v ordering.Origin) int32 {
 // rank returns v's election rank.
 func (ps *peers) rank(v ordering.Origin) election.Rank {
 	r := election.Rank{Tie: v.Device, Priority: ps.priority(v)}
-	if !ps.entitled(v.Device) {
+	if !ps.mayVote(v.Device) {
 		r.Priority = NoSeat
 	}
 	for _, m := range ps.graph.Known() {
@@ -296,8 +296,8 @@ func (ps *peers) leader() ordering.Origin {
 	var best ordering.Origin
 	var term uint64
 	for _, p := range ps.all() {
-		if k := ps.known[ps.live[p.device]]; k != nil && k.seated && k.standing.Term > term && k.standing.Leader != (ordering.Origin{}) {
-			best, term = k.standing.Leader, k.standing.Term
+		if k := ps.known[ps.live[p.device]]; k != nil && k.seated && k.status.Term > term && k.status.Leader != (ordering.Origin{}) {
+			best, term = k.status.Leader, k.status.Term
 		}
 	}
 	return best
@@ -310,4 +310,4 @@ func (ps *peers) hasSeat(d ordering.DeviceKey) bool {
 }
 
 // mayOrder reports whether a device takes part in ordering: as a member or mailbox, or by a seat it still has.
-func (ps *peers) mayOrder(d ordering.DeviceKey) bool { return ps.keeps(d) || ps.hasSeat(d) }
+func (ps *peers) mayOrder(d ordering.DeviceKey) bool { return ps.isReplica(d) || ps.hasSeat(d) }

@@ -11,14 +11,14 @@ import (
 
 // Delays and limits for planning the seats and the view.
 const (
-	planAgain = time.Second           // delay before replanning after a change was made or postponed
-	planSoon  = 20 * time.Millisecond // shorter delay while shutting down, when peers await a successor
-	jointWait = time.Second           // idle time before an empty record ends a joint configuration (P13)
-	nearly    = 16                    // records that a replica may lack and still count as caught up
-	maxFlap   = 10 * time.Minute      // maximum backoff before an evicted member rejoins the view
-	endPause  = 10 * time.Second      // minimum interval between epochs ended at a non-voter's request
-	learnWait = time.Minute           // time for a learner to catch up before it is replaced
-	maxBehind = 1000                  // maximum clock lag for joining the view; a second of fetching at most
+	planAgain         = time.Second           // delay before replanning after a change was made or postponed
+	planSoon          = 20 * time.Millisecond // shorter delay while shutting down, when peers await a successor
+	jointWait         = time.Second           // idle time before an empty record ends a joint configuration (P13)
+	caughtUpSlack     = 16                    // records that a replica may lack and still count as caught up
+	maxReadmitBackoff = 10 * time.Minute      // maximum backoff before an evicted member rejoins the view
+	endPause          = 10 * time.Second      // minimum interval between epochs ended at a non-voter's request
+	learnWait         = time.Minute           // time for a learner to catch up before it is replaced
+	maxBehind         = 1000                  // maximum clock lag for joining the view; a second of fetching at most
 )
 
 // plan re-evaluates the voters and the view, if that is due. It starts at most one change and reports whether
@@ -74,17 +74,17 @@ func (l *leader) planSeats() bool {
 	switch {
 	case plan.Transfer != (ordering.Origin{}):
 		l.log.Transfer(plan.Transfer)
-	case l.isLamport() && !l.viewOutvotes(plan.Change):
+	case l.isLamport() && !l.viewHasQuorumAfter(plan.Change):
 		return false // the view must first include a majority of the new voters (L9)
 	default:
 		l.log.ProposeChange(control.Change{Learn: plan.Change.Learn, Promote: plan.Change.Promote, Remove: plan.Change.Remove})
 	}
-	l.keepTicking(restAfter)
+	l.keepTicking(quiesceAfterChange)
 	return true
 }
 
-// viewOutvotes reports whether the current view would contain a majority of the voters after ch.
-func (l *leader) viewOutvotes(ch seats.Change) bool {
+// viewHasQuorumAfter reports whether the current view would contain a majority of the voters after ch.
+func (l *leader) viewHasQuorumAfter(ch seats.Change) bool {
 	voters := slices.DeleteFunc(slices.Concat(l.status.Conf.Voters, ch.Promote), func(v ordering.Origin) bool { return slices.Contains(ch.Remove, v) })
 	return majority(voters, func(v ordering.Origin) bool { return slices.Contains(l.list.Epoch().View, v) })
 }
@@ -105,16 +105,16 @@ func (l *leader) candidates() []seats.Candidate {
 }
 
 func (l *leader) candidate(v ordering.Origin) seats.Candidate {
-	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !l.peers.entitled(v.Device)}
-	if g, s := l.progress(v), l.peers.standing(v); g.Match > 0 && s != nil {
-		x.CaughtUp = min(g.Match, s.Applied)+nearly >= l.status.Commit
+	x := seats.Candidate{Origin: v, Rank: l.peers.rank(v), Barred: !l.peers.trusted(v) || l.peers.former(v.Device) || !l.peers.mayVote(v.Device)}
+	if g, s := l.progress(v), l.peers.statusOf(v); g.Match > 0 && s != nil {
+		x.CaughtUp = min(g.Match, s.Applied)+caughtUpSlack >= l.status.Commit
 	}
 	waits := l.cfg.Waits
 	switch p := l.peers.connected[v.Device]; {
 	case v == l.cfg.Self:
 		x.Up, x.StableFor, x.CaughtUp, x.Draining = true, waits.Stable, true, l.peers.departs()
-	case l.peers.hears(v):
-		x.Up, x.StableFor, x.Draining = true, l.now.Sub(p.since), !p.vital.healthy()
+	case l.peers.reachable(v):
+		x.Up, x.StableFor, x.Draining = true, l.now.Sub(p.since), !p.health.healthy()
 		l.planBy(p.since.Add(waits.Stable))
 		if l.peers.catchingUp(v.Device) {
 			x.StableFor = 0
@@ -146,7 +146,7 @@ type learning struct {
 }
 
 // failsToLearn reports whether v failed to catch up within learnWait as a learner. It may try again after
-// maxFlap.
+// maxReadmitBackoff.
 func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 	is, known := l.learns[v]
 	switch {
@@ -157,10 +157,10 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 	case l.now.Sub(is.since) >= learnWait:
 		is = learning{failed: l.now}
 	}
-	fails := !l.cfg.mutantWaitForLearner() && !is.failed.IsZero() && l.now.Sub(is.failed) < maxFlap
+	fails := !l.cfg.mutantWaitForLearner() && !is.failed.IsZero() && l.now.Sub(is.failed) < maxReadmitBackoff
 	switch {
 	case fails:
-		l.planBy(is.failed.Add(maxFlap))
+		l.planBy(is.failed.Add(maxReadmitBackoff))
 		l.learns[v] = is
 	case !is.since.IsZero():
 		l.learns[v] = is
@@ -173,9 +173,9 @@ func (l *leader) failsToLearn(v ordering.Origin, learner, caughtUp bool) bool {
 // planView begins the next epoch if another view or mode is wanted, and reports whether it did.
 func (l *leader) planView() bool {
 	is := l.list.Epoch()
-	view, enough := l.withVoters(l.withHeir(l.wantedView(is.View)))
+	view, enough := l.withVoters(l.withSuccessor(l.wantedView(is.View)))
 	mode := l.nextMode()
-	mustEnd := l.isLamport() && (l.holdback.Sealed(l.voters()) || l.ends)
+	mustEnd := l.isLamport() && (l.holdback.Sealed(l.voters()) || l.mustEndEpoch)
 	if !enough || slices.Equal(view, is.View) && mode == is.Mode && !mustEnd {
 		return false
 	}
@@ -197,7 +197,7 @@ func (l *leader) proposeEpoch(mode ordering.Mode, view []ordering.Origin, cut []
 		return false
 	}
 	l.epochAt = at
-	l.keepTicking(restAfter)
+	l.keepTicking(quiesceAfterChange)
 	return true
 }
 
@@ -208,7 +208,7 @@ func (l *leader) wantedView(is []ordering.Origin) []ordering.Origin {
 	for _, v := range is {
 		switch {
 		case !l.fitsView(v):
-		case l.stays(v) && !slices.Contains(late, v) && !slices.Contains(l.accused, v):
+		case l.stays(v) && !slices.Contains(late, v) && !slices.Contains(l.reportedLate, v):
 			view = append(view, v)
 		default:
 			l.countFlap(v)
@@ -228,22 +228,22 @@ func (l *leader) fitsView(v ordering.Origin) bool {
 	return l.status.Conf.Seats(v) || !l.wasMailbox(v.Device) && (!l.isLarge() || l.cfg.mutantWideView()) || l.cfg.mutantMailboxWithoutLeader()
 }
 
-// heardLate handles a peer's report that the view members in the bitmask are blocking finality (L10). If a
+// handleLateReport handles a peer's report that the view members in the bitmask are blocking finality (L10). If a
 // voter reports them, they are evicted. A non-voter may be lying, so its report only ends the epoch, which
 // makes the waiting entries final.
-func (l *leader) heardLate(from ordering.Origin, members uint16) {
+func (l *leader) handleLateReport(from ordering.Origin, members uint16) {
 	e := l.list.Epoch()
 	switch {
 	case slices.Contains(l.voters(), from):
 		for i, v := range e.View {
-			if members&(1<<i) != 0 && v != l.cfg.Self && !slices.Contains(l.accused, v) {
-				l.accused = append(l.accused, v)
+			if members&(1<<i) != 0 && v != l.cfg.Self && !slices.Contains(l.reportedLate, v) {
+				l.reportedLate = append(l.reportedLate, v)
 			}
 		}
 	case l.now.Sub(l.endedAt) < endPause:
 		return
 	default:
-		l.ends, l.endedAt = true, l.now
+		l.mustEndEpoch, l.endedAt = true, l.now
 	}
 	l.wake()
 }
@@ -253,7 +253,7 @@ func (l *leader) stays(v ordering.Origin) bool {
 	if v == l.cfg.Self {
 		return !l.peers.departs()
 	}
-	if !l.peers.suits(v) {
+	if !l.peers.eligibleForView(v) {
 		return false
 	}
 	var down time.Time
@@ -262,9 +262,9 @@ func (l *leader) stays(v ordering.Origin) bool {
 		return false
 	case p == nil:
 		down = l.peers.lastUp(v)
-	case live != v && live != (ordering.Origin{}) || !p.vital.healthy():
+	case live != v && live != (ordering.Origin{}) || !p.health.healthy():
 		return false
-	case !p.vital.Suspected:
+	case !p.health.Suspected:
 		return true
 	default:
 		down = p.down
@@ -279,10 +279,10 @@ func (l *leader) joins(v ordering.Origin) bool {
 	if v == l.cfg.Self {
 		return !l.peers.departs()
 	}
-	if !l.peers.available(v) || !l.peers.suits(v) {
+	if !l.peers.available(v) || !l.peers.eligibleForView(v) {
 		return false
 	}
-	if !l.cfg.mutantJoinWithoutHistory() && (l.peers.catchingUp(v.Device) || l.peers.standing(v).Clock+maxBehind < l.graph.Clock()) {
+	if !l.cfg.mutantJoinWithoutHistory() && (l.peers.catchingUp(v.Device) || l.peers.statusOf(v).Clock+maxBehind < l.graph.Clock()) {
 		l.planBy(l.now.Add(planAgain))
 		return false // v would block finality until it has the history (L11)
 	}
@@ -306,13 +306,13 @@ type flap struct {
 
 // readmission returns the exponential backoff before an evicted member may rejoin the view.
 func (l *leader) readmission(f flap) time.Duration {
-	return min(l.cfg.Waits.Readmit<<min(max(f.times, 1)-1, 16), maxFlap)
+	return min(l.cfg.Waits.Readmit<<min(max(f.times, 1)-1, 16), maxReadmitBackoff)
 }
 
-// countFlap records v's eviction from the view. The count resets once v has stayed in the view for maxFlap.
+// countFlap records v's eviction from the view. The count resets once v has stayed in the view for maxReadmitBackoff.
 func (l *leader) countFlap(v ordering.Origin) {
 	f, epoch := l.flaps[v], l.list.Epoch().N
-	if l.now.Sub(f.last) > maxFlap+l.readmission(f) {
+	if l.now.Sub(f.last) > maxReadmitBackoff+l.readmission(f) {
 		f.times = 0
 	}
 	if f.times == 0 || f.epoch != epoch {
@@ -322,10 +322,10 @@ func (l *leader) countFlap(v ordering.Origin) {
 	l.flaps[v] = f
 }
 
-// withHeir returns view unchanged, unless this replica is the only voter, is departing, and its successor is
+// withSuccessor returns view unchanged, unless this replica is the only voter, is departing, and its successor is
 // not in the current view. It then returns just the two, because promoting the successor requires both in the
 // view (B9).
-func (l *leader) withHeir(view []ordering.Origin) []ordering.Origin {
+func (l *leader) withSuccessor(view []ordering.Origin) []ordering.Origin {
 	conf := l.status.Conf
 	if !l.isLamport() || !l.peers.departs() || len(conf.Voters) != 1 || len(conf.Learners) != 1 || l.cfg.mutantHeirOutside() {
 		return view
@@ -344,7 +344,7 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 	outvotes := func() bool {
 		return majority(voters, func(v ordering.Origin) bool { return slices.Contains(view, v) })
 	}
-	for _, fits := range []func(ordering.Origin) bool{l.peers.available, l.helpsFromAfar} {
+	for _, fits := range []func(ordering.Origin) bool{l.peers.available, l.usableViaRelay} {
 		for _, v := range voters {
 			if !outvotes() && !slices.Contains(view, v) && fits(v) {
 				view = append(view, v)
@@ -363,10 +363,10 @@ func (l *leader) withVoters(view []ordering.Origin) (_ []ordering.Origin, enough
 	return view, outvotes()
 }
 
-// helpsFromAfar reports whether voter v is reachable only by relay but may join the view anyway, because
+// usableViaRelay reports whether voter v is reachable only by relay but may join the view anyway, because
 // another member is blocking finality (L10).
-func (l *leader) helpsFromAfar(v ordering.Origin) bool {
+func (l *leader) usableViaRelay(v ordering.Origin) bool {
 	late := l.holdback.Late(l.now)
-	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.hears(v) && l.peers.suits(v) &&
+	return len(late) > 0 && !slices.Contains(late, v) && !l.peers.reachable(v) && l.peers.eligibleForView(v) &&
 		l.now.Sub(l.peers.heard[v]) < l.cfg.Waits.Evict && !l.cfg.mutantOnlyNearVoters()
 }

@@ -7,41 +7,41 @@ import (
 	"tertulia/ordering"
 )
 
-// pledgePause is the minimum interval between signing the hard state when only records or entries were added.
+// signInterval is the minimum interval between signing the hard state when only records or entries were added.
 // Signing for each of them would delay finality.
-const pledgePause = 100 * time.Millisecond
+const signInterval = 100 * time.Millisecond
 
-// pledge returns the signed hard state to attach to a Raft message or Ack, or nil if it is unchanged or
+// hardStateUpdate returns the signed hard state to attach to a Raft message or Ack, or nil if it is unchanged or
 // signing is rate-limited. The next status message covers any skipped changes.
-func (l *ledger) pledge() *ordering.Pledge {
-	if old := l.pledged; old != nil && !l.now.Equal(l.pledgedAt) {
-		p := l.promises()
+func (l *ledger) hardStateUpdate() *ordering.SignedHardState {
+	if old := l.signedState; old != nil && !l.now.Equal(l.signedAt) {
+		p := l.hardState()
 		grown := p.Term != old.Term || p.Vote != old.Vote || p.Epoch != old.Epoch || p.Sealed != old.Sealed
-		if old.Covers(&p) || !grown && l.now.Before(l.pledgedAt.Add(pledgePause)) {
+		if old.Covers(&p) || !grown && l.now.Before(l.signedAt.Add(signInterval)) {
 			return nil
 		}
 	}
-	return l.fullPledge()
+	return l.signedHardState()
 }
 
-// fullPledge returns the signed hard state as of the next Ready, signing again only if it has advanced. It
+// signedHardState returns the signed hard state as of the next Ready, signing again only if it has advanced. It
 // returns nil if this replica has no seat and is not in the view.
-func (l *ledger) fullPledge() *ordering.Pledge {
+func (l *ledger) signedHardState() *ordering.SignedHardState {
 	if !l.status.Conf.Seats(l.cfg.Self) && !l.holdback.Member() {
 		return nil
 	}
-	if p := l.promises(); l.pledged == nil || !l.pledged.Covers(&p) {
+	if p := l.hardState(); l.signedState == nil || !l.signedState.Covers(&p) {
 		p.Sign(l.cfg.Key, l.cfg.Room)
-		l.pledged, l.pledgedAt = &p, l.now
+		l.signedState, l.signedAt = &p, l.now
 	}
-	return l.pledged
+	return l.signedState
 }
 
-// promises returns the unsigned hard state that will be on disk once the next Ready is persisted. That Ready
+// hardState returns the unsigned hard state that will be on disk once the next Ready is persisted. That Ready
 // covers everything that the log and the graph have accepted.
-func (l *ledger) promises() ordering.Pledge {
+func (l *ledger) hardState() ordering.SignedHardState {
 	e := l.list.Epoch()
-	p := ordering.Pledge{Origin: l.cfg.Self, Epoch: e.N}
+	p := ordering.SignedHardState{Origin: l.cfg.Self, Epoch: e.N}
 	p.Term, p.Vote, p.Match = l.log.Promised()
 	if l.isLamport() {
 		p.Sealed, p.Clock = l.holdback.SealedHere(), l.graph.Clock()
@@ -53,20 +53,20 @@ func (l *ledger) promises() ordering.Pledge {
 	return p
 }
 
-// forgot reports whether p was signed by this replica but is ahead of its disk, which proves a rollback
+// provesRollback reports whether p was signed by this replica but is ahead of its disk, which proves a rollback
 // (docs/protocol.md#set-back).
-func (l *ledger) forgot(p *ordering.Pledge) bool {
+func (l *ledger) provesRollback(p *ordering.SignedHardState) bool {
 	if p == nil || p.Origin != l.cfg.Self {
 		return false
 	}
-	kept := l.promises()
+	kept := l.hardState()
 	kept.Match = max(kept.Match, l.status.LastIndex) // a snapshot may have replaced the last record
 	return !kept.Covers(p) && (p.Verify(l.cfg.Room) || l.cfg.mutantBelieveClaim())
 }
 
-// remember stores a peer's newest signed hard state and checks it for a double vote. The signature is
+// recordHardState stores a peer's newest signed hard state and checks it for a double vote. The signature is
 // verified only when the state is used as evidence.
-func (f *finality) remember(from ordering.Origin, p *ordering.Pledge) {
+func (f *finality) recordHardState(from ordering.Origin, p *ordering.SignedHardState) {
 	switch {
 	case p == nil || p.Origin != from || f.cfg.mutantForgetPledge():
 		return
@@ -75,7 +75,7 @@ func (f *finality) remember(from ordering.Origin, p *ordering.Pledge) {
 	}
 	k := f.peers.knownOf(from)
 	if votedTwice(k.seen.Pledge, p) {
-		f.convict(k.seen.Pledge, p)
+		f.recordDoubleVote(k.seen.Pledge, p)
 	}
 	if k.seen.Pledge == nil || !k.seen.Pledge.Covers(p) {
 		k.seen.Pledge, k.dirty = p, true

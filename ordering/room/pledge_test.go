@@ -21,27 +21,27 @@ func TestOnlyItsOwnSignatureSetsAReplicaBack(t *testing.T) {
 	image, disk := voter.kept(), voter.disk
 	said()
 
-	standing := leader.core.standings.of(voter.self)
+	standing := leader.core.statuses.of(voter.self)
 	remembered := &standing
 	if p := remembered.Seen.Pledge; p == nil || p.Match < remembered.Commit || p.Vote == 0 || !p.Verify(voter.core.cfg.Room) {
 		t.Fatalf("the leader remembers %+v of a voter", p)
 	}
-	for name, claim := range map[string]func(*ordering.Pledge){
-		"a term":     func(p *ordering.Pledge) { p.Term = 900 },
-		"a vote":     func(p *ordering.Pledge) { p.Vote++ },
-		"a record":   func(p *ordering.Pledge) { p.Match = 1 << 40 },
-		"an epoch":   func(p *ordering.Pledge) { p.Epoch = 1 << 40 },
-		"everything": func(p *ordering.Pledge) { p.Term, p.Match, p.Epoch, p.Clock = 1<<40, 1<<40, 1<<40, 1<<40 },
+	for name, claim := range map[string]func(*ordering.SignedHardState){
+		"a term":     func(p *ordering.SignedHardState) { p.Term = 900 },
+		"a vote":     func(p *ordering.SignedHardState) { p.Vote++ },
+		"a record":   func(p *ordering.SignedHardState) { p.Match = 1 << 40 },
+		"an epoch":   func(p *ordering.SignedHardState) { p.Epoch = 1 << 40 },
+		"everything": func(p *ordering.SignedHardState) { p.Term, p.Match, p.Epoch, p.Clock = 1<<40, 1<<40, 1<<40, 1<<40 },
 	} {
 		p, s := *remembered.Seen.Pledge, *remembered
 		claim(&p)
 		p.Sign(leader.key, leader.core.cfg.Room)
 		s.Seen.Pledge = &p
-		if _ = voter.core.Hear(w.now, leader.self.Device, &s); voter.core.silent {
+		if _ = voter.core.Hear(w.now, leader.self.Device, &s); voter.core.rolledBack {
 			t.Fatalf("a seat holder claims %s, and is believed", name)
 		}
 	}
-	if err := voter.core.Hear(w.now, leader.self.Device, remembered); err != nil || voter.core.silent {
+	if err := voter.core.Hear(w.now, leader.self.Device, remembered); err != nil || voter.core.rolledBack {
 		t.Fatal("a replica that keeps what it signed falls silent")
 	}
 
@@ -49,7 +49,7 @@ func TestOnlyItsOwnSignatureSetsAReplicaBack(t *testing.T) {
 	restored := New(voter.core.cfg, image)
 	voter.resume(restored)
 	restored.Connect(w.now, leader.self.Device)
-	if _ = restored.Hear(w.now, leader.self.Device, remembered); !restored.silent {
+	if _ = restored.Hear(w.now, leader.self.Device, remembered); !restored.rolledBack {
 		t.Error("a replica does not learn from its own signature that its disk was set back")
 	}
 }
@@ -62,7 +62,7 @@ func TestAForgedRunInARecordSetsNobodyBack(t *testing.T) {
 	e.Kind, e.Body = line.Kind, line.Body
 	forged := ordering.SignRun(leader.key, ordering.Seal(e)).Run()
 	kept, _ := voter.core.finality.takeBatch(&ordering.Batch{Runs: []ordering.Run{forged}})
-	if voter.core.silent || len(kept.(*ordering.Batch).Runs) > 0 {
+	if voter.core.rolledBack || len(kept.(*ordering.Batch).Runs) > 0 {
 		t.Error("a leader makes up what a replica has written, and is believed")
 	}
 }

@@ -72,7 +72,7 @@ const (
 	LeaderChanged EventKind = 1 // Term, Leader (zero: none)
 	EpochOpened   EventKind = 2 // Epoch, Mode, View, Reason
 	Diverged      EventKind = 3 // Index: where the final lists of two replicas differ
-	SetBack       EventKind = 4 // the local disk was rolled back to an older state
+	RolledBack    EventKind = 4 // the local disk was rolled back to an older state
 	Forked        EventKind = 5 // Origin: it forked its chain or voted twice in a term
 )
 

@@ -10,10 +10,10 @@ import (
 
 // Timeouts and limits for recovering from quorum loss.
 const (
-	recoverLeast = 5 * time.Second  // minimum wait for peers to connect and report their state
-	recoverMost  = 15 * time.Second // maximum wait for records that peers claim to have
-	recoverEnd   = time.Minute      // overall timeout; until then, members without a seat are trusted
-	maxTermHeard = 1 << 20          // a peer whose term is this far ahead of ours is ignored
+	recoverMinWait = 5 * time.Second  // minimum wait for peers to connect and report their state
+	recoverMaxWait = 15 * time.Second // maximum wait for records that peers claim to have
+	recoverTimeout = time.Minute      // overall timeout; until then, members without a seat are trusted
+	maxTermHeard   = 1 << 20          // a peer whose term is this far ahead of ours is ignored
 )
 
 // Errors of Recover.
@@ -28,7 +28,7 @@ var (
 func (c *Core) Recover(now time.Time) error {
 	c.now = now
 	switch f := c.finality; {
-	case c.silent:
+	case c.rolledBack:
 		return ErrSetBack
 	case f == nil || !c.graph.MayRecover(c.cfg.Self.Device, f.lostVoters()):
 		return ErrNotCreator
@@ -45,7 +45,7 @@ func (c *Core) Recover(now time.Time) error {
 // log record, so peers may have final entries by the lost members that we lack.
 func (f *finality) askForEntries() {
 	for _, p := range f.peers.all() {
-		if p.met && f.isLamport() && !f.cfg.mutantRecoverBlind() {
+		if p.handshakeDone && f.isLamport() && !f.cfg.mutantRecoverBlind() {
 			f.exchange.sendVector(p, true)
 		}
 	}
@@ -59,21 +59,21 @@ func (f *finality) recover() {
 	}
 	since := f.now.Sub(f.recovering)
 	for _, p := range f.peers.all() {
-		p.told.owed = true // our status prompts peers to send the records that we lack
+		p.lastSent.resend = true // our status prompts peers to send the records that we lack
 	}
-	if since < recoverLeast {
+	if since < recoverMinWait {
 		return
 	}
 	// Give up if the quorum is back, the recovery timed out, or we are no longer entitled to it.
-	if len(f.lostVoters()) == 0 || since > recoverEnd || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) {
+	if len(f.lostVoters()) == 0 || since > recoverTimeout || !f.graph.MayRecover(f.cfg.Self.Device, f.lostVoters()) {
 		f.recovering = time.Time{}
 		return
 	}
 	term, behind := f.status.Term, len(f.waiting) > 0 || f.list.Applied() < f.status.Commit
 	for _, v := range f.peers.instances() {
-		if k := f.peers.known[v]; k != nil && k.standing != nil && k.standing.Term < f.status.Term+maxTermHeard {
-			term = max(term, k.standing.Term)
-			behind = behind || k.standing.Commit > f.status.Commit && since < recoverMost
+		if k := f.peers.known[v]; k != nil && k.status != nil && k.status.Term < f.status.Term+maxTermHeard {
+			term = max(term, k.status.Term)
+			behind = behind || k.status.Commit > f.status.Commit && since < recoverMaxWait
 		}
 	}
 	if !behind && f.log.Recover(term, f.epochAlone()) {
@@ -90,7 +90,7 @@ func (f *finality) learnFounders() {
 		return
 	}
 	for _, v := range f.peers.instances() {
-		if s := f.peers.standing(v); s != nil {
+		if s := f.peers.statusOf(v); s != nil {
 			f.learnSeat(s)
 		}
 	}
@@ -118,7 +118,7 @@ func (f *finality) recoverDeadline() time.Time {
 	if f.recovering.IsZero() {
 		return time.Time{}
 	}
-	for _, wait := range []time.Duration{recoverLeast, recoverMost} {
+	for _, wait := range []time.Duration{recoverMinWait, recoverMaxWait} {
 		if due := f.recovering.Add(wait); f.now.Before(due) {
 			return due
 		}

@@ -43,14 +43,14 @@ func (r *relays) remember(id relayID) {
 // signal sends s to a member, directly if it is connected and otherwise by relay. Until the status handshake
 // has ruled out a local rollback, a connected peer is sent only our status (docs/protocol.md#set-back).
 func (ps *peers) signal(to ordering.DeviceKey, s ordering.Signal) {
-	if to == ps.cfg.Self.Device || ps.silent {
+	if to == ps.cfg.Self.Device || ps.rolledBack {
 		return
 	}
 	if p := ps.connected[to]; p != nil {
-		if _, standing := s.(*ordering.Standing); p.met || standing {
+		if _, standing := s.(*ordering.ReplicaStatus); p.handshakeDone || standing {
 			ps.send(to, s)
 		}
-		if !p.met || !p.vital.Suspected { // a suspected peer also gets a relayed copy
+		if !p.handshakeDone || !p.health.Suspected { // a suspected peer also gets a relayed copy
 			return
 		}
 	}
@@ -100,11 +100,11 @@ func (ps *peers) forward(r *ordering.Relay, sender ordering.DeviceKey) {
 func (ps *peers) routes(to, from, sender ordering.DeviceKey) (routes []ordering.DeviceKey, flood bool) {
 	var near []ordering.DeviceKey
 	for _, p := range ps.all() {
-		if p.device == sender || p.device == from || p.device == to || p.vital.Suspected {
+		if p.device == sender || p.device == from || p.device == to || p.health.Suspected {
 			continue
 		}
 		routes = append(routes, p.device)
-		if p.hears[to] {
+		if p.reaches[to] {
 			near = append(near, p.device)
 		}
 	}
@@ -140,7 +140,7 @@ func (ps *peers) handleRelay(sender ordering.DeviceKey, r *ordering.Relay) (orde
 	}
 	on := *r
 	on.Hops--
-	if p := ps.connected[r.To]; p != nil && !p.vital.Suspected {
+	if p := ps.connected[r.To]; p != nil && !p.health.Suspected {
 		ps.send(r.To, &on)
 	} else {
 		ps.forward(&on, sender)

@@ -25,7 +25,7 @@ func (f *finality) awaitsMember() bool {
 		return false
 	}
 	for d, p := range f.peers.connected {
-		if p.met {
+		if p.handshakeDone {
 			f.checkedBy[d] = true
 		}
 	}
@@ -43,14 +43,14 @@ func (f *finality) awaitsMember() bool {
 // lostRecords reports whether, during AwaitMember, a peer has committed records that our copied disk lacks.
 // Only the original can have created them. The unsigned claim is trusted here, because the signed hard state
 // may not cover the last records.
-func (f *finality) lostRecords(s *ordering.Standing) bool {
+func (f *finality) lostRecords(s *ordering.ReplicaStatus) bool {
 	return f.awaitsMember() && s.Commit > f.status.LastIndex
 }
 
-// metAny reports whether any connected peer has completed the status handshake.
-func (ps *peers) metAny() bool {
+// anyHandshakeDone reports whether any connected peer has completed the status handshake.
+func (ps *peers) anyHandshakeDone() bool {
 	for _, p := range ps.connected {
-		if p.met {
+		if p.handshakeDone {
 			return true
 		}
 	}

@@ -65,7 +65,7 @@ func laneOf(m ordering.Message) lane {
 		return seals
 	case *ordering.Raft:
 		return records
-	case *ordering.Bully, *ordering.Standing, *ordering.Relay, *ordering.Digest, *ordering.Have:
+	case *ordering.Bully, *ordering.ReplicaStatus, *ordering.Relay, *ordering.Digest, *ordering.Have:
 	}
 	return talk
 }
@@ -295,7 +295,7 @@ func (s *search) do(x *site, in input) bool {
 			case in.verb == connect:
 				x.core.Connect(x.now, y.self.Device)
 			default:
-				x.core.Observe(x.now, y.self.Device, Vital{DiskOK: true, Hears: devices(s.origins([]int{0, 1, 2}))})
+				x.core.Observe(x.now, y.self.Device, PeerHealth{DiskOK: true, Hears: devices(s.origins([]int{0, 1, 2}))})
 			}
 		}
 	case say:

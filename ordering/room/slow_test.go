@@ -29,9 +29,9 @@ func race(t *testing.T) (x *replica, first, second ordering.DeviceKey, runs []or
 	w.lose = func(_, to int, m ordering.Message) bool { _, raft := m.(*ordering.Raft); return raft && to == x.n } // a cut would be fetched, too
 	x.connect(a)
 	x.connect(b)
-	w.run(time.Minute, func() bool { return len(x.core.exchange.fetch.asked) == 2 })
+	w.run(time.Minute, func() bool { return len(x.core.exchange.fetch.active) == 2 })
 	w.run(slowFetch, nil)
-	asked := x.core.exchange.fetch.asked
+	asked := x.core.exchange.fetch.active
 	if len(asked) != 2 {
 		t.Fatalf("%d fetches are under way", len(asked))
 	}
@@ -53,7 +53,7 @@ func TestOfTwoFetchesThatBringTheSameOneGoesOnAloneWhileItMoves(t *testing.T) {
 		}
 		x.pull(first, run)
 	}
-	if x.run(fetchStands+time.Second, nil); !x.core.FetchesFrom(second) {
+	if x.run(fetchStallTimeout+time.Second, nil); !x.core.FetchesFrom(second) {
 		t.Error("a fetch that stands still keeps the other peer away")
 	}
 }

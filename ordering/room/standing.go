@@ -14,10 +14,10 @@ const (
 	proofWait        = 5 * time.Second // timeout for a peer to produce an entry that it claims we wrote
 )
 
-// standings exchanges status messages with peers. Each reports the sender's progress in the control log and
+// statusExchange exchanges status messages with peers. Each reports the sender's progress in the control log and
 // final list, and its record of the receiver's progress. The first exchange on a connection is a handshake
 // that detects disk rollbacks (docs/protocol.md#set-back).
-type standings struct {
+type statusExchange struct {
 	*shared
 	peers    *peers
 	exchange *exchange
@@ -26,16 +26,16 @@ type standings struct {
 	distant  time.Time // when to next relay our status to unconnected voters
 }
 
-// told is the last status sent to a peer.
-type told struct {
-	standing ordering.Standing
-	at       time.Time
-	owed     bool // resend even if nothing has changed
+// sentStatus is the last status sent to a peer.
+type sentStatus struct {
+	status ordering.ReplicaStatus
+	at     time.Time
+	resend bool // resend even if nothing has changed
 }
 
 // of builds our status for the given replica, including our record of its progress.
-func (st *standings) of(to ordering.Origin) ordering.Standing {
-	s := ordering.Standing{
+func (st *statusExchange) of(to ordering.Origin) ordering.ReplicaStatus {
+	s := ordering.ReplicaStatus{
 		Origin: st.cfg.Self, Priority: st.cfg.Priority, Clock: st.graph.Clock(), Seen: st.seen(to, st.peers.knownOf(to)),
 		Leader: st.status.Leader, Term: st.status.Term, Commit: st.status.Commit, LastTerm: st.status.LastTerm, LastIndex: st.status.LastIndex,
 	}
@@ -51,7 +51,7 @@ func (st *standings) of(to ordering.Origin) ordering.Standing {
 }
 
 // seen returns our record of v's progress, updated with the current end of its chain.
-func (st *standings) seen(v ordering.Origin, k *known) ordering.Seen {
+func (st *statusExchange) seen(v ordering.Origin, k *replicaInfo) ordering.Seen {
 	s := k.seen
 	s.Origin, s.Seq = v, st.graph.Have()[v]
 	s.Hash, _ = st.graph.HashOf(ordering.EntryID{Origin: v, Seq: s.Seq})
@@ -59,28 +59,28 @@ func (st *standings) seen(v ordering.Origin, k *known) ordering.Seen {
 }
 
 // send sends our status to p. It requests p's status in reply if ask is set or the handshake is incomplete.
-func (st *standings) send(p *peer, ask bool) {
+func (st *statusExchange) send(p *peer, ask bool) {
 	to, ok := st.peers.live[p.device]
 	if !ok {
 		to = st.newestOrigin(p.device)
 	}
 	s := st.of(to)
-	s.Ask = ask || !p.met
-	p.told = told{standing: s, at: st.now}
-	st.shared.send(p.device, st.pledged(s, p.met))
+	s.Ask = ask || !p.handshakeDone
+	p.lastSent = sentStatus{status: s, at: st.now}
+	st.shared.send(p.device, st.withHardState(s, p.handshakeDone))
 }
 
-// pledged attaches our signed hard state to s, but only after a handshake. Before that our disk may have been
+// withHardState attaches our signed hard state to s, but only after a handshake. Before that our disk may have been
 // rolled back, and the state could contradict one that the peer stores and make us look malicious.
-func (st *standings) pledged(s ordering.Standing, met bool) *ordering.Standing {
+func (st *statusExchange) withHardState(s ordering.ReplicaStatus, met bool) *ordering.ReplicaStatus {
 	if st.finality != nil && (met || st.cfg.mutantEarlyPledge()) {
-		s.Pledge = st.finality.fullPledge()
+		s.Pledge = st.finality.signedHardState()
 	}
 	return &s
 }
 
 // newestOrigin guesses d's current instance: the one whose last entry has the highest timestamp.
-func (st *standings) newestOrigin(d ordering.DeviceKey) ordering.Origin {
+func (st *statusExchange) newestOrigin(d ordering.DeviceKey) ordering.Origin {
 	best := ordering.Origin{Device: d}
 	var clock uint64
 	for _, o := range st.graph.Have().Origins() {
@@ -92,11 +92,11 @@ func (st *standings) newestOrigin(d ordering.DeviceKey) ordering.Origin {
 }
 
 // handle processes a status message from d.
-func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct bool) error {
+func (st *statusExchange) handle(d ordering.DeviceKey, s *ordering.ReplicaStatus, direct bool) error {
 	if s.Origin.Device != d {
 		return ordering.Refuse(ordering.Malformed, ordering.EntryID{})
 	}
-	if !direct && st.peers.hears(st.peers.live[d]) && !st.cfg.mutantStaleStanding() {
+	if !direct && st.peers.reachable(st.peers.live[d]) && !st.cfg.mutantStaleStanding() {
 		return nil // a relayed status may be older than the last direct one (B12)
 	}
 	first, ok := st.peers.learn(s, direct)
@@ -104,10 +104,10 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 		return ordering.Refuse(ordering.TooMany, ordering.EntryID{})
 	}
 	p := st.peers.connected[d]
-	met := p != nil && p.met
-	caughtUp := p != nil && p.lacks > 0 && s.Clock >= p.lacks
+	met := p != nil && p.handshakeDone
+	caughtUp := p != nil && p.catchUpClock > 0 && s.Clock >= p.catchUpClock
 	if caughtUp {
-		p.lacks = 0
+		p.catchUpClock = 0
 	}
 	if p != nil && p.ahead == 0 {
 		p.ahead, p.farAhead = s.Clock, s.Clock > st.graph.Clock()+longHistory
@@ -115,18 +115,18 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 	if s.Seen.Origin == st.cfg.Self {
 		st.exchange.holders.upTo(d, st.cfg.Self, s.Seen.Seq)
 		switch {
-		case st.cfg.mutantBelieveClaim() && !st.wrote(s.Seen), st.brokePromise(s), st.finality != nil && st.finality.lostRecords(s):
-			st.fallSilent()
+		case st.cfg.mutantBelieveClaim() && !st.hasOwnEntries(s.Seen), st.provesRollback(s), st.finality != nil && st.finality.lostRecords(s):
+			st.markRolledBack()
 			return nil
 		case !direct:
-		case !st.wrote(s.Seen) && !p.doubted:
+		case !st.hasOwnEntries(s.Seen) && !p.doubted:
 			p.doubted, p.claim, p.claimed = true, s.Seen, st.now
 			st.exchange.scheduleFetch()
 		case !met && p.claim.Seq == 0:
-			st.meet(p)
+			st.completeHandshake(p)
 		}
 	}
-	if direct && (s.Ask || p.told.standing.Seen.Origin != s.Origin) {
+	if direct && (s.Ask || p.lastSent.status.Seen.Origin != s.Origin) {
 		// The peer missed our status, or we addressed the wrong instance. During the handshake, reply at once
 		// so that the status precedes all other messages. Afterwards, reply with the next Ready.
 		if p.asked = met; !met {
@@ -134,19 +134,19 @@ func (st *standings) handle(d ordering.DeviceKey, s *ordering.Standing, direct b
 		}
 	}
 	if st.finality != nil {
-		st.finality.remember(s.Origin, s.Pledge)
-		st.finality.handleStanding(s, first || !direct || caughtUp)
+		st.finality.recordHardState(s.Origin, s.Pledge)
+		st.finality.handleStatus(s, first || !direct || caughtUp)
 	}
 	return nil
 }
 
-// meet completes the status handshake with p, after which all other messages may be sent.
-func (st *standings) meet(p *peer) {
-	p.met = true
+// completeHandshake completes the status handshake with p, after which all other messages may be sent.
+func (st *statusExchange) completeHandshake(p *peer) {
+	p.handshakeDone = true
 	st.exchange.compare(p, true)
 	if st.finality != nil {
-		st.peers.knownOf(st.peers.live[p.device]).shown = 0
-		st.finality.accuse(p)
+		st.peers.knownOf(st.peers.live[p.device]).votesSentTerm = 0
+		st.finality.sendDoubleVotes(p)
 		if m, ok := st.finality.log.Ack(); ok && m.To.Device == p.device {
 			st.finality.sendRaft(m)
 		}
@@ -154,35 +154,35 @@ func (st *standings) meet(p *peer) {
 	}
 }
 
-// wrote reports whether we store the last entry of ours that a peer has seen. If not, our disk was rolled
+// hasOwnEntries reports whether we store the last entry of ours that a peer has seen. If not, our disk was rolled
 // back or the peer is lying. The caller then fetches the entry, whose signature settles the question (see
 // [exchange.accept]).
-func (st *standings) wrote(seen ordering.Seen) bool {
+func (st *statusExchange) hasOwnEntries(seen ordering.Seen) bool {
 	own, held := st.graph.HashOf(ordering.EntryID{Origin: st.cfg.Self, Seq: seen.Seq})
 	return seen.Seq == 0 || held && own == seen.Hash
 }
 
-// brokePromise reports whether s contains a hard state that we signed but that is ahead of our disk.
-func (st *standings) brokePromise(s *ordering.Standing) bool {
-	return st.finality != nil && s.Seen.Origin == st.cfg.Self && st.finality.forgot(s.Seen.Pledge)
+// provesRollback reports whether s contains a hard state that we signed but that is ahead of our disk.
+func (st *statusExchange) provesRollback(s *ordering.ReplicaStatus) bool {
+	return st.finality != nil && s.Seen.Origin == st.cfg.Self && st.finality.provesRollback(s.Seen.Pledge)
 }
 
 // review re-checks the statuses that arrived before the genesis. Peers have no signed hard state for a new
 // replica, unless that replica has lost its disk.
-func (st *standings) review() {
+func (st *statusExchange) review() {
 	for _, k := range st.peers.known {
-		if s := k.standing; s != nil {
+		if s := k.status; s != nil {
 			st.finality.learnSeat(s)
-			if st.brokePromise(s) {
-				st.fallSilent()
+			if st.provesRollback(s) {
+				st.markRolledBack()
 			}
 		}
 	}
 }
 
-// giveUp drops p's claim that we lost an entry, and completes the handshake, if p has not produced the entry
+// expireClaim drops p's claim that we lost an entry, and completes the handshake, if p has not produced the entry
 // within proofWait.
-func (st *standings) giveUp(p *peer) {
+func (st *statusExchange) expireClaim(p *peer) {
 	if p.claim.Seq == 0 {
 		return
 	}
@@ -191,17 +191,17 @@ func (st *standings) giveUp(p *peer) {
 		return
 	}
 	p.claim = ordering.Seen{}
-	if !p.met {
-		st.meet(p)
+	if !p.handshakeDone {
+		st.completeHandshake(p)
 	}
 }
 
 // tick sends the statuses that are due. If the Ready needs a commit anyway, it adds our updated records of
 // other replicas.
-func (st *standings) tick() {
+func (st *statusExchange) tick() {
 	st.due = time.Time{}
 	for _, p := range st.peers.all() {
-		st.giveUp(p)
+		st.expireClaim(p)
 		due := st.dueAt(p)
 		if p.regained || p.asked || !due.IsZero() && !st.now.Before(due) {
 			st.send(p, p.regained)
@@ -210,7 +210,7 @@ func (st *standings) tick() {
 		}
 		st.due = earliest(st.due, due)
 	}
-	st.due = earliest(st.due, st.tellDistant())
+	st.due = earliest(st.due, st.relayToVoters())
 	if !st.ready.Durable() {
 		return
 	}
@@ -226,29 +226,29 @@ func (st *standings) tick() {
 // dueAt returns when to next send p our status, or zero. It is due if it has changed, if the handshake is
 // incomplete, or if we are an observer and lack records that p has committed. If p is low-priority or either
 // side is catching up, mere progress is sent only along with a digest.
-func (st *standings) dueAt(p *peer) time.Time {
-	last := p.told.standing
+func (st *statusExchange) dueAt(p *peer) time.Time {
+	last := p.lastSent.status
 	last.Ask = false
-	if p.told.owed || !p.met {
-		return p.told.at.Add(StandingInterval)
+	if p.lastSent.resend || !p.handshakeDone {
+		return p.lastSent.at.Add(StandingInterval)
 	}
 	now := st.of(last.Seen.Origin)
-	if (p.calm || st.peers.apart(p.device)) && !p.digest.Equal(st.now) {
+	if (p.calm || st.peers.eitherCatchingUp(p.device)) && !p.digest.Equal(st.now) {
 		now, last = withoutProgress(now), withoutProgress(last)
 	}
 	if now != last {
-		return p.told.at.Add(StandingInterval)
+		return p.lastSent.at.Add(StandingInterval)
 	}
-	s := st.peers.standing(st.peers.live[p.device])
+	s := st.peers.statusOf(st.peers.live[p.device])
 	if st.finality != nil && !p.calm && s != nil && s.Commit > st.status.Commit && !st.status.Conf.Seats(st.cfg.Self) {
-		return p.told.at.Add(feedRetry)
+		return p.lastSent.at.Add(feedRetry)
 	}
 	return time.Time{}
 }
 
-// tellDistant relays our status to unconnected voters, so that they send us committed records (P5). It
+// relayToVoters relays our status to unconnected voters, so that they send us committed records (P5). It
 // returns when that is next due.
-func (st *standings) tellDistant() time.Time {
+func (st *statusExchange) relayToVoters() time.Time {
 	voters := slices.DeleteFunc(slices.Clone(st.status.Conf.Voters), func(v ordering.Origin) bool {
 		return v.Device == st.cfg.Self.Device || st.peers.connected[v.Device] != nil
 	})
@@ -258,7 +258,7 @@ func (st *standings) tellDistant() time.Time {
 	if !st.now.Before(st.distant) {
 		st.distant = st.now.Add(distantInterval)
 		for _, v := range voters {
-			st.peers.signal(v.Device, st.pledged(st.of(v), st.peers.metAny()))
+			st.peers.signal(v.Device, st.withHardState(st.of(v), st.peers.anyHandshakeDone()))
 		}
 	}
 	return st.distant
@@ -266,13 +266,13 @@ func (st *standings) tellDistant() time.Time {
 
 // learn stores a replica's status. first reports whether it is the replica's first since startup. ok is false
 // if too many replicas are already tracked.
-func (ps *peers) learn(s *ordering.Standing, direct bool) (first, ok bool) {
+func (ps *peers) learn(s *ordering.ReplicaStatus, direct bool) (first, ok bool) {
 	k := ps.knownOf(s.Origin)
 	if ps.known[s.Origin] != k {
 		return false, false
 	}
-	first = k.standing == nil
-	k.standing, k.at, k.direct = s, ps.now, direct
+	first = k.status == nil
+	k.status, k.at, k.direct = s, ps.now, direct
 	old := ps.live[s.Origin.Device]
 	ps.live[s.Origin.Device] = s.Origin
 	if k := ps.known[old]; old != s.Origin && k != nil && k.seen == (ordering.Seen{Origin: old}) && !ps.status.Conf.Seats(old) {
@@ -281,9 +281,9 @@ func (ps *peers) learn(s *ordering.Standing, direct bool) (first, ok bool) {
 	return first, true
 }
 
-// handleStanding checks a peer's order hashes against ours, and schedules sending it the committed records
+// handleStatus checks a peer's order hashes against ours, and schedules sending it the committed records
 // that it lacks.
-func (f *finality) handleStanding(s *ordering.Standing, news bool) {
+func (f *finality) handleStatus(s *ordering.ReplicaStatus, news bool) {
 	seated := f.learnSeat(s) && !f.log.Outdated()
 	for _, at := range []ordering.Checkpoint{{Index: s.FinalIndex, Hash: s.OrderHash}, {Index: s.CheckIndex, Hash: s.CheckHash}} {
 		if own, kept := f.list.HashAt(at.Index); seated && at.Index > 0 && kept && own != at.Hash {
@@ -304,7 +304,7 @@ func (f *finality) handleStanding(s *ordering.Standing, news bool) {
 }
 
 // learnSeat processes the voter certificates in s and reports whether the sender has a seat.
-func (l *ledger) learnSeat(s *ordering.Standing) bool {
+func (l *ledger) learnSeat(s *ordering.ReplicaStatus) bool {
 	l.log.Learn(s.Origin, s.Seat)
 	k := l.peers.knownOf(s.Origin)
 	k.seated = l.log.MayHaveSeat(s.Origin.Device)

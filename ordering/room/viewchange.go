@@ -61,7 +61,7 @@ func (l *leader) ask(ch *lamport.Change, cut []ordering.Tip) {
 		return
 	}
 	for _, v := range ch.Asked() {
-		if !l.peers.hears(v) {
+		if !l.peers.reachable(v) {
 			ch.LeaveOut(v, l.now)
 		}
 	}

@@ -58,7 +58,7 @@ type Waits struct {
 //     over, another member is promoted for that purpose, and the new leader removes the others.
 //   - Having two healthy voters is transitional: the set grows to 3 or shrinks to the leader.
 func Next(voters, learners []ordering.Origin, self ordering.Origin, candidates []Candidate, w Waits) (Plan, bool) {
-	t := &table{self: self, candidates: seatable(candidates, voters, learners), waits: w}
+	t := &planner{self: self, candidates: seatable(candidates, voters, learners), waits: w}
 	for _, o := range voters {
 		t.voters = append(t.voters, t.find(o))
 	}
@@ -68,7 +68,7 @@ func Next(voters, learners []ordering.Origin, self ordering.Origin, candidates [
 	return t.next()
 }
 
-type table struct {
+type planner struct {
 	self             ordering.Origin
 	voters, learners []Candidate
 	candidates       []Candidate // each device's newest instance, plus instances with a seat
@@ -106,7 +106,7 @@ func supersedes(d, c Candidate) bool {
 	return d.StableFor < c.StableFor || d.StableFor == c.StableFor && d.Origin.Compare(c.Origin) > 0
 }
 
-func (t *table) find(o ordering.Origin) Candidate {
+func (t *planner) find(o ordering.Origin) Candidate {
 	i := slices.IndexFunc(t.candidates, func(c Candidate) bool { return c.Origin == o })
 	if i < 0 {
 		return Candidate{Origin: o}
@@ -114,20 +114,20 @@ func (t *table) find(o ordering.Origin) Candidate {
 	return t.candidates[i]
 }
 
-func (t *table) superseded(c Candidate) bool {
+func (t *planner) superseded(c Candidate) bool {
 	return slices.ContainsFunc(t.candidates, func(d Candidate) bool { return supersedes(d, c) })
 }
 
 // mustGo reports whether c must lose its seat regardless of its health.
-func (t *table) mustGo(c Candidate) bool { return c.Barred || t.superseded(c) }
+func (t *planner) mustGo(c Candidate) bool { return c.Barred || t.superseded(c) }
 
 // replaceable reports whether a voter has been down for so long that any spare replaces
 // it.
-func (t *table) replaceable(c Candidate) bool { return !c.Up && c.DownFor >= t.waits.Replace }
+func (t *planner) replaceable(c Candidate) bool { return !c.Up && c.DownFor >= t.waits.Replace }
 
 // spares returns the candidates for promotion to voter, best first: learners, which already have the log,
 // then members that have been up for at least stable.
-func (t *table) spares(stable time.Duration) []Candidate {
+func (t *planner) spares(stable time.Duration) []Candidate {
 	var learning, others []Candidate
 	for _, c := range t.candidates {
 		switch {
@@ -141,13 +141,13 @@ func (t *table) spares(stable time.Duration) []Candidate {
 	return append(learning, others...)
 }
 
-func (t *table) next() (Plan, bool) {
+func (t *planner) next() (Plan, bool) {
 	if self := t.find(t.self); self.Draining || t.mustGo(self) {
-		if heir, ok := t.heir(); ok {
+		if heir, ok := t.successor(); ok {
 			return Plan{Transfer: heir}, true
 		}
 		if len(t.voters) == 1 || !slices.ContainsFunc(t.voters, func(v Candidate) bool { return !t.mustGo(v) }) {
-			return t.seatHeir()
+			return t.promoteSuccessor()
 		}
 	}
 
@@ -173,7 +173,7 @@ func (t *table) next() (Plan, bool) {
 	kept := odd(min(1+len(stay)+len(down)+len(spares), len(t.voters)|1))
 	size := max(grown, kept)
 	if size == 1 && t.mustGo(t.find(t.self)) { // the only remaining voter would be one that must be removed
-		return t.seatHeir()
+		return t.promoteSuccessor()
 	}
 	if size < 3 && len(t.voters) >= 3 && t.members() >= 3 {
 		return Plan{}, false
@@ -200,9 +200,9 @@ func (t *table) next() (Plan, bool) {
 	return t.seat(spares, remove)
 }
 
-// heir returns the highest-ranking voter that can take over the leadership and keeps its
+// successor returns the highest-ranking voter that can take over the leadership and keeps its
 // seat.
-func (t *table) heir() (ordering.Origin, bool) {
+func (t *planner) successor() (ordering.Origin, bool) {
 	for _, c := range t.candidates {
 		if c.Origin != t.self && has(t.voters, c.Origin) && c.Up && c.CaughtUp && !c.Draining && !t.mustGo(c) {
 			return c.Origin, true
@@ -211,9 +211,9 @@ func (t *table) heir() (ordering.Origin, bool) {
 	return ordering.Origin{}, false
 }
 
-// seatHeir returns the next step towards promoting a member that can take over leadership. If there are
+// promoteSuccessor returns the next step towards promoting a member that can take over leadership. If there are
 // voters besides the leader, it replaces one of them.
-func (t *table) seatHeir() (Plan, bool) {
+func (t *planner) promoteSuccessor() (Plan, bool) {
 	spares := t.spares(0) // no time to wait for a member to prove stable
 	if len(spares) == 0 {
 		return t.seat(nil, nil)
@@ -228,7 +228,7 @@ func (t *table) seatHeir() (Plan, bool) {
 }
 
 // seat returns the next step towards promoting the candidates in add and removing the voters in remove.
-func (t *table) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
+func (t *planner) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
 	var learn, drop, promote []ordering.Origin
 	ready := true
 	for _, c := range add {
@@ -253,7 +253,7 @@ func (t *table) seat(add []Candidate, remove []ordering.Origin) (Plan, bool) {
 }
 
 // change plans a change, if a majority of the voters is up before and after it.
-func (t *table) change(c Change) (Plan, bool) {
+func (t *planner) change(c Change) (Plan, bool) {
 	up, upAfter, after := 0, 0, len(c.Promote)
 	for _, v := range t.voters {
 		alive := v.Up || v.Origin == t.self
@@ -276,7 +276,7 @@ func (t *table) change(c Change) (Plan, bool) {
 }
 
 // members returns how many devices are members of the room.
-func (t *table) members() int {
+func (t *planner) members() int {
 	devices := make(map[ordering.DeviceKey]bool)
 	for _, c := range slices.Concat(t.candidates, t.voters) {
 		if !c.Barred {

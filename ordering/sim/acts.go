@@ -17,7 +17,7 @@ func (w *World) play() {
 			w.failf(-1, "panic", "%v\n%s", p, debug.Stack())
 		}
 	}()
-	for _, act := range []func(){w.foundRoom, w.writeUnderFaults, w.healSome, w.healAll, w.takeTurns, w.loseSettlers, w.loseMost} {
+	for _, act := range []func(){w.createRoom, w.writeUnderFaults, w.healSome, w.healAll, w.takeTurns, w.loseSettlers, w.loseMost} {
 		act()
 		if w.fail != nil || w.stats.Stuck {
 			return
@@ -25,12 +25,12 @@ func (w *World) play() {
 	}
 }
 
-// foundRoom is the first phase: it creates the room and admits the initial members.
-func (w *World) foundRoom() {
+// createRoom is the first phase: it creates the room and admits the initial members.
+func (w *World) createRoom() {
 	creator := w.creator()
 	creator.start()
-	if w.school {
-		creator.restricts(ordering.Class, true)
+	if w.alwaysClass {
+		creator.setRule(ordering.Class, true)
 	}
 	late := w.lateJoiners()
 	for _, n := range w.nodes {
@@ -55,9 +55,9 @@ func (w *World) creator() *node {
 func (w *World) admit(n *node) {
 	c := w.creator()
 	switch {
-	case n.leaving || c.core != nil && c.core.Graph().Keeps(n.self.Device) && c.saidNothing():
+	case n.leaving || c.core != nil && c.core.Graph().Keeps(n.self.Device) && c.allPersisted():
 		return
-	case c.core != nil && c.saidNothing():
+	case c.core != nil && c.allPersisted():
 		c.admits(n)
 	}
 	w.after(time.Second, func() { w.admit(n) })
@@ -70,14 +70,14 @@ func (w *World) writeUnderFaults() {
 	w.planEpochs()
 	w.planMailboxes()
 	for range w.plan.messages {
-		w.during(time.Duration(w.load.Int64N(int64(w.plan.safety))), w.talk)
+		w.during(time.Duration(w.load.Int64N(int64(w.plan.safety))), w.postRandom)
 	}
 	w.run(w.plan.safety, nil)
 }
 
-// talk makes a random node post 1 to 8 messages. Sometimes they are also submitted to a second node, to test
+// postRandom makes a random node post 1 to 8 messages. Sometimes they are also submitted to a second node, to test
 // deduplication.
-func (w *World) talk() {
+func (w *World) postRandom() {
 	n := w.nodes[w.load.IntN(len(w.nodes))]
 	other := w.nodes[w.load.IntN(len(w.nodes))]
 	k := 1
@@ -91,9 +91,9 @@ func (w *World) talk() {
 		w.messages++
 		drafts, again = append(drafts, w.draft(n, w.messages)), append(again, w.draft(other, w.messages))
 	}
-	n.say("talk", drafts...)
+	n.post("talk", drafts...)
 	if twice && w.faults.Has(Repeat) {
-		w.during(later, func() { other.say("repeat", again...) })
+		w.during(later, func() { other.post("repeat", again...) })
 	}
 }
 
@@ -114,7 +114,7 @@ func (w *World) healSome() {
 			n.vanish()
 		}
 	}
-	r := dice(w.opt.Seed, ofPlan+1000)
+	r := newRand(w.opt.Seed, ofPlan+1000)
 	healed := w.chooseMajority(r)
 	if healed == nil {
 		w.stats.Stuck = true
@@ -128,7 +128,7 @@ func (w *World) healSome() {
 	w.run(time.Second, nil) // let the healed nodes start
 	for _, n := range writers {
 		w.messages++
-		n.say("after", w.draft(n, w.messages))
+		n.post("after", w.draft(n, w.messages))
 	}
 	w.run(100*time.Millisecond, nil)
 	w.stats.Healed = w.await("U8", 30*time.Second+2*w.hold()+2*w.stable(), func() string { return w.disagreement(healed) })
@@ -168,7 +168,7 @@ func (w *World) await(invariant string, most time.Duration, missing func() strin
 func (w *World) staying() []*node {
 	var all []*node
 	for _, n := range w.nodes {
-		if n.state != gone && n.state != unborn {
+		if n.state != gone && n.state != notStarted {
 			all = append(all, n)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // chooseOlder picks nodes to simulate an older version that ignores administrators' decisions. All nodes must
 // still reach the same order and lose no messages.
 func (w *World) chooseOlder() {
-	r := dice(w.opt.Seed, ofOlder)
+	r := newRand(w.opt.Seed, ofOlder)
 	if !w.faults.Has(Admins) || w.faults.Has(Class) || r.IntN(3) > 0 {
 		return
 	}
@@ -21,8 +21,8 @@ func (w *World) chooseOlder() {
 	}
 }
 
-// mistake returns the deliberate bug injected into n's core, if any.
-func (n *node) mistake() mutant.Mutant {
+// injectedBug returns the deliberate bug injected into n's core, if any.
+func (n *node) injectedBug() mutant.Mutant {
 	if n.older {
 		return mutant.IgnoreDecisions
 	}
@@ -53,7 +53,7 @@ func (w *World) admins() (list []*node) {
 func (n *node) isAdmin(m *node) bool { return n.core.Graph().IsAdmin(m.self.Device) }
 
 // decides makes n write an admin decision that targets the node about.
-func (n *node) decides(deed ordering.Deed, about *node) {
+func (n *node) decides(deed ordering.AdminAction, about *node) {
 	n.decidesOn(ordering.Decision{Deed: deed, Device: about.self.Device, Name: about.name()})
 }
 
@@ -67,13 +67,13 @@ func (n *node) decidesOn(d ordering.Decision) {
 	n.w.messages++
 	d.By = n.name()
 	stamp := n.w.lab.stamp(n.w.room, n.self.Device, 0, fmt.Sprintf("decision %d", n.w.messages))
-	n.say(fmt.Sprintf("decision %d about %s", d.Deed, n.w.who(ordering.Origin{Device: d.Device, Instance: ordering.Instance{1}})),
+	n.post(fmt.Sprintf("decision %d about %s", d.Deed, n.w.who(ordering.Origin{Device: d.Device, Instance: ordering.Instance{1}})),
 		room.Draft{Kind: ordering.LineDecision, Body: d.Encode(), Client: stamp})
 }
 
 // decide makes an administrator take a random action. Sometimes a demoted target concurrently demotes that
 // administrator too.
-func (s *strike) decide() {
+func (s *injection) decide() {
 	admins := s.admins()
 	if len(admins) == 0 {
 		return
@@ -112,7 +112,7 @@ func (s *strike) decide() {
 
 // expel removes m, either through the administrator n or through a linked device. If m is the creator, the
 // linked device presents a consent issued to n instead of to itself.
-func (s *strike) expel(n, m *node) {
+func (s *injection) expel(n, m *node) {
 	linked := s.nodes[(m.i+1+s.k%2)%len(s.nodes)]
 	unlinks := s.k%3 == 0 && linked != m && linked.runs() && linked.core != nil && !linked.older && !linked.leaving &&
 		linked.core.Graph().IsMember(linked.self.Device) && linked.core.Graph().IsMember(m.self.Device)
@@ -122,10 +122,10 @@ func (s *strike) expel(n, m *node) {
 	case m.creator || !m.runs() || !s.expendable(m):
 	case unlinks:
 		linked.unlinks(m, linked)
-		s.goes(m)
+		s.planDeparture(m)
 	default:
 		n.decides(ordering.Expel, m)
-		s.goes(m)
+		s.planDeparture(m)
 	}
 }
 
@@ -165,21 +165,21 @@ func (c *canon) checkAdmins(n *node) {
 	}
 }
 
-// ruling is an admin decision with its entry and causal past. The creator's Remove entries are treated as
+// decisionEntry is an admin decision with its entry and causal past. The creator's Remove entries are treated as
 // decisions too.
-type ruling struct {
+type decisionEntry struct {
 	ordering.Decision
 	*ordering.Entry
 	past map[ordering.Hash]*ordering.Entry
 }
 
-type rulings struct {
-	all     []ruling
+type decisionSet struct {
+	all     []decisionEntry
 	creator ordering.DeviceKey
 }
 
 // decisions returns the decisions about members on a node's disk.
-func (c *canon) decisions(n *node) (r rulings) {
+func (c *canon) decisions(n *node) (r decisionSet) {
 	r.creator = n.w.creator().self.Device
 	for _, a := range n.disk.runs {
 		for _, e := range a.Entries() {
@@ -190,15 +190,15 @@ func (c *canon) decisions(n *node) (r rulings) {
 				continue
 			}
 			if err == nil {
-				r.all = append(r.all, ruling{d, e, c.past(e)})
+				r.all = append(r.all, decisionEntry{d, e, c.past(e)})
 			}
 		}
 	}
 	return r
 }
 
-// against reports whether the creator removed or demoted d concurrently with the decision of.
-func (r *rulings) against(d ordering.DeviceKey, of *ruling) bool {
+// overriddenByCreator reports whether the creator removed or demoted d concurrently with the decision of.
+func (r *decisionSet) overriddenByCreator(d ordering.DeviceKey, of *decisionEntry) bool {
 	for _, x := range r.all {
 		takes := x.Deed == ordering.Expel || x.Deed == ordering.Withdraw
 		if takes && x.Decision.Device == d && x.Origin.Device == r.creator && of.past[x.Hash()] == nil && x.past[of.Hash()] == nil && x.Hash() != of.Hash() {
@@ -210,10 +210,10 @@ func (r *rulings) against(d ordering.DeviceKey, of *ruling) bool {
 
 // justify reports whether some decision applies deed to d without being overridden by a concurrent decision
 // of the creator.
-func (r *rulings) justify(d ordering.DeviceKey, deed ordering.Deed) bool {
+func (r *decisionSet) justify(d ordering.DeviceKey, deed ordering.AdminAction) bool {
 	for i := range r.all {
 		x := &r.all[i]
-		if x.Deed == deed && x.Decision.Device == d && !r.against(x.Origin.Device, x) && (deed != ordering.Appoint || !r.against(d, x)) {
+		if x.Deed == deed && x.Decision.Device == d && !r.overriddenByCreator(x.Origin.Device, x) && (deed != ordering.Appoint || !r.overriddenByCreator(d, x)) {
 			return true
 		}
 	}
@@ -221,12 +221,12 @@ func (r *rulings) justify(d ordering.DeviceKey, deed ordering.Deed) bool {
 }
 
 // consented reports whether d was removed by a linked device holding its consent.
-func (r *rulings) consented(d ordering.DeviceKey) bool {
-	return slices.ContainsFunc(r.all, func(x ruling) bool { return x.Decision.Device == d && x.Consented() })
+func (r *decisionSet) consented(d ordering.DeviceKey) bool {
+	return slices.ContainsFunc(r.all, func(x decisionEntry) bool { return x.Decision.Device == d && x.Consented() })
 }
 
 // undisputed reports whether the creator appointed a device, and there is no other decision about it.
-func (r *rulings) undisputed(d ordering.DeviceKey) bool {
+func (r *decisionSet) undisputed(d ordering.DeviceKey) bool {
 	appointed := 0
 	for _, x := range r.all {
 		if x.Decision.Device == d {

@@ -25,11 +25,11 @@ func (l *Lab) Apart(opt Options, s Story, together, apart int) Outcome {
 	write := func(entries int) {
 		for i := range entries {
 			n := w.nodes[i%len(w.nodes)]
-			w.after(within(w.load, 0, w.plan.safety), func() { n.say("story", s.Write(n.i, w.room, n.self.Device)) })
+			w.after(within(w.load, 0, w.plan.safety), func() { n.post("story", s.Write(n.i, w.room, n.self.Device)) })
 		}
 		w.run(w.plan.safety, nil)
 	}
-	w.foundRoom()
+	w.createRoom()
 	w.healAll()
 	write(together)
 	w.healAll()

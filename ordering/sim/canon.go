@@ -21,24 +21,24 @@ type canon struct {
 	lost    map[ordering.Hash]bool             // entries discarded in favor of another branch
 	stamps  map[linear.Digest]ordering.EntryID // client stamps of shown messages
 
-	records   map[place]*record       // every log record ever stored on any disk
+	records   map[logPos]*record      // every log record ever stored on any disk
 	committed map[uint64]*record      // by index
 	confs     []confAt                // ascending by index
 	origins   map[ordering.Origin]int // each origin's bit position in record.on
 
-	leaders map[uint64]*node // by term
-	reign   reign
-	views   map[uint64]string // by epoch
-	epochal epochal
+	leaders    map[uint64]*node // by term
+	leadership leadership
+	views      map[uint64]string // by epoch
+	epochs     epochHistory
 }
 
 func newCanon() *canon {
 	return &canon{
 		entries: make(map[ordering.Hash]*ordering.Entry), firstAt: make(map[ordering.EntryID]ordering.Hash), judged: make(map[ordering.Hash]bool),
 		fates: make(map[ordering.EntryID]fate), emitted: make(map[ordering.EntryID]ordering.Hash), lost: make(map[ordering.Hash]bool), stamps: make(map[linear.Digest]ordering.EntryID),
-		records: make(map[place]*record), committed: make(map[uint64]*record), origins: make(map[ordering.Origin]int),
+		records: make(map[logPos]*record), committed: make(map[uint64]*record), origins: make(map[ordering.Origin]int),
 		leaders: make(map[uint64]*node), views: make(map[uint64]string),
-		reign: reign{since: -1}, epochal: newEpochal(),
+		leadership: leadership{since: -1}, epochs: newEpochHistory(),
 	}
 }
 
@@ -48,7 +48,7 @@ func (c *canon) branch() *canon {
 	b.order, b.confs = slices.Clone(c.order), slices.Clone(c.confs)
 	b.fates, b.emitted, b.lost, b.stamps = maps.Clone(c.fates), maps.Clone(c.emitted), maps.Clone(c.lost), maps.Clone(c.stamps)
 	b.records, b.committed, b.views = maps.Clone(c.records), maps.Clone(c.committed), maps.Clone(c.views)
-	x := &b.epochal
+	x := &b.epochs
 	x.views, x.cuts, x.stable, x.seals = maps.Clone(x.views), maps.Clone(x.cuts), maps.Clone(x.stable), maps.Clone(x.seals)
 	return &b
 }

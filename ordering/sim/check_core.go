@@ -20,7 +20,7 @@ func (c *canon) resumed(n *node) {
 // ended records that n's core has stopped.
 func (c *canon) ended(n *node) {
 	n.leading, n.lostAt = false, -1
-	n.w.moved = true
+	n.w.topologyChanged = true
 }
 
 // event checks an event that the core reports.
@@ -39,16 +39,16 @@ func (c *canon) event(n *node, e room.Event) {
 		if !w.mayFork(e.Origin) && !w.find(e.Origin.Device).lies {
 			w.failf(n.i, "U12", "reports that %s has forked", w.who(e.Origin))
 		}
-	case room.SetBack:
-		if !n.setback && n.doomed == nil && !w.forger(n.self) && !n.lies {
+	case room.RolledBack:
+		if !n.rolledBack && n.doomed == nil && !w.forger(n.self) && !n.lies {
 			w.failf(n.i, "U12", "reports that its disk was set back, but it was not")
 		}
-		n.setback = false
+		n.rolledBack = false
 	}
 }
 
-// look checks the leadership invariants and queue limits after n's core may have changed.
-func (c *canon) look(n *node) {
+// checkCore checks the leadership invariants and queue limits after n's core may have changed.
+func (c *canon) checkCore(n *node) {
 	w := n.w
 	o := n.core.Order()
 	if p := n.core.Graph().Parked(); p > dag.MaxParkedRuns {
@@ -77,5 +77,5 @@ func (c *canon) look(n *node) {
 		}
 		c.leaders[o.Term] = n
 	}
-	w.moved = true
+	w.topologyChanged = true
 }

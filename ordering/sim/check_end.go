@@ -60,7 +60,7 @@ func (w *World) describeNodes() string {
 			o.Term, w.who(o.Leader), o.Leading, o.Applied, n.disk.control.Hard.Commit, n.disk.last(), w.whoAll(f.voters), w.whoAll(f.outgoing), w.whoAll(f.learners))
 		var with []string
 		for j := range w.nodes {
-			if s := n.sides[j]; s.session != 0 {
+			if s := n.peerStates[j]; s.session != 0 {
 				mark := ""
 				if s.suspected {
 					mark = "?"

@@ -10,8 +10,8 @@ import (
 	"tertulia/ordering/room"
 )
 
-// epochal is the part of the canonical history that concerns Lamport epochs.
-type epochal struct {
+// epochHistory is the part of the canonical history that concerns Lamport epochs.
+type epochHistory struct {
 	views    map[uint64]view            // by epoch
 	cuts     map[uint64]ordering.Vector // by epoch
 	stable   map[uint64]ordering.Vector // view entries made final by acknowledgements (L6), by epoch
@@ -31,8 +31,8 @@ type view struct {
 // promise is the guarantee implied by an Ack: the sender's entries with seq > own will have ts > clock (L4).
 type promise struct{ own, clock uint64 }
 
-func newEpochal() epochal {
-	return epochal{
+func newEpochHistory() epochHistory {
+	return epochHistory{
 		views: make(map[uint64]view), cuts: make(map[uint64]ordering.Vector), read: 1, stable: make(map[uint64]ordering.Vector),
 		on: make(map[ordering.Hash]uint64), promises: make(map[ordering.Origin][]promise), seals: make(map[uint64]map[ordering.Origin]diskSeal),
 	}
@@ -41,11 +41,11 @@ func newEpochal() epochal {
 // checkPromises checks that an entry written by n respects n's earlier Acks (L-1). A rolled-back replica is
 // exempt, because its new entries never leave its disk.
 func (c *canon) checkPromises(n *node, e *ordering.Entry) {
-	c.epochal.on[e.Hash()] |= c.bit(n.self)
-	if n.self != e.Origin || n.setback || n.lies {
+	c.epochs.on[e.Hash()] |= c.bit(n.self)
+	if n.self != e.Origin || n.rolledBack || n.lies {
 		return
 	}
-	for _, p := range c.epochal.promises[e.Origin] {
+	for _, p := range c.epochs.promises[e.Origin] {
 		if e.Seq > p.own && e.TS <= p.clock {
 			n.w.failf(n.i, "L-1", "writes %s with ts %d after it acknowledged clock %d at its seq %d", n.w.id(e.ID()), e.TS, p.clock, p.own)
 		}
@@ -55,7 +55,7 @@ func (c *canon) checkPromises(n *node, e *ordering.Entry) {
 // checkAck checks that an Ack claims no more than n has stored (L-6, L-1) or sealed (L-5), and records the
 // Ack's promise.
 func (c *canon) checkAck(n *node, a *ordering.Ack) {
-	w, x := n.w, &c.epochal
+	w, x := n.w, &c.epochs
 	v, known := x.views[a.Epoch]
 	if !known || len(a.Have) != len(v.members) {
 		w.failf(n.i, "L-6", "acknowledges %d chains in epoch %d, which has %s", len(a.Have), a.Epoch, w.whoAll(v.members))
@@ -95,7 +95,7 @@ func (c *canon) checkAck(n *node, a *ordering.Ack) {
 
 // checkSealOK checks that a SealOK matches the seal that n has persisted (L-5).
 func (c *canon) checkSealOK(n *node, m *ordering.SealOK) {
-	first, sealed := c.epochal.seals[m.Epoch][n.self]
+	first, sealed := c.epochs.seals[m.Epoch][n.self]
 	if !sealed || !slices.Equal(first.have, m.Have) {
 		n.w.failf(n.i, "L-5", "claims to have sealed epoch %d at %s, but sealed it at %s", m.Epoch, describeTips(m.Have), describeTips(first.have))
 	}
@@ -106,7 +106,7 @@ func (c *canon) checkSealOK(n *node, m *ordering.SealOK) {
 
 // checkTips checks that n has stored the chain tips that it reports.
 func (c *canon) checkTips(n *node, epoch uint64, have []ordering.Tip) {
-	v := c.epochal.views[epoch]
+	v := c.epochs.views[epoch]
 	if len(have) != len(v.members) {
 		n.w.failf(n.i, "L-4", "claims %d chains of epoch %d, which has %s", len(have), epoch, n.w.whoAll(v.members))
 		return
@@ -148,7 +148,7 @@ func parseSeal(b []byte) (s diskSeal, err error) {
 
 // checkEpochCommit checks the Lamport invariants for the commit r, which n has already persisted.
 func (c *canon) checkEpochCommit(n *node, r *room.Ready) {
-	w, x := n.w, &c.epochal
+	w, x := n.w, &c.epochs
 	if n.disk.mark != nil {
 		if s, err := linear.ParseState(append(slices.Clip(n.disk.mark), 0, 0)); err == nil {
 			x.views[s.Epoch.N] = view{s.Epoch.Mode, s.Epoch.View}
@@ -172,15 +172,15 @@ func (c *canon) checkEpochCommit(n *node, r *room.Ready) {
 		}
 	}
 	for i := range r.Final {
-		c.checkNative(n, &r.Final[i])
+		c.checkViewEntry(n, &r.Final[i])
 	}
 	c.readEpochs(w)
 }
 
-// checkNative checks the order and replication of a newly final entry, if its author is in the view of a
+// checkViewEntry checks the order and replication of a newly final entry, if its author is in the view of a
 // Lamport epoch.
-func (c *canon) checkNative(n *node, f *linear.Final) {
-	w, x := n.w, &c.epochal
+func (c *canon) checkViewEntry(n *node, f *linear.Final) {
+	w, x := n.w, &c.epochs
 	v, known := x.views[f.Epoch]
 	if !known || v.mode != ordering.Lamport || !slices.Contains(v.members, f.ID.Origin) || w.forger(f.ID.Origin) {
 		return
@@ -189,13 +189,13 @@ func (c *canon) checkNative(n *node, f *linear.Final) {
 	if author := w.find(f.ID.Origin.Device); e == nil || f.Fate == linear.Lost || author != nil && author.lies {
 		return
 	}
-	if n.disk.nativeOf != f.Epoch {
-		n.disk.nativeOf, n.disk.native = f.Epoch, ordering.Key{}
+	if n.disk.lastViewEpoch != f.Epoch {
+		n.disk.lastViewEpoch, n.disk.lastViewEntry = f.Epoch, ordering.Key{}
 	}
-	if k := e.Key(); k.Compare(n.disk.native) <= 0 {
+	if k := e.Key(); k.Compare(n.disk.lastViewEntry) <= 0 {
 		w.failf(n.i, "L-3", "%s is final in epoch %d after an entry that sorts behind it", w.id(f.ID), f.Epoch)
 	} else {
-		n.disk.native = k
+		n.disk.lastViewEntry = k
 	}
 	if n.disk.open != f.Epoch {
 		return // the epoch is closed, so its cut may have made the entry final
@@ -217,7 +217,7 @@ func (c *canon) checkNative(n *node, f *linear.Final) {
 // readEpochs scans the newly committed records and checks that each epoch's cut covers all view entries that
 // became final in it (L-4).
 func (c *canon) readEpochs(w *World) {
-	x := &c.epochal
+	x := &c.epochs
 	for r := c.committed[x.read+1]; r != nil; r = c.committed[x.read+1] {
 		x.read++
 		e := epochOf(r.data)
@@ -253,7 +253,7 @@ func (d *disk) emittedAs(list []ordering.Ref) bool {
 // checkEpoch checks a new record if it closes a Lamport epoch: a majority of the voters and a
 // member of the view must have a seal on disk that the cut covers (L9).
 func (c *canon) checkEpoch(n *node, r *control.Record) {
-	w, x := n.w, &c.epochal
+	w, x := n.w, &c.epochs
 	e := epochOf(r.Data)
 	if e == nil || x.views[e.Base].mode != ordering.Lamport {
 		return

@@ -15,8 +15,8 @@ const (
 	maxHandOver = 5 * time.Second         // from a transfer until another voter leads
 )
 
-// reign tracks the most recent leader.
-type reign struct {
+// leadership tracks the most recent leader.
+type leadership struct {
 	of    *node
 	term  uint64
 	since time.Duration // start of its unbroken contact with a majority; -1 if none now
@@ -30,7 +30,7 @@ func (c *canon) checkTransfer(n, to *node) {
 	if n.wasUnfit || n.leaving || !n.core.Graph().Keeps(n.self.Device) || !n.entitles(n) || to.rank(n) < 0 {
 		return
 	}
-	side := &n.sides[to.i]
+	side := &n.peerStates[to.i]
 	heard := w.now - side.since
 	if side.suspected && side.since >= n.lookedAt || side.lostAt > n.decided { // decided before the voter was suspected or lost
 		heard = side.lasted
@@ -61,9 +61,9 @@ func (w *World) watchQuorum() {
 			w.after(maxStepDown+timerGrace+w.plan.lazy, func() { w.checkStepDown(n, n.lostAt) })
 		}
 	}
-	r := &w.canon.reign
+	r := &w.canon.leadership
 	switch {
-	case r.of == nil || !r.of.leading || r.of.term != r.term || !r.of.runs() || !w.heard(r.of):
+	case r.of == nil || !r.of.leading || r.of.term != r.term || !r.of.runs() || !w.hasSteadyQuorum(r.of):
 		r.since = -1
 	case r.since < 0:
 		r.since = w.now
@@ -95,15 +95,15 @@ func (w *World) quorumOf(n *node) bool {
 	})
 }
 
-// heard reports whether n has had direct, healthy connections to a majority of the voters for at least
+// hasSteadyQuorum reports whether n has had direct, healthy connections to a majority of the voters for at least
 // meetWait. The wait allows for the loss of the first status messages.
-func (w *World) heard(n *node) bool {
+func (w *World) hasSteadyQuorum(n *node) bool {
 	return decodeConf(n.disk.control.Conf).majority(func(o ordering.Origin) bool {
 		m := w.owner(o)
 		if m == nil || m == n {
 			return m == n
 		}
-		a, b := &n.sides[m.i], &m.sides[n.i]
+		a, b := &n.peerStates[m.i], &m.peerStates[n.i]
 		return m.runs() && m.core != nil && w.now-max(a.since, b.since) >= meetWait && a.session != 0 && a.session == b.session && !a.suspected && !b.suspected &&
 			w.links[m.i][n.i].passes && w.links[n.i][m.i].passes
 	})
@@ -112,12 +112,12 @@ func (w *World) heard(n *node) bool {
 // checkReplaced is called when n becomes leader. It checks that the previous leader lost contact with its
 // majority or transferred leadership (P-8).
 func (w *World) checkReplaced(n *node, term uint64) {
-	r := &w.canon.reign
+	r := &w.canon.leadership
 	if term < r.term {
 		return // stale term: n was frozen when it won
 	}
 	old, since := r.of, r.since
-	*r = reign{of: n, term: term, since: -1}
+	*r = leadership{of: n, term: term, since: -1}
 	if old == nil || old == n || since < 0 || w.now-max(since, old.stuckUntil()) < steadyAfter || old.handedOver(w.now) {
 		return
 	}

@@ -218,7 +218,7 @@ func (c *canon) checkInstall(n *node, in *control.Install) {
 		}
 		d.emitted[o] = ordering.Ref{EntryID: ordering.EntryID{Origin: o, Seq: seq}, Hash: e.Hash()}
 	}
-	d.native = ordering.Key{}
+	d.lastViewEntry = ordering.Key{}
 	d.admitted = nil
 	for _, m := range w.nodes { // copy the member set from a disk in the same state
 		if m.disk.applied == in.Saved.LinApplied && m.disk.admitted != nil && m.disk.emittedAs(in.Emitted) {

@@ -9,12 +9,12 @@ import (
 	"tertulia/ordering/control"
 )
 
-// place identifies a control log record by its Raft index and term.
-type place struct{ index, term uint64 }
+// logPos identifies a control log record by its Raft index and term.
+type logPos struct{ index, term uint64 }
 
 // record is a record of the control log.
 type record struct {
-	place
+	logPos
 	kind control.RecordKind
 	data []byte
 	on   uint64 // bit set of the origins that ever stored the record
@@ -41,10 +41,10 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 	n.recovers = n.recovers && !recovery
 	for i := range s.Append {
 		r := &s.Append[i]
-		at := place{r.Index, r.Term}
+		at := logPos{r.Index, r.Term}
 		x := c.records[at]
 		if x == nil {
-			x = &record{place: at, kind: r.Kind, data: r.Data, recovery: recovery}
+			x = &record{logPos: at, kind: r.Kind, data: r.Data, recovery: recovery}
 			c.records[at] = x
 			if !recovery {
 				c.checkEpoch(n, r)
@@ -80,7 +80,7 @@ func (c *canon) checkLog(n *node, s *control.Save) {
 			w.failf(n.i, "P-2", "the commit index is %d, behind the end of the log", d.control.Hard.Commit)
 			return
 		}
-		c.checkCommitted(n, place{i, log[k].Term})
+		c.checkCommitted(n, logPos{i, log[k].Term})
 	}
 	d.agreed = max(d.agreed, d.control.Hard.Commit)
 }
@@ -111,7 +111,7 @@ func batchBy(r *control.Record) (o ordering.Origin) {
 }
 
 // checkCommitted checks a record that n has persisted as committed.
-func (c *canon) checkCommitted(n *node, at place) {
+func (c *canon) checkCommitted(n *node, at logPos) {
 	w := n.w
 	x := c.records[at]
 	if x == nil {

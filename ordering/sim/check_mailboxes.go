@@ -70,7 +70,7 @@ func (w *World) unmailed(n, mailbox *node) string {
 	differs := func(o ordering.Origin) bool {
 		return n.disk.have[o] != mailbox.disk.have[o] && !w.find(o.Device).leaving
 	}
-	if !n.saidNothing() || slices.ContainsFunc(slices.Concat(n.disk.have.Origins(), mailbox.disk.have.Origins()), differs) {
+	if !n.allPersisted() || slices.ContainsFunc(slices.Concat(n.disk.have.Origins(), mailbox.disk.have.Origins()), differs) {
 		return fmt.Sprintf("n%d and the mailbox n%d hold different entries%s", n.i, mailbox.i, w.describeNodes())
 	}
 	return ""

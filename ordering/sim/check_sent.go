@@ -14,7 +14,7 @@ func (c *canon) checkSent(n *node, m ordering.Message) {
 		if !d.have.Covers(m.Vector) {
 			w.failf(n.i, "U12", "claims more than is on its disk: %s", w.vector(m.Vector))
 		}
-	case *ordering.Standing:
+	case *ordering.ReplicaStatus:
 		switch {
 		case m.FinalIndex > d.index || m.Applied > d.applied:
 			w.failf(n.i, "U6", "claims final %d, record %d with %d, %d on disk", m.FinalIndex, m.Applied, d.index, d.applied)
@@ -62,7 +62,7 @@ func (c *canon) checkSent(n *node, m ordering.Message) {
 // checkRaft checks that n persisted the vote or records that a Raft response confirms (P7).
 func (c *canon) checkRaft(n *node, b []byte) {
 	w, d := n.w, n.disk
-	kind, term, number, refused := raftPromise(b)
+	kind, term, number, refused := parseRaftHeader(b)
 	switch kind {
 	case raftAppResp:
 		// Within one commit, a leader's records may be appended and then overwritten by a later leader's.
@@ -81,7 +81,7 @@ func (c *canon) checkRaft(n *node, b []byte) {
 }
 
 // checkPledge checks that n has persisted the hard state that it signed in p.
-func (c *canon) checkPledge(n *node, p *ordering.Pledge) {
+func (c *canon) checkPledge(n *node, p *ordering.SignedHardState) {
 	if p == nil {
 		return
 	}
@@ -95,7 +95,7 @@ func (c *canon) checkPledge(n *node, p *ordering.Pledge) {
 	case p.Epoch > d.open || p.Clock > d.clock:
 		w.failf(n.i, "L-1", "signs epoch %d, clock %d with %d, %d on disk", p.Epoch, p.Clock, d.open, d.clock)
 	}
-	for i, o := range c.epochal.views[p.Epoch].members {
+	for i, o := range c.epochs.views[p.Epoch].members {
 		if p.Have[i] > d.have[o] {
 			w.failf(n.i, "L-6", "signs %s/%d with %d on disk", w.who(o), p.Have[i], d.have[o])
 		}

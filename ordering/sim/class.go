@@ -10,15 +10,15 @@ import (
 
 // This file simulates "class" rooms, in which only administrators vote and are in the view (H5).
 
-// restricts makes the administrator n turn a rule on or off.
-func (n *node) restricts(r ordering.Rule, on bool) {
+// setRule makes the administrator n turn a rule on or off.
+func (n *node) setRule(r ordering.Rule, on bool) {
 	n.decidesOn(ordering.Decision{Deed: ordering.Restrict, Rule: r, On: on})
 }
 
 // changeClass makes a random administrator turn the class rule on or off.
-func (s *strike) changeClass() {
-	if admins := s.admins(); len(admins) > 0 && !s.school {
-		admins[s.k%len(admins)].restricts(ordering.Class, s.k%3 > 0)
+func (s *injection) changeClass() {
+	if admins := s.admins(); len(admins) > 0 && !s.alwaysClass {
+		admins[s.k%len(admins)].setRule(ordering.Class, s.k%3 > 0)
 	}
 }
 

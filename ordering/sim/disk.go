@@ -31,15 +31,15 @@ type disk struct {
 	attestations []byte
 
 	// State used only by the invariant checks.
-	term, vote uint64
-	agreed     uint64 // committed records up to here were checked
-	commits    []commitAt
-	admitted   map[ordering.DeviceKey]bool // membership according to the final list; false means removed
-	epoch      uint64                      // epoch of the newest final entry
-	frozen     bool                        // a committed checkpoint had the wrong order hash
-	open       uint64                      // current epoch, from mark
-	native     ordering.Key                // key of the newest final entry written by a Lamport view member
-	nativeOf   uint64                      // the epoch of that entry
+	term, vote    uint64
+	agreed        uint64 // committed records up to here were checked
+	commits       []commitAt
+	admitted      map[ordering.DeviceKey]bool // membership according to the final list; false means removed
+	epoch         uint64                      // epoch of the newest final entry
+	frozen        bool                        // a committed checkpoint had the wrong order hash
+	open          uint64                      // current epoch, from mark
+	lastViewEntry ordering.Key                // key of the newest final entry written by a Lamport view member
+	lastViewEpoch uint64                      // the epoch of that entry
 }
 
 // commitAt records when the commit index reached index.
@@ -166,7 +166,7 @@ func (d *disk) listed(c *canon, after uint64, most int) []ordering.Listed {
 
 // latency returns how long the next commit takes.
 func (n *node) latency() time.Duration {
-	d := 300*time.Microsecond + time.Duration(n.dice.Int64N(int64(n.w.plan.fsync)))
+	d := 300*time.Microsecond + time.Duration(n.rng.Int64N(int64(n.w.plan.fsync)))
 	if n.stall > n.w.now {
 		d += n.stall - n.w.now
 	}

@@ -37,7 +37,7 @@ func ParseOrdering(s string) (Ordering, error) {
 
 // OrderingOf returns the ordering that a seed chooses.
 func OrderingOf(seed uint64) Ordering {
-	return Ordering(dice(seed, ofOrdering).IntN(len(orderingNames)))
+	return Ordering(newRand(seed, ofOrdering).IntN(len(orderingNames)))
 }
 
 // Further stream IDs for [dice].
@@ -50,18 +50,18 @@ const (
 
 // epochs configures the faults specific to Lamport epochs, which are injected in the second phase.
 type epochs struct {
-	dice     *rand.Rand
-	begins   ordering.Mode
-	switches int     // number of mode switches
-	linger   float64 // probability that an epoch message is redelivered late
-	ambush   float64 // probability of a crash or freeze at a step of a view change
-	act      int     // the phase in which these faults are active
+	rng           *rand.Rand
+	begins        ordering.Mode
+	switches      int     // number of mode switches
+	redeliverRate float64 // probability that an epoch message is redelivered late
+	crashRate     float64 // probability of a crash or freeze at a step of a view change
+	act           int     // the phase in which these faults are active
 }
 
 // Range of delays for a redelivered message.
 const (
-	lingerLeast = 20 * time.Millisecond
-	lingerMost  = 4 * time.Second
+	redeliverMin = 20 * time.Millisecond
+	redeliverMax = 4 * time.Second
 )
 
 // chooseOrdering chooses the mode of the room and the faults of its epochs. In leader mode
@@ -72,8 +72,8 @@ func (w *World) chooseOrdering() {
 	if w.opt.Ordering == Led {
 		return
 	}
-	r := dice(w.opt.Seed, ofEpochs)
-	e.dice, e.begins = r, ordering.Lamport
+	r := newRand(w.opt.Seed, ofEpochs)
+	e.rng, e.begins = r, ordering.Lamport
 	if w.opt.Ordering == Mixed {
 		e.switches = 1 + r.IntN(6)
 		if r.IntN(3) == 0 {
@@ -81,10 +81,10 @@ func (w *World) chooseOrdering() {
 		}
 	}
 	if r.IntN(2) == 0 {
-		e.linger = r.Float64() / 4
+		e.redeliverRate = r.Float64() / 4
 	}
 	if r.IntN(2) == 0 {
-		e.ambush = r.Float64() / 5
+		e.crashRate = r.Float64() / 5
 	}
 	if r.IntN(4) > 0 && w.plan.waits != (room.Waits{}) { // more view changes
 		w.plan.waits.Evict = within(r, 50*time.Millisecond, time.Second)
@@ -101,8 +101,8 @@ func (w *World) planEpochs() {
 	}
 	e.act = w.act
 	for range e.switches {
-		mode := ordering.Mode(1 + e.dice.IntN(2))
-		w.during(time.Duration(e.dice.Int64N(int64(w.plan.safety))), func() { w.switchTo(mode) })
+		mode := ordering.Mode(1 + e.rng.IntN(2))
+		w.during(time.Duration(e.rng.Int64N(int64(w.plan.safety))), func() { w.switchTo(mode) })
 	}
 }
 
@@ -111,17 +111,17 @@ func (w *World) epochFaults() bool { return w.opt.Ordering != Led && w.epochs.ac
 
 // switchTo makes the creator request an ordering mode.
 func (w *World) switchTo(mode ordering.Mode) {
-	w.creator().say("switch", room.Draft{Kind: ordering.LineSwitch, Body: ordering.Switch{Mode: mode}.Encode()})
+	w.creator().post("switch", room.Draft{Kind: ordering.LineSwitch, Body: ordering.Switch{Mode: mode}.Encode()})
 }
 
-// linger randomly schedules a late duplicate of an epoch message, which may arrive in a later session.
-func (w *World) linger(from, to *node, m ordering.Message) {
+// maybeRedeliver randomly schedules a late duplicate of an epoch message, which may arrive in a later session.
+func (w *World) maybeRedeliver(from, to *node, m ordering.Message) {
 	e := &w.epochs
-	if !w.epochFaults() || e.linger == 0 || !aboutEpoch(m) || e.dice.Float64() > e.linger {
+	if !w.epochFaults() || e.redeliverRate == 0 || !aboutEpoch(m) || e.rng.Float64() > e.redeliverRate {
 		return
 	}
 	instance, receiver := from.instance, to.instance
-	w.during(within(e.dice, lingerLeast, lingerMost), func() {
+	w.during(within(e.rng, redeliverMin, redeliverMax), func() {
 		if from.instance != instance {
 			return
 		}
@@ -130,7 +130,7 @@ func (w *World) linger(from, to *node, m ordering.Message) {
 				if w.tracing() {
 					w.note(to.i, "<- n%d late: %s", from.i, w.describe(m))
 				}
-				to.hearSignal(from, m)
+				to.deliverSignal(from, m)
 			}
 		})
 	})
@@ -144,30 +144,30 @@ func aboutEpoch(m ordering.Message) bool {
 	return false
 }
 
-// ambush randomly kills or freezes n if r contains a step of a view change.
-func (n *node) ambush(r *room.Ready) {
+// maybeCrashInViewChange randomly kills or freezes n if r contains a step of a view change.
+func (n *node) maybeCrashInViewChange(r *room.Ready) {
 	w := n.w
 	e := &w.epochs
-	if !w.epochFaults() || e.ambush == 0 || !changesView(r) || e.dice.Float64() > e.ambush {
+	if !w.epochFaults() || e.crashRate == 0 || !changesView(r) || e.rng.Float64() > e.crashRate {
 		return
 	}
 	w.troubled = true
-	back := within(e.dice, 10*time.Millisecond, 3*time.Second)
-	if e.dice.IntN(4) == 0 {
-		w.during(time.Duration(e.dice.Int64N(int64(5*time.Millisecond))), n.freeze)
+	back := within(e.rng, 10*time.Millisecond, 3*time.Second)
+	if e.rng.IntN(4) == 0 {
+		w.during(time.Duration(e.rng.Int64N(int64(5*time.Millisecond))), n.freeze)
 		w.during(back, n.thaw)
 		return
 	}
 	at := []boundary{duringCommit, afterCommit, betweenSends, beforeAdvance}
-	n.dieAt, n.dieIn, n.restartIn = at[e.dice.IntN(len(at))], 1, back
+	n.dieAt, n.dieIn, n.restartIn = at[e.rng.IntN(len(at))], 1, back
 	if n.dieAt == betweenSends {
-		n.dieIn += e.dice.IntN(3)
+		n.dieIn += e.rng.IntN(3)
 	}
 }
 
-// speakEarly injects the bug mutant.AckEarly, which sends Acks before the commit. It lives here because only
+// ackEarly injects the bug mutant.AckEarly, which sends Acks before the commit. It lives here because only
 // the code that drives the core can make this mistake.
-func (n *node) speakEarly(r *room.Ready) {
+func (n *node) ackEarly(r *room.Ready) {
 	if n.w.opt.Mutant != mutant.AckEarly || !r.Durable() {
 		return
 	}
@@ -216,13 +216,13 @@ func (w *World) meetsViews(nodes []*node) bool {
 		return true
 	}
 	open := uint64(0)
-	for n := range w.canon.epochal.views {
+	for n := range w.canon.epochs.views {
 		open = max(open, n)
 	}
 	meets := func(e view) bool {
 		return e.mode == ordering.Leader || slices.ContainsFunc(nodes, func(n *node) bool { return slices.Contains(e.members, n.self) })
 	}
-	if e, known := w.canon.epochal.views[open]; known && !meets(e) {
+	if e, known := w.canon.epochs.views[open]; known && !meets(e) {
 		return false
 	}
 	for _, x := range w.canon.records {

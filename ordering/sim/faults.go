@@ -127,20 +127,20 @@ func chooseFaults(seed uint64, r *rand.Rand) Faults {
 		f &= Faults(0).With(OldImage, Double, Stall, Walls, Drift, Join, Repeat, Unruly)
 	}
 	// A forked node restarts with an empty disk, so no other disk may be lost in the same world.
-	if dice(seed, int(Fork)).IntN(12) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove) == 0 {
+	if newRand(seed, int(Fork)).IntN(12) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove) == 0 {
 		f = f.With(Fork)
 	}
 	// A liar must remain a member and keep its disk.
-	if dice(seed, int(Liar)).IntN(8) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove, Fork) == 0 {
+	if newRand(seed, int(Liar)).IntN(8) == 0 && f&Faults(0).With(OldImage, Wipe, Leave, Remove, Fork) == 0 {
 		f = f.With(Liar)
 	}
-	if dice(seed, int(Lose)).IntN(8) == 0 && f&Faults(0).With(OldImage, Fork, Liar) == 0 {
+	if newRand(seed, int(Lose)).IntN(8) == 0 && f&Faults(0).With(OldImage, Fork, Liar) == 0 {
 		f = f.With(Lose)
 	}
-	if dice(seed, int(Admins)).IntN(4) == 0 && f&Faults(0).With(OldImage, Wipe, Fork, Liar, Lose) == 0 {
+	if newRand(seed, int(Admins)).IntN(4) == 0 && f&Faults(0).With(OldImage, Wipe, Fork, Liar, Lose) == 0 {
 		f = f.With(Admins)
 	}
-	if dice(seed, int(Class)).IntN(6) == 0 && f&Faults(0).With(OldImage, Fork, Lose) == 0 {
+	if newRand(seed, int(Class)).IntN(6) == 0 && f&Faults(0).With(OldImage, Fork, Lose) == 0 {
 		f = f.With(Class)
 	}
 	return f

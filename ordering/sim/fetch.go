@@ -11,10 +11,10 @@ const fetchTimeout = time.Second
 
 var errTimeout = errors.New("sim: timed out")
 
-// ask simulates a request to peer. read runs when the request arrives, and the function it returns runs on n
+// roundTrip simulates a request to peer. read runs when the request arrives, and the function it returns runs on n
 // when the response arrives. If either is lost, n calls failed after fetchTimeout.
-func (n *node) ask(peer *node, read func() func(), failed func(error)) {
-	w, life, session := n.w, n.life, n.sides[peer.i].session
+func (n *node) roundTrip(peer *node, read func() func(), failed func(error)) {
+	w, life, session := n.w, n.life, n.peerStates[peer.i].session
 	there, back := w.links[n.i][peer.i], w.links[peer.i][n.i]
 	end := func(d time.Duration, f func()) {
 		w.after(d, func() {
@@ -28,16 +28,16 @@ func (n *node) ask(peer *node, read func() func(), failed func(error)) {
 	fail := func() { end(fetchTimeout, func() { failed(errTimeout) }) }
 	reach := func() bool {
 		lost := there.loss > 0 && w.net.Float64() < there.loss
-		return n.life == life && session != 0 && n.sides[peer.i].session == session && peer.sides[n.i].session == session &&
+		return n.life == life && session != 0 && n.peerStates[peer.i].session == session && peer.peerStates[n.i].session == session &&
 			peer.runs() && there.open() && back.open() && !lost
 	}
-	w.after(w.flight(there), func() {
+	w.after(w.transitTime(there), func() {
 		if !reach() {
 			fail()
 			return
 		}
 		f := read()
-		w.after(w.flight(back), func() {
+		w.after(w.transitTime(back), func() {
 			if !reach() {
 				fail()
 				return
@@ -51,9 +51,9 @@ func (n *node) ask(peer *node, read func() func(), failed func(error)) {
 func (n *node) serve(f room.Fetch) {
 	w, peer := n.w, n.w.find(f.From)
 	w.note(n.i, "  fetch from n%d", peer.i)
-	n.ask(peer, func() func() {
+	n.roundTrip(peer, func() func() {
 		page := peer.disk.page(f.Wants, 1+w.net.IntN(pageRuns))
-		if peer.shuns(n) || peer.hoards || n.crammed {
+		if peer.seesAsFormer(n) || peer.withholdsEntries || n.mailboxFull {
 			page = nil
 		}
 		return func() {
@@ -70,9 +70,9 @@ func (n *node) serve(f room.Fetch) {
 func (n *node) serveFinals(f room.FetchFinals) {
 	w, peer := n.w, n.w.find(f.From)
 	w.note(n.i, "  fetch finals after %d from n%d", f.After, peer.i)
-	n.ask(peer, func() func() {
+	n.roundTrip(peer, func() func() {
 		part := peer.disk.listed(peer.history(), f.After, 1+w.net.IntN(pageFinals))
-		if peer.shuns(n) {
+		if peer.seesAsFormer(n) {
 			part = nil
 		}
 		return func() {

@@ -15,8 +15,8 @@ func (n *node) forgeFor(to *node, m ordering.Message) ordering.Message {
 		return m
 	}
 	last := p.Run.Last()
-	if n.forge && last.Kind == ordering.LineMessage && !w.forger(n.self) && w.expendable(n) && !w.anySetBack() {
-		n.forge, n.setback = false, true // cleared when n detects the fork
+	if n.forge && last.Kind == ordering.LineMessage && !w.forger(n.self) && w.expendable(n) && !w.anyRolledBack() {
+		n.forge, n.rolledBack = false, true // cleared when n detects the fork
 		w.forged[last.Hash()] = n.otherBranch(p.Run)
 		w.forgers[n.self] = true
 		w.note(n.i, "says %s in two ways", w.id(last.ID()))
@@ -42,9 +42,9 @@ func (n *node) otherBranch(run ordering.Run) ordering.Verified {
 	return ordering.SignRun(n.w.lab.devices[n.i], entries...)
 }
 
-// anySetBack reports whether any node is rolled back or forked and has yet to restart as a new instance.
-func (w *World) anySetBack() bool {
-	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.setback })
+// anyRolledBack reports whether any node is rolled back or forked and has yet to restart as a new instance.
+func (w *World) anyRolledBack() bool {
+	return slices.ContainsFunc(w.nodes, func(n *node) bool { return n.rolledBack })
 }
 
 // forger reports whether an origin has forked because of the fault Fork.

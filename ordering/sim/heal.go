@@ -39,7 +39,7 @@ func (w *World) allConnected() bool {
 			return false
 		}
 		for j := range w.nodes {
-			if j != n.i && (n.sides[j].session == 0 || n.sides[j].suspected) {
+			if j != n.i && (n.peerStates[j].session == 0 || n.peerStates[j].suspected) {
 				return false
 			}
 		}
@@ -50,10 +50,10 @@ func (w *World) allConnected() bool {
 // expendable reports whether the room keeps a majority of the voters if n loses its
 // disk.
 func (w *World) expendable(n *node) bool {
-	if n.leaving || n.setback || n.settled && !n.mailbox { // a settler may be about to become the only voter (M3)
+	if n.leaving || n.rolledBack || n.settled && !n.mailbox { // a settler may be about to become the only voter (M3)
 		return false
 	}
-	return w.majority(func(m *node) bool { return m != n && !m.leaving && m.state != gone && m.state != unborn })
+	return w.majority(func(m *node) bool { return m != n && !m.leaving && m.state != gone && m.state != notStarted })
 }
 
 // onlyHolder reports whether no single other node has all of n's entries. Wiping n could then lose final
@@ -73,7 +73,7 @@ func (n *node) onlyHolder() bool {
 func (w *World) majority(chosen func(*node) bool) bool {
 	confs := w.canon.newestConfs(3)
 	for _, n := range w.nodes {
-		if n.state != unborn {
+		if n.state != notStarted {
 			confs = append(confs, decodeConf(n.disk.control.Conf))
 		}
 	}
@@ -98,7 +98,7 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 		return w.meetsViews(chosen) && w.majority(func(m *node) bool { return slices.Contains(chosen, m) })
 	}
 	for _, i := range r.Perm(len(w.nodes)) {
-		if n := w.nodes[i]; n.state != gone && n.state != unborn && !n.leaving && !n.setback && len(n.disk.have) > 0 {
+		if n := w.nodes[i]; n.state != gone && n.state != notStarted && !n.leaving && !n.rolledBack && len(n.disk.have) > 0 {
 			chosen = append(chosen, n)
 			if !w.seatsMayChange() && enough() && !slices.ContainsFunc(chosen, w.convicted) {
 				break
@@ -108,7 +108,7 @@ func (w *World) chooseMajority(r *rand.Rand) []*node {
 	if len(chosen) > 1 { // drop isolated nodes, e.g. one that knows only the creator as a member
 		chosen = slices.DeleteFunc(slices.Clone(chosen), func(n *node) bool {
 			return !slices.ContainsFunc(chosen, func(m *node) bool {
-				return m != n && n.knows(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // older versions do not use mailboxes
+				return m != n && n.connectsTo(m) && (n.core != nil || n.disk.admits(m)) && (!n.mailbox || !m.older) // older versions do not use mailboxes
 			})
 		})
 	}
@@ -181,7 +181,7 @@ func (w *World) isolate(r *rand.Rand, healed []*node) {
 // clear ends all faults of a link.
 func (w *World) clear(i, j int) {
 	l := w.links[i][j]
-	l.cuts, l.jams, l.loss, l.double, l.slow, l.unruly = 0, 0, 0, 0, 0, false
+	l.cuts, l.jams, l.loss, l.double, l.slow, l.reorders = 0, 0, 0, 0, 0, false
 	w.release(l)
 	w.refresh(i, j)
 }
@@ -201,14 +201,14 @@ func (w *World) heal(nodes []*node) {
 		if n.draining {
 			n.draining = false
 			n.health()
-			n.changed()
+			n.scheduleHeartbeat()
 		}
 		n.thaw()
 		n.wake(0)
 		n.revive()
 		for j := range w.nodes {
 			if j != n.i {
-				w.consider(n.i, j)
+				w.scheduleDial(n.i, j)
 			}
 		}
 	}

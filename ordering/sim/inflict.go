@@ -8,8 +8,8 @@ import (
 	"tertulia/ordering/room"
 )
 
-// maxStrikes limits how often each fault class is injected in one world.
-var maxStrikes = [numFaults]int{
+// maxInjections limits how often each fault class is injected in one world.
+var maxInjections = [numFaults]int{
 	Kill: 6, Boundary: 8, Freeze: 4, Sleep: 2, Drain: 3, Cut: 6, Shape: 4, Jam: 5, Loss: 3, Double: 2, Unruly: 2, Slow: 3, Nervous: 8,
 	Stall: 4, Full: 3, OldImage: 1, Wipe: 2, Walls: 5, Drift: 1, Join: 2, Leave: 2, Remove: 2, Repeat: 0, Flap: 1, Fork: 3, Return: 0, Liar: 6, Lose: 0, Admins: 16, Class: 4,
 }
@@ -17,18 +17,18 @@ var maxStrikes = [numFaults]int{
 // planFaults schedules the fault injections. The affected nodes are chosen only when a fault fires.
 func (w *World) planFaults() {
 	for _, x := range w.faults.Each() {
-		r := dice(w.opt.Seed, int(x))
-		if maxStrikes[x] == 0 {
+		r := newRand(w.opt.Seed, int(x))
+		if maxInjections[x] == 0 {
 			continue
 		}
-		for range 1 + r.IntN(maxStrikes[x]) {
-			w.during(time.Duration(r.Int64N(int64(w.plan.safety))), func() { w.inflict(x, r) })
+		for range 1 + r.IntN(maxInjections[x]) {
+			w.during(time.Duration(r.Int64N(int64(w.plan.safety))), func() { w.inject(x, r) })
 		}
 	}
 }
 
-// strike holds the random parameters of one fault injection.
-type strike struct {
+// injection holds the random parameters of one fault injection.
+type injection struct {
 	*World
 	r           *rand.Rand
 	node, other *node
@@ -36,15 +36,15 @@ type strike struct {
 	k           int           // random number for choosing a variant
 }
 
-// inflict injects one fault of class x.
-func (w *World) inflict(x Fault, r *rand.Rand) {
+// inject injects one fault of class x.
+func (w *World) inject(x Fault, r *rand.Rand) {
 	n := w.nodes[r.IntN(len(w.nodes))]
 	if r.IntN(3) == 0 { // bias towards the leader
 		if l := w.leader(); l != nil {
 			n = l
 		}
 	}
-	s := &strike{World: w, r: r, node: n, other: w.nodes[(n.i+1+r.IntN(len(w.nodes)-1))%len(w.nodes)]}
+	s := &injection{World: w, r: r, node: n, other: w.nodes[(n.i+1+r.IntN(len(w.nodes)-1))%len(w.nodes)]}
 	s.brief = within(r, 50*time.Millisecond, 6*time.Second)
 	if r.IntN(3) == 0 {
 		s.brief = within(r, 10*time.Millisecond, 500*time.Millisecond)
@@ -72,7 +72,7 @@ func (w *World) inflict(x Fault, r *rand.Rand) {
 	}
 }
 
-func (s *strike) hitProcess(x Fault) {
+func (s *injection) hitProcess(x Fault) {
 	n, brief := s.node, s.brief
 	//exhaustive:ignore
 	switch x {
@@ -105,15 +105,15 @@ func (s *strike) hitProcess(x Fault) {
 	}
 }
 
-func (s *strike) hitNetwork(x Fault) {
+func (s *injection) hitNetwork(x Fault) {
 	r, n, other, brief := s.r, s.node, s.other, s.brief
 	there, back := s.links[n.i][other.i], s.links[other.i][n.i]
 	//exhaustive:ignore
 	switch x {
 	case Cut:
-		s.apart(brief, [][2]int{{n.i, other.i}})
+		s.cutFor(brief, [][2]int{{n.i, other.i}})
 	case Shape:
-		s.apart(brief+time.Second, s.shape(r))
+		s.cutFor(brief+time.Second, s.shape(r))
 	case Jam:
 		s.jam(n.i, other.i)
 		s.during(brief, func() { s.unjam(n.i, other.i) })
@@ -124,7 +124,7 @@ func (s *strike) hitNetwork(x Fault) {
 	case Double:
 		there.double, back.double = r.Float64()/2, r.Float64()/2
 	case Unruly:
-		there.unruly, back.unruly = true, true
+		there.reorders, back.reorders = true, true
 	case Slow:
 		there.slow = within(r, time.Millisecond, 300*time.Millisecond)
 		back.slow = within(r, time.Millisecond, 300*time.Millisecond)
@@ -136,7 +136,7 @@ func (s *strike) hitNetwork(x Fault) {
 	}
 }
 
-func (s *strike) hitDisk(x Fault) {
+func (s *injection) hitDisk(x Fault) {
 	n := s.node
 	//exhaustive:ignore
 	switch x {
@@ -147,17 +147,17 @@ func (s *strike) hitDisk(x Fault) {
 		s.during(s.brief, func() { n.setDisk(false, false) })
 	case OldImage:
 		if s.allConnected() && s.expendable(n) {
-			n.setBackLater(s.r)
+			n.rollBackLater(s.r)
 		}
 	case Wipe:
-		if n.state != gone && n.state != unborn && s.expendable(n) && !n.onlyHolder() {
+		if n.state != gone && n.state != notStarted && s.expendable(n) && !n.onlyHolder() {
 			n.kill()
 			n.renew()
 		}
 	}
 }
 
-func (s *strike) hitClocks(x Fault) {
+func (s *injection) hitClocks(x Fault) {
 	if x == Drift {
 		for _, n := range s.nodes {
 			n.base, n.since = n.clock(), s.now
@@ -173,13 +173,13 @@ func (s *strike) hitClocks(x Fault) {
 	}
 }
 
-func (s *strike) changeMembers(x Fault) {
+func (s *injection) changeMembers(x Fault) {
 	n := s.node
 	//exhaustive:ignore
 	switch x {
 	case Join:
 		for _, n := range s.lateJoiners() {
-			if n.state == unborn {
+			if n.state == notStarted {
 				s.admit(n)
 				n.start()
 				return
@@ -187,7 +187,7 @@ func (s *strike) changeMembers(x Fault) {
 		}
 	case Leave:
 		if !n.creator && !n.mailbox && n.runs() && s.expendable(n) {
-			n.say("leave", room.Draft{Kind: ordering.KindLeave})
+			n.post("leave", room.Draft{Kind: ordering.KindLeave})
 			n.leaving = true
 			n.drain(n.vanish)
 		}
@@ -231,14 +231,14 @@ func (n *node) vanish() {
 	n.state = gone
 }
 
-// apart cuts the given {sender, receiver} links for the duration d.
-func (w *World) apart(d time.Duration, links [][2]int) {
+// cutFor cuts the given {sender, receiver} links for the duration d.
+func (w *World) cutFor(d time.Duration, links [][2]int) {
 	for _, l := range links {
 		w.cut(l[0], l[1])
 	}
 	w.during(d, func() {
 		for _, l := range links {
-			w.mend(l[0], l[1])
+			w.uncut(l[0], l[1])
 		}
 	})
 }
@@ -277,7 +277,7 @@ func (w *World) shape(r *rand.Rand) (cuts [][2]int) {
 
 // falseAlarm makes n wrongly suspect a live peer for the duration d.
 func (n *node) falseAlarm(peer *node, d time.Duration) {
-	s := &n.sides[peer.i]
+	s := &n.peerStates[peer.i]
 	if !n.runs() || s.session == 0 || s.suspected {
 		return
 	}
@@ -298,8 +298,8 @@ func (n *node) falseAlarm(peer *node, d time.Duration) {
 	n.w.after(min(d, hangUpAfter), end)
 }
 
-// setBackLater snapshots n's disk now and schedules a rollback to that snapshot.
-func (n *node) setBackLater(r *rand.Rand) {
+// rollBackLater snapshots n's disk now and schedules a rollback to that snapshot.
+func (n *node) rollBackLater(r *rand.Rand) {
 	image, instance := n.disk.image(), n.instance
 	w := n.w
 	w.during(within(r, 500*time.Millisecond, 5*time.Second), func() {
@@ -310,7 +310,7 @@ func (n *node) setBackLater(r *rand.Rand) {
 		w.note(n.i, "its disk is set back from %d entries to %d", n.disk.have.Count(), image.have.Count())
 		w.during(3*time.Second, func() { // let n's last messages propagate first
 			n.disk = image
-			n.setback = true
+			n.rolledBack = true
 			n.revive()
 		})
 	})
@@ -327,7 +327,7 @@ func (w *World) flap(r *rand.Rand, n *node) {
 	}
 	var again func()
 	again = func() {
-		w.apart(period, all)
+		w.cutFor(period, all)
 		w.during(2*period, again)
 	}
 	again()

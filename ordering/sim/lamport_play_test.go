@@ -133,11 +133,11 @@ func forgottenSeal(l *Lab, m mutant.Mutant) *Failure {
 		w.run(100*time.Microsecond, nil)
 	}
 	member.kill()
-	member.disk, member.setback = image, true
+	member.disk, member.rolledBack = image, true
 	w.run(50*time.Millisecond, nil) // its answer arrives
 	member.revive()
 	w.dial(leader, member) // before the epoch ends
-	leader.say("after", w.draft(leader, 1))
+	leader.post("after", w.draft(leader, 1))
 	w.run(5*time.Second, nil)
 	return w.fail
 }

@@ -28,28 +28,28 @@ const farAway = 1 << 40 // an unreachably high seq, clock or index
 
 var lies = []lie{
 	{"claim", func(n, to *node) ordering.Message { // overstates what the receiver has written
-		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: ordering.Seen{Origin: to.self, Seq: farAway, Hash: ordering.Hash{1}}}
+		return &ordering.ReplicaStatus{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: ordering.Seen{Origin: to.self, Seq: farAway, Hash: ordering.Hash{1}}}
 	}},
 	{"promise", func(n, to *node) ordering.Message { // overstates the receiver's signed hard state
 		seen := ordering.Seen{Origin: to.self, Seq: to.disk.have[to.self]}
 		if runs := to.disk.page([]ordering.Want{{Origin: to.self, After: max(seen.Seq, 1) - 1}}, 1); len(runs) > 0 {
 			seen.Hash = runs[0].Run().Last().Hash()
 		}
-		seen.Pledge = &ordering.Pledge{Origin: to.self, Term: farAway, Match: farAway, Epoch: farAway}
+		seen.Pledge = &ordering.SignedHardState{Origin: to.self, Term: farAway, Match: farAway, Epoch: farAway}
 		seen.Pledge.Sign(n.w.lab.devices[n.i], n.w.room) // signed with the wrong key
-		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: seen}
+		return &ordering.ReplicaStatus{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, Seen: seen}
 	}},
 	{"twice", func(n, _ *node) ordering.Message { // a second vote in the same term
 		hard := n.disk.control.Hard
 		if hard.Vote == 0 {
 			return nil
 		}
-		p := &ordering.Pledge{Origin: n.self, Term: hard.Term, Vote: hard.Vote + 1, Epoch: n.disk.open}
+		p := &ordering.SignedHardState{Origin: n.self, Term: hard.Term, Vote: hard.Vote + 1, Epoch: n.disk.open}
 		p.Sign(n.w.lab.devices[n.i], n.w.room)
-		return &ordering.Votes{Pledges: []*ordering.Pledge{p}}
+		return &ordering.Votes{Pledges: []*ordering.SignedHardState{p}}
 	}},
 	{"order", func(n, _ *node) ordering.Message { // a wrong order hash
-		return &ordering.Standing{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, FinalIndex: max(n.disk.index, 1), OrderHash: ordering.Hash{1}, CheckIndex: ordering.CheckpointEvery}
+		return &ordering.ReplicaStatus{Origin: n.self, Priority: n.priority, Clock: n.disk.clock, FinalIndex: max(n.disk.index, 1), OrderHash: ordering.Hash{1}, CheckIndex: ordering.CheckpointEvery}
 	}},
 	{"feed", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftFeed, 0) }},
 	{"lead", func(n, to *node) ordering.Message { return n.forgeRecord(to, raftApp, 1) }},
@@ -89,9 +89,9 @@ var lies = []lie{
 	}},
 }
 
-// tells sends a lie to another node, if they are connected.
-func (n *node) tells(l lie, to *node) {
-	session := n.sides[to.i].session
+// sendLie sends a lie to another node, if they are connected.
+func (n *node) sendLie(l lie, to *node) {
+	session := n.peerStates[to.i].session
 	if session == 0 || !n.runs() {
 		return
 	}
@@ -100,7 +100,7 @@ func (n *node) tells(l lie, to *node) {
 		return
 	}
 	n.w.note(n.i, "lies to n%d (%s): %s", to.i, l.name, n.w.describe(m))
-	n.w.carry(n.w.links[n.i][to.i], func() { to.hear(n, session, m) })
+	n.w.carry(n.w.links[n.i][to.i], func() { to.deliver(n, session, m) })
 }
 
 // forgeRaft builds a Raft message whose term is the receiver's term plus above.
@@ -136,7 +136,7 @@ func (w *World) seat(o ordering.Origin) uint64 {
 // forgeAck builds an Ack for the receiver's current epoch and lets change falsify it. own is n's index in the
 // view. It returns nil if n is not in a Lamport view or the receiver lacks some of n's entries.
 func (n *node) forgeAck(to *node, change func(a *ordering.Ack, own int)) ordering.Message {
-	v := n.w.canon.epochal.views[to.disk.open]
+	v := n.w.canon.epochs.views[to.disk.open]
 	own := slices.Index(v.members, n.self)
 	if v.mode != ordering.Lamport || own < 0 || to.disk.have[n.self] != n.disk.have[n.self] {
 		return nil
@@ -161,7 +161,7 @@ func (w *World) chooseLiars() {
 	if !w.faults.Has(Liar) {
 		return
 	}
-	r := dice(w.opt.Seed, int(Liar)+1000)
+	r := newRand(w.opt.Seed, int(Liar)+1000)
 	for range 1 + len(w.nodes)/6 {
 		if n := w.nodes[r.IntN(len(w.nodes))]; !n.creator {
 			if n.lies = true; r.IntN(4) > 0 {
@@ -170,7 +170,7 @@ func (w *World) chooseLiars() {
 		}
 	}
 	if w.faults.Has(Class) && r.IntN(2) == 0 {
-		w.school = true
+		w.alwaysClass = true
 		for _, n := range w.nodes {
 			if n.lies {
 				n.priority = math.MaxInt32
@@ -188,7 +188,7 @@ func (w *World) lie(r *rand.Rand) {
 	}
 	n := all[r.IntN(len(all))]
 	k := r.IntN(len(lies) + 2)
-	if n.priority != room.NoSeat && !w.school {
+	if n.priority != room.NoSeat && !w.alwaysClass {
 		k %= claims
 	}
 	if k == len(lies) {
@@ -200,10 +200,10 @@ func (w *World) lie(r *rand.Rand) {
 		return
 	}
 	l := lie{"again", func(n, _ *node) ordering.Message {
-		if len(n.spoken) == 0 {
+		if len(n.replayable) == 0 {
 			return nil
 		}
-		return n.spoken[r.IntN(len(n.spoken))]
+		return n.replayable[r.IntN(len(n.replayable))]
 	}}
 	if k < len(lies) {
 		l = lies[k]
@@ -213,7 +213,7 @@ func (w *World) lie(r *rand.Rand) {
 	again = func() {
 		for _, to := range w.nodes {
 			if to != n && r.IntN(4) > 0 {
-				n.tells(l, to)
+				n.sendLie(l, to)
 			}
 		}
 		w.during(every, again)
@@ -221,35 +221,35 @@ func (w *World) lie(r *rand.Rand) {
 	again()
 }
 
-// overlooks strips evidence of the liar n's double vote from an incoming message, so that its core does not
+// stripEvidence strips evidence of the liar n's double vote from an incoming message, so that its core does not
 // restart as a new instance.
-func (n *node) overlooks(m ordering.Message) ordering.Message {
+func (n *node) stripEvidence(m ordering.Message) ordering.Message {
 	switch m := m.(type) {
 	case *ordering.Relay:
-		if s, err := ordering.DecodeSignal(m.Data); err == nil && m.To == n.self.Device && n.overlooks(s) != s {
+		if s, err := ordering.DecodeSignal(m.Data); err == nil && m.To == n.self.Device && n.stripEvidence(s) != s {
 			return &ordering.Votes{}
 		}
-	case *ordering.Standing:
-		if p := m.Seen.Pledge; p != nil && !n.keeps(p) {
+	case *ordering.ReplicaStatus:
+		if p := m.Seen.Pledge; p != nil && !n.voteMatches(p) {
 			s := *m
 			s.Seen.Pledge = nil
 			return &s
 		}
 	case *ordering.Votes:
-		if slices.ContainsFunc(m.Pledges, func(p *ordering.Pledge) bool { return p.Origin == n.self && !n.keeps(p) }) {
+		if slices.ContainsFunc(m.Pledges, func(p *ordering.SignedHardState) bool { return p.Origin == n.self && !n.voteMatches(p) }) {
 			return &ordering.Votes{}
 		}
 	}
 	return m
 }
 
-// keeps reports whether the vote in p is consistent with n's persisted vote.
-func (n *node) keeps(p *ordering.Pledge) bool {
+// voteMatches reports whether the vote in p is consistent with n's persisted vote.
+func (n *node) voteMatches(p *ordering.SignedHardState) bool {
 	hard := n.disk.control.Hard
 	return p.Term != hard.Term || p.Vote == 0 || p.Vote == hard.Vote
 }
 
-const maxSpoken = 1000 // sent messages that a liar keeps for replay
+const maxReplayable = 1000 // sent messages that a liar keeps for replay
 
 // withholds reports whether the liar n suppresses the outgoing message m.
 func (n *node) withholds(m room.Envelope) bool {

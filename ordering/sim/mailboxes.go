@@ -13,16 +13,16 @@ import (
 // voters. The checks are in check_mailboxes.go.
 
 const (
-	maxMailboxes      = 3  // per world
-	maxMailboxStrikes = 10 // mailbox faults per world
+	maxMailboxes     = 3  // per world
+	maxMailboxFaults = 10 // mailbox faults per world
 )
 
 // box is the mailbox-related state of a node.
 type box struct {
-	mailbox bool
-	crammed bool // out of space for runs
-	hoards  bool // withholds entries from peers
-	settled bool // was designated as a settler at some point
+	mailbox          bool
+	mailboxFull      bool // out of space for runs
+	withholdsEntries bool // withholds entries from peers
+	settled          bool // was designated as a settler at some point
 }
 
 // addMailboxes adds one to three mailbox nodes, if enabled, and turns off the fault classes that are not
@@ -31,9 +31,9 @@ func (w *World) addMailboxes(numbers []int) {
 	if !w.opt.Mailboxes {
 		return
 	}
-	w.boxDice = dice(w.opt.Seed, ofMailboxes)
+	w.mailboxRand = newRand(w.opt.Seed, ofMailboxes)
 	w.faults &^= Faults(0).With(OldImage, Fork, Liar, Lose)
-	for _, number := range numbers[:1+w.boxDice.IntN(maxMailboxes)] {
+	for _, number := range numbers[:1+w.mailboxRand.IntN(maxMailboxes)] {
 		n := w.newNode(len(w.nodes), number+1, false)
 		n.mailbox = true
 		w.nodes = append(w.nodes, n)
@@ -54,13 +54,13 @@ func split(nodes []*node) (mailboxes, members []*node) {
 
 func pick(r *rand.Rand, nodes []*node) *node { return nodes[r.IntN(len(nodes))] }
 
-// keepsAt makes the administrator n add or remove the mailbox m.
-func (n *node) keepsAt(m *node, on bool) {
+// setMailbox makes the administrator n add or remove the mailbox m.
+func (n *node) setMailbox(m *node, on bool) {
 	n.decidesOn(ordering.Decision{Deed: ordering.Mailbox, Device: m.self.Device, Name: m.name(), On: on})
 }
 
-// settlesAt makes the administrator n designate m as a settler, or revoke that.
-func (n *node) settlesAt(m *node, on bool) {
+// setSettler makes the administrator n designate m as a settler, or revoke that.
+func (n *node) setSettler(m *node, on bool) {
 	m.settled = m.settled || on
 	n.decidesOn(ordering.Decision{Deed: ordering.Settle, Device: m.self.Device, Name: m.name(), On: on})
 }
@@ -78,14 +78,14 @@ func (w *World) anySettled() bool {
 // chooseSettlers designates all mailboxes as settlers in half of the worlds. It runs at the end of the first
 // phase.
 func (w *World) chooseSettlers() {
-	if !w.opt.Mailboxes || w.boxDice.IntN(2) == 0 {
+	if !w.opt.Mailboxes || w.mailboxRand.IntN(2) == 0 {
 		return
 	}
 	mailboxes, _ := split(w.nodes)
 	for _, m := range mailboxes {
-		w.creator().settlesAt(m, true)
+		w.creator().setSettler(m, true)
 	}
-	w.run(within(w.boxDice, 0, 3*w.stable()), nil)
+	w.run(within(w.mailboxRand, 0, 3*w.stable()), nil)
 }
 
 // planMailboxes schedules the mailbox faults.
@@ -93,13 +93,13 @@ func (w *World) planMailboxes() {
 	if !w.opt.Mailboxes {
 		return
 	}
-	for range w.boxDice.IntN(maxMailboxStrikes + 1) {
-		w.during(within(w.boxDice, 0, w.plan.safety), w.hitMailbox)
+	for range w.mailboxRand.IntN(maxMailboxFaults + 1) {
+		w.during(within(w.mailboxRand, 0, w.plan.safety), w.hitMailbox)
 	}
 }
 
 func (w *World) hitMailbox() {
-	r, admin := w.boxDice, w.creator()
+	r, admin := w.mailboxRand, w.creator()
 	mailboxes, members := split(w.nodes)
 	m, brief := pick(r, mailboxes), within(r, 50*time.Millisecond, 6*time.Second)
 	if admins := w.admins(); len(admins) > 0 {
@@ -111,11 +111,11 @@ func (w *World) hitMailbox() {
 		m.kill()
 		w.during(brief, m.revive)
 	case k == 1:
-		m.cram(true)
-		w.during(brief, func() { m.cram(false) })
+		m.setMailboxFull(true)
+		w.during(brief, func() { m.setMailboxFull(false) })
 	case k == 2:
-		m.hoards = true
-		w.during(brief, func() { m.hoards = false })
+		m.withholdsEntries = true
+		w.during(brief, func() { m.withholdsEntries = false })
 	case k == 3: // the members sleep, and wake one at a time
 		for i, n := range members {
 			n.sleep()
@@ -126,7 +126,7 @@ func (w *World) hitMailbox() {
 	case k == 4 && m.runs() && !m.leaving && admin.core.Graph().IsMailbox(m.self.Device):
 		admin.removes(m)
 		if w.expendable(m) {
-			(&strike{World: w, r: r, brief: brief, k: r.IntN(1 << 20)}).goes(m)
+			(&injection{World: w, r: r, brief: brief, k: r.IntN(1 << 20)}).planDeparture(m)
 		} else {
 			m.leaving, m.lingers = true, true // keep it running so that it can hand over its vote
 		}
@@ -135,42 +135,42 @@ func (w *World) hitMailbox() {
 		fallthrough
 	default:
 		if !m.older && !m.leaving { // check leaving, since a full disk may have lost m's removal
-			admin.settlesAt(m, !admin.settles(m))
+			admin.setSettler(m, !admin.settles(m))
 		}
 	}
 	w.troubled = true
 }
 
-// cram sets whether the mailbox n is full. A full mailbox rejects runs and yields leadership if there are
+// setMailboxFull sets whether the mailbox n is full. A full mailbox rejects runs and yields leadership if there are
 // other voters.
-func (n *node) cram(full bool) {
+func (n *node) setMailboxFull(full bool) {
 	n.w.note(n.i, "is full: %t", full)
-	n.crammed = full
+	n.mailboxFull = full
 	n.health()
 }
 
 // yields reports whether the full mailbox n should give up leadership by reporting its disk as unwritable.
-func (n *node) yields() bool { return n.crammed && len(n.core.Order().Voters) > 1 }
+func (n *node) yields() bool { return n.mailboxFull && len(n.core.Order().Voters) > 1 }
 
 // refuses reports whether n drops m. A full mailbox without a seat drops Raft messages, because their records
 // contain runs.
 func (n *node) refuses(m ordering.Message) bool {
 	_, records := m.(*ordering.Raft)
-	return records && n.crammed && !n.core.HasSeat(n.self.Device)
+	return records && n.mailboxFull && !n.core.HasSeat(n.self.Device)
 }
 
 // keepsBack reports whether n suppresses m because it is a mailbox that withholds entries.
 func (n *node) keepsBack(m ordering.Message) bool {
 	_, push := m.(*ordering.Push)
-	return push && n.hoards
+	return push && n.withholdsEntries
 }
 
 // healMailboxes clears the mailbox faults. If there was ever a settler, it also upgrades older nodes, which
 // might not follow one.
 func (w *World) healMailboxes() {
 	for _, n := range w.nodes {
-		if n.hoards = false; n.crammed {
-			n.cram(false)
+		if n.withholdsEntries = false; n.mailboxFull {
+			n.setMailboxFull(false)
 		}
 		if n.older && w.anySettled() {
 			n.kill()
@@ -195,13 +195,13 @@ func (w *World) takeTurns() {
 	for _, n := range members {
 		n.kill()
 	}
-	w.boxDice.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	w.mailboxRand.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	var attested uint64 // final index when the last sole voter went offline
 	for _, n := range members[:min(len(members), 3)] {
-		w.run(within(w.boxDice, 0, 3*time.Second), nil)
+		w.run(within(w.mailboxRand, 0, 3*time.Second), nil)
 		n.revive()
 		w.messages++
-		n.say("alone", w.draft(n, w.messages))
+		n.post("alone", w.draft(n, w.messages))
 		w.await("M1", 30*time.Second, func() string { return w.unmailed(n, mailboxes[0]) })
 		w.await("M14", 30*time.Second, func() string { return w.unattested(n, attested) })
 		if final {
@@ -226,7 +226,7 @@ func (w *World) loseSettlers() {
 	if !w.anySettled() {
 		return
 	}
-	r, c, voters := w.boxDice, w.creator(), w.canon.newestConfs(1)[0].voters
+	r, c, voters := w.mailboxRand, w.creator(), w.canon.newestConfs(1)[0].voters
 	lost := slices.DeleteFunc(w.staying(), func(n *node) bool { return !c.settles(n) })
 	_, heirs := split(slices.DeleteFunc(w.staying(), c.settles))
 	if len(heirs) == 0 || slices.ContainsFunc(voters, func(o ordering.Origin) bool { return !slices.Contains(lost, w.owner(o)) }) {
@@ -247,7 +247,7 @@ func (w *World) loseSettlers() {
 		return
 	}
 	for range r.IntN(8) {
-		w.during(within(r, 0, 50*time.Millisecond), w.talk)
+		w.during(within(r, 0, 50*time.Millisecond), w.postRandom)
 	}
 	w.run(within(r, 0, 60*time.Millisecond), nil)
 	if !w.run(5*time.Second, func() bool { return !w.unshared(lost...) }) {
@@ -264,7 +264,7 @@ func (w *World) loseSettlers() {
 		if m := w.find(d); m.mailbox && r.IntN(2) == 0 {
 			heir.removes(m)
 		} else {
-			heir.settlesAt(m, false)
+			heir.setSettler(m, false)
 		}
 	}
 	w.run(time.Second, nil)
@@ -289,14 +289,14 @@ func (w *World) restore(m *node, members []*node) bool {
 	if len(members) < 2 || w.fail != nil {
 		return w.fail == nil
 	}
-	r, instance := w.boxDice, m.instance
+	r, instance := w.mailboxRand, m.instance
 	r.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	late, writer := members[0], members[1]
 	late.kill()
 	w.run(within(r, 0, 5*time.Second), nil)
 	image := m.disk.image()
 	w.messages++
-	writer.say("after the backup", w.draft(writer, w.messages))
+	writer.post("after the backup", w.draft(writer, w.messages))
 	w.await("M3", 30*time.Second, func() string { return w.unmailed(writer, m) + w.disagreement([]*node{writer, m}) })
 	for _, n := range w.staying() {
 		if n != m {
@@ -308,11 +308,11 @@ func (w *World) restore(m *node, members []*node) bool {
 	}
 	m.kill()
 	w.faults = w.faults.With(OldImage)
-	m.disk, m.setback, m.copied = image, true, true
+	m.disk, m.rolledBack, m.copied = image, true, true
 	m.revive()
 	late.revive()
 	w.messages++
-	late.say("alone", w.draft(late, w.messages))
+	late.post("alone", w.draft(late, w.messages))
 	w.run(within(r, time.Second, 10*time.Second), nil)
 	w.heal(w.staying())
 	w.await("M13", 30*time.Second, func() string {
@@ -337,5 +337,5 @@ func (w *World) unshared(lost ...*node) bool {
 			ours = max(ours, n.disk.control.Hard.Commit)
 		}
 	}
-	return theirs > ours || w.onlyThese(origins)
+	return theirs > ours || w.holdUniqueData(origins)
 }

@@ -15,27 +15,27 @@ import (
 // that.
 func (n *node) admits(joiner *node) {
 	if joiner.mailbox {
-		n.keepsAt(joiner, true)
+		n.setMailbox(joiner, true)
 		return
 	}
 	key := invite
 	if n.core.Graph().CheckInvite(key, n.self.Device, joiner.self.Device, 0) != "" {
 		key = ordering.InviteKey{2, byte(n.core.NextSeq()), byte(n.core.NextSeq() >> 8)}
-		n.say("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: key}.Encode()})
+		n.post("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: key}.Encode()})
 	}
 	n.admitsBy(key, joiner)
 }
 
 func (n *node) admitsBy(key ordering.InviteKey, joiner *node) {
-	n.say("admit", room.Draft{Kind: ordering.KindAdmit, Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode()})
+	n.post("admit", room.Draft{Kind: ordering.KindAdmit, Body: ordering.Admit{Device: joiner.self.Device, Invite: key, Name: joiner.name()}.Encode()})
 }
 
 func (n *node) removes(member *node) {
 	if member.mailbox {
-		n.keepsAt(member, false)
+		n.setMailbox(member, false)
 		return
 	}
-	n.say("remove", room.Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: member.self.Device}.Encode()})
+	n.post("remove", room.Draft{Kind: ordering.KindRemove, Body: ordering.Remove{Device: member.self.Device}.Encode()})
 }
 
 // comeBack readmits the removed node n and restarts it with its old disk. n.leaving is cleared once all other
@@ -43,7 +43,7 @@ func (n *node) removes(member *node) {
 func (w *World) comeBack(n *node) {
 	c := w.readmitter(n)
 	again := func(f func()) { w.during(300*time.Millisecond, f) }
-	if n.state != gone || c.core == nil || !c.saidNothing() {
+	if n.state != gone || c.core == nil || !c.allPersisted() {
 		again(func() { w.comeBack(n) })
 		return
 	}
@@ -59,7 +59,7 @@ func (w *World) comeBack(n *node) {
 			n.leaving = false
 			return
 		}
-		if c := w.readmitter(n); c.core != nil && c.saidNothing() && !c.core.Graph().Keeps(n.self.Device) {
+		if c := w.readmitter(n); c.core != nil && c.allPersisted() && !c.core.Graph().Keeps(n.self.Device) {
 			c.admits(n) // the earlier admitter was removed or demoted
 		}
 		again(look)
@@ -76,7 +76,7 @@ func (w *World) known(n *node) bool {
 		}
 	}
 	return !slices.ContainsFunc(w.staying(), func(m *node) bool {
-		return !m.leaving && (m.core == nil || !m.saidNothing() || !m.core.Graph().Keeps(n.self.Device) ||
+		return !m.leaving && (m.core == nil || !m.allPersisted() || !m.core.Graph().Keeps(n.self.Device) ||
 			slices.ContainsFunc(removals, func(r ordering.Ref) bool { return !m.core.Graph().HoldsRef(r) }))
 	})
 }

@@ -14,19 +14,19 @@ const maxHeld = 512
 
 // link carries messages from node i to node j.
 type link struct {
-	i, j   int
-	cuts   int // number of active faults that cut the link
-	jams   int // number of active faults that stall the link
-	delay  time.Duration
-	jitter time.Duration
-	slow   time.Duration // extra delay from a fault
-	loss   float64
-	double float64
-	unruly bool          // messages may be reordered
-	last   time.Duration // arrival time of the last message sent
-	held   []func()
-	clear  bool // the sender runs, and the link is open
-	passes bool // heartbeats get through
+	i, j     int
+	cuts     int // number of active faults that cut the link
+	jams     int // number of active faults that stall the link
+	delay    time.Duration
+	jitter   time.Duration
+	slow     time.Duration // extra delay from a fault
+	loss     float64
+	double   float64
+	reorders bool          // messages may be reordered
+	last     time.Duration // arrival time of the last message sent
+	held     []func()
+	clear    bool // the sender runs, and the link is open
+	passes   bool // heartbeats get through
 }
 
 func (w *World) newLink(i, j int, r *rand.Rand) *link {
@@ -38,8 +38,8 @@ func (w *World) newLink(i, j int, r *rand.Rand) *link {
 
 func (l *link) open() bool { return l.cuts == 0 && l.jams == 0 }
 
-// flight returns a random transit time for one message on l.
-func (w *World) flight(l *link) time.Duration {
+// transitTime returns a random transit time for one message on l.
+func (w *World) transitTime(l *link) time.Duration {
 	d := l.delay + l.slow
 	if l.jitter > 0 {
 		d += time.Duration(w.net.Int64N(int64(l.jitter)))
@@ -57,7 +57,7 @@ func (n *node) send(m room.Envelope) {
 	}
 	w.stats.Messages++
 	n.history().checkSent(n, m.Msg)
-	s, l := n.sides[to.i].session, w.links[n.i][to.i]
+	s, l := n.peerStates[to.i].session, w.links[n.i][to.i]
 	if w.tracing() {
 		fate := ""
 		if s == 0 {
@@ -85,12 +85,12 @@ func (n *node) send(m room.Envelope) {
 		m.Msg = back
 	}
 	for range copies {
-		w.carry(l, func() { to.hear(n, s, m.Msg) })
+		w.carry(l, func() { to.deliver(n, s, m.Msg) })
 	}
-	if n.lies && len(n.spoken) < maxSpoken {
-		n.spoken = append(n.spoken, m.Msg)
+	if n.lies && len(n.replayable) < maxReplayable {
+		n.replayable = append(n.replayable, m.Msg)
 	}
-	w.linger(n, to, m.Msg)
+	w.maybeRedeliver(n, to, m.Msg)
 }
 
 // carry calls arrive when a message sent now gets through the link.
@@ -101,22 +101,22 @@ func (w *World) carry(l *link, arrive func()) {
 		}
 		return
 	}
-	at := w.now + w.flight(l)
-	if !l.unruly {
+	at := w.now + w.transitTime(l)
+	if !l.reorders {
 		at = max(at, l.last)
 		l.last = at
 	}
 	w.after(at-w.now, arrive)
 }
 
-// hear delivers an incoming message to n, unless its session has ended.
-func (n *node) hear(from *node, session int, m ordering.Message) {
+// deliver delivers an incoming message to n, unless its session has ended.
+func (n *node) deliver(from *node, session int, m ordering.Message) {
 	w := n.w
-	if n.sides[from.i].session != session {
+	if n.peerStates[from.i].session != session {
 		return
 	}
 	n.input(func() {
-		if n.core == nil || n.sides[from.i].session != session || n.refuses(m) {
+		if n.core == nil || n.peerStates[from.i].session != session || n.refuses(m) {
 			return
 		}
 		if w.tracing() {
@@ -127,15 +127,15 @@ func (n *node) hear(from *node, session int, m ordering.Message) {
 			return
 		}
 		if n.lies {
-			m = n.overlooks(m)
+			m = n.stripEvidence(m)
 		}
-		n.hearSignal(from, m)
+		n.deliverSignal(from, m)
 	})
 }
 
-// hearSignal passes a protocol message to the core, and checks that the core does not reject an honest peer's
+// deliverSignal passes a protocol message to the core, and checks that the core does not reject an honest peer's
 // message as malformed.
-func (n *node) hearSignal(from *node, m ordering.Message) {
+func (n *node) deliverSignal(from *node, m ordering.Message) {
 	err := n.core.Hear(n.clock(), from.self.Device, m)
 	if err == nil {
 		return
@@ -156,7 +156,7 @@ func (n *node) receive(from ordering.DeviceKey, r ordering.Run) {
 		n.w.failf(n.i, "U3", "%s was written by nobody", n.w.id(r.Last().ID()))
 		return
 	}
-	if !n.setsAside(r) && !n.crammed {
+	if !n.interceptRemoval(r) && !n.mailboxFull {
 		n.checkRefusal(n.core.Receive(n.clock(), from, v))
 	}
 }
@@ -199,8 +199,8 @@ func (w *World) release(l *link) {
 }
 
 // cut cuts the link from i to j. Calls nest, and each is undone by [World.mend].
-func (w *World) cut(i, j int)  { l := w.links[i][j]; w.change(l, &l.cuts, 1) }
-func (w *World) mend(i, j int) { l := w.links[i][j]; w.change(l, &l.cuts, -1) }
+func (w *World) cut(i, j int)   { l := w.links[i][j]; w.change(l, &l.cuts, 1) }
+func (w *World) uncut(i, j int) { l := w.links[i][j]; w.change(l, &l.cuts, -1) }
 
 // jam makes the link from i to j buffer its messages. Calls nest, and each is undone by unjam.
 func (w *World) jam(i, j int)   { l := w.links[i][j]; w.change(l, &l.jams, 1) }
@@ -216,10 +216,10 @@ func (w *World) change(l *link, faults *int, by int) {
 func (n *node) publish(r ordering.Run) {
 	w := n.w
 	for _, to := range w.nodes {
-		if to == n || to.core == nil || n.shuns(to) || to.mailbox && !n.knows(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
+		if to == n || to.core == nil || n.seesAsFormer(to) || to.mailbox && !n.connectsTo(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
 			continue
 		}
-		w.after(w.flight(w.links[n.i][to.i]), func() {
+		w.after(w.transitTime(w.links[n.i][to.i]), func() {
 			to.input(func() {
 				if to.core != nil {
 					to.receive(n.self.Device, r)

@@ -12,7 +12,7 @@ import (
 type state uint8
 
 const (
-	unborn state = iota // not started yet
+	notStarted state = iota // not started yet
 	running
 	frozen // the process is suspended, but its clock keeps running
 	asleep // the machine is suspended, and its monotonic clock is paused
@@ -29,7 +29,7 @@ type node struct {
 	priority int32
 	self     ordering.Origin
 	instance int
-	dice     *rand.Rand
+	rng      *rand.Rand
 	phase    time.Duration // offset of its heartbeat schedule
 
 	// The process.
@@ -65,53 +65,53 @@ type node struct {
 	wall  time.Duration // error of the wall clock
 
 	// Connections.
-	sides          []side
-	dialing        []bool
-	beatDue        bool   // a heartbeat with changed state is scheduled
-	membersVersion int    // MembersVersion at the last updatePeers
-	seatedGuests   uint32 // former members with a seat at the last updatePeers
+	peerStates       []peerState
+	dialing          []bool
+	beatDue          bool   // a heartbeat with changed state is scheduled
+	membersVersion   int    // MembersVersion at the last updatePeers
+	lastSeatedFormer uint32 // former members with a seat at the last updatePeers
 
 	box
 
 	// State for the invariant checks and fault injection.
-	said       []saying // posted runs that are not persisted yet
-	leading    bool     // as of the core's last status
-	term       uint64
-	lostAt     time.Duration   // when it lost its majority as a leader; -1 if it has not
-	transferee ordering.Origin // target of its leadership transfer
-	gaveUp     time.Duration   // time of its last leadership transfer; -1 if none
-	unfit      bool            // reported to the core as unwritable or shutting down
-	wasUnfit   bool            // was unfit at some point since lookedAt
-	lookedAt   time.Duration
-	decided    time.Duration      // when the core made the newest Ready
-	leaving    bool               // has left or been removed, or is about to be
-	lingers    bool               // removed, but keeps running until healAll
-	copied     bool               // on its next start, it treats its disk as a restored copy
-	stubborn   bool               // ignores its own removal
-	forge      bool               // will fork with its next run
-	lies       bool               // see liar.go
-	older      bool               // simulates a version that ignores admin decisions
-	spoken     []ordering.Message // sent messages that a liar may replay
-	idle       bool               // withholds all Raft messages
-	mute       uint32             // bit set of the nodes from which it withholds Acks
-	setback    bool               // rolled back or forked, and has not detected that yet
-	doomed     *canon             // separate history of a partition that a recovery will discard, or nil
-	recovers   bool               // is recovering the room without the lost voters (P11)
+	pendingPosts   []pendingPost // posted runs that are not persisted yet
+	leading        bool          // as of the core's last status
+	term           uint64
+	lostAt         time.Duration   // when it lost its majority as a leader; -1 if it has not
+	transferee     ordering.Origin // target of its leadership transfer
+	gaveUp         time.Duration   // time of its last leadership transfer; -1 if none
+	unfit          bool            // reported to the core as unwritable or shutting down
+	wasUnfit       bool            // was unfit at some point since lookedAt
+	lookedAt       time.Duration
+	decided        time.Duration      // when the core made the newest Ready
+	leaving        bool               // has left or been removed, or is about to be
+	lingers        bool               // removed, but keeps running until healAll
+	copied         bool               // on its next start, it treats its disk as a restored copy
+	ignoresRemoval bool               // ignores its own removal
+	forge          bool               // will fork with its next run
+	lies           bool               // see liar.go
+	older          bool               // simulates a version that ignores admin decisions
+	replayable     []ordering.Message // sent messages that a liar may replay
+	idle           bool               // withholds all Raft messages
+	mute           uint32             // bit set of the nodes from which it withholds Acks
+	rolledBack     bool               // rolled back or forked, and has not detected that yet
+	doomed         *canon             // separate history of a partition that a recovery will discard, or nil
+	recovers       bool               // is recovering the room without the lost voters (P11)
 }
 
 // handedOver reports whether the node has handed over the leadership, is about to, or has no right to it (B13).
 func (n *node) handedOver(now time.Duration) bool {
-	return n.draining || n.leaving || n.crammed || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
+	return n.draining || n.leaving || n.mailboxFull || !n.diskOK() || n.gaveUp >= 0 && now-n.gaveUp < maxHandOver
 }
 
 func (w *World) newNode(i, number int, creator bool) *node {
 	n := &node{
-		w: w, i: i, number: number, creator: creator, self: w.lab.origin(i, 0), dice: dice(w.opt.Seed, ofNode+i),
+		w: w, i: i, number: number, creator: creator, self: w.lab.origin(i, 0), rng: newRand(w.opt.Seed, ofNode+i),
 		disk: newDisk(), due: -1, base: time.Unix(2_000_000_000, 0),
 	}
-	n.sides, n.dialing = make([]side, maxCrowd), make([]bool, maxCrowd)
+	n.peerStates, n.dialing = make([]peerState, maxCrowd), make([]bool, maxCrowd)
 	n.lostAt, n.gaveUp = -1, -1
-	n.phase = time.Duration(n.dice.Int64N(int64(beatEvery)))
+	n.phase = time.Duration(n.rng.Int64N(int64(beatEvery)))
 	return n
 }
 
@@ -150,28 +150,28 @@ func (n *node) updatePeers() {
 	if n.core == nil {
 		return
 	}
-	guests := n.guests()
-	if n.core.Graph().MembersVersion() == n.membersVersion && guests == n.seatedGuests {
+	guests := n.seatedFormerMembers()
+	if n.core.Graph().MembersVersion() == n.membersVersion && guests == n.lastSeatedFormer {
 		return
 	}
-	n.membersVersion, n.seatedGuests = n.core.Graph().MembersVersion(), guests
+	n.membersVersion, n.lastSeatedFormer = n.core.Graph().MembersVersion(), guests
 	for j, peer := range n.w.nodes {
 		if j == n.i {
 			continue
 		}
-		if n.sides[j].session != 0 && !n.knows(peer) {
+		if n.peerStates[j].session != 0 && !n.connectsTo(peer) {
 			n.hangUp(peer)
-		} else if n.sides[j].session == 0 {
-			n.w.consider(n.i, j)
+		} else if n.peerStates[j].session == 0 {
+			n.w.scheduleDial(n.i, j)
 		} else {
 			n.showRemoval(peer)
 		}
 	}
 }
 
-// knows reports whether n accepts connections with peer. It does if peer is a member or a former member with
+// connectsTo reports whether n accepts connections with peer. It does if peer is a member or a former member with
 // a seat, or if n has no member list yet. A new instance of the creator initially lists only itself.
-func (n *node) knows(peer *node) bool {
+func (n *node) connectsTo(peer *node) bool {
 	return n.core == nil || n.creator && n.instance > 0 && n.core.Graph().MemberCount() == 1 || n.core.Graph().MemberCount() == 0 || n.core.Graph().Keeps(peer.self.Device) ||
-		n.guests()&(1<<peer.i) != 0
+		n.seatedFormerMembers()&(1<<peer.i) != 0
 }

@@ -30,7 +30,7 @@ const (
 // input queues do on n's event loop. It is dropped if the process is down or the inbox is full.
 func (n *node) input(do func()) {
 	switch n.state {
-	case unborn, dead, gone:
+	case notStarted, dead, gone:
 		return
 	case running, frozen, asleep:
 	}
@@ -74,7 +74,7 @@ func (n *node) drive() {
 			n.core.Advance(n.clock())
 			if n.leading && n.core.Order().Transferring != n.transferee { // a transfer may begin without a message
 				n.decided = n.w.now
-				n.history().look(n)
+				n.history().checkCore(n)
 			}
 			if len(n.inbox) == 0 {
 				break
@@ -99,7 +99,7 @@ func (n *node) planTick() {
 	}
 	late := time.Duration(0)
 	if n.w.plan.lazy > 0 {
-		late = time.Duration(n.dice.Int64N(int64(n.w.plan.lazy)))
+		late = time.Duration(n.rng.Int64N(int64(n.w.plan.lazy)))
 	}
 	n.due = n.w.now + n.until(d) + late
 }
@@ -108,12 +108,12 @@ func (n *node) planTick() {
 func (n *node) handle(r *room.Ready) {
 	w := n.w
 	n.decided = w.now
-	n.checkSaid(r)
-	n.ambush(r)
+	n.checkPosts(r)
+	n.maybeCrashInViewChange(r)
 	if n.dies(beforeCommit) {
 		return
 	}
-	n.speakEarly(r)
+	n.ackEarly(r)
 	if !r.Durable() {
 		n.finish(r)
 		return
@@ -205,7 +205,7 @@ func (n *node) finish(r *room.Ready) {
 	}
 	setBack := false
 	for _, e := range r.Events {
-		setBack = setBack || e.Kind == room.SetBack
+		setBack = setBack || e.Kind == room.RolledBack
 		n.history().event(n, e)
 	}
 	if n.dies(beforeAdvance) {
@@ -221,7 +221,7 @@ func (n *node) finish(r *room.Ready) {
 		return
 	}
 	n.core.Advance(n.clock())
-	n.history().look(n)
+	n.history().checkCore(n)
 	n.updatePeers()
 }
 
@@ -246,10 +246,10 @@ func (n *node) load(wants []ordering.Want) {
 func (n *node) breakDown() {
 	n.w.note(n.i, "the disk takes no writes")
 	n.core, n.busy, n.commit, n.due = nil, false, nil, -1
-	n.said = nil
+	n.pendingPosts = nil
 	n.generation++
 	n.history().ended(n)
-	n.changed()
+	n.scheduleHeartbeat()
 	n.probe()
 }
 
@@ -266,7 +266,7 @@ func (n *node) probe() {
 		}
 		n.w.note(n.i, "the disk takes writes again")
 		n.reload()
-		n.changed()
+		n.scheduleHeartbeat()
 		n.drive()
 	})
 }

@@ -8,14 +8,14 @@ import (
 	"tertulia/ordering/room"
 )
 
-// saying is a run that Core.Say has accepted but that is not persisted yet (U10).
-type saying struct {
+// pendingPost is a run that Core.Say has accepted but that is not persisted yet (U10).
+type pendingPost struct {
 	last ordering.Ref
 	at   time.Duration
 }
 
-// say posts drafts at n as a local user would. what labels them in the trace.
-func (n *node) say(what string, drafts ...room.Draft) {
+// post posts drafts at n as a local user would. what labels them in the trace.
+func (n *node) post(what string, drafts ...room.Draft) {
 	n.input(func() {
 		if n.core == nil {
 			return // the disk has failed
@@ -34,16 +34,16 @@ func (n *node) say(what string, drafts ...room.Draft) {
 		if n.w.tracing() {
 			n.w.note(n.i, "says %s (%s, %d entries)", n.w.id(last.EntryID), what, len(refs))
 		}
-		n.said = append(n.said, saying{last, n.w.now})
+		n.pendingPosts = append(n.pendingPosts, pendingPost{last, n.w.now})
 	})
 }
 
-// saidNothing reports whether everything posted at n has been persisted.
-func (n *node) saidNothing() bool { return len(n.said) == 0 && !n.busy }
+// allPersisted reports whether everything posted at n has been persisted.
+func (n *node) allPersisted() bool { return len(n.pendingPosts) == 0 && !n.busy }
 
-// checkSaid checks that r persists everything posted since the previous Ready (U10).
-func (n *node) checkSaid(r *room.Ready) {
-	for _, s := range n.said {
+// checkPosts checks that r persists everything posted since the previous Ready (U10).
+func (n *node) checkPosts(r *room.Ready) {
+	for _, s := range n.pendingPosts {
 		found := false
 		for _, a := range r.Persist {
 			if run := a.Run.Run(); run.Origin() == n.self && run.Last().Hash() == s.last.Hash {
@@ -54,5 +54,5 @@ func (n *node) checkSaid(r *room.Ready) {
 			n.w.failf(n.i, "U10", "%s, written after %s, is not in the next commit", n.w.id(s.last.EntryID), s.at)
 		}
 	}
-	n.said = n.said[:0]
+	n.pendingPosts = n.pendingPosts[:0]
 }

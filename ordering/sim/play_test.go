@@ -68,13 +68,13 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	}),
 	"void": staged(func(s *stage) {
 		stranger := s.w.lab.origin(8, 0)
-		admits := s.put(1, []ordering.Verified{s.w.genes}, ordering.KindAdmit, ordering.Admit{Device: stranger.Device, Invite: invite, Name: "stranger"}.Encode())
+		admits := s.put(1, []ordering.Verified{s.w.genesis}, ordering.KindAdmit, ordering.Admit{Device: stranger.Device, Invite: invite, Name: "stranger"}.Encode())
 		s.batch(s.remove(1), admits)
 		s.chains[8] = &chain{origin: stranger, key: s.w.lab.devices[8]}
 		s.batch(s.write(8, []ordering.Verified{admits}))
 	}),
 	"stale": staged(func(s *stage) {
-		back := s.put(0, []ordering.Verified{s.w.genes}, ordering.KindAdmit, ordering.Admit{Device: s.w.nodes[1].self.Device, Invite: invite, Name: "back"}.Encode())
+		back := s.put(0, []ordering.Verified{s.w.genesis}, ordering.KindAdmit, ordering.Admit{Device: s.w.nodes[1].self.Device, Invite: invite, Name: "back"}.Encode())
 		s.batch(s.remove(1), back, s.write(1, nil))
 	}),
 	"return": staged(func(s *stage) {
@@ -92,7 +92,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	}),
 	"readmit": afterRemoval(func(creator, member, gone *node) {
 		fresh := ordering.InviteKey{2}
-		creator.say("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: fresh}.Encode()})
+		creator.post("invite", room.Draft{Kind: ordering.KindInvite, Body: ordering.Invite{Key: fresh}.Encode()})
 		gone.w.run(time.Second, nil)
 		member.admitsBy(fresh, gone)
 	}),
@@ -212,7 +212,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 		n.core.Connect(n.clock(), other)
 		r := n.core.Ready()
 		for _, e := range r.Send {
-			if s, ok := e.Msg.(*ordering.Standing); ok && e.To == other && s.Pledge != nil {
+			if s, ok := e.Msg.(*ordering.ReplicaStatus); ok && e.To == other && s.Pledge != nil {
 				return &Failure{Invariant: "U12", Detail: "a pledge is shown before the member has told what it remembers", Node: n.i}
 			}
 		}
@@ -263,9 +263,9 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 		leader := w.leader()
 		follower := w.nodes[(leader.i+1)%len(w.nodes)]
 		w.cut(follower.i, leader.i) // too short for the failure detector
-		follower.say("lost", w.draft(follower, 1))
+		follower.post("lost", w.draft(follower, 1))
 		w.run(50*time.Millisecond, nil)
-		w.mend(follower.i, leader.i)
+		w.uncut(follower.i, leader.i)
 		w.run(4*time.Second, nil) // until then, no digest is due
 		if w.fail == nil && follower.disk.emitted[follower.self].Seq == 0 {
 			w.failf(follower.i, "U8", "a message that the leader did not get at first is not final after 4 s")
@@ -340,7 +340,7 @@ func (l *Lab) quietRoom(m mutant.Mutant, n int, o Ordering) *World {
 		}
 		w.plan.stream, w.plan.warm = false, 13500*time.Millisecond
 		w.plan.waits = room.Waits{Stable: time.Second, Hold: time.Second}
-		w.foundRoom()
+		w.createRoom()
 		return w
 	}
 }
@@ -389,10 +389,10 @@ func newStage(l *Lab, m mutant.Mutant) *stage {
 	}
 	slices.SortFunc(voters, ordering.Origin.Compare)
 	w.canon.confs = []confAt{{1, conf{voters: voters}}}
-	first := w.genes.Run().Last()
+	first := w.genesis.Run().Last()
 	*s.chains[creator.i] = chain{origin: creator.self, key: l.devices[creator.i], seq: 1, prev: first.Hash(), ts: 1}
-	s.hold(w.genes)
-	runs := []ordering.Verified{w.genes}
+	s.hold(w.genesis)
+	runs := []ordering.Verified{w.genesis}
 	for _, n := range w.nodes {
 		if n != creator {
 			runs = append(runs, s.put(creator.i, nil, ordering.KindAdmit, ordering.Admit{Device: n.self.Device, Invite: invite, Name: n.name()}.Encode()))

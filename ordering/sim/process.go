@@ -23,19 +23,19 @@ func (n *node) start() {
 	if n.life > 1 {
 		w.stats.Restarts++
 		if w.faults.Has(Drift) { // a reboot resets the monotonic clock
-			n.base, n.since = time.Unix(1_000_000_000+n.dice.Int64N(1_000_000_000), 0), w.now
+			n.base, n.since = time.Unix(1_000_000_000+n.rng.Int64N(1_000_000_000), 0), w.now
 		}
 	}
 	n.inbox, n.busy, n.commit, n.beatDue, n.onContinue, n.draining, n.dieIn = nil, false, nil, false, nil, false, 0
-	for j := range n.sides {
-		n.sides[j] = side{watch: n.sides[j].watch + 1}
+	for j := range n.peerStates {
+		n.peerStates[j] = peerState{watch: n.peerStates[j].watch + 1}
 	}
 	w.note(n.i, "starts as %s, instance %d, with %d entries and %d finals", n.name(), n.instance, n.disk.have.Count(), n.disk.index)
 	n.reload()
 	w.refreshAll(n.i)
 	for j := range w.nodes {
 		if j != n.i {
-			w.consider(n.i, j)
+			w.scheduleDial(n.i, j)
 		}
 	}
 	n.drive()
@@ -46,11 +46,11 @@ func (n *node) reload() {
 	w := n.w
 	n.core = room.New(room.Config{
 		Room: w.room, Self: n.self, Key: w.lab.devices[n.i], Priority: n.priority,
-		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.mistake(),
+		Seed: uint64(n.i)<<32 | uint64(n.life), Waits: w.plan.waits, Keep: w.plan.keep, Small: w.small(), Mutant: n.injectedBug(),
 	}, n.disk.saved(n.history()))
 	n.generation++
 	n.membersVersion = -1
-	n.said = nil
+	n.pendingPosts = nil
 	outline, rest := n.disk.outline()
 	if err := n.core.RestoreOutline(outline, func(*ordering.Entry) {}); err != nil {
 		w.failf(n.i, "U7", "it cannot read its outline: %v", err)
@@ -75,15 +75,15 @@ func (n *node) reload() {
 	}
 	n.core.ShowRemoval(n.clock(), n.disk.removal)
 	if n.creator && n.instance == 0 && len(n.disk.runs) == 0 {
-		if err := n.core.Receive(n.clock(), n.self.Device, w.genes); err != nil {
+		if err := n.core.Receive(n.clock(), n.self.Device, w.genesis); err != nil {
 			w.failf(n.i, "U10", "founding: %v", err)
 		}
 	}
-	if n.unfit, n.wasUnfit = false, false; !n.diskOK() || n.draining || n.crammed {
+	if n.unfit, n.wasUnfit = false, false; !n.diskOK() || n.draining || n.mailboxFull {
 		n.tellHealth()
 	}
 	for j, peer := range w.nodes {
-		if n.sides[j].session != 0 {
+		if n.peerStates[j].session != 0 {
 			n.core.Connect(n.clock(), peer.self.Device)
 			n.observe(peer)
 		}
@@ -94,10 +94,10 @@ func (n *node) reload() {
 func (n *node) end(s state) {
 	n.w.note(n.i, "ends")
 	n.state, n.core, n.inbox, n.busy, n.commit, n.onContinue, n.due = s, nil, nil, false, nil, nil, -1
-	n.said = nil
+	n.pendingPosts = nil
 	n.life++
-	for j := range n.sides {
-		n.sides[j] = side{watch: n.sides[j].watch + 1}
+	for j := range n.peerStates {
+		n.peerStates[j] = peerState{watch: n.peerStates[j].watch + 1}
 	}
 	n.history().ended(n)
 	n.w.refreshAll(n.i)
@@ -105,13 +105,13 @@ func (n *node) end(s state) {
 
 // kill terminates the process immediately. A commit in progress is randomly kept or lost.
 func (n *node) kill() {
-	if n.state == dead || n.state == gone || n.state == unborn {
+	if n.state == dead || n.state == gone || n.state == notStarted {
 		return
 	}
 	if n.commit != nil {
 		r := n.commit
 		n.commit = nil
-		if n.dice.IntN(2) == 0 && !n.full {
+		if n.rng.IntN(2) == 0 && !n.full {
 			n.w.note(n.i, "the commit under way was made")
 			n.apply(r)
 		}
@@ -136,7 +136,7 @@ func (n *node) drain(then func()) {
 	}
 	n.draining = true
 	n.w.note(n.i, "is about to end")
-	n.changed()
+	n.scheduleHeartbeat()
 	n.health()
 	life, began := n.life, n.w.now
 	var look func()
@@ -151,7 +151,7 @@ func (n *node) drain(then func()) {
 		n.kill()
 		then()
 	}
-	n.w.after(beatEvery+time.Duration(n.dice.Int64N(int64(beatEvery))), look)
+	n.w.after(beatEvery+time.Duration(n.rng.Int64N(int64(beatEvery))), look)
 }
 
 // freeze suspends the process until thaw.
@@ -170,7 +170,7 @@ func (n *node) thaw() {
 	}
 	n.w.note(n.i, "is continued")
 	n.continued = n.w.now
-	n.goOn()
+	n.resume()
 }
 
 // sleep suspends the machine, pausing its monotonic clock.
@@ -197,38 +197,38 @@ func (n *node) wake(extra time.Duration) {
 		n.core.Woke(n.clock())
 	}
 	n.state = frozen
-	n.goOn()
+	n.resume()
 }
 
-// goOn resumes a suspended process, which then detects the sessions that ended meanwhile.
-func (n *node) goOn() {
+// resume resumes a suspended process, which then detects the sessions that ended meanwhile.
+func (n *node) resume() {
 	n.state = running
 	w := n.w
 	w.refreshAll(n.i)
 	for j, peer := range w.nodes {
-		s := &n.sides[j]
+		s := &n.peerStates[j]
 		if s.session == 0 {
 			continue
 		}
-		peer.changed()
+		peer.scheduleHeartbeat()
 		if !w.links[j][n.i].passes {
-			n.miss(peer, suspectLeast+time.Duration(w.net.Int64N(int64(suspectMost-suspectLeast))), false)
-		} else if peer.sides[n.i].session != s.session && w.links[n.i][j].open() {
+			n.scheduleSuspicion(peer, suspectLeast+time.Duration(w.net.Int64N(int64(suspectMost-suspectLeast))), false)
+		} else if peer.peerStates[n.i].session != s.session && w.links[n.i][j].open() {
 			session := s.session
-			w.after(w.flight(w.links[n.i][j])+w.flight(w.links[j][n.i]), func() {
+			w.after(w.transitTime(w.links[n.i][j])+w.transitTime(w.links[j][n.i]), func() {
 				if n.runs() && s.session == session {
-					n.lose(peer)
+					n.closeSession(peer)
 				}
 			})
 		}
-		w.consider(n.i, j)
+		w.scheduleDial(n.i, j)
 	}
 	for j := range w.nodes {
 		if j != n.i {
-			w.consider(n.i, j)
+			w.scheduleDial(n.i, j)
 		}
 	}
-	n.changed()
+	n.scheduleHeartbeat()
 	if f := n.onContinue; f != nil {
 		n.onContinue = nil
 		f()
@@ -251,7 +251,7 @@ func (n *node) recover() {
 // setDisk sets the state of the disk.
 func (n *node) setDisk(full, low bool) {
 	n.full, n.low = full, low
-	n.changed()
+	n.scheduleHeartbeat()
 	n.health()
 }
 

@@ -14,7 +14,7 @@ func (w *World) loseMost() {
 		return
 	}
 	w.act++
-	r, c := dice(w.opt.Seed, int(Lose)), w.creator()
+	r, c := newRand(w.opt.Seed, int(Lose)), w.creator()
 	voters := slices.DeleteFunc(slices.Clone(w.canon.newestConfs(1)[0].voters), func(o ordering.Origin) bool { return w.owner(o) == c || w.owner(o) == nil })
 	if len(voters) < 2 || c.state == gone {
 		return
@@ -24,12 +24,12 @@ func (w *World) loseMost() {
 		w.run(within(r, 100*time.Millisecond, 10*time.Second), nil)
 	}
 	for range 1 + r.IntN(8) {
-		w.during(time.Duration(r.IntN(50))*time.Millisecond, w.talk)
+		w.during(time.Duration(r.IntN(50))*time.Millisecond, w.postRandom)
 	}
 	w.run(time.Duration(r.IntN(60))*time.Millisecond, nil)
 	r.Shuffle(len(voters), func(i, j int) { voters[i], voters[j] = voters[j], voters[i] })
 	voters = voters[:len(voters)-r.IntN(2)*((len(voters)-1)/2)]
-	if !w.run(5*time.Second, func() bool { return !w.onlyThese(voters) }) {
+	if !w.run(5*time.Second, func() bool { return !w.holdUniqueData(voters) }) {
 		return
 	}
 	for _, o := range voters {
@@ -39,7 +39,7 @@ func (w *World) loseMost() {
 		}
 	}
 	w.note(-1, "lost for good: %s", w.whoAll(voters))
-	if w.onlyThese(voters) { // their in-flight commits may have completed
+	if w.holdUniqueData(voters) { // their in-flight commits may have completed
 		return
 	}
 	c.revive()
@@ -62,8 +62,8 @@ func (w *World) loseMost() {
 	}
 }
 
-// onlyThese reports whether the replicas in lost have finals or committed records that no other replica has.
-func (w *World) onlyThese(lost []ordering.Origin) bool {
+// holdUniqueData reports whether the replicas in lost have finals or committed records that no other replica has.
+func (w *World) holdUniqueData(lost []ordering.Origin) bool {
 	var theirs, ours [2]uint64
 	for _, n := range w.nodes {
 		at := &ours

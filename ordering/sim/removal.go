@@ -12,10 +12,10 @@ import (
 // has a Raft seat, but is served no entries, so it may never receive the causal past of its own removal.
 
 // remove makes the creator remove n, if the room keeps a quorum without it.
-func (s *strike) remove(n *node) {
+func (s *injection) remove(n *node) {
 	if c := s.creator(); !n.creator && n.runs() && c.runs() && s.expendable(n) {
 		c.removes(n)
-		s.goes(n)
+		s.planDeparture(n)
 	}
 }
 
@@ -27,11 +27,11 @@ func (w *World) handsOver(to *node) {
 	}
 }
 
-// goes chooses what the removed node n does next: keep running, stop soon, or stop and later be readmitted.
-func (s *strike) goes(n *node) {
+// planDeparture chooses what the removed node n does next: keep running, stop soon, or stop and later be readmitted.
+func (s *injection) planDeparture(n *node) {
 	n.leaving = true
 	if !s.faults.Has(Return) && s.k/256%4 > 0 {
-		n.lingers, n.stubborn = true, s.k/256%4 > 1
+		n.lingers, n.ignoresRemoval = true, s.k/256%4 > 1
 		return
 	}
 	s.after(s.brief/2, n.vanish)
@@ -45,8 +45,8 @@ func (w *World) lingering() []*node {
 	return slices.DeleteFunc(w.staying(), func(n *node) bool { return !n.lingers })
 }
 
-// shuns reports whether peer has left or was removed according to n's graph.
-func (n *node) shuns(peer *node) bool {
+// seesAsFormer reports whether peer has left or was removed according to n's graph.
+func (n *node) seesAsFormer(peer *node) bool {
 	if n.core != nil && peer.mailbox {
 		_, removed := n.core.Graph().Removal(peer.self.Device)
 		return removed
@@ -54,8 +54,8 @@ func (n *node) shuns(peer *node) bool {
 	return n.core != nil && slices.ContainsFunc(n.core.Graph().Known(), func(m dag.Member) bool { return m.Former && m.Device == peer.self.Device })
 }
 
-// guests returns the bit set of former members and mailboxes that still have a seat according to n.
-func (n *node) guests() (set uint32) {
+// seatedFormerMembers returns the bit set of former members and mailboxes that still have a seat according to n.
+func (n *node) seatedFormerMembers() (set uint32) {
 	for _, m := range n.core.Graph().Known() {
 		if m.Former && n.core.HasSeat(m.Device) {
 			set |= 1 << n.w.find(m.Device).i
@@ -71,28 +71,28 @@ func (n *node) guests() (set uint32) {
 
 // showRemoval schedules sending peer the entry that removed it, if n has one.
 func (n *node) showRemoval(peer *node) {
-	if !n.shuns(peer) {
+	if !n.seesAsFormer(peer) {
 		return
 	}
 	at, removed := n.core.Graph().Removal(peer.self.Device)
-	w, session := n.w, n.sides[peer.i].session
+	w, session := n.w, n.peerStates[peer.i].session
 	if run, written := w.runs[at.Hash]; removed && written {
 		w.after(beatEvery, func() {
-			if n.runs() && n.sides[peer.i].session == session && n.disk.have[at.Origin] >= at.Seq {
-				w.carry(w.links[n.i][peer.i], func() { peer.hear(n, session, &ordering.Push{Run: run.Run()}) })
+			if n.runs() && n.peerStates[peer.i].session == session && n.disk.have[at.Origin] >= at.Seq {
+				w.carry(w.links[n.i][peer.i], func() { peer.deliver(n, session, &ordering.Push{Run: run.Run()}) })
 			}
 		})
 	}
 }
 
-// setsAside intercepts a run that removes n if its causal past is missing or n ignores its removal. It
+// interceptRemoval intercepts a run that removes n if its causal past is missing or n ignores its removal. It
 // returns true if the run must not be added to the graph.
-func (n *node) setsAside(r ordering.Run) bool {
+func (n *node) interceptRemoval(r ordering.Run) bool {
 	e, g := r.First(), n.core.Graph()
 	if gone, removes := e.Excludes(); !removes || gone != n.self.Device || !g.IsAdmin(e.Origin.Device) && !e.Consented() {
 		return false
 	}
-	if n.stubborn && (!n.mailbox || len(n.core.Order().Voters) > 2) { // with fewer voters, the quorum needs it (B13)
+	if n.ignoresRemoval && (!n.mailbox || len(n.core.Order().Voters) > 2) { // with fewer voters, the quorum needs it (B13)
 		return true
 	}
 	if g.Have()[e.Origin] >= e.Seq-1 && !slices.ContainsFunc(e.Deps, func(d ordering.Ref) bool { return !g.HoldsRef(d) }) {

@@ -96,8 +96,8 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 		case limit >= end:
 			return done != nil && done()
 		}
-		if w.moved {
-			w.moved = false
+		if w.topologyChanged {
+			w.topologyChanged = false
 			w.watchQuorum()
 		}
 	}

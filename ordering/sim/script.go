@@ -143,7 +143,7 @@ type mark struct {
 // commands has the commands by name. Args do not include the name.
 var commands = map[string]func(s *script, args []string) error{
 	"room": (*script).room, "say": (*script).say, "run": (*script).runFor, "until": (*script).until, "expect": (*script).expect, "mark": (*script).mark,
-	"cut": linkwise((*World).cut), "mend": linkwise((*World).mend), "jam": linkwise((*World).jam), "unjam": linkwise((*World).unjam),
+	"cut": linkwise((*World).cut), "mend": linkwise((*World).uncut), "jam": linkwise((*World).jam), "unjam": linkwise((*World).unjam),
 	"isolate": (*script).isolate, "split": (*script).split, "chain": (*script).chain, "heal": (*script).heal, "toggle": (*script).toggle,
 	"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
 	"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
@@ -152,7 +152,7 @@ var commands = map[string]func(s *script, args []string) error{
 	"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
 	"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
 	"copied":   each(func(n *node) { n.copied = true }),
-	"stubborn": each(func(n *node) { n.stubborn = true }),
+	"stubborn": each(func(n *node) { n.ignoresRemoval = true }),
 	"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
 	"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
 	"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,

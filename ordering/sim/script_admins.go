@@ -10,7 +10,7 @@ import (
 
 // decides returns a command such as "appoint n1 n2", "withdraw n1 n2" or "expel n1 n2", in which the
 // administrator n1 acts on n2. An expelled member keeps running.
-func decides(deed ordering.Deed) func(*script, []string) error {
+func decides(deed ordering.AdminAction) func(*script, []string) error {
 	return func(s *script, args []string) error {
 		n, err := s.one(args, 0)
 		if err != nil {
@@ -22,7 +22,7 @@ func decides(deed ordering.Deed) func(*script, []string) error {
 		}
 		m.leaving = m.leaving || deed == ordering.Expel
 		n.decides(deed, m)
-		s.call(n, deeds[deed]+" "+m.title())
+		s.labelLastEntry(n, deeds[deed]+" "+m.title())
 		return nil
 	}
 }
@@ -38,12 +38,12 @@ func (s *script) unlink(args []string) error {
 	}
 	n[1].leaving = n[1].leaving || n[0] == n[2]
 	n[0].unlinks(n[1], n[2])
-	s.call(n[0], "unlinks "+n[1].title())
+	s.labelLastEntry(n[0], "unlinks "+n[1].title())
 	return nil
 }
 
-// call sets the trace text of the entry that n has just written, for entries without a text of their own.
-func (s *script) call(n *node, text string) {
+// labelLastEntry sets the trace text of the entry that n has just written, for entries without a text of their own.
+func (s *script) labelLastEntry(n *node, text string) {
 	n.input(func() {
 		if said, ok := n.core.Graph().HashOf(ordering.EntryID{Origin: n.self, Seq: n.core.NextSeq() - 1}); ok {
 			s.texts[said] = text
@@ -51,7 +51,7 @@ func (s *script) call(n *node, text string) {
 	})
 }
 
-var deeds = map[ordering.Deed]string{ordering.Appoint: "appoints", ordering.Withdraw: "withdraws", ordering.Expel: "removes"}
+var deeds = map[ordering.AdminAction]string{ordering.Appoint: "appoints", ordering.Withdraw: "withdraws", ordering.Expel: "removes"}
 
 // isAdmins implements "admins n1,n2 [at n3,n4]": n3 and n4, or all running nodes, list exactly n1 and n2 as
 // administrators.
@@ -89,8 +89,8 @@ func restricts(r ordering.Rule, name string) func(*script, []string) error {
 		if err != nil || len(args) != 2 || n.core == nil {
 			return fmt.Errorf("want the name of a node that runs, and on or off: %w", err)
 		}
-		n.restricts(r, args[1] == "on")
-		s.call(n, name+" "+args[1])
+		n.setRule(r, args[1] == "on")
+		s.labelLastEntry(n, name+" "+args[1])
 		return nil
 	}
 }
@@ -119,7 +119,7 @@ func (s *script) admit(args []string) error {
 		return err
 	}
 	n.admitsBy(invite, joiner)
-	if joiner.state == unborn {
+	if joiner.state == notStarted {
 		joiner.start()
 	}
 	return nil

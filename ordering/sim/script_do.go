@@ -46,22 +46,22 @@ func (s *script) say(args []string) error {
 // speak posts one message at n. A suspended process handles it when it resumes.
 func (s *script) speak(n *node, text string, size int) {
 	if !n.runs() && n.state != frozen && n.state != asleep {
-		s.tell(fmt.Sprintf("is not there to say %q", text), n.title())
+		s.traceEvent(fmt.Sprintf("is not there to say %q", text), n.title())
 		return
 	}
 	body := []byte(text + strings.Repeat(".", max(0, size-len(text))))
 	n.input(func() {
 		if n.core == nil {
-			s.tell(fmt.Sprintf("cannot say %q: the disk takes no writes", text), n.title())
+			s.traceEvent(fmt.Sprintf("cannot say %q: the disk takes no writes", text), n.title())
 			return
 		}
 		stamp := ordering.SignClient(s.lab.people[0], s.w.room, 0, n.self.Device, text, body)
 		refs, err := n.core.Say(n.clock(), n.wallClock(), room.Draft{Kind: ordering.LineMessage, Body: body, Client: stamp})
 		if err != nil {
-			s.tell(fmt.Sprintf("cannot say %q: %v", text, err), n.title())
+			s.traceEvent(fmt.Sprintf("cannot say %q: %v", text, err), n.title())
 			return
 		}
-		n.said = append(n.said, saying{refs[0], s.w.now})
+		n.pendingPosts = append(n.pendingPosts, pendingPost{refs[0], s.w.now})
 		s.texts[refs[0].Hash] = text
 		s.undecided = append(s.undecided, refs[0])
 	})
@@ -197,7 +197,7 @@ func (s *script) wipe(args []string) error {
 func (s *script) replace(n *node, d *disk) {
 	n.kill()
 	s.w.faults = s.w.faults.With(OldImage)
-	n.disk, n.setback = d, true
+	n.disk, n.rolledBack = d, true
 	s.shown[n.i].index = d.index
 	n.revive()
 }
@@ -302,9 +302,9 @@ func (s *script) poison(args []string) error {
 	s.w.runs[run.Run().Last().Hash()] = run
 	b.input(func() {
 		if err := b.core.Receive(b.clock(), a.self.Device, run); err != nil {
-			s.tell(fmt.Sprintf("refuses ts %d of %s: %s", ts, a.title(), reasonOf(err)), b.title())
+			s.traceEvent(fmt.Sprintf("refuses ts %d of %s: %s", ts, a.title(), reasonOf(err)), b.title())
 		} else {
-			s.tell(fmt.Sprintf("takes ts %d of %s", ts, a.title()), b.title())
+			s.traceEvent(fmt.Sprintf("takes ts %d of %s", ts, a.title()), b.title())
 		}
 	})
 	return nil
@@ -362,7 +362,7 @@ func (s *script) lie(args []string) error {
 	again = func() {
 		for _, m := range to {
 			if m != n {
-				n.tells(lies[k], m)
+				n.sendLie(lies[k], m)
 			}
 		}
 		if every > 0 {
@@ -435,12 +435,12 @@ func (s *script) twin(args []string) error {
 		return fmt.Errorf("want two names of nodes that run: %w", err)
 	}
 	run, id := s.lab.genesis(a.i, a.number, s.w.epochs.begins)
-	s.tell(fmt.Sprintf("founds a room of the same name: the same room id is %t", id == s.w.room), a.title())
+	s.traceEvent(fmt.Sprintf("founds a room of the same name: the same room id is %t", id == s.w.room), a.title())
 	b.input(func() {
 		if err := b.core.Receive(b.clock(), a.self.Device, run); err != nil {
-			s.tell(fmt.Sprintf("refuses the other room's beginning: %s", reasonOf(err)), b.title())
+			s.traceEvent(fmt.Sprintf("refuses the other room's beginning: %s", reasonOf(err)), b.title())
 		} else {
-			s.tell("takes the other room's beginning", b.title())
+			s.traceEvent("takes the other room's beginning", b.title())
 		}
 	})
 	return nil

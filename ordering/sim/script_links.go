@@ -126,8 +126,8 @@ func (s *script) toggle(args []string) error {
 				s.w.cut(n.i, j)
 				s.w.cut(j, n.i)
 			default:
-				s.w.mend(n.i, j)
-				s.w.mend(j, n.i)
+				s.w.uncut(n.i, j)
+				s.w.uncut(j, n.i)
 			}
 		}
 		s.w.after(period, func() { turn(!cut) })

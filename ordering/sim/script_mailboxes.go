@@ -5,14 +5,14 @@ import "fmt"
 // mailbox implements "mailbox n1 n9 on|off": the administrator n1 adds or removes the mailbox n9. An absent
 // mailbox is started; a removed one keeps running.
 func (s *script) mailbox(args []string) error {
-	n, m, on, err := s.turns(args)
+	n, m, on, err := s.parseOnOff(args)
 	if err != nil {
 		return err
 	}
 	m.mailbox, m.leaving = true, !on
-	n.keepsAt(m, on)
-	s.call(n, "mailbox "+m.title()+" "+args[2])
-	if m.state == unborn {
+	n.setMailbox(m, on)
+	s.labelLastEntry(n, "mailbox "+m.title()+" "+args[2])
+	if m.state == notStarted {
 		m.start()
 	}
 	return nil
@@ -20,16 +20,16 @@ func (s *script) mailbox(args []string) error {
 
 // settle implements "settle n1 n9 on|off": the administrator n1 designates n9 as a voter, or revokes that.
 func (s *script) settle(args []string) error {
-	n, m, on, err := s.turns(args)
+	n, m, on, err := s.parseOnOff(args)
 	if err == nil {
-		n.settlesAt(m, on)
-		s.call(n, "settle "+m.title()+" "+args[2])
+		n.setSettler(m, on)
+		s.labelLastEntry(n, "settle "+m.title()+" "+args[2])
 	}
 	return err
 }
 
-// turns parses the arguments "ACTOR TARGET on|off".
-func (s *script) turns(args []string) (n, m *node, on bool, err error) {
+// parseOnOff parses the arguments "ACTOR TARGET on|off".
+func (s *script) parseOnOff(args []string) (n, m *node, on bool, err error) {
 	if n, err = s.one(args, 0); err != nil {
 		return nil, nil, false, err
 	}

@@ -50,7 +50,7 @@ func (s *script) room(args []string) error {
 			return fmt.Errorf("%q is not a name like n1, or it stands twice", name)
 		}
 		if i == 0 {
-			w.genes, w.room = s.lab.genesis(0, number, w.epochs.begins)
+			w.genesis, w.room = s.lab.genesis(0, number, w.epochs.begins)
 		}
 		w.addNode(number)
 	}
@@ -73,7 +73,7 @@ func (s *script) room(args []string) error {
 	if !ok {
 		return fmt.Errorf("does not come to rest: %s", s.unsettled())
 	}
-	s.tell("at rest: "+s.seatsOf(w.canon.newestConfs(1)[0])+fmt.Sprintf(", %s leads term %d", s.leader(), s.term()), "")
+	s.traceEvent("at rest: "+s.seatsOf(w.canon.newestConfs(1)[0])+fmt.Sprintf(", %s leads term %d", s.leader(), s.term()), "")
 	return s.mark(nil)
 }
 
@@ -88,7 +88,7 @@ func (l *Lab) scriptWorld(p plan, m mutant.Mutant) *World {
 func (w *World) addNode(number int) {
 	i := len(w.nodes)
 	n := w.newNode(i, number, i == 0)
-	n.dice, n.phase = rand.New(middle{}), time.Duration(i)*beatEvery/maxNodes
+	n.rng, n.phase = rand.New(middle{}), time.Duration(i)*beatEvery/maxNodes
 	w.nodes, w.links = append(w.nodes, n), append(w.links, nil)
 	for j := range i {
 		w.links[j] = append(w.links[j], &link{i: j, j: i, delay: w.plan.delay})

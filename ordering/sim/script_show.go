@@ -13,7 +13,7 @@ import (
 func (s *script) finals([]string) error {
 	s.flush(0)
 	for i := range s.w.canon.order {
-		fmt.Fprintf(&s.out, "  %s\n", s.passage(s.w.canon, uint64(i), uint64(i)+1))
+		fmt.Fprintf(&s.out, "  %s\n", s.formatFinals(s.w.canon, uint64(i), uint64(i)+1))
 	}
 	return nil
 }

@@ -70,9 +70,9 @@ func (s *script) traceChanges() {
 		case !known:
 			return false
 		case f.fate == linear.Repeat:
-			s.tell(fmt.Sprintf("%q of %s is a repeat, and takes no place", s.texts[r.Hash], s.name(r.Origin)), "")
+			s.traceEvent(fmt.Sprintf("%q of %s is a repeat, and takes no place", s.texts[r.Hash], s.name(r.Origin)), "")
 		case f.fate == linear.Void:
-			s.tell(fmt.Sprintf("%q of %s is void", s.texts[r.Hash], s.name(r.Origin)), "")
+			s.traceEvent(fmt.Sprintf("%q of %s is void", s.texts[r.Hash], s.name(r.Origin)), "")
 		}
 		return true
 	})
@@ -82,14 +82,14 @@ func (s *script) traceChanges() {
 func (s *script) traceNode(n *node, was *nodeView) {
 	me := n.title()
 	if n.instance != was.instance {
-		s.tell(fmt.Sprintf("goes on as %s", me), strings.TrimSuffix(me, "'"))
+		s.traceEvent(fmt.Sprintf("goes on as %s", me), strings.TrimSuffix(me, "'"))
 		*was = nodeView{instance: n.instance, state: was.state}
 	}
 	if n.state != was.state {
-		s.tell(map[state]string{
+		s.traceEvent(map[state]string{
 			running: fmt.Sprintf("runs, with %d finals", n.disk.index), frozen: "is stopped", asleep: "sleeps", dead: "is dead", gone: "is gone",
 		}[n.state], me)
-		if n.state == dead || was.state == dead || was.state == unborn {
+		if n.state == dead || was.state == dead || was.state == notStarted {
 			*was = nodeView{instance: n.instance, core: true, index: n.disk.index, epoch: was.epoch, seats: was.seats}
 		}
 		was.state = n.state
@@ -98,7 +98,7 @@ func (s *script) traceNode(n *node, was *nodeView) {
 		return
 	}
 	if core := n.core != nil; core != was.core {
-		s.tell(map[bool]string{true: "has a disk that takes writes again", false: "has a disk that takes no writes"}[core], me)
+		s.traceEvent(map[bool]string{true: "has a disk that takes writes again", false: "has a disk that takes no writes"}[core], me)
 		was.core, was.leading, was.leader = core, false, ordering.Origin{}
 	}
 	if n.core == nil {
@@ -106,24 +106,24 @@ func (s *script) traceNode(n *node, was *nodeView) {
 	}
 	o := n.core.Order()
 	if len(o.Forks) > was.forks {
-		s.tell(fmt.Sprintf("has the proof that %s forked", s.name(o.Forks[len(o.Forks)-1])), me)
+		s.traceEvent(fmt.Sprintf("has the proof that %s forked", s.name(o.Forks[len(o.Forks)-1])), me)
 	}
 	was.forks = len(o.Forks)
 	s.traceLeader(n, was, &o)
 	if was.index < n.disk.index {
-		s.tell("final "+s.passage(n.history(), was.index, n.disk.index), me)
+		s.traceEvent("final "+s.formatFinals(n.history(), was.index, n.disk.index), me)
 		was.index = n.disk.index
 	}
 	if seats := s.seatsOf(conf{o.Voters, o.Outgoing, o.Learners}); seats != was.seats && len(o.Voters) > 0 {
-		s.tell("seats: "+seats, me)
+		s.traceEvent("seats: "+seats, me)
 		was.seats = seats
 	}
 	if o.Epoch != was.epoch && o.Epoch > 0 {
-		s.tell(fmt.Sprintf("epoch %d with %s", o.Epoch, s.names(o.View)), me)
+		s.traceEvent(fmt.Sprintf("epoch %d with %s", o.Epoch, s.names(o.View)), me)
 		was.epoch = o.Epoch
 	}
 	if waits := s.names(o.WaitingFor); waits != was.waits {
-		s.tell("waits for "+cmp.Or(waits, "nobody"), me)
+		s.traceEvent("waits for "+cmp.Or(waits, "nobody"), me)
 		was.waits = waits
 	}
 }
@@ -132,14 +132,14 @@ func (s *script) traceNode(n *node, was *nodeView) {
 func (s *script) traceLeader(n *node, was *nodeView, o *room.Order) {
 	me := n.title()
 	if o.Role == control.Candidate && o.Term != was.stood {
-		s.tell(fmt.Sprintf("stands in term %d", o.Term), me)
+		s.traceEvent(fmt.Sprintf("stands in term %d", o.Term), me)
 		was.stood = o.Term
 	}
 	switch leading := n.leading; {
 	case leading && (!was.leading || was.term != n.term):
-		s.tell(fmt.Sprintf("leads term %d", n.term), me)
+		s.traceEvent(fmt.Sprintf("leads term %d", n.term), me)
 	case !leading && was.leading:
-		s.tell(fmt.Sprintf("leads term %d no more", was.term), me)
+		s.traceEvent(fmt.Sprintf("leads term %d no more", was.term), me)
 	}
 	was.leading, was.term = n.leading, n.term
 	if o.Leader == was.leader {
@@ -148,15 +148,15 @@ func (s *script) traceLeader(n *node, was *nodeView, o *room.Order) {
 	was.leader = o.Leader
 	switch {
 	case o.Leader == ordering.Origin{}:
-		s.tell("has no leader", me)
+		s.traceEvent("has no leader", me)
 	case o.Leader != n.self:
-		s.tell(fmt.Sprintf("follows %s in term %d", s.name(o.Leader), o.Term), me)
+		s.traceEvent(fmt.Sprintf("follows %s in term %d", s.name(o.Leader), o.Term), me)
 	}
 }
 
-// tell adds an event to the trace, merging it with an identical buffered event of other nodes. who may be
+// traceEvent adds an event to the trace, merging it with an identical buffered event of other nodes. who may be
 // empty.
-func (s *script) tell(what, who string) {
+func (s *script) traceEvent(what, who string) {
 	if s.onlyLeader && !strings.HasPrefix(what, "leads") && !strings.HasPrefix(what, "stands") {
 		return
 	}
@@ -212,9 +212,9 @@ func (s *script) renumber(text string) string {
 	})
 }
 
-// passage formats the final list in the index range (after, upTo]. Consecutively numbered messages by one
+// formatFinals formats the final list in the index range (after, upTo]. Consecutively numbered messages by one
 // author are collapsed into a range.
-func (s *script) passage(c *canon, after, upTo uint64) string {
+func (s *script) formatFinals(c *canon, after, upTo uint64) string {
 	type part struct {
 		from, to, first, last string
 		by                    string

@@ -17,15 +17,15 @@ const (
 	dialMost     = 200 * time.Millisecond
 )
 
-// side is one node's view of its connection to a peer.
-type side struct {
+// peerState is one node's view of its connection to a peer.
+type peerState struct {
 	session   int // 0: not connected
 	suspected bool
-	since     time.Duration // when suspected changed, or the session began
-	lasted    time.Duration // how long the peer was reachable before it was suspected or lost
-	lostAt    time.Duration // when the peer was last suspected or lost
-	vital     room.Vital    // peer health from its last heartbeat
-	watch     int           // incremented to cancel pending failure detector timers
+	since     time.Duration   // when suspected changed, or the session began
+	lasted    time.Duration   // how long the peer was reachable before it was suspected or lost
+	lostAt    time.Duration   // when the peer was last suspected or lost
+	health    room.PeerHealth // peer health from its last heartbeat
+	watch     int             // incremented to cancel pending failure detector timers
 }
 
 // refresh recomputes whether heartbeats from i reach j, which requires a session. If that has changed, it
@@ -38,19 +38,19 @@ func (w *World) refresh(i, j int) {
 	from, to := w.nodes[i], w.nodes[j]
 	clear := from.runs() && l.open()
 	if clear && !l.clear {
-		w.consider(i, j)
+		w.scheduleDial(i, j)
 	}
 	l.clear = clear
-	s := from.sides[j].session
-	passes := clear && s != 0 && (to.sides[i].session == s || to.sides[i].session == 0)
+	s := from.peerStates[j].session
+	passes := clear && s != 0 && (to.peerStates[i].session == s || to.peerStates[i].session == 0)
 	if passes == l.passes {
 		return
 	}
 	l.passes = passes
-	w.moved = true
+	w.topologyChanged = true
 	if passes {
-		from.changed()
-		to.regain(from, w.flight(l)+time.Duration(w.net.Int64N(int64(beatEvery))))
+		from.scheduleHeartbeat()
+		to.regain(from, w.transitTime(l)+time.Duration(w.net.Int64N(int64(beatEvery))))
 		return
 	}
 	least, most := suspectLeast, suspectMost
@@ -58,7 +58,7 @@ func (w *World) refresh(i, j int) {
 	if reset {
 		least, most = resetLeast, resetMost
 	}
-	to.miss(from, least+time.Duration(w.net.Int64N(int64(most-least))), reset)
+	to.scheduleSuspicion(from, least+time.Duration(w.net.Int64N(int64(most-least))), reset)
 }
 
 // refreshAll refreshes all links from and to a node.
@@ -69,10 +69,10 @@ func (w *World) refreshAll(i int) {
 	}
 }
 
-// miss makes n suspect peer after the given delay and later close the session. reset means that the
+// scheduleSuspicion makes n suspect peer after the given delay and later close the session. reset means that the
 // connection was reset, so the session closes almost immediately.
-func (n *node) miss(peer *node, after time.Duration, reset bool) {
-	w, s := n.w, &n.sides[peer.i]
+func (n *node) scheduleSuspicion(peer *node, after time.Duration, reset bool) {
+	w, s := n.w, &n.peerStates[peer.i]
 	s.watch++
 	watch, life := s.watch, n.life
 	stale := func() bool { return n.life != life || s.watch != watch || !n.runs() }
@@ -95,7 +95,7 @@ func (n *node) miss(peer *node, after time.Duration, reset bool) {
 
 // regain makes n stop suspecting peer after the given delay.
 func (n *node) regain(peer *node, after time.Duration) {
-	s := &n.sides[peer.i]
+	s := &n.peerStates[peer.i]
 	s.watch++
 	watch, life := s.watch, n.life
 	n.w.after(after, func() {
@@ -107,7 +107,7 @@ func (n *node) regain(peer *node, after time.Duration) {
 
 // suspect changes whether n suspects a peer, and tells the core and the other nodes.
 func (n *node) suspect(peer *node, yes bool) {
-	s := &n.sides[peer.i]
+	s := &n.peerStates[peer.i]
 	if s.suspected == yes {
 		return
 	}
@@ -115,27 +115,27 @@ func (n *node) suspect(peer *node, yes bool) {
 		s.lasted, s.lostAt = n.w.now-s.since, n.w.now
 	}
 	s.suspected, s.since = yes, n.w.now
-	n.w.moved = true
+	n.w.topologyChanged = true
 	n.w.note(n.i, "suspects n%d: %t", peer.i, yes)
 	n.observe(peer)
-	n.changed()
+	n.scheduleHeartbeat()
 }
 
 // observe tells the core the state of a connected peer.
 func (n *node) observe(peer *node) {
 	n.input(func() {
-		s := &n.sides[peer.i]
+		s := &n.peerStates[peer.i]
 		if n.core == nil || s.session == 0 {
 			return
 		}
-		v := s.vital
+		v := s.health
 		v.Suspected = s.suspected
 		n.core.Observe(n.clock(), peer.self.Device, v)
 	})
 }
 
-// consider schedules a connection attempt between nodes i and j.
-func (w *World) consider(i, j int) {
+// scheduleDial schedules a connection attempt between nodes i and j.
+func (w *World) scheduleDial(i, j int) {
 	a, b := w.nodes[min(i, j)], w.nodes[max(i, j)]
 	if a.dialing[b.i] {
 		return
@@ -149,35 +149,35 @@ func (w *World) consider(i, j int) {
 
 func (w *World) dial(a, b *node) {
 	there, back := w.links[a.i][b.i], w.links[b.i][a.i]
-	sa, sb := &a.sides[b.i], &b.sides[a.i]
-	if !a.runs() || !b.runs() || !there.open() || !back.open() || !a.knows(b) || !b.knows(a) {
+	sa, sb := &a.peerStates[b.i], &b.peerStates[a.i]
+	if !a.runs() || !b.runs() || !there.open() || !back.open() || !a.connectsTo(b) || !b.connectsTo(a) {
 		return
 	}
 	if sa.session != 0 && sa.session == sb.session {
 		return
 	}
-	a.lose(b)
-	b.lose(a)
+	a.closeSession(b)
+	b.closeSession(a)
 	w.sessions++
 	session := w.sessions
-	a.meet(b, session)
-	w.after(w.flight(there), func() {
+	a.openSession(b, session)
+	w.after(w.transitTime(there), func() {
 		if sa.session != session || !b.runs() {
 			return
 		}
 		if sb.session == 0 {
-			b.meet(a, session)
+			b.openSession(a, session)
 		}
 	})
 }
 
-// meet begins n's side of a session.
-func (n *node) meet(peer *node, session int) {
-	w, s := n.w, &n.sides[peer.i]
+// openSession begins n's side of a session.
+func (n *node) openSession(peer *node, session int) {
+	w, s := n.w, &n.peerStates[peer.i]
 	s.session, s.suspected, s.since = session, false, w.now
-	w.moved = true
-	w.after(meetWait, func() { w.moved = true }) // re-evaluate [World.heard] once meetWait has passed
-	s.vital = room.Vital{DiskOK: true, RTT: w.links[n.i][peer.i].delay + w.links[peer.i][n.i].delay}
+	w.topologyChanged = true
+	w.after(meetWait, func() { w.topologyChanged = true }) // re-evaluate [World.heard] once meetWait has passed
+	s.health = room.PeerHealth{DiskOK: true, RTT: w.links[n.i][peer.i].delay + w.links[peer.i][n.i].delay}
 	w.note(n.i, "connected with n%d", peer.i)
 	w.refresh(n.i, peer.i)
 	w.refresh(peer.i, n.i)
@@ -188,39 +188,39 @@ func (n *node) meet(peer *node, session int) {
 	})
 	n.observe(peer)
 	n.showRemoval(peer)
-	n.changed()
-	peer.changed()
+	n.scheduleHeartbeat()
+	peer.scheduleHeartbeat()
 	if !w.links[peer.i][n.i].passes {
-		n.miss(peer, suspectMost, false)
+		n.scheduleSuspicion(peer, suspectMost, false)
 	}
 }
 
 // hangUp ends the session with a peer. The peer is told if the link is open.
 func (n *node) hangUp(peer *node) {
 	w := n.w
-	session := n.sides[peer.i].session
-	n.lose(peer)
+	session := n.peerStates[peer.i].session
+	n.closeSession(peer)
 	if w.links[n.i][peer.i].open() {
-		w.after(w.flight(w.links[n.i][peer.i]), func() {
-			if peer.sides[n.i].session == session && peer.runs() {
-				peer.lose(n)
+		w.after(w.transitTime(w.links[n.i][peer.i]), func() {
+			if peer.peerStates[n.i].session == session && peer.runs() {
+				peer.closeSession(n)
 			}
 		})
 	}
-	w.consider(n.i, peer.i)
+	w.scheduleDial(n.i, peer.i)
 }
 
-// lose ends n's side of the session with a peer.
-func (n *node) lose(peer *node) {
-	s := &n.sides[peer.i]
+// closeSession ends n's side of the session with a peer.
+func (n *node) closeSession(peer *node) {
+	s := &n.peerStates[peer.i]
 	if s.session == 0 {
 		return
 	}
 	if !s.suspected {
 		s.lasted, s.lostAt = n.w.now-s.since, n.w.now
 	}
-	s.session, s.suspected, s.vital = 0, false, room.Vital{}
-	n.w.moved = true
+	s.session, s.suspected, s.health = 0, false, room.PeerHealth{}
+	n.w.topologyChanged = true
 	s.watch++
 	n.w.note(n.i, "disconnected from n%d", peer.i)
 	device := peer.self.Device
@@ -229,12 +229,12 @@ func (n *node) lose(peer *node) {
 			n.core.Disconnect(n.clock(), device)
 		}
 	})
-	n.changed()
-	n.w.consider(n.i, peer.i)
+	n.scheduleHeartbeat()
+	n.w.scheduleDial(n.i, peer.i)
 }
 
-// changed schedules a heartbeat because n's state has changed. Heartbeats without changes are not simulated.
-func (n *node) changed() {
+// scheduleHeartbeat schedules a heartbeat because n's state has changed. Heartbeats without changes are not simulated.
+func (n *node) scheduleHeartbeat() {
 	if n.beatDue {
 		return
 	}
@@ -253,22 +253,22 @@ func (n *node) changed() {
 
 func (n *node) beat() {
 	w := n.w
-	v := room.Vital{DiskOK: n.diskOK(), Draining: n.draining}
+	v := room.PeerHealth{DiskOK: n.diskOK(), Draining: n.draining}
 	for j := range w.nodes {
-		if s := &n.sides[j]; s.session != 0 && !s.suspected {
+		if s := &n.peerStates[j]; s.session != 0 && !s.suspected {
 			v.Hears = append(v.Hears, w.nodes[j].self.Device)
 		}
 	}
 	for j, peer := range w.nodes {
-		s, l := n.sides[j].session, w.links[n.i][j]
+		s, l := n.peerStates[j].session, w.links[n.i][j]
 		if s == 0 || !l.passes {
 			continue
 		}
 		v := v
 		v.RTT = l.delay + w.links[j][n.i].delay
-		w.after(w.flight(l), func() {
-			if peer.sides[n.i].session == s && peer.runs() {
-				peer.sides[n.i].vital = v
+		w.after(w.transitTime(l), func() {
+			if peer.peerStates[n.i].session == s && peer.runs() {
+				peer.peerStates[n.i].health = v
 				peer.observe(n)
 			}
 		})

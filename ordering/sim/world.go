@@ -76,37 +76,37 @@ type Stats struct {
 
 // World is the state of one running simulation.
 type World struct {
-	lab       *Lab
-	opt       Options
-	faults    Faults
-	plan      plan
-	now       time.Duration // virtual time since the start
-	events    events
-	scheduled uint64 // number of events scheduled so far
-	act       int    // current phase; see during
-	nodes     []*node
-	links     [][]*link // by sender, then receiver
-	room      ordering.RoomID
-	genes     ordering.Verified // the genesis entry
-	canon     *canon
-	net       *rand.Rand
-	load      *rand.Rand
-	boxDice   *rand.Rand                          // nil without mailboxes
-	runs      map[ordering.Hash]ordering.Verified // by the hash of the last entry
+	lab         *Lab
+	opt         Options
+	faults      Faults
+	plan        plan
+	now         time.Duration // virtual time since the start
+	events      events
+	scheduled   uint64 // number of events scheduled so far
+	act         int    // current phase; see during
+	nodes       []*node
+	links       [][]*link // by sender, then receiver
+	room        ordering.RoomID
+	genesis     ordering.Verified // the genesis entry
+	canon       *canon
+	net         *rand.Rand
+	load        *rand.Rand
+	mailboxRand *rand.Rand                          // nil without mailboxes
+	runs        map[ordering.Hash]ordering.Verified // by the hash of the last entry
 
 	forged  map[ordering.Hash]ordering.Verified // the other branch of a fork, by the hash of the first
 	forgers map[ordering.Origin]bool
 
-	sessions   int
-	messages   int  // number of messages posted
-	troubled   bool // faults outside w.faults may have disconnected nodes
-	moved      bool // links or leaders changed, so watchQuorum must run
-	fail       *Failure
-	stats      Stats
-	epochs     epochs
-	atHandOver func(to *node) // one-shot fault for the next leadership transfer
-	school     bool           // the class rule is on for the whole run
-	story      Story          // set only by Apart
+	sessions        int
+	messages        int  // number of messages posted
+	troubled        bool // faults outside w.faults may have disconnected nodes
+	topologyChanged bool // links or leaders changed, so watchQuorum must run
+	fail            *Failure
+	stats           Stats
+	epochs          epochs
+	atHandOver      func(to *node) // one-shot fault for the next leadership transfer
+	alwaysClass     bool           // the class rule is on for the whole run
+	story           Story          // set only by Apart
 }
 
 // plan holds the seed-derived parameters other than the faults.
@@ -122,9 +122,9 @@ type plan struct {
 	messages int           // number of posts in the fault phase
 }
 
-// dice returns an independent random stream for the given seed and purpose. Separate streams keep the rest of
+// newRand returns an independent random stream for the given seed and purpose. Separate streams keep the rest of
 // a world unchanged when one fault is turned off.
-func dice(seed uint64, purpose int) *rand.Rand {
+func newRand(seed uint64, purpose int) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15*uint64(purpose+1)))
 }
 
@@ -154,8 +154,8 @@ func (w *World) outcome() Outcome {
 
 // begin returns a world in which no node runs yet.
 func (l *Lab) begin(opt Options) *World {
-	r := dice(opt.Seed, ofPlan)
-	w := l.emptyWorld(opt, dice(opt.Seed, ofNet), dice(opt.Seed, ofLoad))
+	r := newRand(opt.Seed, ofPlan)
+	w := l.emptyWorld(opt, newRand(opt.Seed, ofNet), newRand(opt.Seed, ofLoad))
 	n := 2 + r.IntN(4) // most worlds are small
 	if r.IntN(4) == 0 {
 		n = 2 + r.IntN(maxNodes-1)
@@ -167,14 +167,14 @@ func (l *Lab) begin(opt Options) *World {
 	if opt.Faults != nil {
 		w.faults = *opt.Faults
 	}
-	if w.faults.Has(Remove) && dice(opt.Seed, int(Return)).IntN(2) == 0 {
+	if w.faults.Has(Remove) && newRand(opt.Seed, int(Return)).IntN(2) == 0 {
 		w.faults = w.faults.With(Return)
 	}
 	w.choosePlan(r)
 	numbers := r.Perm(maxNodes + maxMailboxes) // so that some names sort differently as strings and as numbers
 	creator := r.IntN(n)
 	w.chooseOrdering()
-	w.genes, w.room = l.genesis(creator, numbers[creator]+1, w.epochs.begins)
+	w.genesis, w.room = l.genesis(creator, numbers[creator]+1, w.epochs.begins)
 	for i := range n {
 		w.nodes = append(w.nodes, w.newNode(i, numbers[i]+1, i == creator))
 	}

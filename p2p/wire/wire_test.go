@@ -46,7 +46,7 @@ func everyFrame(t testing.TB) []Frame {
 		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Have{Vector: vector, Answer: true}},
 		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Raft{Data: []byte{1, 2}}},
 		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Bully{Kind: ordering.Alive, Term: 3, LastTerm: 2, LastIndex: 1 << 40, Leader: o}},
-		&Room{Room: ordering.RoomID{1}, Msg: &ordering.Standing{
+		&Room{Room: ordering.RoomID{1}, Msg: &ordering.ReplicaStatus{
 			Origin: o, Priority: -1, Term: 3, FinalIndex: 300, CheckIndex: 256, CheckHash: ordering.Hash{9}, Diverged: true,
 			Seen: ordering.Seen{Origin: o, Seq: 4},
 		}},

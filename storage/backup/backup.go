@@ -27,8 +27,8 @@ import (
 // archive's own key.json needs no passphrase.
 const lockedKey = "key.passphrase.json"
 
-// beside lists the files to back up in addition to the database and its key. Only the first is required.
-var beside = []string{storage.DeviceKeyFile, "settings.toml", "window.toml"}
+// extraFiles lists the files to back up in addition to the database and its key. Only the first is required.
+var extraFiles = []string{storage.DeviceKeyFile, "settings.toml", "window.toml"}
 
 // Write writes a tar archive of dir to w, omitting the settings listed in without. s stays usable meanwhile.
 // The archive is not encrypted: anyone who has it can read everything and impersonate this member.
@@ -46,7 +46,7 @@ func Write(ctx context.Context, w io.Writer, dir string, s *storage.Store, witho
 		if err != nil {
 			return err
 		}
-		for _, name := range beside {
+		for _, name := range extraFiles {
 			err := a.addFile(ctx, name, filepath.Join(dir, name))
 			if err != nil && (name == storage.DeviceKeyFile || !errors.Is(err, fs.ErrNotExist)) {
 				return err
@@ -55,7 +55,7 @@ func Write(ctx context.Context, w io.Writer, dir string, s *storage.Store, witho
 		if err := a.addFile(ctx, storage.DatabaseFile, database); err != nil {
 			return err
 		}
-		if err := a.addSent(ctx, dir); err != nil {
+		if err := a.addAttachments(ctx, dir); err != nil {
 			return err
 		}
 		return a.Close()
@@ -88,14 +88,14 @@ func (a archive) addFile(ctx context.Context, as, path string) error {
 	return a.add(as, info.Size(), reader{ctx, f})
 }
 
-// addSent adds the message attachments, skipping any that are deleted concurrently.
-func (a archive) addSent(ctx context.Context, dir string) error {
+// addAttachments adds the message attachments, skipping any that are deleted concurrently.
+func (a archive) addAttachments(ctx context.Context, dir string) error {
 	all, err := os.ReadDir(filepath.Join(dir, files.Dir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("backup: list the files: %w", err)
 	}
 	for _, f := range all {
-		if name := files.Dir + "/" + f.Name(); isSent(name) {
+		if name := files.Dir + "/" + f.Name(); isAttachment(name) {
 			if err := a.addFile(ctx, name, filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
@@ -104,8 +104,8 @@ func (a archive) addSent(ctx context.Context, dir string) error {
 	return nil
 }
 
-// isSent reports whether name is the archive path of an attachment.
-func isSent(name string) bool {
+// isAttachment reports whether name is the archive path of an attachment.
+func isAttachment(name string) bool {
 	name, ok := strings.CutPrefix(name, files.Dir+"/")
 	return ok && files.Lasting(name)
 }

@@ -100,7 +100,7 @@ func TestABackupOpensWithoutTheKeyOfTheOriginal(t *testing.T) {
 func TestADamagedBackupRestoresNothing(t *testing.T) {
 	t.Parallel()
 	sealed, secret := backedUp(t, datakey.Access{})
-	for at := len(sealedHead) + 1; at < len(sealed); at += len(sealed)/20 + 1 {
+	for at := len(ageHead) + 1; at < len(sealed); at += len(sealed)/20 + 1 {
 		changed := bytes.Clone(sealed)
 		changed[at] ^= 1
 		for what, b := range map[string][]byte{"changed": changed, "cut": sealed[:at]} {

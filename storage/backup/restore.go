@@ -29,7 +29,7 @@ const (
 
 // parts lists the contents of a data directory. The database comes last, because its presence marks the
 // directory as having data.
-var parts = append(append([]string{files.Dir, datakey.FileName}, beside...), storage.DatabaseFile)
+var parts = append(append([]string{files.Dir, datakey.FileName}, extraFiles...), storage.DatabaseFile)
 
 // MayRestore returns an error unless dir is empty or missing.
 func MayRestore(dir string) error {
@@ -133,7 +133,7 @@ func extract(to string, plain io.Reader) error {
 		if err != nil {
 			return damaged(err)
 		}
-		if h.Name != lockedKey && !slices.Contains(parts, h.Name) && !isSent(h.Name) || !h.FileInfo().Mode().IsRegular() {
+		if h.Name != lockedKey && !slices.Contains(parts, h.Name) && !isAttachment(h.Name) || !h.FileInfo().Mode().IsRegular() {
 			return chat.Errorf(chat.CodeInvalid, "This Tertulia does not know the file %q in the backup.", h.Name).
 				WithHint("Take the version that made the backup, or a newer one.")
 		}

@@ -145,8 +145,8 @@ func notWritten(name string, err error) error {
 // NeedsKey reports whether the backup in r needs a secret key rather than a passphrase. It does not advance
 // r.
 func NeedsKey(r *bufio.Reader) (bool, error) {
-	head, _ := r.Peek(len(sealedHead) + len(passphraseHead)) // a short file yields a short head
-	rest, ok := strings.CutPrefix(string(head), sealedHead)
+	head, _ := r.Peek(len(ageHead) + len(passphraseHead)) // a short file yields a short head
+	rest, ok := strings.CutPrefix(string(head), ageHead)
 	if !ok {
 		return false, chat.Errorf(chat.CodeInvalid, "This file is not a backup of Tertulia.").WithHint("A backup is what `tertulia backup` writes.")
 	}
@@ -155,7 +155,7 @@ func NeedsKey(r *bufio.Reader) (bool, error) {
 
 // The first line of an age file, and the start of the second line if the file uses a passphrase.
 const (
-	sealedHead     = "age-encryption.org/v1\n"
+	ageHead        = "age-encryption.org/v1\n"
 	passphraseHead = "-> scrypt "
 )
 

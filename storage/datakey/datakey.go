@@ -86,8 +86,8 @@ const (
 	saltSize = 16
 )
 
-// slot is the content of key.json.
-type slot struct {
+// keyFile is the content of key.json.
+type keyFile struct {
 	Version int    `json:"version"`
 	Place   Place  `json:"secret_in"`
 	Salt    []byte `json:"salt"`             // salts the passphrase, or names the keyring item
@@ -127,7 +127,7 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 		}
 		var k Key
 		rand.Read(k[:])
-		return k, a.keep(dir, k)
+		return k, a.save(dir, k)
 	}
 	if s.Place == Passphrase {
 		return a.openByPassphrase(dir, s)
@@ -141,7 +141,7 @@ func (a Access) Open(dir string, fresh bool) (Key, error) {
 		return Key{}, wrongSecret(dir, s.Place)
 	}
 	if a.Passphrase != "" && !a.ReadOnly {
-		return k, a.keep(dir, k)
+		return k, a.save(dir, k)
 	}
 	return k, nil
 }
@@ -164,13 +164,13 @@ func (a Access) SetPassphrase(dir, next string) error {
 	if a.Passphrase = next; strings.TrimSpace(next) == "" {
 		a.Passphrase = ""
 	}
-	return a.keep(dir, k)
+	return a.save(dir, k)
 }
 
-// keep writes key.json with k encrypted under a new secret, whose source depends on a. An old keyring item is
+// save writes key.json with k encrypted under a new secret, whose source depends on a. An old keyring item is
 // not deleted, because a backup may need it.
-func (a Access) keep(dir string, k Key) error {
-	s := slot{Version: version, Salt: make([]byte, saltSize)}
+func (a Access) save(dir string, k Key) error {
+	s := keyFile{Version: version, Salt: make([]byte, saltSize)}
 	rand.Read(s.Salt)
 	var secret Key
 	rand.Read(secret[:])
@@ -189,7 +189,7 @@ func (a Access) keep(dir string, k Key) error {
 	return s.write(dir)
 }
 
-func (s slot) write(dir string) error {
+func (s keyFile) write(dir string) error {
 	name := filepath.Join(dir, FileName)
 	if err := atomic.WriteFile(name, bytes.NewReader(s.text())); err != nil {
 		return chat.Errorf(chat.CodeDisk, "%s cannot be written.", name).WithCause(err).
@@ -199,7 +199,7 @@ func (s slot) write(dir string) error {
 }
 
 // text returns the JSON encoding of s.
-func (s slot) text() []byte {
+func (s keyFile) text() []byte {
 	text, err := json.MarshalIndent(s, "", "  ")
 	if err != nil {
 		panic(err) // every field can be marshaled
@@ -211,11 +211,11 @@ func (s slot) text() []byte {
 func (k Key) Portable() []byte {
 	var secret Key
 	rand.Read(secret[:])
-	return slot{Version: version, Place: InFile, Secret: secret[:], Key: secret.Seal(k[:])}.text()
+	return keyFile{Version: version, Place: InFile, Secret: secret[:], Key: secret.Seal(k[:])}.text()
 }
 
 // secret returns the secret that decrypts s.Key, from the file or the keyring.
-func (a Access) secret(dir string, s slot) (Key, error) {
+func (a Access) secret(dir string, s keyFile) (Key, error) {
 	switch s.Place {
 	case InFile:
 		if len(s.Secret) == len(Key{}) {
@@ -243,21 +243,21 @@ func Foreign(dir string) error {
 }
 
 // read loads key.json from dir. It returns the zero value if the file does not exist.
-func read(dir string) (slot, error) {
+func read(dir string) (keyFile, error) {
 	name := filepath.Join(dir, FileName)
 	text, err := bounded.ReadFile(name, bounded.SmallFile)
 	if errors.Is(err, fs.ErrNotExist) {
-		return slot{}, nil
+		return keyFile{}, nil
 	}
 	if err != nil {
-		return slot{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("Run this as the user to whom the data belongs.")
+		return keyFile{}, chat.Errorf(chat.CodeDisk, "%s cannot be read.", name).WithCause(err).WithHint("Run this as the user to whom the data belongs.")
 	}
-	var s slot
+	var s keyFile
 	if err := json.Unmarshal(text, &s); err != nil || s.Place == "" {
-		return slot{}, wrongSecret(dir, InFile)
+		return keyFile{}, wrongSecret(dir, InFile)
 	}
 	if s.Version > version {
-		return slot{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia.", name).WithHint("Update Tertulia.")
+		return keyFile{}, chat.Errorf(chat.CodeInvalid, "%s was written by a newer Tertulia.", name).WithHint("Update Tertulia.")
 	}
 	return s, nil
 }

@@ -125,7 +125,7 @@ func TestWithoutAKeyringTheSecretIsInTheFile(t *testing.T) {
 func TestAKeyringThatHangsIsLeftBehind(t *testing.T) {
 	end := make(chan struct{})
 	defer close(end)
-	_, err := answer(time.Millisecond, func() (string, error) { <-end; return "", nil })
+	_, err := withTimeout(time.Millisecond, func() (string, error) { <-end; return "", nil })
 	if err == nil || !strings.Contains(err.Error(), "did not answer") {
 		t.Errorf("got %v", err)
 	}

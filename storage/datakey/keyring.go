@@ -19,7 +19,7 @@ const (
 // putInKeyring stores secret in the keyring and verifies it by reading it back.
 func putInKeyring(salt []byte, secret Key) error {
 	user, text := hex.EncodeToString(salt), hex.EncodeToString(secret[:])
-	kept, err := answer(keyringWait, func() (string, error) {
+	kept, err := withTimeout(keyringWait, func() (string, error) {
 		if err := keyring.Set(service, user, text); err != nil {
 			return "", err
 		}
@@ -35,7 +35,7 @@ func (a Access) fromKeyring(dir string, salt []byte) (Key, error) {
 	if !a.Keyring {
 		return Key{}, keyringFailed(dir, errors.New("datakey: there is no keyring"))
 	}
-	text, err := answer(keyringWait, func() (string, error) { return keyring.Get(service, hex.EncodeToString(salt)) })
+	text, err := withTimeout(keyringWait, func() (string, error) { return keyring.Get(service, hex.EncodeToString(salt)) })
 	if err != nil {
 		return Key{}, keyringFailed(dir, err)
 	}
@@ -56,8 +56,8 @@ func keyringFailed(dir string, err error) error {
 		"To open the data elsewhere, set a passphrase there first: tertulia passphrase")
 }
 
-// answer calls ask with a timeout, because a keyring may hang. On timeout, ask's goroutine is abandoned.
-func answer(wait time.Duration, ask func() (string, error)) (string, error) {
+// withTimeout calls ask with a timeout, because a keyring may hang. On timeout, ask's goroutine is abandoned.
+func withTimeout(wait time.Duration, ask func() (string, error)) (string, error) {
 	type reply struct {
 		text string
 		err  error

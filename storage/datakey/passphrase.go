@@ -56,7 +56,7 @@ func Refusal(wrong *chat.Error, passphrase string) error {
 
 // openByPassphrase decrypts the data key in s. If only the raw bytes of the passphrase file work, it also
 // saves the key under the normalized text, so that the passphrase can be typed from then on.
-func (a Access) openByPassphrase(dir string, s slot) (Key, error) {
+func (a Access) openByPassphrase(dir string, s keyFile) (Key, error) {
 	if a.Passphrase == "" {
 		return Key{}, chat.Errorf(chat.CodeInvalid, "The data in %s needs its passphrase.", dir).
 			WithHint("Name the file that has it with --passphrase-file FILE.")

@@ -48,7 +48,7 @@ func TestAPassphraseFromNotepadOpensWhenTyped(t *testing.T) {
 func lockedWithBytes(t *testing.T, file string) (dir string, k Key) {
 	t.Helper()
 	dir, k = t.TempDir(), Key{7}
-	s := slot{Version: version, Place: Passphrase, Salt: make([]byte, saltSize)}
+	s := keyFile{Version: version, Place: Passphrase, Salt: make([]byte, saltSize)}
 	s.Key = derive(ofBytes(file), s.Salt).Seal(k[:])
 	if err := s.write(dir); err != nil {
 		t.Fatal(err)

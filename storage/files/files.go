@@ -65,15 +65,15 @@ type Store struct {
 }
 
 const (
-	begun    = ".new"  // suffix of a local file that is being added
-	some     = ".part" // suffix of an incomplete download
-	declined = ".no"   // suffix of the empty marker left by Decline
+	newSuffix      = ".new"  // suffix of a local file that is being added
+	partialSuffix  = ".part" // suffix of an incomplete download
+	declinedSuffix = ".no"   // suffix of the empty marker left by Decline
 )
 
 // Open returns the store in dir, which need not exist. It deletes the temporary files of interrupted calls to
 // Add.
 func Open(dir string) (*Store, error) {
-	left, err := filepath.Glob(filepath.Join(dir, "*"+begun))
+	left, err := filepath.Glob(filepath.Join(dir, "*"+newSuffix))
 	for _, path := range left {
 		err = errors.Join(err, os.Remove(path))
 	}
@@ -123,20 +123,20 @@ func (s *Store) Used(id ID) (size int64, last time.Time, here bool) {
 // Lasting reports whether name, an entry of a store's directory, is a complete file or a Decline marker, as
 // opposed to a temporary or partial file.
 func Lasting(name string) bool {
-	id, err := hex.DecodeString(strings.TrimSuffix(name, declined))
+	id, err := hex.DecodeString(strings.TrimSuffix(name, declinedSuffix))
 	return err == nil && len(id) == len(ID{})
 }
 
 // Begun reports whether a partial download of the file exists.
 func (s *Store) Begun(id ID) bool {
-	_, err := os.Stat(s.path(id) + some)
+	_, err := os.Stat(s.path(id) + partialSuffix)
 	return err == nil
 }
 
 // Remove deletes a file, whether complete, partial or declined.
 func (s *Store) Remove(id ID) error {
 	var failed error
-	for _, path := range []string{s.path(id), s.path(id) + some, s.path(id) + declined} {
+	for _, path := range []string{s.path(id), s.path(id) + partialSuffix, s.path(id) + declinedSuffix} {
 		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
 			failed = err
 		}
@@ -146,20 +146,20 @@ func (s *Store) Remove(id ID) error {
 
 // Decline deletes a file and marks it as unwanted until the next Fill.
 func (s *Store) Decline(id ID) error {
-	return errors.Join(s.Remove(id), os.MkdirAll(s.dir, 0o700), os.WriteFile(s.path(id)+declined, nil, 0o600))
+	return errors.Join(s.Remove(id), os.MkdirAll(s.dir, 0o700), os.WriteFile(s.path(id)+declinedSuffix, nil, 0o600))
 }
 
 // Declined reports whether Decline has marked the file as unwanted.
 func (s *Store) Declined(id ID) bool {
-	_, err := os.Stat(s.path(id) + declined)
+	_, err := os.Stat(s.path(id) + declinedSuffix)
 	return err == nil
 }
 
 // pieces returns the number of pieces for size bytes of plaintext.
 func pieces(size int64) int { return int((size + pieceSize - 1) / pieceSize) }
 
-// sealedSize returns the size on disk for size bytes of plaintext.
-func sealedSize(size int64) int64 {
+// encryptedSize returns the size on disk for size bytes of plaintext.
+func encryptedSize(size int64) int64 {
 	return size + int64(pieces(size))*(chacha20poly1305.Overhead+sha256.Size)
 }
 
@@ -180,19 +180,19 @@ func nonceOf(piece int) []byte {
 // Add encrypts the contents of r with a new key and stores them.
 func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
 	rand.Read(key[:])
-	id, size, err = s.seal(r, key, nil)
+	id, size, err = s.encrypt(r, key, nil)
 	return id, key, size, err
 }
 
 // Restore stores the contents of r under a known ID and key. It returns ErrWrong if they do not match the ID.
 func (s *Store) Restore(r io.Reader, id ID, key Key) error {
-	_, _, err := s.seal(r, key, &id)
+	_, _, err := s.encrypt(r, key, &id)
 	return err
 }
 
-// seal encrypts and stores the contents of r. It returns ErrWrong if wanted is set and the resulting ID
+// encrypt encrypts and stores the contents of r. It returns ErrWrong if wanted is set and the resulting ID
 // differs.
-func (s *Store) seal(r io.Reader, key Key, wanted *ID) (id ID, size int64, err error) {
+func (s *Store) encrypt(r io.Reader, key Key, wanted *ID) (id ID, size int64, err error) {
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
 		return id, 0, err
@@ -200,7 +200,7 @@ func (s *Store) seal(r io.Reader, key Key, wanted *ID) (id ID, size int64, err e
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
 		return id, 0, err
 	}
-	f, err := os.CreateTemp(s.dir, "*"+begun)
+	f, err := os.CreateTemp(s.dir, "*"+newSuffix)
 	if err != nil {
 		return id, 0, err
 	}
@@ -260,7 +260,7 @@ type File struct {
 func (s *Store) Read(id ID) (*File, error) {
 	f, err := s.open(id, "", os.O_RDONLY)
 	if errors.Is(err, os.ErrNotExist) {
-		f, err = s.open(id, some, os.O_RDONLY)
+		f, err = s.open(id, partialSuffix, os.O_RDONLY)
 	}
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNotHere
@@ -291,15 +291,15 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
 		return nil, err
 	}
-	if err := os.Remove(s.path(id) + declined); err != nil && !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(s.path(id) + declinedSuffix); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	f, err := s.open(id, some, os.O_RDWR|os.O_CREATE)
+	f, err := s.open(id, partialSuffix, os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, err
 	}
 	file := &File{store: s, id: id, f: f, size: size, missing: make(map[int]bool)}
-	if err := errors.Join(f.Truncate(sealedSize(size)), file.readHashes()); err != nil && !errors.Is(err, ErrNotHere) {
+	if err := errors.Join(f.Truncate(encryptedSize(size)), file.readHashes()); err != nil && !errors.Is(err, ErrNotHere) {
 		f.Close()
 		return nil, err
 	}
@@ -314,7 +314,7 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 // readHashes loads the piece hashes. It returns ErrNotHere if they have not been downloaded yet.
 func (f *File) readHashes() error {
 	hashes := make([]byte, pieces(f.size)*sha256.Size)
-	if _, err := f.f.ReadAt(hashes, sealedSize(f.size)-int64(len(hashes))); err != nil && !errors.Is(err, io.EOF) {
+	if _, err := f.f.ReadAt(hashes, encryptedSize(f.size)-int64(len(hashes))); err != nil && !errors.Is(err, io.EOF) {
 		return err
 	}
 	if IDOf(hashes) != f.id {
@@ -335,7 +335,7 @@ func (f *File) SetHashes(hashes []byte) error {
 	if len(hashes) != pieces(f.size)*sha256.Size {
 		return ErrSize
 	}
-	if _, err := f.f.WriteAt(hashes, sealedSize(f.size)-int64(len(hashes))); err != nil {
+	if _, err := f.f.WriteAt(hashes, encryptedSize(f.size)-int64(len(hashes))); err != nil {
 		return err
 	}
 	f.hashes = hashes
@@ -416,12 +416,12 @@ func (f *File) Finish() error {
 	if err := errors.Join(f.f.Sync(), f.f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.store.path(f.id)+some, f.store.path(f.id))
+	return os.Rename(f.store.path(f.id)+partialSuffix, f.store.path(f.id))
 }
 
 // Reopen reopens a file from Fill after Close, without verifying its pieces again.
 func (f *File) Reopen() (err error) {
-	f.f, err = f.store.open(f.id, some, os.O_RDWR)
+	f.f, err = f.store.open(f.id, partialSuffix, os.O_RDWR)
 	return err
 }
 
@@ -434,7 +434,7 @@ func (f *File) Resize(size int64) error {
 	if pieces(size) != f.Pieces() || !f.Lacks(f.Pieces()-1) {
 		return ErrSize
 	}
-	if err := f.f.Truncate(sealedSize(size)); err != nil {
+	if err := f.f.Truncate(encryptedSize(size)); err != nil {
 		return err
 	}
 	f.size = size

@@ -40,7 +40,7 @@ func Open(links, data string) (*Remote, error) {
 	for _, link := range all {
 		addrs = append(addrs, link.Node.Addrs...)
 		r.nodes = append(r.nodes, func(ctx context.Context) (net.Conn, error) { return r.dial(ctx, link) })
-		r.places = append(r.places, placeOf(link))
+		r.accounts = append(r.accounts, accountOf(link))
 	}
 	if err := r.load(); err != nil {
 		return nil, err
@@ -74,7 +74,7 @@ func (r *Remote) dial(ctx context.Context, link invite.Attach) (net.Conn, error)
 		case reply.Refused != "":
 			return nil, chat.Errorf(chat.CodeBusy, "The node has no place for another client just now.").WithHint("Try again in a moment.")
 		}
-		same, err := r.keep(placeOf(link), reply.Person)
+		same, err := r.keep(accountOf(link), reply.Person)
 		if same {
 			return conn, nil
 		}
@@ -95,8 +95,8 @@ func (r *Remote) KeepUnsent() (err error) {
 	return err
 }
 
-// kept enables the journal of unsent messages and returns the client. It closes r on error.
-func (r *Remote) kept(ctx context.Context) (*client.Client, error) {
+// withJournal enables the journal of unsent messages and returns the client. It closes r on error.
+func (r *Remote) withJournal(ctx context.Context) (*client.Client, error) {
 	var err error
 	// There is no key yet if something else wrote the links file. Any call obtains one.
 	if r.seed() == (personSeed{}) {

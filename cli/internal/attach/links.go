@@ -27,8 +27,8 @@ func linksFile(data string) string { return filepath.Join(attachedDir(data), "li
 // its own node.
 func formerLinksFile(data string) string { return linksFile(data) + ".before" }
 
-// KeptLinks returns the saved attach links, or "" if there are none.
-func KeptLinks(data string) (string, error) { return readLinks(linksFile(data)) }
+// SavedLinks returns the saved attach links, or "" if there are none.
+func SavedLinks(data string) (string, error) { return readLinks(linksFile(data)) }
 
 func readLinks(file string) (string, error) {
 	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
@@ -39,7 +39,7 @@ func readLinks(file string) (string, error) {
 
 // LastLinks returns the links that the window on data used last, "" if there are none.
 func LastLinks(data string) string {
-	links, err := KeptLinks(data)
+	links, err := SavedLinks(data)
 	if links == "" && err == nil {
 		links, _ = readLinks(formerLinksFile(data)) // on error, the user can paste them again
 	}
@@ -48,7 +48,7 @@ func LastLinks(data string) string {
 
 // Resume returns a client for the saved links, or nil if there are none. The nodes need not be reachable.
 func Resume(ctx context.Context, data string) (*client.Client, error) {
-	links, err := KeptLinks(data)
+	links, err := SavedLinks(data)
 	if links == "" || err != nil {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func Resume(ctx context.Context, data string) (*client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.kept(ctx)
+	return r.withJournal(ctx)
 }
 
 // Use verifies links with their nodes, saves them and returns a client. Empty links deactivate the saved ones
@@ -77,7 +77,7 @@ func Use(ctx context.Context, data, links string) (*client.Client, error) {
 		r.Close()
 		return nil, chat.Errorf(chat.CodeDisk, "The links cannot be kept in %s.", attachedDir(data)).WithCause(err)
 	}
-	return r.kept(ctx)
+	return r.withJournal(ctx)
 }
 
 func putAside(data string) error {

@@ -22,8 +22,8 @@ import (
 // person is the identity of the client's user. It uses the same key on all nodes, so that a resubmitted
 // message is recognised as a duplicate.
 type person struct {
-	dir    string
-	places []string // one [placeOf] key per attach link
+	dir      string
+	accounts []string // one [accountOf] key per attach link
 
 	mu  sync.Mutex
 	key personSeed
@@ -32,10 +32,10 @@ type person struct {
 // personSeed is the seed of the user's signing key. It is zero until the first node assigns it.
 type personSeed [ed25519.SeedSize]byte
 
-const personsFile = "persons.json" // maps [placeOf] keys to hex seeds
+const personsFile = "persons.json" // maps [accountOf] keys to hex seeds
 
-// placeOf returns the key under which a link's seed is stored: the node's peer id and the username.
-func placeOf(link invite.Attach) string {
+// accountOf returns the key under which a link's seed is stored: the node's peer id and the username.
+func accountOf(link invite.Attach) string {
 	return p2p.PeerIDOf(link.Node.Device) + " " + link.Username
 }
 
@@ -58,7 +58,7 @@ func (p *person) read() (map[string]string, error) {
 // load restores the key that was stored for any of the links.
 func (p *person) load() error {
 	known, err := p.read()
-	for _, place := range p.places {
+	for _, place := range p.accounts {
 		if seed, _ := hex.DecodeString(known[place]); len(seed) == len(p.key) {
 			p.key = personSeed(seed)
 			break

@@ -10,10 +10,10 @@ import (
 func TestAPersonHasOneKeyAtAllNodes(t *testing.T) {
 	dir := t.TempDir()
 	link := func(node byte, name string) string {
-		return placeOf(invite.Attach{Node: invite.Peer{Device: ordering.DeviceKey{node}}, Username: name})
+		return accountOf(invite.Attach{Node: invite.Peer{Device: ordering.DeviceKey{node}}, Username: name})
 	}
 	loaded := func(places ...string) *person {
-		p := &person{dir: dir, places: places}
+		p := &person{dir: dir, accounts: places}
 		if err := p.load(); err != nil {
 			t.Fatal(err)
 		}
@@ -34,7 +34,7 @@ func TestAPersonHasOneKeyAtAllNodes(t *testing.T) {
 	}
 	for _, other := range []*person{loaded(link(1, "Bruno")), loaded(link(3, "Ana"))} {
 		if other.seed() != (personSeed{}) {
-			t.Errorf("%v has her key", other.places)
+			t.Errorf("%v has her key", other.accounts)
 		}
 	}
 }

@@ -28,7 +28,7 @@ type Env struct {
 	Commands func(Env) *cobra.Command
 
 	// answers reads In for all prompts. It is shared because the first line determines the encoding.
-	answers *answers
+	answers *promptReader
 }
 
 // Build describes how the program was built.
@@ -74,7 +74,7 @@ const (
 
 // Run runs the command that the arguments name and returns the exit status.
 func (env Env) Run(ctx context.Context) int {
-	env.answers = newAnswers(env.In)
+	env.answers = newPromptReader(env.In)
 	root := Tree(env)
 	root.SetArgs(env.Args)
 	root.SetIn(env.In)

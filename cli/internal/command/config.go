@@ -5,12 +5,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// ofNode marks a flag that means the same as the node's flag of that name.
-const ofNode = "of the node"
+// sharedAnnotation marks a flag that means the same as the node's flag of that name.
+const sharedAnnotation = "of the node"
 
 // ShareSetting lets a flag of cmd take its value from the node's config file.
 func ShareSetting(cmd *cobra.Command, name string) {
-	cmd.Flags().Lookup(name).Annotations = map[string][]string{ofNode: nil}
+	cmd.Flags().Lookup(name).Annotations = map[string][]string{sharedAnnotation: nil}
 }
 
 // addConfig gives --config to cmd and the commands below it, if they have --data.
@@ -30,7 +30,7 @@ func applyShared(cmd *cobra.Command) error {
 	own, node := cmd.Flags(), cmd.Root().Flags()
 	var shared []string
 	own.VisitAll(func(f *pflag.Flag) {
-		if _, ok := f.Annotations[ofNode]; ok {
+		if _, ok := f.Annotations[sharedAnnotation]; ok {
 			shared = append(shared, f.Name)
 		}
 	})

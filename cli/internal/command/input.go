@@ -75,7 +75,7 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 		term.Restore(fd, shown) //nolint:errcheck // there is nothing left to try
 		fmt.Fprintln(env.Err)
 	} else {
-		text, err = readUntilDone(ctx, cmp.Or(env.answers, newAnswers(env.In)).passphrase)
+		text, err = readUntilDone(ctx, cmp.Or(env.answers, newPromptReader(env.In)).passphrase)
 	}
 	// With a trailing newline, the passphrase must still fit in a passphrase file.
 	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes {
@@ -89,7 +89,7 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 
 // ReadLine reads one line without buffering, leaving the rest of in for the chat session.
 func ReadLine(ctx context.Context, in io.Reader) (string, error) {
-	line, err := readUntilDone(ctx, newAnswers(in).line)
+	line, err := readUntilDone(ctx, newPromptReader(in).line)
 	if errors.Is(err, bufio.ErrTooLong) {
 		return "", chat.Errorf(chat.CodeInvalid, "The line is longer than %d bytes.", maxSecretBytes)
 	}
@@ -100,7 +100,7 @@ func ReadLine(ctx context.Context, in io.Reader) (string, error) {
 // surrounded by other text, and the input may stay open. On a terminal, an empty line also ends the text.
 func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string) bool) (string, error) {
 	return readUntilDone(ctx, func() (text string, err error) {
-		for lines := newAnswers(in); len(text) < maxLinkBytes && !complete(text); {
+		for lines := newPromptReader(in); len(text) < maxLinkBytes && !complete(text); {
 			line, err := lines.line()
 			if errors.Is(err, io.EOF) || err == nil && line == "" && IsTerminal(in) {
 				break
@@ -114,19 +114,19 @@ func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string)
 	})
 }
 
-// answers reads the user's replies to prompts, one line at a time.
-type answers struct {
+// promptReader reads the user's replies to prompts, one line at a time.
+type promptReader struct {
 	lines *charset.Lines
 	raw   bytes.Buffer // undecoded bytes of the last line
 }
 
-func newAnswers(in io.Reader) *answers {
-	a := new(answers)
+func newPromptReader(in io.Reader) *promptReader {
+	a := new(promptReader)
 	a.lines = charset.NewLines(io.TeeReader(oneByteReader{in}, &a.raw), maxSecretBytes)
 	return a
 }
 
-func (a *answers) line() (string, error) {
+func (a *promptReader) line() (string, error) {
 	a.raw.Reset()
 	line, err := a.lines.Next()
 	a.lines.Finish()
@@ -135,7 +135,7 @@ func (a *answers) line() (string, error) {
 
 // passphrase returns the next line's raw bytes, like ReadPassphraseFile. If those bytes would decode
 // differently without the preceding lines, it returns the decoded text instead.
-func (a *answers) passphrase() (string, error) {
+func (a *promptReader) passphrase() (string, error) {
 	line, err := a.line()
 	alone, wrong := charset.Decode(a.raw.Bytes())
 	if err == nil && wrong == nil && strings.TrimSpace(alone) == line || chat.CodeOf(err) == chat.CodeInvalid && wrong != nil {

@@ -28,7 +28,7 @@ func fileWith(t *testing.T, content string) string {
 
 func TestPassphrasesComeThroughAPipeInEverySpelling(t *testing.T) {
 	for _, in := range charsettest.Spellings("green apple\n你好\n") {
-		env := Env{answers: newAnswers(strings.NewReader(in))}
+		env := Env{answers: newPromptReader(strings.NewReader(in))}
 		for _, want := range []string{"green apple", "你好"} {
 			if got, err := env.ReadPassphrase(t.Context(), ""); datakey.Typed(got) != want || err != nil {
 				t.Errorf("%q gives %q, %v; want %q", in, got, err, want)

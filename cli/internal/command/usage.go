@@ -15,8 +15,8 @@ import (
 // Wrong usage is answered with a sentence that names the mistake, and a hint that says
 // what to write instead.
 
-// nearEnough is the maximum edit distance for suggesting a command or flag.
-const nearEnough = 2
+// maxSuggestionDistance is the maximum edit distance for suggesting a command or flag.
+const maxSuggestionDistance = 2
 
 // explainUsage makes cmd and all commands below it check their arguments against their
 // Use line and explain mistakes.
@@ -75,7 +75,7 @@ func Unknown(cmd *cobra.Command, name string) error {
 
 // similar returns the subcommands of cmd whose names resemble name.
 func similar(cmd *cobra.Command, name string) []string {
-	cmd.SuggestionsMinimumDistance = nearEnough
+	cmd.SuggestionsMinimumDistance = maxSuggestionDistance
 	return cmd.SuggestionsFor(name)
 }
 

@@ -63,14 +63,14 @@ func listenAPI(dir, address, tokenFile string) (*socket, error) {
 		}
 		text += absolute + "\n"
 	}
-	if err := s.announce(filepath.Join(dir, "api"), text); err != nil {
+	if err := s.writeAddress(filepath.Join(dir, "api"), text); err != nil {
 		return nil, err
 	}
 	return s, nil
 }
 
-// announce writes text, which holds the socket's address, to the file name.
-func (s *socket) announce(name, text string) error {
+// writeAddress writes text, which holds the socket's address, to the file name.
+func (s *socket) writeAddress(name, text string) error {
 	s.files = append([]string{name}, s.files...)
 	if err := atomic.WriteFile(name, strings.NewReader(text)); err != nil {
 		s.remove()
@@ -254,8 +254,8 @@ func readTokens(file string) (tokens []string, err error) {
 
 const tokenHint = "Make one with: head -c 32 /dev/urandom | base64"
 
-// knows reports whether an Authorization header value holds an accepted token.
-func (g guard) knows(header string) bool {
+// authorized reports whether an Authorization header value holds an accepted token.
+func (g guard) authorized(header string) bool {
 	got := sha256.Sum256([]byte(header))
 	return slices.ContainsFunc(g.tokens, func(token string) bool {
 		want := sha256.Sum256([]byte("Bearer " + token))
@@ -274,7 +274,7 @@ func (g guard) wrap(next http.Handler) http.Handler {
 		asPost := r.WithContext(r.Context())
 		asPost.Method = http.MethodPost // Check lets every GET pass
 		switch {
-		case g.tokens != nil && !g.knows(r.Header.Get("Authorization")):
+		case g.tokens != nil && !g.authorized(r.Header.Get("Authorization")):
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			api.WriteError(w, http.StatusUnauthorized, chat.Errorf(chat.CodeForbidden, "The API wants a token.").WithHint("Send the header: Authorization: Bearer TOKEN"))
 		case g.tokens == nil && !toLocalhost(r):

@@ -33,7 +33,7 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	_, noMailbox := s.node.MailboxLinks(ctx)
 	s.mailbox = noMailbox == nil // a mailbox stays one even when restarted without --mailbox
 	if s.mailbox && os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(mailboxGarbage)
+		debug.SetGCPercent(mailboxGCPercent)
 	}
 	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {
 		ready.NoRoom = !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.State != chat.Archived })
@@ -83,12 +83,12 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	defer wg.Wait()
 	defer cancel()
 	wg.Go(func() { watchCauses(ctx, s.node.Changes(ctx), s.node.View, causes) })
-	s.tellEvents(events, causes)
+	s.printEvents(events, causes)
 	return nil
 }
 
-// toldAs adapts an event for printing. A mailbox omits the wait reason, whose text is addressed to members.
-func (s *server) toldAs(e chat.Event) chat.Event {
+// forDisplay adapts an event for printing. A mailbox omits the wait reason, whose text is addressed to members.
+func (s *server) forDisplay(e chat.Event) chat.Event {
 	if s.mailbox {
 		e.Waiting = chat.Waiting{}
 	}
@@ -105,23 +105,23 @@ func (s *server) say(lines ...string) {
 
 func (s *server) writeEvents(events <-chan chat.Event) error {
 	for event := range events {
-		if err := jsonline.Write(s.env.Out, eventLine(s.toldAs(event))); err != nil {
+		if err := jsonline.Write(s.env.Out, eventLine(s.forDisplay(event))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// tellEvents prints events, and the causes of stalled joins, as text until events is closed.
-func (s *server) tellEvents(events <-chan chat.Event, causes <-chan string) {
-	var held silences
+// printEvents prints events, and the causes of stalled joins, as text until events is closed.
+func (s *server) printEvents(events <-chan chat.Event, causes <-chan string) {
+	var held delayedEvents
 	for {
 		select {
 		case e, open := <-events:
 			if !open {
 				return
 			}
-			if words := eventWords(s.toldAs(e)); words != "" && !held.holdBack(e) {
+			if words := eventWords(s.forDisplay(e)); words != "" && !held.holdBack(e) {
 				s.say(words)
 			}
 		case <-held.due():
@@ -269,9 +269,9 @@ func relayWords(addrs []string) []string {
 	return words
 }
 
-// mailboxGarbage is a mailbox's default GOGC. It is low because small servers are shorter of memory than of
+// mailboxGCPercent is a mailbox's default GOGC. It is low because small servers are shorter of memory than of
 // CPU.
-const mailboxGarbage = 40
+const mailboxGCPercent = 40
 
 // mailboxWords returns the startup lines that explain how others can use this mailbox. data is the --data
 // flag that selects the node.
@@ -322,26 +322,26 @@ func nodeChanges(changes <-chan chat.Changes) bool {
 	return false
 }
 
-// silences delays each "does not answer" event by chat.BriefSilence, so that short outages are not printed.
-type silences []silence // the oldest first
+// delayedEvents delays each "does not answer" event by chat.BriefSilence, so that short outages are not printed.
+type delayedEvents []delayedEvent // the oldest first
 
-type silence struct {
+type delayedEvent struct {
 	event chat.Event
 	until time.Time
 }
 
 // holdBack must be called for every event. It reports whether the event is delayed or suppressed.
-func (s *silences) holdBack(e chat.Event) bool {
+func (s *delayedEvents) holdBack(e chat.Event) bool {
 	if e.Type != chat.EventPeer {
 		return false
 	}
 	before := len(*s)
 	switch state := chat.PeerState(e.State); state {
 	case chat.PeerSuspected:
-		*s = append(*s, silence{e, time.Now().Add(chat.BriefSilence)})
+		*s = append(*s, delayedEvent{e, time.Now().Add(chat.BriefSilence)})
 		return true
 	case chat.PeerConnected, chat.PeerLeft:
-		*s = slices.DeleteFunc(*s, func(x silence) bool { return x.event.NodeID == e.NodeID })
+		*s = slices.DeleteFunc(*s, func(x delayedEvent) bool { return x.event.NodeID == e.NodeID })
 		return state == chat.PeerConnected && len(*s) < before
 	case chat.PeerJoined, chat.PeerForked:
 	}
@@ -349,7 +349,7 @@ func (s *silences) holdBack(e chat.Event) bool {
 }
 
 // due returns a channel that fires when the oldest delayed event should be printed, or nil if there is none.
-func (s *silences) due() <-chan time.Time {
+func (s *delayedEvents) due() <-chan time.Time {
 	if len(*s) == 0 {
 		return nil
 	}
@@ -357,7 +357,7 @@ func (s *silences) due() <-chan time.Time {
 }
 
 // pop removes the oldest silence, and returns its event.
-func (s *silences) pop() chat.Event {
+func (s *delayedEvents) pop() chat.Event {
 	e := (*s)[0].event
 	*s = (*s)[1:]
 	return e

@@ -43,7 +43,7 @@ func TestANodeSaysWhatPeopleNeed(t *testing.T) {
 	}
 	close(events)
 	var out bytes.Buffer
-	(&server{env: command.Env{Out: &out}}).tellEvents(events, nil)
+	(&server{env: command.Env{Out: &out}}).printEvents(events, nil)
 	if want := "ben has joined.|ben is connected.|Room lobby: n1 leads, term 3.|ben is not connected any more."; strings.Join(withoutTime(out.String()), "|") != want {
 		t.Errorf("got %s", out.String())
 	}
@@ -61,7 +61,7 @@ func TestTheLogTellsOfALongSilenceAndOfItsEnd(t *testing.T) {
 			}
 		}()
 		var out bytes.Buffer
-		(&server{env: command.Env{Out: &out}}).tellEvents(events, nil)
+		(&server{env: command.Env{Out: &out}}).printEvents(events, nil)
 		if strings.Join(withoutTime(out.String()), "|") != "ben does not answer.|ben is connected." {
 			t.Errorf("got %s", out.String())
 		}

@@ -20,7 +20,7 @@ import (
 // PKG=LEVEL, where PKG is the value of the attribute "pkg" that a package puts
 // on its logger; a bare level in the list is that of all other packages.
 func newLogger(w io.Writer, spec string) (*slog.Logger, error) {
-	h := levels{rest: slog.LevelInfo, byPackage: make(map[string]slog.Level)}
+	h := levelHandler{rest: slog.LevelInfo, byPackage: make(map[string]slog.Level)}
 	for part := range strings.SplitSeq(spec, ",") {
 		name, word, ok := strings.Cut(strings.TrimSpace(part), "=")
 		if !ok {
@@ -63,19 +63,19 @@ func newLines(w io.Writer) slog.Handler {
 	return tint.NewTextHandler(w, o)
 }
 
-// levels is a handler with a level for each package.
-type levels struct {
+// levelHandler is a handler with a level for each package.
+type levelHandler struct {
 	next      slog.Handler
 	rest      slog.Level
 	byPackage map[string]slog.Level // never changed after newLogger
 	level     slog.Level            // of the package this logger belongs to
 }
 
-func (h levels) Enabled(_ context.Context, level slog.Level) bool { return level >= h.level }
+func (h levelHandler) Enabled(_ context.Context, level slog.Level) bool { return level >= h.level }
 
-func (h levels) Handle(ctx context.Context, r slog.Record) error { return h.next.Handle(ctx, r) }
+func (h levelHandler) Handle(ctx context.Context, r slog.Record) error { return h.next.Handle(ctx, r) }
 
-func (h levels) WithAttrs(attrs []slog.Attr) slog.Handler {
+func (h levelHandler) WithAttrs(attrs []slog.Attr) slog.Handler {
 	for _, a := range attrs {
 		if a.Key != "pkg" {
 			continue
@@ -90,7 +90,7 @@ func (h levels) WithAttrs(attrs []slog.Attr) slog.Handler {
 	return h
 }
 
-func (h levels) WithGroup(name string) slog.Handler {
+func (h levelHandler) WithGroup(name string) slog.Handler {
 	h.next = h.next.WithGroup(name)
 	return h
 }

@@ -185,7 +185,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		err = s.run(ctx)
 	}
 	if errors.Is(err, ErrStartAnew) {
-		return startAnew()
+		return restart()
 	}
 	if err != nil && !f.headless && !s.opened && !command.IsTerminal(env.Err) { // stderr is not visible, so show a dialog
 		err = errors.Join(err, desktop.ShowError(cfg.Dir, err))

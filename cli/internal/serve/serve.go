@@ -83,7 +83,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	defer socket.remove()
 	g, ctx := errgroup.WithContext(ctx)
 	log := s.log.With("pkg", "api")
-	n := served{s.node, s.page.Proxied}
+	n := servedNode{s.node, s.page.Proxied}
 	service := api.NewHandler(n, log)
 	handler := http.NewServeMux()
 	handler.Handle("/", s.guard.wrap(service))
@@ -100,7 +100,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 		}
 		g.Go(func() error { return api.Serve(ctx, l, metricsHandler(s.node, s.env.Build, s.flags.metrics)) })
 	}
-	g.Go(func() error { return s.tellSystemd(ctx) })
+	g.Go(func() error { return s.notifySystemd(ctx) })
 	switch {
 	case s.flags.whenUp != nil:
 		g.Go(func() error { return s.flags.whenUp(ctx, n) })
@@ -118,9 +118,9 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	return err
 }
 
-// tellSystemd sends systemd the ready, watchdog and stopping notifications. systemd restarts a node that
+// notifySystemd sends systemd the ready, watchdog and stopping notifications. systemd restarts a node that
 // misses the watchdog.
-func (s *server) tellSystemd(ctx context.Context) error {
+func (s *server) notifySystemd(ctx context.Context) error {
 	notify := func(state string) {
 		if err := systemd.Notify(state); err != nil {
 			s.log.Warn("systemd does not listen", "err", err)

@@ -23,7 +23,7 @@ func TestATokenWorksInEverySpellingOfItsFile(t *testing.T) {
 	const token = "0123456789abcdef"
 	for _, content := range charsettest.Spellings(token + "\n") {
 		g, err := newGuard("127.0.0.1:1", tokenFile(t, content))
-		if err != nil || !g.knows("Bearer "+token) || g.knows("Bearer ") || g.knows("Bearer "+token[1:]) {
+		if err != nil || !g.authorized("Bearer "+token) || g.authorized("Bearer ") || g.authorized("Bearer "+token[1:]) {
 			t.Errorf("%q: %q, %v", content, g.tokens, err)
 		}
 	}
@@ -31,7 +31,7 @@ func TestATokenWorksInEverySpellingOfItsFile(t *testing.T) {
 
 func TestClientsThatSendTheBytesOfATokenFileStayIn(t *testing.T) {
 	for _, sent := range []string{"\ufeff0123456789abcdef", "0123456789abcd\xe9f"} {
-		if g, err := newGuard("127.0.0.1:1", tokenFile(t, sent+"\r\n")); err != nil || !g.knows("Bearer "+sent) {
+		if g, err := newGuard("127.0.0.1:1", tokenFile(t, sent+"\r\n")); err != nil || !g.authorized("Bearer "+sent) {
 			t.Errorf("%q: %q, %v", sent, g.tokens, err)
 		}
 	}

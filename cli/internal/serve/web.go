@@ -90,14 +90,14 @@ func publicURL(text string, withCertificate bool) (string, error) {
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
 
-// served wraps the node that is exposed to clients, to override OpenPhones.
-type served struct {
+// servedNode wraps the node that is exposed to clients, to override OpenPhones.
+type servedNode struct {
 	*node.Node
 	proxied bool // as in web.Config
 }
 
 // OpenPhones refuses an address that would let nobody in: behind a proxy, no browser counts as local.
-func (s served) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
+func (s servedNode) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
 	if o.Local && s.proxied {
 		return chat.PhoneAddress{}, chat.Errorf(chat.CodeForbidden, "With --web-url, the node cannot tell this computer's browser from others.").
 			WithHint("Get an address for any browser: tertulia phones --mine")

@@ -107,7 +107,7 @@ func TestARenewedCertificateIsUsedOnceItsKeyIsThere(t *testing.T) {
 }
 
 func TestBehindAProxyThereIsNoAddressForThisComputersBrowser(t *testing.T) {
-	if _, err := (served{proxied: true}).OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}); chat.CodeOf(err) != chat.CodeForbidden {
+	if _, err := (servedNode{proxied: true}).OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Errorf("got %v", err)
 	}
 }

@@ -26,11 +26,11 @@ import (
 // directory, the new process raises that window and ends. The file DIR/window has the
 // address of the socket on which the window's process listens.
 const (
-	windowFile     = "window"
-	maxRaiseBytes  = 8 << 10                // of the line that a new process sends, and of DIR/window
-	raiseWait      = 2 * time.Second        // for an answer over the socket
-	raisePatience  = 6 * time.Second        // for a window that is about to open or to close
-	raiseRetryTime = 100 * time.Millisecond // between two attempts
+	windowFile         = "window"
+	maxRaiseBytes      = 8 << 10                // of the line that a new process sends, and of DIR/window
+	raiseWait          = 2 * time.Second        // for an answer over the socket
+	awaitWindowTimeout = 6 * time.Second        // for a window that is about to open or to close
+	raiseRetryTime     = 100 * time.Millisecond // between two attempts
 )
 
 // A second process sends one line, holding a link or nothing, and receives [raised]. Tests send [askWords]
@@ -121,7 +121,7 @@ func listenWindow(dir string) (*socket, error) {
 		s.remove()
 		return nil, err
 	}
-	if err := s.announce(filepath.Join(dir, windowFile), s.address+"\n"); err != nil {
+	if err := s.writeAddress(filepath.Join(dir, windowFile), s.address+"\n"); err != nil {
 		return nil, err
 	}
 	return s, nil
@@ -220,7 +220,7 @@ func windowPath(dir string) (string, bool) {
 // awaitWindow raises the window of another process that has locked dir but may not
 // have opened its window yet. It reports whether it raised one.
 func awaitWindow(ctx context.Context, dir, link string) bool {
-	ctx, cancel := context.WithTimeout(ctx, raisePatience)
+	ctx, cancel := context.WithTimeout(ctx, awaitWindowTimeout)
 	defer cancel()
 	again := time.NewTicker(raiseRetryTime)
 	defer again.Stop()
@@ -239,9 +239,9 @@ func awaitWindow(ctx context.Context, dir, link string) bool {
 // ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.
 var ErrStartAnew = errors.New("cli: to be started anew")
 
-// startAnew restarts the program with the same arguments, replacing this process where the system allows.
+// restart restarts the program with the same arguments, replacing this process where the system allows.
 // That is needed because a process can open its window only once.
-func startAnew() error {
+func restart() error {
 	own, err := os.Executable()
 	if err != nil {
 		return err

@@ -113,25 +113,25 @@ type examination struct {
 	status   *chat.Status  // nil: no node answers
 }
 
-func (x *examination) well(check, format string, args ...any) {
+func (x *examination) pass(check, format string, args ...any) {
 	x.findings = append(x.findings, finding{Check: check, OK: true, Message: fmt.Sprintf(format, args...)})
 }
 
-func (x *examination) wrong(check, message, hint string) {
+func (x *examination) problem(check, message, hint string) {
 	x.findings = append(x.findings, finding{Check: check, Message: message, Hint: hint})
 }
 
 // failed records a failed check with the message and hint of err.
 func (x *examination) failed(check string, err error) {
 	message, hint := terminal.Words(err)
-	x.wrong(check, message, hint)
+	x.problem(check, message, hint)
 }
 
 func examine(ctx context.Context, env command.Env, m machine, dir string, access datakey.Access) *examination {
 	x := &examination{machine: m}
-	x.well("program", "%s, %s/%s", env.Build, runtime.GOOS, runtime.GOARCH)
+	x.pass("program", "%s, %s/%s", env.Build, runtime.GOOS, runtime.GOARCH)
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		x.wrong("data", fmt.Sprintf("There is no data in %s yet.", dir), "Start a node: tertulia --headless --data "+client.ShellWord(dir))
+		x.problem("data", fmt.Sprintf("There is no data in %s yet.", dir), "Start a node: tertulia --headless --data "+client.ShellWord(dir))
 		x.examineNetwork()
 		return x
 	}
@@ -152,19 +152,19 @@ func (x *examination) examineDisk(dir string) {
 		return
 	}
 	if x.write, err = x.machine.durableWrite(dir); err != nil {
-		x.wrong("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
+		x.problem("disk", fmt.Sprintf("The disk takes no writes: %v.", cmp.Or(errors.Unwrap(err), err)), "Free some space, or look at the permissions of "+dir)
 		return
 	}
 	if x.free < storage.LowSpace {
-		x.wrong("disk", fmt.Sprintf("The disk is nearly full: %d MB are free.", x.free/1e6), "Free some space.")
+		x.problem("disk", fmt.Sprintf("The disk is nearly full: %d MB are free.", x.free/1e6), "Free some space.")
 		return
 	}
 	rounded := x.write.Round(10 * time.Microsecond)
 	if x.write > slowDisk {
-		x.wrong("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded), "Put the data on a faster disk: memory cards are slow.")
+		x.problem("disk", fmt.Sprintf("A durable write takes %s, and each message waits for one.", rounded), "Put the data on a faster disk: memory cards are slow.")
 		return
 	}
-	x.well("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
+	x.pass("disk", "%d MB free, a durable write takes %s", x.free/1e6, rounded)
 }
 
 // durableWrite returns the median latency of a small write and fsync in dir.
@@ -202,11 +202,11 @@ func (x *examination) examineNetwork() {
 	switch {
 	case len(all) == 0:
 		message, hint := terminal.WarningWords(chat.Warning{Kind: chat.WarnNoNetwork})
-		x.wrong("network", message, hint)
+		x.problem("network", message, hint)
 	case len(addrs) == 0:
-		x.well("network", "no router has given this computer an address, so it reaches only the members on the same cable or Wi-Fi")
+		x.pass("network", "no router has given this computer an address, so it reaches only the members on the same cable or Wi-Fi")
 	default:
-		x.well("network", "this computer has %s", strings.Join(addrs, ", "))
+		x.pass("network", "this computer has %s", strings.Join(addrs, ", "))
 	}
 }
 
@@ -220,7 +220,7 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 			x.failed("node", failure)
 			return
 		}
-		x.well("node", "none runs here now, so ports, members and clock were not looked at")
+		x.pass("node", "none runs here now, so ports, members and clock were not looked at")
 		return
 	}
 	if err != nil {
@@ -234,16 +234,16 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 		return
 	}
 	x.status = &s
-	x.well("node", "%s has run for %s", s.NodeID, s.Uptime.Round(time.Second))
+	x.pass("node", "%s has run for %s", s.NodeID, s.Uptime.Round(time.Second))
 	ports := strings.Join(portsOf(s.Addrs), ", ")
 	switch s.Outside {
 	case chat.OutsideYes:
-		x.well("ports", "%s; other networks can reach this node", ports)
+		x.pass("ports", "%s; other networks can reach this node", ports)
 	case chat.OutsideNo:
-		x.wrong("ports", "Other networks cannot reach this node: a router (NAT) or a firewall is in between.",
+		x.problem("ports", "Other networks cannot reach this node: a router (NAT) or a firewall is in between.",
 			"Members there reach it by a detour, or not at all. In the router and the firewall, let in: "+ports)
 	default:
-		x.well("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
+		x.pass("ports", "%s; no node in another network has tried yet whether it can reach this one", ports)
 	}
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
@@ -329,23 +329,23 @@ func (x *examination) examinePeers(s *chat.Status, rooms []chat.Room, members []
 	firewall := "A firewall may also block them. In the one here, let in: " + ports + ", and 5353/udp (mDNS)."
 	asking := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitInviters })
 	if asking >= 0 && !reach.NamesCause(s.Warnings) {
-		x.wrong("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
+		x.problem("joining", fmt.Sprintf("None of the members in the invite to %s can be reached.", rooms[asking].Name),
 			"Look whether they run, and whether the invite is from this network. "+firewall)
 	}
 	switch {
 	case s.Mailbox != nil:
-		x.well("mailbox", "it keeps %s; their members may be away", command.Count(len(s.Mailbox.Rooms), "room"))
+		x.pass("mailbox", "it keeps %s; their members may be away", command.Count(len(s.Mailbox.Rooms), "room"))
 	case len(members) == 0 && asking >= 0:
 	case len(members) == 0:
-		x.well("members", "nobody else is in a room of this node yet")
+		x.pass("members", "nobody else is in a room of this node yet")
 	case len(reached) == 0 && reach.NamesCause(s.Warnings): // a warning already gives the cause
 	case len(reached) == 0:
-		x.wrong("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
+		x.problem("members", fmt.Sprintf("No other node can be reached. Away: %d.", away),
 			"Look whether they run, and whether this computer is online. "+firewall)
 	default:
-		x.well("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
+		x.pass("members", "reached: %s. Away: %d", strings.Join(reached, "; "), away)
 		if !slices.ContainsFunc(s.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnClock }) {
-			x.well("clock", "it agrees with those of the members")
+			x.pass("clock", "it agrees with those of the members")
 		}
 	}
 }

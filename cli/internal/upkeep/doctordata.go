@@ -42,9 +42,9 @@ func (x *examination) examineOwner(dir string) bool {
 			Hint: "A passphrase keeps them from reading the data: tertulia passphrase --data " + client.ShellWord(dir),
 		})
 	case open:
-		x.wrong("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
+		x.problem("data", fmt.Sprintf("Others on this computer can look into %s.", dir), "Close it: chmod 700 "+client.ShellWord(dir))
 	case err == nil && os.Geteuid() != 0 && owner != command.SystemUsername():
-		x.wrong("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
+		x.problem("data", fmt.Sprintf("%s belongs to %s, not to you.", dir, owner), fmt.Sprintf("Run this as %s: sudo -u %s tertulia doctor --data %s", owner, owner, client.ShellWord(dir)))
 		return false
 	}
 	return true
@@ -60,26 +60,26 @@ func (x *examination) examineData(ctx context.Context, dir string, access datake
 	case ofKey && chat.CodeOf(err) == chat.CodeUnreachable && storage.InUse(dir): // the running node could open the keyring
 		x.skipped("It was not checked for damage: its keyring does not open here.", "Run this with the program for desktops, on the desktop where the node runs.")
 	case ofKey:
-		x.wrong("data", "A node cannot start with it, because of a key.", "")
+		x.problem("data", "A node cannot start with it, because of a key.", "")
 		x.failed("key", err)
 		return
 	case err != nil:
 		x.failed("data", err)
 	case slices.ContainsFunc(x.findings, func(f finding) bool { return f.Check == "data" }): // examineOwner has reported loose permissions
 	case x.key == "" && !storage.Exists(dir):
-		x.well("data", "%s, closed to others; there is no database yet", dir)
+		x.pass("data", "%s, closed to others; there is no database yet", dir)
 	default:
-		x.well("data", "%s, closed to others and not damaged", dir)
+		x.pass("data", "%s, closed to others and not damaged", dir)
 	}
 	switch x.key {
 	case datakey.Passphrase:
-		x.well("key", "a passphrase opens the data")
+		x.pass("key", "a passphrase opens the data")
 	case datakey.InKeyring:
-		x.well("key", "the system's keyring opens the data")
+		x.pass("key", "the system's keyring opens the data")
 	case datakey.InFile:
-		x.well("key", "it lies beside the data: whoever takes the disk can read everything. A passphrase prevents that")
+		x.pass("key", "it lies beside the data: whoever takes the disk can read everything. A passphrase prevents that")
 	default:
-		x.well("key", "there is none yet")
+		x.pass("key", "there is none yet")
 	}
 }
 

@@ -30,8 +30,8 @@ func isMinutes(path string) (bool, error) {
 		return false, nil
 	}
 	defer f.Close()
-	in := bufio.NewReaderSize(f, minutes.Beginning)
-	switch beginning, _ := in.Peek(minutes.Beginning); {
+	in := bufio.NewReaderSize(f, minutes.SniffLen)
+	switch beginning, _ := in.Peek(minutes.SniffLen); {
 	case bytes.HasPrefix(beginning, []byte("%PDF-")):
 		return false, command.InFile(chat.Errorf(chat.CodeInvalid, "%s is a PDF, and a PDF cannot be checked.", path).
 			WithHint("Ask for the .html file of the minutes. Only that has the evidence."))

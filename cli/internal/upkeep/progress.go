@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	progressEvery = 200 * time.Millisecond
-	tidyWait      = 5 * time.Second // time allowed for an interrupted command to clean up
+	progressEvery  = 200 * time.Millisecond
+	cleanupTimeout = 5 * time.Second // time allowed for an interrupted command to clean up
 )
 
 // progress shows a progress line on the terminal during a long command.
@@ -61,7 +61,7 @@ func (p *progress) end() {
 	}
 }
 
-// withCleanup runs do, which must clean up after itself when ctx ends. It waits up to [tidyWait] for that,
+// withCleanup runs do, which must clean up after itself when ctx ends. It waits up to [cleanupTimeout] for that,
 // ignoring further interrupt signals.
 func withCleanup(ctx context.Context, do func() error) error {
 	more := make(chan os.Signal, 1)
@@ -77,7 +77,7 @@ func withCleanup(ctx context.Context, do func() error) error {
 	select {
 	case err := <-done:
 		return err
-	case <-time.After(tidyWait): // do may be blocked reading a pipe
+	case <-time.After(cleanupTimeout): // do may be blocked reading a pipe
 		return ctx.Err()
 	}
 }

@@ -55,7 +55,7 @@ func chatCommand(env command.Env) *cobra.Command {
 		if cfg.Room, err = roomID(ctx, env, c, cfg.Room); err != nil {
 			return err
 		}
-		if cfg.Username, err = speakerIn(ctx, c, cfg.Room, cfg.Username, cfg.Bot); err != nil {
+		if cfg.Username, err = chatUsername(ctx, c, cfg.Room, cfg.Username, cfg.Bot); err != nil {
 			return err
 		}
 		if flags.remote != nil {

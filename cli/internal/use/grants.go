@@ -57,7 +57,7 @@ func attachLinkCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, link)
-		tellEnd(env, "link", granted.Expires, o.Expires)
+		printExpiry(env, "link", granted.Expires, o.Expires)
 		return err
 	})
 	cmd.AddCommand(
@@ -107,7 +107,7 @@ func webhookCommand(env command.Env) *cobra.Command {
 			}{granted.ID, url, socket, terminal.GrantLines([]chat.Grant{granted})[0].Expires})
 		}
 		fmt.Fprintln(env.Out, url)
-		tellEnd(env, "address", granted.Expires, o.Expires)
+		printExpiry(env, "address", granted.Expires, o.Expires)
 		if socket == "" {
 			env.Tell("The address is shown only now. Try it: curl -d 'It works.' "+url, "")
 		} else {

@@ -95,7 +95,7 @@ func openExport(ctx context.Context, env command.Env, name string) (x *chatexpor
 
 // askOrder asks the user to choose between two interpretations of an ambiguous date, until the answer is
 // valid.
-func askOrder(ctx context.Context, env command.Env, d *chatexport.Doubt) (chatexport.Order, error) {
+func askOrder(ctx context.Context, env command.Env, d *chatexport.DateAmbiguity) (chatexport.Order, error) {
 	for {
 		fmt.Fprintf(env.Err, "Is %s (1) %s or (2) %s? ", terminal.Escape(d.Written), d.Readings[0].Day.Format(importedDay), d.Readings[1].Day.Format(importedDay))
 		answer, err := command.ReadLine(ctx, env.In)
@@ -111,7 +111,7 @@ func askOrder(ctx context.Context, env command.Env, d *chatexport.Doubt) (chatex
 	}
 }
 
-func tellDoubt(env command.Env, d *chatexport.Doubt, room chat.Room) {
+func tellDoubt(env command.Env, d *chatexport.DateAmbiguity, room chat.Room) {
 	taken, other := d.Readings[0], d.Readings[1]
 	env.Tell(fmt.Sprintf("The dates are ambiguous: they do not show the order of day, month and year. %s was read as %s.", d.Written, taken.Day.Format(importedDay)),
 		fmt.Sprintf("If it is %s, import again with --date-order %s, and delete this archive: tertulia rooms leave %.12s", other.Day.Format(importedDay), other.Order, room.ID))

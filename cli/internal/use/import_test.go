@@ -47,7 +47,7 @@ func TestImportSaysWhatItTookAndWhatItLacks(t *testing.T) {
 }
 
 func TestATerminalIsAskedUntilItNamesADay(t *testing.T) {
-	doubt := &chatexport.Doubt{Written: "3/4/23", Readings: [2]chatexport.Reading{
+	doubt := &chatexport.DateAmbiguity{Written: "3/4/23", Readings: [2]chatexport.Reading{
 		{Order: chatexport.DayFirst, Day: time.Date(2023, 4, 3, 0, 0, 0, 0, time.UTC)}, {Order: chatexport.MonthFirst, Day: time.Date(2023, 3, 4, 0, 0, 0, 0, time.UTC)},
 	}}
 	var asked bytes.Buffer

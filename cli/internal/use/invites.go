@@ -42,7 +42,7 @@ func inviteCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, line)
 		}
 		_, err = fmt.Fprintln(env.Out, invite)
-		tellEnd(env, "invite", end, o.Expires)
+		printExpiry(env, "invite", end, o.Expires)
 		return err
 	})
 	cmd.AddCommand(inviteListCommand(env), inviteRevokeCommand(env))
@@ -77,9 +77,9 @@ func inviteRevokeCommand(env command.Env) *cobra.Command {
 
 const minuteLayout = "2 January 2006 at 15:04"
 
-// tellEnd prints when a new invite, link or address expires; the zero time means never. It writes to stderr,
+// printExpiry prints when a new invite, link or address expires; the zero time means never. It writes to stderr,
 // because scripts read stdout.
-func tellEnd(env command.Env, what string, end time.Time, life time.Duration) {
+func printExpiry(env command.Env, what string, end time.Time, life time.Duration) {
 	if end.IsZero() {
 		env.Tell(fmt.Sprintf("The %s is good until it is revoked.", what), "")
 		return

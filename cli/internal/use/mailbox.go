@@ -35,12 +35,12 @@ limits and drop.`
 
 // inRoomOrPersonal adds the client flags and --room to cmd, and sets do as its action. Without --room, do
 // gets a zero room, which selects the user's personal mailboxes.
-func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxUser, args []string) error) {
+func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.Context, m mailboxScope, args []string) error) {
 	var ref string
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&ref, "room", "", "`NAME` of the room, its id or at least 6 characters of that; without it: "+personal)
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
-		m := mailboxUser{env: env, node: c, json: flags.json}
+		m := mailboxScope{env: env, node: c, json: flags.json}
 		if flags.given("room") && ref == "" {
 			return chat.Errorf(chat.CodeInvalid, "--room is empty.").WithHint("Name a room. Leave --room out for %s.", personal)
 		}
@@ -57,8 +57,8 @@ func inRoomOrPersonal(env command.Env, cmd *cobra.Command, do func(ctx context.C
 	})
 }
 
-// mailboxUser is the context of a command on a room's mailboxes, or on the user's personal ones.
-type mailboxUser struct {
+// mailboxScope is the context of a command on a room's mailboxes, or on the user's personal ones.
+type mailboxScope struct {
 	env  command.Env
 	node *client.Client
 	room chat.Room // zero for the personal mailboxes
@@ -66,7 +66,7 @@ type mailboxUser struct {
 }
 
 // about names the command's room, or the personal scope, for use in a sentence.
-func (m *mailboxUser) about() string { return roomCalled(&m.room) }
+func (m *mailboxScope) about() string { return roomCalled(&m.room) }
 
 // roomCalled names a room for use in a sentence. A direct room is called "the conversation with" the other
 // person.
@@ -190,7 +190,7 @@ var fullWords = map[chat.Fullness]string{chat.FullForFiles: ", no space for file
 
 func mailboxListCommand(env command.Env) *cobra.Command {
 	cmd := &cobra.Command{Use: "list", Short: "List the mailboxes of a room; without --room, your own and those of all groups"}
-	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, _ []string) error {
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, _ []string) error {
 		boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 		if err != nil {
 			return err
@@ -266,7 +266,7 @@ member then find the mailbox too.`,
 	cmd.Flags().BoolVar(&settle, "settle", false, "give it the room's votes, too; see tertulia mailbox settle --help")
 	cmd.Flags().BoolVar(&lost, "lost", false, "it has lost the room, as after a restore from an older backup: first do what remove --lost does")
 	flags.add(cmd)
-	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) error {
 		link, err := readMailboxLink(ctx, env, args[0])
 		if err == nil && lost {
 			err = m.removeLostCopy(ctx, link)
@@ -303,7 +303,7 @@ member then find the mailbox too.`,
 
 // removeLostCopy removes the link's mailbox as lost and recovers without its vote, so that it can be added
 // again.
-func (m *mailboxUser) removeLostCopy(ctx context.Context, link string) error {
+func (m *mailboxScope) removeLostCopy(ctx context.Context, link string) error {
 	l, err := invite.ParseMailbox(link)
 	if err != nil {
 		return err
@@ -345,7 +345,7 @@ cannot: --lost lets the room go on without the voters that cannot be reached.
 ` + recoveryRisk,
 	}
 	cmd.Flags().BoolVar(&lost, "lost", false, lostUsage)
-	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) error {
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) error {
 		was, recovered, err := m.removeAndRecover(ctx, args[0], lost)
 		if err != nil {
 			return err
@@ -368,7 +368,7 @@ type removedLine struct {
 
 // removeAndRecover removes a mailbox. If lost is set, it also recovers the affected rooms without the
 // mailbox's vote.
-func (m *mailboxUser) removeAndRecover(ctx context.Context, name string, lost bool) (was chat.Mailbox, recovered bool, err error) {
+func (m *mailboxScope) removeAndRecover(ctx context.Context, name string, lost bool) (was chat.Mailbox, recovered bool, err error) {
 	was, private, err := m.remove(ctx, name, lost)
 	switch {
 	case err != nil || !lost:
@@ -384,7 +384,7 @@ func (m *mailboxUser) removeAndRecover(ctx context.Context, name string, lost bo
 
 // remove removes a mailbox and returns its previous state. With lost, it accepts a mailbox that was already
 // removed but is still a voter. For a lost personal mailbox, private lists the rooms in which it votes.
-func (m *mailboxUser) remove(ctx context.Context, name string, lost bool) (was chat.Mailbox, private []string, err error) {
+func (m *mailboxScope) remove(ctx context.Context, name string, lost bool) (was chat.Mailbox, private []string, err error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	if err != nil {
 		return was, nil, err

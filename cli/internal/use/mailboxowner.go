@@ -160,7 +160,7 @@ func sayMailbox(say func(format string, args ...any), s *chat.MailboxStatus, war
 var errMailbox = chat.Errorf(chat.CodeNotFound, "This node is a mailbox: it is a member of no room.").WithHint("The rooms that it keeps: tertulia mailbox rooms")
 
 func isMailbox(ctx context.Context, c *client.Client) bool {
-	_, err := kept(ctx, c)
+	_, err := mailboxContents(ctx, c)
 	return err == nil
 }
 
@@ -180,8 +180,8 @@ func linkID(ctx context.Context, c *client.Client, ref string) (string, error) {
 	return "", chat.Errorf(chat.CodeAmbiguous, "%d links have the label %q.", len(links), ref).WithHint(hint)
 }
 
-// kept returns the mailbox's limits and stored rooms. It fails if the node is not a mailbox.
-func kept(ctx context.Context, c *client.Client) (*chat.MailboxStatus, error) {
+// mailboxContents returns the mailbox's limits and stored rooms. It fails if the node is not a mailbox.
+func mailboxContents(ctx context.Context, c *client.Client) (*chat.MailboxStatus, error) {
 	status, err := mailboxStatus(ctx, c)
 	return status.Mailbox, err
 }
@@ -197,7 +197,7 @@ func mailboxStatus(ctx context.Context, c *client.Client) (chat.Status, error) {
 
 // keptRoom finds a room stored on the mailbox. Ids take precedence over names, which untrusted users choose.
 func keptRoom(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
-	box, err := kept(ctx, c)
+	box, err := mailboxContents(ctx, c)
 	if err != nil {
 		return chat.KeptRoom{}, err
 	}
@@ -256,10 +256,10 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		room, err := limited(ctx, c, ref)
+		room, err := roomWithLimits(ctx, c, ref)
 		if err == nil && set != (chat.MailboxLimits{}) {
 			if err = c.SetMailboxLimits(ctx, room.ID, set); err == nil {
-				room, err = limited(ctx, c, room.ID)
+				room, err = roomWithLimits(ctx, c, room.ID)
 			}
 		}
 		if err != nil {
@@ -283,7 +283,7 @@ func mailboxLimitsCommand(env command.Env) *cobra.Command {
 
 // printOwnLimits lists the rooms whose limits differ from the mailbox's defaults.
 func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) error {
-	box, err := kept(ctx, c)
+	box, err := mailboxContents(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -293,12 +293,12 @@ func printOwnLimits(ctx context.Context, env command.Env, c *client.Client) erro
 	}, keptLines)
 }
 
-// limited returns the stored room that ref names. If ref is "", the result holds only the default limits.
-func limited(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
+// roomWithLimits returns the stored room that ref names. If ref is "", the result holds only the default limits.
+func roomWithLimits(ctx context.Context, c *client.Client, ref string) (chat.KeptRoom, error) {
 	if ref != "" {
 		return keptRoom(ctx, c, ref)
 	}
-	box, err := kept(ctx, c)
+	box, err := mailboxContents(ctx, c)
 	if err != nil {
 		return chat.KeptRoom{}, err
 	}

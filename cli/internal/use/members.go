@@ -206,7 +206,7 @@ func memberVerifyCommand(env command.Env) *cobra.Command {
 			fmt.Fprintf(env.Out, words, terminal.Escape(args[0]))
 			return nil
 		}
-		name, err := writer(ctx, c, room, username)
+		name, err := usernameInRoom(ctx, c, room, username)
 		if err != nil {
 			return err
 		}

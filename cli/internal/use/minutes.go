@@ -88,7 +88,7 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 		if err := checkLanguage(spec.Language); err != nil {
 			return err
 		}
-		name, err := writer(ctx, c, room, username)
+		name, err := usernameInRoom(ctx, c, room, username)
 		if err != nil {
 			return err
 		}
@@ -131,7 +131,7 @@ func minutesSignCommand(env command.Env) *cobra.Command {
 	flags := addClientFlags(cmd)
 	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
 	cmd.RunE = withMinutes(env, flags, func(ctx context.Context, c *client.Client, m *chat.Card) error {
-		name, err := writer(ctx, c, m.RoomID, username)
+		name, err := usernameInRoom(ctx, c, m.RoomID, username)
 		if err != nil {
 			return err
 		}

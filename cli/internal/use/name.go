@@ -29,7 +29,7 @@ this node. They are told of the change. Without NAME, the command prints the nam
 				return err
 			}
 		}
-		name, err := speaker(ctx, c, "")
+		name, err := resolveUsername(ctx, c, "")
 		if err != nil {
 			return err
 		}

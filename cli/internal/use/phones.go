@@ -141,7 +141,7 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if left > time.Hour/2 {
 		left = left.Round(time.Minute)
 	}
-	tellEnd(env, "address", a.Expires, left)
+	printExpiry(env, "address", a.Expires, left)
 	return nil
 }
 

@@ -133,7 +133,7 @@ func portraitCommand(env command.Env, use, short, done string) *cobra.Command {
 	username := cmd.Flags().String("username", "", "the `NAME` that you talk under; empty = that of the node's person, else the system's")
 	cmd.RunE = withClient(env, flags, func(ctx context.Context, c *client.Client, args []string) error {
 		var jpeg []byte
-		name, err := speaker(ctx, c, *username)
+		name, err := resolveUsername(ctx, c, *username)
 		if err == nil && len(args) > 0 {
 			jpeg, err = readPortrait(args[0])
 		}

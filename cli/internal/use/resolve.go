@@ -191,9 +191,9 @@ func askRoom(ctx context.Context, in io.Reader, out io.Writer, rooms []chat.Room
 	}
 }
 
-// speaker returns the name to write under. If username is "", it falls back to the node's configured
+// resolveUsername returns the name to write under. If username is "", it falls back to the node's configured
 // username, then to the only human user on the node, then to the system account's name.
-func speaker(ctx context.Context, c *client.Client, username string) (string, error) {
+func resolveUsername(ctx context.Context, c *client.Client, username string) (string, error) {
 	if username != "" {
 		return username, nil
 	}
@@ -226,10 +226,10 @@ func humansHere(ctx context.Context, c *client.Client, room string) (names []str
 	return names, err
 }
 
-// writer is like [speaker], but for one room. If the default name has not written there, it returns the only
+// usernameInRoom is like [speaker], but for one room. If the default name has not written there, it returns the only
 // local user who has, and fails if there are several.
-func writer(ctx context.Context, c *client.Client, room, username string) (string, error) {
-	usual, err := speaker(ctx, c, username)
+func usernameInRoom(ctx context.Context, c *client.Client, room, username string) (string, error) {
+	usual, err := resolveUsername(ctx, c, username)
 	if err != nil || username != "" {
 		return usual, err
 	}
@@ -244,15 +244,15 @@ func writer(ctx context.Context, c *client.Client, room, username string) (strin
 		WithHint("Say who you are, with --username.")
 }
 
-// speakerIn is like [speaker], with two exceptions. A private room ignores username and uses its one local
+// chatUsername is like [speaker], with two exceptions. A private room ignores username and uses its one local
 // participant, and a bot never defaults to the name of the only human user.
-func speakerIn(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
+func chatUsername(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
 	if r, err := c.Room(ctx, room); err == nil && r.Private() {
-		return writer(ctx, c, room, "")
+		return usernameInRoom(ctx, c, room, "")
 	}
 	if bot && username == "" {
 		view, err := c.View(ctx)
 		return cmp.Or(view.Username, command.SystemUsername()), err
 	}
-	return speaker(ctx, c, username)
+	return resolveUsername(ctx, c, username)
 }

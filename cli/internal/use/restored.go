@@ -16,10 +16,10 @@ import (
 // interrupted.
 const settleAgainWait = 10 * time.Second
 
-// settleAnew handles a settler (a node that holds a room's votes) that was restored from a backup. It
+// resettleAfterRestore handles a settler (a node that holds a room's votes) that was restored from a backup. It
 // recovers the room, or all private rooms, without the node's earlier instance, and makes the node a settler
 // again.
-func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
+func (m *mailboxScope) resettleAfterRestore(ctx context.Context, name string) error {
 	view, err := m.node.View(ctx)
 	if err != nil {
 		return err
@@ -32,7 +32,7 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 		rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool { return !r.Private() })
 	}
 	var all errgroup.Group
-	all.SetLimit(recoveriesNow)
+	all.SetLimit(maxConcurrentRecoveries)
 	var lacking []string // rooms that the backup does not have
 	needed := false
 	for _, w := range view.Warnings {
@@ -41,7 +41,7 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 		case i < 0 || !slices.ContainsFunc(rooms, func(r chat.Room) bool { return r.ID == w.RoomID }):
 		case w.Kind == chat.WarnMailboxRestored:
 			needed = true
-			all.Go(func() error { return m.leaveOldSelf(ctx, w.RoomID, w.Members[i]) })
+			all.Go(func() error { return m.recoverAndResettle(ctx, w.RoomID, w.Members[i]) })
 		case w.Kind == chat.WarnMailboxDropped:
 			lacking = append(lacking, w.Room)
 		}
@@ -63,14 +63,14 @@ func (m *mailboxUser) settleAnew(ctx context.Context, name string) error {
 
 // errLacks returns the error for rooms that are missing from a restored mailbox, with a hint on adding them
 // again.
-func (m *mailboxUser) errLacks(name string, rooms []string) error {
+func (m *mailboxScope) errLacks(name string, rooms []string) error {
 	return chat.Errorf(chat.CodeConflict, "%s does not keep these rooms, which may be newer than its backup: %s.", name, strings.Join(rooms, ", ")).
 		WithHint("Take its votes back and add it again: tertulia mailbox add LINK%s --settle --lost", roomInHint(m.room.ID))
 }
 
-// leaveOldSelf recovers one room without the settler's earlier instance, then gives it the role again. Anyone
+// recoverAndResettle recovers one room without the settler's earlier instance, then gives it the role again. Anyone
 // but the room's creator must withdraw the role before recovering.
-func (m *mailboxUser) leaveOldSelf(ctx context.Context, room, name string) error {
+func (m *mailboxScope) recoverAndResettle(ctx context.Context, room, name string) error {
 	err := m.node.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
 		if err := m.node.Settle(ctx, chat.SettleOptions{Room: room, Who: name}); err != nil {

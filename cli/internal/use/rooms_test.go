@@ -93,7 +93,7 @@ func TestTheOnlyHumanIsTheUsualSpeaker(t *testing.T) {
 	c := client.New(apitest.Serve(t, n).Dial)
 	defer c.Close()
 	for bot, want := range map[bool]string{false: "Bob", true: command.SystemUsername()} {
-		if got, err := speakerIn(t.Context(), c, "lobby", "", bot); got != want {
+		if got, err := chatUsername(t.Context(), c, "lobby", "", bot); got != want {
 			t.Errorf("bot: %t: writes as %q, %v", bot, got, err)
 		}
 	}

@@ -17,10 +17,10 @@ import (
 )
 
 const (
-	votesWait = 15 * time.Second       // default --wait; a node votes only after --leader-stability
-	votesLook = 250 * time.Millisecond // interval for polling the voters
+	votesWait         = 15 * time.Second       // default --wait; a node votes only after --leader-stability
+	votesPollInterval = 250 * time.Millisecond // interval for polling the voters
 
-	recoveriesNow = 16 // rooms recovered concurrently; each takes seconds
+	maxConcurrentRecoveries = 16 // rooms recovered concurrently; each takes seconds
 
 	lostUsage = "it is lost for good: go on without it, as tertulia rooms recover does"
 )
@@ -62,13 +62,13 @@ old self, and it settles again. What became final after the backup may get anoth
 	cmd.Flags().BoolVar(&off, "off", false, "take the votes back")
 	cmd.Flags().BoolVar(&lost, "lost", false, "go on without its old self, after it was restored; with --off, "+lostUsage)
 	flags.add(cmd)
-	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxUser, args []string) (err error) {
+	inRoomOrPersonal(env, cmd, func(ctx context.Context, m mailboxScope, args []string) (err error) {
 		who, err := m.settler(ctx, args[0])
 		switch {
 		case err != nil:
 			return err
 		case lost && !off:
-			return m.settleAnew(ctx, who.Name)
+			return m.resettleAfterRestore(ctx, who.Name)
 		case m.room.ID == "" && who.PeerID == "":
 			return chat.Errorf(chat.CodeInvalid, "--room is missing, or %q is no mailbox of yours.", args[0]).WithHint("Write: tertulia mailbox settle WHO --room ROOM")
 		}
@@ -108,7 +108,7 @@ old self, and it settles again. What became final after the backup may get anoth
 
 // settler returns the current state of the mailbox or member with the given name or peer id. For a member,
 // Votes is set only once every voting member is a settler. For an unknown name, only Name is set.
-func (m *mailboxUser) settler(ctx context.Context, name string) (chat.Mailbox, error) {
+func (m *mailboxScope) settler(ctx context.Context, name string) (chat.Mailbox, error) {
 	boxes, err := m.node.Mailboxes(ctx, m.room.ID)
 	box, known := mailboxCalled(boxes, name)
 	if known || err != nil || m.room.ID == "" {
@@ -129,7 +129,7 @@ func (m *mailboxUser) settler(ctx context.Context, name string) (chat.Mailbox, e
 }
 
 // voters returns the node ids of those that vote in the room.
-func (m *mailboxUser) voters(ctx context.Context) ([]string, error) {
+func (m *mailboxScope) voters(ctx context.Context) ([]string, error) {
 	status, err := m.node.Status(ctx)
 	for _, r := range status.Rooms {
 		if r.ID == m.room.ID {
@@ -140,13 +140,13 @@ func (m *mailboxUser) voters(ctx context.Context) ([]string, error) {
 }
 
 // tellCost warns that nothing becomes final while the settling nodes are unreachable.
-func (m *mailboxUser) tellCost() {
+func (m *mailboxScope) tellCost() {
 	m.env.Tell("While the nodes that settle cannot be reached, people write and read, and nothing becomes final.", "")
 }
 
 // awaitVotes waits up to wait for peer to become a voter, and reports whether it did. If not, it prints the
 // reason.
-func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
+func (m *mailboxScope) awaitVotes(ctx context.Context, peer, name string, wait time.Duration) (bool, error) {
 	if m.room.ID == "" {
 		return false, nil
 	}
@@ -174,7 +174,7 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 		if !time.Now().Before(until) {
 			break
 		}
-		if !command.WaitFor(ctx, nil, votesLook) {
+		if !command.WaitFor(ctx, nil, votesPollInterval) {
 			return false, ctx.Err()
 		}
 	}
@@ -184,13 +184,13 @@ func (m *mailboxUser) awaitVotes(ctx context.Context, peer, name string, wait ti
 }
 
 // recoverOrder recovers the room without a lost voter, and reports whether recovery was needed.
-func (m *mailboxUser) recoverOrder(ctx context.Context, name string) (bool, error) {
+func (m *mailboxScope) recoverOrder(ctx context.Context, name string) (bool, error) {
 	return m.tellRecovery(name, m.node.RecoverRoom(ctx, m.room.ID))
 }
 
 // tellRecovery prints the outcome of a RecoverRoom call that returned err, and reports whether a recovery
 // took place.
-func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
+func (m *mailboxScope) tellRecovery(name string, err error) (bool, error) {
 	subject := cmp.Or(m.room.Name, "Each private conversation")
 	if m.room.Kind == chat.Direct {
 		subject = "The conversation with " + subject
@@ -210,14 +210,14 @@ func (m *mailboxUser) tellRecovery(name string, err error) (bool, error) {
 
 // tellAway warns that an unreachable voter cannot hand back its vote. again is the subcommand to repeat with
 // --lost.
-func (m *mailboxUser) tellAway(name, again string) {
+func (m *mailboxScope) tellAway(name, again string) {
 	m.env.Tell(name+" has a vote, and cannot be reached. Messages may not become final until it is back and hands the vote over.",
 		"If it is lost for good: tertulia mailbox "+again+roomInHint(m.room.ID)+" --lost")
 }
 
 // privateRoomsOf returns the ids of the notes and direct rooms in which box is a voter, even if it has been
 // removed.
-func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids []string, err error) {
+func (m *mailboxScope) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids []string, err error) {
 	rooms, err := m.node.Rooms(ctx)
 	if err != nil {
 		return nil, err
@@ -245,10 +245,10 @@ func (m *mailboxUser) privateRoomsOf(ctx context.Context, box chat.Mailbox) (ids
 
 // recoverPrivate recovers the given private rooms without a lost mailbox. takeBack withdraws the mailbox's
 // role in one room.
-func (m *mailboxUser) recoverPrivate(ctx context.Context, name string, rooms []string, takeBack func(room string) error) (bool, error) {
+func (m *mailboxScope) recoverPrivate(ctx context.Context, name string, rooms []string, takeBack func(room string) error) (bool, error) {
 	var all errgroup.Group
 	var recovered atomic.Bool
-	all.SetLimit(recoveriesNow)
+	all.SetLimit(maxConcurrentRecoveries)
 	for _, id := range rooms {
 		all.Go(func() error {
 			err := takeBack(id) // the node also does this, but possibly later

@@ -30,7 +30,7 @@ func spaceCommand(env command.Env) *cobra.Command {
 			return jsonline.Write(env.Out, spaceLine(s))
 		}
 		limits := limitWords(s.Limits)
-		if box, err := kept(ctx, c); err == nil {
+		if box, err := mailboxContents(ctx, c); err == nil {
 			limits = "Each room without limits of its own may take " + mailboxLimitWords(box.Limits) + ". " + env.Adapt("See: tertulia mailbox limits")
 		}
 		return printSpace(env, s, limits)

@@ -52,7 +52,7 @@ func (f *clientFlags) open(ctx context.Context) (*client.Client, error) {
 	}
 	links, err := command.ReadLink(f.connect)
 	if !f.given("connect") && !f.given("data") {
-		links, err = attach.KeptLinks(f.data)
+		links, err = attach.SavedLinks(f.data)
 	}
 	if err != nil {
 		return nil, err

@@ -60,7 +60,7 @@ func TestCommandsUseTheNodeOfTheWindowUnlessTheyAreToldAnother(t *testing.T) {
 	if _, err := attach.Use(t.Context(), dir, ""); err != nil {
 		t.Fatal(err)
 	}
-	if links, err := attach.KeptLinks(dir); links != "" || err != nil {
+	if links, err := attach.SavedLinks(dir); links != "" || err != nil {
 		t.Errorf("the window goes back to its own node, and %q is left: %v", links, err)
 	}
 	if links := attach.LastLinks(dir); links != "no link" {

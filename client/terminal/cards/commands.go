@@ -18,40 +18,40 @@ import (
 type Command struct {
 	Usage, What string
 
-	of    chat.CardType // card type that the command applies to; "" for any
-	opens func(s *chat.CardSpec, parts []string)
-	title string // default title
-	do    chat.Action
-	reads func(m *chat.Move, c *chat.Card, n numbers, argument string) error // parses the argument; nil if there is none
+	cardType      chat.CardType // card type that the command applies to; "" for any
+	fillSpec      func(s *chat.CardSpec, parts []string)
+	title         string // default title
+	do            chat.Action
+	parseArgument func(m *chat.Move, c *chat.Card, n numbers, argument string) error // parses the argument; nil if there is none
 }
 
 // Commands lists all card commands in the order of the help.
 var Commands = slices.Concat([]Command{
-	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", of: chat.CardPoll, opens: options},
-	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", of: chat.CardPoll, opens: voters},
-	{Usage: "/vote NUMBERS", What: "vote, or take it back with /vote none", of: chat.CardPoll, do: chat.DoVote, reads: choices},
+	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
+	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
+	{Usage: "/vote NUMBERS", What: "vote, or take it back with /vote none", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: choices},
 	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
-}, ofLists(), []Command{
-	{Usage: "/minutes TITLE", What: "make minutes of today's messages", of: chat.CardMinutes, opens: titled},
-	{Usage: "/sign", What: "read minutes; a second /sign signs them", of: chat.CardMinutes, do: chat.DoSign},
+}, listCommands(), []Command{
+	{Usage: "/minutes TITLE", What: "make minutes of today's messages", cardType: chat.CardMinutes, fillSpec: titled},
+	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},
 	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
 })
 
-// ofLists builds the commands for the list-style cards in cardview.Lists.
-func ofLists() (all []Command) {
+// listCommands builds the commands for the list-style cards in cardview.Lists.
+func listCommands() (all []Command) {
 	for _, l := range cardview.Lists() {
-		what := "open a " + cardview.Looks[l.Type].Noun + ", or show the open one"
-		all = append(all, Command{Usage: "/" + string(l.Type) + " [TITLE]", What: what, of: l.Type, opens: titled, title: l.Title})
+		what := "open a " + cardview.TypeSpecs[l.Type].Noun + ", or show the open one"
+		all = append(all, Command{Usage: "/" + string(l.Type) + " [TITLE]", What: what, cardType: l.Type, fillSpec: titled, title: l.Title})
 		for _, c := range l.Commands {
 			_, argument, _ := strings.Cut(c.Usage, " ")
-			all = append(all, Command{Usage: c.Usage, What: c.What, of: l.Type, do: c.Do, reads: readers[strings.Trim(argument, "[]")]})
+			all = append(all, Command{Usage: c.Usage, What: c.What, cardType: l.Type, do: c.Do, parseArgument: argumentParsers[strings.Trim(argument, "[]")]})
 		}
 	}
 	return all
 }
 
-// readers maps each argument placeholder of a cardview.Command to its parser.
-var readers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{"NAME": person, "NUMBER": numbered, "TEXT": text, "TIME": seconds}
+// argumentParsers maps each argument placeholder of a cardview.Command to its parser.
+var argumentParsers = map[string]func(*chat.Move, *chat.Card, numbers, string) error{"NAME": person, "NUMBER": numbered, "TEXT": text, "TIME": seconds}
 
 // Find returns the command with the given name, including the slash, or nil.
 func Find(name string) *Command {
@@ -71,7 +71,7 @@ func (c *Command) name() string {
 // unless the command takes no other argument.
 func (c *Command) Split(argument string) (card, rest string) {
 	first, rest, _ := strings.Cut(argument, " ")
-	if card, marked := strings.CutPrefix(first, "#"); c.opens == nil && card != "" && (marked || c.reads == nil) {
+	if card, marked := strings.CutPrefix(first, "#"); c.fillSpec == nil && card != "" && (marked || c.parseArgument == nil) {
 		return card, strings.TrimSpace(rest)
 	}
 	return "", argument
@@ -91,10 +91,10 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	id, rest := c.Split(argument)
 	a := &Asked{Command: c, argument: rest}
 	optional := strings.Contains(c.Usage, " [") && !strings.Contains(c.Usage, "|")
-	switch takes := c.opens != nil || c.reads != nil; {
+	switch takes := c.fillSpec != nil || c.parseArgument != nil; {
 	case takes && !optional && rest == "", !takes && rest != "":
 		return nil, chat.Errorf(chat.CodeInvalid, "The command is written like this: %s", c.Usage)
-	case c.opens != nil && rest != "":
+	case c.fillSpec != nil && rest != "":
 		return a, nil
 	}
 	if q.Open = id == ""; id != "" {
@@ -104,7 +104,9 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	if err != nil {
 		return nil, err
 	}
-	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool { return c.of != "" && card.Type != c.of || id == "" && !c.mayMean(&card) })
+	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool {
+		return c.cardType != "" && card.Type != c.cardType || id == "" && !c.mayMean(&card)
+	})
 	if id != "" && len(a.cards) == 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
 	}
@@ -132,7 +134,7 @@ func (a *Asked) chooseByOption() {
 func (w *Watch) example(a *Asked) *chat.Card {
 	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
 		var m chat.Move
-		return a.argument != "" && a.reads(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
+		return a.argument != "" && a.parseArgument(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
 	})
 	return &a.cards[max(i, 0)]
 }
@@ -144,7 +146,7 @@ func (c *Command) mayMean(card *chat.Card) bool {
 	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
 }
 
-func (c *Command) noun() string { return cmp.Or(cardview.Looks[c.of].Noun, "poll or list") }
+func (c *Command) noun() string { return cmp.Or(cardview.TypeSpecs[c.cardType].Noun, "poll or list") }
 
 // Answer is the result of a command: a draft to send, or output to show.
 type Answer struct {
@@ -156,7 +158,7 @@ type Answer struct {
 // Answer carries out a command.
 func (w *Watch) Answer(a *Asked) (Answer, error) {
 	switch {
-	case a.opens != nil && len(a.cards) == 0:
+	case a.fillSpec != nil && len(a.cards) == 0:
 		spec, err := a.spec()
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
 	case a.do == "" && len(a.cards) == 0:
@@ -184,7 +186,7 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		return Answer{Words: append(strings.Split(strings.TrimSpace(a.minutes), "\n"), "To sign this text, write: /sign "+w.name(c.ID))}, nil
 	}
 	if a.argument != "" {
-		if err := a.reads(m, c, k.numbers, a.argument); err != nil {
+		if err := a.parseArgument(m, c, k.numbers, a.argument); err != nil {
 			return Answer{}, err
 		}
 	}
@@ -194,7 +196,7 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 // spec parses the switches and the |-separated parts of a new card. Conflicting switches are left for the
 // node to reject.
 func (a *Asked) spec() (*chat.CardSpec, error) {
-	s, rest := &chat.CardSpec{Type: a.of}, a.argument
+	s, rest := &chat.CardSpec{Type: a.cardType}, a.argument
 	for strings.HasPrefix(rest, "--") {
 		word, after, _ := strings.Cut(rest, " ")
 		if err := setSwitch(s, word); err != nil {
@@ -203,7 +205,7 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 		rest = strings.TrimSpace(after)
 	}
 	rest = withoutSwitches(s, rest)
-	a.opens(s, strings.Split(cmp.Or(rest, a.title), "|"))
+	a.fillSpec(s, strings.Split(cmp.Or(rest, a.title), "|"))
 	return s, nil
 }
 

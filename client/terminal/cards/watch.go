@@ -21,7 +21,7 @@ const (
 type Watch struct {
 	room  chat.Room
 	name  func(id string) string
-	known map[string]*known
+	known map[string]*cardState
 	stale map[string]bool // may have changed since they were read
 	open  bool            // all open cards have to be read
 
@@ -29,8 +29,8 @@ type Watch struct {
 	touched map[string]bool // cards that the user created or made a move on
 }
 
-// known is the state of a card when it was last shown.
-type known struct {
+// cardState is the state of a card when it was last shown.
+type cardState struct {
 	line    jsonline.Card
 	gist    gist
 	numbers numbers
@@ -49,7 +49,7 @@ type News struct {
 
 // NewWatch returns a Watch for room. name maps a card's id to the reference used in commands.
 func NewWatch(room chat.Room, name func(id string) string) *Watch {
-	return &Watch{room: room, name: name, known: map[string]*known{}, stale: map[string]bool{}, closing: map[string]bool{}, touched: map[string]bool{}}
+	return &Watch{room: room, name: name, known: map[string]*cardState{}, stale: map[string]bool{}, closing: map[string]bool{}, touched: map[string]bool{}}
 }
 
 // Attached records that a stream of the room has started, so that all open cards are fetched.
@@ -133,13 +133,13 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 }
 
 // of returns the cached state of c, creating it if needed, and numbers any new items.
-func (w *Watch) of(c *chat.Card) *known {
+func (w *Watch) of(c *chat.Card) *cardState {
 	k := w.known[c.ID]
 	if k == nil {
 		if len(w.known) >= maxKnown {
 			clear(w.known)
 		}
-		k = new(known)
+		k = new(cardState)
 		w.known[c.ID] = k
 	}
 	k.numbers.add(c)
@@ -148,7 +148,7 @@ func (w *Watch) of(c *chat.Card) *known {
 
 // words formats a card in full the first time, and only its changes afterwards. live means that the card was
 // fetched by id after an event, not as one of all open cards.
-func (w *Watch) words(c *chat.Card, k *known, live bool) []string {
+func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 	v := cardview.Of(c, reader())
 	if v == nil {
 		return nil // unknown card type; its message has a text fallback
@@ -183,7 +183,7 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 	}
 	lines = slices.Concat(lines, items(v.Items, w.of(c).numbers), notes(v))
 	if !c.Closed && !c.Overdue && (!c.Abandoned || c.Type == chat.CardMinutes) {
-		lines = append(lines, "  "+cardview.Looks[c.Type].How)
+		lines = append(lines, "  "+cardview.TypeSpecs[c.Type].How)
 	}
 	return lines
 }

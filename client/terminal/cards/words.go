@@ -19,7 +19,7 @@ type numbers []string
 // add numbers the new items of c, the oldest first.
 func (n *numbers) add(c *chat.Card) {
 	for _, item := range slices.SortedStableFunc(slices.Values(c.Items), func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) }) {
-		if cardview.Looks[c.Type].Numbered && !slices.Contains(*n, item.ID) {
+		if cardview.TypeSpecs[c.Type].Numbered && !slices.Contains(*n, item.ID) {
 			*n = append(*n, item.ID)
 		}
 	}
@@ -34,7 +34,7 @@ func Head(c *chat.Card, name string) string { return head(c, cardview.Of(c, read
 func Whole(c *chat.Card, name string) []string {
 	var n numbers
 	n.add(c)
-	v := cardview.Whole(c, reader())
+	v := cardview.WithAllNames(c, reader())
 	if v == nil {
 		return []string{head(c, v, name)}
 	}

@@ -22,7 +22,7 @@ const maxRowBytes = 1 << 20
 // Export is a file, a folder or a zip with conversations.
 type Export struct {
 	// Doubt is non-nil if the export's date order is ambiguous.
-	Doubt *Doubt
+	Doubt *DateAmbiguity
 
 	source *source
 	format format // nil for a history file that the node parses itself
@@ -135,18 +135,18 @@ func (x *Export) Import(ctx context.Context, node importstream.Node, order Order
 	return s.report, err
 }
 
-// errEnough is a sentinel that stops reading early.
-var errEnough = errors.New("chatexport: no more is needed")
+// errStop is a sentinel that stops reading early.
+var errStop = errors.New("chatexport: no more is needed")
 
 func (all messages) sequence() iter.Seq2[importstream.Message, error] {
 	return func(yield func(importstream.Message, error) bool) {
 		err := all(func(m importstream.Message) error {
 			if !yield(m, nil) {
-				return errEnough
+				return errStop
 			}
 			return nil
 		})
-		if err != nil && !errors.Is(err, errEnough) {
+		if err != nil && !errors.Is(err, errStop) {
 			yield(importstream.Message{}, err)
 		}
 	}

@@ -69,7 +69,7 @@ type result struct {
 	times  []time.Time // of all rows
 	ids    []string    // of all rows
 	report Report
-	doubt  *Doubt
+	doubt  *DateAmbiguity
 }
 
 func (r result) String() string { return fmt.Sprintf("%q %q %v", r.chats, r.rows, r.times) }
@@ -236,7 +236,7 @@ func TestAnythingElseIsRefusedWithTheListOfFormats(t *testing.T) {
 	written := func(f transcript.Format) string {
 		var b strings.Builder
 		w, err := transcript.NewWriter(&b, f, "Lobby", transcript.Words{
-			Day: time.Time.String, Escape: strings.TrimSpace, Tell: func(*chat.Message) transcript.Told { return transcript.Told{Name: "Bob", Text: "hi"} },
+			Day: time.Time.String, Escape: strings.TrimSpace, Tell: func(*chat.Message) transcript.MessageText { return transcript.MessageText{Name: "Bob", Text: "hi"} },
 		})
 		if err != nil || w.Add(chat.Message{Time: time.Unix(1700000000, 0)}) != nil {
 			t.Fatal("no transcript", err)

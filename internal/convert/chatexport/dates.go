@@ -25,8 +25,8 @@ const (
 // Orders returns all date orders, most common first.
 func Orders() []Order { return []Order{DayFirst, MonthFirst, YearFirst} }
 
-// Doubt is a sample date from an export whose dates are all valid in two different orders.
-type Doubt struct {
+// DateAmbiguity is a sample date from an export whose dates are all valid in two different orders.
+type DateAmbiguity struct {
 	Written  string     // the date as it appears in the export
 	Readings [2]Reading // the first is the default
 }
@@ -221,8 +221,8 @@ func local(wall time.Time) time.Time {
 	return time.Date(wall.Year(), wall.Month(), wall.Day(), wall.Hour(), wall.Minute(), wall.Second(), 0, zone.Here())
 }
 
-// survey detects the date order of an export from its timestamps.
-type survey struct {
+// orderDetector detects the date order of an export from its timestamps.
+type orderDetector struct {
 	first, last stamp
 	twoWays     *stamp // first date that is valid but different with day and month swapped
 	onlyEnd     bool   // the dates vary, but only in their last number
@@ -231,16 +231,16 @@ type survey struct {
 
 // tally measures how well the dates fit one order.
 type tally struct {
-	order     Order
-	senseless int // number of invalid dates
-	backward  int // number of times the date went backwards
-	day       time.Time
-	example   string // first invalid date
-	line      int    // line number of example
+	order    Order
+	invalid  int // number of invalid dates
+	backward int // number of times the date went backwards
+	day      time.Time
+	example  string // first invalid date
+	line     int    // line number of example
 }
 
 // add records the next timestamp. It returns false if s is invalid in every order.
-func (v *survey) add(s *stamp, line int) (taken bool) {
+func (v *orderDetector) add(s *stamp, line int) (taken bool) {
 	var walls [3]time.Time
 	for i, order := range Orders() {
 		walls[i], v.tallies[i].order = s.wall(order), order
@@ -260,7 +260,7 @@ func (v *survey) add(s *stamp, line int) (taken bool) {
 	for i, wall := range walls {
 		t, day := &v.tallies[i], wall.Truncate(24*time.Hour)
 		if wall.IsZero() {
-			if t.senseless++; t.senseless == 1 {
+			if t.invalid++; t.invalid == 1 {
 				t.example, t.line = s.written, line
 			}
 			continue
@@ -274,7 +274,7 @@ func (v *survey) add(s *stamp, line int) (taken bool) {
 }
 
 func (t tally) compare(other tally) int {
-	return cmp.Or(cmp.Compare(t.senseless, other.senseless), cmp.Compare(t.backward, other.backward))
+	return cmp.Or(cmp.Compare(t.invalid, other.invalid), cmp.Compare(t.backward, other.backward))
 }
 
 // result returns the order with the fewest invalid dates and, among those, the fewest backward steps.
@@ -283,7 +283,7 @@ func (t tally) compare(other tally) int {
 // better, if the format suggests it, or if the alternative would put messages in the future or all on the
 // same day of different years. It is offered as the second reading if it does not make the chat span longer,
 // as in a one-day chat.
-func (v *survey) result(now time.Time) (Order, *Doubt) {
+func (v *orderDetector) result(now time.Time) (Order, *DateAmbiguity) {
 	best, second, yearFirst := v.tallies[0], v.tallies[1], v.tallies[2]
 	if c := best.compare(second); c > 0 || c == 0 && v.first.likely == MonthFirst {
 		best, second = second, best
@@ -294,29 +294,29 @@ func (v *survey) result(now time.Time) (Order, *Doubt) {
 	case c < 0, c == 0 && v.first.likely == YearFirst:
 		return YearFirst, nil
 	case c == 0 && (v.onlyEnd || ahead(best) && !ahead(yearFirst)):
-		return YearFirst, doubt(&v.last, YearFirst, best.order)
+		return YearFirst, newAmbiguity(&v.last, YearFirst, best.order)
 	case best.compare(second) == 0 && v.twoWays != nil:
-		return best.order, doubt(v.twoWays, best.order, second.order)
+		return best.order, newAmbiguity(v.twoWays, best.order, second.order)
 	case c == 0 && !ahead(yearFirst) && !yearFirst.day.Equal(best.day) && length(yearFirst) <= length(best):
-		return best.order, doubt(&v.last, best.order, YearFirst)
+		return best.order, newAmbiguity(&v.last, best.order, YearFirst)
 	}
 	return best.order, nil
 }
 
-func doubt(s *stamp, likely, other Order) *Doubt {
-	return &Doubt{s.written, [2]Reading{{likely, local(s.wall(likely))}, {other, local(s.wall(other))}}}
+func newAmbiguity(s *stamp, likely, other Order) *DateAmbiguity {
+	return &DateAmbiguity{s.written, [2]Reading{{likely, local(s.wall(likely))}, {other, local(s.wall(other))}}}
 }
 
-// fewestSenseless returns the number of invalid dates in the best order. It is positive for a file that mixes
+// fewestInvalid returns the number of invalid dates in the best order. It is positive for a file that mixes
 // orders.
-func (v *survey) fewestSenseless() int {
-	return min(v.tallies[0].senseless, v.tallies[1].senseless, v.tallies[2].senseless)
+func (v *orderDetector) fewestInvalid() int {
+	return min(v.tallies[0].invalid, v.tallies[1].invalid, v.tallies[2].invalid)
 }
 
-// refute returns an error if order makes more dates invalid than the best order does.
-func (v *survey) refute(order Order) error {
+// checkOrder returns an error if order makes more dates invalid than the best order does.
+func (v *orderDetector) checkOrder(order Order) error {
 	for _, t := range v.tallies {
-		if t.order == order && t.senseless > v.fewestSenseless() {
+		if t.order == order && t.invalid > v.fewestInvalid() {
 			return chat.Errorf(chat.CodeInvalid, "Line %d has the date %s, which is none in the order %s.", t.line, t.example, string(order)).
 				WithHint("Leave out --date-order.")
 		}

@@ -238,12 +238,12 @@ func (s *source) kindOfJSON(name string) (k kind, err error) {
 				default:
 					return j.skip()
 				}
-				return errEnough
+				return errStop
 			})
 			if err != nil {
 				return err
 			}
-			return errEnough
+			return errStop
 		}
 		if !inArray {
 			return first()
@@ -253,7 +253,7 @@ func (s *source) kindOfJSON(name string) (k kind, err error) {
 		}
 		return errNoMessages
 	})
-	if errors.Is(err, errEnough) {
+	if errors.Is(err, errStop) {
 		err = nil
 	}
 	return k, err

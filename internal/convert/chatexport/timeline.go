@@ -82,7 +82,7 @@ func (t *timeline) add(number int, line string, at *stamp, rest string) error {
 func (t *timeline) read(at *stamp) (time.Time, Order) {
 	wall, order := at.wall(t.order), t.order
 	respelled := at.style != t.previous.style || at.fullYear != t.previous.fullYear
-	doubted := at.style != t.previous.style || respelled && (wall.Before(t.last) || t.dates.fewestSenseless() > 0)
+	doubted := at.style != t.previous.style || respelled && (wall.Before(t.last) || t.dates.fewestInvalid() > 0)
 	if !wall.IsZero() && !doubted {
 		return wall, order
 	}

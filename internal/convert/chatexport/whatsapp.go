@@ -38,9 +38,9 @@ type whatsApp struct {
 	source *source
 	file   string
 
-	dates survey
+	dates orderDetector
 	order Order
-	doubt *Doubt
+	doubt *DateAmbiguity
 
 	group   string    // group name that iOS uses as the sender of system notices
 	openers []opening // first messages of the first two senders
@@ -193,7 +193,7 @@ func (w *whatsApp) conversations(order Order, take func(importstream.Conversatio
 	if order == "" || w.dates.first.date[0] > 99 { // a leading four-digit year is unambiguous
 		order = w.order
 	}
-	if err := w.dates.refute(order); err != nil {
+	if err := w.dates.checkOrder(order); err != nil {
 		return err
 	}
 	key := w.key(order)
@@ -316,7 +316,7 @@ func (ids mediaIDs) next(sender string, wall time.Time) string {
 func (w *whatsApp) message(line, all string) (m importstream.Message, media bool) {
 	sender, text := cutSender(all)
 	text = mention.ReplaceAllStringFunc(withoutEdited(text), plainName)
-	if sender == "" || w.isNotice(line, text) && (sender == w.group || isAbout(text, sender)) {
+	if sender == "" || w.isNotice(line, text) && (sender == w.group || isSystemNotice(text, sender)) {
 		return importstream.Message{System: true, Text: withoutMarks(text)}, false
 	}
 	m = importstream.Message{Sender: sender, Text: strings.TrimRightFunc(text, unicode.IsSpace)}

@@ -234,7 +234,7 @@ func TestTheWholeFileDecidesBetweenDayAndMonth(t *testing.T) {
 
 func TestAShortYearIsNotReadIntoTheFuture(t *testing.T) {
 	for day, want := range map[string]Order{"23/11/28": YearFirst, "28/11/23": DayFirst} {
-		var v survey
+		var v orderDetector
 		s, _, _ := cutStamp(onDays("", day))
 		v.add(&s, 1)
 		if order, doubt := v.result(at(2026, 1, 1, 0, 0, 0)); order != want || (doubt != nil) != (want == YearFirst) {

@@ -61,7 +61,7 @@ func Import(ctx context.Context, n Node, c Conversation, messages iter.Seq2[Mess
 }
 
 func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error {
-	var ids namer
+	var ids idGenerator
 	hash := sha256.Sum256([]byte(c.Source + "\x00" + c.Key))
 	key, number := hex.EncodeToString(hash[:12]), 0
 	for m, err := range messages {
@@ -95,15 +95,15 @@ func (c Conversation) write(w *writer, messages iter.Seq2[Message, error]) error
 	return nil
 }
 
-// namer derives ids from time, sender and text for messages that have none. Different messages get different
+// idGenerator derives ids from time, sender and text for messages that have none. Different messages get different
 // ids, so an edited message counts as new. The ids are numbers that increase with time, which the node stores
 // fastest.
-type namer struct {
+type idGenerator struct {
 	time   time.Time
 	counts map[[sha256.Size]byte]int // occurrences of each message at the current time
 }
 
-func (n *namer) next(m *Message) string {
+func (n *idGenerator) next(m *Message) string {
 	const hashBits = 28
 	if n.counts == nil || !m.Time.Equal(n.time) || len(n.counts) == maxAtOneTime {
 		n.time, n.counts = m.Time, make(map[[sha256.Size]byte]int)

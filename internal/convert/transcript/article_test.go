@@ -13,7 +13,7 @@ import (
 
 var plainWords = Words{
 	Day:  func(t time.Time) string { return t.Format(time.DateOnly) },
-	Tell: func(m *chat.Message) Told { return Told{Name: "Ana", Text: m.Text} }, Escape: strings.TrimSpace,
+	Tell: func(m *chat.Message) MessageText { return MessageText{Name: "Ana", Text: m.Text} }, Escape: strings.TrimSpace,
 }
 
 // The text stands in every field. Each bit of shape turns a part of the message on.
@@ -32,7 +32,7 @@ func FuzzAMessageIsEscapedAsByATemplate(f *testing.F) {
 		at := func(bit int) string { return strings.Repeat(text, int(shape>>bit&1)) }
 		l := line{
 			System: shape&1 != 0, Follows: shape&2 != 0, Picture: shape&4 != 0, Bot: at(3), NotFinal: at(4), Quote: at(5), File: at(6),
-			Told: Told{Name: text, Text: text, Remark: at(7)}, ID: text, Time: text, ReplyTo: text, FileLink: text, Hue: uint32(shape),
+			MessageText: MessageText{Name: text, Text: text, Remark: at(7)}, ID: text, Time: text, ReplyTo: text, FileLink: text, Hue: uint32(shape),
 		}
 		var got, want strings.Builder
 		if err := model.ExecuteTemplate(&want, "message", l); err != nil {

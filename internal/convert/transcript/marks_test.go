@@ -11,7 +11,7 @@ import (
 func TestAPageDrawsMarksAndSaysWhereALinkLeads(t *testing.T) {
 	var out strings.Builder
 	w, err := NewWriter(&out, Page, "Garden", Words{
-		Day: func(time.Time) string { return "" }, Tell: func(m *chat.Message) Told { return Told{Name: "Ana", Text: m.Text} }, Escape: strings.TrimSpace,
+		Day: func(time.Time) string { return "" }, Tell: func(m *chat.Message) MessageText { return MessageText{Name: "Ana", Text: m.Text} }, Escape: strings.TrimSpace,
 	})
 	for _, m := range []chat.Message{
 		{ID: "a", Kind: chat.KindText, Text: "**<b>** ||butler|| `x` [plan](https://a.de/p) [no](javascript:x)"},

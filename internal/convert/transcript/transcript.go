@@ -22,7 +22,7 @@ const (
 	quotable   = 10_000          // recent messages kept so that replies can quote them
 	quoteRunes = 80              // maximum length of a quote
 	keptBytes  = 1024            // longer texts are cut to a quote at once instead of on demand
-	sameBreath = 5 * time.Minute // maximum gap between messages grouped under one name
+	groupGap   = 5 * time.Minute // maximum gap between messages grouped under one name
 )
 
 // pictureTypes lists the image types that every browser displays and that cannot contain scripts.
@@ -37,12 +37,12 @@ type Words struct {
 	Legend   string // HTML only: note above the first tentative message
 
 	Day    func(time.Time) string
-	Tell   func(*chat.Message) Told
+	Tell   func(*chat.Message) MessageText
 	Escape func(string) string // sanitizes text to a single line
 }
 
-// Told is the localized text of a message.
-type Told struct {
+// MessageText is the localized text of a message.
+type MessageText struct {
 	Name   string // author's name
 	Text   string
 	Remark string // optional note shown below the message
@@ -53,13 +53,13 @@ type Writer struct {
 	Folder    string // attachment folder next to the transcript, or ""
 	Tentative int    // number of tentative messages written so far
 
-	out   io.Writer
-	page  bool
-	words Words
-	day   string // date heading of the previous message
-	last  chat.Message
-	said  map[string]func() string // lazily computed quotes, by message id
-	order []string                 // ids of the stored quotes, oldest first, for eviction
+	out    io.Writer
+	page   bool
+	words  Words
+	day    string // date heading of the previous message
+	last   chat.Message
+	quotes map[string]func() string // lazily computed quotes, by message id
+	order  []string                 // ids of the stored quotes, oldest first, for eviction
 
 	article article
 }
@@ -71,7 +71,7 @@ var pageParts = template.Must(template.New("page").Parse(pageText))
 
 // NewWriter writes the beginning of a transcript in the format Page or Text.
 func NewWriter(out io.Writer, f Format, title string, words Words) (*Writer, error) {
-	w := &Writer{out: out, page: f == Page, words: words, said: make(map[string]func() string)}
+	w := &Writer{out: out, page: f == Page, words: words, quotes: make(map[string]func() string)}
 	return w, w.write("begin", struct{ Title, Language string }{title, words.Language}, words.Escape(title)+"\n")
 }
 
@@ -136,7 +136,7 @@ func (w *Writer) write(part string, data any, text string) error {
 
 // line is a message as a transcript shows it.
 type line struct {
-	Told
+	MessageText
 	ID, Time       string
 	Bot, NotFinal  string // labels; "" if they do not apply
 	Hue            uint32 // colour of the sender's name, 0 to 359
@@ -152,7 +152,7 @@ func (w *Writer) line(m *chat.Message) line {
 	hash := fnv.New32a()
 	hash.Write([]byte(m.SenderID))
 	l := line{
-		Told: w.words.Tell(m), ID: m.ID, Time: zone.Local(m.Time).Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
+		MessageText: w.words.Tell(m), ID: m.ID, Time: zone.Local(m.Time).Format("15:04"), Hue: hash.Sum32() % 360, System: !m.Kind.Said(),
 		ReplyTo: m.ReplyTo,
 	}
 	if m.Bot {
@@ -166,13 +166,13 @@ func (w *Writer) line(m *chat.Message) line {
 		l.FileLink = (&url.URL{Path: l.File}).String()
 		l.Picture = !m.Blocked && slices.Contains(pictureTypes, m.File.Type)
 	}
-	if quote, known := w.said[m.ReplyTo]; known {
+	if quote, known := w.quotes[m.ReplyTo]; known {
 		l.Quote = quote()
 	} else if m.ReplyTo != "" {
 		l.Quote = w.words.Earlier
 	}
 	l.Follows = !l.System && w.last.Kind.Said() && w.last.SenderID == m.SenderID && w.last.Sender == m.Sender && w.last.Bot == m.Bot &&
-		m.ReplyTo == "" && m.Time.Sub(w.last.Time).Abs() < sameBreath
+		m.ReplyTo == "" && m.Time.Sub(w.last.Time).Abs() < groupGap
 	return l
 }
 
@@ -184,13 +184,13 @@ func (w *Writer) remember(l *line) {
 	}
 	name, text := l.Name, l.Text
 	if len(text) <= keptBytes {
-		w.said[l.ID] = func() string { return w.quote(name, text) }
+		w.quotes[l.ID] = func() string { return w.quote(name, text) }
 	} else {
 		quote := w.quote(name, text)
-		w.said[l.ID] = func() string { return quote }
+		w.quotes[l.ID] = func() string { return quote }
 	}
 	if w.order = append(w.order, l.ID); len(w.order) > quotable {
-		delete(w.said, w.order[0])
+		delete(w.quotes, w.order[0])
 		w.order = w.order[1:]
 	}
 }

@@ -29,11 +29,11 @@ type Type struct {
 	// not be added to an existing version.
 	Since int
 	// Record returns the section of the minutes for a list card. called formats people's names.
-	Record func(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line)
+	Record func(c *chat.Card, say Translator, called func(...chat.Person) string) (heading string, lines []Line)
 
-	sign  string                                  // emoji at the start of the card's messages
-	open  func(*Opening, *journal) (rules, error) // validates the opening and creates the state
-	table func(c *chat.Card, say Say) [][]string  // returns the CSV rows, including the header
+	emoji string                                        // emoji at the start of the card's messages
+	open  func(*Opening, *undoLog) (rules, error)       // validates the opening and creates the state
+	table func(c *chat.Card, say Translator) [][]string // returns the CSV rows, including the header
 }
 
 // Fields describes the arguments of an action, by their JSON names.
@@ -60,7 +60,7 @@ type Played struct {
 	By   Voter
 	Time time.Time
 	// Admin is true if the sending device was an administrator in the move's causal past. It must be set if
-	// [Move.OfChair] is true.
+	// [Move.DependsOnAdmin] is true.
 	Admin bool
 	Home  bool   // sent from the device that created the card
 	Index uint64 // final index; 0 while this or an earlier move may still change
@@ -80,7 +80,7 @@ type Reader struct {
 type Board struct {
 	id      string
 	author  ordering.PersonKey
-	journal journal
+	journal undoLog
 
 	opened, closed *Played
 	rules          rules

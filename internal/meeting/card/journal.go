@@ -1,10 +1,10 @@
 package card
 
-// journal is a stack of undo functions, one per change. It allows tentative moves to be rolled back without
+// undoLog is a stack of undo functions, one per change. It allows tentative moves to be rolled back without
 // copying the card.
-type journal []func()
+type undoLog []func()
 
-func (j *journal) undoTo(length int) {
+func (j *undoLog) undoTo(length int) {
 	for i := len(*j) - 1; i >= length; i-- {
 		(*j)[i]()
 	}
@@ -13,13 +13,13 @@ func (j *journal) undoTo(length int) {
 
 // set assigns value to *to and records the undo. The saved copy is shallow, so slices may be appended to but
 // not modified in place.
-func set[T any](j *journal, to *T, value T) {
+func set[T any](j *undoLog, to *T, value T) {
 	was := *to
 	*j = append(*j, func() { *to = was })
 	*to = value
 }
 
-func put[K comparable, V any](j *journal, in map[K]V, key K, value V) {
+func put[K comparable, V any](j *undoLog, in map[K]V, key K, value V) {
 	was, had := in[key]
 	*j = append(*j, func() {
 		if in[key] = was; !had {

@@ -9,14 +9,14 @@ import (
 )
 
 func init() {
-	Types[chat.CardMinutes] = Type{sign: "📝", open: newMinutes, table: minutesTable, Moves: map[chat.Action]Fields{chat.DoSign: {anybody: true}}}
+	Types[chat.CardMinutes] = Type{emoji: "📝", open: newMinutes, table: minutesTable, Moves: map[chat.Action]Fields{chat.DoSign: {anybody: true}}}
 }
 
 // maxZone is the largest offset of a time zone, in seconds.
 const maxZone = 24 * 60 * 60
 
-// Stretch identifies the range of the final order that minutes cover. Its hashes are in hex.
-type Stretch struct {
+// MinutesRange identifies the range of the final order that minutes cover. Its hashes are in hex.
+type MinutesRange struct {
 	Version int    `json:"version"` // version of the format in package minutes
 	Room    string `json:"room"`    // room name when the minutes were created
 	First   uint64 `json:"first"`
@@ -28,22 +28,24 @@ type Stretch struct {
 }
 
 // Signature returns the move that signs the minutes.
-func (s *Stretch) Signature() Move { return Move{Do: chat.DoSign, Digest: s.Digest, Order: s.Order} }
+func (s *MinutesRange) Signature() Move {
+	return Move{Do: chat.DoSign, Digest: s.Digest, Order: s.Order}
+}
 
 // SignedBy reports whether a move signs these minutes.
-func (s *Stretch) SignedBy(m *Move) bool {
+func (s *MinutesRange) SignedBy(m *Move) bool {
 	return m.Do == chat.DoSign && m.Digest == s.Digest && m.Order == s.Order
 }
 
 // minutes is the state of a minutes card. It records each person's first signature.
 type minutes struct {
-	journal *journal
-	stretch *Stretch
+	journal *undoLog
+	stretch *MinutesRange
 	signed  map[ordering.PersonKey]bool
 	list    []*Played
 }
 
-func newMinutes(o *Opening, j *journal) (rules, error) {
+func newMinutes(o *Opening, j *undoLog) (rules, error) {
 	s := o.Stretch
 	noHash := func(h string) bool { return len(h) != 2*ordering.HashSize || strings.Trim(h, "0123456789abcdef") != "" }
 	if s == nil || s.Version < 1 || s.First == 0 || s.Last < s.First || s.Last-s.First >= chat.MaxMinutes || s.Zone < -maxZone || s.Zone > maxZone ||
@@ -73,7 +75,7 @@ func (ms *minutes) show(c *chat.Card, to *Reader) {
 	}
 }
 
-func minutesTable(c *chat.Card, say Say) [][]string {
+func minutesTable(c *chat.Card, say Translator) [][]string {
 	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Key", "Chave"), say("Time (UTC)", "Hora (UTC)")}}
 	for _, s := range c.Items {
 		rows = append(rows, []string{c.Title, s.By.Called(), "#" + s.By.ID, timeCell(s.Time)}) // "#" keeps spreadsheets from parsing the id as a number

@@ -46,7 +46,7 @@ type Opening struct {
 	Majority   chat.Majority `json:"majority,omitempty"`
 	Voters     []Voter       `json:"voters,omitempty"`
 	Quorum     int           `json:"quorum,omitempty"`
-	Stretch    *Stretch      `json:"stretch,omitempty"`
+	Stretch    *MinutesRange `json:"stretch,omitempty"`
 }
 
 // Voter is a person who has made a move or is eligible to vote.
@@ -89,7 +89,7 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 // Move validates o and returns the move that opens the card.
 func (o *Opening) Move() (Move, error) {
 	m := Move{Do: doOpen, Card: o}
-	if _, err := o.rules(new(journal)); err != nil {
+	if _, err := o.rules(new(undoLog)); err != nil {
 		return m, err
 	}
 	if len(m.Encode()) > ordering.MaxText {
@@ -98,7 +98,7 @@ func (o *Opening) Move() (Move, error) {
 	return m, nil
 }
 
-func (o *Opening) rules(j *journal) (rules, error) {
+func (o *Opening) rules(j *undoLog) (rules, error) {
 	t, known := Types[o.Type]
 	switch {
 	case !known:
@@ -152,18 +152,18 @@ func (m *Move) Opens() chat.CardType {
 	if m.Do != doOpen || m.Card == nil {
 		return ""
 	}
-	if _, err := m.Card.rules(new(journal)); err != nil {
+	if _, err := m.Card.rules(new(undoLog)); err != nil {
 		return ""
 	}
 	return m.Card.Type
 }
 
-// Frames reports whether m is an open or close action. Those moves are enough to determine which cards are
+// OpensOrCloses reports whether m is an open or close action. Those moves are enough to determine which cards are
 // open.
-func (m *Move) Frames() bool { return m.Do == doOpen || m.Do == chat.DoClose }
+func (m *Move) OpensOrCloses() bool { return m.Do == doOpen || m.Do == chat.DoClose }
 
-// OfChair reports whether the effect of the move may depend on Played.Admin.
-func (m *Move) OfChair() bool {
+// DependsOnAdmin reports whether the effect of the move may depend on Played.Admin.
+func (m *Move) DependsOnAdmin() bool {
 	return !m.counted() && !m.fields().anybody && m.Do != doOpen && m.Do != ""
 }
 

@@ -10,7 +10,7 @@ import (
 
 func init() {
 	Types[chat.CardPoll] = Type{
-		sign: "📊", open: newPoll, table: pollTable, Unnamed: true, Since: 1,
+		emoji: "📊", open: newPoll, table: pollTable, Unnamed: true, Since: 1,
 		Moves: map[chat.Action]Fields{chat.DoVote: {Needs: "choices", counted: true}},
 	}
 }
@@ -18,7 +18,7 @@ func init() {
 // poll is the state of a poll card. Only each person's latest vote counts.
 type poll struct {
 	*Opening
-	journal *journal
+	journal *undoLog
 	listed  map[ordering.PersonKey]bool // eligible voters; nil unless the poll is a decision
 
 	counts  []int // votes per option
@@ -33,10 +33,10 @@ type ballot struct {
 	choices []int
 }
 
-func newPoll(o *Opening, j *journal) (rules, error) {
+func newPoll(o *Opening, j *undoLog) (rules, error) {
 	p := &poll{Opening: o, journal: j, counts: make([]int, len(o.Options)), ballots: map[ordering.PersonKey]ballot{}}
 	if o.Majority != "" {
-		return p, p.decide()
+		return p, p.initDecision()
 	}
 	switch {
 	case len(o.Voters) > 0 || o.Quorum != 0:
@@ -55,8 +55,8 @@ func newPoll(o *Opening, j *journal) (rules, error) {
 	return p, p.checkChoices(o.Answer)
 }
 
-// decide validates and initializes p as a decision, which is a for/against vote with a fixed list of voters.
-func (p *poll) decide() error {
+// initDecision validates and initializes p as a decision, which is a for/against vote with a fixed list of voters.
+func (p *poll) initDecision() error {
 	p.counts, p.listed = make([]int, chat.VoteAbstain), map[ordering.PersonKey]bool{}
 	for _, v := range p.Voters {
 		p.listed[v.Key] = true
@@ -180,7 +180,7 @@ func (p *poll) verdict() chat.Verdict {
 	return chat.NotCarried
 }
 
-func pollTable(c *chat.Card, say Say) [][]string {
+func pollTable(c *chat.Card, say Translator) [][]string {
 	w := wordsOf(c.Language)
 	result := say("Open", "Em aberto")
 	if c.Closed {
@@ -205,7 +205,7 @@ func pollTable(c *chat.Card, say Say) [][]string {
 }
 
 // addTerms appends columns with a decision's number of voters, quorum, required majority and opening time.
-func addTerms(rows [][]string, c *chat.Card, say Say) {
+func addTerms(rows [][]string, c *chat.Card, say Translator) {
 	majority := map[chat.Majority]string{
 		chat.MajoritySimple:    say("more for than against", "mais votos a favor do que contra"),
 		chat.MajorityTwoThirds: say("two thirds of the votes for and against", "dois terços dos votos a favor e contra"),

@@ -14,7 +14,7 @@ import (
 
 func init() {
 	Types[chat.CardQuestions] = Type{
-		sign: "❓", open: newQuestions, table: questionsTable, Unnamed: true, Since: 1, Record: questionsRecord,
+		emoji: "❓", open: newQuestions, table: questionsTable, Unnamed: true, Since: 1, Record: questionsRecord,
 		Moves: map[chat.Action]Fields{
 			chat.DoAsk: {Needs: "text", anybody: true}, chat.DoUpvote: {Needs: "item", counted: true}, chat.DoUnvote: {Needs: "item", counted: true},
 			chat.DoAnswer: {Needs: "item"}, chat.DoReopen: {Needs: "item"}, chat.DoRemove: {Needs: "item"},
@@ -24,7 +24,7 @@ func init() {
 
 // questions is the state of a Q&A card: the questions asked and their upvotes.
 type questions struct {
-	journal *journal
+	journal *undoLog
 	unnamed bool
 	list    []*question // in room order
 	asked   map[ordering.PersonKey]int
@@ -39,7 +39,7 @@ type question struct {
 	answered bool
 }
 
-func newQuestions(o *Opening, j *journal) (rules, error) {
+func newQuestions(o *Opening, j *undoLog) (rules, error) {
 	return &questions{journal: j, unnamed: o.HideNames, asked: map[ordering.PersonKey]int{}}, nil
 }
 
@@ -111,7 +111,7 @@ func (qs *questions) show(c *chat.Card, to *Reader) {
 	c.Items = append(c.Items, answered...)
 }
 
-func questionsTable(c *chat.Card, say Say) [][]string {
+func questionsTable(c *chat.Card, say Translator) [][]string {
 	rows := [][]string{{
 		say("Title", "Título"), say("Question", "Pergunta"), say("Votes", "Votos"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação"),
 	}}
@@ -122,7 +122,7 @@ func questionsTable(c *chat.Card, say Say) [][]string {
 	return rows
 }
 
-func questionsRecord(c *chat.Card, say Say, called func(...chat.Person) string) (heading string, lines []Line) {
+func questionsRecord(c *chat.Card, say Translator, called func(...chat.Person) string) (heading string, lines []Line) {
 	for _, q := range c.Items {
 		votes := pick(q.Count == 0, "", strconv.Itoa(q.Count)+say(" vote", " voto")+pick(q.Count == 1, "", "s"))
 		lines = append(lines, Line{q.Text, "", []string{pick(c.HideNames, "", called(q.By)), votes, pick(q.Done, say("answered", "respondida"), "")}})

@@ -25,7 +25,7 @@ func ResultOf(clientID string) (card string, ok bool) {
 // says whether the count is final, so it can be read without the card. Its wording may change between versions.
 func Report(c *chat.Card, language string) string {
 	say, w := In(language), wordsOf(language)
-	head := Types[c.Type].sign + " "
+	head := Types[c.Type].emoji + " "
 	switch {
 	case !c.Closed:
 		return head + say("Still open", "Ainda em aberto") + ": " + oneLine(c.Title)

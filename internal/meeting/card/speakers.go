@@ -9,7 +9,7 @@ import (
 
 func init() {
 	Types[chat.CardSpeakers] = Type{
-		sign: "✋", open: newSpeakers, table: speakersTable, Since: 1, Record: speakersRecord,
+		emoji: "✋", open: newSpeakers, table: speakersTable, Since: 1, Record: speakersRecord,
 		Moves: map[chat.Action]Fields{
 			chat.DoHand: {counted: true}, chat.DoLower: {Takes: "item"}, chat.DoNext: {Takes: "item"}, chat.DoUp: {Needs: "item"}, chat.DoTime: {Needs: "seconds"},
 		},
@@ -18,7 +18,7 @@ func init() {
 
 // speakers is the state of a speaker list. Raised hands queue in room order, and the chair can reorder them.
 type speakers struct {
-	journal *journal
+	journal *undoLog
 	waiting []Voter
 	now     *turn // current speaker, or nil
 	done    []turn
@@ -31,7 +31,7 @@ type turn struct {
 	since time.Time
 }
 
-func newSpeakers(_ *Opening, j *journal) (rules, error) { return &speakers{journal: j}, nil }
+func newSpeakers(_ *Opening, j *undoLog) (rules, error) { return &speakers{journal: j}, nil }
 
 func (s *speakers) play(m *Played) error {
 	own := m.Item == "" || m.Item == m.By.ID()
@@ -125,7 +125,7 @@ func (s *speakers) show(c *chat.Card, to *Reader) {
 	}
 }
 
-func speakersTable(c *chat.Card, say Say) [][]string {
+func speakersTable(c *chat.Card, say Translator) [][]string {
 	rows := [][]string{{say("Title", "Título"), say("Name", "Nome"), say("Time (UTC)", "Hora (UTC)"), say("State", "Situação")}}
 	for _, s := range c.Items {
 		state := pick(s.Done, say("Has spoken", "Já falou"), pick(s.Now, say("Speaking", "Falando"), say("Waiting", "Aguardando")))
@@ -134,7 +134,7 @@ func speakersTable(c *chat.Card, say Say) [][]string {
 	return rows
 }
 
-func speakersRecord(c *chat.Card, say Say, called func(...chat.Person) string) (string, []Line) {
+func speakersRecord(c *chat.Card, say Translator, called func(...chat.Person) string) (string, []Line) {
 	var done, others []Line
 	for _, s := range c.Items {
 		line := Line{called(s.By), "", []string{say("was not called", "não teve a palavra")}}

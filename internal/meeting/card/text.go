@@ -37,11 +37,11 @@ func wordsOf(language string) *words {
 	return &english
 }
 
-// Say selects the English or Portuguese version of a text.
-type Say func(english, portuguese string) string
+// Translator selects the English or Portuguese version of a text.
+type Translator func(english, portuguese string) string
 
-// In returns the [Say] function for a language.
-func In(language string) Say {
+// In returns the [Translator] function for a language.
+func In(language string) Translator {
 	return func(en, pt string) string { return pick(wordsOf(language) == &english, en, pt) }
 }
 
@@ -51,7 +51,7 @@ func (o *Opening) Text() string {
 	if o.Majority != "" {
 		options = wordsOf(o.Language).choices[:]
 	}
-	return Types[o.Type].sign + " " + o.Title + numberedLines(options)
+	return Types[o.Type].emoji + " " + o.Title + numberedLines(options)
 }
 
 // numberedLines returns a numbered list of options, with a line break before each.
@@ -82,7 +82,7 @@ func Result(c *chat.Card) string {
 	if c.Type == chat.CardPoll {
 		head = w.result
 	}
-	lines := []string{Types[c.Type].sign + " " + head}
+	lines := []string{Types[c.Type].emoji + " " + head}
 	for i, item := range c.Items[:min(len(c.Items), chat.MaxOptions)] {
 		line := fmt.Sprintf("%s: %d", item.Text, item.Count)
 		if item.Text == "" {

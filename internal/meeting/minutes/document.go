@@ -59,7 +59,7 @@ func (m *Minutes) document() []part {
 	head = append(head, m.warnings()...)
 	keys, names := []block{{shape: section, text: w.keys}}, []string{}
 	for _, v := range m.Present {
-		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.called(v))
+		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.displayName(v))
 	}
 	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {shape: roll, text: cmp.Or(strings.Join(names, ", "), w.nobody)}}
 	signed := []block{{shape: section, text: w.signatures}}
@@ -114,14 +114,14 @@ func (m *Minutes) authorsKey() block {
 
 func (m *Minutes) conversation(w *words) []block {
 	list := []block{{shape: section, text: w.conversation}}
-	day, earlier, told := m.From.Format(time.DateOnly), map[ordering.EntryID]*said{}, map[*said]bool{}
-	for _, s := range m.said {
+	day, earlier, told := m.From.Format(time.DateOnly), map[ordering.EntryID]*recordedMessage{}, map[*recordedMessage]bool{}
+	for _, s := range m.messages {
 		p, at := &s.payload, m.timeOf(s.Exhibit)
-		var of *said
+		var of *recordedMessage
 		if p.ReplyTo != nil {
 			of = earlier[*p.ReplyTo]
 		}
-		if earlier[s.Entry.ID()] = s; of != nil && !told[of] && m.tellsResult(s, of) {
+		if earlier[s.Entry.ID()] = s; of != nil && !told[of] && m.isResultOf(s, of) {
 			told[of] = true
 			continue
 		}
@@ -152,14 +152,14 @@ func (m *Minutes) conversation(w *words) []block {
 	return list
 }
 
-func (m *Minutes) writer(s *said) string {
+func (m *Minutes) writer(s *recordedMessage) string {
 	key := s.Entry.Client.Key
-	return m.called(card.Voter{Key: key, Name: cmp.Or(s.payload.Name, m.names[key])})
+	return m.displayName(card.Voter{Key: key, Name: cmp.Or(s.payload.Name, m.names[key])})
 }
 
-// tellsResult reports whether s is exactly the result message that a node posts after closing the card in the
+// isResultOf reports whether s is exactly the result message that a node posts after closing the card in the
 // message of.
-func (m *Minutes) tellsResult(s, of *said) bool {
+func (m *Minutes) isResultOf(s, of *recordedMessage) bool {
 	if of.board == nil || s.board != nil || s.edited || s.payload.File != nil || s.payload.From != "" {
 		return false
 	}
@@ -170,7 +170,7 @@ func (m *Minutes) tellsResult(s, of *said) bool {
 // results returns a section with the heading and the results of the matching cards, or nil if no card
 // matches.
 func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...block) (list []block) {
-	for _, s := range m.said {
+	for _, s := range m.messages {
 		if s.board == nil || !match(&m.Cards[s.card]) {
 			continue
 		}
@@ -191,7 +191,7 @@ type latecomers struct {
 	changed   []chat.Person // people whose earlier vote still counts
 }
 
-func lateOn(s *said) (late latecomers) {
+func lateOn(s *recordedMessage) (late latecomers) {
 	seen := map[ordering.PersonKey]bool{}
 	for _, v := range s.late {
 		if seen[v.Key] {
@@ -209,22 +209,22 @@ func lateOn(s *said) (late latecomers) {
 	return late
 }
 
-func (m *Minutes) result(w *words, s *said) []block {
+func (m *Minutes) result(w *words, s *recordedMessage) []block {
 	c, state := &m.Cards[s.card], w.open
 	switch {
 	case !c.Closed:
 	case !c.Until.IsZero() && !s.closed.Before(c.Until):
 		state = fmt.Sprintf(w.until, m.local(c.Until.UnixMilli()).Format("15:04"))
 	default:
-		state = fmt.Sprintf(w.closed, m.calledAll(c.ClosedBy))
+		state = fmt.Sprintf(w.closed, m.displayNames(c.ClosedBy))
 	}
 	if m.version() >= 2 {
-		state = fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author)) + " " + state
+		state = fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author)) + " " + state
 	}
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state, lateOn(s))
 	}
-	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.calledAll)
+	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.displayNames)
 	list := []block{{shape: subject, label: heading, text: c.Title}}
 	for _, l := range lines {
 		list = append(list, block{shape: count, label: l.Label, text: l.Value, note: notes(l.Notes...)})
@@ -243,11 +243,11 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 		}
 		list = append(list, block{
 			shape: count, label: item.Text, text: when(counted, strconv.Itoa(item.Count)),
-			note: notes(when(slices.Contains(c.Answer, i+1), w.right), m.calledAll(item.People...)),
+			note: notes(when(slices.Contains(c.Answer, i+1), w.right), m.displayNames(item.People...)),
 		})
 	}
 	if n := len(late.uncounted); n > 0 {
-		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.calledAll(late.uncounted...))})
+		list = append(list, block{shape: count, label: w.late, text: strconv.Itoa(n), note: when(!c.HideNames, m.displayNames(late.uncounted...))})
 	}
 	facts := fmt.Sprintf(w.voted, c.Voted) + when(c.Several, " "+w.several)
 	if c.Majority != "" {
@@ -255,11 +255,11 @@ func (m *Minutes) poll(w *words, c *chat.Card, state string, late latecomers) []
 		missing := slices.DeleteFunc(slices.Clone(c.Missing), func(p chat.Person) bool {
 			return slices.ContainsFunc(late.uncounted, func(l chat.Person) bool { return l.ID == p.ID })
 		})
-		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(missing)), note: m.calledAll(missing...)})
+		list = append(list, block{shape: count, label: w.missing, text: strconv.Itoa(len(missing)), note: m.displayNames(missing...)})
 		facts = fmt.Sprintf(w.listed, c.Voted, c.Listed) + when(c.Quorum > 0, " "+fmt.Sprintf(w.quorum, c.Quorum)) + " " + fmt.Sprintf(w.needs, w.majorities[c.Majority])
 	}
 	if n := len(late.changed); n > 0 {
-		state += " " + fmt.Sprintf(w.changed, cmp.Or(when(!c.HideNames, m.calledAll(late.changed...)), strconv.Itoa(n)))
+		state += " " + fmt.Sprintf(w.changed, cmp.Or(when(!c.HideNames, m.displayNames(late.changed...)), strconv.Itoa(n)))
 	}
 	list = append(list, block{shape: paragraph, text: facts + " " + state + when(!counted, " "+w.hidden)})
 	if c.Verdict != "" && !c.Unofficial {
@@ -273,9 +273,9 @@ func Digits(key ordering.PersonKey) string {
 	return fmt.Sprintf("%x %x %x %x", key[:2], key[2:4], key[4:6], key[6:8])
 }
 
-// called returns v's display name. The key's digits are appended if the name is empty or not unique.
-func (m *Minutes) called(v card.Voter) string {
-	if v.Name != "" && m.bearers[folded(v.Name)] == v.Key {
+// displayName returns v's display name. The key's digits are appended if the name is empty or not unique.
+func (m *Minutes) displayName(v card.Voter) string {
+	if v.Name != "" && m.nameOwners[folded(v.Name)] == v.Key {
 		return v.Name
 	}
 	return cmp.Or(v.Name, "?") + " (" + Digits(v.Key) + ")"
@@ -283,12 +283,12 @@ func (m *Minutes) called(v card.Voter) string {
 
 // isShared reports whether somebody else in the minutes has a person's name.
 func (m *Minutes) isShared(v card.Voter) bool {
-	bearer, known := m.bearers[folded(v.Name)]
+	bearer, known := m.nameOwners[folded(v.Name)]
 	return known && bearer != v.Key
 }
 
-// calledAll returns the people's display names, sorted and separated by commas.
-func (m *Minutes) calledAll(people ...chat.Person) string {
+// displayNames returns the people's display names, sorted and separated by commas.
+func (m *Minutes) displayNames(people ...chat.Person) string {
 	voters, names := make([]card.Voter, len(people)), make([]string, len(people))
 	for i, p := range people {
 		voters[i].Name = p.Name
@@ -296,7 +296,7 @@ func (m *Minutes) calledAll(people ...chat.Person) string {
 	}
 	slices.SortFunc(voters, byName)
 	for i, v := range voters {
-		names[i] = m.called(v)
+		names[i] = m.displayName(v)
 	}
 	return strings.Join(names, ", ")
 }

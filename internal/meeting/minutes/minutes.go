@@ -31,11 +31,11 @@ type Role string
 
 // The roles, in the order in which they appear in the evidence.
 const (
-	Opening   Role = "opening"   // the move that opens the minutes card
-	Place     Role = "place"     // an entry in the range that the minutes cover
-	Office    Role = "office"    // the room's first entry, or one that appoints an administrator
-	Deletion  Role = "deletion"  // deletes the message at Index, or is that message with its Release
-	Signature Role = "signature" // a move that signs the minutes
+	Opening     Role = "opening"   // the move that opens the minutes card
+	Place       Role = "place"     // an entry in the range that the minutes cover
+	Appointment Role = "office"    // the room's first entry, or one that appoints an administrator
+	Deletion    Role = "deletion"  // deletes the message at Index, or is that message with its Release
+	Signature   Role = "signature" // a move that signs the minutes
 )
 
 // Exhibit is one signed entry in the evidence. Only room members can check Admin, Gone, Unread and About, so
@@ -93,11 +93,11 @@ type Minutes struct {
 	Later   int // number of messages deleted after the range
 	Unshown int // number of messages, edits and moves omitted for other reasons
 
-	strays   int // number of votes on polls opened before the range
-	evidence []Exhibit
-	said     []*said
-	names    map[ordering.PersonKey]string
-	bearers  map[string]ordering.PersonKey // owner of each folded name; zero if it is shared
+	strays     int // number of votes on polls opened before the range
+	evidence   []Exhibit
+	messages   []*recordedMessage
+	names      map[ordering.PersonKey]string
+	nameOwners map[string]ordering.PersonKey // owner of each folded name; zero if it is shared
 }
 
 func (m *Minutes) version() int { return m.Opening.Stretch.Version }
@@ -109,8 +109,8 @@ type Signer struct {
 	Present bool
 }
 
-// said is a message in the covered range, with the state of its card if it is one.
-type said struct {
+// recordedMessage is a message in the covered range, with the state of its card if it is one.
+type recordedMessage struct {
 	*Exhibit
 	payload         ordering.Payload
 	edited, deleted bool
@@ -127,9 +127,9 @@ type said struct {
 func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []Exhibit) (*Minutes, error) {
 	m := &Minutes{
 		Room: room, Opening: o, Author: author, evidence: evidence,
-		names: map[ordering.PersonKey]string{}, bearers: map[string]ordering.PersonKey{},
+		names: map[ordering.PersonKey]string{}, nameOwners: map[string]ordering.PersonKey{},
 	}
-	r := reading{Minutes: m, deleted: map[uint64]bool{}, byID: map[ordering.EntryID]*said{}, present: map[ordering.PersonKey]bool{}}
+	r := reading{Minutes: m, deleted: map[uint64]bool{}, byID: map[ordering.EntryID]*recordedMessage{}, present: map[ordering.PersonKey]bool{}}
 	for _, x := range evidence {
 		if x.Role == Deletion {
 			r.deleted[x.Index] = true
@@ -153,7 +153,7 @@ func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []E
 type reading struct {
 	*Minutes
 	deleted map[uint64]bool
-	byID    map[ordering.EntryID]*said
+	byID    map[ordering.EntryID]*recordedMessage
 	present map[ordering.PersonKey]bool
 }
 
@@ -185,16 +185,16 @@ func (r *reading) take(x *Exhibit) error {
 		return nil
 	}
 	by := card.Voter{Key: x.Entry.Client.Key, Name: p.Name}
-	if r.meet(by); !edit && !r.present[by.Key] {
+	if r.recordName(by); !edit && !r.present[by.Key] {
 		r.present[by.Key], r.Present = true, append(r.Present, by)
 	}
-	var of *said
+	var of *recordedMessage
 	if p.ReplyTo != nil {
 		of = r.byID[*p.ReplyTo]
 	}
 	switch {
 	case message:
-		r.say(&said{Exhibit: x, payload: p, deleted: r.deleted[x.Index]})
+		r.addMessage(&recordedMessage{Exhibit: x, payload: p, deleted: r.deleted[x.Index]})
 	case edit && shown && (of == nil || of.Index != x.About || of.Entry.Client.Key != by.Key):
 		return x.fault("It corrects another message.")
 	case edit && shown && p.Text != "":
@@ -207,8 +207,8 @@ func (r *reading) take(x *Exhibit) error {
 	return nil
 }
 
-func (r *reading) say(s *said) {
-	if r.said = append(r.said, s); r.byID[s.Entry.ID()] == nil {
+func (r *reading) addMessage(s *recordedMessage) {
+	if r.messages = append(r.messages, s); r.byID[s.Entry.ID()] == nil {
 		r.byID[s.Entry.ID()] = s
 	}
 	if s.deleted && !s.Gone {
@@ -217,7 +217,7 @@ func (r *reading) say(s *said) {
 }
 
 // play applies a move to the card in the message of. Invalid moves have no effect.
-func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
+func (r *reading) play(of *recordedMessage, x *Exhibit, by card.Voter, text string) {
 	move := card.Decode(text)
 	if of.board == nil {
 		if since := card.Types[move.Opens()].Since; of.Entry.Client.Key != by.Key || since == 0 || since > r.version() {
@@ -236,16 +236,16 @@ func (r *reading) play(of *said, x *Exhibit, by card.Voter, text string) {
 	}
 }
 
-// meet records a person's name, and whether someone else uses the same name.
-func (m *Minutes) meet(v card.Voter) {
+// recordName records a person's name, and whether someone else uses the same name.
+func (m *Minutes) recordName(v card.Voter) {
 	if v.Name == "" {
 		return
 	}
 	m.names[v.Key] = v.Name
-	if other, taken := m.bearers[folded(v.Name)]; taken && other != v.Key {
+	if other, taken := m.nameOwners[folded(v.Name)]; taken && other != v.Key {
 		v.Key = ordering.PersonKey{}
 	}
-	m.bearers[folded(v.Name)] = v.Key
+	m.nameOwners[folded(v.Name)] = v.Key
 }
 
 func personOf(v card.Voter) chat.Person {
@@ -254,10 +254,10 @@ func personOf(v card.Voter) chat.Person {
 
 func (m *Minutes) showCards() {
 	reader := card.Reader{Names: true, Person: func(v card.Voter) chat.Person {
-		m.meet(v)
+		m.recordName(v)
 		return personOf(v)
 	}}
-	for _, s := range m.said {
+	for _, s := range m.messages {
 		if s.board != nil {
 			c, _ := s.board.Show(reader)
 			c.Unofficial = m.version() >= 2 && !s.official

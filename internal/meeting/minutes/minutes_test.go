@@ -49,7 +49,7 @@ type room struct {
 
 func newRoom() *room {
 	r := &room{version: 1}
-	r.genesis = r.write(Office, ana, ordering.KindGenesis, nil)
+	r.genesis = r.write(Appointment, ana, ordering.KindGenesis, nil)
 	r.id = ordering.RoomID(r.genesis.Hash)
 	return r
 }
@@ -92,7 +92,7 @@ func (r *room) open(by member, o card.Opening) *ordering.EntryID {
 func (r *room) drawUp(t *testing.T, title, language string, signers ...member) []Exhibit {
 	t.Helper()
 	var order ordering.Hash
-	s := &card.Stretch{Version: r.version, Room: title, First: 11, Last: uint64(10 + len(r.places)), Before: order.String(), Zone: -3 * 3600}
+	s := &card.MinutesRange{Version: r.version, Room: title, First: 11, Last: uint64(10 + len(r.places)), Before: order.String(), Zone: -3 * 3600}
 	for _, x := range r.places {
 		order = ordering.NextOrderHash(order, x.Entry.Hash())
 	}
@@ -159,7 +159,7 @@ func assembly() *room {
 func (r *room) withDeletion(evidence []Exhibit, by member) []Exhibit {
 	evidence = slices.Clone(evidence)
 	evidence[11].Payload = nil
-	office := r.write(Office, ana, ordering.LineDecision, ordering.Decision{Deed: ordering.Appoint, By: "Ana", Name: "Bob", Device: ordering.DeviceKey(bob.voter().Key)}.Encode())
+	office := r.write(Appointment, ana, ordering.LineDecision, ordering.Decision{Deed: ordering.Appoint, By: "Ana", Name: "Bob", Device: ordering.DeviceKey(bob.voter().Key)}.Encode())
 	deletion := r.write(Deletion, by, ordering.LineDecision, ordering.Decision{Deed: ordering.Delete, By: by.name, Message: evidence[11].Entry.ID()}.Encode())
 	deletion.Index = 21
 	return slices.Insert(evidence, 1+len(r.places), r.genesis, office, deletion)
@@ -178,7 +178,7 @@ func faultOf(t *testing.T, what string, page []byte) *Fault {
 	t.Helper()
 	_, err := Verify(page)
 	f, ok := errors.AsType[*Fault](err)
-	if !ok || f.Line < 1 || !IsPage(page[:min(len(page), Beginning)]) {
+	if !ok || f.Line < 1 || !IsPage(page[:min(len(page), SniffLen)]) {
 		t.Fatalf("%s: got %v, want a fault in minutes", what, err)
 	}
 	return f

@@ -169,7 +169,7 @@ func (m *Minutes) caution() string {
 	say, list := card.In(m.Opening.Language), ""
 	for _, c := range m.Cards {
 		if m.version() == 1 && c.Majority != "" {
-			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.calledAll(c.Author))) + "\n"
+			list += "  " + oneLine(c.Title+": "+fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author))) + "\n"
 		}
 	}
 	return when(list != "", say(

@@ -21,7 +21,7 @@ import (
 const (
 	MaxEvidence = 32 << 20  // total size of runs and payloads
 	MaxPage     = 256 << 20 // fits MaxEvidence in base64 plus its fully escaped text
-	Beginning   = 4096      // length of the prefix that IsPage needs
+	SniffLen    = 4096      // length of the prefix that IsPage needs
 )
 
 // Fault is a verification error. It locates the place where a page is invalid or disagrees with its evidence.
@@ -46,7 +46,7 @@ func (x *Exhibit) fault(reason string) error {
 	return &Fault{Line: x.line, Message: x.Index, Part: "evidence of the " + string(x.Role), Reason: reason}
 }
 
-// IsPage reports whether a file looks like minutes, given its first [Beginning] bytes. A page has two
+// IsPage reports whether a file looks like minutes, given its first [SniffLen] bytes. A page has two
 // markers, so it is still recognized if one is altered.
 func IsPage(beginning []byte) bool {
 	beginning = bytes.ReplaceAll(beginning, []byte{0}, nil) // also recognize pages saved as UTF-16
@@ -188,7 +188,7 @@ func (c *checker) take(x *Exhibit) string {
 		return c.open(x)
 	case Place:
 		return c.place(x)
-	case Office:
+	case Appointment:
 		return c.appoint(x)
 	case Deletion:
 		return c.delete(x)

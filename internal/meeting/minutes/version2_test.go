@@ -127,7 +127,7 @@ func TestAPageThatNeverEndsIsRefusedAfterLittleOfIt(t *testing.T) {
 	for _, c := range []struct {
 		start []byte
 		rest  string
-	}{{page, " "}, {page, "\n"}, {page, "a\n"}, {page[:Beginning], "\n"}} {
+	}{{page, " "}, {page, "\n"}, {page, "a\n"}, {page[:SniffLen], "\n"}} {
 		rest := &endless{text: c.rest}
 		_, err := VerifyFrom(io.MultiReader(bytes.NewReader(c.start), rest))
 		if _, refused := errors.AsType[*Fault](err); !refused || rest.read > maxLine {

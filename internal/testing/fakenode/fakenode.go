@@ -63,7 +63,7 @@ type Node struct {
 	edits     []chat.Draft // the edits, deletions and reactions that were sent
 	Reads     []string     // log of the calls to View, Room and Page
 	Changed   chan chat.Changes
-	told      toldState
+	signaled  signaledState
 	Health    chat.Status
 	Details   chat.Info
 	Offered   []chat.Nearby
@@ -106,8 +106,8 @@ func (n *Node) Do(call string, change func()) error {
 	return err
 }
 
-// toldState is a snapshot of the node at the last call of Signal.
-type toldState struct {
+// signaledState is a snapshot of the node at the last call of Signal.
+type signaledState struct {
 	view     chat.View
 	members  []chat.Member
 	phones   []chat.PhoneAddress
@@ -118,14 +118,14 @@ type toldState struct {
 func (n *Node) Signal() {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
-	was := n.told
-	n.told = toldState{view: n.State, members: slices.Clone(n.People), phones: slices.Clone(n.Addresses), messages: map[string][]chat.Message{}}
-	n.told.view.Rooms = slices.Clone(n.State.Rooms)
+	was := n.signaled
+	n.signaled = signaledState{view: n.State, members: slices.Clone(n.People), phones: slices.Clone(n.Addresses), messages: map[string][]chat.Message{}}
+	n.signaled.view.Rooms = slices.Clone(n.State.Rooms)
 	c := chat.Changes{Rooms: map[string]string{}}
 	for _, r := range slices.Concat(was.view.Rooms, n.State.Rooms) {
 		i, j := indexOfRoom(was.view.Rooms, r.ID), indexOfRoom(n.State.Rooms, r.ID)
 		now := slices.Clone(n.Messages[r.ID])
-		n.told.messages[r.ID] = now
+		n.signaled.messages[r.ID] = now
 		from := changedFrom(was.messages[r.ID], now)
 		if from != "" || i < 0 || j < 0 || !was.view.Rooms[i].Equal(&n.State.Rooms[j]) {
 			c.Rooms[r.ID] = from
@@ -133,7 +133,7 @@ func (n *Node) Signal() {
 	}
 	turned := !slices.EqualFunc(was.view.Rooms, n.State.Rooms, func(a, b chat.Room) bool { return a.ID == b.ID })
 	was.view.Rooms, was.messages = nil, nil
-	now := toldState{view: n.State, members: n.People, phones: n.Addresses}
+	now := signaledState{view: n.State, members: n.People, phones: n.Addresses}
 	now.view.Rooms = nil
 	c.Node = turned || !reflect.DeepEqual(was, now)
 	c.Tell(n.Changed)
@@ -628,8 +628,8 @@ func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
 	return n.Do("delete room "+room, func() {})
 }
 
-// Said returns the recorded calls that begin with prefix.
-func (n *Node) Said(prefix string) []string {
+// CallsWithPrefix returns the recorded calls that begin with prefix.
+func (n *Node) CallsWithPrefix(prefix string) []string {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	var out []string

@@ -21,8 +21,8 @@ func Hebrew(s string) string {
 	}, s)
 }
 
-// AboutMessage returns sample message details. The Message field is left empty.
-func AboutMessage() chat.Info {
+// SampleInfo returns sample message details. The Message field is left empty.
+func SampleInfo() chat.Info {
 	return chat.Info{
 		Author: chat.Member{Name: "n2", Fingerprint: "BBCD EFGH IJKL MNOP QRST UVWX YZ23 4567"},
 		Parents: []chat.Parent{
@@ -102,9 +102,9 @@ func Circle() []chat.Member {
 	}
 }
 
-// AboutNetwork returns a sample network status of the room "Book circle", in which Bob is the leader and
+// SampleStatus returns a sample network status of the room "Book circle", in which Bob is the leader and
 // Carla is not responding.
-func AboutNetwork() chat.Status {
+func SampleStatus() chat.Status {
 	hash := strings.Repeat("5f", 32)
 	at := Start.Add(time.Hour)
 	return chat.Status{
@@ -133,7 +133,7 @@ func AboutNetwork() chat.Status {
 				{A: "bob-tower", B: "emile-pi", RTT: 31 * time.Millisecond},
 				{A: "bob-tower", B: "carla-desk"},
 			},
-			Turns: []chat.Turn{
+			Turns: []chat.LeaderChange{
 				{Time: at, Type: chat.EventEpoch, Epoch: 3, Order: chat.Lamport, View: []string{"ana-laptop", "bob-tower"}, Reason: "the room was made"},
 				{Time: at.Add(9 * time.Minute), Type: chat.EventEpoch, Epoch: 4, Order: chat.Leader, View: []string{"ana-laptop", "bob-tower", "carla-desk", "emile-pi"}, Reason: "the order was switched"},
 				{Time: at.Add(9*time.Minute + time.Second), Type: chat.EventLeader, Term: 6, Leader: "carla-desk", Reason: "elected"},
@@ -195,8 +195,8 @@ func Lobby(n *Node, count int) {
 // DeviceCode is the code that [Node.LinkCode] returns.
 var DeviceCode = invite.Device{Secret: "secret", Username: "Ana"}.String()
 
-// Furnish fills n with a username, five rooms in different states, messages and a network status.
-func Furnish(n *Node) {
+// Populate fills n with a username, five rooms in different states, messages and a network status.
+func Populate(n *Node) {
 	n.State.Username = "Ana"
 	n.State.Peers = []chat.Peer{{Name: "n2", State: chat.PeerConnected}}
 	n.State.Rooms = []chat.Room{
@@ -207,8 +207,8 @@ func Furnish(n *Node) {
 		{ID: "e", Name: "émigrés", Order: chat.Lamport, State: chat.Joined, Members: 1, Online: 1},
 	}
 	n.Messages["a"] = Talk()
-	n.Details = AboutMessage()
-	n.Health = AboutNetwork()
+	n.Details = SampleInfo()
+	n.Health = SampleStatus()
 	n.People = Circle()
 	n.Messages["b"] = Messages(40)
 	n.Messages["e"] = rich()

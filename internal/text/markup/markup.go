@@ -260,7 +260,7 @@ func (s *scanner) mark(i, n int) {
 	if n > most || wanted == 0 {
 		return
 	}
-	if !atStart && !unicode.IsSpace(before) && (atEnd || mayFollowMark(after)) && !goesOnAsName(sign, s.line[i+n:]) {
+	if !atStart && !unicode.IsSpace(before) && (atEnd || mayFollowMark(after)) && !continuesName(sign, s.line[i+n:]) {
 		for wanted != 0 {
 			j := s.opened(sign, wanted)
 			if j < 0 {
@@ -289,9 +289,9 @@ func (s *scanner) mark(i, n int) {
 // endsName reports whether s ends with a single underscore, as the first part of test_*_x does.
 func endsName(s string) bool { return strings.HasSuffix(s, "_") && !strings.HasSuffix(s, "__") }
 
-// goesOnAsName reports whether the delimiter before rest is part of a file name such as *_test.go or
+// continuesName reports whether the delimiter before rest is part of a file name such as *_test.go or
 // __init__.py.
-func goesOnAsName(sign byte, rest string) bool {
+func continuesName(sign byte, rest string) bool {
 	return strings.HasPrefix(rest, "_") && !strings.HasPrefix(rest, "__") ||
 		sign == '_' && len(rest) > 1 && rest[0] == '.' && rest[1] >= 'a' && rest[1] <= 'z'
 }

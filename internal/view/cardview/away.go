@@ -13,7 +13,7 @@ import (
 // NameAwayVoters returns the views of the last Read, extending each poll's close confirmation with the names
 // of the people who could still vote but whose phones are unreachable. A view that equals its counterpart in
 // previous keeps that pointer, so it is not redrawn.
-func (s *Shelf) NameAwayVoters(members []chat.Member, previous map[string]*View, r Reader) map[string]*View {
+func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View, r Reader) map[string]*View {
 	views := s.shown.ByID
 	for i := range s.cards {
 		c, v := &s.cards[i], views[s.cards[i].ID]

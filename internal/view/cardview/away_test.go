@@ -28,7 +28,7 @@ func TestTheQuestionBeforeACloseNamesThePhonesThatAreAway(t *testing.T) {
 		"a decision with all votes": {chat.Card{Listed: 4, Voted: 4}, ""},
 	} {
 		c.card.ID, c.card.Type, c.card.Chair = "poll", chat.CardPoll, true
-		shelf, r := Shelf{}, Reader{Lang: locale.English, Plays: true}
+		shelf, r := Cache{}, Reader{Lang: locale.English, Plays: true}
 		if _, _, err := shelf.Read(t.Context(), &oneCard{Card: c.card}, "room", nil, r); err != nil {
 			t.Fatal(err)
 		}

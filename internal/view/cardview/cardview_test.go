@@ -93,7 +93,7 @@ func (n *oneCard) Cards(_ context.Context, q chat.CardQuery) ([]chat.Card, error
 }
 
 func TestALateVoteIsToldOnceAndOnlyWhenThatIsCertain(t *testing.T) {
-	var shelf Shelf
+	var shelf Cache
 	node := &oneCard{Card: poll()}
 	read := func() (Shown, []string) {
 		shown, late, err := shelf.Read(t.Context(), node, "room", nil, member)

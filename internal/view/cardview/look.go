@@ -7,8 +7,8 @@ import (
 	"tertulia/chat"
 )
 
-// Look describes how the front ends present one type of card.
-type Look struct {
+// TypeSpec describes how the front ends present one type of card.
+type TypeSpec struct {
 	// Icon is the window's icon, a filled SVG path on a 24×24 grid. If it is empty, the poll icon is used.
 	Icon string
 	List *List // nil if each front end has a custom form for the type
@@ -44,13 +44,13 @@ type Command struct {
 	Usage, What string
 }
 
-// Looks is the registry of card types. Each type registers itself in an init function, and the map is
+// TypeSpecs is the registry of card types. Each type registers itself in an init function, and the map is
 // read-only afterwards.
-var Looks = map[chat.CardType]Look{}
+var TypeSpecs = map[chat.CardType]TypeSpec{}
 
 // Lists returns the [List] of every card type that has one, in menu order.
 func Lists() (all []*List) {
-	for _, look := range Looks {
+	for _, look := range TypeSpecs {
 		if look.List != nil {
 			all = append(all, look.List)
 		}

@@ -15,12 +15,12 @@ import (
 )
 
 func TestEachTypeHasRulesALookAndActionsOfItsOwn(t *testing.T) {
-	if len(card.Types) != len(cardview.Looks) {
-		t.Errorf("%d types have rules, and %d a look", len(card.Types), len(cardview.Looks))
+	if len(card.Types) != len(cardview.TypeSpecs) {
+		t.Errorf("%d types have rules, and %d a look", len(card.Types), len(cardview.TypeSpecs))
 	}
 	owners := map[chat.Action]chat.CardType{}
 	for name, rules := range card.Types {
-		if look := cardview.Looks[name]; look.Noun == "" || look.List != nil && look.List.Type != name {
+		if look := cardview.TypeSpecs[name]; look.Noun == "" || look.List != nil && look.List.Type != name {
 			t.Errorf("%s has the look %+v", name, look)
 		}
 		for do := range rules.Moves {

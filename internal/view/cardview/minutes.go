@@ -11,7 +11,7 @@ import (
 )
 
 func init() {
-	Looks[chat.CardMinutes] = Look{
+	TypeSpecs[chat.CardMinutes] = TypeSpec{
 		draw: drawMinutes, Noun: "record of minutes", How: "/sign shows them, and signs them the second time",
 		Icon: "M4 4h16v2H4z M4 9h16v2H4z M4 14h16v2H4z M4 19h9v2H4z",
 	}

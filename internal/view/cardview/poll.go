@@ -11,7 +11,7 @@ import (
 )
 
 func init() {
-	Looks[chat.CardPoll] = Look{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
+	TypeSpecs[chat.CardPoll] = TypeSpec{draw: drawPoll, Noun: "poll", How: "/vote NUMBER votes; /close ends it", Numbered: true}
 }
 
 // Majorities maps each majority rule to the phrase that names it.

@@ -26,7 +26,7 @@ func TestARemovalDuringAVoteSaysThatTheBallotCounts(t *testing.T) {
 
 func TestTheCardOfMinutesWarnsOfAnOpenVote(t *testing.T) {
 	node := openCards{{ID: "p", CardSpec: chat.CardSpec{Type: chat.CardPoll, Title: "Roof?"}}, {ID: "m", CardSpec: chat.CardSpec{Type: chat.CardMinutes}}}
-	shown, _, _ := new(Shelf).Read(t.Context(), node, "r", nil, Reader{Plays: true})
+	shown, _, _ := new(Cache).Read(t.Context(), node, "r", nil, Reader{Plays: true})
 	if warning := shown.ByID["m"].Warning; !strings.Contains(warning, "“Roof?” is still open") {
 		t.Errorf("the warning is %q", warning)
 	}

@@ -20,8 +20,8 @@ type Shown struct {
 	Docked []*View // cards pinned above the conversation, newest first
 }
 
-// Shelf caches the cards of the room that one reader has open, and reloads them when they may have changed.
-type Shelf struct {
+// Cache caches the cards of the room that one reader has open, and reloads them when they may have changed.
+type Cache struct {
 	room  string
 	held  []string // ids of the cards among the loaded messages
 	cards []chat.Card
@@ -34,14 +34,14 @@ type Shelf struct {
 }
 
 // Changed invalidates the cache if c may affect the cards of the current room.
-func (s *Shelf) Changed(c chat.Changes) {
+func (s *Cache) Changed(c chat.Changes) {
 	s.fresh = s.fresh && !c.All && !c.Node && c.Rooms[s.room] == ""
 }
 
 // Read returns views of the room's open cards, and of the cards and posted results among messages. late lists
 // the polls in which the reader's vote has just turned out to be too late to count. On error, Read returns
 // the previous views.
-func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
+func (s *Cache) Read(ctx context.Context, node Node, room string, messages []chat.Message, r Reader) (_ Shown, late []string, err error) {
 	if room != s.room {
 		s.room, s.cards, s.shown, s.fresh = room, nil, Shown{}, false
 	}
@@ -78,7 +78,7 @@ func (s *Shelf) Read(ctx context.Context, node Node, room string, messages []cha
 	return next, late, nil
 }
 
-func (s *Shelf) fetch(ctx context.Context, node Node, held []string) (late []string, err error) {
+func (s *Cache) fetch(ctx context.Context, node Node, held []string) (late []string, err error) {
 	ids := slices.Clone(held)
 	for id, room := range s.awaited {
 		if room == s.room && !slices.Contains(ids, id) {

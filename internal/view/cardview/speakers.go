@@ -11,7 +11,7 @@ import (
 )
 
 func init() {
-	Looks[chat.CardSpeakers] = Look{
+	TypeSpecs[chat.CardSpeakers] = TypeSpec{
 		draw: drawSpeakers, Noun: "list of speakers", How: "/hand raises your hand, /lower lowers it; the chair has /next, /up and /time",
 		Icon: "M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0z M5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z",
 		List: &List{

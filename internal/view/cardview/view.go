@@ -113,15 +113,15 @@ func (a *Action) Draft(room, card string) chat.Draft {
 
 // Reader describes the person for whom a view is built.
 type Reader struct {
-	Lang  locale.Language
-	Now   time.Time
-	Plays bool // the reader may write in the room
-	whole bool
+	Lang     locale.Language
+	Now      time.Time
+	Plays    bool // the reader may write in the room
+	allNames bool
 }
 
 // Of returns the view of c for r, or nil if this version does not support the card's type.
 func Of(c *chat.Card, r Reader) *View {
-	draw := Looks[c.Type].draw
+	draw := TypeSpecs[c.Type].draw
 	if draw == nil {
 		return nil
 	}
@@ -145,10 +145,10 @@ func Of(c *chat.Card, r Reader) *View {
 	return v
 }
 
-// Whole returns a view of c that lists all names and has no actions. The card must have been queried with
+// WithAllNames returns a view of c that lists all names and has no actions. The card must have been queried with
 // [chat.CardQuery.Names].
-func Whole(c *chat.Card, r Reader) *View {
-	r.whole, r.Plays = true, false
+func WithAllNames(c *chat.Card, r Reader) *View {
+	r.allNames, r.Plays = true, false
 	v := Of(c, r)
 	if v != nil {
 		v.Actions, v.More = nil, nil
@@ -164,13 +164,13 @@ func (r Reader) count(plural string, n int) string {
 	return r.Lang.Plural(plural, n, locale.Args{"Count": r.number(n)})
 }
 
-// maxNames is the maximum number of names in one line. It does not apply to [Whole].
+// maxNames is the maximum number of names in one line. It does not apply to [WithAllNames].
 const maxNames = 12
 
 // names formats a possibly truncated list of people. all is the total number, from which the count of omitted
 // names is computed.
 func (r Reader) names(people []chat.Person, all int) string {
-	if !r.whole {
+	if !r.allNames {
 		people = people[:min(len(people), maxNames)]
 	}
 	names := markup.VisibleLine(strings.Join(chat.NamesOf(people), ", "))

@@ -11,7 +11,7 @@ import (
 // Colors is the length of a palette.
 const Colors = 8
 
-// Color returns the default palette index for id. A [Seating] may override it within a room.
+// Color returns the default palette index for id. A [ColorMap] may override it within a room.
 func Color(id string) int {
 	h := fnv.New32a()
 	_, _ = h.Write([]byte(id)) // never fails

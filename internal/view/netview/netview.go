@@ -105,7 +105,7 @@ func New(lang locale.Language, room *chat.Room, status *chat.Status, members []c
 func (n *State) member(c *chat.Member, elsewhere bool) Member {
 	s := &n.Status
 	m := Member{
-		lang: n.lang, Name: c.Name, Title: c.Title, Face: present.FaceKey(c), Self: c.Self, remote: c.Self && elsewhere,
+		lang: n.lang, Name: c.Name, Title: c.Title, Face: present.AvatarKey(c), Self: c.Self, remote: c.Self && elsewhere,
 		Leader: s.Order == chat.Leader && s.Leader != "" && s.Leader == c.Name,
 		state:  c.State, seen: c.Seen, clock: s.Clocks[c.Name],
 	}
@@ -175,46 +175,46 @@ func (n *State) agreement() agreement {
 			continue
 		}
 		a.all++
-		switch n.standing(m) {
-		case standsSame:
+		switch n.compareList(m) {
+		case listSame:
 			a.same++
-		case standsApart:
+		case listDiverged:
 			a.differs = append(a.differs, m.Title)
 			if n.Status.Diverged == 0 && (a.at == 0 || m.replica.FinalIndex < a.at) {
 				a.at, a.atMost = m.replica.FinalIndex, true
 			}
-		case standsBehind, standsAhead, standsUnknown:
+		case listBehind, listAhead, listUnknown:
 		}
 	}
 	return a
 }
 
-// listStanding is how a member's final list compares with ours.
-type listStanding int
+// listComparison is how a member's final list compares with ours.
+type listComparison int
 
 const (
-	standsUnknown listStanding = iota
-	standsSame                 // same length, same hash
-	standsBehind               // shorter than ours, so not comparable yet
-	standsAhead                // longer than ours, so not comparable yet
-	standsApart                // diverged from ours
+	listUnknown  listComparison = iota
+	listSame                    // same length, same hash
+	listBehind                  // shorter than ours, so not comparable yet
+	listAhead                   // longer than ours, so not comparable yet
+	listDiverged                // diverged from ours
 )
 
-func (n *State) standing(m *Member) listStanding {
+func (n *State) compareList(m *Member) listComparison {
 	r := m.replica
 	switch {
 	case m.Self:
-		return standsSame
+		return listSame
 	case r == nil:
-		return standsUnknown
+		return listUnknown
 	case r.Diverged, r.FinalIndex == n.Status.FinalIndex && r.OrderHash != n.Status.OrderHash:
-		return standsApart
+		return listDiverged
 	case r.FinalIndex < n.Status.FinalIndex:
-		return standsBehind
+		return listBehind
 	case r.FinalIndex > n.Status.FinalIndex:
-		return standsAhead
+		return listAhead
 	}
-	return standsSame
+	return listSame
 }
 
 // agreed returns a sentence that counts the members with the same order as this node.
@@ -292,7 +292,7 @@ func (n *State) Summary() (how, means string, tone present.Tone) {
 	case n.leaderless():
 		means, tone = means+" "+n.lang.Tr(phrase.Electing), present.ToneWaiting
 	case r.HasTentative() && len(r.Waiting.Members) > 0 && (r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitAnswer):
-		names, count := n.lang.Enough(&r.Waiting)
+		names, count := n.lang.AwaitedNames(&r.Waiting)
 		until := phrase.PluralSettles
 		if r.Waiting.Reason == chat.WaitReturn {
 			until = phrase.PluralReturns
@@ -335,9 +335,9 @@ func (m *Member) connection() string {
 	switch m.state {
 	case chat.PeerConnected:
 		if m.rtt > 0 {
-			return m.way() + ", " + RoundTrip(m.lang, m.rtt)
+			return m.route() + ", " + RoundTrip(m.lang, m.rtt)
 		}
-		return m.way()
+		return m.route()
 	case chat.PeerSuspected:
 		return m.lang.Tr(phrase.Silent)
 	// After a crash, members that were connected before also have the state PeerJoined.
@@ -349,8 +349,8 @@ func (m *Member) connection() string {
 	return m.lang.Tr(phrase.Away)
 }
 
-// way describes the route to a connected member: relay, local network or internet.
-func (m *Member) way() string {
+// route describes the route to a connected member: relay, local network or internet.
+func (m *Member) route() string {
 	switch {
 	case m.via != "":
 		return m.lang.Tr(phrase.Through, locale.Args{"Name": markup.VisibleLine(m.via)})
@@ -378,17 +378,17 @@ func (n *State) Apart() string {
 }
 
 // text returns the localized label of s.
-func (s listStanding) text(lang locale.Language) string {
+func (s listComparison) text(lang locale.Language) string {
 	switch s {
-	case standsSame:
+	case listSame:
 		return lang.Tr(phrase.ListSame)
-	case standsBehind:
+	case listBehind:
 		return lang.Tr(phrase.ListBehind)
-	case standsAhead:
+	case listAhead:
 		return lang.Tr(phrase.ListAhead)
-	case standsApart:
+	case listDiverged:
 		return lang.Tr(phrase.ListApart)
-	case standsUnknown:
+	case listUnknown:
 	}
 	return "–"
 }
@@ -406,7 +406,7 @@ func (n *State) leads() string {
 }
 
 // TurnText describes a change of leader or epoch. It returns "" for other events.
-func (n *State) TurnText(t *chat.Turn) string {
+func (n *State) TurnText(t *chat.LeaderChange) string {
 	switch t.Type {
 	case chat.EventLeader:
 		someone, nobody := phrase.Leads, phrase.NoLeaderNow
@@ -444,7 +444,7 @@ func (m *Member) Caption() string {
 	case m.mailbox:
 		return m.lang.Tr(phrase.MailboxWord)
 	case m.Online() && m.relayed:
-		return m.way()
+		return m.route()
 	case m.Online():
 		return m.lang.Tr(phrase.Direct)
 	}
@@ -491,7 +491,7 @@ func RoundTrip(lang locale.Language, d time.Duration) string {
 }
 
 // Differs reports whether the member's message order has diverged from this node's.
-func (n *State) Differs(m *Member) bool { return n.standing(m) == standsApart }
+func (n *State) Differs(m *Member) bool { return n.compareList(m) == listDiverged }
 
 // WrongPieces returns a warning that names the members that sent corrupt pieces of a file, or "".
 func (n *State) WrongPieces() string {
@@ -533,7 +533,7 @@ func (n *State) Columns() []Column {
 		{n.lang.Tr(phrase.Clock), true, func(m *Member) string { return n.lang.Number(m.clock) }},
 		{n.lang.Tr(phrase.FinalColumn), true, (*Member).final},
 		{n.lang.Tr(phrase.OrderColumn), false, func(m *Member) string {
-			text := n.standing(m).text(n.lang)
+			text := n.compareList(m).text(n.lang)
 			if m.replica != nil {
 				text += ", " + markup.Cut(m.replica.OrderHash, 8)
 			}

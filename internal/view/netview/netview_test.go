@@ -15,7 +15,7 @@ import (
 )
 
 func networkOf(change func(*chat.Room, *chat.Status)) *State {
-	s := fakenode.AboutNetwork()
+	s := fakenode.SampleStatus()
 	r := chat.Room{ID: "a", Name: "Book circle", Order: chat.Leader, State: chat.Joined, Members: 5, Online: 3}
 	if change != nil {
 		change(&r, &s)
@@ -33,7 +33,7 @@ func TestNobodyWearsACrownWhereNobodyLeads(t *testing.T) {
 }
 
 func TestTheNetworkCallsMembersByWhoWrites(t *testing.T) {
-	s, r := fakenode.AboutNetwork(), chat.Room{ID: "a", Order: chat.Leader, State: chat.Joined, Members: 5, Online: 3}
+	s, r := fakenode.SampleStatus(), chat.Room{ID: "a", Order: chat.Leader, State: chat.Joined, Members: 5, Online: 3}
 	s.Rooms[0].Titles = map[string]string{"bob-tower": "Bruno"}
 	members := fakenode.Circle()
 	members[1].Title = "Bruno"
@@ -161,7 +161,7 @@ func TestEveryConnectionAndEveryTurnHasWords(t *testing.T) {
 			t.Errorf("connection = %q, want %q", got, want)
 		}
 	}
-	for want, turn := range map[string]chat.Turn{
+	for want, turn := range map[string]chat.LeaderChange{
 		"bob leads, term 3":         {Type: chat.EventLeader, Leader: "bob", Term: 3},
 		"No leader for now, term 4": {Type: chat.EventLeader, Term: 4},
 
@@ -179,7 +179,7 @@ func TestAMemberIsBehindOrAheadOrHasTheSameList(t *testing.T) {
 	n := networkOf(func(_ *chat.Room, s *chat.Status) { s.Rooms[0].Replicas[2].FinalIndex = 1235 })
 	var got []string
 	for i := range n.Members {
-		got = append(got, n.standing(&n.Members[i]).text(locale.English))
+		got = append(got, n.compareList(&n.Members[i]).text(locale.English))
 	}
 	if want := []string{"same", "same", "ahead", "behind", "–"}; !slices.Equal(got, want) {
 		t.Errorf("standings = %q, want %q", got, want)
@@ -233,7 +233,7 @@ func TestTheNetworkPageSaysFirstWhatIsTheMatter(t *testing.T) {
 }
 
 func TestEachReaderHasTheNetworkInTheirLanguage(t *testing.T) {
-	s, r := fakenode.AboutNetwork(), chat.Room{ID: "a", State: chat.Joined}
+	s, r := fakenode.SampleStatus(), chat.Room{ID: "a", State: chat.Joined}
 	n := New(locale.Portuguese, &r, &s, fakenode.Circle(), true)
 	if got := n.Row(&n.Members[0]); !strings.HasPrefix(got, locale.Portuguese.Tr(phrase.YourNode)) {
 		t.Errorf("the node elsewhere has the row %q", got)

@@ -14,32 +14,32 @@ import (
 )
 
 const (
-	noticePause      = 4 * time.Second // minimum interval between notifications for one room
-	pageNews         = 30              // number of recent messages checked when a room changes
+	notifyInterval   = 4 * time.Second // minimum interval between notifications for one room
+	notifyPageSize   = 30              // number of recent messages checked when a room changes
 	maxNewsTextBytes = 200             // maximum length of a notification's text
 )
 
-// attention holds the state for notifying the user of new messages in rooms that they are not watching. Each
-// room gets at most one notification per [noticePause], covering all messages of that interval.
-type attention struct {
-	rooms map[string]*news // by room id
+// notifier holds the state for notifying the user of new messages in rooms that they are not watching. Each
+// room gets at most one notification per [notifyInterval], covering all messages of that interval.
+type notifier struct {
+	rooms map[string]*notifyState // by room id
 }
 
-// news is the state of one room's notifications.
-type news struct {
+// notifyState is the state of one room's notifications.
+type notifyState struct {
 	last    string // ID of the newest message at the last check
 	unread  int
 	arrival uint64 // highest arrival number checked so far
 	synced  bool   // the history was fully fetched at the last check
 	count   int    // messages pending for the next notification
 	newest  *chat.Message
-	told    bool            // a notification was sent and not yet withdrawn
+	shown   bool            // a notification was sent and not yet withdrawn
 	waiting []chat.Newcomer // the newcomers that were waiting at the last check
 	next    time.Time       // the earliest time for the next notification
 }
 
 // changed reports whether the room may have new messages since the previous call.
-func (n *news) changed(r *chat.Room) bool {
+func (n *notifyState) changed(r *chat.Room) bool {
 	last := ""
 	if r.Last != nil {
 		last = r.Last.ID
@@ -49,9 +49,9 @@ func (n *news) changed(r *chat.Room) bool {
 	return last != was.last || r.Unread > was.unread || !was.synced
 }
 
-// hear scans a room's newest messages, and adds the new ones that satisfy worth to the pending notification.
+// collect scans a room's newest messages, and adds the new ones that satisfy worth to the pending notification.
 // If quiet is set, it only marks the messages as checked.
-func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
+func (n *notifyState) collect(messages []chat.Message, quiet bool, worth func(*chat.Message) bool) {
 	known := n.arrival
 	for i := range messages {
 		m := &messages[i]
@@ -64,39 +64,39 @@ func (n *news) hear(messages []chat.Message, quiet bool, worth func(*chat.Messag
 }
 
 // due returns the room's pending notification if it may be sent now, and clears it.
-func (n *news) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
+func (n *notifyState) due(lang locale.Language, r *chat.Room, now time.Time) (Notification, bool) {
 	if n.count == 0 || now.Before(n.next) {
 		return Notification{}, false
 	}
-	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: newsText(lang, n.newest), Open: lang.Tr(phrase.Open)}
+	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: notificationText(lang, n.newest), Open: lang.Tr(phrase.Open)}
 	if n.count > 1 {
 		note.Title += " (" + lang.NewMessages(n.count) + ")"
 	}
-	n.count, n.newest, n.told, n.next = 0, nil, true, now.Add(noticePause)
+	n.count, n.newest, n.shown, n.next = 0, nil, true, now.Add(notifyInterval)
 	return note, true
 }
 
-// knock returns a notification for a new join request. Each request is reported at most once.
-func (n *news) knock(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+// joinRequest returns a notification for a new join request. Each request is reported at most once.
+func (n *notifyState) joinRequest(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
 			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
 		}
 	}
 	n.waiting = r.Newcomers
-	n.told = n.told || ok
+	n.shown = n.shown || ok
 	return note, ok
 }
 
 // forget drops the pending messages, and reports whether a notification must be withdrawn.
-func (n *news) forget() bool {
-	was := n.told
-	n.count, n.newest, n.told = 0, nil, false
+func (n *notifyState) forget() bool {
+	was := n.shown
+	n.count, n.newest, n.shown = 0, nil, false
 	return was
 }
 
-// newsText returns the notification text for m.
-func newsText(lang locale.Language, m *chat.Message) string {
+// notificationText returns the notification text for m.
+func notificationText(lang locale.Language, m *chat.Message) string {
 	text := PlainLine(lang, markup.Fold(markup.Visible(cardview.TextOf(m, lang)), 2*maxNewsTextBytes))
 	if m.Unreadable {
 		text = lang.Tr(phrase.Unreadable)
@@ -107,36 +107,36 @@ func newsText(lang locale.Language, m *chat.Message) string {
 	return markup.VisibleLine(m.Author()) + ": " + text
 }
 
-// attend looks for new messages, and sends the notifications that are due.
-func (s *Session) attend(ctx context.Context) {
+// sendNotifications looks for new messages, and sends the notifications that are due.
+func (s *Session) sendNotifications(ctx context.Context) {
 	if s.OnNotify == nil {
 		return
 	}
-	now, first := s.Now(), len(s.attention.rooms) == 0
+	now, first := s.Now(), len(s.notifier.rooms) == 0
 	for i := range s.view.Rooms {
 		r := &s.view.Rooms[i]
-		n, known := s.attention.rooms[r.ID]
+		n, known := s.notifier.rooms[r.ID]
 		if !known {
-			n = &news{}
-			s.attention.rooms[r.ID] = n
+			n = &notifyState{}
+			s.notifier.rooms[r.ID] = n
 		}
 		if SilentRequest(*r) {
 			continue
 		}
 		synced := r.State == chat.Joined && r.Progress.Want == 0
 		if n.changed(r) {
-			s.listen(ctx, r, n, !known || !synced || !n.synced)
+			s.checkNewMessages(ctx, r, n, !known || !synced || !n.synced)
 		}
 		quiet := s.watched(r.ID) || alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyNone
 		if first && !s.Seen() && r.Unread > 0 && r.Last != nil && r.Last.Kind.Said() && !Own(r.Last) && !r.Last.Blocked &&
 			alertOf(r.Settings.Notify, s.Alert()) == chat.NotifyAll {
 			n.count, n.newest = r.Unread, r.Last // started in the tray, where unread counts are not visible
 		}
-		if note, ok := n.begun(s.language(), r, quiet || first); ok {
+		if note, ok := n.newDirect(s.language(), r, quiet || first); ok {
 			s.OnNotify(note)
 		}
 		n.synced = synced
-		if note, ok := n.knock(s.language(), r, quiet); ok {
+		if note, ok := n.joinRequest(s.language(), r, quiet); ok {
 			s.OnNotify(note)
 		}
 		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
@@ -149,19 +149,19 @@ func (s *Session) attend(ctx context.Context) {
 			s.OnNotify(note)
 		}
 	}
-	for id := range s.attention.rooms {
+	for id := range s.notifier.rooms {
 		if !HasRoom(s.view.Rooms, id) {
-			delete(s.attention.rooms, id)
+			delete(s.notifier.rooms, id)
 		}
 	}
 }
 
-// listen loads a room's newest messages and updates its pending notification. If quiet is set, the messages
+// checkNewMessages loads a room's newest messages and updates its pending notification. If quiet is set, the messages
 // are only marked as checked.
-func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool) {
+func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyState, quiet bool) {
 	newest := s.feed.Messages // reused if the feed holds the end of this room
 	if r.ID != s.feed.room || s.feed.Newer {
-		page, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: pageNews})
+		page, err := s.node.Page(ctx, chat.PageQuery{Room: r.ID, Limit: notifyPageSize})
 		if err != nil {
 			if ctx.Err() == nil {
 				slog.Warn("new messages not read", "room", r.ID, "err", err)
@@ -177,7 +177,7 @@ func (s *Session) listen(ctx context.Context, r *chat.Room, n *news, quiet bool)
 		members, _ := s.node.Members(ctx, r.ID)
 		NameBook{}.With(members).All(yield)
 	}
-	n.hear(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
+	n.collect(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
 		return alert == chat.NotifyAll || r.Kind == chat.Direct || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	})
 }
@@ -194,10 +194,10 @@ func answersMine(ctx context.Context, node Node, room string, m *chat.Message) b
 // watched reports whether the person is looking at the room.
 func (s *Session) watched(room string) bool { return room == s.feed.room && s.seen.Load() }
 
-// nextNews returns the time of the next pending notification, or the zero time.
-func (s *Session) nextNews() time.Time {
+// nextNotification returns the time of the next pending notification, or the zero time.
+func (s *Session) nextNotification() time.Time {
 	var next time.Time
-	for _, n := range s.attention.rooms {
+	for _, n := range s.notifier.rooms {
 		if n.count > 0 && (next.IsZero() || n.next.Before(next)) {
 			next = n.next
 		}
@@ -222,9 +222,9 @@ func alertOf(room, reader chat.Notify) chat.Notify {
 	return reader
 }
 
-// begun returns a notification for a newly arrived direct conversation that has a pending request or unread
+// newDirect returns a notification for a newly arrived direct conversation that has a pending request or unread
 // messages.
-func (n *news) begun(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
+func (n *notifyState) newDirect(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	note = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Open: lang.Tr(phrase.Open)}
 	switch {
 	case quiet || r.Kind != chat.Direct || r.State != chat.Joined || n.synced:
@@ -232,10 +232,10 @@ func (n *news) begun(lang locale.Language, r *chat.Room, quiet bool) (note Notif
 	case r.Waiting.Reason == chat.WaitRequest:
 		note.Text = lang.Tr(phrase.Request)
 	case r.Unread > 0 && r.Last != nil:
-		note.Text = newsText(lang, r.Last)
+		note.Text = notificationText(lang, r.Last)
 	default:
 		return note, false
 	}
-	n.told = true
+	n.shown = true
 	return note, true
 }

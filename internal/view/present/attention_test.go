@@ -47,7 +47,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 		l.view, _ = n.View(t.Context())
 		l.feed.Messages = n.Messages["a"]
 		*notes = nil
-		l.attend(t.Context())
+		l.sendNotifications(t.Context())
 		return *notes
 	}
 	if got := look(); len(got) > 0 {
@@ -67,10 +67,10 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 	if got := look(); len(got) > 0 {
 		t.Fatalf("told again at once: %v", got)
 	}
-	if got := l.nextNews(); !got.Equal(clock.Add(noticePause)) {
+	if got := l.nextNotification(); !got.Equal(clock.Add(notifyInterval)) {
 		t.Errorf("to be told at %v", got)
 	}
-	*clock = clock.Add(noticePause)
+	*clock = clock.Add(notifyInterval)
 	if got := look(); len(got) != 1 || got[0] != (Notification{"b", "Garden (2 new)", "Carol: third", "Open"}) {
 		t.Fatalf("told %v", got)
 	}
@@ -79,7 +79,7 @@ func TestOneIsToldOfNewMessagesElsewhereAtMostOnceInAPause(t *testing.T) {
 		t.Errorf("what was read is not taken away: %v", got)
 	}
 	l.seen.Store(false)
-	*clock = clock.Add(noticePause)
+	*clock = clock.Add(notifyInterval)
 	n.Arrive("a", "Bob", "you are away", "")
 	if got := look(); len(got) != 1 || got[0].Text != "Bob: you are away" {
 		t.Errorf("not told while the window is not in front: %v", got)
@@ -95,8 +95,8 @@ func TestARoomThatWantsMentionsTellsOfNamesAndAnswersAlone(t *testing.T) {
 		t.Helper()
 		l.view, _ = n.View(t.Context())
 		*notes = nil
-		*clock = clock.Add(noticePause)
-		l.attend(t.Context())
+		*clock = clock.Add(notifyInterval)
+		l.sendNotifications(t.Context())
 		return len(*notes)
 	}
 	look()
@@ -129,7 +129,7 @@ func TestNobodyIsToldOfAFirstSync(t *testing.T) {
 	l, notes, _ := earLoop(n)
 	look := func() {
 		l.view, _ = n.View(t.Context())
-		l.attend(t.Context())
+		l.sendNotifications(t.Context())
 	}
 	look()
 	for range 40 {
@@ -212,15 +212,15 @@ func TestAnAdminIsToldOnceOfANewcomer(t *testing.T) {
 
 func TestADirectRequestIsToldOf(t *testing.T) {
 	r := chat.Room{Kind: chat.Direct, State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitRequest}}
-	if note, ok := new(news).begun(locale.English, &r, false); !ok || note.Text != phrase.Request {
+	if note, ok := new(notifyState).newDirect(locale.English, &r, false); !ok || note.Text != phrase.Request {
 		t.Errorf("the notification is %+v", note)
 	}
 }
 
 func TestAMessageOfABlockedPersonIsSilent(t *testing.T) {
-	var n news
+	var n notifyState
 	m := chat.Message{Kind: chat.KindText, Text: "rude", Blocked: true, Arrival: 1}
-	if n.hear([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.count > 0 {
+	if n.collect([]chat.Message{m}, false, func(*chat.Message) bool { return true }); n.count > 0 {
 		t.Error("it notifies")
 	}
 }

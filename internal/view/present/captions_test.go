@@ -17,7 +17,7 @@ func TestAPictureOfAnAlbumGoesByTheCaptionOrElseByAlbum(t *testing.T) {
 		t.Errorf("the list reads %q", text)
 	}
 	ms[2].ReplyTo = ms[1].ID
-	rows := Stretch{Messages: ms, quotes: map[string]*chat.Message{ms[1].ID: &ms[1]}}.Rows()
+	rows := MessageRange{Messages: ms, quotes: map[string]*chat.Message{ms[1].ID: &ms[1]}}.Rows()
 	if q := rows[len(rows)-1].Quote; q.Text != "The venue" || q.ID != ms[1].ID {
 		t.Errorf("the quote is %+v", q)
 	}
@@ -29,8 +29,8 @@ func TestAMessageDoesNotWaitForAMemberThatIsGone(t *testing.T) {
 		ms[i].Mine, ms[i].Received, ms[i].State = true, 1, chat.Final
 	}
 	ms[1].Kind = chat.KindRemoved
-	rows := Stretch{Messages: ms, Room: chat.Room{Members: 1, State: chat.Joined}}.Rows()
-	if before, after := rows[1].Stand, rows[3].Stand; before != StandingNone || after != StandingHere {
+	rows := MessageRange{Messages: ms, Room: chat.Room{Members: 1, State: chat.Joined}}.Rows()
+	if before, after := rows[1].Stand, rows[3].Stand; before != DeliveryNone || after != DeliveryLocal {
 		t.Errorf("before the removal it stands at %d, and after it at %d", before, after)
 	}
 }

@@ -56,7 +56,7 @@ func TestACardSaysThatAVoteWaitsUntilAnotherMemberHasIt(t *testing.T) {
 	}
 	room.Waiting.Reason = chat.WaitNobody
 	says("before the vote", "")
-	if err := s.handIn(t.Context(), t.Context(), shedVote); err != nil {
+	if err := s.sendWithRetry(t.Context(), t.Context(), shedVote); err != nil {
 		t.Fatal(err)
 	}
 	says("cut off", phrase.MeetUnsent)
@@ -108,15 +108,15 @@ func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
 	m := chat.Message{ID: "result", Kind: chat.KindText, Mine: true, ReplyTo: "Shed", Text: card.Result(&decision), Result: &decision}
 	lang := locale.Portuguese
 
-	var shelf cardview.Shelf
+	var shelf cardview.Cache
 	shown, _, _ := shelf.Read(t.Context(), &cardNode{}, "r", []chat.Message{m}, cardview.Reader{Lang: lang, Plays: true})
-	v := Stretch{lang: lang, cards: shown.ByID}.row(&m).Card
+	v := MessageRange{lang: lang, cards: shown.ByID}.row(&m).Card
 	if v == nil || v.Verdict != "Aprovada" || v.Items[0].Text != "A favor" || len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
 		t.Errorf("the row has the card %+v", v)
 	}
 	_, preview := Preview(lang, &m)
 	printed, _ := PinsTranscript(lang, []chat.Message{m}, transcript.Page)
-	for where, text := range map[string]string{"preview": preview, "quote": QuoteOf(lang, m.ID, &m).Text, "notification": newsText(lang, &m), "print": string(printed)} {
+	for where, text := range map[string]string{"preview": preview, "quote": QuoteOf(lang, m.ID, &m).Text, "notification": notificationText(lang, &m), "print": string(printed)} {
 		if !strings.Contains(text, "Resultado: Shed") || !strings.Contains(text, "A favor: 2") || !strings.Contains(text, "Aprovada") {
 			t.Errorf("the %s is %q", where, text)
 		}

@@ -110,10 +110,10 @@ func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed
 	return banner, closed
 }
 
-// warnsOtherwise reports whether a change to a room may have changed the warnings about mailboxes or outdated
+// warningsMayDiffer reports whether a change to a room may have changed the warnings about mailboxes or outdated
 // voters. The node signals only the room change, so the caller must then reload the whole [chat.View], which
 // holds the warnings.
-func warnsOtherwise(was, now *chat.Room) bool {
+func warningsMayDiffer(was, now *chat.Room) bool {
 	settled := slices.ContainsFunc(now.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Votes })
 	return was.Waiting.Restored != now.Waiting.Restored || !slices.Equal(was.Mailboxes, now.Mailboxes) || !slices.Equal(was.Settlers, now.Settlers) ||
 		len(now.Settlers) > 0 && !settled && (was.Online != now.Online || was.HasTentative() != now.HasTentative())

@@ -35,8 +35,8 @@ func (s *Session) noteLost(why error) bool {
 		if was := s.latest.Load(); was != nil {
 			snap = *was
 		}
-		s.looks++ // makes open dialogs query the node again and notice the change
-		snap.Link, snap.View, snap.Looks = s.link, s.view, s.looks
+		s.viewReloads++ // makes open dialogs query the node again and notice the change
+		snap.Link, snap.View, snap.Looks = s.link, s.view, s.viewReloads
 		s.deliver(&snap)
 	}
 	return why != nil
@@ -51,11 +51,11 @@ func (s *Session) forgetPresence() {
 	}
 }
 
-// arrive handles a failover to another node. It copies the read positions from was, the previous node's last
+// handleFailover handles a failover to another node. It copies the read positions from was, the previous node's last
 // view, to the new node.
-func (s *Session) arrive(ctx context.Context, was *chat.View) error {
+func (s *Session) handleFailover(ctx context.Context, was *chat.View) error {
 	s.link.Before, s.link.Since = was.NodeID, s.Now()
-	clear(s.attention.rooms)
+	clear(s.notifier.rooms)
 	for i := range was.Rooms {
 		position, err := readUpTo(ctx, s.node, &was.Rooms[i])
 		if err == nil && position != "" {
@@ -65,11 +65,11 @@ func (s *Session) arrive(ctx context.Context, was *chat.View) error {
 			return err
 		}
 	}
-	return s.look(ctx)
+	return s.reloadView(ctx)
 }
 
-// differ reports whether a and b have different order hashes at an index that is final in both.
-func differ(a, b []chat.Message) bool {
+// ordersDiffer reports whether a and b have different order hashes at an index that is final in both.
+func ordersDiffer(a, b []chat.Message) bool {
 	hashes := make(map[uint64]string)
 	for i := range a {
 		if a[i].State == chat.Final {

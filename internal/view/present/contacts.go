@@ -38,7 +38,7 @@ func (c *Contact) Known(lang locale.Language) string {
 	if len(c.Rooms) > 0 {
 		text = lang.Tr(phrase.KnownFrom, locale.Args{"Rooms": strings.Join(c.Rooms[:min(len(c.Rooms), named)], ", ")})
 	}
-	if doubt := shortDoubt(lang, c.Namesake); doubt != "" {
+	if doubt := shortNamesakeWarning(lang, c.Namesake); doubt != "" {
 		return doubt + " · " + text
 	}
 	return text

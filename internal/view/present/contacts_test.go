@@ -59,7 +59,7 @@ func TestOnePersonWhoCannotBeInvitedKeepsNobodyElseFromIt(t *testing.T) {
 	if err == nil || len(missed) != 1 || missed[0].ID != "gone" {
 		t.Errorf("%v were missed: %v", missed, err)
 	}
-	if sent := n.Messages["with-bob"]; len(sent) != 1 || sent[0].Text != n.Link || !slices.Equal(n.Said("invite"), []string{"invite garden 0s 1"}) {
+	if sent := n.Messages["with-bob"]; len(sent) != 1 || sent[0].Text != n.Link || !slices.Equal(n.CallsWithPrefix("invite"), []string{"invite garden 0s 1"}) {
 		t.Errorf("the calls are %q", n.Calls)
 	}
 }

@@ -84,17 +84,17 @@ func TestAFileThatNobodyFetchedIsNeitherDeliveredNorRead(t *testing.T) {
 	}
 	unfetched, fetched := picture("1", 1), picture("2", 2)
 	room := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2, Last: &unfetched, Readers: []chat.Reader{{Person: chat.Person{ID: "bob"}, UpTo: 9}}}
-	if got := LastStanding(locale.English, &room); got != StandingHere {
+	if got := LastDelivery(locale.English, &room); got != DeliveryLocal {
 		t.Errorf("the file stands at %d", got)
 	}
 	if got := DeliveryText(locale.English, &Snapshot{Room: "a", View: chat.View{Rooms: []chat.Room{room}}}); got != phrase.LastFileNone {
 		t.Errorf("the network page says %q", got)
 	}
-	l := Stretch{lang: locale.English, Room: room}
-	if got := l.albumRow([]*chat.Message{&unfetched, &fetched}).Stand; got != StandingHere {
+	l := MessageRange{lang: locale.English, Room: room}
+	if got := l.albumRow([]*chat.Message{&unfetched, &fetched}).Stand; got != DeliveryLocal {
 		t.Errorf("an album whose first picture is unfetched stands at %d", got)
 	}
-	if got := l.albumRow([]*chat.Message{&fetched, &fetched}).Stand; got != StandingRead {
+	if got := l.albumRow([]*chat.Message{&fetched, &fetched}).Stand; got != DeliveryRead {
 		t.Errorf("a fetched album stands at %d", got)
 	}
 }

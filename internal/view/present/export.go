@@ -14,11 +14,11 @@ import (
 )
 
 // Transcribed formats a message for a transcript, with the same wording as its row in the message list.
-func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
+func Transcribed(lang locale.Language, m *chat.Message) transcript.MessageText {
 	theirs := *m
 	theirs.Mine = false // avoid "you", because other people read the transcript
 	r := RowOf(lang, &theirs)
-	told := transcript.Told{Name: markup.VisibleLine(m.Author()), Text: r.Text}
+	told := transcript.MessageText{Name: markup.VisibleLine(m.Author()), Text: r.Text}
 	if r.Note != "" {
 		told.Text = "(" + r.Note + ")"
 	}
@@ -50,7 +50,7 @@ func Transcribed(lang locale.Language, m *chat.Message) transcript.Told {
 func TranscriptWords(lang locale.Language) transcript.Words {
 	return transcript.Words{
 		Language: string(lang), Bot: lang.Tr(phrase.Bot), Earlier: lang.Tr(phrase.NotHere), NotFinal: lang.Tr(phrase.NotFinal), Legend: lang.Tr(phrase.NotFinalBelow),
-		Day: func(t time.Time) string { return lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.Told { return Transcribed(lang, m) }, Escape: markup.VisibleLine,
+		Day: func(t time.Time) string { return lang.Date(t, time.Time{}) }, Tell: func(m *chat.Message) transcript.MessageText { return Transcribed(lang, m) }, Escape: markup.VisibleLine,
 	}
 }
 

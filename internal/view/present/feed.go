@@ -79,7 +79,7 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	}
 	f.Messages = join(p.Messages, f.Messages)
 	f.Older = p.Older
-	f.letGoNewest(at)
+	f.trimNewest(at)
 	return nil
 }
 
@@ -95,7 +95,7 @@ func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 	}
 	f.Messages = join(f.Messages, p.Messages)
 	f.Newer = p.Newer
-	f.letGoOldest(at)
+	f.trimOldest(at)
 	return nil
 }
 
@@ -132,7 +132,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 		f.Messages, f.Older = messages[extra:], f.Older || extra > 0
 		return nil
 	}
-	top := f.steadiest(view)[0]
+	top := f.anchorCandidates(view)[0]
 	if IndexOf(messages, top) < 0 {
 		return f.reloadAll(ctx, following, view)
 	}
@@ -140,8 +140,8 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 		top = view[0]
 	}
 	f.Messages, f.Newer = messages, p.Newer
-	f.letGoOldest(top)
-	f.letGoNewest(top)
+	f.trimOldest(top)
+	f.trimNewest(top)
 	return nil
 }
 
@@ -167,7 +167,7 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 		}
 		return f.LoadNewest(ctx)
 	}
-	p, err := f.around(ctx, f.steadiest(view))
+	p, err := f.around(ctx, f.anchorCandidates(view))
 	if err != nil {
 		return err
 	}
@@ -178,9 +178,9 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 	return nil
 }
 
-// steadiest returns the IDs of the visible messages as candidate anchors. Final messages come first, because
+// anchorCandidates returns the IDs of the visible messages as candidate anchors. Final messages come first, because
 // they never move. Tentative ones are still useful, because they do not all become final at once.
-func (f *Feed) steadiest(view []string) []string {
+func (f *Feed) anchorCandidates(view []string) []string {
 	var final, tentative []string
 	for _, id := range view {
 		switch i := f.index(id); {
@@ -282,9 +282,9 @@ func (f *Feed) find(ctx context.Context, id string) (chat.Message, error) {
 	return p.Messages[0], nil
 }
 
-// isBehind reports whether the loaded message held comes after the message other. other may be "" or outside
+// isAfter reports whether the loaded message held comes after the message other. other may be "" or outside
 // the loaded range.
-func (f *Feed) isBehind(ctx context.Context, held, other string) bool {
+func (f *Feed) isAfter(ctx context.Context, held, other string) bool {
 	i := f.index(held)
 	if i < 0 || other == "" {
 		return false
@@ -342,7 +342,7 @@ func IndexOf(messages []chat.Message, id string) int {
 	return slices.IndexFunc(messages, func(m chat.Message) bool { return m.ID == id })
 }
 
-func (f *Feed) letGoOldest(at string) {
+func (f *Feed) trimOldest(at string) {
 	extra := len(f.Messages) - FeedMessages
 	if i := f.index(at); i >= 0 {
 		extra = min(extra, i)
@@ -353,9 +353,9 @@ func (f *Feed) letGoOldest(at string) {
 	}
 }
 
-// letGoNewest drops the newest messages beyond FeedMessages, but keeps one page after the message with the ID
+// trimNewest drops the newest messages beyond FeedMessages, but keeps one page after the message with the ID
 // at.
-func (f *Feed) letGoNewest(at string) {
+func (f *Feed) trimNewest(at string) {
 	if keep := max(FeedMessages, f.index(at)+f.pageSize()); len(f.Messages) > keep {
 		f.Messages = f.Messages[:keep:keep]
 		f.Newer = true

@@ -61,7 +61,7 @@ func pictureText(lang locale.Language, m *chat.Message) string {
 
 // captioned returns m with its album's caption, if m has no text and the caption is in l.Messages. m may be
 // nil.
-func (l Stretch) captioned(m *chat.Message) *chat.Message {
+func (l MessageRange) captioned(m *chat.Message) *chat.Message {
 	if m == nil || m.Text != "" || !inAlbum(m) {
 		return m
 	}
@@ -78,7 +78,7 @@ func (l Stretch) captioned(m *chat.Message) *chat.Message {
 // album returns the pictures of the album that starts at message i, and the index after the last picture. It
 // skips deleted messages in between. A picture whose caption or quote the album could not show starts a new
 // album. The result is nil if there are fewer than two pictures.
-func (l Stretch) album(i int, merges map[string][]chat.Merge) (pictures []*chat.Message, end int) {
+func (l MessageRange) album(i int, merges map[string][]chat.Merge) (pictures []*chat.Message, end int) {
 	first := &l.Messages[i]
 	if !inAlbum(first) {
 		return nil, 0
@@ -104,7 +104,7 @@ func (l Stretch) album(i int, merges map[string][]chat.Merge) (pictures []*chat.
 
 // albumRow returns one row for all pictures of an album. It is based on the captioned picture, or on the
 // first if there is no caption.
-func (l Stretch) albumRow(pictures []*chat.Message) Row {
+func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 	whole, last := *pictures[0], pictures[len(pictures)-1]
 	tiles, pinned := make([]Tile, len(pictures)), false
 	for i, m := range pictures {
@@ -133,7 +133,7 @@ const minJoins = 4
 
 // joins returns the consecutive join notices of the same kind that start at message i, or nil if there are
 // fewer than minJoins.
-func (l Stretch) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Message) {
+func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Message) {
 	first := &l.Messages[i]
 	for j := i; j < len(l.Messages); j++ {
 		m := &l.Messages[j]
@@ -151,7 +151,7 @@ func (l Stretch) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Mes
 }
 
 // joinsRow collapses several join notices into one row.
-func (l Stretch) joinsRow(lines []*chat.Message) Row {
+func (l MessageRange) joinsRow(lines []*chat.Message) Row {
 	names := make([]string, len(lines))
 	for i, m := range lines {
 		names[i] = chat.Called(m.Change.Who, m.Tag)

@@ -35,7 +35,7 @@ type Hits struct {
 	held   []chat.Message
 	before uint64 // cursor for the next page; 0 if there are no more hits
 	listed int    // number of hits that the list should show
-	aim    int    // index of the hit to select once it is loaded, or -1
+	target int    // index of the hit to select once it is loaded, or -1
 	stop   func() // cancels the running call; nil if there is none
 }
 
@@ -43,7 +43,7 @@ type Hits struct {
 func (h *Hits) Find(q chat.SearchQuery) {
 	h.cancel()
 	h.Query, h.Waiting = q, !q.Empty()
-	h.held, h.before, h.listed, h.At, h.aim = nil, 0, PageHits, -1, -1
+	h.held, h.before, h.listed, h.At, h.target = nil, 0, PageHits, -1, -1
 	if h.Waiting {
 		h.read(0, PageHits)
 	}
@@ -70,23 +70,23 @@ func (h *Hits) More() {
 		return
 	}
 	h.listed += PageHits
-	h.readOn()
+	h.loadMore()
 	h.OnChange()
 }
 
 // Step selects the next older hit, or the next newer one if by is -1. The first step selects the newest.
 func (h *Hits) Step(by int) {
 	from := h.At
-	if h.aim >= 0 {
-		from = h.aim
+	if h.target >= 0 {
+		from = h.target
 	}
 	h.Go(max(from+by, 0))
 }
 
 // Go selects hit i as soon as it is loaded. If there are fewer hits, it selects the last.
 func (h *Hits) Go(i int) {
-	h.aim = min(i, MaxHits-1)
-	h.listed = max(h.listed, (h.aim/PageHits+1)*PageHits)
+	h.target = min(i, MaxHits-1)
+	h.listed = max(h.listed, (h.target/PageHits+1)*PageHits)
 	h.settle()
 }
 
@@ -125,10 +125,10 @@ func (h *Hits) cancel() {
 
 // settle starts loading any hits that are still needed, and selects the requested hit if it is loaded.
 func (h *Hits) settle() {
-	h.readOn()
-	arrived := h.aim >= 0 && (h.aim < len(h.held) || h.stop == nil)
+	h.loadMore()
+	arrived := h.target >= 0 && (h.target < len(h.held) || h.stop == nil)
 	if arrived {
-		h.At, h.aim = min(h.aim, len(h.held)-1), -1
+		h.At, h.target = min(h.target, len(h.held)-1), -1
 	}
 	h.OnChange()
 	if arrived && h.At >= 0 {
@@ -136,8 +136,8 @@ func (h *Hits) settle() {
 	}
 }
 
-// readOn starts loading the hits needed for the list or the count, unless a call is already running.
-func (h *Hits) readOn() {
+// loadMore starts loading the hits needed for the list or the count, unless a call is already running.
+func (h *Hits) loadMore() {
 	want := h.listed
 	if h.Counts {
 		want = max(want, CountedHits)
@@ -163,7 +163,7 @@ func (h *Hits) read(before uint64, n int) {
 	}, func(err error) {
 		h.stop, h.Waiting, answered = nil, false, true
 		if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // not found, such as an unknown sender, means no hits
-			h.aim, h.listed = -1, min(h.listed, len(h.held)) // the next step or scroll tries again
+			h.target, h.listed = -1, min(h.listed, len(h.held)) // the next step or scroll tries again
 			h.OnFail(err)
 			h.OnChange()
 			return

@@ -37,7 +37,7 @@ func TestAMessageIsToldOfInWordsFirst(t *testing.T) {
 }
 
 func TestAMessageIsToldOfInFigures(t *testing.T) {
-	info := fakenode.AboutMessage()
+	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, "Bob")
 	m := &info.Message
 	fakenode.Finalize(m, 1234)
@@ -106,7 +106,7 @@ func TestPeopleOfOneNameHaveTheirTagInEveryText(t *testing.T) {
 }
 
 func TestNothingVouchesForAMessageThatNobodySigned(t *testing.T) {
-	info := fakenode.AboutMessage()
+	info := fakenode.SampleInfo()
 	info.Message, info.Signed, info.Readers, info.Missing = fakenode.Message(7, "Bob"), false, nil, nil
 	fakenode.Finalize(&info.Message, 3)
 	for lang, want := range map[locale.Language]string{locale.English: "cannot check who wrote it", locale.Portuguese: "conferir quem a escreveu"} {

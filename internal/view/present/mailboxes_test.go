@@ -21,7 +21,7 @@ func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 		chat.KindMailboxAdded: "Ana added the mailbox attic", chat.KindMailboxRemoved: "Ana removed the mailbox attic",
 		chat.KindSettles: "Ana let attic settle the order", chat.KindUnsettled: "Ana stopped attic from settling the order",
 	} {
-		if r := (Stretch{lang: locale.English}).row(&chat.Message{Kind: kind, Change: chat.Change{By: "Ana", Who: "attic"}}); r.Kind != RowSystem || r.Text != want {
+		if r := (MessageRange{lang: locale.English}).row(&chat.Message{Kind: kind, Change: chat.Change{By: "Ana", Who: "attic"}}); r.Kind != RowSystem || r.Text != want {
 			t.Errorf("%s reads %q", kind, r.Text)
 		}
 		if text := changeText(locale.English, &chat.Message{Kind: kind, Mine: true, Change: chat.Change{By: "Ana", Who: "attic"}}); text != "You"+want[len("Ana"):] {
@@ -34,7 +34,7 @@ func TestAMessageAtAMailboxIsDelivered(t *testing.T) {
 	lang, m := locale.English, chat.Message{Kind: chat.KindText, Text: "hi", Mine: true, Received: 1, Mailed: true}
 	room := chat.Room{State: chat.Joined, Members: 2, Online: 1, Last: &m, Mailboxes: []chat.Mailbox{{Online: true}}}
 	var row Row
-	if (Stretch{lang: lang, Room: room}).receipts(&row, &m); row.Stand != StandingReceived || !strings.Contains(TipOf(lang, &row), phrase.MailboxHas) {
+	if (MessageRange{lang: lang, Room: room}).receipts(&row, &m); row.Stand != DeliveryReceived || !strings.Contains(TipOf(lang, &row), phrase.MailboxHas) {
 		t.Errorf("it stands at %v, with the tip %q", row.Stand, TipOf(lang, &row))
 	}
 	if text := InfoText(lang, &chat.Info{Message: m, Signed: true, Missing: []string{"Bob"}}); !strings.HasPrefix(text, phrase.MailboxHasInfo) {
@@ -87,7 +87,7 @@ func TestWarningsAreReadAgainForAMessageOnlyWhileNoMailboxSettlesIt(t *testing.T
 	for _, online := range []bool{false, true} {
 		was := chat.Room{Settlers: []string{"attic"}, Mailboxes: []chat.Mailbox{{Online: online, Votes: true}}}
 		now := was
-		if now.Last = (&chat.Message{State: chat.Tentative}); warnsOtherwise(&was, &now) == online || warnsOtherwise(&now, &now) {
+		if now.Last = (&chat.Message{State: chat.Tentative}); warningsMayDiffer(&was, &now) == online || warningsMayDiffer(&now, &now) {
 			t.Errorf("wrong while online is %t", online)
 		}
 	}

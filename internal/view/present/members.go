@@ -45,7 +45,7 @@ func Cards(lang locale.Language, members []chat.Member) []Card {
 // MemberCard returns the card of a member.
 func MemberCard(lang locale.Language, m *chat.Member) Card {
 	m = WithoutPhones(m)
-	c := Card{ID: m.PeerID, Who: FaceKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Absence(m.Seen, time.Now())}
+	c := Card{ID: m.PeerID, Who: AvatarKey(m), Title: markup.VisibleLine(m.Title), Below: lang.Absence(m.Seen, time.Now())}
 	if m.Self || m.State == chat.PeerConnected {
 		c.Below, c.Online = lang.Tr(phrase.Present), true
 	}
@@ -63,7 +63,7 @@ func MemberCard(lang locale.Language, m *chat.Member) Card {
 		notes = append(notes, lang.Tr(phrase.Admin))
 	}
 	c.Note = strings.Join(notes, ", ")
-	if doubt := shortDoubt(lang, m.Namesake()); doubt != "" && !m.Self {
+	if doubt := shortNamesakeWarning(lang, m.Namesake()); doubt != "" && !m.Self {
 		c.Below += " · " + doubt
 	}
 	if also := AliasText(lang, m); also != "" {
@@ -75,8 +75,8 @@ func MemberCard(lang locale.Language, m *chat.Member) Card {
 	return c
 }
 
-// shortDoubt returns a short warning that a member uses another person's name, or "".
-func shortDoubt(lang locale.Language, n chat.Namesake) string {
+// shortNamesakeWarning returns a short warning that a member uses another person's name, or "".
+func shortNamesakeWarning(lang locale.Language, n chat.Namesake) string {
 	switch n {
 	case chat.NamesakeOwn:
 		return lang.Tr(phrase.NamesakeOwnShort)
@@ -90,7 +90,7 @@ func shortDoubt(lang locale.Language, n chat.Namesake) string {
 func AliasText(lang locale.Language, m *chat.Member) string {
 	var names []string
 	for _, p := range m.People {
-		if p.Owner && p.ID != FaceKey(m) {
+		if p.Owner && p.ID != AvatarKey(m) {
 			names = append(names, p.Name)
 		}
 	}
@@ -115,7 +115,7 @@ func othersAt(lang locale.Language, m *chat.Member) (names []string) {
 
 // PersonOf returns the person after whom the member device is named, or nil if there is none.
 func PersonOf(m *chat.Member) *chat.Person {
-	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == FaceKey(m) }); i >= 0 {
+	if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == AvatarKey(m) }); i >= 0 {
 		return &m.People[i]
 	}
 	return nil

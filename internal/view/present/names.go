@@ -70,9 +70,9 @@ func (b NameBook) Of(messages []chat.Message) []chat.Message {
 	return out
 }
 
-// FaceKey returns the key that selects a member's avatar colour. It prefers the id of the person who uses the
+// AvatarKey returns the key that selects a member's avatar colour. It prefers the id of the person who uses the
 // device, so that the colour matches that person's messages.
-func FaceKey(m *chat.Member) string {
+func AvatarKey(m *chat.Member) string {
 	for _, p := range m.People {
 		if p.Owner {
 			return p.ID

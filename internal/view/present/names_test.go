@@ -70,14 +70,14 @@ func TestNotificationsAndTicksTellPeopleOfOneNameApart(t *testing.T) {
 	const tagged = "Clara (4b41 61c9)"
 	other := fakenode.Message(1, "Clara")
 	other.Tag = "4b41 61c9"
-	if got := newsText(locale.English, &other); got != tagged+": "+other.Text {
+	if got := notificationText(locale.English, &other); got != tagged+": "+other.Text {
 		t.Errorf("the notification says %q", got)
 	}
 	mine := fakenode.Message(2, "Ana")
 	mine.Mine = true
 	fakenode.Finalize(&mine, 1)
 	room := chat.Room{Readers: []chat.Reader{{Person: chat.Person{Name: "Clara", ID: "00ff", Tag: other.Tag}, UpTo: 1}}}
-	rows := Stretch{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: room}.Rows()
+	rows := MessageRange{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: room}.Rows()
 	if got := rows[len(rows)-1].Readers; got != tagged {
 		t.Errorf("the ticks say %q", got)
 	}

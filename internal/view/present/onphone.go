@@ -52,7 +52,7 @@ func (p *OnPhone) card(lang locale.Language, below string) Card {
 	if p.Blocked {
 		below += " · " + lang.Tr(phrase.Blocked)
 	}
-	if doubt := shortDoubt(lang, p.Namesake); doubt != "" {
+	if doubt := shortNamesakeWarning(lang, p.Namesake); doubt != "" {
 		below = doubt + " · " + below // first, because long lines are truncated
 	}
 	return Card{ID: p.ID, Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: below, Online: p.Here || p.Elsewhere, Phone: true}

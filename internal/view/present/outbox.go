@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	maxOutbox  = 1000        // messages queued for a remote node
-	againAfter = time.Second // retry interval for failed sends
+	maxOutbox         = 1000        // messages queued for a remote node
+	sendRetryInterval = time.Second // retry interval for failed sends
 )
 
 // outbox holds the messages being sent to a remote node, oldest first. They are displayed at the end of the
@@ -33,8 +33,8 @@ func (o *outbox) add(d chat.Draft) {
 	o.list = append(o.list, outgoing{d, false})
 }
 
-// note marks a message as accepted by the node.
-func (o *outbox) note(clientID string) {
+// markSent marks a message as accepted by the node.
+func (o *outbox) markSent(clientID string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	for i := range o.list {
@@ -84,16 +84,16 @@ func (s *Session) Inherit(drafts []chat.Draft) {
 	s.inherited = drafts
 }
 
-// keepDrafts persists each draft so that it survives a restart, then adds it to the outbox for display and
+// persistDrafts persists each draft so that it survives a restart, then adds it to the outbox for display and
 // passes it to kept for sending.
-func (s *Session) keepDrafts(ctx context.Context, kept chan<- chat.Draft) {
+func (s *Session) persistDrafts(ctx context.Context, kept chan<- chat.Draft) {
 	keep := func(d chat.Draft) {
-		if err := s.hold(d); err != nil {
+		if err := s.persist(d); err != nil {
 			s.refuse(d, err)
 			return
 		}
 		s.outbox.add(d)
-		s.ask(want{kind: wantAnswer})
+		s.ask(request{kind: reqAnswer})
 		select {
 		case kept <- d:
 		case <-ctx.Done(): // already persisted, so it is sent after the next start
@@ -124,23 +124,23 @@ func (s *Session) refuse(d chat.Draft, err error) {
 	s.Post(func() { s.OnRefused(d, err) })
 }
 
-// handIn sends a draft to the node, using last as the context of each attempt. With a remote node, it retries
+// sendWithRetry sends a draft to the node, using last as the context of each attempt. With a remote node, it retries
 // after temporary errors and lost connections until ctx is done.
-func (s *Session) handIn(ctx, last context.Context, d chat.Draft) (err error) {
-	sendretry.Retry(ctx, againAfter, againAfter, func() bool {
+func (s *Session) sendWithRetry(ctx, last context.Context, d chat.Draft) (err error) {
+	sendretry.Retry(ctx, sendRetryInterval, sendRetryInterval, func() bool {
 		var sent chat.Sent
 		if sent, err = s.node.Send(last, d); err == nil && isVote(&d) {
-			s.votes.add(&d, sent.ID, func() { s.ask(want{kind: wantCards}) })
+			s.votes.add(&d, sent.ID, func() { s.ask(request{kind: reqCards}) })
 		}
 		snap := s.latest.Load()
-		return err != nil && s.hold != nil && (chat.Temporary(err) || snap != nil && snap.Link.Lost != "")
+		return err != nil && s.persist != nil && (chat.Temporary(err) || snap != nil && snap.Link.Lost != "")
 	})
 	return err
 }
 
-// onTheWay returns placeholder messages for the open room's outbox entries that are not in the feed yet. They
+// pendingMessages returns placeholder messages for the open room's outbox entries that are not in the feed yet. They
 // are displayed at the end of the list.
-func (s *Session) onTheWay() []chat.Message {
+func (s *Session) pendingMessages() []chat.Message {
 	held := s.feed.Messages
 	if s.feed.Newer {
 		return nil

@@ -7,11 +7,11 @@ import (
 	"tertulia/chat"
 )
 
-// reading tracks how far the user has read in the open room. Messages count as read up to an arrival number,
+// readState tracks how far the user has read in the open room. Messages count as read up to an arrival number,
 // regardless of their place in the order.
-type reading struct {
-	upTo uint64 // arrival number of the newest read message
-	told mark   // last mark sent to the node
+type readState struct {
+	upTo     uint64 // arrival number of the newest read message
+	reported mark   // last mark sent to the node
 
 	skipped bool // see Snapshot.Skipped
 
@@ -35,8 +35,8 @@ func (m mark) beyond(other mark) bool {
 
 // open resets r for a newly opened room with the given loaded messages. unread is the ID of the first unread
 // message, or "".
-func (r *reading) open(messages []chat.Message, unread string) {
-	*r = reading{upTo: newestArrival(messages)}
+func (r *readState) open(messages []chat.Message, unread string) {
+	*r = readState{upTo: newestArrival(messages)}
 	i := IndexOf(messages, unread)
 	if i < 0 {
 		return
@@ -47,7 +47,7 @@ func (r *reading) open(messages []chat.Message, unread string) {
 
 // miss is called while the user is not watching the end of the room. If unread messages have arrived, it
 // moves the unread divider above the first of them.
-func (r *reading) miss(messages []chat.Message) {
+func (r *readState) miss(messages []chat.Message) {
 	for i := range messages {
 		if m := &messages[i]; m.Arrival > r.upTo && !Own(m) {
 			if !r.line || r.lineAt != r.upTo {
@@ -60,7 +60,7 @@ func (r *reading) miss(messages []chat.Message) {
 
 // answer marks all loaded messages as read, because the user has sent a message. It does nothing if the user
 // jumped past unread messages.
-func (r *reading) answer(messages []chat.Message) {
+func (r *readState) answer(messages []chat.Message) {
 	if !r.skipped {
 		r.line, r.upTo = false, max(r.upTo, newestArrival(messages))
 	}
@@ -68,7 +68,7 @@ func (r *reading) answer(messages []chat.Message) {
 
 // firstUnread returns the ID of the message just below the unread divider, or "" if no divider is shown. The
 // fallback by arrival number never picks the first loaded message, because earlier ones may be unread too.
-func (r *reading) firstUnread(messages []chat.Message) string {
+func (r *readState) firstUnread(messages []chat.Message) string {
 	if !r.line {
 		return ""
 	}
@@ -123,7 +123,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 	}
 	last := &read[len(read)-1]
 	now := mark{position: last.Position, arrival: newestArrival(read), final: finals(read)}
-	if !now.beyond(s.read.told) {
+	if !now.beyond(s.read.reported) {
 		return false
 	}
 	if atEnd && (room.Last == nil || room.Last.ID != last.ID) { // the cached room is older than the loaded messages
@@ -137,11 +137,11 @@ func (s *Session) markRead(ctx context.Context) bool {
 		}
 		return false
 	}
-	s.owed.keep(room, func(id string) bool { // mentions below the mark stay unread on the node
+	s.mentions.keep(room, func(id string) bool { // mentions below the mark stay unread on the node
 		i := f.index(id)
-		return i < len(read) && (i >= 0 || atEnd || f.isBehind(ctx, last.ID, id))
+		return i < len(read) && (i >= 0 || atEnd || f.isAfter(ctx, last.ID, id))
 	})
-	s.read.told = now
+	s.read.reported = now
 	if atEnd {
 		s.read.upTo = max(s.read.upTo, now.arrival)
 	}

@@ -11,36 +11,36 @@ import (
 // snapshot.
 
 // LoadOlder requests the page before the loaded messages.
-func (s *Session) LoadOlder() { s.ask(want{kind: wantOlder}) }
+func (s *Session) LoadOlder() { s.ask(request{kind: reqOlder}) }
 
 // LoadNewer requests the page after the loaded messages.
-func (s *Session) LoadNewer() { s.ask(want{kind: wantNewer}) }
+func (s *Session) LoadNewer() { s.ask(request{kind: reqNewer}) }
 
 // GoToNewest goes to the end of the open room.
-func (s *Session) GoToNewest() { s.ask(want{kind: wantNewest}) }
+func (s *Session) GoToNewest() { s.ask(request{kind: reqNewest}) }
 
 // LookAgain requests a new snapshot, and withdraws the open room's notification if the reader is watching it.
-func (s *Session) LookAgain() { s.ask(want{kind: wantLook}) }
+func (s *Session) LookAgain() { s.ask(request{kind: reqRefresh}) }
 
 // NoteAnswer marks the loaded messages as read, because the reader has sent a message.
-func (s *Session) NoteAnswer() { s.ask(want{kind: wantAnswer}) }
+func (s *Session) NoteAnswer() { s.ask(request{kind: reqAnswer}) }
 
 // GoToUnread goes to the first unread message.
-func (s *Session) GoToUnread() { s.ask(want{kind: wantUnread}) }
+func (s *Session) GoToUnread() { s.ask(request{kind: reqUnread}) }
 
 // MarkRoomRead marks a whole room as read, including its mentions.
-func (s *Session) MarkRoomRead(room string) { s.ask(want{kind: wantAllRead, room: room}) }
+func (s *Session) MarkRoomRead(room string) { s.ask(request{kind: reqAllRead, room: room}) }
 
 // OpenFirst sets the initial room and scroll position. Call it before Run.
-func (s *Session) OpenFirst(room string, at Place) { s.begin = want{room: room, at: at} }
+func (s *Session) OpenFirst(room string, at Place) { s.begin = request{room: room, at: at} }
 
 // Resume is like OpenFirst for a reader who is reconnecting: reading continues at the message top. Both
 // arguments may be "".
 func (s *Session) Resume(room, top string) { s.OpenFirst(room, Place{ID: top, stay: top != ""}) }
 
-// Owe restores the unseen mentions that an earlier session reported in Snapshot.Passed. Call it before Run.
-func (s *Session) Owe(room string, mentions []string) {
-	s.owed.keep(chat.Room{ID: room, Mentions: mentions}, func(string) bool { return true })
+// RestoreUnseenMentions restores the unseen mentions that an earlier session reported in Snapshot.Passed. Call it before Run.
+func (s *Session) RestoreUnseenMentions(room string, mentions []string) {
+	s.mentions.keep(chat.Room{ID: room, Mentions: mentions}, func(string) bool { return true })
 }
 
 // SetPageSize overrides PageMessages, the number of messages per request. Call it before Run.
@@ -48,13 +48,13 @@ func (s *Session) SetPageSize(messages int) { s.feed.size = messages }
 
 // OpenRoom opens a room at a scroll position, or at its first unread message if at is zero. If room is "",
 // the session picks a room.
-func (s *Session) OpenRoom(room string, at Place) { s.ask(want{kind: wantRoom, room: room, at: at}) }
+func (s *Session) OpenRoom(room string, at Place) { s.ask(request{kind: reqRoom, room: room, at: at}) }
 
 // GoToMessage jumps to a message, opening its room if necessary.
-func (s *Session) GoToMessage(room, id string) { s.ask(want{kind: wantMessage, room: room, id: id}) }
+func (s *Session) GoToMessage(room, id string) { s.ask(request{kind: reqMessage, room: room, id: id}) }
 
 // GoToPage goes to the first message of a page of the open room.
-func (s *Session) GoToPage(q chat.PageQuery) { s.ask(want{kind: wantPage, page: q}) }
+func (s *Session) GoToPage(q chat.PageQuery) { s.ask(request{kind: reqPage, page: q}) }
 
 // SetSeen records whether the reader is watching the open room. Messages are marked as read only while this
 // is true.
@@ -68,7 +68,7 @@ func (s *Session) SetSeen(seen bool) {
 func (s *Session) SetInView(room string, ids []string) {
 	was := s.inView.Swap(&inView{room, ids})
 	if (was.room != room || !slices.Equal(was.ids, ids)) && !s.moved.Swap(true) {
-		s.ask(want{kind: wantRead})
+		s.ask(request{kind: reqRead})
 	}
 }
 
@@ -103,4 +103,4 @@ func (s *Session) Alert() chat.Notify { return *s.alert.Load() }
 func (s *Session) Followed() string { return *s.followed.Load() }
 
 // Backlog returns the number of queued requests.
-func (s *Session) Backlog() int { return len(s.wants) }
+func (s *Session) Backlog() int { return len(s.requests) }

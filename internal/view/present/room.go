@@ -163,9 +163,9 @@ func privateState(lang locale.Language, r *chat.Room) string {
 	return lang.Absence(r.Seen, time.Now())
 }
 
-// RoomFace returns the key that selects a room's avatar. A direct conversation uses the other person's
+// RoomAvatarKey returns the key that selects a room's avatar. A direct conversation uses the other person's
 // avatar.
-func RoomFace(r *chat.Room) string {
+func RoomAvatarKey(r *chat.Room) string {
 	if r.Kind == chat.Notes {
 		return monogram.Notes
 	}
@@ -298,9 +298,9 @@ func NewcomerText(lang locale.Language, n *chat.Newcomer) string {
 	return lang.Tr(text, words) + " " + lang.Tr(phrase.RemovedBefore, locale.Args{"By": markup.VisibleLine(n.RemovedBy)})
 }
 
-// Welcome returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses
+// BulkAdmissible returns the newcomers that can be admitted in bulk. A newcomer who was removed before, or who uses
 // another person's name, must be decided on individually.
-func Welcome(waiting []chat.Newcomer) []chat.Newcomer {
+func BulkAdmissible(waiting []chat.Newcomer) []chat.Newcomer {
 	return slices.DeleteFunc(slices.Clone(waiting), func(n chat.Newcomer) bool { return n.RemovedBy != "" || n.Namesake != "" })
 }
 
@@ -364,12 +364,12 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 	return who, text, TonePlain
 }
 
-// LastStanding returns the delivery status of a room's last message, if the user wrote it.
-func LastStanding(lang locale.Language, r *chat.Room) Standing {
-	if r.Last == nil || !Spoken(r.Last) || r.Last.Deleted() || !MayWrite(r) {
-		return StandingNone
+// LastDelivery returns the delivery status of a room's last message, if the user wrote it.
+func LastDelivery(lang locale.Language, r *chat.Room) Delivery {
+	if r.Last == nil || !IsChatMessage(r.Last) || r.Last.Deleted() || !MayWrite(r) {
+		return DeliveryNone
 	}
 	var row Row
-	Stretch{lang: lang, Room: *r}.receipts(&row, r.Last)
+	MessageRange{lang: lang, Room: *r}.receipts(&row, r.Last)
 	return row.Stand
 }

@@ -27,15 +27,15 @@ const (
 	RowNamesake         // warns that someone uses another person's name
 )
 
-// Standing is the delivery status shown on the user's own messages.
-type Standing int
+// Delivery is the delivery status shown on the user's own messages.
+type Delivery int
 
 // The delivery statuses, in order of progress.
 const (
-	StandingNone     Standing = iota // no status, as for other people's messages
-	StandingHere                     // stored only on this device
-	StandingReceived                 // received by another member or a mailbox
-	StandingRead                     // read by at least one person
+	DeliveryNone     Delivery = iota // no status, as for other people's messages
+	DeliveryLocal                    // stored only on this device
+	DeliveryReceived                 // received by another member or a mailbox
+	DeliveryRead                     // read by at least one person
 )
 
 // Quote is the excerpt of the original message that a reply shows.
@@ -73,7 +73,7 @@ type Row struct {
 	Tail     bool // not final yet, so drawn slightly lighter
 	Alarm    bool // RowNamesake only: the name belongs to a verified person
 	Blocked  bool // blocked author: Note replaces Body until the row is expanded
-	Stand    Standing
+	Stand    Delivery
 	mailed   bool // stored by a mailbox
 	Quote    Quote
 	Named    markup.Mentions
@@ -95,8 +95,8 @@ func (r *Row) IsMessage() bool { return r.Kind == RowMessage || r.Kind == RowSys
 // runGap is the pause after which an author's messages are no longer grouped together.
 const runGap = 10 * time.Minute
 
-// Stretch is a range of messages, with the context that Rows needs to lay them out.
-type Stretch struct {
+// MessageRange is a range of messages, with the context that Rows needs to lay them out.
+type MessageRange struct {
 	lang     locale.Language
 	Messages []chat.Message // oldest first
 	quotes   map[string]*chat.Message
@@ -111,7 +111,7 @@ type Stretch struct {
 
 // Rows converts the messages to rows. It inserts a separator before each new day, before messages merged in
 // after a partition, and before the first unread message.
-func (l Stretch) Rows() []Row {
+func (l MessageRange) Rows() []Row {
 	rows := make([]Row, 0, len(l.Messages)+4)
 	merges := l.merges()
 	day := ""
@@ -154,7 +154,7 @@ func (l Stretch) Rows() []Row {
 }
 
 // row extends [RowOf] with details that depend on the room, such as the quote, mentions and receipts.
-func (l Stretch) row(m *chat.Message) Row {
+func (l MessageRange) row(m *chat.Message) Row {
 	r := RowOf(l.lang, m)
 	if r.Kind == RowMessage {
 		if l.admins[m.SenderID] && !m.Bot {
@@ -201,7 +201,7 @@ func namesakeText(lang locale.Language, n chat.Namesake, name string) string {
 const UnreadKey = "unread"
 
 // merges returns the room's merges, by the message above which each is shown.
-func (l Stretch) merges() map[string][]chat.Merge {
+func (l MessageRange) merges() map[string][]chat.Merge {
 	out := make(map[string][]chat.Merge, len(l.Room.Merges))
 	for _, m := range l.Room.Merges {
 		out[m.Before] = append(out[m.Before], m)
@@ -210,16 +210,16 @@ func (l Stretch) merges() map[string][]chat.Merge {
 }
 
 // receipts fills in the delivery status and readers of r, if m is the user's own message.
-func (l Stretch) receipts(r *Row, m *chat.Message) {
+func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	const named = 5 // readers listed by name; the rest are only counted
 	if !Own(m) || l.Room.State == chat.Archived || l.Room.Kind == chat.Notes {
 		return
 	}
-	r.Stand, r.mailed = StandingHere, m.Mailed
+	r.Stand, r.mailed = DeliveryLocal, m.Mailed
 	if delivered(m) {
-		r.Stand = StandingReceived
+		r.Stand = DeliveryReceived
 	} else if l.deserted(m) {
-		r.Stand = StandingNone
+		r.Stand = DeliveryNone
 	}
 	if m.State != chat.Final || m.File != nil && m.File.Unfetched {
 		return
@@ -238,7 +238,7 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 	if len(names) == 0 {
 		return
 	}
-	r.Stand, r.Readers = StandingRead, strings.Join(names, ", ")
+	r.Stand, r.Readers = DeliveryRead, strings.Join(names, ", ")
 	if more > 0 {
 		r.Readers += ", +" + l.lang.Number(uint64(more))
 	}
@@ -246,7 +246,7 @@ func (l Stretch) receipts(r *Row, m *chat.Message) {
 
 // deserted reports whether the last other member has left since m was written. In that case m has no pending
 // recipient, and the node has no record of whether it was delivered.
-func (l Stretch) deserted(m *chat.Message) bool {
+func (l MessageRange) deserted(m *chat.Message) bool {
 	if l.Room.Members != 1 || m.State != chat.Final {
 		return false
 	}
@@ -259,7 +259,7 @@ func (l Stretch) deserted(m *chat.Message) bool {
 }
 
 // sameRun reports whether messages i and i+1 are displayed as one group by the same author.
-func (l Stretch) sameRun(i int, merges map[string][]chat.Merge) bool {
+func (l MessageRange) sameRun(i int, merges map[string][]chat.Merge) bool {
 	next := &l.Messages[i+1]
 	return l.Messages[i].Namesake == "" && next.ID != l.Unread && merges[next.ID] == nil && sameRun(&l.Messages[i], next)
 }
@@ -444,14 +444,14 @@ var ruleTexts = map[chat.Rule]struct{ on, off string }{
 // Own reports whether the local user wrote m. Messages of local bots do not count.
 func Own(m *chat.Message) bool { return m.Mine && !m.Bot }
 
-// Spoken reports whether m is a chat message rather than a system notice.
-func Spoken(m *chat.Message) bool {
+// IsChatMessage reports whether m is a chat message rather than a system notice.
+func IsChatMessage(m *chat.Message) bool {
 	return m.Unreadable || m.Kind.Said() || m.Kind == chat.KindUnknown
 }
 
 func sameRun(a, b *chat.Message) bool {
 	gap := b.Time.Sub(a.Time)
-	return Spoken(a) && Spoken(b) && a.SenderID == b.SenderID && a.Sender == b.Sender && a.Mine == b.Mine && a.Bot == b.Bot &&
+	return IsChatMessage(a) && IsChatMessage(b) && a.SenderID == b.SenderID && a.Sender == b.Sender && a.Mine == b.Mine && a.Bot == b.Bot &&
 		gap < runGap && gap > -runGap && locale.SameDay(a.Time, b.Time)
 }
 
@@ -520,8 +520,8 @@ func MayEdit(m *chat.Message) bool {
 // ownDeviceTexts holds the notices for a person linking or removing one of their own devices.
 var ownDeviceTexts = map[chat.Kind]string{chat.KindJoined: phrase.DeviceLinked, chat.KindRemoved: phrase.DeviceRemoved}
 
-// Signed prefixes text with a line that gives the row's author and time.
-func (r *Row) Signed(text string) string {
+// WithByline prefixes text with a line that gives the row's author and time.
+func (r *Row) WithByline(text string) string {
 	return WithTag(r.Name, r.Tag) + ", [" + zone.Local(r.at).Format("2006-01-02 15:04") + "]\n" + text
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 func rowsOf(messages []chat.Message) []Row {
-	return Stretch{Messages: messages, Now: fakenode.Start}.Rows()
+	return MessageRange{Messages: messages, Now: fakenode.Start}.Rows()
 }
 
 // A reader of a tail of which every line moves on becoming final keeps a page
@@ -83,7 +83,7 @@ func TestNamesThatLookAlikeAreToldApart(t *testing.T) {
 	ms[2].Sender, ms[2].SenderID = "Воb", "fedcba9876543210"
 	ms[3].Sender, ms[3].SenderID, ms[3].ReplyTo = "Carla", "1111456789abcdef", ms[0].ID
 	ms[0].Tag, ms[2].Tag = "0123 4567", "fedc ba98"
-	rows := Stretch{Messages: ms, quotes: map[string]*chat.Message{ms[0].ID: &ms[0]}, Now: fakenode.Start}.Rows()
+	rows := MessageRange{Messages: ms, quotes: map[string]*chat.Message{ms[0].ID: &ms[0]}, Now: fakenode.Start}.Rows()
 	var got []string
 	for _, r := range rows {
 		if r.Kind == RowMessage {
@@ -122,8 +122,8 @@ func TestAnOwnMessageSaysWhoHasItAndWhoReadIt(t *testing.T) {
 		"m/2": "Friday, 20 November 2026, 09:06:00",
 		"m/3": "Friday, 20 November 2026, 09:09:00",
 	}
-	stands := map[string]Standing{"m/0": StandingRead, "m/1": StandingRead, "m/2": StandingHere, "m/3": StandingReceived}
-	for _, r := range (Stretch{Messages: ms, Room: room, Now: fakenode.Start}).Rows() {
+	stands := map[string]Delivery{"m/0": DeliveryRead, "m/1": DeliveryRead, "m/2": DeliveryLocal, "m/3": DeliveryReceived}
+	for _, r := range (MessageRange{Messages: ms, Room: room, Now: fakenode.Start}).Rows() {
 		if r.Kind != RowMessage {
 			continue
 		}
@@ -146,7 +146,7 @@ func TestAMergeIsToldAboveWhatItAdded(t *testing.T) {
 		{Before: "not held", Count: 9},
 	}}
 	var got []string
-	for _, r := range (Stretch{Messages: ms, Unread: "m/1", Room: room, Now: at}).Rows() {
+	for _, r := range (MessageRange{Messages: ms, Unread: "m/1", Room: room, Now: at}).Rows() {
 		if r.Kind == RowMerge {
 			got = append(got, r.Text)
 			continue
@@ -239,7 +239,7 @@ func TestANamesakeOnAPhoneHasNoCodeToCompare(t *testing.T) {
 	joined := chat.Message{ID: "1", Kind: chat.KindJoined, Sender: "Ada", Namesake: chat.NamesakeKnown, Change: chat.Change{Phone: true}}
 	said := chat.Message{ID: "2", Kind: chat.KindText, Sender: "Ada", SenderID: "p", Namesake: chat.NamesakeVerified}
 	for _, m := range []chat.Message{joined, said} {
-		rows := Stretch{Messages: []chat.Message{m}, names: NameBook{"p": {Phone: true}}, Now: fakenode.Start}.Rows()
+		rows := MessageRange{Messages: []chat.Message{m}, names: NameBook{"p": {Phone: true}}, Now: fakenode.Start}.Rows()
 		if got := rows[len(rows)-1].Text; got != "This may not be the Ada whom you know." {
 			t.Errorf("below a line of the kind %v: %q", m.Kind, got)
 		}

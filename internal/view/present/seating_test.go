@@ -18,7 +18,7 @@ func TestMembersHaveDifferentColoursAndKeepThemWhenOthersJoin(t *testing.T) {
 			continue
 		}
 		s.Members = append(s.Members, chat.Member{People: []chat.Person{{ID: id, Owner: true}}})
-		seats := s.Seating()
+		seats := s.AvatarColors()
 		if c := seats.Color(id); owners[c] == "" {
 			owners[c] = id
 		}

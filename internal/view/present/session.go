@@ -32,38 +32,38 @@ import (
 
 // Limits of a session's queues.
 const (
-	maxWants   = 64 // queued requests from the reader
-	MaxDrafts  = 64 // drafts waiting to be sent or, for a remote node, persisted
-	maxActions = 16 // concurrent calls to the node
+	maxRequests = 64 // queued requests from the reader
+	MaxDrafts   = 64 // drafts waiting to be sent or, for a remote node, persisted
+	maxActions  = 16 // concurrent calls to the node
 )
 
-// lastWait is the grace period for sending queued drafts when the session ends.
-const lastWait = 2 * time.Second
+// flushTimeout is the grace period for sending queued drafts when the session ends.
+const flushTimeout = 2 * time.Second
 
-// want is a request from the reader to the session's goroutine.
-type want struct {
-	kind wantKind
-	room string // for wantRoom, wantMessage and wantAllRead
-	id   string // message ID, for wantMessage
-	at   Place  // saved scroll position, for wantRoom
+// request is a request from the reader to the session's goroutine.
+type request struct {
+	kind requestKind
+	room string // for reqRoom, reqMessage and reqAllRead
+	id   string // message ID, for reqMessage
+	at   Place  // saved scroll position, for reqRoom
 	page chat.PageQuery
 }
 
-type wantKind int
+type requestKind int
 
 const (
-	wantRoom wantKind = iota
-	wantOlder
-	wantNewer
-	wantNewest
-	wantLook    // update notifications and send a new snapshot
-	wantRead    // the set of visible messages changed
-	wantMessage // go to a message
-	wantAnswer  // the user sent a message, so earlier ones count as read
-	wantPage    // go to the first message of a page
-	wantUnread  // go to the first unread message
-	wantAllRead // mark a whole room as read
-	wantCards   // refresh the cards, to flag undelivered votes
+	reqRoom requestKind = iota
+	reqOlder
+	reqNewer
+	reqNewest
+	reqRefresh // update notifications and send a new snapshot
+	reqRead    // the set of visible messages changed
+	reqMessage // go to a message
+	reqAnswer  // the user sent a message, so earlier ones count as read
+	reqPage    // go to the first message of a page
+	reqUnread  // go to the first unread message
+	reqAllRead // mark a whole room as read
+	reqCards   // refresh the cards, to flag undelivered votes
 )
 
 // Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
@@ -71,23 +71,23 @@ const (
 type Session struct {
 	*Calls
 
-	node  Node
-	hold  func(...chat.Draft) error // persists drafts; nil for an in-process node
-	link  Link                      // state of the connection to the node
-	feed  Feed
-	view  chat.View
-	due   chat.Changes // changes that have not been loaded yet
-	looks int          // number of full reloads of view
-	read  reading
-	owed  owed
-	cards cardview.Shelf
+	node        Node
+	persist     func(...chat.Draft) error // persists drafts; nil for an in-process node
+	link        Link                      // state of the connection to the node
+	feed        Feed
+	view        chat.View
+	due         chat.Changes // changes that have not been loaded yet
+	viewReloads int          // number of full reloads of view
+	read        readState
+	mentions    mentionTracker
+	cards       cardview.Cache
 
-	aim       Aim
-	newest    int // last observed value of feed.newest
-	attention attention
-	begin     want // initial room and position; zero lets the session choose
+	scrollTarget ScrollTarget
+	newest       int // last observed value of feed.newest
+	notifier     notifier
+	begin        request // initial room and position; zero lets the session choose
 
-	wants     chan want
+	requests  chan request
 	drafts    chan chat.Draft
 	outbox    outbox
 	votes     votes
@@ -98,7 +98,7 @@ type Session struct {
 	alert     atomic.Pointer[chat.Notify] // which messages cause a notification
 	inView    atomic.Pointer[inView]
 	jumps     atomic.Int64 // see Snapshot.Jumps
-	moved     atomic.Bool  // a [wantRead] is already queued
+	moved     atomic.Bool  // a [reqRead] is already queued
 	watch     *watch
 	typing    chan string // id of the room in which the user is typing
 	leaving   sync.Map    // ids of the rooms being left, which snapshots omit
@@ -121,17 +121,17 @@ type Session struct {
 // for an in-process node. For a remote node, hold must persist drafts until they are final.
 func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post func(func())) *Session {
 	s := &Session{
-		Calls:     &Calls{actions: make(chan func(context.Context), maxActions), Post: post, Now: time.Now},
-		node:      node,
-		hold:      hold,
-		link:      Link{Elsewhere: hold != nil},
-		feed:      Feed{Node: node},
-		wants:     make(chan want, maxWants),
-		drafts:    make(chan chat.Draft, MaxDrafts),
-		watch:     newWatch(),
-		typing:    make(chan string, 1),
-		attention: attention{rooms: map[string]*news{}},
-		owed:      owed{},
+		Calls:    &Calls{actions: make(chan func(context.Context), maxActions), Post: post, Now: time.Now},
+		node:     node,
+		persist:  hold,
+		link:     Link{Elsewhere: hold != nil},
+		feed:     Feed{Node: node},
+		requests: make(chan request, maxRequests),
+		drafts:   make(chan chat.Draft, MaxDrafts),
+		watch:    newWatch(),
+		typing:   make(chan string, 1),
+		notifier: notifier{rooms: map[string]*notifyState{}},
+		mentions: mentionTracker{},
 	}
 	s.over, s.End = context.WithCancel(context.Background())
 	s.Follow("")
@@ -155,19 +155,19 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 	drafts := s.drafts
 	if s.link.Elsewhere {
 		drafts = make(chan chat.Draft, maxOutbox)
-		group.Go(func() { s.keepDrafts(ctx, drafts) })
+		group.Go(func() { s.persistDrafts(ctx, drafts) })
 	}
 	group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
-	s.serveWants(ctx, &group)
+	s.serveRequests(ctx, &group)
 	group.Wait()
 	return unsent
 }
 
-// serveWants is the session's event loop. It runs until ctx is done, and starts its helper goroutines in
+// serveRequests is the session's event loop. It runs until ctx is done, and starts its helper goroutines in
 // group.
-func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
+func (s *Session) serveRequests(ctx context.Context, group *sync.WaitGroup) {
 	group.Go(func() { s.readNetwork(ctx) })
-	group.Go(func() { s.tellTyping(ctx) })
+	group.Go(func() { s.forwardTyping(ctx) })
 	group.Go(func() { s.Calls.run(ctx, group) })
 	changes := s.node.Changes(ctx)
 	if !s.link.Elsewhere { // a remote node signals a change once it is connected
@@ -178,14 +178,14 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 			err  error
 			news <-chan time.Time
 		)
-		if next := s.nextNews(); !next.IsZero() {
+		if next := s.nextNotification(); !next.IsZero() {
 			news = time.After(next.Sub(s.Now()))
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-news:
-			s.attend(ctx)
+			s.sendNotifications(ctx)
 		case c, ok := <-changes:
 			if !ok {
 				<-ctx.Done()
@@ -195,7 +195,7 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 			if s.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
 				err = nil // the next change reports the lost connection
 			}
-		case w := <-s.wants:
+		case w := <-s.requests:
 			err = s.serve(ctx, w)
 		}
 		s.report(ctx, err)
@@ -203,16 +203,16 @@ func (s *Session) serveWants(ctx context.Context, group *sync.WaitGroup) {
 }
 
 // sendDrafts sends drafts to the node one at a time, in order. When ctx is done, it flushes the queue for up
-// to [lastWait] and returns the drafts that could not be sent.
+// to [flushTimeout] and returns the drafts that could not be sent.
 func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []chat.Draft {
 	last, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(lastWait, cancel) })()
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(flushTimeout, cancel) })()
 	var unsent []chat.Draft
 	send := func(d chat.Draft) {
-		switch err := s.handIn(ctx, last, d); {
+		switch err := s.sendWithRetry(ctx, last, d); {
 		case err == nil:
-			s.outbox.note(d.ClientID)
+			s.outbox.markSent(d.ClientID)
 		case ctx.Err() != nil:
 			unsent = append(unsent, d)
 		default:
@@ -232,8 +232,8 @@ func (s *Session) sendDrafts(ctx context.Context, drafts <-chan chat.Draft) []ch
 	}
 }
 
-// tellTyping forwards typing notifications to the node until ctx is done.
-func (s *Session) tellTyping(ctx context.Context) {
+// forwardTyping forwards typing notifications to the node until ctx is done.
+func (s *Session) forwardTyping(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -246,8 +246,8 @@ func (s *Session) tellTyping(ctx context.Context) {
 	}
 }
 
-// look reloads s.view from the node, omitting the rooms being left.
-func (s *Session) look(ctx context.Context) error {
+// reloadView reloads s.view from the node, omitting the rooms being left.
+func (s *Session) reloadView(ctx context.Context) error {
 	v, err := s.node.View(ctx)
 	if err != nil {
 		return err
@@ -255,7 +255,7 @@ func (s *Session) look(ctx context.Context) error {
 	s.setRooms(slices.Clone(v.Rooms))
 	v.Rooms = s.view.Rooms
 	s.view = v
-	s.looks++
+	s.viewReloads++
 	s.feed.members = nil
 	return nil
 }
@@ -267,7 +267,7 @@ func (s *Session) setRooms(rooms []chat.Room) {
 		}
 	}
 	if next := SuccessorOf(s.feed.room, s.view.Rooms, rooms); next != "" {
-		s.begin = want{room: next}
+		s.begin = request{room: next}
 	}
 	s.view.Rooms = slices.DeleteFunc(rooms, func(r chat.Room) bool {
 		_, leaving := s.leaving.Load(r.ID)
@@ -275,21 +275,21 @@ func (s *Session) setRooms(rooms []chat.Room) {
 	})
 }
 
-// lookAt reloads the rooms with the given ids. It reloads the whole view if one of them no longer exists or
+// reloadRooms reloads the rooms with the given ids. It reloads the whole view if one of them no longer exists or
 // its warnings may have changed.
-func (s *Session) lookAt(ctx context.Context, changed iter.Seq[string]) error {
+func (s *Session) reloadRooms(ctx context.Context, changed iter.Seq[string]) error {
 	rooms := slices.Clone(s.view.Rooms)
 	for id := range changed {
 		r, err := s.node.Room(ctx, id)
 		if chat.CodeOf(err) == chat.CodeNotFound {
-			return s.look(ctx)
+			return s.reloadView(ctx)
 		}
 		if err != nil {
 			return err
 		}
 		i := slices.IndexFunc(rooms, func(o chat.Room) bool { return o.ID == id })
-		if i >= 0 && (warnsOtherwise(&rooms[i], &r) || CauseOf(s.view.Warnings, id).Kind == chat.WarnMailboxAway && !r.HasTentative() && rooms[i].HasTentative()) {
-			return s.look(ctx)
+		if i >= 0 && (warningsMayDiffer(&rooms[i], &r) || CauseOf(s.view.Warnings, id).Kind == chat.WarnMailboxAway && !r.HasTentative() && rooms[i].HasTentative()) {
+			return s.reloadView(ctx)
 		}
 		if i >= 0 && chat.ByNewest(rooms[i], r) == 0 {
 			rooms[i] = r
@@ -320,13 +320,13 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	from := s.due.Rooms[open]
 	var err error
 	if s.due.All || s.due.Node {
-		err = s.look(ctx)
+		err = s.reloadView(ctx)
 	} else {
-		err = s.lookAt(ctx, maps.Keys(s.due.Rooms))
+		err = s.reloadRooms(ctx, maps.Keys(s.due.Rooms))
 	}
 	moved := s.view.PeerID != was.PeerID && was.PeerID != ""
 	if moved && err == nil {
-		err = s.arrive(ctx, &was)
+		err = s.handleFailover(ctx, &was)
 	}
 	if err != nil {
 		return err
@@ -347,14 +347,14 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 		s.due = chat.Changes{}
 		s.outbox.remove(sent...)
 	}
-	if moved && s.feed.room == open && differ(held, s.feed.Messages) {
+	if moved && s.feed.room == open && ordersDiffer(held, s.feed.Messages) {
 		s.link.Differs = open
 	}
 	if moved { // arrival numbers differ between nodes
 		s.read.open(s.feed.Messages, s.room(s.feed.room).FirstUnread)
 	}
-	s.hand(ctx)
-	s.attend(ctx)
+	s.publish(ctx)
+	s.sendNotifications(ctx)
 	return err
 }
 
@@ -365,7 +365,7 @@ func (s *Session) choose(ctx context.Context) error {
 		return nil
 	}
 	if begin := s.begin; HasRoom(s.view.Rooms, begin.room) {
-		s.begin = want{}
+		s.begin = request{}
 		return s.enter(ctx, begin.room, begin.at)
 	}
 	next := ""
@@ -388,20 +388,20 @@ func (s *Session) room(id string) chat.Room {
 // opens at its first unread message.
 func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	unread := s.room(room).FirstUnread
-	to := Aim{Kind: AimPlace, Key: left.ID, Bottom: left.Bottom}
+	to := ScrollTarget{Kind: ScrollToPlace, Key: left.ID, Bottom: left.Bottom}
 	if unread != "" && left.ID == "" {
-		to = Aim{Kind: AimUnread, Key: unread}
+		to = ScrollTarget{Kind: ScrollToUnread, Key: unread}
 	}
 	id, err := s.feed.Open(ctx, room, to.Key)
 	if err == nil && id == "" && left.ID != "" && unread != "" {
 		return s.enter(ctx, room, Place{})
 	}
 	s.read.open(s.feed.Messages, unread)
-	if id != "" && unread != "" && to.Kind == AimPlace {
+	if id != "" && unread != "" && to.Kind == ScrollToPlace {
 		if first, err := s.feed.find(ctx, unread); err == nil { // may be outside the loaded range
 			s.read.open([]chat.Message{first}, first.ID)
 		}
-		s.read.skipped = !left.stay && s.feed.isBehind(ctx, id, unread)
+		s.read.skipped = !left.stay && s.feed.isAfter(ctx, id, unread)
 	}
 	s.Follow("")
 	if id == "" {
@@ -415,11 +415,11 @@ func (s *Session) enter(ctx context.Context, room string, left Place) error {
 	return err
 }
 
-func (s *Session) goTo(to Aim) {
+func (s *Session) goTo(to ScrollTarget) {
 	s.jumps.Add(1)
 	s.Follow("")
 	s.inView.Store(&inView{}) // unknown until the front end has scrolled
-	s.aim = to
+	s.scrollTarget = to
 }
 
 // goToEnd requests a jump to the end if the feed has loaded the newest page since the last call.
@@ -427,7 +427,7 @@ func (s *Session) goToEnd() {
 	if s.newest != s.feed.newest {
 		s.newest = s.feed.newest
 		s.jumps.Add(1)
-		s.aim = Aim{Kind: AimEnd}
+		s.scrollTarget = ScrollTarget{Kind: ScrollToEnd}
 	}
 }
 
@@ -474,53 +474,53 @@ func (s *Session) lowest() int {
 	return -1
 }
 
-func (s *Session) serve(ctx context.Context, w want) error {
+func (s *Session) serve(ctx context.Context, w request) error {
 	var err error
 	switch w.kind {
-	case wantRoom:
+	case reqRoom:
 		err = s.serveRoom(ctx, w.room, w.at)
-	case wantOlder:
+	case reqOlder:
 		err = s.feed.LoadOlder(ctx, s.top())
-	case wantNewer:
+	case reqNewer:
 		err = s.feed.LoadNewer(ctx, s.top())
-	case wantAllRead:
-		delete(s.owed, w.room)
-		err = errors.Join(readAll(ctx, s.node, w.room), s.lookAt(ctx, slices.Values([]string{w.room})))
-	case wantNewest:
+	case reqAllRead:
+		delete(s.mentions, w.room)
+		err = errors.Join(readAll(ctx, s.node, w.room), s.reloadRooms(ctx, slices.Values([]string{w.room})))
+	case reqNewest:
 		s.read.skipped = false
 		err = s.feed.LoadNewest(ctx)
 		s.goToEnd()
-	case wantMessage:
+	case reqMessage:
 		err = s.serveMessage(ctx, w.room, w.id)
-	case wantUnread:
+	case reqUnread:
 		err = s.enter(ctx, s.feed.room, Place{})
-	case wantAnswer:
+	case reqAnswer:
 		s.read.answer(s.feed.Messages)
-	case wantPage:
+	case reqPage:
 		var id string
 		id, err = s.feed.loadPage(ctx, w.page)
 		s.goToEnd()
 		if id != "" {
-			s.goTo(Aim{Kind: AimTop, Key: id})
-			s.read.skipped = !w.page.At.IsZero() && s.feed.isBehind(ctx, id, s.room(s.feed.room).FirstUnread)
+			s.goTo(ScrollTarget{Kind: ScrollToTop, Key: id})
+			s.read.skipped = !w.page.At.IsZero() && s.feed.isAfter(ctx, id, s.room(s.feed.room).FirstUnread)
 		}
-	case wantCards: // building the snapshot below refreshes the cards
-	case wantLook:
-		s.attend(ctx)
-	case wantRead:
+	case reqCards: // building the snapshot below refreshes the cards
+	case reqRefresh:
+		s.sendNotifications(ctx)
+	case reqRead:
 		s.moved.Store(false)
-		if noticed := s.Seen() && s.owed.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed {
+		if noticed := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed {
 			return nil
 		}
-		err = s.lookAt(ctx, slices.Values([]string{s.feed.room}))
+		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))
 	}
-	s.hand(ctx)
+	s.publish(ctx)
 	return err
 }
 
 // serveRoom opens a room, or any room if room is "". It reloads the view first, because the room may be new.
 func (s *Session) serveRoom(ctx context.Context, room string, left Place) error {
-	if err := s.look(ctx); err != nil {
+	if err := s.reloadView(ctx); err != nil {
 		return err
 	}
 	if room == "" || room == s.feed.room {
@@ -538,24 +538,24 @@ func (s *Session) serveMessage(ctx context.Context, room, id string) error {
 	}
 	target, err := s.feed.loadAround(ctx, id)
 	if err == nil || chat.CodeOf(err) == chat.CodeNotFound {
-		s.owed.see(s.room(room), []string{id})
+		s.mentions.see(s.room(room), []string{id})
 	}
 	if err != nil {
 		return err
 	}
-	s.goTo(Aim{Kind: AimMessage, Key: target})
-	s.read.skipped = s.feed.isBehind(ctx, target, s.room(room).FirstUnread)
+	s.goTo(ScrollTarget{Kind: ScrollToMessage, Key: target})
+	s.read.skipped = s.feed.isAfter(ctx, target, s.room(room).FirstUnread)
 	return nil
 }
 
-// hand updates the read position, builds a snapshot and delivers it.
-func (s *Session) hand(ctx context.Context) {
+// publish updates the read position, builds a snapshot and delivers it.
+func (s *Session) publish(ctx context.Context) {
 	f := &s.feed
 	if s.Seen() {
-		s.owed.see(s.room(f.room), s.viewed())
+		s.mentions.see(s.room(f.room), s.viewed())
 	}
 	if s.markRead(ctx) {
-		s.report(ctx, s.lookAt(ctx, slices.Values([]string{f.room})))
+		s.report(ctx, s.reloadRooms(ctx, slices.Values([]string{f.room})))
 	}
 	room := s.room(f.room)
 	book := s.nameBook(ctx)
@@ -566,15 +566,15 @@ func (s *Session) hand(ctx context.Context) {
 		}
 	}
 	cards := s.readCards(ctx, &room)
-	seen := Stretch{
+	seen := MessageRange{
 		lang:     s.language(),
-		Messages: append(slices.Clip(messages), s.onTheWay()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
+		Messages: append(slices.Clip(messages), s.pendingMessages()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
 		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, cards: cards.ByID,
 	}
 	s.deliver(&Snapshot{
 		Pins: f.pinned(ctx), Revisions: f.revisions, Cards: cards,
-		View: s.owed.addTo(s.view), Skipped: s.read.skipped, Passed: s.owed.passed(), Looks: s.looks, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
-		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.aim, Before: f.before(&room), Names: book, Members: f.members,
+		View: s.mentions.addTo(s.view), Skipped: s.read.skipped, Passed: s.mentions.passed(), Looks: s.viewReloads, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
+		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(&room), Names: book, Members: f.members,
 	})
 }
 
@@ -618,9 +618,9 @@ func (s *Session) report(ctx context.Context, err error) {
 
 // ask queues a request without blocking. If the queue is full, the request is dropped; the message list asks
 // again when it next scrolls.
-func (s *Session) ask(w want) {
+func (s *Session) ask(w request) {
 	select {
-	case s.wants <- w:
+	case s.requests <- w:
 	default:
 	}
 }
@@ -628,10 +628,10 @@ func (s *Session) ask(w want) {
 // Leave leaves a room. The room disappears from snapshots immediately, and reappears if the call fails.
 func (s *Session) Leave(room string, done func(error)) {
 	s.leaving.Store(room, true)
-	s.ask(want{kind: wantRoom})
+	s.ask(request{kind: reqRoom})
 	s.Do(func(ctx context.Context) error { return s.node.LeaveRoom(ctx, room) }, func(err error) {
 		s.leaving.Delete(room)
-		s.ask(want{kind: wantRoom})
+		s.ask(request{kind: reqRoom})
 		done(err)
 	})
 }
@@ -647,7 +647,7 @@ func (s *Session) Typing(room string) {
 
 // Send queues a draft. It returns false if the queue is full.
 func (s *Session) Send(d chat.Draft) bool {
-	if s.hold != nil {
+	if s.persist != nil {
 		d.ClientID, d.Written = rand.Text(), s.Now()
 	}
 	select {

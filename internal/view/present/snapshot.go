@@ -16,23 +16,23 @@ type Place struct {
 	stay   bool // keep marking messages as read even if unread ones are above
 }
 
-// Aim is the position to which the message list should scroll.
-type Aim struct {
-	Kind   AimKind
+// ScrollTarget is the position to which the message list should scroll.
+type ScrollTarget struct {
+	Kind   ScrollKind
 	Key    string  // message ID
-	Bottom float32 // for [AimPlace]; see Place
+	Bottom float32 // for [ScrollToPlace]; see Place
 }
 
-// AimKind is the type of a scroll target.
-type AimKind int
+// ScrollKind is the type of a scroll target.
+type ScrollKind int
 
 // The kinds of scroll target.
 const (
-	AimMessage AimKind = iota // show and highlight the message
-	AimUnread                 // show the unread divider
-	AimTop                    // put the message at the top, below its date separator
-	AimPlace                  // restore a saved Place
-	AimEnd                    // show the newest message and auto-scroll from then on
+	ScrollToMessage ScrollKind = iota // show and highlight the message
+	ScrollToUnread                    // show the unread divider
+	ScrollToTop                       // put the message at the top, below its date separator
+	ScrollToPlace                     // restore a saved Place
+	ScrollToEnd                       // show the newest message and auto-scroll from then on
 )
 
 // Snapshot is everything that a reader sees at one moment. It is immutable.
@@ -52,7 +52,7 @@ type Snapshot struct {
 	// Passed lists, by room, the mentions that the node counts as read although the reader never saw them.
 	Passed  map[string][]string
 	Jumps   int // incremented when the list should scroll to Aim
-	Aim     Aim
+	Aim     ScrollTarget
 	Before  uint64 // number of messages before the loaded range
 	Names   NameBook
 	Members []chat.Member // members of the open room

@@ -21,12 +21,12 @@ func UnreadIn(rooms []chat.Room) (n int) {
 	return n
 }
 
-// maxOwed is the maximum number of tracked mentions per room.
-const maxOwed = 100
+// maxTrackedMentions is the maximum number of tracked mentions per room.
+const maxTrackedMentions = 100
 
-// owed tracks, by room, the mentions for which the node's read mark is misleading. A mention should stay
+// mentionTracker tracks, by room, the mentions for which the node's read mark is misleading. A mention should stay
 // unread until it has actually been visible, whereas the mark covers every message above it.
-type owed map[string][]mention
+type mentionTracker map[string][]mention
 
 type mention struct {
 	id string
@@ -35,16 +35,16 @@ type mention struct {
 	seen bool
 }
 
-func (o owed) index(room, id string) int {
+func (o mentionTracker) index(room, id string) int {
 	return slices.IndexFunc(o[room], func(m mention) bool { return m.id == id })
 }
 
-func (o owed) add(room string, m mention) {
-	o[room] = append(o[room][max(len(o[room])+1-maxOwed, 0):], m)
+func (o mentionTracker) add(room string, m mention) {
+	o[room] = append(o[room][max(len(o[room])+1-maxTrackedMentions, 0):], m)
 }
 
 // see marks the mentions among the visible message ids as seen, and reports whether any was unseen before.
-func (o owed) see(r chat.Room, ids []string) (noticed bool) {
+func (o mentionTracker) see(r chat.Room, ids []string) (noticed bool) {
 	for _, id := range ids {
 		if i := o.index(r.ID, id); i >= 0 {
 			noticed, o[r.ID][i].seen = noticed || !o[r.ID][i].seen, true
@@ -57,7 +57,7 @@ func (o owed) see(r chat.Room, ids []string) (noticed bool) {
 }
 
 // keep records the unseen mentions that the room's read mark has just passed.
-func (o owed) keep(r chat.Room, passed func(id string) bool) {
+func (o mentionTracker) keep(r chat.Room, passed func(id string) bool) {
 	for _, id := range r.Mentions {
 		if o.index(r.ID, id) < 0 && passed(id) {
 			o.add(r.ID, mention{id: id})
@@ -66,7 +66,7 @@ func (o owed) keep(r chat.Room, passed func(id string) bool) {
 }
 
 // passed returns, by room, the unseen mentions that the read mark has passed.
-func (o owed) passed() (all map[string][]string) {
+func (o mentionTracker) passed() (all map[string][]string) {
 	for room := range o {
 		if ids := o.unseen(room); ids != nil {
 			if all == nil {
@@ -78,7 +78,7 @@ func (o owed) passed() (all map[string][]string) {
 	return all
 }
 
-func (o owed) unseen(room string) (ids []string) {
+func (o mentionTracker) unseen(room string) (ids []string) {
 	for _, m := range o[room] {
 		if !m.seen {
 			ids = append(ids, m.id)
@@ -88,7 +88,7 @@ func (o owed) unseen(room string) (ids []string) {
 }
 
 // addTo returns a copy of v in which each room's Mentions lists the mentions that the user has not seen.
-func (o owed) addTo(v chat.View) chat.View {
+func (o mentionTracker) addTo(v chat.View) chat.View {
 	if len(o) == 0 {
 		return v
 	}

@@ -41,7 +41,7 @@ func TestTheNetworkIsReadTwiceASecondAtMostAndOnlyWhileLookedAt(t *testing.T) {
 		}
 		change(100)
 		synctest.Wait()
-		if len(n.Said("status")) != 0 {
+		if len(n.CallsWithPrefix("status")) != 0 {
 			t.Error("the network is read though nobody looks")
 		}
 		l.WatchNetwork("lobby")

@@ -17,40 +17,40 @@ const (
 	lookPause  = 20 * time.Millisecond  // pause between checks while changes are being deferred
 )
 
-// Audiences holds a shared query cache for each room that is open on at least one phone.
-type Audiences struct {
+// RoomCaches holds a shared query cache for each room that is open on at least one phone.
+type RoomCaches struct {
 	Node Node
 
 	mu     sync.Mutex // guards byRoom and the readers field of its values
-	byRoom map[string]*audience
+	byRoom map[string]*roomCache
 }
 
-// audience caches the node's query results for one room, so that all phones share a single read. Callers must
+// roomCache caches the node's query results for one room, so that all phones share a single read. Callers must
 // not modify the results.
-type audience struct {
+type roomCache struct {
 	present.Node
-	all     *Audiences
+	all     *RoomCaches
 	room    string
 	ctx     context.Context // anonymous phone guest; cancelled when the last reader leaves
 	end     context.CancelFunc
 	readers map[chan chat.Changes]bool
 
-	ofRoom atomic.Pointer[answers] // results that any change invalidates
-	ofNode atomic.Pointer[answers] // results that only node or membership changes invalidate
+	ofRoom atomic.Pointer[queryCache] // results that any change invalidates
+	ofNode atomic.Pointer[queryCache] // results that only node or membership changes invalidate
 }
 
 // join subscribes a reader to a room until ctx is done. It returns the room's cache and a channel of changes.
-func (as *Audiences) join(ctx context.Context, room string) (*audience, <-chan chat.Changes) {
+func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, <-chan chat.Changes) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	a := as.byRoom[room]
 	if a == nil {
-		a = &audience{Node: as.Node, all: as, room: room, readers: make(map[chan chat.Changes]bool)}
+		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[chan chat.Changes]bool)}
 		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}))
-		a.ofRoom.Store(new(answers))
-		a.ofNode.Store(new(answers))
+		a.ofRoom.Store(new(queryCache))
+		a.ofNode.Store(new(queryCache))
 		if as.byRoom == nil {
-			as.byRoom = make(map[string]*audience)
+			as.byRoom = make(map[string]*roomCache)
 		}
 		as.byRoom[room] = a
 		go a.follow(as.Node.Changes(a.ctx))
@@ -69,10 +69,10 @@ func (as *Audiences) join(ctx context.Context, room string) (*audience, <-chan c
 }
 
 // follow forwards changes to the readers. Votes come in bursts, so it batches changes that are not urgent.
-func (a *audience) follow(changes <-chan chat.Changes) {
+func (a *roomCache) follow(changes <-chan chat.Changes) {
 	var (
 		held  chat.Changes
-		told  outline
+		told  urgentState
 		quiet time.Time        // non-urgent changes are deferred until this time
 		due   <-chan time.Time // non-nil while changes are deferred
 	)
@@ -89,10 +89,10 @@ func (a *audience) follow(changes <-chan chat.Changes) {
 		case <-due:
 		}
 		pause := lookPause
-		if now, left := a.outlineAfter(told), time.Until(quiet); left > 0 && now.mayWait(told) {
+		if now, left := a.readUrgentState(told), time.Until(quiet); left > 0 && now.mayWait(told) {
 			due = time.After(left)
 		} else {
-			pause = a.tell(held)
+			pause = a.broadcast(held)
 			held, told, quiet, due = chat.Changes{}, now, time.Now().Add(movePause), nil
 		}
 		select {
@@ -102,13 +102,13 @@ func (a *audience) follow(changes <-chan chat.Changes) {
 	}
 }
 
-// tell invalidates the cached results that c affects, and then notifies the readers. It returns how long to
+// broadcast invalidates the cached results that c affects, and then notifies the readers. It returns how long to
 // pause before the next broadcast.
-func (a *audience) tell(c chat.Changes) time.Duration {
+func (a *roomCache) broadcast(c chat.Changes) time.Duration {
 	if c.Node || c.All {
-		a.ofNode.Store(new(answers))
+		a.ofNode.Store(new(queryCache))
 	}
-	a.ofRoom.Store(new(answers))
+	a.ofRoom.Store(new(queryCache))
 	a.all.mu.Lock()
 	defer a.all.mu.Unlock()
 	for reader := range a.readers {
@@ -117,14 +117,14 @@ func (a *audience) tell(c chat.Changes) time.Duration {
 	return time.Duration(len(a.readers)) * pauseEach
 }
 
-// answers caches the node's results by query.
-type answers struct {
+// queryCache caches the node's results by query.
+type queryCache struct {
 	mu    sync.Mutex
 	known map[any]any
 }
 
-// once returns the cached result for question, calling ask on a miss. Concurrent callers share one call.
-func once[T any](in *atomic.Pointer[answers], question any, ask func() (T, error)) (T, error) {
+// cached returns the cached result for question, calling ask on a miss. Concurrent callers share one call.
+func cached[T any](in *atomic.Pointer[queryCache], question any, ask func() (T, error)) (T, error) {
 	as := in.Load()
 	as.mu.Lock()
 	answer, ok := as.known[question].(func() (T, error))
@@ -140,33 +140,33 @@ func once[T any](in *atomic.Pointer[answers], question any, ask func() (T, error
 }
 
 // View implements present.Node.
-func (a *audience) View(context.Context) (chat.View, error) {
-	return once(&a.ofRoom, "view", func() (chat.View, error) { return a.Node.View(a.ctx) })
+func (a *roomCache) View(context.Context) (chat.View, error) {
+	return cached(&a.ofRoom, "view", func() (chat.View, error) { return a.Node.View(a.ctx) })
 }
 
 // Room implements present.Node.
-func (a *audience) Room(_ context.Context, id string) (chat.Room, error) {
-	return once(&a.ofRoom, "room "+id, func() (chat.Room, error) { return a.Node.Room(a.ctx, id) })
+func (a *roomCache) Room(_ context.Context, id string) (chat.Room, error) {
+	return cached(&a.ofRoom, "room "+id, func() (chat.Room, error) { return a.Node.Room(a.ctx, id) })
 }
 
 // Page implements present.Node.
-func (a *audience) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
-	return once(&a.ofRoom, q, func() (chat.Page, error) { return a.Node.Page(a.ctx, q) })
+func (a *roomCache) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
+	return cached(&a.ofRoom, q, func() (chat.Page, error) { return a.Node.Page(a.ctx, q) })
 }
 
 // Pins implements present.Node.
-func (a *audience) Pins(_ context.Context, room string) ([]chat.Message, error) {
-	return once(&a.ofRoom, "pins "+room, func() ([]chat.Message, error) { return a.Node.Pins(a.ctx, room) })
+func (a *roomCache) Pins(_ context.Context, room string) ([]chat.Message, error) {
+	return cached(&a.ofRoom, "pins "+room, func() ([]chat.Message, error) { return a.Node.Pins(a.ctx, room) })
 }
 
 // Members implements present.Node.
-func (a *audience) Members(_ context.Context, room string) ([]chat.Member, error) {
-	return once(&a.ofNode, "members "+room, func() ([]chat.Member, error) { return a.Node.Members(a.ctx, room) })
+func (a *roomCache) Members(_ context.Context, room string) ([]chat.Member, error) {
+	return cached(&a.ofNode, "members "+room, func() ([]chat.Member, error) { return a.Node.Members(a.ctx, room) })
 }
 
 // names returns the names of the room's people.
-func (a *audience) names(ctx context.Context) present.NameBook {
-	book, _ := once(&a.ofNode, "names", func() (present.NameBook, error) {
+func (a *roomCache) names(ctx context.Context) present.NameBook {
+	book, _ := cached(&a.ofNode, "names", func() (present.NameBook, error) {
 		members, err := a.Members(ctx, a.room)
 		return present.NameBook{}.With(members), err
 	})

@@ -31,20 +31,20 @@ func (o *Own) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) 
 
 // Watch returns a channel that reports a room's changes until ctx is done, batched in the same way as for
 // phones.
-func (as *Audiences) Watch(ctx context.Context, room string) <-chan chat.Changes {
+func (as *RoomCaches) Watch(ctx context.Context, room string) <-chan chat.Changes {
 	_, changes := as.join(ctx, room)
 	return changes
 }
 
-// outline is the part of a room's state whose changes must reach readers immediately. It is zero if all cards
+// urgentState is the part of a room's state whose changes must reach readers immediately. It is zero if all cards
 // are final.
-type outline struct {
+type urgentState struct {
 	last         string   // ID of the newest message
 	open, closed []string // IDs of the cards that are not final
 }
 
-// outlineAfter reads the current state, rechecking the cards listed in the previous state was.
-func (a *audience) outlineAfter(was outline) (now outline) {
+// readUrgentState reads the current state, rechecking the cards listed in the previous state was.
+func (a *roomCache) readUrgentState(was urgentState) (now urgentState) {
 	ids := slices.Concat(was.open, was.closed)
 	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]}) // on error, no changes are deferred
 	for i := range cards {
@@ -64,6 +64,6 @@ func (a *audience) outlineAfter(was outline) (now outline) {
 }
 
 // mayWait reports whether the changes between was and o can be deferred.
-func (o outline) mayWait(was outline) bool {
+func (o urgentState) mayWait(was urgentState) bool {
 	return len(o.open) > 0 && o.last == was.last && slices.Equal(o.open, was.open) && slices.Equal(o.closed, was.closed)
 }

@@ -29,7 +29,7 @@ func TestVotesAreToldTogetherAndACloseAtOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := &polling{changes: make(chan chat.Changes)}
 		defer close(n.changes)
-		told := (&Audiences{Node: n}).Watch(t.Context(), "room")
+		told := (&RoomCaches{Node: n}).Watch(t.Context(), "room")
 		change := func() {
 			n.changes <- chat.Changes{Rooms: map[string]string{"room": "1"}}
 			synctest.Wait()

@@ -16,17 +16,17 @@ const newestMessages = 100
 // Phone implements present.Node for a guest on a phone.
 type Phone struct {
 	*Own
-	audience *audience
-	changes  <-chan chat.Changes
-	name     string
-	unread   unread
+	cache   *roomCache
+	changes <-chan chat.Changes
+	name    string
+	unread  unread
 }
 
 // NewPhone returns a Phone for a person who has read room up to the mark read. It is valid until ctx is done.
 // If the mark is missing or unknown, all existing messages count as read.
-func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
+func (as *RoomCaches) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, changes := as.join(ctx, room)
-	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, audience: a, changes: changes, name: who.Name, unread: unread{of: who}}
+	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, cache: a, changes: changes, name: who.Name, unread: unread{of: who}}
 	if !p.resume(ctx, read) {
 		if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
 			p.markAt(&newest.Messages[len(newest.Messages)-1])
@@ -37,14 +37,14 @@ func (as *Audiences) NewPhone(ctx context.Context, room string, who chat.Person,
 
 // resume restores a read mark that the page has stored, and reports whether it is valid for this room.
 func (p *Phone) resume(ctx context.Context, read Mark) bool {
-	if read.Room != p.audience.room || read.Position == "" {
+	if read.Room != p.cache.room || read.Position == "" {
 		return false
 	}
 	q := chat.PageQuery{Room: read.Room, Around: read.ID, Limit: 1}
 	if read.ID == "" {
 		q.Before = read.Position
 	}
-	found, err := p.audience.Page(ctx, q)
+	found, err := p.cache.Page(ctx, q)
 	if err != nil {
 		// The message may exist only on another node, so fall back to its position.
 		return read.ID != "" && p.resume(ctx, Mark{Room: read.Room, Position: read.Position})
@@ -57,18 +57,18 @@ func (p *Phone) resume(ctx context.Context, read Mark) bool {
 }
 
 func (p *Phone) markAt(m *chat.Message) {
-	p.setMark(Mark{Room: p.audience.room, Position: m.Position, ID: m.ID})
+	p.setMark(Mark{Room: p.cache.room, Position: m.Position, ID: m.ID})
 }
 
 func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
-	return p.audience.Page(ctx, chat.PageQuery{Room: p.audience.room, Limit: newestMessages})
+	return p.cache.Page(ctx, chat.PageQuery{Room: p.cache.room, Limit: newestMessages})
 }
 
 // Changes implements present.Node.
 func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.changes }
 
 // Names implements present.Namer.
-func (p *Phone) Names(ctx context.Context) present.NameBook { return p.audience.names(ctx) }
+func (p *Phone) Names(ctx context.Context) present.NameBook { return p.cache.names(ctx) }
 
 // MarkRead implements present.Node. The mark never moves backwards.
 func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
@@ -129,7 +129,7 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	p.unread.people = p.Names(ctx)
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID
-		page, _ := p.audience.Page(ctx, q)
+		page, _ := p.cache.Page(ctx, q)
 		return page.Messages
 	})
 	r.Mentioned = len(r.Mentions) > 0

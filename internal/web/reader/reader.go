@@ -75,7 +75,7 @@ func (o *Own) View(ctx context.Context) (chat.View, error) {
 	v, err := o.Node.View(ctx)
 	v.Rooms = slices.Clone(v.Rooms)
 	for i := range v.Rooms {
-		o.adoptRoom(&v.Rooms[i])
+		o.personalizeRoom(&v.Rooms[i])
 	}
 	return v, err
 }
@@ -83,24 +83,24 @@ func (o *Own) View(ctx context.Context) (chat.View, error) {
 // Room implements present.Node.
 func (o *Own) Room(ctx context.Context, id string) (chat.Room, error) {
 	r, err := o.Node.Room(ctx, id)
-	o.adoptRoom(&r)
+	o.personalizeRoom(&r)
 	return r, err
 }
 
 // Page implements present.Node.
 func (o *Own) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	p, err := o.Node.Page(ctx, q)
-	p.Messages = o.adopt(p.Messages)
+	p.Messages = o.personalize(p.Messages)
 	return p, err
 }
 
 // Search implements present.Node.
 func (o *Own) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, error) {
 	hits, err := o.Node.Search(ctx, q)
-	return o.adopt(hits), err
+	return o.personalize(hits), err
 }
 
-func (o *Own) adoptRoom(r *chat.Room) {
+func (o *Own) personalizeRoom(r *chat.Room) {
 	r.Merges = slices.Clone(r.Merges)
 	for i := range r.Merges {
 		r.Merges[i].From, r.Merges[i].To = r.Merges[i].From.In(o.zone), r.Merges[i].To.In(o.zone)
@@ -108,7 +108,7 @@ func (o *Own) adoptRoom(r *chat.Room) {
 	if r.Last == nil {
 		return
 	}
-	r.Last = &o.adopt([]chat.Message{*r.Last})[0]
+	r.Last = &o.personalize([]chat.Message{*r.Last})[0]
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.mark.Room == r.ID && o.mark.Position == r.Last.Position { // read here, though the node's mark is not updated yet
@@ -116,8 +116,8 @@ func (o *Own) adoptRoom(r *chat.Room) {
 	}
 }
 
-// adopt returns a copy of messages with times in the reader's zone and, for a guest, with Mine corrected.
-func (o *Own) adopt(messages []chat.Message) []chat.Message {
+// personalize returns a copy of messages with times in the reader's zone and, for a guest, with Mine corrected.
+func (o *Own) personalize(messages []chat.Message) []chat.Message {
 	messages = slices.Clone(messages)
 	for i := range messages {
 		m := &messages[i]

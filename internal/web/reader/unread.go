@@ -15,12 +15,12 @@ const maxMentions = 32
 type unread struct {
 	of      chat.Person
 	people  present.NameBook // names in the room, for detecting mentions
-	finals  []news           // unread final messages up to scanned
+	finals  []unreadMessage  // unread final messages up to scanned
 	scanned string           // position of the last scanned final message
 }
 
-// news is an unread message.
-type news struct {
+// unreadMessage is an unread message.
+type unreadMessage struct {
 	id, position string
 	mentions     bool // mentions or replies to the person
 }
@@ -38,7 +38,7 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 	if covered > 0 {
 		mark.Position = newest.Messages[covered-1].Position
 	}
-	u.finals = slices.DeleteFunc(u.finals, func(x news) bool { return x.position <= mark.Position })
+	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return x.position <= mark.Position })
 	if mark.Position < chat.BeforeTentative {
 		u.scanned = max(u.scanned, mark.Position, chat.BeforeAll)
 	}
@@ -67,7 +67,7 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 
 // scan finds the unread messages in messages[from:]. It adds the final ones to u.finals and returns the
 // tentative ones.
-func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
+func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMessage) {
 	for i := from; i < len(messages); i++ {
 		m := &messages[i]
 		if m.Position <= u.scanned {
@@ -76,10 +76,10 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []news) {
 		if m.State == chat.Final {
 			u.scanned = m.Position
 		}
-		if !present.Spoken(m) || m.SenderID == u.of.ID || m.Deleted() {
+		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := news{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people.All)}
+		x := unreadMessage{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people.All)}
 		if m.ReplyTo != "" && !x.mentions {
 			answered := present.IndexOf(messages, m.ReplyTo)
 			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID

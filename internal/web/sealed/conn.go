@@ -90,7 +90,7 @@ func (c *Conn) beat() {
 	untilBeat := func() time.Duration { return heartbeat - time.Duration(time.Now().UnixNano())%heartbeat }
 	next := time.NewTimer(untilBeat())
 	defer next.Stop()
-	for time.Duration(c.silent.Load())*heartbeat < silence {
+	for time.Duration(c.silent.Load())*heartbeat < idleTimeout {
 		select {
 		case <-c.ctx.Done():
 			return
@@ -204,7 +204,7 @@ func (c *Conn) sendPieces(b []byte, kind, last byte) error {
 			kind = last
 		}
 		frame := make([]byte, lengthBytes, lengthBytes+1+n+tagBytes)
-		if err := c.seal(append(append(frame, kind), b[:n]...)); err != nil {
+		if err := c.encryptAndSend(append(append(frame, kind), b[:n]...)); err != nil {
 			return err
 		}
 		b = b[n:]
@@ -216,12 +216,12 @@ func (c *Conn) sendPieces(b []byte, kind, last byte) error {
 func (c *Conn) send(frame []byte) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	return c.seal(frame)
+	return c.encryptAndSend(frame)
 }
 
-// seal encrypts the bytes after the length prefix in place and sends the frame. The caller must hold
+// encryptAndSend encrypts the bytes after the length prefix in place and sends the frame. The caller must hold
 // c.writing.
-func (c *Conn) seal(frame []byte) error {
+func (c *Conn) encryptAndSend(frame []byte) error {
 	frame, err := c.out.Encrypt(frame[:lengthBytes], nil, frame[lengthBytes:])
 	if err != nil {
 		return err
@@ -232,7 +232,7 @@ func (c *Conn) seal(frame []byte) error {
 // flush fills in the length of a frame, and sends it.
 func (c *Conn) flush(frame []byte) error {
 	binary.BigEndian.PutUint16(frame, uint16(len(frame)-lengthBytes))
-	_ = c.control.SetWriteDeadline(time.Now().Add(patience)) // net/http's ResponseWriter supports deadlines
+	_ = c.control.SetWriteDeadline(time.Now().Add(frameTimeout)) // net/http's ResponseWriter supports deadlines
 	if _, err := c.w.Write(frame); err != nil {
 		return err
 	}

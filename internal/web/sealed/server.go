@@ -30,9 +30,9 @@ var Suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.Ha
 
 // Intervals and timeouts.
 const (
-	heartbeat = 1500 * time.Millisecond // a page disconnects after missing about two heartbeats
-	patience  = 30 * time.Second        // timeout for reading or writing one frame
-	silence   = time.Minute             // the channel is closed if the page sends nothing for this long
+	heartbeat    = 1500 * time.Millisecond // a page disconnects after missing about two heartbeats
+	frameTimeout = 30 * time.Second        // timeout for reading or writing one frame
+	idleTimeout  = time.Minute             // the channel is closed if the page sends nothing for this long
 
 	trailerDelay = 50 * time.Millisecond // delay of the extra heartbeat after a burst of messages
 )
@@ -54,7 +54,7 @@ type Server struct {
 // Handle adds the routes to a mux.
 func (s *Server) Handle(mux *http.ServeMux) {
 	s.open, s.byHost = make(map[channelID]*Conn), make(map[string]int)
-	for path, serve := range map[string]http.HandlerFunc{OpenPath: s.stream, SayPath: s.say} {
+	for path, serve := range map[string]http.HandlerFunc{OpenPath: s.stream, SayPath: s.receiveFrames} {
 		mux.HandleFunc("POST "+path, func(w http.ResponseWriter, r *http.Request) {
 			// Pages served by other members fail over to this node. Allowing any origin is safe because no
 			// cookies are used.
@@ -72,7 +72,7 @@ func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 	c := newConn(ctx, w, r)
 	var id channelID
 	rand.Read(id[:])
-	_ = c.control.SetReadDeadline(time.Now().Add(patience)) // net/http's ResponseWriter supports deadlines
+	_ = c.control.SetReadDeadline(time.Now().Add(frameTimeout)) // net/http's ResponseWriter supports deadlines
 	reply, err := s.handshake(c, r.Body, id)
 	if err != nil {
 		http.Error(w, "This is no handshake.", http.StatusBadRequest)
@@ -123,11 +123,11 @@ func (s *Server) handshake(c *Conn, body io.Reader, id channelID) ([]byte, error
 	return reply, err
 }
 
-// say handles SayPath, on which a page sends frames. An invalid frame does not close the channel, because an
+// receiveFrames handles SayPath, on which a page sends frames. An invalid frame does not close the channel, because an
 // eavesdropper can see the channel id.
-func (s *Server) say(w http.ResponseWriter, r *http.Request) {
+func (s *Server) receiveFrames(w http.ResponseWriter, r *http.Request) {
 	control := http.NewResponseController(w)
-	_ = control.SetReadDeadline(time.Now().Add(patience))
+	_ = control.SetReadDeadline(time.Now().Add(frameTimeout))
 	var id channelID
 	_, err := io.ReadFull(r.Body, id[:])
 	s.mu.Lock()
@@ -138,10 +138,10 @@ func (s *Server) say(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	for err == nil {
-		_ = control.SetReadDeadline(time.Now().Add(patience))
+		_ = control.SetReadDeadline(time.Now().Add(frameTimeout))
 		err = c.receive(r.Body)
 	}
-	if _ = control.SetWriteDeadline(time.Now().Add(patience)); !errors.Is(err, io.EOF) {
+	if _ = control.SetWriteDeadline(time.Now().Add(frameTimeout)); !errors.Is(err, io.EOF) {
 		http.Error(w, "The frame was not taken.", http.StatusBadRequest)
 		return
 	}

@@ -43,7 +43,7 @@ type Member struct {
 // Hit formats m as a result of the search q, with the matches highlighted.
 func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message) Hit {
 	r := present.RowOf(sc.Lang, m)
-	h := Hit{Room: m.RoomID, Key: m.ID, Title: present.WithTag(r.Name, r.Tag), Face: FaceOf(s, r.Who, r.Name), Clock: sc.Lang.Moment(m.Time, sc.Now())}
+	h := Hit{Room: m.RoomID, Key: m.ID, Title: present.WithTag(r.Name, r.Tag), Face: FaceOf(s, r.Who, r.Name), Clock: sc.Lang.ShortTime(m.Time, sc.Now())}
 	if room, ok := present.FindRoom(s.View.Rooms, m.RoomID); ok && q.Room == "" {
 		h.Title += " · " + markup.VisibleLine(room.Name)
 	}

@@ -166,7 +166,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 		row.More = sc.Lang.Tr(phrase.ShowAll, locale.Args{"Size": sc.Lang.Size(len(r.Body))})
 	}
 	if q := r.Quote; q.ID != "" {
-		row.Quote = &Quote{Key: q.ID, Name: q.Name, Text: q.Text, Color: s.Seating().Color(q.Who)}
+		row.Quote = &Quote{Key: q.ID, Name: q.Name, Text: q.Text, Color: s.AvatarColors().Color(q.Who)}
 	}
 	if !r.Album.Empty() {
 		row.Album = sc.albumOf(s, r)

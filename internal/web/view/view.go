@@ -37,8 +37,8 @@ type Aim struct {
 	Key  string `json:"key,omitempty"`
 }
 
-var aims = map[present.AimKind]string{
-	present.AimMessage: "message", present.AimUnread: "unread", present.AimTop: "top", present.AimPlace: "place", present.AimEnd: "end",
+var aims = map[present.ScrollKind]string{
+	present.ScrollToMessage: "message", present.ScrollToUnread: "unread", present.ScrollToTop: "top", present.ScrollToPlace: "place", present.ScrollToEnd: "end",
 }
 
 // Head holds everything that is displayed about the open room except its rows.
@@ -208,7 +208,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 			Pinned: r.Settings.Pinned, Archived: r.Settings.Archived, Marked: r.Settings.MarkedUnread,
 		}
 		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
-			line.Clock = sc.Lang.Moment(r.Last.Time, sc.Now())
+			line.Clock = sc.Lang.ShortTime(r.Last.Time, sc.Now())
 		}
 		rooms = append(rooms, line)
 	}
@@ -224,14 +224,14 @@ func (sc *Screen) unread(r *chat.Room) string {
 
 // roomFace returns a room's avatar. It uses the default colour, which does not depend on the open room.
 func roomFace(s *present.Snapshot, r *chat.Room) Face {
-	f := FaceOf(s, present.RoomFace(r), r.Name)
-	f.Color = monogram.Color(present.RoomFace(r))
+	f := FaceOf(s, present.RoomAvatarKey(r), r.Name)
+	f.Color = monogram.Color(present.RoomAvatarKey(r))
 	return f
 }
 
 // FaceOf returns the avatar of a person in the open room.
 func FaceOf(s *present.Snapshot, id, name string) Face {
-	f := Face{Color: s.Seating().Color(id), Letter: monogram.Letter(name)}
+	f := Face{Color: s.AvatarColors().Color(id), Letter: monogram.Letter(name)}
 	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {
 		f.Portrait = id + "." + strconv.FormatInt(s.View.Portraits[i].Version, 10)
 	}

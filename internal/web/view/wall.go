@@ -134,7 +134,7 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
 	}
-	v := cardview.Whole(&bare, r)
+	v := cardview.WithAllNames(&bare, r)
 	v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
 	if more := len(v.Items) - lines; more > 0 {
 		rest := r.Lang.Tr(phrase.ProjectorMore, locale.Args{"Count": r.Lang.Number(uint64(more))})

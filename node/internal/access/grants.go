@@ -21,20 +21,20 @@ import (
 
 // Limits of grants.
 const (
-	maxGrants = 256
-	usedNoted = time.Minute // minimum time between updates of a grant's last use
+	maxGrants         = 256
+	lastUseResolution = time.Minute // minimum time between updates of a grant's last use
 )
 
 // Grants stores the node's attach links and tokens. See [chat.Grant].
 type Grants struct {
 	store    *storage.Store
-	changing sync.Mutex           // serializes writes; held across the commit
-	mu       sync.Mutex           // guards open
-	open     map[string]openGrant // keyed by the hash of the secret
+	changing sync.Mutex             // serializes writes; held across the commit
+	mu       sync.Mutex             // guards open
+	open     map[string]storedGrant // keyed by the hash of the secret
 }
 
-// openGrant is a chat.Grant in the form that is stored in the settings.
-type openGrant struct {
+// storedGrant is a chat.Grant in the form that is stored in the settings.
+type storedGrant struct {
 	chat.Grant
 	Hash  string
 	ended context.Context // done when the grant is revoked or expires
@@ -48,13 +48,13 @@ func hashOf(secret string) string {
 
 // LoadGrants initializes g with the grants saved in store.
 func (g *Grants) LoadGrants(ctx context.Context, store *storage.Store) error {
-	g.store, g.open = store, make(map[string]openGrant)
+	g.store, g.open = store, make(map[string]storedGrant)
 	kept, err := g.store.Settings(ctx, host.SettingGrant)
 	if err != nil {
 		return err
 	}
 	for _, text := range kept {
-		var one openGrant
+		var one storedGrant
 		if err := json.Unmarshal(text, &one); err != nil {
 			return err
 		}
@@ -63,7 +63,7 @@ func (g *Grants) LoadGrants(ctx context.Context, store *storage.Store) error {
 	return nil
 }
 
-func (g *Grants) add(one openGrant) {
+func (g *Grants) add(one storedGrant) {
 	if one.Expires.IsZero() {
 		one.ended, one.end = context.WithCancel(context.Background())
 	} else {
@@ -75,10 +75,10 @@ func (g *Grants) add(one openGrant) {
 }
 
 // list returns the grants that match.
-func (g *Grants) list(match func(openGrant) bool) []openGrant {
+func (g *Grants) list(match func(storedGrant) bool) []storedGrant {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	var found []openGrant
+	var found []storedGrant
 	for _, one := range g.open {
 		if match(one) {
 			found = append(found, one)
@@ -87,25 +87,25 @@ func (g *Grants) list(match func(openGrant) bool) []openGrant {
 	return found
 }
 
-func (g openGrant) expired() bool { return !g.Expires.IsZero() && !time.Now().Before(g.Expires) }
+func (g storedGrant) expired() bool { return !g.Expires.IsZero() && !time.Now().Before(g.Expires) }
 
 // AddGrant makes a grant and returns its secret.
 func (g *Grants) AddGrant(ctx context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
 	g.changing.Lock()
 	defer g.changing.Unlock()
-	for _, one := range g.list(openGrant.expired) {
+	for _, one := range g.list(storedGrant.expired) {
 		if err := g.remove(ctx, one); err != nil {
 			return chat.Grant{}, "", err
 		}
 	}
-	if len(g.list(func(openGrant) bool { return true })) >= maxGrants {
+	if len(g.list(func(storedGrant) bool { return true })) >= maxGrants {
 		return chat.Grant{}, "", chat.Errorf(chat.CodeBusy, "This node has %d links and tokens already.", maxGrants).
 			WithHint("Revoke those that nobody needs.")
 	}
 	id := make([]byte, 6)
 	rand.Read(id)
 	secret := rand.Text()
-	one := openGrant{
+	one := storedGrant{
 		Grant: chat.Grant{ID: hex.EncodeToString(id), Kind: o.Kind, Username: o.Username, Room: o.Room, Owner: o.Owner},
 		Hash:  hashOf(secret),
 	}
@@ -120,7 +120,7 @@ func (g *Grants) AddGrant(ctx context.Context, o chat.GrantOptions) (chat.Grant,
 }
 
 // write persists a grant. The caller must hold g.changing.
-func (g *Grants) write(ctx context.Context, one openGrant) error {
+func (g *Grants) write(ctx context.Context, one storedGrant) error {
 	text, err := json.Marshal(one)
 	if err != nil {
 		return err
@@ -129,7 +129,7 @@ func (g *Grants) write(ctx context.Context, one openGrant) error {
 }
 
 // remove deletes a grant and cancels its context. The caller must hold g.changing.
-func (g *Grants) remove(ctx context.Context, one openGrant) error {
+func (g *Grants) remove(ctx context.Context, one storedGrant) error {
 	if err := g.store.Put(ctx, host.SettingGrant+one.ID, nil); err != nil {
 		return err
 	}
@@ -143,7 +143,7 @@ func (g *Grants) remove(ctx context.Context, one openGrant) error {
 // Grants lists the unexpired grants of the given kind, sorted by username.
 func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, error) {
 	var valid []chat.Grant
-	for _, one := range g.list(func(one openGrant) bool { return one.Kind == kind && !one.expired() }) {
+	for _, one := range g.list(func(one storedGrant) bool { return one.Kind == kind && !one.expired() }) {
 		valid = append(valid, one.Grant)
 	}
 	slices.SortFunc(valid, func(a, b chat.Grant) int { return cmp.Or(cmp.Compare(a.Username, b.Username), cmp.Compare(a.ID, b.ID)) })
@@ -154,7 +154,7 @@ func (g *Grants) Grants(_ context.Context, kind chat.GrantKind) ([]chat.Grant, e
 func (g *Grants) RevokeGrant(ctx context.Context, id string) error {
 	g.changing.Lock()
 	defer g.changing.Unlock()
-	found := g.list(func(one openGrant) bool { return one.ID == id })
+	found := g.list(func(one storedGrant) bool { return one.ID == id })
 	if len(found) == 0 {
 		return chat.Errorf(chat.CodeNotFound, "There is no link or token %q.", id).WithHint("`tertulia attach-link list` and `tertulia webhook list` list them.")
 	}
@@ -178,7 +178,7 @@ func (g *Grants) UseGrant(ctx context.Context, kind chat.GrantKind, secret strin
 func (g *Grants) noteUse(ctx context.Context, hash string) error {
 	g.changing.Lock()
 	defer g.changing.Unlock()
-	for _, one := range g.list(func(one openGrant) bool { return one.Hash == hash && time.Since(one.Used) > usedNoted }) {
+	for _, one := range g.list(func(one storedGrant) bool { return one.Hash == hash && time.Since(one.Used) > lastUseResolution }) {
 		one.Used = time.Now().Truncate(time.Millisecond)
 		if err := g.write(ctx, one); err != nil {
 			return err

@@ -47,8 +47,8 @@ func (g *Guests) Close() error {
 // Addr implements net.Listener.
 func (g *Guests) Addr() net.Addr { return guestAddr{id: "guests"} }
 
-// HasPlace reports whether the limits allow another connection for a grant.
-func (g *Guests) HasPlace(grant string) bool {
+// HasCapacity reports whether the limits allow another connection for a grant.
+func (g *Guests) HasCapacity(grant string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	all := 0
@@ -59,7 +59,7 @@ func (g *Guests) HasPlace(grant string) bool {
 }
 
 // enter queues c for Accept, or closes it if the queue is full. That can happen when several connections pass
-// [Guests.HasPlace] concurrently.
+// [Guests.HasCapacity] concurrently.
 func (g *Guests) enter(c *guestConn) {
 	g.mu.Lock()
 	g.open[c.guest.ID]++

@@ -15,9 +15,9 @@ import (
 
 // Limits of offers.
 const (
-	maxOffers  = 256       // outstanding offers
-	OfferLasts = time.Hour // lifetime of an offer
-	offerUses  = 4         // admissions per offer; allows retries after a lost reply
+	maxOffers     = 256       // outstanding offers
+	OfferLifetime = time.Hour // lifetime of an offer
+	offerUses     = 4         // admissions per offer; allows retries after a lost reply
 )
 
 // offer is an invite that was handed to a device nearby.
@@ -47,7 +47,7 @@ func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 		switch {
 		case !now.Before(o.until) || o.uses <= 0:
 			delete(f.made, key)
-		case o.to == d && o.link.Room == l.Room && o.until.Sub(now) > OfferLasts/2:
+		case o.to == d && o.link.Room == l.Room && o.until.Sub(now) > OfferLifetime/2:
 			return o.link, nil
 		}
 	}
@@ -55,7 +55,7 @@ func (f *Offers) To(d ordering.DeviceKey, l invite.Link) (invite.Link, error) {
 		return l, chat.Errorf(chat.CodeBusy, "This node has made %d offers already.", maxOffers).WithHint("They end within an hour.")
 	}
 	rand.Read(l.Secret[:])
-	l.Expires = time.UnixMilli(now.Add(OfferLasts).UnixMilli())
+	l.Expires = time.UnixMilli(now.Add(OfferLifetime).UnixMilli())
 	f.made[l.PublicKey()] = offer{to: d, link: l, until: l.Expires, uses: offerUses}
 	return l, nil
 }

@@ -22,31 +22,31 @@ import (
 	"tertulia/ordering"
 )
 
-// Keeper answers queries about cards, caches the recently used ones, and closes cards whose time is up.
-type Keeper struct {
+// Manager answers queries about cards, caches the recently used ones, and closes cards whose time is up.
+type Manager struct {
 	host    *host.Host
 	people  *people.People
 	rooms   *registry.Registry
 	history *history.History
 	started time.Time // when Run began; only Run uses it
 
-	mu     sync.Mutex
-	tables map[ordering.RoomID]*table
-	due    map[ordering.RoomID]bool // rooms to check for cards to close and results to post
-	owing  map[ordering.RoomID]bool // rooms that wait for a closing move to become final
-	wake   wake.Signal
+	mu            sync.Mutex
+	tables        map[ordering.RoomID]*roomCards
+	due           map[ordering.RoomID]bool // rooms to check for cards to close and results to post
+	awaitingFinal map[ordering.RoomID]bool // rooms that wait for a closing move to become final
+	wake          wake.Signal
 }
 
-// New returns a [Keeper] for the cards in the given rooms.
-func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Keeper {
-	return &Keeper{
+// New returns a [Manager] for the cards in the given rooms.
+func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History) *Manager {
+	return &Manager{
 		host: h, people: p, rooms: rooms, history: lines, wake: wake.New(),
-		tables: map[ordering.RoomID]*table{}, due: map[ordering.RoomID]bool{}, owing: map[ordering.RoomID]bool{},
+		tables: map[ordering.RoomID]*roomCards{}, due: map[ordering.RoomID]bool{}, awaitingFinal: map[ordering.RoomID]bool{},
 	}
 }
 
 // Cards returns cards of a room, oldest first.
-func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card, err error) {
+func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card, err error) {
 	r, err := k.rooms.Find(ctx, q.Room)
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 	}
 	reader := k.reader(ctx, r, q.Username)
 	reader.Names = q.Names
-	err = k.at(ctx, r, func(t *table) error {
+	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		ids, err := t.named(ctx, q)
 		if err != nil {
 			return err
@@ -86,9 +86,9 @@ func (k *Keeper) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card,
 	return list, err
 }
 
-// Look calls f with the current state of a card. f must not retain the board.
-func (k *Keeper) Look(ctx context.Context, r *replica.Room, id string, f func(*card.Board) error) error {
-	return k.at(ctx, r, func(t *table) error {
+// WithBoard calls f with the current state of a card. f must not retain the board.
+func (k *Manager) WithBoard(ctx context.Context, r *replica.Room, id string, f func(*card.Board) error) error {
+	return k.withRoomCards(ctx, r, func(t *roomCards) error {
 		b, err := t.board(ctx, id)
 		if err != nil {
 			return err
@@ -99,9 +99,9 @@ func (k *Keeper) Look(ctx context.Context, r *replica.Room, id string, f func(*c
 
 // reader identifies the person on whose behalf cards are read. The key stays zero for a person who has never
 // written, and so has made no move.
-func (k *Keeper) reader(ctx context.Context, r *replica.Room, username string) card.Reader {
+func (k *Manager) reader(ctx context.Context, r *replica.Room, username string) card.Reader {
 	v := r.View()
-	to := card.Reader{Admin: v.Room.Admin && host.MayKnow(ctx), Person: func(p card.Voter) chat.Person {
+	to := card.Reader{Admin: v.Room.Admin && host.IsOwner(ctx), Person: func(p card.Voter) chat.Person {
 		return v.PersonOf(p.Key, naming.Shown(p.Name, "?"))
 	}}
 	username, _ = k.people.Person(ctx, username)
@@ -113,8 +113,8 @@ func (k *Keeper) reader(ctx context.Context, r *replica.Room, username string) c
 	return to
 }
 
-// at calls f with exclusive access to the room's card cache, which it creates if necessary.
-func (k *Keeper) at(ctx context.Context, r *replica.Room, f func(*table) error) error {
+// withRoomCards calls f with exclusive access to the room's card cache, which it creates if necessary.
+func (k *Manager) withRoomCards(ctx context.Context, r *replica.Room, f func(*roomCards) error) error {
 	k.mu.Lock()
 	t := k.tables[r.ID]
 	if t == nil || t.room != r {
@@ -123,7 +123,7 @@ func (k *Keeper) at(ctx context.Context, r *replica.Room, f func(*table) error) 
 				delete(k.tables, id)
 			}
 		}
-		t = &table{room: r, store: k.host.Store, history: k.history, turn: make(chan struct{}, 1), boards: map[string]*board{}}
+		t = &roomCards{room: r, store: k.host.Store, history: k.history, turn: make(chan struct{}, 1), boards: map[string]*board{}}
 		k.tables[r.ID] = t
 	}
 	k.mu.Unlock()

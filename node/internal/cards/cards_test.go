@@ -17,7 +17,7 @@ const lobby = "lobby"
 
 // meeting is a room whose only member is Ana, with the components that write and read cards.
 type meeting struct {
-	*cards.Keeper
+	*cards.Manager
 	t       *testing.T
 	room    *replica.Room
 	history *history.History
@@ -30,7 +30,7 @@ func newMeeting(t *testing.T) *meeting {
 	lines := history.New(g.Host, g.People, g.Rooms, g.Cache)
 	keeper := cards.New(g.Host, g.People, g.Rooms, lines)
 	sender := compose.New(g.Host, g.People, g.Rooms, lines, g.Cache, keeper, func(room string) string { return room })
-	return &meeting{Keeper: keeper, t: t, room: g.Found(ordering.Genesis{Name: lobby}), history: lines, sender: sender}
+	return &meeting{Manager: keeper, t: t, room: g.CreateRoom(ordering.Genesis{Name: lobby}), history: lines, sender: sender}
 }
 
 // Send posts a draft in the room, and waits until it is final and the room's view includes it.

@@ -16,9 +16,9 @@ import (
 // final, the node posts the result as a message.
 
 const (
-	// standIn is how long an administrator's node waits for the card's own node to close an overdue card,
+	// adminCloseDelay is how long an administrator's node waits for the card's own node to close an overdue card,
 	// before closing the card itself.
-	standIn = 5 * time.Second
+	adminCloseDelay = 5 * time.Second
 	// longestWait caps every timer, because timers pause while a computer sleeps. It is also the retry delay
 	// after a failure.
 	longestWait = 30 * time.Second
@@ -27,23 +27,23 @@ const (
 // clientClose is the prefix of the client ID of an automatic closing move. The card's ID follows it.
 const clientClose = "tertulia/close/"
 
-// Came wakes Run if a commit may have opened or closed a card, or made a closing move final. It is called on
+// OnCommit wakes Run if a commit may have opened or closed a card, or made a closing move final. It is called on
 // the room's goroutine for every commit.
-func (k *Keeper) Came(r *replica.Room, w *storage.Write) {
+func (k *Manager) OnCommit(r *replica.Room, w *storage.Write) {
 	frames := len(w.Opened) > 0 || w.Meta != nil ||
 		slices.ContainsFunc(w.Entries, func(e storage.Entry) bool { return e.Line != nil && e.Line.Move == storage.FramingMove })
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if frames || k.owing[r.ID] && len(w.Finals) > 0 {
+	if frames || k.awaitingFinal[r.ID] && len(w.Finals) > 0 {
 		// Assume that a closing move is pending until Run has checked.
-		k.due[r.ID], k.owing[r.ID] = true, true
+		k.due[r.ID], k.awaitingFinal[r.ID] = true, true
 		k.wake.Wake()
 	}
 }
 
 // Run waits for ready to be closed, then closes overdue cards and posts results in all rooms until ctx is
 // done.
-func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (k *Manager) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	select {
 	case <-ready:
 	case <-ctx.Done():
@@ -58,7 +58,7 @@ func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(conte
 		wait := longestWait
 		for _, r := range k.rooms.All() {
 			if at, timed := next[r]; k.takeDue(r) || timed && !time.Now().Round(0).Before(at) {
-				if next[r] = k.tend(ctx, r, send); next[r].IsZero() {
+				if next[r] = k.runDueWork(ctx, r, send); next[r].IsZero() {
 					delete(next, r)
 				}
 			}
@@ -81,7 +81,7 @@ func (k *Keeper) Run(ctx context.Context, ready <-chan struct{}, send func(conte
 	return nil
 }
 
-func (k *Keeper) takeDue(r *replica.Room) bool {
+func (k *Manager) takeDue(r *replica.Room) bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	due := k.due[r.ID]
@@ -89,27 +89,27 @@ func (k *Keeper) takeDue(r *replica.Room) bool {
 	return due
 }
 
-// owe sets whether Run is woken when entries of the room become final. The flag stays set if a commit has
+// setAwaitingFinal sets whether Run is woken when entries of the room become final. The flag stays set if a commit has
 // meanwhile marked the room for another check.
-func (k *Keeper) owe(r *replica.Room, owes bool) {
+func (k *Manager) setAwaitingFinal(r *replica.Room, owes bool) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	if k.owing[r.ID] = true; !owes && !k.due[r.ID] {
-		delete(k.owing, r.ID)
+	if k.awaitingFinal[r.ID] = true; !owes && !k.due[r.ID] {
+		delete(k.awaitingFinal, r.ID)
 	}
 }
 
-// tend closes a room's overdue cards and posts pending results. It returns the time of the next check, or
+// runDueWork closes a room's overdue cards and posts pending results. It returns the time of the next check, or
 // zero if none is needed.
-func (k *Keeper) tend(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) time.Time {
+func (k *Manager) runDueWork(ctx context.Context, r *replica.Room, send func(context.Context, chat.Draft) (chat.Sent, error)) time.Time {
 	if v := r.View(); v == nil || v.Room.State != chat.Joined && v.Meta.State != string(chat.Joining) {
-		k.owe(r, false)
+		k.setAwaitingFinal(r, false)
 		return time.Time{}
 	}
-	k.owe(r, true)
-	var work chores
-	err := k.at(ctx, r, func(t *table) error { return k.findChores(ctx, t, &work) })
-	k.owe(r, work.waits)
+	k.setAwaitingFinal(r, true)
+	var work pendingWork
+	err := k.withRoomCards(ctx, r, func(t *roomCards) error { return k.findPendingWork(ctx, t, &work) })
+	k.setAwaitingFinal(r, work.waits)
 	for _, d := range work.drafts {
 		if _, failed := send(ctx, d); chat.Temporary(failed) {
 			err = failed
@@ -122,20 +122,20 @@ func (k *Keeper) tend(ctx context.Context, r *replica.Room, send func(context.Co
 	return work.next
 }
 
-// chores collects the closing moves and results to send in one room, and the time of the next check.
-type chores struct {
+// pendingWork collects the closing moves and results to send in one room, and the time of the next check.
+type pendingWork struct {
 	drafts []chat.Draft
 	next   time.Time
 	waits  bool // a closing move is not final yet
 }
 
-func (c *chores) at(t time.Time) {
+func (c *pendingWork) at(t time.Time) {
 	if c.next.IsZero() || t.Before(c.next) {
 		c.next = t
 	}
 }
 
-func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
+func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendingWork) error {
 	list, err := t.listed(ctx)
 	late := make(map[string]*overdue)
 	for _, b := range list {
@@ -144,7 +144,7 @@ func (k *Keeper) findChores(ctx context.Context, t *table, work *chores) error {
 		case end != nil && end.Index == 0:
 			work.waits = true // a tentative close may still turn out invalid
 		case end != nil && b.closer == k.host.Device:
-			if err := k.tellResult(ctx, t, id, end.By, work); err != nil {
+			if err := k.draftResult(ctx, t, id, end.By, work); err != nil {
 				return err
 			}
 		case end != nil, b.Until().IsZero():
@@ -168,12 +168,12 @@ type overdue struct {
 
 // closeOverdue drafts the closing move of an overdue card, if this node may close the card and has fetched
 // its peers' moves. It notifies readers when the card becomes overdue or the awaited mailboxes change.
-func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *chores) (*overdue, error) {
+func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work *pendingWork) (*overdue, error) {
 	id, v := b.message.ID.String(), t.room.View()
 	before, now := t.overdue[id], new(overdue)
 	due, home := b.Until(), b.message.ID.Origin.Device == k.host.Device
 	if !home {
-		due = due.Add(standIn)
+		due = due.Add(adminCloseDelay)
 	}
 	switch {
 	case !home && !v.Room.Admin:
@@ -194,7 +194,7 @@ func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *cho
 			break
 		}
 		work.drafts = append(work.drafts, chat.Draft{
-			Room: t.room.ID.String(), Username: k.speaker(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
+			Room: t.room.ID.String(), Username: k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
 			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
 		})
 	}
@@ -204,9 +204,9 @@ func (k *Keeper) closeOverdue(ctx context.Context, t *table, b *board, work *cho
 	return now, nil
 }
 
-// speaker returns the username under which the node writes on behalf of who. That is who's own name if the
+// usernameFor returns the username under which the node writes on behalf of who. That is who's own name if the
 // node has their key, and otherwise the node's default user.
-func (k *Keeper) speaker(ctx context.Context, who card.Voter) string {
+func (k *Manager) usernameFor(ctx context.Context, who card.Voter) string {
 	if own, ok := k.people.ProfileOf(who.Key); ok {
 		return own.Name
 	}

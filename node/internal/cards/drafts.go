@@ -18,7 +18,7 @@ import (
 
 // Opening validates spec and returns the move that opens the card. The author, by, need not have written in
 // the room before.
-func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
+func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
 	o := card.OpeningOf(spec)
 	switch {
 	case !spec.Until.IsZero() && spec.Until.Before(time.Now()):
@@ -41,10 +41,10 @@ func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, sp
 		o.Voters = everybody(v, by)
 	}
 	if spec.Type == chat.CardMinutes {
-		if err := k.clerk(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
+		if err := k.minutesBuilder(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
 			return card.Move{}, err
 		}
-		if err := k.at(ctx, r, func(t *table) error { return t.hidesNothingUpTo(ctx, o.Stretch.Last) }); err != nil {
+		if err := k.withRoomCards(ctx, r, func(t *roomCards) error { return t.hidesNothingUpTo(ctx, o.Stretch.Last) }); err != nil {
 			return card.Move{}, err
 		}
 	}
@@ -53,7 +53,7 @@ func (k *Keeper) Opening(ctx context.Context, r *replica.Room, by card.Voter, sp
 
 // hidesNothingUpTo returns an error if a poll up to an index is open and hides its counts or its answer. Minutes carry both.
 // An abandoned poll is exempt, because it would prevent minutes forever.
-func (t *table) hidesNothingUpTo(ctx context.Context, index uint64) error {
+func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	list, err := t.listed(ctx)
 	for _, b := range list {
 		o, at := b.Opening(), b.message.Index
@@ -66,7 +66,7 @@ func (t *table) hidesNothingUpTo(ctx context.Context, index uint64) error {
 
 // Move returns the move that d describes, ready for signing, or an error that explains why the move would
 // have no effect.
-func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
+func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *chat.Draft) (m card.Move, err error) {
 	m = card.MoveOf(d.Move)
 	if m.Do == chat.DoSign {
 		if m, err = k.signature(ctx, r, d.ReplyTo); err != nil {
@@ -77,7 +77,7 @@ func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *ch
 	if !d.Written.IsZero() && d.Written.Before(made) {
 		made = d.Written
 	}
-	err = k.at(ctx, r, func(t *table) error {
+	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		b, err := t.board(ctx, d.ReplyTo)
 		if err != nil {
 			return err
@@ -93,7 +93,7 @@ func (k *Keeper) Move(ctx context.Context, r *replica.Room, by card.Voter, d *ch
 			return chat.Errorf(chat.CodeInvalid, "The move is too long.")
 		}
 		return b.Try(card.Played{
-			Move: m, By: by, Admin: r.View().Room.Admin && host.MayKnow(ctx), Home: over && b.message.ID.Origin.Device == k.host.Device,
+			Move: m, By: by, Admin: r.View().Room.Admin && host.IsOwner(ctx), Home: over && b.message.ID.Origin.Device == k.host.Device,
 		})
 	})
 	return m, err

@@ -12,20 +12,20 @@ import (
 )
 
 // Minutes writes the document of a chat.CardMinutes card to w.
-func (k *Keeper) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
+func (k *Manager) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
 	r, err := k.rooms.Find(ctx, room)
 	if err != nil {
 		return err
 	}
-	return k.clerk(r).Write(ctx, id, form, w)
+	return k.minutesBuilder(r).Write(ctx, id, form, w)
 }
 
 // signature returns the move that signs a minutes card, after checking that the minutes match the local
 // history. A successful check is cached.
-func (k *Keeper) signature(ctx context.Context, r *replica.Room, id string) (m card.Move, err error) {
+func (k *Manager) signature(ctx context.Context, r *replica.Room, id string) (m card.Move, err error) {
 	var of *board
 	agreed := false
-	err = k.at(ctx, r, func(t *table) (err error) {
+	err = k.withRoomCards(ctx, r, func(t *roomCards) (err error) {
 		if of, err = t.board(ctx, id); err == nil && of.Opening().Type == chat.CardMinutes {
 			m, agreed = of.Opening().Stretch.Signature(), of.agreed
 		}
@@ -34,16 +34,18 @@ func (k *Keeper) signature(ctx context.Context, r *replica.Room, id string) (m c
 	if err != nil || agreed {
 		return m, err
 	}
-	if err := k.clerk(r).Check(ctx, id); err != nil {
+	if err := k.minutesBuilder(r).Check(ctx, id); err != nil {
 		return m, err
 	}
-	return m, k.at(ctx, r, func(*table) error { of.agreed = true; return nil })
+	return m, k.withRoomCards(ctx, r, func(*roomCards) error { of.agreed = true; return nil })
 }
 
-func (k *Keeper) clerk(r *replica.Room) *minutes.Clerk {
-	return &minutes.Clerk{
+func (k *Manager) minutesBuilder(r *replica.Room) *minutes.Builder {
+	return &minutes.Builder{
 		Room: r, Store: k.host.Store, History: k.history,
-		Look:     func(ctx context.Context, id string, f func(*card.Board) error) error { return k.Look(ctx, r, id, f) },
+		Look: func(ctx context.Context, id string, f func(*card.Board) error) error {
+			return k.WithBoard(ctx, r, id, f)
+		},
 		Admin:    func(ctx context.Context, move *storage.Row) (bool, error) { return ByAdministrator(ctx, r, move) },
 		Official: func(ctx context.Context, message *storage.Row) (bool, error) { return isOfficial(ctx, r, message) },
 	}

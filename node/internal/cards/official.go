@@ -25,12 +25,12 @@ func isAtHome(r *replica.Room, message *storage.Row) bool {
 	return a.Marks&storage.AuthorAtHome != 0 || r.IsArchive()
 }
 
-// noteOffice looks up whether the device that wrote a card was an administrator. The answer never changes once the
+// loadByAdmin looks up whether the device that wrote a card was an administrator. The answer never changes once the
 // message is in the room's graph, so it is cached.
-func (b *board) noteOffice(ctx context.Context, r *replica.Room) (err error) {
-	if !b.officeKnown && (r.Running() || r.IsArchive()) {
-		b.office, err = ByAdministrator(ctx, r, &b.message)
-		b.officeKnown = err == nil && b.message.Arrival > 0 // a preview is not in the graph
+func (b *board) loadByAdmin(ctx context.Context, r *replica.Room) (err error) {
+	if !b.byAdminKnown && (r.Running() || r.IsArchive()) {
+		b.byAdmin, err = ByAdministrator(ctx, r, &b.message)
+		b.byAdminKnown = err == nil && b.message.Arrival > 0 // a preview is not in the graph
 	}
 	return err
 }
@@ -38,6 +38,6 @@ func (b *board) noteOffice(ctx context.Context, r *replica.Room) (err error) {
 // show returns the card as a reader sees it in a room.
 func (b *board) show(r *replica.Room, to card.Reader) chat.Card {
 	c, _ := b.Show(to)
-	c.RoomID, c.Unofficial = r.ID.String(), !b.office || !isAtHome(r, &b.message)
+	c.RoomID, c.Unofficial = r.ID.String(), !b.byAdmin || !isAtHome(r, &b.message)
 	return c
 }

@@ -15,21 +15,21 @@ import (
 	"tertulia/storage"
 )
 
-// Usher takes people who left a room, or were removed, off its open speaker lists. The card rules ignore
+// SpeakerPruner takes people who left a room, or were removed, off its open speaker lists. The card rules ignore
 // membership and cannot be changed, so every node that chairs a list sends the ordinary move that lowers a
 // hand. Older versions and minutes therefore show the same list.
-type Usher struct {
-	keeper *Keeper
-	due    sync.Map    // set of IDs of rooms that somebody may have left
-	wake   wake.Signal // signals that due has grown
+type SpeakerPruner struct {
+	manager *Manager
+	due     sync.Map    // set of IDs of rooms that somebody may have left
+	wake    wake.Signal // signals that due has grown
 }
 
-// NewUsher returns a new [Usher] for the rooms of k.
-func NewUsher(k *Keeper) *Usher { return &Usher{keeper: k, wake: wake.New()} }
+// NewSpeakerPruner returns a new [SpeakerPruner] for the rooms of k.
+func NewSpeakerPruner(k *Manager) *SpeakerPruner { return &SpeakerPruner{manager: k, wake: wake.New()} }
 
-// Came wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
+// OnCommit wakes Run if a commit may have removed somebody from the room. It is called on the room's goroutine
 // for every commit.
-func (u *Usher) Came(r *replica.Room, w *storage.Write) {
+func (u *SpeakerPruner) OnCommit(r *replica.Room, w *storage.Write) {
 	if !slices.ContainsFunc(w.Entries, func(e storage.Entry) bool {
 		return e.Entry.Kind == ordering.LineRemoved || e.Entry.Kind == ordering.LineDecision || e.Entry.Kind == ordering.LineLeft || e.Entry.Kind == ordering.KindLeave
 	}) {
@@ -41,14 +41,14 @@ func (u *Usher) Came(r *replica.Room, w *storage.Write) {
 
 // Run waits for ready to be closed, then takes departed people off speaker lists until ctx is done. It first
 // checks all rooms, in case the node stopped between a removal and the corresponding move.
-func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	select {
 	case <-ready:
 	case <-ctx.Done():
 	}
 	for first := true; ctx.Err() == nil; first = false {
-		for _, r := range u.keeper.rooms.All() {
-			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.keeper.host.Mailbox {
+		for _, r := range u.manager.rooms.All() {
+			if _, due := u.due.LoadAndDelete(r.ID); !due && !first || !r.Running() || u.manager.host.Mailbox {
 				continue
 			}
 			if err := u.LowerHands(ctx, r, nil, send); err != nil && ctx.Err() == nil {
@@ -65,9 +65,9 @@ func (u *Usher) Run(ctx context.Context, ready <-chan struct{}, send func(contex
 
 // LowerHands takes departed people off the speaker lists that this node chairs. The devices in leaving count
 // as departed already: a node calls LowerHands before it leaves a room, because no other chair may remain.
-func (u *Usher) LowerHands(ctx context.Context, r *replica.Room, leaving []ordering.DeviceKey, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
+func (u *SpeakerPruner) LowerHands(ctx context.Context, r *replica.Room, leaving []ordering.DeviceKey, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	var lists []*board
-	err := u.keeper.at(ctx, r, func(t *table) error {
+	err := u.manager.withRoomCards(ctx, r, func(t *roomCards) error {
 		all, err := t.listed(ctx)
 		lists = slices.DeleteFunc(slices.Clone(all), func(b *board) bool { return b.Opening().Type != chat.CardSpeakers || b.Close() != nil })
 		return err
@@ -85,8 +85,8 @@ func (u *Usher) LowerHands(ctx context.Context, r *replica.Room, leaving []order
 	}
 	gone := formerPeople(&roomview.View{Member: staying, Authors: v.Authors, Phones: v.Phones})
 	for _, b := range lists {
-		id, chair := b.message.ID.String(), u.keeper.speaker(ctx, card.Voter{Key: b.message.ClientKey})
-		found, err := u.keeper.Cards(ctx, chat.CardQuery{Room: r.ID.String(), Username: chair, IDs: []string{id}})
+		id, chair := b.message.ID.String(), u.manager.usernameFor(ctx, card.Voter{Key: b.message.ClientKey})
+		found, err := u.manager.Cards(ctx, chat.CardQuery{Room: r.ID.String(), Username: chair, IDs: []string{id}})
 		if err != nil {
 			return err
 		}

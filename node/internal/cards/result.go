@@ -12,10 +12,10 @@ import (
 
 // Count returns the tallied card to display in the message that announces its result. The card is the same
 // for every reader.
-func (k *Keeper) Count(ctx context.Context, r *replica.Room, id string) (c chat.Card, err error) {
+func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat.Card, err error) {
 	v := r.View()
 	reader := card.Reader{Person: func(p card.Voter) chat.Person { return v.PersonOf(p.Key, naming.Shown(p.Name, "?")) }}
-	err = k.at(ctx, r, func(t *table) error {
+	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		b, err := t.board(ctx, id)
 		if err == nil {
 			c = b.show(r, reader)
@@ -28,10 +28,10 @@ func (k *Keeper) Count(ctx context.Context, r *replica.Room, id string) (c chat.
 	return c, err
 }
 
-// tellResult drafts the result message of a card whose close is final, unless this node has already posted
+// draftResult drafts the result message of a card whose close is final, unless this node has already posted
 // it.
-func (k *Keeper) tellResult(ctx context.Context, t *table, id string, closer card.Voter, work *chores) error {
-	name := k.speaker(ctx, closer)
+func (k *Manager) draftResult(ctx context.Context, t *roomCards, id string, closer card.Voter, work *pendingWork) error {
+	name := k.usernameFor(ctx, closer)
 	if key, ok := k.people.UsedKey(ctx, name); ok {
 		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), card.ResultID(id)); told || err != nil {
 			return err

@@ -17,8 +17,8 @@ import (
 // maxBoards limits the cached cards per room. It is the most that a single query can ask for.
 const maxBoards = 3 * chat.MaxCards
 
-// table caches the cards of one room. The channel turn acts as its mutex.
-type table struct {
+// roomCards caches the cards of one room. The channel turn acts as its mutex.
+type roomCards struct {
 	room    *replica.Room
 	store   *storage.Store
 	history *history.History
@@ -42,11 +42,11 @@ type board struct {
 	agreed  bool               // for minutes: they match the local history
 	closer  ordering.DeviceKey // the device that wrote the closing move
 
-	office, officeKnown bool // see [board.noteOffice]
+	byAdmin, byAdminKnown bool // see [board.loadByAdmin]
 }
 
 // edition returns a version number that changes whenever cached cards may be stale. It is never 0.
-func (t *table) edition() uint64 {
+func (t *roomCards) edition() uint64 {
 	e := 2*t.store.Edition() + 1
 	if t.isWhole() {
 		e++
@@ -56,10 +56,10 @@ func (t *table) edition() uint64 {
 
 // isWhole reports whether the local history has no gaps before its last final line. It may have gaps while
 // the room is being joined.
-func (t *table) isWhole() bool { return t.room.View().Meta.State != string(chat.Joining) }
+func (t *roomCards) isWhole() bool { return t.room.View().Meta.State != string(chat.Joining) }
 
 // board returns a card with all its moves applied. It loads only the moves after the last cached final move.
-func (t *table) board(ctx context.Context, id string) (*board, error) {
+func (t *roomCards) board(ctx context.Context, id string) (*board, error) {
 	b, edition := t.boards[id], t.edition()
 	if b == nil || b.edition != edition {
 		row, err := t.history.Row(ctx, t.room, id)
@@ -80,16 +80,16 @@ func (t *table) board(ctx context.Context, id string) (*board, error) {
 	if b.gone || b.Opening() == nil {
 		return nil, card.ErrNoCard
 	}
-	return b, b.noteOffice(ctx, t.room)
+	return b, b.loadByAdmin(ctx, t.room)
 }
 
 // isGone reports whether a message is not, or is no longer, a card. A posted result is ruled out first,
 // because rendering it would deadlock on the lock of t.
-func (t *table) isGone(ctx context.Context, row *storage.Row) bool {
+func (t *roomCards) isGone(ctx context.Context, row *storage.Row) bool {
 	return row.Hidden || entrytext.IsResult(row) || t.history.MessageOf(ctx, t.room, *row).Card == ""
 }
 
-func (t *table) add(id string, row *storage.Row) *board {
+func (t *roomCards) add(id string, row *storage.Row) *board {
 	for other := range t.boards {
 		if len(t.boards) < maxBoards {
 			break
@@ -102,7 +102,7 @@ func (t *table) add(id string, row *storage.Row) *board {
 
 // read replays the moves after b.settled. Moves that follow one that cannot be decrypted yet are applied as
 // tentative.
-func (t *table) read(ctx context.Context, b *board) error {
+func (t *roomCards) read(ctx context.Context, b *board) error {
 	final := t.isWhole()
 	rows, err := t.store.Moves(ctx, t.room.ID, b.message.ID, b.settled)
 	if err != nil {
@@ -127,7 +127,7 @@ func (t *table) read(ctx context.Context, b *board) error {
 }
 
 // play applies a stored move to b. A move that has no effect is not an error.
-func (t *table) play(ctx context.Context, b *board, row *storage.Row, final bool) (err error) {
+func (t *roomCards) play(ctx context.Context, b *board, row *storage.Row, final bool) (err error) {
 	m := card.Played{
 		Move: card.Decode(row.Line.Text), By: card.Voter{Key: row.ClientKey, Name: row.Line.Sender}, Time: entrytext.WrittenAt(row.WallMS),
 		Home: row.ID.Origin.Device == b.message.ID.Origin.Device,
@@ -135,7 +135,7 @@ func (t *table) play(ctx context.Context, b *board, row *storage.Row, final bool
 	if final {
 		m.Index = row.Index
 	}
-	if m.OfChair() && row.ClientKey != b.message.ClientKey {
+	if m.DependsOnAdmin() && row.ClientKey != b.message.ClientKey {
 		if m.Admin, err = ByAdministrator(ctx, t.room, row); err != nil {
 			return err
 		}
@@ -158,7 +158,7 @@ func ByAdministrator(ctx context.Context, r *replica.Room, move *storage.Row) (b
 
 // listed returns the newest cards with only their opening and closing moves applied, which is enough to tell
 // whether they are open.
-func (t *table) listed(ctx context.Context) ([]*board, error) {
+func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 	edition := t.edition()
 	if t.framed == edition {
 		return t.frames, nil
@@ -193,7 +193,7 @@ func (t *table) listed(ctx context.Context) ([]*board, error) {
 }
 
 // named returns the ids of the cards that a query asks for.
-func (t *table) named(ctx context.Context, q chat.CardQuery) ([]string, error) {
+func (t *roomCards) named(ctx context.Context, q chat.CardQuery) ([]string, error) {
 	ids := slices.Clone(q.IDs)
 	if !q.Open && q.Newest == 0 {
 		return ids, nil

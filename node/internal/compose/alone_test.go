@@ -12,7 +12,7 @@ import (
 
 func TestEachDraftOfABatchHasItsOwnOutcome(t *testing.T) {
 	g := New(t)
-	g.Found(ordering.Genesis{Name: "lobby"})
+	g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	s := compose.New(g.Host, g.People, g.Rooms, history.New(g.Host, g.People, g.Rooms, g.Cache), g.Cache, nil, func(room string) string { return room })
 	got := s.SendAll(t.Context(), []chat.Draft{
 		{Room: "lobby", Text: "one", ClientID: "a"},

@@ -19,14 +19,14 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 		return 0, chat.Errorf(chat.CodeInvalid, "It is not said which message is meant.").WithHint("Name it by its id.")
 	}
 	m := s.history.MessageOf(ctx, r, *of)
-	decides := r.View().Room.Admin && host.MayKnow(ctx)
+	decides := r.View().Room.Admin && host.IsOwner(ctx)
 	own := of.ClientKey == by
 	switch {
 	case !m.Kind.Said():
 		return 0, chat.Errorf(chat.CodeInvalid, "Only what people wrote can be changed.")
-	case m.Deleted() && !s.handedIn(ctx, r, by, d.ClientID):
+	case m.Deleted() && !s.usedClientID(ctx, r, by, d.ClientID):
 		return 0, chat.Errorf(chat.CodeNotFound, "%s has deleted the message.", m.DeletedBy.Called())
-	case d.Kind.Pins() && !s.handedIn(ctx, r, by, d.ClientID):
+	case d.Kind.Pins() && !s.usedClientID(ctx, r, by, d.ClientID):
 		return entrytext.ChangeKinds[d.Kind], s.history.MayPin(ctx, r, d.Kind == chat.KindPinned && !m.Pinned, decides)
 	case d.Kind == chat.KindEdited && m.Forwarded != "":
 		return 0, chat.Errorf(chat.CodeForbidden, "A forwarded message cannot be corrected.")
@@ -44,9 +44,9 @@ func (s *Sender) mayChange(ctx context.Context, r *replica.Room, d *chat.Draft, 
 	return entrytext.ChangeKinds[d.Kind], nil
 }
 
-// handedIn reports whether a person has already used a client ID. The room reports a draft with such an ID as
+// usedClientID reports whether a person has already used a client ID. The room reports a draft with such an ID as
 // a duplicate.
-func (s *Sender) handedIn(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string) bool {
+func (s *Sender) usedClientID(ctx context.Context, r *replica.Room, by ordering.PersonKey, id string) bool {
 	_, found, _ := s.host.Store.Client(ctx, r.ID, by, id)
 	return found
 }

@@ -31,13 +31,13 @@ type Sender struct {
 	rooms     *registry.Registry
 	history   *history.History
 	cache     *filecache.Cache
-	cards     *cards.Keeper
+	cards     *cards.Manager
 	successor func(room string) string
 }
 
 // New returns a Sender for the given rooms. successor maps a room ID to the ID of the room that replaced it,
 // or to itself if there is none.
-func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, keeper *cards.Keeper, successor func(room string) string) *Sender {
+func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, cache *filecache.Cache, keeper *cards.Manager, successor func(room string) string) *Sender {
 	return &Sender{host: h, people: p, rooms: rooms, history: lines, cache: cache, cards: keeper, successor: successor}
 }
 
@@ -115,9 +115,9 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	}
 	m := replica.Message{Name: name, Key: key}
 	if id := cmp.Or(d.ClientID, uuid.NewString()); kind == ordering.LineDecision {
-		m.Saying = r.Decision(key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
+		m.PendingEntry = r.Decision(key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
 	} else {
-		m.Saying = r.Person(key, kind, id, p)
+		m.PendingEntry = r.Person(key, kind, id, p)
 	}
 	if d.UntilFinal {
 		m.Final = make(chan uint64, 1)
@@ -198,7 +198,7 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	outcomes := make([]chat.Outcome, 0, len(drafts))
 	for len(drafts) > 0 {
 		batch := drafts[:min(len(drafts), replica.PaceBatch)]
-		batch = batch[:together(batch)]
+		batch = batch[:batchLen(batch)]
 		drafts = drafts[len(batch):]
 		said := s.sendBatch(ctx, batch)
 		outcomes = append(outcomes, said...)
@@ -212,9 +212,9 @@ func (s *Sender) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 	return outcomes
 }
 
-// together returns how many leading drafts can be sent as one batch. A deletion needs earlier edits to be on
+// batchLen returns how many leading drafts can be sent as one batch. A deletion needs earlier edits to be on
 // disk first, and a card move needs earlier moves.
-func together(drafts []chat.Draft) int {
+func batchLen(drafts []chat.Draft) int {
 	edited := false
 	for i := range drafts {
 		if edited && drafts[i].Kind == chat.KindDeleted || isOfCard(&drafts[i]) {

@@ -42,7 +42,7 @@ type Devices struct {
 	rooms  *registry.Registry
 	node   node
 
-	news wake.Signal // wakes Run once the device book is not empty
+	wakeup wake.Signal // wakes Run once the device book is not empty
 
 	expelling sync.Mutex // held while removals are written, so that each is written once
 
@@ -70,7 +70,7 @@ type node interface {
 
 // New returns the device manager of a node. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, node node) *Devices {
-	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, news: wake.New()}
+	return &Devices{Linked: &p.Linked, host: h, people: p, rooms: rooms, node: node, wakeup: wake.New()}
 }
 
 // linkCode is the most recently issued code for linking a device.
@@ -115,10 +115,10 @@ func (ds *Devices) Edit(ctx context.Context, change func(b devicebook.Book, now 
 	if maps.Equal(b, old) {
 		return nil
 	}
-	if err := ds.Keep(ctx, b); err != nil {
+	if err := ds.Save(ctx, b); err != nil {
 		return err
 	}
-	ds.news.Wake()
+	ds.wakeup.Wake()
 	if !slices.Equal(b.Linked(), old.Linked()) {
 		ds.node.MembersChanged()
 	}
@@ -166,7 +166,7 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 		return "", chat.Errorf(chat.CodeForbidden, "This is a device of %s, not of %s.", ds.people.Chosen(), name).WithHint("Only its own person can link it with others.")
 	}
 	code := invite.Device{
-		Node:   invite.Peer{Device: ds.host.Device, Addrs: host.WorthTelling(ds.host.Net.Addrs())},
+		Node:   invite.Peer{Device: ds.host.Device, Addrs: host.InviteAddrs(ds.host.Net.Addrs())},
 		Secret: rand.Text(), Username: name, Expires: time.Now().Add(chat.LinkCodeLife),
 	}
 	ds.Mu.Lock()
@@ -175,9 +175,9 @@ func (ds *Devices) LinkCode(ctx context.Context, username string) (string, error
 	return code.String(), nil
 }
 
-// welcome handles a link request. Device d must present the current code and its consent to being removed
+// acceptLink handles a link request. Device d must present the current code and its consent to being removed
 // later by this device.
-func (ds *Devices) welcome(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) wire.DevicesReply {
+func (ds *Devices) acceptLink(ctx context.Context, d ordering.DeviceKey, req wire.DevicesRequest) wire.DevicesReply {
 	self, welcome := ds.host.Device, false
 	own, _ := ds.people.Profile() // a profile always exists if a code was issued
 	err := ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
@@ -222,7 +222,7 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	case slices.ContainsFunc(ds.rooms.Readable(ctx), inUse):
 		return chat.Errorf(chat.CodeConflict, "Only a device that is in no room can be linked.").WithHint("Leave its rooms first, or start with another --data directory.")
 	}
-	reply, err := ds.present(ctx, code)
+	reply, err := ds.requestLink(ctx, code)
 	if err != nil {
 		return err
 	}
@@ -235,8 +235,8 @@ func (ds *Devices) LinkDevice(ctx context.Context, code invite.Device) error {
 	})
 }
 
-// present sends a link request to the device that issued code.
-func (ds *Devices) present(ctx context.Context, code invite.Device) (wire.DevicesReply, error) {
+// requestLink sends a link request to the device that issued code.
+func (ds *Devices) requestLink(ctx context.Context, code invite.Device) (wire.DevicesReply, error) {
 	own := devicebook.Book{}
 	own.Link(ds.host.Device, ds.host.NodeID, time.Now())
 	own.GiveConsent(ds.host.Key, code.Node.Device, time.Now())

@@ -16,18 +16,18 @@ import (
 	"tertulia/storage"
 )
 
-// maxFarewells is how many entries at the end of a chain are searched for the person's line that says "left". A device
+// maxLeaveScan is how many entries at the end of a chain are searched for the person's line that says "left". A device
 // writes one such line for each of its authors, and then its Leave.
-const maxFarewells = 40
+const maxLeaveScan = 40
 
-// noteFarewells records in the device book which rooms the person has left, according to the rooms'
+// recordLeftRooms records in the device book which rooms the person has left, according to the rooms'
 // histories. This device then leaves too, even if it never connects to the device on which the person left.
 //
 // The fact is stamped with the time of the "left" line, not the current time. Otherwise it would override a
 // later rejoin and take the other devices out of the room again.
-func (ds *Devices) noteFarewells(ctx context.Context) (errs error) {
+func (ds *Devices) recordLeftRooms(ctx context.Context) (errs error) {
 	for _, r := range ds.rooms.All() {
-		line, err := ds.farewellIn(ctx, r)
+		line, err := ds.findLeaveLine(ctx, r)
 		if line != nil {
 			err = ds.Edit(ctx, func(b devicebook.Book, now time.Time) {
 				b.Merge([]wire.Fact{{Key: people.ChoiceOf(people.ChoiceRoom, r.ID), At: line.WallMS}}, now)
@@ -38,12 +38,14 @@ func (ds *Devices) noteFarewells(ctx context.Context) (errs error) {
 	return errs
 }
 
-// farewellIn returns the newest line by which the person left a room on another device. It returns nil if there is
+// findLeaveLine returns the newest line by which the person left a room on another device. It returns nil if there is
 // none, or if a device of the person was admitted after it.
-func (ds *Devices) farewellIn(ctx context.Context, r *replica.Room) (newest *storage.Row, err error) {
+func (ds *Devices) findLeaveLine(ctx context.Context, r *replica.Room) (newest *storage.Row, err error) {
 	v := r.View()
 	own, ok := ds.people.Profile()
-	isOwn := func(d ordering.DeviceKey) bool { return v.Authors.AtHome(d, own.Person) && !ds.Book().WasRemoved(d) }
+	isOwn := func(d ordering.DeviceKey) bool {
+		return v.Authors.IsOwnDevice(d, own.Person) && !ds.Book().WasRemoved(d)
+	}
 	hasLeft := func(m dag.Member) bool { return m.Former && !m.Removed && isOwn(m.Device) }
 	if !ok || !v.Inside() || !slices.ContainsFunc(v.Members, hasLeft) {
 		return nil, nil
@@ -53,7 +55,7 @@ func (ds *Devices) farewellIn(ctx context.Context, r *replica.Room) (newest *sto
 		return nil, err
 	}
 	for _, end := range state.ended {
-		for seq := end.Seq; seq > 0 && end.Seq-seq < maxFarewells; seq-- {
+		for seq := end.Seq; seq > 0 && end.Seq-seq < maxLeaveScan; seq-- {
 			row, err := ds.host.Store.Find(ctx, r.ID, ordering.OriginTag(end.Origin), seq)
 			if err != nil && !errors.Is(err, storage.ErrNotFound) {
 				return nil, err

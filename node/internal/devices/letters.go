@@ -31,8 +31,8 @@ type letter struct {
 // route identifies a linked device and a mailbox through which to reach it.
 type route struct{ mailbox, device ordering.DeviceKey }
 
-// post is the sync state of a route during one connection to its mailbox.
-type post struct {
+// routeState is the sync state of a route during one connection to its mailbox.
+type routeState struct {
 	session uint64
 	read    bool
 	told    devicebook.Book
@@ -43,9 +43,9 @@ type post struct {
 	again  time.Time
 }
 
-// postAll exchanges letters with linked devices through the connected mailboxes. It returns the time until
+// syncViaMailboxes exchanges letters with linked devices through the connected mailboxes. It returns the time until
 // the next retry for each failed route.
-func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []time.Duration) {
+func (ds *Devices) syncViaMailboxes(ctx context.Context, posts map[route]routeState) (waits []time.Duration) {
 	for box, peer := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		secret, used := ds.node.MailboxSecret(box)
 		for _, d := range ds.Book().Linked() {
@@ -55,14 +55,14 @@ func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []t
 			at := route{box, d.Key}
 			p := posts[at]
 			if p.session != peer.Session {
-				p = post{session: peer.Session}
+				p = routeState{session: peer.Session}
 			}
 			if !time.Now().Before(p.again) {
-				if err := ds.post(ctx, at, secret, &p); err == nil {
+				if err := ds.syncRoute(ctx, at, secret, &p); err == nil {
 					p.pause = 0
 				} else {
 					ds.host.Log.Debug("could not reach a linked device through a mailbox", "err", err)
-					p.pause = max(syncAgain, backoff.Double(p.pause, syncRarely))
+					p.pause = max(minRetryDelay, backoff.Double(p.pause, maxRetryDelay))
 				}
 				p.again = time.Now().Add(p.pause)
 			}
@@ -74,9 +74,9 @@ func (ds *Devices) postAll(ctx context.Context, posts map[route]post) (waits []t
 	return waits
 }
 
-// post fetches the other device's letter once per connection. If that device is offline and something has
+// syncRoute fetches the other device's letter once per connection. If that device is offline and something has
 // changed, post also uploads a letter, which requires the secret of the mailbox link.
-func (ds *Devices) post(ctx context.Context, at route, secret string, p *post) (errs error) {
+func (ds *Devices) syncRoute(ctx context.Context, at route, secret string, p *routeState) (errs error) {
 	if !p.read {
 		errs = ds.read(ctx, at)
 		p.read = errs == nil
@@ -114,7 +114,7 @@ func (ds *Devices) write(ctx context.Context, at route, secret string, b deviceb
 		if !removable || r.View().Former(at.device) { // a former member rejoins only at its own request
 			continue
 		}
-		link, err := invites.Of(r).BringIn(ctx, at.device, naming.Shown(b.NameOf(at.device), "?"))
+		link, err := invites.Of(r).InviteLinkedDevice(ctx, at.device, naming.Shown(b.NameOf(at.device), "?"))
 		if err != nil {
 			r.Log.Warn("could not bring in a linked device", "err", err)
 			continue
@@ -123,7 +123,7 @@ func (ds *Devices) write(ctx context.Context, at route, secret string, b deviceb
 	}
 	text, err := json.Marshal(l)
 	if err == nil {
-		text, err = roomkey.SealLetter(text, ds.host.Key, at.device)
+		text, err = roomkey.EncryptLetter(text, ds.host.Key, at.device)
 	}
 	if err == nil {
 		_, err = mailbox.LeaveLetter.Ask(ctx, ds.host.Net, at.mailbox, ordering.RoomID{}, mailbox.Letter{Secret: secret, To: at.device, Sealed: text})
@@ -137,7 +137,7 @@ func (ds *Devices) read(ctx context.Context, at route) error {
 		return err
 	}
 	var l letter
-	if text, err := roomkey.OpenLetter(sealed, at.device, ds.host.Key); err != nil || json.Unmarshal(text, &l) != nil || l.To != ds.host.Device {
+	if text, err := roomkey.DecryptLetter(sealed, at.device, ds.host.Key); err != nil || json.Unmarshal(text, &l) != nil || l.To != ds.host.Device {
 		return roomkey.ErrLetter
 	}
 	if err := ds.merge(ctx, at.device, l.Facts); err != nil || !ds.Has(at.device) {

@@ -19,8 +19,8 @@ func (ds *Devices) expelRemoved(ctx context.Context) (errs error) {
 			if !given || !v.Inside() || !v.Member[gone.Key] {
 				continue
 			}
-			removal := r.AboutOwnDevice(ordering.Decision{Deed: ordering.Expel, Device: gone.Key, Consent: consent})
-			errs = errors.Join(errs, r.SayAndWait(ctx, removal), r.Refresh(ctx))
+			removal := r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Expel, Device: gone.Key, Consent: consent})
+			errs = errors.Join(errs, r.WriteAndWait(ctx, removal), r.Refresh(ctx))
 		}
 	}
 	return errs

@@ -22,9 +22,9 @@ import (
 )
 
 const (
-	syncPause  = 250 * time.Millisecond // minimum interval between checks for changes
-	syncAgain  = time.Second            // initial retry delay; doubles on each retry
-	syncRarely = 5 * time.Minute
+	syncPause     = 250 * time.Millisecond // minimum interval between checks for changes
+	minRetryDelay = time.Second            // initial retry delay; doubles on each retry
+	maxRetryDelay = 5 * time.Minute
 )
 
 // Run synchronizes this device with the linked devices until ctx is done. It is idle until a device is
@@ -32,19 +32,19 @@ const (
 func (ds *Devices) Run(ctx context.Context) {
 	for len(ds.Book()) == 0 {
 		select {
-		case <-ds.news:
+		case <-ds.wakeup:
 		case <-ctx.Done():
 			return
 		}
 	}
-	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]talk), make(map[route]post)
+	changes, talks, posts := ds.host.Changes(ctx), make(map[ordering.DeviceKey]syncState), make(map[route]routeState)
 	for ctx.Err() == nil {
-		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.noteFarewells(ctx), ds.follow(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
+		if err := errors.Join(ds.Edit(ctx, ds.observe), ds.recordLeftRooms(ctx), ds.applyPending(ctx), ds.expelRemoved(ctx)); err != nil && ctx.Err() == nil {
 			ds.host.Log.Warn("could not follow the person's other devices", "err", err)
 		}
 		ds.recoverStranded()
 		var again <-chan time.Time
-		if waits := append(ds.talkAll(ctx, talks), ds.postAll(ctx, posts)...); len(waits) > 0 {
+		if waits := append(ds.syncConnected(ctx, talks), ds.syncViaMailboxes(ctx, posts)...); len(waits) > 0 {
 			again = time.After(slices.Min(waits))
 		}
 		select {
@@ -101,8 +101,8 @@ func (ds *Devices) Left(ctx context.Context, room ordering.RoomID) error {
 	return ds.Edit(ctx, func(b devicebook.Book, now time.Time) { b.Observe(people.ChoiceOf(people.ChoiceRoom, room), "", now) })
 }
 
-// follow applies the pending setting changes made on other devices.
-func (ds *Devices) follow(ctx context.Context) (errs error) {
+// applyPending applies the pending setting changes made on other devices.
+func (ds *Devices) applyPending(ctx context.Context) (errs error) {
 	for key, e := range ds.Book() {
 		if !e.Pending {
 			continue
@@ -159,8 +159,8 @@ func WantedRooms(b devicebook.Book) (rooms []ordering.RoomID) {
 	return rooms
 }
 
-// talk is the state of the last sync with a linked device.
-type talk struct {
+// syncState is the state of the last sync with a linked device.
+type syncState struct {
 	session uint64
 	told    devicebook.Book
 	// out counts the rooms that had removed this device. A change triggers a sync, so that the peer can
@@ -170,9 +170,9 @@ type talk struct {
 	again time.Time
 }
 
-// talkAll syncs with each connected linked device if something has changed or a retry is due. It returns the
+// syncConnected syncs with each connected linked device if something has changed or a retry is due. It returns the
 // time until each pending retry.
-func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]talk) (waits []time.Duration) {
+func (ds *Devices) syncConnected(ctx context.Context, talks map[ordering.DeviceKey]syncState) (waits []time.Duration) {
 	for d, p := range ds.host.Connections.Where(func(p host.Peer) bool { return !p.Vital.Suspected }) {
 		if !ds.Has(d) {
 			continue
@@ -180,11 +180,11 @@ func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 		t, b, out := talks[d], ds.Book(), ds.unlinkedFrom()
 		news := t.session != p.Session || !maps.Equal(t.told, b) || t.out != out
 		if news {
-			t = talk{session: p.Session, told: b, out: out}
+			t = syncState{session: p.Session, told: b, out: out}
 		}
 		if news || t.pause > 0 && !time.Now().Before(t.again) {
-			t.pause = max(syncAgain, backoff.Double(t.pause, syncRarely))
-			if err := ds.talk(ctx, d, b); err != nil {
+			t.pause = max(minRetryDelay, backoff.Double(t.pause, maxRetryDelay))
+			if err := ds.syncWith(ctx, d, b); err != nil {
 				ds.host.Log.Debug("could not talk with a linked device", "err", err)
 			} else if len(WantedRooms(b)) == 0 {
 				t.pause = 0
@@ -198,8 +198,8 @@ func (ds *Devices) talkAll(ctx context.Context, talks map[ordering.DeviceKey]tal
 	return waits
 }
 
-// talk exchanges device books with d, and joins the rooms for which d returns invites.
-func (ds *Devices) talk(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
+// syncWith exchanges device books with d, and joins the rooms for which d returns invites.
+func (ds *Devices) syncWith(ctx context.Context, d ordering.DeviceKey, told devicebook.Book) error {
 	reply, err := ds.host.Net.Devices(ctx, d, wire.DevicesRequest{Facts: told.Facts(), Wanted: WantedRooms(told)})
 	switch {
 	case err != nil || !ds.Has(d):
@@ -242,7 +242,7 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 	case ds.Book().WasRemoved(d):
 		return wire.DevicesReply{Refused: wire.RefusedRemoved}
 	case req.Secret != "":
-		return ds.welcome(ctx, d, req)
+		return ds.acceptLink(ctx, d, req)
 	case !ds.Has(d):
 		return wire.DevicesReply{Refused: wire.RefusedLink}
 	case ds.merge(ctx, d, req.Facts) != nil:
@@ -255,7 +255,7 @@ func (ds *Devices) Serve(ctx context.Context, d ordering.DeviceKey, req wire.Dev
 		if r == nil || !r.View().Inside() || !removable || len(reply.Invites) == wire.MaxInvites {
 			continue
 		}
-		if link, err := invites.Of(r).BringIn(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {
+		if link, err := invites.Of(r).InviteLinkedDevice(ctx, d, naming.Shown(b.NameOf(d), "?")); err != nil {
 			r.Log.Warn("could not bring in a linked device", "err", err)
 		} else {
 			reply.Invites = append(reply.Invites, link.String())

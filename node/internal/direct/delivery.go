@@ -33,8 +33,8 @@ const (
 	spareRooms          = 32 // part of registry.MaxRooms that requests may not use
 	refusalLasts        = 7 * host.Day
 
-	deliverAgain   = time.Second // initial retry delay for a request; doubles on each retry
-	deliverSlowest = time.Hour
+	minRetryDelay = time.Second // initial retry delay for a request; doubles on each retry
+	maxRetryDelay = time.Hour
 )
 
 // delivery identifies a conversation request being sent over one connection to a device.
@@ -47,7 +47,7 @@ type delivery struct {
 // Wake signals Run to check the rooms again.
 func (ds *Conversations) Wake() {
 	ds.OnWake()
-	ds.news.Wake()
+	ds.wakeup.Wake()
 }
 
 // Run delivers requests and merges rooms until ctx ends.
@@ -57,14 +57,14 @@ func (ds *Conversations) Run(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-ds.news:
+		case <-ds.wakeup:
 		}
 		var due []delivery
 		for _, r := range ds.rooms.All() {
-			if v := r.View(); v.Pair.Agreed && v.Inside() && !v.Authors.AtHome(v.Origin.Device, v.Pair.Own) {
+			if v := r.View(); v.Pair.Agreed && v.Inside() && !v.Authors.IsOwnDevice(v.Origin.Device, v.Pair.Own) {
 				// The request counts as accepted: a linked device accepted it, or the other person has been
 				// verified.
-				r.PresentSelfSoon()
+				r.AnnounceSelfSoon()
 			}
 			if err := ds.Merge(ctx, r); err != nil && ctx.Err() == nil {
 				r.Log.Warn("could not merge two conversations of the same people", "err", err)
@@ -97,17 +97,17 @@ func (ds *Conversations) Addressees(r *replica.Room) map[ordering.DeviceKey]stri
 	if v.Room.Waiting.Reason != chat.WaitConsent || ds.Between(v.Pair.Own, v.Pair.Other) != r {
 		return nil
 	}
-	return ds.rooms.HomesOf(v.Pair.Other)
+	return ds.rooms.DevicesOf(v.Pair.Other)
 }
 
 // deliver sends a request, retrying with backoff until the device takes it or ctx is done.
 func (ds *Conversations) deliver(ctx context.Context, e delivery) {
 	r := e.room
-	genesis, err := r.Founding(ctx)
+	genesis, err := r.GenesisRun(ctx)
 	if err != nil || len(genesis.Entries) == 0 {
 		return
 	}
-	for pause := deliverAgain; ; pause = backoff.Double(pause, deliverSlowest) {
+	for pause := minRetryDelay; ; pause = backoff.Double(pause, maxRetryDelay) {
 		reply, err := ds.host.Net.Direct(ctx, e.device, wire.DirectRequest{Genesis: genesis})
 		if reply.Taken {
 			return
@@ -133,7 +133,7 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 	if err != nil || len(run.Entries) != 1 || first.Kind != ordering.KindGenesis || first.Seq != 1 || first.TS != 1 || len(first.Deps) > 0 {
 		return wire.DirectReply{}
 	}
-	homes := ds.rooms.HomesOf(g.Pair.From)
+	homes := ds.rooms.DevicesOf(g.Pair.From)
 	self, maker := ds.host.Device, first.Origin.Device
 	l := invite.Link{Room: entrytext.RoomOf(first), Name: g.Name, Peers: []invite.Peer{{Device: d}}}
 	rand.Read(l.Secret[:])
@@ -147,8 +147,8 @@ func (ds *Conversations) Serve(ctx context.Context, d ordering.DeviceKey, req wi
 		d = maker
 	}
 	// The creating device may have been removed since.
-	wasHome := func(r *replica.Room) bool { return r.View().Authors.AtHome(maker, g.Pair.From) }
-	if homes[d] == "" || !slices.ContainsFunc(ds.rooms.All(), wasHome) || homes[self] != "" || ds.rooms.HomesOf(g.Pair.To)[self] == "" || ds.people.Blocks.Has(g.Pair.From) {
+	wasHome := func(r *replica.Room) bool { return r.View().Authors.IsOwnDevice(maker, g.Pair.From) }
+	if homes[d] == "" || !slices.ContainsFunc(ds.rooms.All(), wasHome) || homes[self] != "" || ds.rooms.DevicesOf(g.Pair.To)[self] == "" || ds.people.Blocks.Has(g.Pair.From) {
 		return wire.DirectReply{}
 	}
 	l.Name = homes[d]
@@ -178,14 +178,14 @@ func (ds *Conversations) take(ctx context.Context, genesis ordering.Run, g order
 	if r := ds.rooms.Room(l.Room); r != nil {
 		v := r.View()
 		if v.Room.State == chat.Failed || crossed && v.Meta.State == roomview.StateLeft && !v.Former(ds.host.Device) {
-			return r.AskBy(ctx, l) == nil
+			return r.JoinWith(ctx, l) == nil
 		}
 		return v.Meta.State != roomview.StateLeft
 	}
 	if ds.host.HasDeleted(ctx, l.Room) {
 		return false
 	}
-	if !ds.hasPlace(genesis.Origin().Device, ds.Trusts(g.Pair.To, g.Pair.From)) {
+	if !ds.withinLimits(genesis.Origin().Device, ds.Trusts(g.Pair.To, g.Pair.From)) {
 		ds.host.Count(ordering.TooMany)
 		return false
 	}
@@ -200,8 +200,8 @@ func (ds *Conversations) join(ctx context.Context, genesis ordering.Run, g order
 	return err == nil
 }
 
-// hasPlace reports whether the limits allow another request from device d.
-func (ds *Conversations) hasPlace(d ordering.DeviceKey, trusted bool) bool {
+// withinLimits reports whether the limits allow another request from device d.
+func (ds *Conversations) withinLimits(d ordering.DeviceKey, trusted bool) bool {
 	var begun, unanswered, ofDevice int
 	for _, r := range ds.rooms.All() {
 		v := r.View()
@@ -227,5 +227,5 @@ func (ds *Conversations) hasPlace(d ordering.DeviceKey, trusted bool) bool {
 func (ds *Conversations) Expects(r *replica.Room, d ordering.DeviceKey) bool {
 	v := r.View()
 	return v.Pair.Kind == chat.Direct && v.Pair.Began && !v.Pair.Blocked && !v.Former(d) &&
-		ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.HomesOf(v.Pair.Other)[d] != ""
+		ds.Between(v.Pair.Own, v.Pair.Other) == r && ds.rooms.DevicesOf(v.Pair.Other)[d] != ""
 }

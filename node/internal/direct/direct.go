@@ -37,7 +37,7 @@ type Conversations struct {
 	history *history.History
 	node    node
 
-	news wake.Signal // wakes Run to deliver requests and merge rooms
+	wakeup wake.Signal // wakes Run to deliver requests and merge rooms
 }
 
 // node is the part of the node that creates, joins and leaves rooms.
@@ -50,7 +50,7 @@ type node interface {
 
 // New returns a Conversations for the given rooms. The caller must call Run.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, lines *history.History, node node) *Conversations {
-	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, news: wake.New()}
+	return &Conversations{OnWake: func() {}, UsesMailbox: func(ordering.DeviceKey) bool { return false }, host: h, people: p, rooms: rooms, history: lines, node: node, wakeup: wake.New()}
 }
 
 // Asker returns the name of the person who begins a conversation. By default that is the owner of this device.
@@ -68,7 +68,7 @@ func (ds *Conversations) Asker(ctx context.Context, username string) (string, er
 // Prepare checks that other has a node of their own to receive a request. It then joins username to the room
 // shared with other, so that their node can identify the requester.
 func (ds *Conversations) Prepare(ctx context.Context, username string, other registry.Contact) error {
-	homes := ds.rooms.HomesOf(other.Key)
+	homes := ds.rooms.DevicesOf(other.Key)
 	if delete(homes, ds.host.Device); len(homes) == 0 {
 		return chat.Errorf(chat.CodeForbidden, "%s writes at the computer of somebody else, who could read along.", other.Name).
 			WithHint("Direct messages need a node on each side.")
@@ -105,7 +105,7 @@ func (ds *Conversations) delivered(v *roomview.View) bool {
 	if len(v.Mailboxes) > 0 {
 		return false
 	}
-	homes := ds.rooms.HomesOf(v.Pair.Other)
+	homes := ds.rooms.DevicesOf(v.Pair.Other)
 	return slices.ContainsFunc(v.Members, func(m dag.Member) bool { return homes[m.Device] != "" && !v.Ours(m.Device) })
 }
 

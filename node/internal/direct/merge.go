@@ -23,12 +23,12 @@ func (ds *Conversations) Merge(ctx context.Context, r *replica.Room) error {
 	if to == nil || to == r || to.View().Room.State != chat.Joined || ds.rooms.Outsiders(to.View()) != nil {
 		return nil
 	}
-	if err := ds.handSettings(ctx, r, to); err != nil {
+	if err := ds.copySettings(ctx, r, to); err != nil {
 		return err
 	}
 	// The second round copies messages written during the first.
 	for _, reason := range []string{roomview.ReasonMerging, roomview.ReasonMerged} {
-		if err := ds.SayAllIn(ctx, r, to); err != nil {
+		if err := ds.RepostAll(ctx, r, to); err != nil {
 			return err
 		}
 		if err := r.GiveUp(ctx, reason); err != nil {
@@ -50,8 +50,8 @@ func (ds *Conversations) Successor(ref string) string {
 	return ref
 }
 
-// SayAllIn reposts the messages of r in another room, with their edits, deletions and reactions.
-func (ds *Conversations) SayAllIn(ctx context.Context, r, to *replica.Room) error {
+// RepostAll reposts the messages of r in another room, with their edits, deletions and reactions.
+func (ds *Conversations) RepostAll(ctx context.Context, r, to *replica.Room) error {
 	copies := make(map[ordering.EntryID]*storage.Row)
 	for after := uint64(0); ; {
 		rows, err := ds.host.Store.Since(ctx, r.ID, after, chat.MaxPage)
@@ -67,8 +67,8 @@ func (ds *Conversations) SayAllIn(ctx context.Context, r, to *replica.Room) erro
 	}
 }
 
-// sayIn reposts one line in another room, unless it is already there or was erased.
-func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
+// repost reposts one line in another room, unless it is already there or was erased.
+func (ds *Conversations) repost(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
 	e, _, err := ds.host.Store.Entry(ctx, r.ID, row.ID)
 	if err != nil {
 		return err
@@ -95,13 +95,13 @@ func (ds *Conversations) sayIn(ctx context.Context, r, to *replica.Room, row *st
 	}
 	s := to.Person(key, e.Kind, row.ClientID, *p)
 	s.WallMS = e.WallMS
-	return to.SayAndWait(ctx, s)
+	return to.WriteAndWait(ctx, s)
 }
 
 // copyTo copies one line to another room and records the copy in copies. The copy of a hidden line is hidden
 // too.
 func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *storage.Row, copies map[ordering.EntryID]*storage.Row) error {
-	failed := ds.sayIn(ctx, r, to, row, copies)
+	failed := ds.repost(ctx, r, to, row, copies)
 	if !row.Kind.Said() && failed == nil {
 		return nil
 	}
@@ -116,8 +116,8 @@ func (ds *Conversations) copyTo(ctx context.Context, r, to *replica.Room, row *s
 	return nil
 }
 
-// handSettings copies the settings of r to another room, except those already set there.
-func (ds *Conversations) handSettings(ctx context.Context, r, to *replica.Room) error {
+// copySettings copies the settings of r to another room, except those already set there.
+func (ds *Conversations) copySettings(ctx context.Context, r, to *replica.Room) error {
 	old, s := r.View().Room.Settings, to.View().Room.Settings
 	if s.Notify == chat.NotifyAll {
 		s.MutedUntil = old.MutedUntil

@@ -42,8 +42,8 @@ const ClientAsked = "tertulia/asked/"
 // ClientMoved is the client ID prefix of a decision that updates the addresses of a room's existing mailbox.
 const ClientMoved = "tertulia/moved/"
 
-// parentBytes is the maximum length of an excerpt returned by Beginning, without the ellipsis.
-const parentBytes = 120
+// excerptBytes is the maximum length of an excerpt returned by Beginning, without the ellipsis.
+const excerptBytes = 120
 
 // Each change of profile picture is an entry in all of the person's rooms, so later members receive it with
 // the history. The version is part of the client ID, which the person signs and a room accepts only once.
@@ -86,12 +86,12 @@ func WrittenAt(ms int64) time.Time {
 	return time.UnixMilli(min(max(ms, 0), time.Date(9999, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()))
 }
 
-// Beginning truncates s to [parentBytes] at a character boundary, adding an ellipsis if it was longer.
+// Beginning truncates s to [excerptBytes] at a character boundary, adding an ellipsis if it was longer.
 func Beginning(s string) string {
-	if len(s) <= parentBytes {
+	if len(s) <= excerptBytes {
 		return s
 	}
-	return strings.ToValidUTF8(s[:parentBytes], "") + "…"
+	return strings.ToValidUTF8(s[:excerptBytes], "") + "…"
 }
 
 // LineOf returns the history line for an entry. p is the decrypted payload, or nil if that is unavailable.
@@ -115,7 +115,7 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	switch {
 	case e.Kind.IsMove(e.Client.ID):
 		l.File, l.Move = nil, storage.OtherMove
-		if m := card.Decode(l.Text); m.Frames() {
+		if m := card.Decode(l.Text); m.OpensOrCloses() {
 			l.Move = storage.FramingMove
 		}
 	case e.Kind == ordering.LinePortrait: // a profile picture has no text, attachment or target message

@@ -47,7 +47,7 @@ var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineUnpinned:  chat.KindUnpinned,
 }
 
-var deeds = map[ordering.Deed]chat.Kind{
+var deeds = map[ordering.AdminAction]chat.Kind{
 	ordering.Appoint:   chat.KindPromoted,
 	ordering.Withdraw:  chat.KindDemoted,
 	ordering.Expel:     chat.KindRemoved,
@@ -123,7 +123,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 
 // KindOf returns the user-facing kind for an entry kind or admin action, or KindUnknown for those of a newer
 // version.
-func KindOf(k ordering.Kind, d ordering.Deed) chat.Kind {
+func KindOf(k ordering.Kind, d ordering.AdminAction) chat.Kind {
 	return cmp.Or(kinds[k], deeds[d], chat.KindUnknown)
 }
 

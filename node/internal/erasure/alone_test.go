@@ -11,9 +11,9 @@ import (
 
 func TestOnlyTheTextOfADeletedMessageLeavesTheDisk(t *testing.T) {
 	g := New(t)
-	x, r := erasure.New(g.Host, g.Rooms, history.New(g.Host, g.People, g.Rooms, g.Cache), g.Cache), g.Found(ordering.Genesis{Name: "lobby"})
-	gone, kept := g.Say(r, ordering.LineMessage, ordering.Payload{Text: "secret"}), g.Say(r, ordering.LineMessage, ordering.Payload{Text: "public"})
-	g.Say(r, ordering.LineDeleted, ordering.Payload{ReplyTo: &gone})
+	x, r := erasure.New(g.Host, g.Rooms, history.New(g.Host, g.People, g.Rooms, g.Cache), g.Cache), g.CreateRoom(ordering.Genesis{Name: "lobby"})
+	gone, kept := g.Post(r, ordering.LineMessage, ordering.Payload{Text: "secret"}), g.Post(r, ordering.LineMessage, ordering.Payload{Text: "public"})
+	g.Post(r, ordering.LineDeleted, ordering.Payload{ReplyTo: &gone})
 	Check(t, x.EraseDeleted(t.Context(), r))
 	for id, want := range map[ordering.EntryID]string{gone: "", kept: "public"} {
 		if row := Must(g.Host.Store.Find(t.Context(), r.ID, ordering.OriginTag(id.Origin), id.Seq))(t); row.Line.Text != want {

@@ -33,16 +33,16 @@ type Eraser struct {
 	history *history.History
 	cache   *filecache.Cache
 
-	forgetting wake.Signal // wakes Run
+	wakeup wake.Signal // wakes Run
 }
 
 // New returns an Eraser. The caller must call Run.
 func New(h *host.Host, rooms *registry.Registry, lines *history.History, cache *filecache.Cache) *Eraser {
-	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, forgetting: wake.New()}
+	return &Eraser{host: h, rooms: rooms, history: lines, cache: cache, wakeup: wake.New()}
 }
 
 // Run erases expired and deleted messages at startup, once a day, and after each call of
-// [Eraser.LookAtTexts].
+// [Eraser.Wake].
 func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 	select {
 	case <-ready:
@@ -63,7 +63,7 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 			x.host.Log.Warn("could not remove the traces of erased texts", "err", err)
 		}
 		select {
-		case <-x.forgetting:
+		case <-x.wakeup:
 		case <-time.After(forgetEvery):
 		case <-ctx.Done():
 		}
@@ -71,8 +71,8 @@ func (x *Eraser) Run(ctx context.Context, ready <-chan struct{}) error {
 	return nil
 }
 
-// LookAtTexts signals Run to check for texts to erase. It never blocks.
-func (x *Eraser) LookAtTexts() { x.forgetting.Wake() }
+// Wake signals Run to check for texts to erase. It never blocks.
+func (x *Eraser) Wake() { x.wakeup.Wake() }
 
 // forgetIn erases the old texts of one room, a page at a time.
 func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[ordering.RoomID]uint64) error {

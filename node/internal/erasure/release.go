@@ -123,7 +123,7 @@ func (x *Eraser) eachReleased(ctx context.Context, r *replica.Room, deletion, of
 		return err
 	}
 	releases, by := releasesIn(r, said[0])
-	rows, err := x.history.Wordings(ctx, r, of, 2*ordering.MaxReleases)
+	rows, err := x.history.Revisions(ctx, r, of, 2*ordering.MaxReleases)
 	for ; err == nil && len(rows) > 0 && len(releases) > 0; rows = rows[1:] {
 		var copies []*ordering.Entry
 		if copies, err = x.host.Store.Copies(ctx, rows[0].Arrival); len(copies) == 0 || !copies[0].Release(releases[0]).ReleasedBy(by) {

@@ -40,7 +40,7 @@ func (x *Eraser) resultsAfter(ctx context.Context, r *replica.Room, move *storag
 		result, found, err := x.host.Store.Client(ctx, r.ID, author.Person, card.ResultID(move.Line.ReplyTo.String()))
 		var wordings []storage.Row
 		if found {
-			wordings, err = x.history.Wordings(ctx, r, &result, chat.MaxPage)
+			wordings, err = x.history.Revisions(ctx, r, &result, chat.MaxPage)
 		}
 		if err != nil {
 			return nil, err

@@ -20,8 +20,8 @@ const (
 	measureEvery = time.Hour // minimum interval between measurements of the room's size
 )
 
-// Ration counts the bytes that each member fetches from one room, and throttles members over their quota.
-type Ration struct {
+// Limiter counts the bytes that each member fetches from one room, and throttles members over their quota.
+type Limiter struct {
 	Measure func(context.Context) (bytes int, err error)
 
 	Mu       sync.Mutex
@@ -32,8 +32,8 @@ type Ration struct {
 }
 
 // Charge counts bytes about to be sent to member d, and sleeps if d is over its quota.
-func (s *Ration) Charge(ctx context.Context, d ordering.DeviceKey, bytes int) error {
-	if !s.tooMuch(ctx, d, bytes, time.Now()) {
+func (s *Limiter) Charge(ctx context.Context, d ordering.DeviceKey, bytes int) error {
+	if !s.overQuota(ctx, d, bytes, time.Now()) {
 		return nil
 	}
 	select {
@@ -44,8 +44,8 @@ func (s *Ration) Charge(ctx context.Context, d ordering.DeviceKey, bytes int) er
 	}
 }
 
-// tooMuch counts bytes about to be sent to member d, and reports whether d is over its quota.
-func (s *Ration) tooMuch(ctx context.Context, d ordering.DeviceKey, bytes int, now time.Time) bool {
+// overQuota counts bytes about to be sent to member d, and reports whether d is over its quota.
+func (s *Limiter) overQuota(ctx context.Context, d ordering.DeviceKey, bytes int, now time.Time) bool {
 	s.Mu.Lock()
 	if now.Sub(s.since) > servedDay {
 		s.since, s.Bytes = now, make(map[ordering.DeviceKey]int)

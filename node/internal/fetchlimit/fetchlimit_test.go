@@ -10,29 +10,29 @@ import (
 
 func TestAMemberFetchesARoomThreeTimesADayAtFullSpeed(t *testing.T) {
 	size, measured := 100<<20, 0
-	s := Ration{Measure: func(context.Context) (int, error) { measured++; return size, nil }}
+	s := Limiter{Measure: func(context.Context) (int, error) { measured++; return size, nil }}
 	now, one, other := time.Unix(1e9, 0), ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	for i := range 400 { // MiB
-		if slow := s.tooMuch(t.Context(), one, 1<<20, now); slow != (i >= 300) {
+		if slow := s.overQuota(t.Context(), one, 1<<20, now); slow != (i >= 300) {
 			t.Fatalf("after %d MiB: slow %t", i+1, slow)
 		}
 	}
-	if s.tooMuch(t.Context(), other, 1<<20, now) {
+	if s.overQuota(t.Context(), other, 1<<20, now) {
 		t.Error("another member is slowed too")
 	}
 	if measured != 1 {
 		t.Errorf("the room was measured %d times in an hour", measured)
 	}
 	size *= 2
-	if now = now.Add(2 * measureEvery); s.tooMuch(t.Context(), one, 1, now) {
+	if now = now.Add(2 * measureEvery); s.overQuota(t.Context(), one, 1, now) {
 		t.Error("what was added to the room since does not count")
 	}
-	if now = now.Add(2 * servedDay); s.tooMuch(t.Context(), one, 1<<20, now) {
+	if now = now.Add(2 * servedDay); s.overQuota(t.Context(), one, 1<<20, now) {
 		t.Error("it is slowed for ever")
 	}
 	size = 1
-	s = Ration{Measure: s.Measure}
-	if s.tooMuch(t.Context(), one, FreeBytes, now) || !s.tooMuch(t.Context(), one, 1, now) {
+	s = Limiter{Measure: s.Measure}
+	if s.overQuota(t.Context(), one, FreeBytes, now) || !s.overQuota(t.Context(), one, 1, now) {
 		t.Error("a small room may not be fetched often")
 	}
 }

@@ -29,8 +29,8 @@ import (
 )
 
 const (
-	unaskedDaily = 1 << 30 // daily quota of automatic downloads per author, in bytes
-	lastFiles    = 200     // recent files per room that are checked at startup
+	autoFetchQuota = 1 << 30 // daily quota of automatic downloads per author, in bytes
+	lastFiles      = 200     // recent files per room that are checked at startup
 )
 
 // Cache manages the attached files of all rooms.
@@ -39,7 +39,7 @@ type Cache struct {
 	people *people.People
 	rooms  *registry.Registry
 	Store  *files.Store
-	places chan struct{} // semaphore that limits concurrent downloads
+	slots  chan struct{} // semaphore that limits concurrent downloads
 	flow   flow          // activity of all downloads together
 
 	// OnWhole, if set, is called when a download completes, for each room that requested the file.
@@ -54,20 +54,20 @@ type Cache struct {
 	changed  wake.Signal // signals that the limits may be exceeded
 	Clearing sync.Map    // set of IDs of files being evicted
 
-	mu       sync.Mutex
-	fetches  map[files.ID]*Fetch
-	failed   map[files.ID]*Fetch                  // failed downloads, kept until requested again
-	placesOf map[ordering.DeviceKey]chan struct{} // semaphores that limit concurrent downloads per author
-	unasked  map[ordering.DeviceKey]uint64        // bytes downloaded automatically today, per author
-	today    time.Time
+	mu          sync.Mutex
+	fetches     map[files.ID]*Fetch
+	failed      map[files.ID]*Fetch                  // failed downloads, kept until requested again
+	authorSlots map[ordering.DeviceKey]chan struct{} // semaphores that limit concurrent downloads per author
+	autoFetched map[ordering.DeviceKey]uint64        // bytes downloaded automatically today, per author
+	today       time.Time
 }
 
 // New returns the cache of the files in a store.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Store) *Cache {
 	return &Cache{
-		host: h, people: p, rooms: rooms, Store: s, places: make(chan struct{}, fetchesNow), changed: wake.New(),
+		host: h, people: p, rooms: rooms, Store: s, slots: make(chan struct{}, maxActiveFetches), changed: wake.New(),
 		fetches: make(map[files.ID]*Fetch), failed: make(map[files.ID]*Fetch),
-		placesOf: make(map[ordering.DeviceKey]chan struct{}), Deliveries: newDeliveries(h, &p.Linked, s),
+		authorSlots: make(map[ordering.DeviceKey]chan struct{}), Deliveries: newDeliveries(h, &p.Linked, s),
 	}
 }
 
@@ -78,7 +78,7 @@ func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if x := c.fetches[files.ID(f.ID)]; x != nil {
-		file.State, file.Here = chat.FileComing, x.here.Load()
+		file.State, file.Here = chat.FileComing, x.received.Load()
 		file.Arriving = c.arriving(x)
 	} else if c.Store.Has(files.ID(f.ID)) {
 		file.State, file.Here = chat.FileHere, file.Size
@@ -88,9 +88,9 @@ func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	return file
 }
 
-// Came is called after a commit. It starts downloading the small files of the new lines, and tracks the
+// OnCommit is called after a commit. It starts downloading the small files of the new lines, and tracks the
 // delivery of our own files.
-func (c *Cache) Came(r *replica.Room, w *storage.Write) {
+func (c *Cache) OnCommit(r *replica.Room, w *storage.Write) {
 	for i := range w.Entries {
 		if e := &w.Entries[i]; e.Line != nil {
 			c.fetchSmall(r, e.Entry.Origin.Device, e.Line.File)
@@ -125,10 +125,10 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 	}
 	c.mu.Lock()
 	if time.Since(c.today) > host.Day {
-		c.today, c.unasked = time.Now(), make(map[ordering.DeviceKey]uint64)
+		c.today, c.autoFetched = time.Now(), make(map[ordering.DeviceKey]uint64)
 	}
-	c.unasked[author] += f.Size
-	much := c.unasked[author] > unaskedDaily
+	c.autoFetched[author] += f.Size
+	much := c.autoFetched[author] > autoFetchQuota
 	c.mu.Unlock()
 	if !much {
 		c.Fetch(r, author, f)
@@ -193,7 +193,7 @@ func (c *Cache) decline(r *replica.Room, id files.ID) error {
 		x.cancel()
 		<-x.ended
 	}
-	defer c.tell(r)
+	defer c.notifyRoom(r)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.fetches[id] != nil {
@@ -203,7 +203,7 @@ func (c *Cache) decline(r *replica.Room, id files.ID) error {
 	return storage.FileError(c.host.Dir, c.Store.Decline(id))
 }
 
-func (c *Cache) tell(r *replica.Room) {
+func (c *Cache) notifyRoom(r *replica.Room) {
 	c.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): chat.BeforeAll}})
 }
 

@@ -53,9 +53,9 @@ func (x *Fetch) failedAt(size uint64) bool {
 	return slices.ContainsFunc(x.claims, func(cl claim) bool { return cl.failed && cl.size == size })
 }
 
-// tellAll notifies the readers of every room that is waiting for the file.
-func (c *Cache) tellAll(x *Fetch) {
+// notifyRooms notifies the readers of every room that is waiting for the file.
+func (c *Cache) notifyRooms(x *Fetch) {
 	for _, cl := range c.claimsOf(x) {
-		c.tell(cl.room)
+		c.notifyRoom(cl.room)
 	}
 }

@@ -65,9 +65,9 @@ func (c *Cache) limits(ctx context.Context) (l chat.FileLimits, err error) {
 	return l, err
 }
 
-// KeepLimits applies the limits once a day, and [clearPause] after a file arrives or a member connects, until
+// EnforceLimits applies the limits once a day, and [clearPause] after a file arrives or a member connects, until
 // ctx is done.
-func (c *Cache) KeepLimits(ctx context.Context) error {
+func (c *Cache) EnforceLimits(ctx context.Context) error {
 	for {
 		select {
 		case <-c.changed:
@@ -85,8 +85,8 @@ func (c *Cache) KeepLimits(ctx context.Context) error {
 	}
 }
 
-// LookAtLimits schedules a check of the file limits. It never blocks.
-func (c *Cache) LookAtLimits() { c.changed.Wake() }
+// ScheduleLimitCheck schedules a check of the file limits. It never blocks.
+func (c *Cache) ScheduleLimitCheck() { c.changed.Wake() }
 
 // applyLimits evicts the files that exceed the limits, unless they were used within grace. Files sent by this
 // device are kept. Otherwise a member who falsely claims to have a file could make everybody delete it.

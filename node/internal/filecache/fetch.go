@@ -19,30 +19,30 @@ import (
 
 // Limits and delays for downloads.
 const (
-	maxFetches   = 256             // queued or active downloads per author
-	fetchesOfOne = 2               // concurrent downloads per author
-	fetchesNow   = 4               // concurrent downloads in total
-	fetchTurn    = 3 * time.Minute // a download then yields its slot after the current piece
-	leastPause   = time.Second     // initial retry delay; doubles on each retry
-	longestPause = time.Minute
-	progressTold = 500 * time.Millisecond
-	spareDisk    = 32 << 20 // bytes of disk space reserved for messages
+	maxFetches         = 256             // queued or active downloads per author
+	maxActivePerAuthor = 2               // concurrent downloads per author
+	maxActiveFetches   = 4               // concurrent downloads in total
+	fetchTurn          = 3 * time.Minute // a download then yields its slot after the current piece
+	leastPause         = time.Second     // initial retry delay; doubles on each retry
+	longestPause       = time.Minute
+	progressInterval   = 500 * time.Millisecond
+	spareDisk          = 32 << 20 // bytes of disk space reserved for messages
 )
 
 var errNoSpace = chat.Errorf(chat.CodeDisk, "The disk has no space for the file.").WithHint("Free some space, and ask for the file again.")
 
 // Fetch is the download of one file.
 type Fetch struct {
-	id      files.ID
-	claims  []claim       // guarded by Cache.mu
-	several chan struct{} // closed when there is more than one claim
-	part    *files.File   // the partial file; nil before the first attempt
-	here    atomic.Int64  // bytes received, including incomplete pieces
-	flow    flow
-	queued  atomic.Bool   // waiting for a download slot
-	ended   chan struct{} // closed when the file is complete or err is set
-	cancel  func()        // aborts the download
-	again   wake.Signal   // triggers a retry because a new source is available
+	id       files.ID
+	claims   []claim       // guarded by Cache.mu
+	several  chan struct{} // closed when there is more than one claim
+	part     *files.File   // the partial file; nil before the first attempt
+	received atomic.Int64  // bytes received, including incomplete pieces
+	flow     flow
+	queued   atomic.Bool   // waiting for a download slot
+	ended    chan struct{} // closed when the file is complete or err is set
+	cancel   func()        // aborts the download
+	again    wake.Signal   // triggers a retry because a new source is available
 
 	err     error
 	failure chat.FileFailure
@@ -64,8 +64,8 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 	if c.Store.Has(id) || waiting >= maxFetches {
 		return x
 	}
-	if c.placesOf[author] == nil {
-		c.placesOf[author] = make(chan struct{}, fetchesOfOne)
+	if c.authorSlots[author] == nil {
+		c.authorSlots[author] = make(chan struct{}, maxActivePerAuthor)
 	}
 	cl := claim{room: r, author: author, size: f.Size}
 	if x != nil {
@@ -80,8 +80,8 @@ func (c *Cache) Fetch(r *replica.Room, author ordering.DeviceKey, f *ordering.Fi
 		ctx, end := context.WithCancel(ctx)
 		defer end()
 		defer context.AfterFunc(wanted, end)()
-		c.tell(r)
-		err := c.bring(ctx, x)
+		c.notifyRoom(r)
+		err := c.download(ctx, x)
 		switch {
 		case wanted.Err() != nil:
 			x.err = chat.Errorf(chat.CodeNotFound, "The file was cancelled, or its message was deleted.")
@@ -114,8 +114,8 @@ func (c *Cache) end(x *Fetch) {
 	}
 	c.mu.Unlock()
 	close(x.ended)
-	c.LookAtLimits()
-	c.tellAll(x)
+	c.ScheduleLimitCheck()
+	c.notifyRooms(x)
 	for _, cl := range c.claimsOf(x) {
 		if x.err == nil && c.OnWhole != nil {
 			c.OnWhole(cl.room)
@@ -135,10 +135,10 @@ func (c *Cache) failureOf(err error) (chat.FileFailure, error) {
 		WithHint("Look at the disk and the permissions of %s.", c.host.Dir)
 }
 
-// bring downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.
-func (c *Cache) bring(ctx context.Context, x *Fetch) error {
+// download downloads a file, retrying with backoff until it is complete, all claims have failed or ctx is done.
+func (c *Cache) download(ctx context.Context, x *Fetch) error {
 	for pause := leastPause; ; pause = backoff.Double(pause, longestPause) {
-		before := x.here.Load()
+		before := x.received.Load()
 		for _, cl := range c.claimsOf(x) {
 			if cl.failed {
 				continue
@@ -147,7 +147,7 @@ func (c *Cache) bring(ctx context.Context, x *Fetch) error {
 				return err
 			}
 		}
-		if x.here.Load() > before {
+		if x.received.Load() > before {
 			pause = leastPause
 		}
 		select {
@@ -174,9 +174,9 @@ func (c *Cache) PeerUp(d ordering.DeviceKey) {
 	}
 }
 
-// enter acquires one of an author's download slots. If the file has other claims to try, it gives up after
+// acquireSlot acquires one of an author's download slots. If the file has other claims to try, it gives up after
 // [leastPause], because the author could keep all slots busy.
-func (x *Fetch) enter(ctx context.Context, places chan<- struct{}) bool {
+func (x *Fetch) acquireSlot(ctx context.Context, places chan<- struct{}) bool {
 	var late <-chan time.Time
 	for several := x.several; ; {
 		select {
@@ -196,17 +196,17 @@ func (x *Fetch) enter(ctx context.Context, places chan<- struct{}) bool {
 // means that the claim cl has failed permanently.
 func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err error) {
 	c.mu.Lock()
-	own := c.placesOf[cl.author]
+	own := c.authorSlots[cl.author]
 	c.mu.Unlock()
 	x.queued.Store(true)
 	defer x.queued.Store(false)
-	if !x.enter(ctx, own) {
+	if !x.acquireSlot(ctx, own) {
 		return false, ctx.Err()
 	}
 	defer func() { <-own }()
 	select {
-	case c.places <- struct{}{}:
-		defer func() { <-c.places }()
+	case c.slots <- struct{}{}:
+		defer func() { <-c.slots }()
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
@@ -231,7 +231,7 @@ func (c *Cache) pull(ctx context.Context, x *Fetch, cl claim) (whole bool, err e
 	if !storage.Fits(c.host.Dir, uint64(p.count())*files.SealedPiece+spareDisk) {
 		return false, errNoSpace
 	}
-	stopTelling := p.tellProgress(ctx)
+	stopTelling := p.reportProgress(ctx)
 	defer stopTelling()
 	p.fromAll(ctx, sourcesIn(cl.room.View(), cl.author, !first))
 	if p.failed != nil {

@@ -28,14 +28,14 @@ func (f *flow) open() (done func()) {
 
 func (f *flow) touch() { f.last.Store(new(time.Now())) }
 
-func (f *flow) moves() bool {
+func (f *flow) active() bool {
 	return f.requests.Load() > 0 && time.Since(*f.last.Load()) < flowSilence
 }
 
 // arriving reports whether x is receiving data, or is queued behind a download that is. It supplies
 // chat.File.Arriving.
 func (c *Cache) arriving(x *Fetch) bool {
-	return x.flow.moves() || x.queued.Load() && c.flow.moves()
+	return x.flow.active() || x.queued.Load() && c.flow.active()
 }
 
 // note records how many bytes of a piece one member has sent. If several members send the piece, the highest
@@ -73,27 +73,27 @@ func (p *pull) count() int {
 			here += min(bytes, sizeOf(piece))
 		}
 	}
-	p.x.here.Store(max(0, here+size-int64(missing)*pieceBytes))
+	p.x.received.Store(max(0, here+size-int64(missing)*pieceBytes))
 	return missing
 }
 
-// tellProgress periodically notifies the rooms' readers of download progress, until stop is called.
-func (p *pull) tellProgress(ctx context.Context) (stop func()) {
+// reportProgress periodically notifies the rooms' readers of download progress, until stop is called.
+func (p *pull) reportProgress(ctx context.Context) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		told, moved := p.x.here.Load(), false
+		told, moved := p.x.received.Load(), false
 		for over := false; !over; {
 			select {
-			case <-time.After(progressTold):
+			case <-time.After(progressInterval):
 			case <-ctx.Done():
 				over = true
 			}
 			p.count()
-			if here, moves := p.x.here.Load(), p.x.flow.moves(); here != told || moves != moved {
+			if here, moves := p.x.received.Load(), p.x.flow.active(); here != told || moves != moved {
 				told, moved = here, moves
-				p.tellAll(p.x)
+				p.notifyRooms(p.x)
 			}
 		}
 	}()

@@ -53,7 +53,7 @@ func (p *pull) fromAll(ctx context.Context, sources []ordering.DeviceKey) {
 			if err := p.from(ctx, d, i); errors.Is(err, files.ErrWrong) {
 				p.WrongPieces.note(p.room.ID, d)
 				p.room.Log.Warn("a member sends another file than it was asked for", "member", p.room.View().TitleOf(d))
-				p.tell(p.room)
+				p.notifyRoom(p.room)
 			}
 			return nil
 		})

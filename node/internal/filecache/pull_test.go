@@ -14,8 +14,8 @@ func TestProgressCountsTheBytesOfPiecesThatAreNotWhole(t *testing.T) {
 	defer p.f.Close()
 	want := func(what string, bytes int64) {
 		t.Helper()
-		if p.count(); p.x.here.Load() != bytes {
-			t.Errorf("%s: %d bytes are here, want %d", what, p.x.here.Load(), bytes)
+		if p.count(); p.x.received.Load() != bytes {
+			t.Errorf("%s: %d bytes are here, want %d", what, p.x.received.Load(), bytes)
 		}
 	}
 	want("at first", 0)

@@ -11,10 +11,10 @@ import (
 
 func TestAMessageReadsAndIsFoundAsItWasChangedLast(t *testing.T) {
 	g := New(t)
-	h, r := history.New(g.Host, g.People, g.Rooms, g.Cache), g.Found(ordering.Genesis{Name: "lobby"})
-	id := g.Say(r, ordering.LineMessage, ordering.Payload{Text: "at noon"})
-	g.Say(r, ordering.LineEdited, ordering.Payload{Text: "at dusk", ReplyTo: &id})
-	g.Say(r, ordering.LinePinned, ordering.Payload{ReplyTo: &id})
+	h, r := history.New(g.Host, g.People, g.Rooms, g.Cache), g.CreateRoom(ordering.Genesis{Name: "lobby"})
+	id := g.Post(r, ordering.LineMessage, ordering.Payload{Text: "at noon"})
+	g.Post(r, ordering.LineEdited, ordering.Payload{Text: "at dusk", ReplyTo: &id})
+	g.Post(r, ordering.LinePinned, ordering.Payload{ReplyTo: &id})
 	pins := Must(h.Pins(t.Context(), "lobby"))(t)
 	if len(pins) != 1 || pins[0].Text != "at dusk" || !pins[0].Edited || !pins[0].Mine || pins[0].Sender != "Ana" {
 		t.Errorf("pinned are %+v", pins)

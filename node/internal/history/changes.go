@@ -45,8 +45,8 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 	return slices.DeleteFunc(all, func(c storage.Row) bool { return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) })
 }
 
-// asChanged applies all valid changes to m.
-func (h *History) asChanged(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
+// applyChanges applies all valid changes to m.
+func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
 	for _, c := range h.changesOf(ctx, r, of) {
 		if c.Kind == ordering.LineMove {
@@ -83,8 +83,8 @@ func (h *History) Earlier(ctx context.Context, r *replica.Room, of *storage.Row)
 // A deletion carries releases: signatures that allow members to erase the encrypted bodies of a message and
 // its edits too (docs/protocol.md#erasure).
 
-// Wordings returns a message followed by its edits, at most limit rows in total.
-func (h *History) Wordings(ctx context.Context, r *replica.Room, of *storage.Row, limit int) ([]storage.Row, error) {
+// Revisions returns a message followed by its edits, at most limit rows in total.
+func (h *History) Revisions(ctx context.Context, r *replica.Room, of *storage.Row, limit int) ([]storage.Row, error) {
 	all, err := h.host.Store.Changes(ctx, r.ID, of.ID, of.ClientKey)
 	all = slices.DeleteFunc(all, func(c storage.Row) bool { return c.Kind != ordering.LineEdited || c.ClientKey != of.ClientKey })
 	return append([]storage.Row{*of}, all[:min(len(all), limit-1)]...), err
@@ -92,7 +92,7 @@ func (h *History) Wordings(ctx context.Context, r *replica.Room, of *storage.Row
 
 // Releases signs the permissions to erase a message and its edits, for inclusion in a deletion.
 func (h *History) Releases(ctx context.Context, r *replica.Room, of *storage.Row, key ed25519.PrivateKey, limit int) (list []ordering.Release, err error) {
-	rows, err := h.Wordings(ctx, r, of, limit)
+	rows, err := h.Revisions(ctx, r, of, limit)
 	for _, row := range rows {
 		list = append(list, ordering.SignRelease(key, r.ID, row.ClientKey, row.ClientHash))
 	}

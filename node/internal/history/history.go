@@ -183,7 +183,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded && strings.HasPrefix(row.ClientID, entrytext.ClientMoved)
 		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss
 	case row.Changed:
-		h.asChanged(ctx, r, &m, &row)
+		h.applyChanges(ctx, r, &m, &row)
 	}
 	if row.Dismissed {
 		m.Hide()

@@ -62,7 +62,7 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 			return true
 		}
 		m := h.MessageOf(ctx, r, row)
-		return !isFindable(&m) || !to.isMeantBy(ctx, &row, m.Text)
+		return !isFindable(&m) || !to.isAddressedBy(ctx, &row, m.Text)
 	})
 	if ctx.Err() == nil {
 		ms.byName.Store(mentionKey{r, name}, list)
@@ -77,7 +77,7 @@ func (l *mentionList) catchUp(ctx context.Context, to addressee) {
 		rows, _ := to.history.host.Store.Since(ctx, to.room.ID, l.upTo, chat.MaxPage) // after an error, the next call resumes here
 		for i := range rows {
 			row := &rows[i]
-			if l.upTo = row.Arrival; row.Kind.Said() && to.isMeantBy(ctx, row, row.Line.Text) {
+			if l.upTo = row.Arrival; row.Kind.Said() && to.isAddressedBy(ctx, row, row.Line.Text) {
 				l.ids = append(l.ids[max(len(l.ids)+1-mentionsKept, 0):], row.ID.String())
 			}
 		}
@@ -92,8 +92,8 @@ type addressee struct {
 	name    string
 }
 
-// isMeantBy reports whether another person's line mentions or replies to a. text is the line's current text.
-func (a addressee) isMeantBy(ctx context.Context, row *storage.Row, text string) bool {
+// isAddressedBy reports whether another person's line mentions or replies to a. text is the line's current text.
+func (a addressee) isAddressedBy(ctx context.Context, row *storage.Row, text string) bool {
 	switch {
 	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
 		return false

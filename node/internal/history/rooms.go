@@ -13,14 +13,14 @@ import (
 	"tertulia/storage"
 )
 
-// lookedForLast is how many recent messages are scanned for the preview in the room list.
-const lookedForLast = 20
+// previewScanLimit is how many recent messages are scanned for the preview in the room list.
+const previewScanLimit = 20
 
 // completePair fills in the fields of a private room that depend on state outside it, such as whether the
 // other person is verified.
 func (h *History) completePair(ctx context.Context, v *roomview.View, c *chat.Room) {
 	if c.Kind == chat.Direct {
-		c.With.Verified, c.With.Namesake = h.people.IsVerified(ctx, v.Pair.Other), h.people.DoubtOf(ctx, v.Pair.Other)
+		c.With.Verified, c.With.Namesake = h.people.IsVerified(ctx, v.Pair.Other), h.people.CurrentWarningOf(ctx, v.Pair.Other)
 	}
 	c.Outsiders = h.rooms.Outsiders(v)
 }
@@ -82,7 +82,7 @@ func (h *History) RoomOf(ctx context.Context, r *replica.Room) (chat.Room, error
 // lastOf returns the newest message, for the preview in the room list. Deleted messages, name changes and
 // device changes are used only if there is no other recent message.
 func (h *History) lastOf(ctx context.Context, r *replica.Room) (last *chat.Message, err error) {
-	for _, limit := range []int{1, lookedForLast} {
+	for _, limit := range []int{1, previewScanLimit} {
 		rows, _, _, err := h.host.Store.Page(ctx, r.ID, storage.Query{Limit: limit})
 		if err != nil {
 			return nil, err

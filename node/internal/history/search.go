@@ -22,7 +22,7 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 	if err != nil {
 		return nil, err
 	}
-	s := sieve{history: h, query: &q, rooms: h.rooms.Readable(ctx), known: map[messageIn]*corrected{}}
+	s := hitFilter{history: h, query: &q, rooms: h.rooms.Readable(ctx), known: map[messageIn]*corrected{}}
 	filter := storage.Filter{Text: q.Text, Since: q.Since, Until: q.Until, Has: q.Has, Before: q.Before}
 	if q.Room != "" {
 		r, err := h.rooms.Find(ctx, q.Room)
@@ -61,9 +61,9 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 	}
 }
 
-// sieve turns search index hits into messages. The index contains every version of an edited message, but
+// hitFilter turns search index hits into messages. The index contains every version of an edited message, but
 // only the current version may match.
-type sieve struct {
+type hitFilter struct {
 	history *History
 	query   *chat.SearchQuery
 	rooms   []*replica.Room
@@ -83,7 +83,7 @@ type corrected struct {
 }
 
 // messageFor returns the message that is listed in the place of a hit, if any.
-func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
+func (s *hitFilter) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Message, ok bool) {
 	i := s.roomIndex(hit)
 	if i < 0 { // not visible to the caller, such as a private room to a guest
 		return m, false
@@ -105,7 +105,7 @@ func (s *sieve) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Messag
 }
 
 // roomIndex returns the index in s.rooms of the room of a hit, or -1.
-func (s *sieve) roomIndex(hit *storage.Hit) int {
+func (s *hitFilter) roomIndex(hit *storage.Hit) int {
 	return slices.IndexFunc(s.rooms, func(r *replica.Room) bool { return r.ID == hit.Room })
 }
 
@@ -113,7 +113,7 @@ func (s *sieve) roomIndex(hit *storage.Hit) int {
 // but not its indexed text, which lacks the question. The result is listed just before the card. It borrows
 // the arrival number of the card's opening move, which is never a hit, so that a page can end between the
 // two.
-func (s *sieve) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Message, from []storage.PersonID) (m chat.Message, ok bool) {
+func (s *hitFilter) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Message, from []storage.PersonID) (m chat.Message, ok bool) {
 	arrival := hit.Arrival + 1
 	if found.Card == "" || arrival == s.query.Before {
 		return m, false
@@ -132,7 +132,7 @@ func (s *sieve) resultFor(ctx context.Context, hit *storage.Hit, found *chat.Mes
 	return m, !listed && s.query.Has == "" && matches(card.Report(m.Result, m.Result.Language))
 }
 
-func (s *sieve) read(ctx context.Context, of messageIn) *corrected {
+func (s *hitFilter) read(ctx context.Context, of messageIn) *corrected {
 	row, err := s.history.host.Store.Find(ctx, of.room.ID, ordering.OriginTag(of.id.Origin), of.id.Seq)
 	if err != nil || row.Hidden {
 		return &corrected{}

@@ -15,10 +15,10 @@ const (
 	maxInviterAddrs = 4 // per peer
 )
 
-// WorthTelling selects up to [maxInviterAddrs] addresses for an invite and strips their peer IDs. It takes
+// InviteAddrs selects up to [maxInviterAddrs] addresses for an invite and strips their peer IDs. It takes
 // one address of each scope (see p2p.ReachOf) before a second of any. Loopback addresses are used only if
 // there are no others. Apart from that, the first of addrs is always included.
-func WorthTelling(addrs []string) []string {
+func InviteAddrs(addrs []string) []string {
 	var first, again []string // prefer a new host to a second address of the same host
 	for _, a := range addrs {
 		a = WithoutPeer(a)

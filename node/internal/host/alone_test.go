@@ -11,7 +11,7 @@ import (
 func TestAGuestIsNotToldOfAPrivateRoom(t *testing.T) {
 	g := New(t)
 	ana, _ := g.People.Profile()
-	notes := g.Found(ordering.Genesis{Name: "Notes", Pair: ordering.Pair{From: ana.Person, To: ana.Person}}).ID.String()
+	notes := g.CreateRoom(ordering.Genesis{Name: "Notes", Pair: ordering.Pair{From: ana.Person, To: ana.Person}}).ID.String()
 	own, guests := g.Host.Events(t.Context()), g.Host.Events(chat.WithGuest(t.Context(), &chat.Guest{}))
 	g.Host.Emit(chat.Event{Type: chat.EventTwin, RoomID: notes})
 	g.Host.Emit(chat.Event{Type: chat.EventTwin})

@@ -15,7 +15,7 @@ type Peer struct {
 	Session uint64 // unique for each connection
 	Name    string
 	Rooms   map[ordering.RoomID]bool // rooms that the peer claims to share with us
-	Vital   core.Vital
+	Vital   core.PeerHealth
 	shown   int // number of Admit entries presented as proof of membership
 
 	Grace *time.Timer // set during the first chat.BriefSilence of being suspected
@@ -119,7 +119,7 @@ func (c *Connections) Add(d ordering.DeviceKey, name string) {
 	c.Mu.Lock()
 	defer c.Mu.Unlock()
 	c.sessions++
-	c.Peers[d] = Peer{Session: c.sessions, Name: name, Vital: core.Vital{DiskOK: true}}
+	c.Peers[d] = Peer{Session: c.sessions, Name: name, Vital: core.PeerHealth{DiskOK: true}}
 	c.Version.Add(1)
 }
 

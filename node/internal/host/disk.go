@@ -10,8 +10,8 @@ import (
 
 // diskHealth tracks whether writes to the disk succeed.
 type diskHealth struct {
-	diskState atomic.Pointer[chat.Error] // the last write error; nil if writes succeed
-	mended    atomic.Pointer[time.Time]  // when writes recovered; nil if stable or still failing
+	diskState   atomic.Pointer[chat.Error] // the last write error; nil if writes succeed
+	recoveredAt atomic.Pointer[time.Time]  // when writes recovered; nil if stable or still failing
 }
 
 // DiskSteady is how long a failed disk must work again before it is reported as healthy to peers and rooms.
@@ -22,11 +22,11 @@ const DiskSteady = 3 * time.Second
 func (h *diskHealth) SetError(err error) {
 	if err == nil {
 		if now := time.Now(); h.diskState.Swap(nil) != nil {
-			h.mended.Store(&now)
+			h.recoveredAt.Store(&now)
 		}
 		return
 	}
-	h.mended.Store(nil)
+	h.recoveredAt.Store(nil)
 	e, ok := errors.AsType[*chat.Error](err)
 	if !ok {
 		e = &chat.Error{Code: chat.CodeDisk, Message: "The disk takes no writes", Hint: "Free some space or check the disk, then send again what was refused. No restart is needed.", Err: err}
@@ -35,12 +35,12 @@ func (h *diskHealth) SetError(err error) {
 }
 
 // DiskOK reports whether the disk is working and stable. Heartbeats carry this as disk_ok (B1).
-func (h *diskHealth) DiskOK() bool { return h.diskState.Load() == nil && h.mended.Load() == nil }
+func (h *diskHealth) DiskOK() bool { return h.diskState.Load() == nil && h.recoveredAt.Load() == nil }
 
 // Steady returns true once per recovery, when the disk has worked for DiskSteady.
 func (h *diskHealth) Steady(now time.Time) bool {
-	since := h.mended.Load()
-	return since != nil && now.Sub(*since) >= DiskSteady && h.mended.CompareAndSwap(since, nil)
+	since := h.recoveredAt.Load()
+	return since != nil && now.Sub(*since) >= DiskSteady && h.recoveredAt.CompareAndSwap(since, nil)
 }
 
 // DiskError returns the user-facing error for a disk that cannot be written. It is never nil.

@@ -44,7 +44,7 @@ func watch[T any](ctx context.Context, w *Watchers, set map[chan T]*chat.Guest, 
 		close(c)
 		return c
 	}
-	if set[c] = nil; !MayKnow(ctx) {
+	if set[c] = nil; !IsOwner(ctx) {
 		set[c] = chat.GuestOf(ctx)
 	}
 	context.AfterFunc(ctx, func() {
@@ -66,7 +66,7 @@ func (w *Watchers) Notify(changed chat.Changes) {
 		told := changed
 		if guest != nil {
 			told.Rooms = maps.Clone(told.Rooms)
-			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.keepsFrom(guest, id) })
+			maps.DeleteFunc(told.Rooms, func(id, _ string) bool { return w.hiddenFrom(guest, id) })
 			if guest.Kind == chat.GrantPhone && !told.All && !told.Node && len(told.Rooms) == 0 {
 				continue
 			}
@@ -75,8 +75,8 @@ func (w *Watchers) Notify(changed chat.Changes) {
 	}
 }
 
-// keepsFrom reports whether a room is hidden from a guest.
-func (w *Watchers) keepsFrom(g *chat.Guest, room string) bool {
+// hiddenFrom reports whether a room is hidden from a guest.
+func (w *Watchers) hiddenFrom(g *chat.Guest, room string) bool {
 	if g.Kind == chat.GrantPhone {
 		return room != g.Room
 	}
@@ -88,7 +88,7 @@ func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for c, guest := range w.events {
-		if guest != nil && (w.keepsFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && e.Type == chat.EventNewcomer) {
+		if guest != nil && (w.hiddenFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && e.Type == chat.EventNewcomer) {
 			continue
 		}
 		for {
@@ -146,9 +146,9 @@ func (c *refusals) AddRefusals(to map[string]uint64) {
 	}
 }
 
-// MayKnow reports whether the caller is the node's owner, and so may see private state such as who is
+// IsOwner reports whether the caller is the node's owner, and so may see private state such as who is
 // verified. Phones and other people's guest connections may not.
-func MayKnow(ctx context.Context) bool {
+func IsOwner(ctx context.Context) bool {
 	g := chat.GuestOf(ctx)
 	return g == nil || g.Owner && g.Kind != chat.GrantPhone
 }

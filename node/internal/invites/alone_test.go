@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnOpenInviteIsHandedOutAgainUnlessSomebodyWasRefusedByIt(t *testing.T) {
-	book := invites.Of(New(t).Found(ordering.Genesis{Name: "lobby"}))
+	book := invites.Of(New(t).CreateRoom(ordering.Genesis{Name: "lobby"}))
 	open := func(uses int, not ...ordering.InviteKey) ordering.InviteKey {
 		i, _, err := book.OpenInvite(t.Context(), chat.InviteOptions{Expires: chat.InviteLife, Uses: uses}, not)
 		Check(t, err)

@@ -22,11 +22,11 @@ import (
 	"tertulia/p2p"
 )
 
-// Book manages the invites of one room.
-type Book struct{ *replica.Room }
+// Manager manages the invites of one room.
+type Manager struct{ *replica.Room }
 
 // Of returns the invites of a room.
-func Of(r *replica.Room) Book { return Book{r} }
+func Of(r *replica.Room) Manager { return Manager{r} }
 
 // inviteRenewed is the fraction of an invite's lifetime during which it is reused instead of creating a new
 // invite.
@@ -38,9 +38,9 @@ const mailboxesNamed = 2
 // Secret is the seed of an invite's key.
 type Secret [32]byte
 
-// BringIn returns an invite for a linked device, and admits the device immediately if this node is allowed
+// InviteLinkedDevice returns an invite for a linked device, and admits the device immediately if this node is allowed
 // to. Otherwise the device must ask an administrator, like any newcomer.
-func (r Book) BringIn(ctx context.Context, d ordering.DeviceKey, name string) (invite.Link, error) {
+func (r Manager) InviteLinkedDevice(ctx context.Context, d ordering.DeviceKey, name string) (invite.Link, error) {
 	v := r.View()
 	admin := v.IsAdmin(v.Origin.Device)
 	var secret Secret
@@ -54,22 +54,22 @@ func (r Book) BringIn(ctx context.Context, d ordering.DeviceKey, name string) (i
 		return link, nil
 	}
 	i := ordering.Invite{Key: secret.key(), Uses: 1, ExpiresMS: time.Now().Add(chat.InviteLife).UnixMilli()}
-	if err := r.SayAndWait(ctx, replica.Act(ordering.KindInvite, i.Encode(), nil)); err != nil {
+	if err := r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
 		return link, err
 	}
 	may, err := replica.Inspect(ctx, r.Room, func(c *core.Core) bool { return c.Graph().CheckInvite(i.Key, r.Host.Device, d, 0) == "" })
 	if !may {
 		return link, err
 	}
-	says := []*replica.Saying{replica.Act(ordering.KindAdmit, ordering.Admit{Device: d, Invite: i.Key, Name: name}.Encode(), nil)}
+	says := []*replica.PendingEntry{replica.PlainEntry(ordering.KindAdmit, ordering.Admit{Device: d, Invite: i.Key, Name: name}.Encode(), nil)}
 	if admin {
-		says = append(says, r.AboutOwnDevice(ordering.Decision{Deed: ordering.Appoint, Device: d}))
+		says = append(says, r.OwnDeviceEntry(ordering.Decision{Deed: ordering.Appoint, Device: d}))
 	}
-	return link, r.SayAndWait(ctx, says...)
+	return link, r.WriteAndWait(ctx, says...)
 }
 
 // Invite returns an invite link. It never reuses an invite with which somebody was refused.
-func (r Book) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
+func (r Manager) Invite(ctx context.Context, o chat.InviteOptions) (string, error) {
 	refused, err := r.RefusedInvites(ctx)
 	if err != nil {
 		return "", err
@@ -83,7 +83,7 @@ func (r Book) Invite(ctx context.Context, o chat.InviteOptions) (string, error) 
 
 // OpenInvite returns an invite with the requested limits. It reuses an unlimited-use invite that has most of
 // its lifetime left and is not listed in not. Otherwise it writes a new invite to the room.
-func (r Book) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ordering.InviteKey) (i ordering.Invite, secret Secret, err error) {
+func (r Manager) OpenInvite(ctx context.Context, o chat.InviteOptions, not []ordering.InviteKey) (i ordering.Invite, secret Secret, err error) {
 	if err := r.View().MayInvite(); err != nil {
 		return i, secret, err
 	}
@@ -101,7 +101,7 @@ func (r Book) OpenInvite(ctx context.Context, o chat.InviteOptions, not []orderi
 	if o.Expires > 0 {
 		i.ExpiresMS = time.Now().Add(o.Expires).UnixMilli()
 	}
-	if err = r.SayAndWait(ctx, replica.Act(ordering.KindInvite, i.Encode(), nil)); err != nil {
+	if err = r.WriteAndWait(ctx, replica.PlainEntry(ordering.KindInvite, i.Encode(), nil)); err != nil {
 		return i, secret, err
 	}
 	return i, secret, r.Host.Store.Put(ctx, r.SecretAt(i.Key), secret[:])
@@ -119,7 +119,7 @@ func lasts(i dag.Invite, life time.Duration) bool {
 func (s Secret) key() ordering.InviteKey { return invite.Link{Secret: s}.PublicKey() }
 
 // SecretAt returns the settings key of an invite's secret.
-func (r Book) SecretAt(k ordering.InviteKey) string {
+func (r Manager) SecretAt(k ordering.InviteKey) string {
 	return host.SettingInvite + r.ID.String() + "/" + ID(k)
 }
 
@@ -127,7 +127,7 @@ func (r Book) SecretAt(k ordering.InviteKey) string {
 func ID(k ordering.InviteKey) string { return hex.EncodeToString(k[:6]) }
 
 // Invites returns the room's valid invites, and the secrets of those that this node created.
-func (r Book) Invites(ctx context.Context) ([]dag.Invite, map[ordering.InviteKey]Secret, error) {
+func (r Manager) Invites(ctx context.Context) ([]dag.Invite, map[ordering.InviteKey]Secret, error) {
 	seeds, err := r.Host.Store.Settings(ctx, host.SettingInvite+r.ID.String())
 	if err != nil {
 		return nil, nil, err
@@ -146,7 +146,7 @@ func (r Book) Invites(ctx context.Context) ([]dag.Invite, map[ordering.InviteKey
 }
 
 // Link makes the link of an invite.
-func (r Book) Link(i ordering.Invite, secret Secret) invite.Link {
+func (r Manager) Link(i ordering.Invite, secret Secret) invite.Link {
 	v := r.View()
 	l := invite.Link{Room: r.ID, Name: v.Meta.Name, Secret: secret, Peers: r.Inviters()}
 	if i.ExpiresMS > 0 {
@@ -157,7 +157,7 @@ func (r Book) Link(i ordering.Invite, secret Secret) invite.Link {
 
 // Inviters returns the peers to list in an invite, with their addresses: this node, the room's mailboxes,
 // then connected members. Members reachable from other machines are preferred.
-func (r Book) Inviters() []invite.Peer {
+func (r Manager) Inviters() []invite.Peer {
 	v := r.View()
 	var boxes, far, near []invite.Peer
 	for _, b := range v.Mailboxes {
@@ -165,13 +165,13 @@ func (r Book) Inviters() []invite.Peer {
 			continue
 		}
 		at := invite.Peer{Device: b.Device, Addrs: b.Addrs}
-		if now := host.WorthTelling(r.Host.Net.AddrsOf(b.Device)); len(now) > 0 && slices.Contains(v.Connected, b.Device) {
+		if now := host.InviteAddrs(r.Host.Net.AddrsOf(b.Device)); len(now) > 0 && slices.Contains(v.Connected, b.Device) {
 			at.Addrs = now // the mailbox may have moved since the decision that names it
 		}
 		boxes = append(boxes, at)
 	}
 	for _, d := range v.Connected {
-		switch addrs := host.WorthTelling(r.Host.Net.AddrsOf(d)); {
+		switch addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d)); {
 		case len(addrs) == 0 || v.IsMailbox(d):
 		case p2p.ReachOf(addrs[0]) == p2p.ReachMachine:
 			near = append(near, invite.Peer{Device: d, Addrs: addrs})
@@ -179,6 +179,6 @@ func (r Book) Inviters() []invite.Peer {
 			far = append(far, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
-	peers := slices.Concat([]invite.Peer{{Device: r.Host.Device, Addrs: host.WorthTelling(r.Host.Net.Addrs())}}, boxes, far, near)
+	peers := slices.Concat([]invite.Peer{{Device: r.Host.Device, Addrs: host.InviteAddrs(r.Host.Net.Addrs())}}, boxes, far, near)
 	return peers[:min(len(peers), host.MaxInviters)]
 }

@@ -29,13 +29,13 @@ const (
 // Call is a remote procedure of a mailbox. Requests and replies are encoded as JSON.
 type Call[Request, Reply any] struct{ name string }
 
-// answers maps each call name to its handler.
-var answers = map[string]func(context.Context, *Mailbox, ordering.DeviceKey, wire.MailRequest) wire.MailReply{}
+// handlers maps each call name to its handler.
+var handlers = map[string]func(context.Context, *Mailbox, ordering.DeviceKey, wire.MailRequest) wire.MailReply{}
 
 // define registers f as the handler of a new call. Any peer can make the call, so f must authorize the
 // caller.
 func define[Request, Reply any](name string, f func(*Mailbox, context.Context, ordering.DeviceKey, ordering.RoomID, Request) (Reply, error)) Call[Request, Reply] {
-	answers[name] = func(ctx context.Context, m *Mailbox, d ordering.DeviceKey, asked wire.MailRequest) wire.MailReply {
+	handlers[name] = func(ctx context.Context, m *Mailbox, d ordering.DeviceKey, asked wire.MailRequest) wire.MailReply {
 		var req Request
 		if json.Unmarshal(asked.Data, &req) != nil {
 			return wire.MailReply{Refused: string(Malformed)}

@@ -22,7 +22,7 @@ import (
 const (
 	MaxOffers   = 256                 // files or releases in one call
 	maxFiles    = storage.MaxSettings // files stored per room
-	maxNamings  = 64                  // referring entries recorded per file
+	maxFileRefs = 64                  // referring entries recorded per file
 	partialDays = 7                   // days after which an incomplete file is deleted
 	leastFile   = 4 << 10             // minimum bytes charged per file
 )
@@ -48,32 +48,32 @@ type Offer struct {
 
 // Offered is the reply of OfferFiles.
 type Offered struct {
-	Fates []Fate // one for each offer
+	Fates []OfferStatus // one for each offer
 	roomview.Space
 	// Since is when the mailbox created its copy of the room, in Unix nanoseconds. If it changes, the effects
 	// of earlier calls are lost.
 	Since int64
 }
 
-// Fate is the status of an offered file at the mailbox.
-type Fate string
+// OfferStatus is the status of an offered file at the mailbox.
+type OfferStatus string
 
 // Statuses of an offered file. Only Whole and Obsolete are permanent.
 const (
-	Whole    Fate = "whole"
-	Obsolete Fate = "obsolete" // the entry is erased or older than the retention period
-	Coming   Fate = "coming"
-	Early    Fate = "early" // the mailbox has not received the entry yet
-	NoSpace  Fate = "no-space"
+	Whole    OfferStatus = "whole"
+	Obsolete OfferStatus = "obsolete" // the entry is erased or older than the retention period
+	Coming   OfferStatus = "coming"
+	Early    OfferStatus = "early" // the mailbox has not received the entry yet
+	NoSpace  OfferStatus = "no-space"
 )
 
 // member returns a room with [kept.turn] locked, or UnknownRoom if d is not a member.
-func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Room, *kept, error) {
+func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Room, *storedRoom, error) {
 	r := m.rooms.Room(id)
 	if r == nil || !r.View().Member[d] {
 		return nil, nil, UnknownRoom
 	}
-	k, err := m.take(id)
+	k, err := m.lockRoom(id)
 	return r, k, err
 }
 
@@ -86,9 +86,9 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	if err != nil {
 		return reply, err
 	}
-	defer k.turn.Unlock()
+	defer k.writeMu.Unlock()
 	m.mu.Lock()
-	k.askers[d] = asker{k.askers[d].knows, k.askers[d].waits || len(offers) > 0}
+	k.subscribers[d] = subscriber{k.subscribers[d].knows, k.subscribers[d].waits || len(offers) > 0}
 	m.mu.Unlock()
 	for _, o := range offers {
 		fate, err := m.takeFile(ctx, r, k, o)
@@ -106,13 +106,13 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	reply.Space, reply.Since = m.space(k), k.Since.UnixNano()
-	k.askers[d] = asker{reply.Space, k.askers[d].waits}
+	k.subscribers[d] = subscriber{reply.Space, k.subscribers[d].waits}
 	return reply, nil
 }
 
 // takeFile records an offered file if the limits allow it, and returns its status. The caller must hold
 // [kept.turn].
-func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *kept, o Offer) (Fate, error) {
+func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, o Offer) (OfferStatus, error) {
 	e, arrived, err := m.host.Store.Entry(ctx, r.ID, ordering.EntryID(o.Entry))
 	switch {
 	case errors.Is(err, storage.ErrNotFound):
@@ -130,7 +130,7 @@ func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *kept, o Offe
 	if size, _, here := m.cache.Store.Used(id); here {
 		f.Size, fate = max(size, leastFile), Whole
 	}
-	fresh := !slices.Contains(f.Entries, o.Entry) && len(f.Entries) < maxNamings
+	fresh := !slices.Contains(f.Entries, o.Entry) && len(f.Entries) < maxFileRefs
 	switch {
 	case !known && !arrived.IsZero() && outlived(arrived, m.fileDays(k)):
 		return Obsolete, nil
@@ -149,7 +149,7 @@ func outlived(since time.Time, days int) bool {
 	return days >= 0 && int(time.Since(since)/host.Day) >= days
 }
 
-func (m *Mailbox) fileDays(k *kept) int {
+func (m *Mailbox) fileDays(k *storedRoom) int {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.limitsOf(k).FileDays
@@ -159,7 +159,7 @@ func filesKey(room ordering.RoomID) string { return host.SettingMailboxFile + ro
 
 // noteFiles updates file records of a room. A record without entries is deleted, together with the file
 // unless another room refers to it. The caller must hold [kept.turn].
-func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *kept, changed map[files.ID]keptFile) (err error) {
+func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *storedRoom, changed map[files.ID]keptFile) (err error) {
 	if len(changed) == 0 {
 		return nil
 	}
@@ -189,7 +189,7 @@ func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *kept, 
 }
 
 // loadFiles reads what noteFiles has stored.
-func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *kept) error {
+func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *storedRoom) error {
 	stored, err := m.host.Store.Settings(ctx, filesKey(room))
 	for key, b := range stored {
 		var f keptFile
@@ -203,11 +203,11 @@ func (m *Mailbox) loadFiles(ctx context.Context, room ordering.RoomID, k *kept) 
 
 // expire deletes a room's files that have exceeded their retention period.
 func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
-	k, err := m.take(room)
+	k, err := m.lockRoom(room)
 	if err != nil {
 		return nil // the room was dropped, and its files with it
 	}
-	defer k.turn.Unlock()
+	defer k.writeMu.Unlock()
 	days, over := m.fileDays(k), make(map[files.ID]keptFile)
 	for id, f := range k.files {
 		if outlived(f.Offered, days) || outlived(f.Offered, partialDays) && !m.cache.Store.Has(id) {
@@ -217,20 +217,20 @@ func (m *Mailbox) expire(ctx context.Context, room ordering.RoomID) error {
 	return m.noteFiles(ctx, room, k, over)
 }
 
-// Names reports whether a room stored at this mailbox refers to a file. The zero room ID matches any room.
-func (m *Mailbox) Names(room ordering.RoomID, id files.ID) bool {
+// References reports whether a room stored at this mailbox refers to a file. The zero room ID matches any room.
+func (m *Mailbox) References(room ordering.RoomID, id files.ID) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	names := func(k *kept) bool { return k != nil && len(k.files[id].Entries) > 0 }
+	names := func(k *storedRoom) bool { return k != nil && len(k.files[id].Entries) > 0 }
 	if room == (ordering.RoomID{}) {
 		return slices.ContainsFunc(slices.Collect(maps.Values(m.kept)), names)
 	}
 	return names(m.kept[room])
 }
 
-// FileCame is called when a download completes. It schedules a notification to the members that offered files
+// OnFileComplete is called when a download completes. It schedules a notification to the members that offered files
 // in the room.
-func (m *Mailbox) FileCame(r *replica.Room) {
+func (m *Mailbox) OnFileComplete(r *replica.Room) {
 	m.mu.Lock()
 	k := m.kept[r.ID]
 	if k != nil {

@@ -46,8 +46,8 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 	if len(l.Sealed) > maxLetter {
 		return none, Malformed
 	}
-	m.posting.Lock()
-	defer m.posting.Unlock()
+	m.lettersMu.Lock()
+	defer m.lettersMu.Unlock()
 	dates, err := m.host.Store.Settings(ctx, host.SettingLetterDate)
 	if err != nil {
 		return none, err
@@ -62,8 +62,8 @@ func (m *Mailbox) leaveLetter(ctx context.Context, from ordering.DeviceKey, _ or
 
 // expireLetters deletes the letters that are too old.
 func (m *Mailbox) expireLetters(ctx context.Context) error {
-	m.posting.Lock()
-	defer m.posting.Unlock()
+	m.lettersMu.Lock()
+	defer m.lettersMu.Unlock()
 	dates, err := m.host.Store.Settings(ctx, host.SettingLetterDate)
 	old := make(map[string][]byte)
 	for key, date := range dates {

@@ -96,7 +96,7 @@ func (m *Mailbox) linkWith(ctx context.Context, secret string) (link, error) {
 }
 
 func (m *Mailbox) show(l link) chat.MailboxLink {
-	at := invite.Peer{Device: m.host.Device, Addrs: host.WorthTelling(m.host.Net.Addrs())}
+	at := invite.Peer{Device: m.host.Device, Addrs: host.InviteAddrs(m.host.Net.Addrs())}
 	shown := chat.MailboxLink{ID: l.ID, Label: l.Label, Made: l.Made, Link: invite.Mailbox{Node: at, Secret: l.Secret, Username: m.host.NodeID}.String()}
 	m.mu.Lock()
 	defer m.mu.Unlock()

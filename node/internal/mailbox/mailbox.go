@@ -3,7 +3,7 @@
 // run the rooms, and package mailing is the client side.
 //
 // [Mailbox] serves the remote procedures (see [Call]), manages the links that authorize users, and enforces
-// quotas and retention. [Desk] forwards join requests and conversation requests when their recipients
+// quotas and retention. [RequestQueue] forwards join requests and conversation requests when their recipients
 // connect.
 package mailbox
 
@@ -33,12 +33,12 @@ type Mailbox struct {
 	// OnNews is called on a member's node when a mailbox reports that its status for a room has changed.
 	OnNews func(ordering.DeviceKey, ordering.RoomID)
 
-	posting sync.Mutex // serializes changes to the stored letters
+	lettersMu sync.Mutex // serializes changes to the stored letters
 
 	mu     sync.Mutex
 	limits chat.MailboxLimits // for rooms without overrides; zero fields mean the defaults
 	disk   chat.Fullness
-	kept   map[ordering.RoomID]*kept
+	kept   map[ordering.RoomID]*storedRoom
 }
 
 // node is the part of the node that creates and deletes rooms.
@@ -51,10 +51,10 @@ type node interface {
 
 // New returns the mailbox of a node.
 func New(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, n node) *Mailbox {
-	m := &Mailbox{cache: cache, host: h, rooms: rooms, node: n, kept: make(map[ordering.RoomID]*kept)}
+	m := &Mailbox{cache: cache, host: h, rooms: rooms, node: n, kept: make(map[ordering.RoomID]*storedRoom)}
 	m.DiskFits = func(bytes uint64) bool { return storage.Fits(h.Dir, bytes) }
 	if h.Mailbox {
-		cache.Named = m.Names
+		cache.Named = m.References
 	}
 	return m
 }
@@ -83,7 +83,7 @@ func Claim(ctx context.Context, s *storage.Store, want bool) (bool, error) {
 
 // Serve answers a request.
 func (m *Mailbox) Serve(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply {
-	answer := answers[req.Call]
+	answer := handlers[req.Call]
 	switch {
 	case req.Call == news:
 		m.OnNews(d, req.Room)

@@ -44,7 +44,7 @@ func TestALetterNeedsALinkAndReachesOneDevice(t *testing.T) {
 	read := func(by ordering.DeviceKey) []byte {
 		return parttest.Must(serve(t, box, by, ReadLetter, [32]byte(ana.Device)))(t)
 	}
-	sealed := parttest.Must(roomkey.SealLetter([]byte("hello"), ana.Key, bob.Device))(t)
+	sealed := parttest.Must(roomkey.EncryptLetter([]byte("hello"), ana.Key, bob.Device))(t)
 	if err := leave("guessed", sealed); !errors.Is(err, UnknownLink) {
 		t.Errorf("without a link: %v", err)
 	}
@@ -55,11 +55,11 @@ func TestALetterNeedsALinkAndReachesOneDevice(t *testing.T) {
 	if got := read(ana.Device); got != nil {
 		t.Errorf("another device gets %q", got)
 	}
-	if text, err := roomkey.OpenLetter(read(bob.Device), ana.Device, bob.Key); string(text) != "hello" {
+	if text, err := roomkey.DecryptLetter(read(bob.Device), ana.Device, bob.Key); string(text) != "hello" {
 		t.Errorf("it reads %q, %v", text, err)
 	}
-	forged := parttest.Must(roomkey.SealLetter([]byte("hello"), box.host.Key, bob.Device))(t)
-	if _, err := roomkey.OpenLetter(forged, ana.Device, bob.Key); !errors.Is(err, roomkey.ErrLetter) {
+	forged := parttest.Must(roomkey.EncryptLetter([]byte("hello"), box.host.Key, bob.Device))(t)
+	if _, err := roomkey.DecryptLetter(forged, ana.Device, bob.Key); !errors.Is(err, roomkey.ErrLetter) {
 		t.Errorf("a letter that the mailbox wrote: %v", err)
 	}
 }
@@ -82,7 +82,7 @@ func TestTheLastTenthOfAQuotaIsReservedForEntries(t *testing.T) {
 	box, l := newMailbox(t)
 	parttest.Check(t, box.SetLimits(t.Context(), "", chat.MailboxLimits{Bytes: 1000}))
 	for used, want := range map[int]chat.Fullness{899: "", 900: chat.FullForFiles, 999: chat.FullForFiles, 1000: chat.FullForAll} {
-		k := newKept(record{Link: l.ID}, used)
+		k := newStoredRoom(record{Link: l.ID}, used)
 		if got, fits := box.fullness(k), box.fits(k, 1); got != want || fits != (want == "") {
 			t.Errorf("with %d bytes used, the fullness is %q, want %q; a file fits: %t", used, got, want, fits)
 		}
@@ -92,7 +92,7 @@ func TestTheLastTenthOfAQuotaIsReservedForEntries(t *testing.T) {
 func TestATrialRoomHasASmallQuotaAndTakesNoFiles(t *testing.T) {
 	box, _ := newMailbox(t)
 	for used, want := range map[int]chat.Fullness{0: "", trialBytes - 1: "", trialBytes: chat.FullForAll} {
-		k := newKept(record{}, used)
+		k := newStoredRoom(record{}, used)
 		if got, fits := box.fullness(k), box.fits(k, 1); got != want || fits {
 			t.Errorf("with %d bytes used, the fullness is %q, want %q; a file fits: %t", used, got, want, fits)
 		}

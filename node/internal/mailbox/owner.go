@@ -75,9 +75,9 @@ func (m *Mailbox) SetLimits(ctx context.Context, room string, l chat.MailboxLimi
 			return err
 		}
 		defer m.host.Notify(chat.Changes{All: true}) // files may have expired under the new limits
-		return m.change(ctx, r.ID, func(r *record) { r.Limits = over(l, r.Limits) })
+		return m.change(ctx, r.ID, func(r *record) { r.Limits = withDefaults(l, r.Limits) })
 	}
-	l = over(l, m.limits)
+	l = withDefaults(l, m.limits)
 	if err := m.put(context.WithoutCancel(ctx), host.SettingMailboxLimits, l); err != nil {
 		return err
 	}

@@ -16,24 +16,24 @@ import (
 const trialBytes = 1 << 20 // quota of a trial room, which was added without a link (M9)
 
 // limitsOf returns a room's effective limits, or the defaults if k is nil. The caller must hold m.mu.
-func (m *Mailbox) limitsOf(k *kept) chat.MailboxLimits {
-	l := over(m.limits, chat.MailboxLimits{Bytes: chat.DefaultMailboxBytes, FileDays: chat.DefaultMailboxFileDays})
+func (m *Mailbox) limitsOf(k *storedRoom) chat.MailboxLimits {
+	l := withDefaults(m.limits, chat.MailboxLimits{Bytes: chat.DefaultMailboxBytes, FileDays: chat.DefaultMailboxFileDays})
 	if k == nil {
 		return l
 	}
 	if k.Link == "" {
 		l.Bytes = min(l.Bytes, trialBytes)
 	}
-	return over(k.Limits, l)
+	return withDefaults(k.Limits, l)
 }
 
-// over returns l with its zero fields filled in from below.
-func over(l, below chat.MailboxLimits) chat.MailboxLimits {
+// withDefaults returns l with its zero fields filled in from below.
+func withDefaults(l, below chat.MailboxLimits) chat.MailboxLimits {
 	return chat.MailboxLimits{Bytes: cmp.Or(l.Bytes, below.Bytes), FileDays: cmp.Or(l.FileDays, below.FileDays)}
 }
 
-// Came adds newly committed entries to the room's usage. It runs on the room's goroutine.
-func (m *Mailbox) Came(r *replica.Room, w *storage.Write) {
+// OnCommit adds newly committed entries to the room's usage. It runs on the room's goroutine.
+func (m *Mailbox) OnCommit(r *replica.Room, w *storage.Write) {
 	if !m.host.Mailbox || len(w.Entries) == 0 {
 		return
 	}
@@ -48,7 +48,7 @@ func (m *Mailbox) Came(r *replica.Room, w *storage.Write) {
 }
 
 // fileQuota returns the usage in bytes above which a room accepts no files. The caller must hold m.mu.
-func (m *Mailbox) fileQuota(k *kept) int64 {
+func (m *Mailbox) fileQuota(k *storedRoom) int64 {
 	if k.Link == "" {
 		return 0
 	}
@@ -57,41 +57,41 @@ func (m *Mailbox) fileQuota(k *kept) int64 {
 }
 
 // fits reports whether a room has space for more bytes of a file. The caller holds mu.
-func (m *Mailbox) fits(k *kept, bytes int64) bool {
+func (m *Mailbox) fits(k *storedRoom, bytes int64) bool {
 	return len(k.files) < maxFiles && k.entryBytes+k.fileBytes+bytes <= m.fileQuota(k) && m.disk == "" &&
 		m.DiskFits(uint64(bytes)+chat.MailboxSpareOfFiles) //nolint:gosec // not negative
 }
 
 // hasSpace is like fits, but locks m.mu and records a refusal. The room is then reported as full for files
 // until the refused file would fit or is no longer offered.
-func (m *Mailbox) hasSpace(k *kept, bytes int64) bool {
+func (m *Mailbox) hasSpace(k *storedRoom, bytes int64) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.fits(k, bytes) {
 		return true
 	}
-	if k.refused == 0 || bytes >= k.refused || time.Since(k.refusedAt) > lookEvery {
+	if k.refused == 0 || bytes >= k.refused || time.Since(k.refusedAt) > expiryInterval {
 		k.refused, k.refusedAt = bytes, time.Now()
 	}
 	return false
 }
 
 // fullness reports whether a room is too full for files, or for entries too. The caller must hold m.mu.
-func (m *Mailbox) fullness(k *kept) chat.Fullness {
+func (m *Mailbox) fullness(k *storedRoom) chat.Fullness {
 	used := k.entryBytes + k.fileBytes
 	switch {
 	case m.disk == chat.FullForAll || used >= m.limitsOf(k).Bytes:
 		return chat.FullForAll
 	case k.Link == "": // trial rooms never accept files, so do not warn
 		return ""
-	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && time.Since(k.refusedAt) < lookEvery && !m.fits(k, k.refused):
+	case m.disk != "" || used >= m.fileQuota(k) || k.refused > 0 && time.Since(k.refusedAt) < expiryInterval && !m.fits(k, k.refused):
 		return chat.FullForFiles
 	}
 	return ""
 }
 
 // space returns a room's fullness and the limit that it has reached. The caller must hold m.mu.
-func (m *Mailbox) space(k *kept) roomview.Space {
+func (m *Mailbox) space(k *storedRoom) roomview.Space {
 	s := roomview.Space{Full: m.fullness(k), Shortage: chat.ShortOfDisk}
 	used := k.entryBytes + k.fileBytes
 	switch {
@@ -135,7 +135,7 @@ func (m *Mailbox) measureDisk() (moved bool) {
 // applyQuota stops or resumes accepting a room's entries according to its usage, and notifies members of
 // changes. A mailbox that was removed from the room accepts entries even when full, because it needs them for
 // the handover.
-func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) error {
+func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *storedRoom) error {
 	v := r.View()
 	m.mu.Lock()
 	space := m.space(k)
@@ -144,11 +144,11 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 		k.refused = 0
 	}
 	var tell []ordering.DeviceKey
-	for d, a := range k.askers {
+	for d, a := range k.subscribers {
 		if !v.Member[d] {
-			delete(k.askers, d)
+			delete(k.subscribers, d)
 		} else if (space != a.knows || a.waits && k.fileCame) && slices.Contains(v.Connected, d) {
-			tell, k.askers[d] = append(tell, d), asker{knows: space}
+			tell, k.subscribers[d] = append(tell, d), subscriber{knows: space}
 		}
 	}
 	k.fileCame = false
@@ -165,6 +165,6 @@ func (m *Mailbox) applyQuota(ctx context.Context, r *replica.Room, k *kept) erro
 		r.Log.Warn("this mailbox has no space for a room", "for", string(full), "limit", string(space.Shortage))
 	}
 	k.logged = full
-	m.tell(r.ID, tell)
+	m.notifyMembers(r.ID, tell)
 	return nil
 }

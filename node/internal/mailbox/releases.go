@@ -31,7 +31,7 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 	if err != nil {
 		return false, err
 	}
-	defer k.turn.Unlock()
+	defer k.writeMu.Unlock()
 	all = true
 	released, ids, freed := make(ordering.Released), make(map[EntryID]bool), 0
 	for _, release := range releases {
@@ -70,7 +70,7 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 
 // without returns the records of the files that the given entries refer to, with those references removed.
 // The caller must hold [kept.turn].
-func (k *kept) without(entries map[EntryID]bool) map[files.ID]keptFile {
+func (k *storedRoom) without(entries map[EntryID]bool) map[files.ID]keptFile {
 	changed := make(map[files.ID]keptFile)
 	gone := func(e EntryID) bool { return entries[e] }
 	for id, f := range k.files {

@@ -15,27 +15,27 @@ import (
 
 // Bounds of the retry backoff for forwarding a request to a connected device.
 const (
-	errandAgain   = time.Second // doubles on each retry
-	errandSlowest = time.Hour
+	minRetryDelay = time.Second // doubles on each retry
+	maxRetryDelay = time.Hour
 )
 
-// Desk holds requests at a mailbox until their recipients connect: join requests for a room's members, and
+// RequestQueue holds requests at a mailbox until their recipients connect: join requests for a room's members, and
 // direct conversations for devices that have not received them. It does nothing on other nodes.
-type Desk struct {
-	host  *host.Host
-	rooms *registry.Registry
-	news  wake.Signal // wakes Run
+type RequestQueue struct {
+	host   *host.Host
+	rooms  *registry.Registry
+	wakeup wake.Signal // wakes Run
 
 	mu sync.Mutex // serializes changes to the stored join requests
 }
 
-// NewDesk returns a node's [Desk]. The caller must call Run.
-func NewDesk(h *host.Host, rooms *registry.Registry) *Desk {
-	return &Desk{host: h, rooms: rooms, news: wake.New()}
+// NewRequestQueue returns a node's [RequestQueue]. The caller must call Run.
+func NewRequestQueue(h *host.Host, rooms *registry.Registry) *RequestQueue {
+	return &RequestQueue{host: h, rooms: rooms, wakeup: wake.New()}
 }
 
-// errand identifies a request being forwarded over one connection to a device.
-type errand struct {
+// delivery identifies a request being forwarded over one connection to a device.
+type delivery struct {
 	room     ordering.RoomID
 	to       ordering.DeviceKey
 	session  uint64
@@ -44,26 +44,26 @@ type errand struct {
 	person   string // the newcomer's name, which a repeated request may add
 }
 
-// errands maps each pending request to a function that tries to forward it and reports success.
-type errands map[errand]func(context.Context) bool
+// deliveries maps each pending request to a function that tries to forward it and reports success.
+type deliveries map[delivery]func(context.Context) bool
 
 // Wake signals Run to check the requests again. It never blocks.
-func (k *Desk) Wake() { k.news.Wake() }
+func (k *RequestQueue) Wake() { k.wakeup.Wake() }
 
 // Run forwards requests until ctx is done.
-func (k *Desk) Run(ctx context.Context) error {
-	underWay := make(map[errand]func())
+func (k *RequestQueue) Run(ctx context.Context) error {
+	underWay := make(map[delivery]func())
 	for k.host.Mailbox {
 		select {
 		case <-ctx.Done():
 			return nil
-		case <-k.news:
+		case <-k.wakeup:
 		}
-		due := make(errands)
+		due := make(deliveries)
 		if err := k.planNewcomers(ctx, due); err != nil && ctx.Err() == nil {
 			k.host.Log.Warn("could not look at the requests of newcomers", "err", err)
 		}
-		k.planShowing(due)
+		k.planDirectRequests(due)
 		for e, end := range underWay {
 			if due[e] == nil {
 				end()
@@ -74,16 +74,16 @@ func (k *Desk) Run(ctx context.Context) error {
 			if underWay[e] == nil {
 				wanted, end := context.WithCancel(ctx)
 				underWay[e] = end
-				k.host.Go(func(context.Context) { insist(wanted, try) })
+				k.host.Go(func(context.Context) { retryWithBackoff(wanted, try) })
 			}
 		}
 	}
 	return nil
 }
 
-// insist calls try with exponential backoff until it succeeds or ctx is done.
-func insist(ctx context.Context, try func(context.Context) bool) {
-	for pause := errandAgain; !try(ctx); pause = backoff.Double(pause, errandSlowest) {
+// retryWithBackoff calls try with exponential backoff until it succeeds or ctx is done.
+func retryWithBackoff(ctx context.Context, try func(context.Context) bool) {
+	for pause := minRetryDelay; !try(ctx); pause = backoff.Double(pause, maxRetryDelay) {
 		select {
 		case <-ctx.Done():
 			return
@@ -92,9 +92,9 @@ func insist(ctx context.Context, try func(context.Context) bool) {
 	}
 }
 
-// planShowing schedules sending each private room's genesis entry to the connected members that do not list
+// planDirectRequests schedules sending each private room's genesis entry to the connected members that do not list
 // the room. They were admitted in advance and may never have received it.
-func (k *Desk) planShowing(due errands) {
+func (k *RequestQueue) planDirectRequests(due deliveries) {
 	for _, r := range k.rooms.All() {
 		v := r.View()
 		if !v.Private() || !v.IsMailbox(k.host.Device) || len(v.Member) < 2 || !v.Member[v.Founder] { // a room that its creator left is abandoned
@@ -102,8 +102,8 @@ func (k *Desk) planShowing(due errands) {
 		}
 		for d, p := range k.host.Connections.Unaware(r.ID) {
 			if v.Member[d] {
-				due[errand{room: r.ID, to: d, session: p.Session}] = func(ctx context.Context) bool {
-					genesis, err := r.Founding(ctx)
+				due[delivery{room: r.ID, to: d, session: p.Session}] = func(ctx context.Context) bool {
+					genesis, err := r.GenesisRun(ctx)
 					if err != nil || len(genesis.Entries) == 0 {
 						return false
 					}

@@ -92,7 +92,7 @@ func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id orderi
 	}
 	asking.Lock()
 	defer asking.Unlock()
-	if m.rooms.Room(id) == nil && !m.hasPlace(g.Pair.To, first.Origin.Device) {
+	if m.rooms.Room(id) == nil && !m.withinRequestLimits(g.Pair.To, first.Origin.Device) {
 		return none, NoPlace
 	}
 	return none, m.open(ctx, id, RoomToKeep{Genesis: genesis}, "")
@@ -101,8 +101,8 @@ func (m *Mailbox) askPerson(ctx context.Context, _ ordering.DeviceKey, id orderi
 // asking makes checking the request limits and opening the room atomic.
 var asking sync.Mutex
 
-// hasPlace reports whether the limits allow another request from the device maker to person.
-func (m *Mailbox) hasPlace(person ordering.PersonKey, maker ordering.DeviceKey) bool {
+// withinRequestLimits reports whether the limits allow another request from the device maker to person.
+func (m *Mailbox) withinRequestLimits(person ordering.PersonKey, maker ordering.DeviceKey) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	var unanswered, ofDevice int

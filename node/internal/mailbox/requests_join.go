@@ -19,9 +19,9 @@ import (
 	"tertulia/storage"
 )
 
-// passOnAfter delays forwarding a join request, so that the newcomer can reach a member directly first.
+// forwardDelay delays forwarding a join request, so that the newcomer can reach a member directly first.
 // Otherwise two members could both admit it.
-const passOnAfter = 2 * time.Second
+const forwardDelay = 2 * time.Second
 
 // newcomer is a stored join request. It is kept until the device is admitted or the invite becomes invalid.
 type newcomer struct {
@@ -59,7 +59,7 @@ func put(ctx context.Context, s *storage.Store, key string, value any) error {
 
 // Keep handles a verified join request that the mailbox's replica refused with reply, and returns the reply
 // to send instead. If the request only needs a member to admit it, Keep stores it for forwarding.
-func (k *Desk) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, reply wire.JoinReply) wire.JoinReply {
+func (k *RequestQueue) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, reply wire.JoinReply) wire.JoinReply {
 	kept := wire.JoinReply{Refused: wire.RefusedNotMember, Kept: true}
 	elsewhere := wire.JoinReply{Refused: wire.RefusedNotMember, Away: true} // makes the newcomer keep retrying
 	switch v := r.View(); {
@@ -94,7 +94,7 @@ func (k *Desk) Keep(ctx context.Context, r *replica.Room, req wire.JoinRequest, 
 }
 
 // Decline marks a stored join request as refused by an administrator.
-func (k *Desk) Decline(ctx context.Context, req wire.JoinRequest) {
+func (k *RequestQueue) Decline(ctx context.Context, req wire.JoinRequest) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	all, err := newcomers(ctx, k.host.Store, req.Room.String())
@@ -109,7 +109,7 @@ func (k *Desk) Decline(ctx context.Context, req wire.JoinRequest) {
 }
 
 // Count fills in the number of pending join requests of each room.
-func (k *Desk) Count(ctx context.Context, rooms []chat.KeptRoom) error {
+func (k *RequestQueue) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 	all, err := newcomers(ctx, k.host.Store, "")
 	for _, c := range all {
 		r := k.rooms.Room(c.Request.Room)
@@ -117,16 +117,16 @@ func (k *Desk) Count(ctx context.Context, rooms []chat.KeptRoom) error {
 			continue
 		}
 		i := slices.IndexFunc(rooms, func(x chat.KeptRoom) bool { return x.ID == r.View().Room.ID })
-		if open, _, _ := c.stands(ctx, r, nil); open && i >= 0 { // open is false if the room has stopped
+		if open, _, _ := c.checkPending(ctx, r, nil); open && i >= 0 { // open is false if the room has stopped
 			rooms[i].Requests++
 		}
 	}
 	return err
 }
 
-// stands reports whether a request is still pending, and picks its recipients from among: one member that may
+// checkPending reports whether a request is still pending, and picks its recipients from among: one member that may
 // admit the newcomer, or all such members if the room requires manual approval.
-func (c newcomer) stands(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
+func (c newcomer) checkPending(ctx context.Context, r *replica.Room, among []ordering.DeviceKey) (open bool, to []ordering.DeviceKey, err error) {
 	d, now := c.Request.Origin.Device, time.Now().UnixMilli()
 	if v := r.View(); v.Member[d] || v.Former(d) && !c.Former {
 		return false, nil, nil
@@ -151,7 +151,7 @@ func (c newcomer) stands(ctx context.Context, r *replica.Room, among []ordering.
 
 // planNewcomers schedules forwarding of join requests to connected members, and deletes requests that are no
 // longer pending.
-func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
+func (k *RequestQueue) planNewcomers(ctx context.Context, due deliveries) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	all, errs := newcomers(ctx, k.host.Store, "")
@@ -161,7 +161,7 @@ func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 			continue // the request is deleted with its room
 		}
 		peers := k.host.Connections.Sharing(r.ID)
-		open, to, err := c.stands(ctx, r, slices.SortedFunc(maps.Keys(peers), ordering.DeviceKey.Compare))
+		open, to, err := c.checkPending(ctx, r, slices.SortedFunc(maps.Keys(peers), ordering.DeviceKey.Compare))
 		if err == nil && !open {
 			err = k.host.Store.Put(ctx, key, nil)
 		}
@@ -169,18 +169,18 @@ func (k *Desk) planNewcomers(ctx context.Context, due errands) error {
 			continue
 		}
 		for _, d := range to {
-			due[errand{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool { return k.passOn(ctx, c, d) }
+			due[delivery{r.ID, d, peers[d].Session, c.Request.Origin.Device, c.Request.Invite, c.Request.Person}] = func(ctx context.Context) bool { return k.forward(ctx, c, d) }
 		}
 	}
 	return errs
 }
 
-// passOn forwards a join request to a member and reports whether the member handled it.
-func (k *Desk) passOn(ctx context.Context, c newcomer, to ordering.DeviceKey) bool {
+// forward forwards a join request to a member and reports whether the member handled it.
+func (k *RequestQueue) forward(ctx context.Context, c newcomer, to ordering.DeviceKey) bool {
 	select {
 	case <-ctx.Done():
 		return false
-	case <-time.After(min(time.Until(c.Came.Add(passOnAfter)), passOnAfter)):
+	case <-time.After(min(time.Until(c.Came.Add(forwardDelay)), forwardDelay)):
 	}
 	reply, _, err := k.host.Net.Join(ctx, nil, []ordering.DeviceKey{to}, func(ordering.DeviceKey) wire.JoinRequest { return c.Request })
 	if r := k.rooms.Room(c.Request.Room); err == nil && reply.Refused == wire.RefusedDeclined && r != nil && r.View().IsAdmin(to) {

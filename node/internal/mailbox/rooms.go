@@ -35,10 +35,10 @@ type record struct {
 	Limits  chat.MailboxLimits // zero fields mean the mailbox's defaults
 }
 
-// kept is the state of a room stored at this mailbox.
-type kept struct {
-	turn sync.Mutex // serializes writes of the room's records; lock before Mailbox.mu
-	gone bool       // the room was dropped; guarded by [kept.turn]
+// storedRoom is the state of a room stored at this mailbox.
+type storedRoom struct {
+	writeMu sync.Mutex // serializes writes of the room's records; lock before Mailbox.mu
+	gone    bool       // the room was dropped; guarded by [kept.turn]
 
 	// Only Run uses these fields.
 	logged  chat.Fullness
@@ -51,18 +51,18 @@ type kept struct {
 	entryBytes, fileBytes int64
 	refused               int64 // size of the largest file recently refused for lack of space
 	refusedAt             time.Time
-	askers                map[ordering.DeviceKey]asker // members to notify of changes
-	fileCame              bool                         // a download has completed since the last notification
+	subscribers           map[ordering.DeviceKey]subscriber // members to notify of changes
+	fileCame              bool                              // a download has completed since the last notification
 }
 
-// asker is a member that subscribed to status changes by calling OfferFiles.
-type asker struct {
+// subscriber is a member that subscribed to status changes by calling OfferFiles.
+type subscriber struct {
 	knows roomview.Space // the status at the last reply or notification
 	waits bool           // the member is waiting for a file to complete
 }
 
-func newKept(r record, entryBytes int) *kept {
-	return &kept{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), askers: make(map[ordering.DeviceKey]asker)}
+func newStoredRoom(r record, entryBytes int) *storedRoom {
+	return &storedRoom{record: r, entryBytes: int64(entryBytes), files: make(map[files.ID]keptFile), subscribers: make(map[ordering.DeviceKey]subscriber)}
 }
 
 // Load reads the limits and records of the stored rooms. It is called before the rooms start.
@@ -76,7 +76,7 @@ func (m *Mailbox) Load(ctx context.Context) error {
 	m.measureDisk()
 	for _, r := range m.rooms.All() {
 		size, err := m.host.Store.Size(ctx, r.ID)
-		k := newKept(record{}, size)
+		k := newStoredRoom(record{}, size)
 		if err := cmp.Or(err, m.get(ctx, host.SettingMailboxRoom+r.ID.String(), &k.record), m.loadFiles(ctx, r.ID, k)); err != nil {
 			return err
 		}
@@ -123,7 +123,7 @@ func (m *Mailbox) open(ctx context.Context, id ordering.RoomID, req RoomToKeep, 
 			}
 		})
 	}
-	k := newKept(record{Link: link, Since: time.Now()}, len(w.Entries[0].Entry.Bytes()))
+	k := newStoredRoom(record{Link: link, Since: time.Now()}, len(w.Entries[0].Entry.Bytes()))
 	if req.Again || m.host.HasDeleted(ctx, id) {
 		k.Again = k.Since
 	}
@@ -161,7 +161,7 @@ func founding(id ordering.RoomID, genesis []byte) (*storage.Write, error) {
 }
 
 // add registers a room, or returns false if the mailbox has no capacity for it.
-func (m *Mailbox) add(id ordering.RoomID, k *kept) bool {
+func (m *Mailbox) add(id ordering.RoomID, k *storedRoom) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	onTrial := 0
@@ -183,16 +183,16 @@ func (m *Mailbox) forget(id ordering.RoomID) {
 	delete(m.kept, id)
 }
 
-// take returns a room with [kept.turn] locked, or UnknownRoom.
-func (m *Mailbox) take(id ordering.RoomID) (*kept, error) {
+// lockRoom returns a room with [kept.turn] locked, or UnknownRoom.
+func (m *Mailbox) lockRoom(id ordering.RoomID) (*storedRoom, error) {
 	m.mu.Lock()
 	k := m.kept[id]
 	m.mu.Unlock()
 	if k == nil {
 		return nil, UnknownRoom
 	}
-	if k.turn.Lock(); k.gone {
-		k.turn.Unlock()
+	if k.writeMu.Lock(); k.gone {
+		k.writeMu.Unlock()
 		return nil, UnknownRoom
 	}
 	return k, nil
@@ -200,11 +200,11 @@ func (m *Mailbox) take(id ordering.RoomID) (*kept, error) {
 
 // change edits a room's record, persisting it before updating memory.
 func (m *Mailbox) change(ctx context.Context, id ordering.RoomID, edit func(*record)) error {
-	k, err := m.take(id)
+	k, err := m.lockRoom(id)
 	if err != nil {
 		return err
 	}
-	defer k.turn.Unlock()
+	defer k.writeMu.Unlock()
 	next := k.record
 	if edit(&next); next == k.record {
 		return nil
@@ -226,11 +226,11 @@ func (m *Mailbox) changed(id ordering.RoomID) {
 
 // drop deletes all stored data of a room. The caller must hold m.rooms.Entering.
 func (m *Mailbox) drop(ctx context.Context, r *replica.Room) error {
-	k, err := m.take(r.ID)
+	k, err := m.lockRoom(r.ID)
 	if err != nil {
 		return err
 	}
-	defer k.turn.Unlock()
+	defer k.writeMu.Unlock()
 	defer m.host.Notify(chat.Changes{All: true})
 	if err = m.node.Drop(ctx, r); m.rooms.Room(r.ID) != nil {
 		return err

@@ -14,11 +14,11 @@ import (
 
 // Check intervals and retention periods.
 const (
-	lookEvery   = time.Hour       // interval between expiry checks of files and rooms
-	lookAtDisk  = 2 * time.Second // interval between free space checks while the disk is full
-	unnamedDays = 1               // retention of a room that never adds this mailbox by a decision
-	removedDays = 7               // retention after removal, unless the members take over earlier
-	trialDays   = 30              // retention of a room that was added without a link
+	expiryInterval    = time.Hour       // interval between expiry checks of files and rooms
+	diskCheckInterval = 2 * time.Second // interval between free space checks while the disk is full
+	unnamedDays       = 1               // retention of a room that never adds this mailbox by a decision
+	removedDays       = 7               // retention after removal, unless the members take over earlier
+	trialDays         = 30              // retention of a room that was added without a link
 )
 
 // news is the name of the call with which a mailbox notifies a member that the reply to OfferFiles has
@@ -35,17 +35,17 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	case <-ready:
 	case <-ctx.Done():
 	}
-	changes, timer := m.host.Changes(ctx), time.NewTimer(lookEvery)
+	changes, timer := m.host.Changes(ctx), time.NewTimer(expiryInterval)
 	defer timer.Stop()
 	var diskDue <-chan time.Time
 	for changed := (chat.Changes{All: true}); ctx.Err() == nil; {
 		all := m.measureDisk() || changed.All
 		if diskDue == nil && m.shortOfDisk() {
-			diskDue = time.After(lookAtDisk)
+			diskDue = time.After(diskCheckInterval)
 		}
 		for _, r := range m.rooms.All() {
 			if _, named := changed.Rooms[r.View().Room.ID]; named || all || changed.Node {
-				if err := m.look(ctx, r, all); err != nil && ctx.Err() == nil {
+				if err := m.checkRoom(ctx, r, all); err != nil && ctx.Err() == nil {
 					r.Log.Warn("could not look after a kept room", "err", err)
 				}
 			}
@@ -54,7 +54,7 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 			if err := m.expireLetters(ctx); err != nil && ctx.Err() == nil {
 				m.host.Log.Warn("could not delete old letters", "err", err)
 			}
-			timer.Reset(lookEvery)
+			timer.Reset(expiryInterval)
 		}
 		select {
 		case <-diskDue:
@@ -67,9 +67,9 @@ func (m *Mailbox) Run(ctx context.Context, ready <-chan struct{}) error {
 	return nil
 }
 
-// look drops a room that is no longer needed, or else applies its quota. If ages is set, it also deletes
+// checkRoom drops a room that is no longer needed, or else applies its quota. If ages is set, it also deletes
 // expired files.
-func (m *Mailbox) look(ctx context.Context, r *replica.Room, ages bool) error {
+func (m *Mailbox) checkRoom(ctx context.Context, r *replica.Room, ages bool) error {
 	m.mu.Lock()
 	k := m.kept[r.ID]
 	m.mu.Unlock()
@@ -109,7 +109,7 @@ func (m *Mailbox) look(ctx context.Context, r *replica.Room, ages bool) error {
 }
 
 // whyDrop returns the reason to drop a room, or "" if the room must be kept.
-func (m *Mailbox) whyDrop(r *replica.Room, k *kept) string {
+func (m *Mailbox) whyDrop(r *replica.Room, k *storedRoom) string {
 	m.mu.Lock()
 	rec := k.record
 	m.mu.Unlock()
@@ -152,9 +152,9 @@ func (m *Mailbox) takenOver(r *replica.Room) bool {
 	return false
 }
 
-// tell notifies members that a room's status has changed. Failures are not retried, because a member with
+// notifyMembers notifies members that a room's status has changed. Failures are not retried, because a member with
 // pending work polls anyway.
-func (m *Mailbox) tell(room ordering.RoomID, members []ordering.DeviceKey) {
+func (m *Mailbox) notifyMembers(room ordering.RoomID, members []ordering.DeviceKey) {
 	for _, d := range members {
 		m.host.Go(func(ctx context.Context) {
 			if _, err := m.host.Net.Mail(ctx, d, wire.MailRequest{Call: news, Room: room}); err != nil {

@@ -24,24 +24,24 @@ import (
 	"tertulia/storage/files"
 )
 
-// Limits and delays of the [Courier].
+// Limits and delays of the [Uploader].
 const (
-	visitsNow    = 4                      // concurrent syncs across all mailboxes
-	leastRevisit = 100 * time.Millisecond // initial retry delay; doubles on each retry
-	mostRevisit  = 5 * time.Minute
+	maxActiveSyncs = 4                      // concurrent syncs across all mailboxes
+	minResyncDelay = 100 * time.Millisecond // initial retry delay; doubles on each retry
+	maxResyncDelay = 5 * time.Minute
 	// If a mailbox does not acknowledge our entry within confirmWait, it is asked whether it is full.
 	confirmWait = 10 * time.Second
 )
 
-// Courier sends mailboxes the information that they cannot read from encrypted entries: which files messages
+// Uploader sends mailboxes the information that they cannot read from encrypted entries: which files messages
 // refer to (M7), and the releases that allow erasing deleted messages (M8). It also queries whether they are
 // full (M9).
-type Courier struct {
+type Uploader struct {
 	host   *host.Host
 	rooms  *registry.Registry
 	cache  *filecache.Cache
 	eraser *erasure.Eraser
-	places chan struct{} // semaphore that limits concurrent syncs
+	slots  chan struct{} // semaphore that limits concurrent syncs
 
 	mu     sync.Mutex
 	routes map[ordering.RoomID][]*route // the slices are replaced, never modified
@@ -49,7 +49,7 @@ type Courier struct {
 
 // route is one connection to one mailbox of one room.
 type route struct {
-	*Courier
+	*Uploader
 	room    *replica.Room
 	mailbox ordering.DeviceKey
 	session uint64
@@ -70,13 +70,13 @@ type route struct {
 	released map[uint64]bool
 }
 
-// NewCourier returns a new [Courier]. The caller must call Run.
-func NewCourier(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, eraser *erasure.Eraser) *Courier {
-	return &Courier{host: h, rooms: rooms, cache: cache, eraser: eraser, places: make(chan struct{}, visitsNow), routes: make(map[ordering.RoomID][]*route)}
+// NewUploader returns a new [Uploader]. The caller must call Run.
+func NewUploader(h *host.Host, rooms *registry.Registry, cache *filecache.Cache, eraser *erasure.Eraser) *Uploader {
+	return &Uploader{host: h, rooms: rooms, cache: cache, eraser: eraser, slots: make(chan struct{}, maxActiveSyncs), routes: make(map[ordering.RoomID][]*route)}
 }
 
 // Run keeps a route to each connected mailbox of each room.
-func (c *Courier) Run(ctx context.Context) error {
+func (c *Uploader) Run(ctx context.Context) error {
 	if c.host.Mailbox {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (c *Courier) Run(ctx context.Context) error {
 }
 
 // connect returns the routes that a room has now, and starts the new ones.
-func (c *Courier) connect(ctx context.Context, r *replica.Room) (routes []*route) {
+func (c *Uploader) connect(ctx context.Context, r *replica.Room) (routes []*route) {
 	v, old := r.View(), c.routesOf(r.ID)
 	for _, b := range v.Mailboxes {
 		session := c.host.Connections.SessionOf(b.Device)
@@ -124,7 +124,7 @@ func (c *Courier) connect(ctx context.Context, r *replica.Room) (routes []*route
 			continue
 		}
 		open, end := context.WithCancel(ctx)
-		t := &route{Courier: c, room: r, mailbox: b.Device, session: session, end: end, due: wake.New(), wrote: wake.New()}
+		t := &route{Uploader: c, room: r, mailbox: b.Device, session: session, end: end, due: wake.New(), wrote: wake.New()}
 		t.forget()
 		routes = append(routes, t)
 		c.host.Go(func(context.Context) { t.run(open) })
@@ -132,15 +132,15 @@ func (c *Courier) connect(ctx context.Context, r *replica.Room) (routes []*route
 	return routes
 }
 
-func (c *Courier) routesOf(id ordering.RoomID) []*route {
+func (c *Uploader) routesOf(id ordering.RoomID) []*route {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.routes[id]
 }
 
-// Came triggers a sync with the room's mailboxes if a commit may contain files or deletions. It runs on the
+// OnCommit triggers a sync with the room's mailboxes if a commit may contain files or deletions. It runs on the
 // room's goroutine.
-func (c *Courier) Came(r *replica.Room, w *storage.Write) {
+func (c *Uploader) OnCommit(r *replica.Room, w *storage.Write) {
 	for _, t := range c.routesOf(r.ID) {
 		due := len(w.Opened) > 0
 		for _, e := range w.Entries {
@@ -157,15 +157,15 @@ func (c *Courier) Came(r *replica.Room, w *storage.Write) {
 	}
 }
 
-// FileCame is called when a download completes, to offer the file to the room's mailboxes.
-func (c *Courier) FileCame(r *replica.Room) {
+// OnFileComplete is called when a download completes, to offer the file to the room's mailboxes.
+func (c *Uploader) OnFileComplete(r *replica.Room) {
 	for _, t := range c.routesOf(r.ID) {
 		t.due.Wake()
 	}
 }
 
 // News handles a change notification from mailbox d by querying its status for the room.
-func (c *Courier) News(d ordering.DeviceKey, room ordering.RoomID) {
+func (c *Uploader) News(d ordering.DeviceKey, room ordering.RoomID) {
 	for _, t := range c.routesOf(room) {
 		if t.mailbox == d {
 			t.ask.Store(true)
@@ -178,7 +178,7 @@ func (c *Courier) News(d ordering.DeviceKey, room ordering.RoomID) {
 func (t *route) run(ctx context.Context) {
 	var again, check <-chan time.Time
 	t.ask.Store(true)
-	for pause := leastRevisit; ; {
+	for pause := minResyncDelay; ; {
 		wrote := t.wrote
 		if check != nil {
 			wrote = nil
@@ -195,11 +195,11 @@ func (t *route) run(ctx context.Context) {
 			}
 			t.ask.Store(true)
 		case <-t.due:
-			pause = leastRevisit
+			pause = minResyncDelay
 		case <-again:
-			pause = backoff.Double(pause, mostRevisit)
+			pause = backoff.Double(pause, maxResyncDelay)
 		}
-		pending, err := t.visit(ctx)
+		pending, err := t.syncOnce(ctx)
 		if errors.Is(err, mailbox.UnknownCall) || errors.Is(err, mailbox.NoMailbox) {
 			return
 		}
@@ -219,11 +219,11 @@ func (t *route) confirmed(ctx context.Context) bool {
 	return holds
 }
 
-// visit sends the mailbox the outstanding file offers and releases, and reports whether any must be retried.
-func (t *route) visit(ctx context.Context) (pending bool, err error) {
+// syncOnce sends the mailbox the outstanding file offers and releases, and reports whether any must be retried.
+func (t *route) syncOnce(ctx context.Context) (pending bool, err error) {
 	select {
-	case t.places <- struct{}{}:
-		defer func() { <-t.places }()
+	case t.slots <- struct{}{}:
+		defer func() { <-t.slots }()
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}

@@ -1,6 +1,6 @@
 // Package mailing is the client side of mailboxes. [Client] adds and removes a room's mailboxes, and chooses
 // which devices settle its order, that is, act as its only voters. [Personal] manages the user's own
-// mailboxes, and [Courier] sends file offers and deletions.
+// mailboxes, and [Uploader] sends file offers and deletions.
 //
 // Entries are replicated to a mailbox just as to a member, without this package.
 package mailing
@@ -42,7 +42,7 @@ func mayDecide(r *replica.Room) error {
 	if r.View().Private() {
 		return nil
 	}
-	return r.View().Administrator("change its mailboxes")
+	return r.View().RequireAdmin("change its mailboxes")
 }
 
 // Add asks a mailbox to store a room, and writes the decision that adds the mailbox.
@@ -65,7 +65,7 @@ func (c *Client) add(ctx context.Context, r *replica.Room, l invite.Mailbox, ask
 	if !v.IsMailbox(d) && len(v.Room.Mailboxes) >= chat.MaxMailboxes {
 		return chat.Errorf(chat.CodeInvalid, "%s has %d mailboxes already.", v.Meta.Name, chat.MaxMailboxes).WithHint("Remove one first.")
 	}
-	genesis, err := r.Founding(ctx)
+	genesis, err := r.GenesisRun(ctx)
 	if err != nil {
 		return err
 	}
@@ -139,9 +139,9 @@ func (c *Client) decide(ctx context.Context, r *replica.Room, d ordering.Decisio
 	if prefix == "" && d.Deed == ordering.Mailbox && d.On && r.View().IsMailbox(d.Device) {
 		prefix = entrytext.ClientMoved
 	}
-	s, err := r.DecidesAs(ctx, prefix, d)
+	s, err := r.AdminEntryWithPrefix(ctx, prefix, d)
 	if err == nil {
-		err = r.SayAndWait(ctx, s)
+		err = r.WriteAndWait(ctx, s)
 	}
 	if err != nil {
 		return err

@@ -28,7 +28,7 @@ func (c *Client) AllKnowSettling(r *replica.Room) error {
 		}
 	}
 	if v.Room.Waiting.Reason == chat.WaitConsent {
-		for d, name := range c.rooms.HomesOf(v.Pair.Other) {
+		for d, name := range c.rooms.DevicesOf(v.Pair.Other) {
 			if !v.Member[d] && c.host.Net.LacksMailboxes(d) {
 				names = append(names, name)
 			}

@@ -24,10 +24,10 @@ import (
 // Personal manages the mailboxes that the user has chosen for direct conversations and notes. This file
 // maintains the list, and rounds.go applies it to the rooms.
 type Personal struct {
-	client  *Client
-	directs *direct.Conversations
-	retie   func()      // called when the set of mailboxes to connect to changes
-	news    wake.Signal // wakes Run
+	client         *Client
+	directs        *direct.Conversations
+	onPeersChanged func()      // called when the set of mailboxes to connect to changes
+	wakeup         wake.Signal // wakes Run
 
 	mu   sync.Mutex // serializes edits of the list; held across the commit
 	kept atomic.Pointer[list]
@@ -58,7 +58,7 @@ func (l *list) used() []choice {
 
 // LoadPersonal loads the user's mailboxes. The caller must call Run.
 func LoadPersonal(ctx context.Context, c *Client, directs *direct.Conversations, retie func()) (*Personal, error) {
-	p := &Personal{client: c, directs: directs, retie: retie, news: wake.New()}
+	p := &Personal{client: c, directs: directs, onPeersChanged: retie, wakeup: wake.New()}
 	var l list
 	b, err := c.host.Store.Get(ctx, host.SettingMailboxes)
 	if b != nil {
@@ -88,7 +88,7 @@ func (p *Personal) edit(ctx context.Context, change func(*list) error) error {
 		return err
 	}
 	p.kept.Store(&l)
-	p.retie()
+	p.onPeersChanged()
 	p.Wake()
 	p.client.host.Notify(chat.Changes{Node: true})
 	return nil

@@ -10,7 +10,7 @@ import (
 	"tertulia/ordering"
 )
 
-func loadPersonal(t *testing.T, g *parttest.Ground) *Personal {
+func loadPersonal(t *testing.T, g *parttest.Fixture) *Personal {
 	t.Helper()
 	return parttest.Must(LoadPersonal(t.Context(), New(g.Host, g.People, g.Rooms), nil, func() {}))(t)
 }
@@ -53,7 +53,7 @@ func TestALinkedDeviceFollowsEachSettingOfAMailbox(t *testing.T) {
 
 func TestAGroupLearnsTheNewestListOfMailboxesWithoutTheirSecrets(t *testing.T) {
 	g := parttest.New(t)
-	r := g.Found(ordering.Genesis{Name: "lobby"})
+	r := g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	ana, _ := g.People.Profile()
 	for _, version := range []byte{1, 3, 2} {
 		l := &list{Version: int64(version), Choices: []choice{{at: boxLink(version), Settle: true}, {at: boxLink(9), Removed: true}}}

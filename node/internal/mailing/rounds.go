@@ -28,13 +28,13 @@ import (
 
 // Bounds of the retry backoff of a failed task. A new connection to its mailbox triggers an immediate retry.
 const (
-	choreAgain   = time.Second // doubles on each retry
-	choreSlowest = 15 * time.Minute
+	minRetryDelay = time.Second // doubles on each retry
+	maxRetryDelay = 15 * time.Minute
 )
 
-// chore identifies a task that is retried until it succeeds: the action, the room or person, the device, and
+// retryTask identifies a task that is retried until it succeeds: the action, the room or person, the device, and
 // the version of the setting being applied.
-type chore struct {
+type retryTask struct {
 	what    string
 	where   [32]byte
 	device  ordering.DeviceKey
@@ -53,21 +53,21 @@ type outcome struct {
 type round struct {
 	*Personal
 	list      *list
-	before    map[chore]outcome
-	now       map[chore]outcome           // the tasks that are still needed in this round
+	before    map[retryTask]outcome
+	now       map[retryTask]outcome       // the tasks that are still needed in this round
 	unreached map[ordering.DeviceKey]bool // unreachable mailboxes, skipped for the rest of the round
 }
 
 // Wake signals Run to check the rooms again. It never blocks.
-func (p *Personal) Wake() { p.news.Wake() }
+func (p *Personal) Wake() { p.wakeup.Wake() }
 
 // Run applies the user's mailbox settings to the private rooms until ctx is done.
 func (p *Personal) Run(ctx context.Context) {
 	// Watch for changes only once there is a list to announce in newly joined groups.
 	var changes <-chan chat.Changes
-	var chores map[chore]outcome
+	var chores map[retryTask]outcome
 	for !p.client.host.Mailbox {
-		o := round{p, p.kept.Load(), chores, make(map[chore]outcome), make(map[ordering.DeviceKey]bool)}
+		o := round{p, p.kept.Load(), chores, make(map[retryTask]outcome), make(map[ordering.DeviceKey]bool)}
 		if changes == nil && o.list.Version > 0 {
 			changes = p.client.host.Changes(ctx)
 		}
@@ -89,7 +89,7 @@ func (p *Personal) await(ctx context.Context, changes <-chan chat.Changes, due <
 			if !open || c.Node {
 				return open
 			}
-		case <-p.news:
+		case <-p.wakeup:
 			return true
 		case <-due:
 			return true
@@ -112,7 +112,7 @@ func (o *round) due() <-chan time.Time {
 }
 
 // once runs a task unless it has already succeeded or is backing off. It reports whether the task is done.
-func (o *round) once(c chore, do func() error) bool {
+func (o *round) once(c retryTask, do func() error) bool {
 	x, met := o.now[c]
 	if !met {
 		x = o.before[c]
@@ -128,7 +128,7 @@ func (o *round) once(c chore, do func() error) bool {
 		}
 		if x.done = err == nil; !x.done {
 			o.client.host.Log.Debug("could not use a mailbox", "chore", c.what, "err", err)
-			x.session, x.pause = session, max(choreAgain, backoff.Double(x.pause, choreSlowest))
+			x.session, x.pause = session, max(minRetryDelay, backoff.Double(x.pause, maxRetryDelay))
 			x.again = time.Now().Add(x.pause)
 			o.unreached[c.device] = session == 0 && c.device != ordering.DeviceKey{}
 		}
@@ -145,7 +145,7 @@ func (o *round) run(ctx context.Context) {
 		if c.Removed {
 			o.remove(ctx, c, persons)
 		} else {
-			o.tell(ctx, c, persons)
+			o.registerUsers(ctx, c, persons)
 		}
 	}
 	for _, r := range o.client.rooms.All() {
@@ -158,8 +158,8 @@ func (o *round) run(ctx context.Context) {
 			o.keep(ctx, r)
 		case o.list.Version > 0:
 			for name, key := range persons {
-				if v.Authors.AtHome(v.Origin.Device, people.PersonKey(key)) {
-					o.once(chore{what: "announce as " + name, where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
+				if v.Authors.IsOwnDevice(v.Origin.Device, people.PersonKey(key)) {
+					o.once(retryTask{what: "announce as " + name, where: r.ID, version: o.list.Version}, func() error { return announce(ctx, r, name, key, o.list) })
 				}
 			}
 		}
@@ -190,11 +190,11 @@ func (o *round) persons(ctx context.Context) map[string]ed25519.PrivateKey {
 	return keys
 }
 
-// tell registers the local users with a mailbox, or unregisters them if it was removed.
-func (o *round) tell(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
+// registerUsers registers the local users with a mailbox, or unregisters them if it was removed.
+func (o *round) registerUsers(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
 	h := o.client.host
 	for _, key := range persons {
-		o.once(chore{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
+		o.once(retryTask{"tell", people.PersonKey(key), c.device(), c.Made}, func() error {
 			_, err := mailbox.Use.Ask(ctx, h.Net, c.device(), ordering.RoomID{}, mailbox.NewUser(key, h.Device, c.device(), c.at.Secret, !c.Removed))
 			return err
 		})
@@ -204,7 +204,7 @@ func (o *round) tell(ctx context.Context, c choice, persons map[string]ed25519.P
 // remove takes a mailbox out of the private rooms, and then off the list. It does not wait for an unreachable
 // mailbox.
 func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519.PrivateKey) {
-	removed := o.once(chore{what: "remove", where: c.device(), version: c.Made}, func() (errs error) {
+	removed := o.once(retryTask{what: "remove", where: c.device(), version: c.Made}, func() (errs error) {
 		for _, r := range o.client.rooms.All() {
 			if v := r.View(); v.Private() && v.Inside() && v.IsMailbox(c.device()) {
 				errs = errors.Join(errs, o.client.Remove(ctx, r, c.device()))
@@ -215,8 +215,8 @@ func (o *round) remove(ctx context.Context, c choice, persons map[string]ed25519
 	if !removed {
 		return
 	}
-	o.tell(ctx, c, persons)
-	o.once(chore{what: "forget", where: c.device(), version: c.Made}, func() error {
+	o.registerUsers(ctx, c, persons)
+	o.once(retryTask{what: "forget", where: c.device(), version: c.Made}, func() error {
 		return o.edit(ctx, func(l *list) error {
 			l.Choices = slices.DeleteFunc(l.Choices, func(x choice) bool { return x.device() == c.device() && x.Made == c.Made })
 			return nil
@@ -231,7 +231,7 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 		return
 	}
 	for _, c := range o.list.used() {
-		o.once(chore{"add", r.ID, c.device(), c.Made}, func() error { return o.add(ctx, r, c) })
+		o.once(retryTask{"add", r.ID, c.device(), c.Made}, func() error { return o.add(ctx, r, c) })
 	}
 	if len(o.directs.Addressees(r)) == 0 {
 		return
@@ -242,7 +242,7 @@ func (o *round) keep(ctx context.Context, r *replica.Room) {
 	}
 	for _, c := range theirs.choices() {
 		if !slices.ContainsFunc(r.View().Mailboxes, func(b dag.Mailbox) bool { return b.Device == c.device() }) {
-			o.once(chore{"ask", r.ID, c.device(), theirs.version}, func() error { return o.ask(ctx, r, c) })
+			o.once(retryTask{"ask", r.ID, c.device(), theirs.version}, func() error { return o.ask(ctx, r, c) })
 		}
 	}
 }
@@ -302,7 +302,7 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 	}
 	for d := range o.directs.Addressees(r) {
 		if due(d) {
-			o.once(chore{"admit", r.ID, d, 0}, func() error {
+			o.once(retryTask{"admit", r.ID, d, 0}, func() error {
 				var l invite.Link
 				rand.Read(l.Secret[:])
 				reply := r.AskToAdmit(ctx, replica.Joiner{Device: d, Invite: l.PublicKey(), Node: cmp.Or(o.client.rooms.NameOf(d), "?")})
@@ -315,8 +315,8 @@ func (o *round) admit(ctx context.Context, r *replica.Room) {
 	}
 	for _, d := range book.Linked() {
 		if _, removable := book.Consent(d.Key, h.Device); removable && r.View().Pair.Agreed && due(d.Key) && h.Connections.Silent(d.Key) {
-			o.once(chore{"admit", r.ID, d.Key, 0}, func() error {
-				_, err := invites.Of(r).BringIn(ctx, d.Key, naming.Shown(d.Name, "?"))
+			o.once(retryTask{"admit", r.ID, d.Key, 0}, func() error {
+				_, err := invites.Of(r).InviteLinkedDevice(ctx, d.Key, naming.Shown(d.Name, "?"))
 				return cmp.Or(err, r.Refresh(ctx))
 			})
 		}

@@ -22,8 +22,8 @@ import (
 	"tertulia/storage"
 )
 
-// Clerk builds and verifies the minutes of one room.
-type Clerk struct {
+// Builder builds and verifies the minutes of one room.
+type Builder struct {
 	Room    *replica.Room
 	Store   *storage.Store
 	History *history.History
@@ -43,11 +43,11 @@ var (
 
 // DrawUp fills in the range and digest of a new minutes card. first and last are message IDs; see
 // chat.CardSpec.First.
-func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Opening, first, last string) (err error) {
+func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Opening, first, last string) (err error) {
 	if c.Room.IsArchive() {
 		return errArchive
 	}
-	s := &card.Stretch{Version: minutes.Version, Room: c.Room.View().Meta.Name}
+	s := &card.MinutesRange{Version: minutes.Version, Room: c.Room.View().Meta.Name}
 	if s.Last, err = c.end(ctx, last); err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Openi
 	if s.First > s.Last {
 		return chat.Errorf(chat.CodeInvalid, "The minutes would end before they begin.")
 	}
-	if err := c.goBack(ctx, s); err != nil {
+	if err := c.extendToPolls(ctx, s); err != nil {
 		return err
 	}
 	f, err := c.gather(ctx, s)
@@ -75,7 +75,7 @@ func (c *Clerk) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Openi
 }
 
 // notFinal returns errNotFinal with the computers that the order waits for, if any.
-func (c *Clerk) notFinal() error {
+func (c *Builder) notFinal() error {
 	v := c.Room.View()
 	w := v.Waiting()
 	if away, enough := v.VotersAway(v.Online); w.Reason == chat.WaitNobody && len(away) > 0 {
@@ -91,7 +91,7 @@ func (c *Clerk) notFinal() error {
 	}
 }
 
-func (c *Clerk) indexOf(ctx context.Context, id string) (uint64, error) {
+func (c *Builder) indexOf(ctx context.Context, id string) (uint64, error) {
 	row, err := c.History.Row(ctx, c.Room, id)
 	if err == nil && row.Index == 0 {
 		err = c.notFinal()
@@ -101,7 +101,7 @@ func (c *Clerk) indexOf(ctx context.Context, id string) (uint64, error) {
 
 // end returns the final index of message id or, if id is empty, the newest final index. The latter fails
 // while any card's closing move is tentative.
-func (c *Clerk) end(ctx context.Context, id string) (uint64, error) {
+func (c *Builder) end(ctx context.Context, id string) (uint64, error) {
 	if id != "" {
 		return c.indexOf(ctx, id)
 	}
@@ -119,7 +119,7 @@ func isClose(row *storage.Row) bool {
 	return row.Kind.IsMove(row.ClientID) && row.Line.ReplyTo != nil && card.Decode(row.Line.Text).Do == chat.DoClose
 }
 
-func (c *Clerk) beginning(ctx context.Context, id string) (uint64, error) {
+func (c *Builder) beginning(ctx context.Context, id string) (uint64, error) {
 	if id != "" {
 		return c.indexOf(ctx, id)
 	}
@@ -137,8 +137,8 @@ func (c *Clerk) beginning(ctx context.Context, id string) (uint64, error) {
 	return rows[0].Index, nil
 }
 
-// goBack extends the start of s to include the opening message of every poll that closes within s.
-func (c *Clerk) goBack(ctx context.Context, s *card.Stretch) error {
+// extendToPolls extends the start of s to include the opening message of every poll that closes within s.
+func (c *Builder) extendToPolls(ctx context.Context, s *card.MinutesRange) error {
 	for end := s.Last; end >= s.First; {
 		if s.Last-s.First >= chat.MaxMinutes {
 			return errTooLong
@@ -160,7 +160,7 @@ func (c *Clerk) goBack(ctx context.Context, s *card.Stretch) error {
 }
 
 // include extends s back to a poll's message, if move is the one that closed the poll.
-func (c *Clerk) include(ctx context.Context, s *card.Stretch, move *storage.Row) error {
+func (c *Builder) include(ctx context.Context, s *card.MinutesRange, move *storage.Row) error {
 	message, err := c.History.Row(ctx, c.Room, move.Line.ReplyTo.String())
 	if err != nil || message.Index == 0 || message.Index >= s.First {
 		return err
@@ -174,7 +174,7 @@ func (c *Clerk) include(ctx context.Context, s *card.Stretch, move *storage.Row)
 }
 
 // finals returns the lines from one final index to another.
-func (c *Clerk) finals(ctx context.Context, first, last uint64) (rows []storage.Row, err error) {
+func (c *Builder) finals(ctx context.Context, first, last uint64) (rows []storage.Row, err error) {
 	for after := first - 1; after < last; after = first - 1 + uint64(len(rows)) {
 		page, err := c.Store.Finals(ctx, c.Room.ID, after, int(min(chat.MaxPage, last-after)))
 		if err != nil {
@@ -190,13 +190,13 @@ func (c *Clerk) finals(ctx context.Context, first, last uint64) (rows []storage.
 
 // Check recomputes a card's minutes from the local history, and returns an error if they differ from the
 // card.
-func (c *Clerk) Check(ctx context.Context, id string) error {
+func (c *Builder) Check(ctx context.Context, id string) error {
 	_, err := c.read(ctx, id, false)
 	return err
 }
 
 // Write writes the minutes of a card, or nothing if Check fails.
-func (c *Clerk) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
+func (c *Builder) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
 	if form != chat.MinutesPage && form != chat.MinutesText {
 		return chat.Errorf(chat.CodeInvalid, "Minutes are written as html or as text.")
 	}
@@ -218,7 +218,7 @@ func (c *Clerk) Write(ctx context.Context, id string, form chat.MinutesForm, w i
 
 // read computes and checks a card's minutes. If offices is set, the evidence also proves that those who
 // deleted others' messages were administrators.
-func (c *Clerk) read(ctx context.Context, id string, offices bool) (*minutes.Minutes, error) {
+func (c *Builder) read(ctx context.Context, id string, offices bool) (*minutes.Minutes, error) {
 	var o *card.Opening
 	var shown chat.Card
 	err := c.Look(ctx, id, func(b *card.Board) error {
@@ -242,7 +242,7 @@ func (c *Clerk) read(ctx context.Context, id string, offices bool) (*minutes.Min
 	}
 	author, err := f.addMoves(ctx, &shown, o.Stretch)
 	if err == nil && offices {
-		err = f.addOffices(ctx)
+		err = f.addAppointments(ctx)
 	}
 	if err != nil {
 		return nil, err

@@ -14,11 +14,11 @@ import (
 	"tertulia/storage"
 )
 
-// folder collects the evidence for one range of messages. It reads the signed entries, not the stored lines,
+// evidenceCollector collects the evidence for one range of messages. It reads the signed entries, not the stored lines,
 // because each node erases and hides lines differently.
-type folder struct {
-	*Clerk
-	stretch *card.Stretch
+type evidenceCollector struct {
+	*Builder
+	stretch *card.MinutesRange
 	before  ordering.Hash // the order hash just before the range
 	rows    []storage.Row
 
@@ -40,13 +40,13 @@ type message struct {
 }
 
 // gather collects the evidence for every line in s and for the deletions of those lines.
-func (c *Clerk) gather(ctx context.Context, s *card.Stretch) (*folder, error) {
+func (c *Builder) gather(ctx context.Context, s *card.MinutesRange) (*evidenceCollector, error) {
 	rows, err := c.finals(ctx, max(s.First-1, 1), s.Last)
 	if err != nil {
 		return nil, err
 	}
-	f := &folder{
-		Clerk: c, stretch: s, before: ordering.Hash(c.Room.ID), rows: rows,
+	f := &evidenceCollector{
+		Builder: c, stretch: s, before: ordering.Hash(c.Room.ID), rows: rows,
 		runs: map[ordering.Hash]*ordering.Run{}, messages: map[ordering.EntryID]*message{}, released: map[ordering.Release]*message{},
 	}
 	if s.First > 1 {
@@ -68,7 +68,7 @@ func (c *Clerk) gather(ctx context.Context, s *card.Stretch) (*folder, error) {
 }
 
 // exhibit returns the entry with a hash, and its payload if that can be read.
-func (f *folder) exhibit(ctx context.Context, role minutes.Role, id ordering.EntryID, hash ordering.Hash) (minutes.Exhibit, error) {
+func (f *evidenceCollector) exhibit(ctx context.Context, role minutes.Role, id ordering.EntryID, hash ordering.Hash) (minutes.Exhibit, error) {
 	if f.runs[hash] == nil {
 		want := ordering.Want{Origin: id.Origin, After: id.Seq - 1, Tip: ordering.TipOf(id.Seq, hash)}
 		for run, err := range f.Store.Runs(ctx, f.Room.ID, []ordering.Want{want}, 0) {
@@ -93,7 +93,7 @@ func (f *folder) exhibit(ctx context.Context, role minutes.Role, id ordering.Ent
 	if e.Kind == ordering.LineDecision {
 		x.Payload = e.Body
 	} else if x.Is(ordering.LineMessage) || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined) || x.IsMove() {
-		plain, err := f.Room.Keyring().Open(e)
+		plain, err := f.Room.Keyring().Decrypt(e)
 		if errors.Is(err, roomkey.ErrNoKey) && !e.Erased {
 			return x, errNotHere
 		}
@@ -104,7 +104,7 @@ func (f *folder) exhibit(ctx context.Context, role minutes.Role, id ordering.Ent
 	return x, nil
 }
 
-func (f *folder) addPlace(ctx context.Context, row *storage.Row) error {
+func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) error {
 	x, err := f.exhibit(ctx, minutes.Place, row.ID, row.Hash)
 	if err != nil {
 		return err
@@ -132,7 +132,7 @@ func (f *folder) addPlace(ctx context.Context, row *storage.Row) error {
 	case x.IsMove() && of != nil:
 		move := card.Decode(p.Text)
 		of.moves, of.closed = append(of.moves, len(f.places)), of.closed || move.Do == chat.DoClose && row.Index < of.goneAt
-		if move.OfChair() && row.ClientKey != of.row.ClientKey {
+		if move.DependsOnAdmin() && row.ClientKey != of.row.ClientKey {
 			x.Admin, err = f.Admin(ctx, row)
 		} else if f.stretch.Version >= 2 && move.Opens() != "" {
 			x.Admin, err = f.Official(ctx, of.row)
@@ -151,7 +151,7 @@ func releaseOf(e *ordering.Entry) ordering.Release {
 }
 
 // addMessage records a message. For a deleted message, proof of the deletion replaces the payload.
-func (f *folder) addMessage(ctx context.Context, row *storage.Row, x *minutes.Exhibit) error {
+func (f *evidenceCollector) addMessage(ctx context.Context, row *storage.Row, x *minutes.Exhibit) error {
 	m := &message{row: row}
 	if f.messages[row.ID] == nil {
 		f.messages[row.ID] = m
@@ -174,7 +174,7 @@ func (f *folder) addMessage(ctx context.Context, row *storage.Row, x *minutes.Ex
 }
 
 // addDeletion adds the first deletion of a message, if there is one.
-func (f *folder) addDeletion(ctx context.Context, m *message) error {
+func (f *evidenceCollector) addDeletion(ctx context.Context, m *message) error {
 	changes, err := f.Store.Changes(ctx, f.Room.ID, m.row.ID, m.row.ClientKey)
 	for _, c := range changes {
 		if entrytext.KindOf(c.Kind, c.Deed) != chat.KindDeleted || !entrytext.Changes(&c, m.row) {
@@ -202,7 +202,7 @@ func (f *folder) addDeletion(ctx context.Context, m *message) error {
 }
 
 // addMoves adds the opening move and the signatures of a minutes card, and returns the card's author.
-func (f *folder) addMoves(ctx context.Context, c *chat.Card, s *card.Stretch) (author card.Voter, err error) {
+func (f *evidenceCollector) addMoves(ctx context.Context, c *chat.Card, s *card.MinutesRange) (author card.Voter, err error) {
 	of, err := f.History.Row(ctx, f.Room, c.ID)
 	if err != nil {
 		return author, err
@@ -228,9 +228,9 @@ func (f *folder) addMoves(ctx context.Context, c *chat.Card, s *card.Stretch) (a
 	return author, err
 }
 
-// addOffices adds the chain of appointments, starting at the room's creator, that proves that those who
+// addAppointments adds the chain of appointments, starting at the room's creator, that proves that those who
 // deleted others' messages were administrators.
-func (f *folder) addOffices(ctx context.Context) error {
+func (f *evidenceCollector) addAppointments(ctx context.Context) error {
 	byOthers := slices.DeleteFunc(slices.Clone(f.deletions), func(x minutes.Exhibit) bool {
 		return x.Is(ordering.LineDeleted) || x.Release != nil && x.Entry.ReleasedBy(x.Entry.Client.Key)
 	})
@@ -248,7 +248,7 @@ func (f *folder) addOffices(ctx context.Context) error {
 			if row.Deed != ordering.Appoint || !admins[row.ID.Origin.Device] {
 				continue
 			}
-			x, err := f.exhibit(ctx, minutes.Office, row.ID, row.Hash)
+			x, err := f.exhibit(ctx, minutes.Appointment, row.ID, row.Hash)
 			if err != nil {
 				return err
 			}
@@ -261,11 +261,11 @@ func (f *folder) addOffices(ctx context.Context) error {
 }
 
 // addGenesis adds the first entry of the room, and returns its author.
-func (f *folder) addGenesis(ctx context.Context) (creator ordering.DeviceKey, err error) {
+func (f *evidenceCollector) addGenesis(ctx context.Context) (creator ordering.DeviceKey, err error) {
 	origins, err := f.Store.Origins(ctx, f.Room.ID)
 	for _, o := range origins {
 		if e, _, err := f.Store.Entry(ctx, f.Room.ID, ordering.EntryID{Origin: o, Seq: 1}); err == nil && e.Hash() == ordering.Hash(f.Room.ID) {
-			x, err := f.exhibit(ctx, minutes.Office, e.ID(), e.Hash())
+			x, err := f.exhibit(ctx, minutes.Appointment, e.ID(), e.Hash())
 			f.offices = append(f.offices, x)
 			return o.Device, err
 		}
@@ -275,7 +275,7 @@ func (f *folder) addGenesis(ctx context.Context) (creator ordering.DeviceKey, er
 
 // evidence returns all exhibits. The first exhibit from each run includes the signed run, with all bodies
 // erased.
-func (f *folder) evidence() []minutes.Exhibit {
+func (f *evidenceCollector) evidence() []minutes.Exhibit {
 	all, carried := slices.Concat(f.opening, f.places, f.offices, f.deletions, f.signatures), map[*ordering.Run]bool{}
 	for i := range all {
 		if run := f.runs[all[i].Entry.Hash()]; !carried[run] {

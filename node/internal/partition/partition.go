@@ -17,15 +17,15 @@ import (
 // Thresholds for detecting a partition.
 const (
 	// An entry that sorts before a line held for this long indicates a partition.
-	apartLeast = 5 * time.Second
+	minPartitionAge = 5 * time.Second
 	// A member that is silent for this long counts as away, even if it stayed connected.
-	apartSilent = time.Second
+	minSilence = time.Second
 	// A merge ends after this long without another entry.
 	MergeQuiet = time.Second
 	// After a member has been connected for this long, its late entries indicate no partition.
-	apartRecent = time.Minute
-	// mostSamples limits the length of Tracker.recent.
-	mostSamples = 32
+	reconnectWindow = time.Minute
+	// maxSamples limits the length of Tracker.recent.
+	maxSamples = 32
 )
 
 // Tracker detects and records a room's merges. A merge begins when an entry arrives that sorts before a line
@@ -33,7 +33,7 @@ const (
 // the room's goroutine may use a Tracker.
 type Tracker struct {
 	top    uint64   // highest logical timestamp of any line
-	old    uint64   // highest timestamp of a line held for at least apartLeast
+	old    uint64   // highest timestamp of a line held for at least minPartitionAge
 	recent []sample // samples of top that are newer than old, oldest first
 	Open   *Merge
 	Away   map[ordering.DeviceKey]time.Time // when each member was last connected
@@ -60,8 +60,8 @@ func NewTracker() Tracker {
 	return Tracker{Away: make(map[ordering.DeviceKey]time.Time), back: make(map[ordering.DeviceKey]time.Time), silent: make(map[ordering.DeviceKey]time.Time)}
 }
 
-// Has records the timestamp of a stored line without checking for a merge.
-func (s *Tracker) Has(e *ordering.Entry) {
+// Record records the timestamp of a stored line without checking for a merge.
+func (s *Tracker) Record(e *ordering.Entry) {
 	if e.Kind.IsLine() {
 		s.top = max(s.top, e.TS)
 	}
@@ -73,8 +73,8 @@ func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 // Forget resets the tracker, because all entries will be fetched again.
 func (s *Tracker) Forget() { s.top, s.old, s.recent, s.Open = 0, 0, nil, nil }
 
-// Heard records whether a connected member is responsive.
-func (s *Tracker) Heard(now time.Time, d ordering.DeviceKey, yes bool) {
+// SetResponsive records whether a connected member is responsive.
+func (s *Tracker) SetResponsive(now time.Time, d ordering.DeviceKey, yes bool) {
 	if _, silent := s.silent[d]; yes {
 		s.resumed(now, d)
 		delete(s.silent, d)
@@ -86,13 +86,13 @@ func (s *Tracker) Heard(now time.Time, d ordering.DeviceKey, yes bool) {
 // resumed records traffic from d, and counts a long enough silence as an absence. Entries may arrive before
 // the failure detector reports that the silence has ended.
 func (s *Tracker) resumed(now time.Time, d ordering.DeviceKey) {
-	if since, silent := s.silent[d]; silent && now.Sub(since) >= apartSilent {
+	if since, silent := s.silent[d]; silent && now.Sub(since) >= minSilence {
 		s.Away[d], s.back[d] = since, now
 	}
 }
 
-// Gone records that a member has disconnected. If it fell silent first, the absence counts from then.
-func (s *Tracker) Gone(now time.Time, d ordering.DeviceKey) {
+// Disconnected records that a member has disconnected. If it fell silent first, the absence counts from then.
+func (s *Tracker) Disconnected(now time.Time, d ordering.DeviceKey) {
 	if since, silent := s.silent[d]; silent {
 		now = since
 	}
@@ -109,19 +109,19 @@ func (s *Tracker) Seen() map[ordering.DeviceKey]time.Time {
 	return seen
 }
 
-// Came notes that a member has connected.
-func (s *Tracker) Came(now time.Time, d ordering.DeviceKey) { s.back[d] = now }
+// Connected notes that a member has connected.
+func (s *Tracker) Connected(now time.Time, d ordering.DeviceKey) { s.back[d] = now }
 
 // Learn checks newly persisted entries for a merge. bulk means that the remote entries came from a fetch.
 func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*ordering.Entry, bulk bool) {
 	i := 0
-	for i < len(s.recent) && now.Sub(s.recent[i].at) >= apartLeast {
+	for i < len(s.recent) && now.Sub(s.recent[i].at) >= minPartitionAge {
 		s.old = s.recent[i].top
 		i++
 	}
 	s.recent = s.recent[i:]
 	for _, e := range entries {
-		s.Has(e)
+		s.Record(e)
 		if e.Origin.Device == self {
 			continue
 		}
@@ -142,7 +142,7 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 		last = s.recent[n-1].top
 	}
 	if s.top > max(last, s.old) {
-		if len(s.recent) > 0 && (len(s.recent) == mostSamples || now.Sub(s.recent[len(s.recent)-1].at) < apartLeast/mostSamples) {
+		if len(s.recent) > 0 && (len(s.recent) == maxSamples || now.Sub(s.recent[len(s.recent)-1].at) < minPartitionAge/maxSamples) {
 			s.recent[len(s.recent)-1] = sample{now, s.top} // overwrite the last sample, slightly understating its age
 			return
 		}
@@ -150,11 +150,11 @@ func (s *Tracker) Learn(now time.Time, self ordering.DeviceKey, entries []*order
 	}
 }
 
-// steady reports whether d has been connected for at least apartRecent, so that its late entries are not due
+// steady reports whether d has been connected for at least reconnectWindow, so that its late entries are not due
 // to a partition.
 func (s *Tracker) steady(now time.Time, d ordering.DeviceKey) bool {
 	back, connected := s.back[d]
-	return connected && now.Sub(back) >= apartRecent
+	return connected && now.Sub(back) >= reconnectWindow
 }
 
 // partedFrom returns when e's author became unreachable or, if that is unknown, when e was written.

@@ -52,15 +52,15 @@ func TestASeamIsWhatCameLongAfterALineBelowWhichItBelongs(t *testing.T) {
 			s.Learn(at(61), self, []*ordering.Entry{line(2, 2, 6), line(1, 2, 6)}, false)
 		}, 1},
 		{"after a restart", func(s *Tracker) {
-			s.Has(line(1, 1, 5))
+			s.Record(line(1, 1, 5))
 			s.Restored()
 			s.Learn(at(0), self, []*ordering.Entry{line(2, 1, 4)}, true)
 		}, 1},
 	} {
 		s := NewTracker()
-		s.Gone(at(-10), other)
-		s.Came(at(59), other)
-		s.Gone(at(-5), ordering.DeviceKey{3}) // and is still
+		s.Disconnected(at(-10), other)
+		s.Connected(at(59), other)
+		s.Disconnected(at(-5), ordering.DeviceKey{3}) // and is still
 		c.tell(&s)
 		got := 0
 		if s.Open != nil {
@@ -98,17 +98,17 @@ func TestAWallClockStopsNobodyElse(t *testing.T) {
 func TestAMemberIsAwaySinceItFellSilent(t *testing.T) {
 	at := func(s int) time.Time { return time.Unix(1000+int64(s), 0) }
 	s, d := NewTracker(), ordering.DeviceKey{2}
-	s.Came(at(0), d)
-	s.Heard(at(1), d, false)
-	s.Heard(at(2), d, true)
-	s.Heard(at(3), d, false)
-	s.Heard(at(4), d, false)
-	s.Gone(at(9), d) // its connection ends
+	s.Connected(at(0), d)
+	s.SetResponsive(at(1), d, false)
+	s.SetResponsive(at(2), d, true)
+	s.SetResponsive(at(3), d, false)
+	s.SetResponsive(at(4), d, false)
+	s.Disconnected(at(9), d) // its connection ends
 	if !s.Away[d].Equal(at(3)) {
 		t.Errorf("away since %s, want %s", s.Away[d], at(3))
 	}
-	s.Came(at(10), d)
-	s.Gone(at(12), d)
+	s.Connected(at(10), d)
+	s.Disconnected(at(12), d)
 	if !s.Away[d].Equal(at(12)) {
 		t.Errorf("away since %s, want %s", s.Away[d], at(12))
 	}
@@ -119,7 +119,7 @@ func TestSeamsKeepTheNewestMergesAndWhoIsAway(t *testing.T) {
 	for i := range chat.MaxMerges + 3 {
 		s.Keep(&Merge{count: i + 1})
 	}
-	s.Gone(time.UnixMilli(7), ordering.DeviceKey{1})
+	s.Disconnected(time.UnixMilli(7), ordering.DeviceKey{1})
 	back := NewTracker()
 	back.Decode(s.Encode())
 	if n := len(back.Merges); n != chat.MaxMerges || back.Merges[n-1].Count != chat.MaxMerges+3 {
@@ -138,12 +138,12 @@ func TestALongSilenceIsASeparationThoughTheConnectionHeld(t *testing.T) {
 	}
 	for _, toldFirst := range []bool{true, false} {
 		s, parted := NewTracker(), time.Now()
-		s.Came(parted.Add(-time.Hour), other)
-		s.Heard(parted, other, false)
+		s.Connected(parted.Add(-time.Hour), other)
+		s.SetResponsive(parted, other, false)
 		s.Learn(parted, self, line(self, 9), false)
-		met := parted.Add(apartLeast + time.Second)
+		met := parted.Add(minPartitionAge + time.Second)
 		if toldFirst {
-			s.Heard(met, other, true)
+			s.SetResponsive(met, other, true)
 		}
 		if s.Learn(met, self, line(other, 8), false); s.Open == nil || !s.Open.From.Equal(parted) {
 			t.Errorf("the end of the silence is told first: %t; the merge is %+v", toldFirst, s.Open)

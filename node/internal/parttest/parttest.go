@@ -24,8 +24,8 @@ import (
 	"tertulia/storage/files"
 )
 
-// Ground is a test fixture with the dependencies of a node's components. Its user is named Ana.
-type Ground struct {
+// Fixture is a test fixture with the dependencies of a node's components. Its user is named Ana.
+type Fixture struct {
 	*replica.Env
 	Rooms *registry.Registry
 	Cache *filecache.Cache
@@ -43,7 +43,7 @@ func (alone) Expects(*replica.Room, ordering.DeviceKey) bool     { return false 
 func (alone) DropIfReplaced(context.Context, *replica.Room) bool { return false }
 
 // New returns a fixture with a temporary data directory, which is closed when the test ends.
-func New(t testing.TB) *Ground {
+func New(t testing.TB) *Fixture {
 	t.Helper()
 	dir, rooms := filepath.Join(t.TempDir(), "data"), &registry.Registry{}
 	store := Must(storage.Open(dir, datakey.Access{}))(t)
@@ -61,12 +61,12 @@ func New(t testing.TB) *Ground {
 	p := Must(people.Load(ctx, h))(t)
 	Check(t, p.Rename(ctx, "Ana"))
 	cache := filecache.New(h, p, rooms, Must(files.Open(filepath.Join(dir, files.Dir)))(t))
-	env := &replica.Env{Host: h, People: p, Siblings: alone{rooms}, Directs: alone{}, Metrics: replica.NewMetrics(), OnCommit: cache.Came, OnDeletion: func() {}}
-	return &Ground{Env: env, Rooms: rooms, Cache: cache, t: t}
+	env := &replica.Env{Host: h, People: p, Siblings: alone{rooms}, Directs: alone{}, Metrics: replica.NewMetrics(), OnCommit: cache.OnCommit, OnDeletion: func() {}}
+	return &Fixture{Env: env, Rooms: rooms, Cache: cache, t: t}
 }
 
-// Found creates a room from genesis and runs it.
-func (g *Ground) Found(genesis ordering.Genesis) *replica.Room {
+// CreateRoom creates a room from genesis and runs it.
+func (g *Fixture) CreateRoom(genesis ordering.Genesis) *replica.Room {
 	g.t.Helper()
 	genesis.Mode, genesis.NodeName = ordering.Lamport, g.Host.NodeID
 	rand.Read(genesis.Salt[:])
@@ -83,13 +83,13 @@ func (g *Ground) Found(genesis ordering.Genesis) *replica.Room {
 	return r
 }
 
-// Say posts an entry as Ana, waits until it is final and returns its id.
-func (g *Ground) Say(r *replica.Room, kind ordering.Kind, p ordering.Payload) ordering.EntryID {
+// Post posts an entry as Ana, waits until it is final and returns its id.
+func (g *Fixture) Post(r *replica.Room, kind ordering.Kind, p ordering.Payload) ordering.EntryID {
 	g.t.Helper()
 	ana, _ := g.People.Profile()
 	p.Name = ana.Name
 	var outcome chat.Outcome
-	m := replica.Message{Saying: r.Person(ana.Key, kind, rand.Text(), p), Name: ana.Name, Key: ana.Key, Outcome: &outcome}
+	m := replica.Message{PendingEntry: r.Person(ana.Key, kind, rand.Text(), p), Name: ana.Name, Key: ana.Key, Outcome: &outcome}
 	m.Final = make(chan uint64, 1)
 	Check(g.t, r.Send(g.t.Context(), time.Now(), []replica.Message{m}))
 	Check(g.t, outcome.Err)

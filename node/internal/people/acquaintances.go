@@ -116,18 +116,18 @@ func (as *acquaintances) WarningOf(ctx context.Context, a storage.Author) chat.N
 	as.mu.RLock()
 	defer as.mu.RUnlock()
 	switch {
-	case a.Namesake.Of == (ordering.PersonKey{}), as.verified[a.Person] && host.MayKnow(ctx):
+	case a.Namesake.Of == (ordering.PersonKey{}), as.verified[a.Person] && host.IsOwner(ctx):
 		return ""
 	case as.people[a.Namesake.Of].own:
 		return chat.NamesakeOwn
-	case as.verified[a.Namesake.Of] && host.MayKnow(ctx):
+	case as.verified[a.Namesake.Of] && host.IsOwner(ctx):
 		return chat.NamesakeVerified
 	}
 	return chat.NamesakeKnown
 }
 
-// DoubtOf returns the impersonation warning for a person's current name, regardless of room, or "".
-func (as *acquaintances) DoubtOf(ctx context.Context, p ordering.PersonKey) chat.Namesake {
+// CurrentWarningOf returns the impersonation warning for a person's current name, regardless of room, or "".
+func (as *acquaintances) CurrentWarningOf(ctx context.Context, p ordering.PersonKey) chat.Namesake {
 	as.mu.RLock()
 	taken := as.people[p].taken
 	as.mu.RUnlock()
@@ -150,7 +150,7 @@ func (as *acquaintances) loadAcquaintances(ctx context.Context) error {
 func (as *acquaintances) IsVerified(ctx context.Context, person ordering.PersonKey) bool {
 	as.mu.RLock()
 	defer as.mu.RUnlock()
-	return as.verified[person] && host.MayKnow(ctx)
+	return as.verified[person] && host.IsOwner(ctx)
 }
 
 func (as *acquaintances) AllVerified() []ordering.PersonKey {

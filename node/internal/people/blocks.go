@@ -48,12 +48,12 @@ func (b *blocks) All() map[ordering.PersonKey]string {
 
 // Hides reports whether p's messages are hidden from the caller. Blocks do not apply to guests.
 func (b *blocks) Hides(ctx context.Context, p ordering.PersonKey) bool {
-	return b.Has(p) && host.MayKnow(ctx)
+	return b.Has(p) && host.IsOwner(ctx)
 }
 
 // List returns the blocked people sorted by name, or nil if the caller may not see the owner's private data.
 func (b *blocks) List(ctx context.Context) (people []chat.Person) {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return nil
 	}
 	b.mu.RLock()
@@ -67,9 +67,9 @@ func (b *blocks) List(ctx context.Context) (people []chat.Person) {
 	return people
 }
 
-// Called returns the blocked person whose id is ref, or else all whose name is ref. They need not be in any
+// Lookup returns the blocked person whose id is ref, or else all whose name is ref. They need not be in any
 // room.
-func (b *blocks) Called(ref string) (keys []ordering.PersonKey) {
+func (b *blocks) Lookup(ref string) (keys []ordering.PersonKey) {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
 	for key, name := range b.names {

@@ -19,8 +19,8 @@ type Linked struct {
 	kept  atomic.Pointer[devicebook.Book] // copy of the persisted book
 }
 
-// Keep replaces the book and persists it. Callers must serialize their calls.
-func (l *Linked) Keep(ctx context.Context, b devicebook.Book) error {
+// Save replaces the book and persists it. Callers must serialize their calls.
+func (l *Linked) Save(ctx context.Context, b devicebook.Book) error {
 	text, err := json.Marshal(b)
 	if err == nil {
 		err = l.store.Put(ctx, host.SettingDevices, text)

@@ -23,11 +23,11 @@ import (
 
 // Limits of addresses.
 const (
-	MaxAddresses = ordering.MaxAddresses // per node
-	roomSecret   = 16                    // length of a room address's secret, in characters
-	ticketLasts  = 10 * time.Minute      // time for a browser to open a local address
-	maxTickets   = 16
-	listenAgain  = 5 * time.Second // retry interval while the port is in use
+	MaxAddresses     = ordering.MaxAddresses // per node
+	roomSecret       = 16                    // length of a room address's secret, in characters
+	ticketTTL        = 10 * time.Minute      // time for a browser to open a local address
+	maxTickets       = 16
+	listenRetryDelay = 5 * time.Second // retry interval while the port is in use
 )
 
 // address is the internal form of a chat.PhoneAddress, a secret URL of the web page. Its exported fields are
@@ -106,7 +106,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	s.changing.Lock()
 	defer s.changing.Unlock()
 	defer s.host.Notify(chat.Changes{Node: true})
-	s.tidy(ctx)
+	s.refreshAddresses(ctx)
 	a := want
 	s.mu.Lock()
 	for _, old := range s.addresses {
@@ -118,17 +118,17 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 	if a == want {
 		err = s.add(ctx, a)
 	} else {
-		err = s.place.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
+		err = s.endpoint.listen(ctx, s.host.Store, s.Listener, s.addresses, false)
 	}
 	if err != nil {
-		s.tidy(ctx) // release ports bound for the failed address
+		s.refreshAddresses(ctx) // release ports bound for the failed address
 		return chat.PhoneAddress{}, err
 	}
-	bases := s.place.bases()
+	bases := s.endpoint.bases()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if a.Local {
-		a.tickets = append(a.tickets[max(0, len(a.tickets)+1-maxTickets):], time.Now().Add(ticketLasts))
+		a.tickets = append(a.tickets[max(0, len(a.tickets)+1-maxTickets):], time.Now().Add(ticketTTL))
 	}
 	return s.shown(a, bases), nil
 }
@@ -136,7 +136,7 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 // draft checks the options and the caller's rights, and returns a new address that is not stored yet.
 func (s *Service) draft(ctx context.Context, o chat.PhoneOptions) (*address, error) {
 	switch {
-	case !host.MayKnow(ctx):
+	case !host.IsOwner(ctx):
 		return nil, errGuest
 	case o.Mine == (o.Room != ""), o.Local && !o.Mine, o.Projector && o.Mine:
 		return nil, chat.Errorf(chat.CodeInvalid, "An address opens either one room or all of your own.")
@@ -176,7 +176,7 @@ func (s *Service) add(ctx context.Context, a *address) error {
 	all := append(slices.Clone(s.addresses), a)
 	text, err := json.Marshal(a)
 	if err == nil {
-		err = s.place.listen(ctx, s.host.Store, s.Listener, all, len(all) == 1)
+		err = s.endpoint.listen(ctx, s.host.Store, s.Listener, all, len(all) == 1)
 	}
 	if err == nil {
 		err = s.host.Store.Put(context.WithoutCancel(ctx), host.SettingAddress+a.ID, text)
@@ -191,12 +191,12 @@ func (s *Service) add(ctx context.Context, a *address) error {
 
 // Revoke implements chat.Phones.RevokePhones.
 func (s *Service) Revoke(ctx context.Context, id string) error {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return errGuest
 	}
 	s.changing.Lock()
 	defer s.changing.Unlock()
-	s.tidy(ctx)
+	s.refreshAddresses(ctx)
 	i := slices.IndexFunc(s.addresses, func(a *address) bool { return a.ID == id })
 	if i < 0 {
 		return chat.Errorf(chat.CodeNotFound, "There is no address %q for phones.", id).WithHint("`tertulia phones list` lists them.")
@@ -206,7 +206,7 @@ func (s *Service) Revoke(ctx context.Context, id string) error {
 		return err
 	}
 	s.forget(a)
-	s.tidy(ctx)
+	s.refreshAddresses(ctx)
 	return nil
 }
 
@@ -230,9 +230,9 @@ func (s *Service) forget(a *address) {
 	s.host.Notify(chat.Changes{Node: true})
 }
 
-// tidy drops the addresses that have ended and binds the ports for the rest. It returns when it must run
+// refreshAddresses drops the addresses that have ended and binds the ports for the rest. It returns when it must run
 // next, or zero. The caller must hold s.changing.
-func (s *Service) tidy(ctx context.Context) (next time.Time) {
+func (s *Service) refreshAddresses(ctx context.Context) (next time.Time) {
 	now := time.Now()
 	for _, a := range s.addresses {
 		if !s.hasEnded(a, now) {
@@ -244,12 +244,12 @@ func (s *Service) tidy(ctx context.Context) (next time.Time) {
 		}
 		s.forget(a)
 	}
-	err := s.Listener.listenOn(s.place.toBind(s.addresses))
-	if err != nil && !s.place.failing {
-		s.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", s.place.port.Load())
+	err := s.Listener.listenOn(s.endpoint.toBind(s.addresses))
+	if err != nil && !s.endpoint.failing {
+		s.host.Log.Warn("cannot listen for phones; trying again", "err", errors.Unwrap(err), "port", s.endpoint.port.Load())
 	}
-	if s.place.failing = err != nil; err != nil {
-		next = earlier(next, now.Add(listenAgain))
+	if s.endpoint.failing = err != nil; err != nil {
+		next = earlier(next, now.Add(listenRetryDelay))
 	}
 	return next
 }
@@ -270,7 +270,7 @@ func (s *Service) hasEnded(a *address, now time.Time) bool {
 
 // Addresses implements chat.Phones.PhoneAddresses.
 func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err error) {
-	if !host.MayKnow(ctx) {
+	if !host.IsOwner(ctx) {
 		return nil, errGuest
 	}
 	s.mu.Lock()
@@ -279,7 +279,7 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 	if len(valid) == 0 {
 		return nil, nil
 	}
-	bases := s.place.bases()
+	bases := s.endpoint.bases()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, a := range valid {
@@ -288,16 +288,18 @@ func (s *Service) Addresses(ctx context.Context) (list []chat.PhoneAddress, err 
 	return list, nil
 }
 
-func spell(name [10]byte) string { return strings.ToLower(base32.StdEncoding.EncodeToString(name[:])) }
+func encodeKeyName(name [10]byte) string {
+	return strings.ToLower(base32.StdEncoding.EncodeToString(name[:]))
+}
 
 // shown converts a to its public form, with a URL for each of bases. The caller must hold s.mu.
 func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	c := chat.PhoneAddress{ID: a.ID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Expires: a.Expires, Installers: s.folder, Full: a.usedUp()}
 	if a.Local {
-		bases = []string{s.place.urlAt(loopback)}
+		bases = []string{s.endpoint.urlAt(loopback)}
 	}
 	for i, base := range bases {
-		if url := base + "/#" + spell(s.keyName) + a.Secret; i == 0 {
+		if url := base + "/#" + encodeKeyName(s.keyName) + a.Secret; i == 0 {
 			c.URL = url
 		} else {
 			c.Others = append(c.Others, url)
@@ -307,7 +309,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 	if r := s.rooms.Room(a.Room); r != nil {
 		v = r.View()
 		c.Room, c.RoomID = v.Meta.Name, v.Room.ID
-		c.Full = c.Full || !a.Projector && !v.Phones.HasPlace(s.host.Device)
+		c.Full = c.Full || !a.Projector && !v.Phones.HasCapacity(s.host.Device)
 	}
 	for _, p := range slices.SortedFunc(maps.Keys(a.visitors), func(p, q ordering.PersonKey) int {
 		if order := a.visitors[p].Came.Compare(a.visitors[q].Came); order != 0 {

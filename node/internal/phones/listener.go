@@ -11,8 +11,8 @@ import (
 
 // Delays used by Listener.
 const (
-	farewell    = time.Second            // grace period to notify pages that their address has ended
-	acceptAgain = 100 * time.Millisecond // retry delay after an error such as too many open files
+	closeGrace       = time.Second            // grace period to notify pages that their address has ended
+	acceptRetryDelay = 100 * time.Millisecond // retry delay after an error such as too many open files
 )
 
 // Listener is a net.Listener for the web page that accepts from a changing set of ports. It lives as long as
@@ -89,7 +89,7 @@ func (l *Listener) listenOn(addrs []string) error {
 	}
 	if len(addrs) == 0 && len(l.ports) > 0 {
 		left := slices.Collect(maps.Keys(l.conns))
-		time.AfterFunc(farewell, func() {
+		time.AfterFunc(closeGrace, func() {
 			for _, c := range left {
 				c.Close()
 			}
@@ -126,7 +126,7 @@ func (l *Listener) accept(p port) {
 			return
 		}
 		if err != nil {
-			time.Sleep(acceptAgain)
+			time.Sleep(acceptRetryDelay)
 			continue
 		}
 		c := &conn{tcp.(*net.TCPConn), l}

@@ -25,8 +25,8 @@ import (
 
 // Rate limit for sending a room's notices.
 const (
-	tellEvery = 50 * time.Millisecond // minimum delay between batches
-	tellByte  = time.Microsecond      // extra delay per byte of the previous batch
+	noticeInterval     = 50 * time.Millisecond // minimum delay between batches
+	noticeDelayPerByte = time.Microsecond      // extra delay per byte of the previous batch
 )
 
 // notice is a verified notice with its decoded content.
@@ -35,19 +35,21 @@ type notice struct {
 	ordering.Serving
 }
 
-// listener tracks which notices a connected member already has.
-type listener struct {
+// noticePeer tracks which notices a connected member already has.
+type noticePeer struct {
 	session uint64
 	has     map[ordering.DeviceKey]uint64 // notice version by author
 }
 
-// census is a cheap fingerprint of a room's membership, for detecting changes.
-type census struct {
+// membershipStamp is a cheap fingerprint of a room's membership, for detecting changes.
+type membershipStamp struct {
 	ever, now int
 	inside    bool
 }
 
-func censusOf(v *roomview.View) census { return census{len(v.Members), len(v.Member), v.Inside()} }
+func membershipStampOf(v *roomview.View) membershipStamp {
+	return membershipStamp{len(v.Members), len(v.Member), v.Inside()}
+}
 
 // hashIn returns the hash under which an address's secret is announced to members. It includes the room id,
 // so that nobody can redirect one room's pages to another room.
@@ -91,8 +93,8 @@ func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 	return &notice{m, says}, ""
 }
 
-// Hear handles a notice received from a peer. It is called on that peer's goroutine.
-func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
+// HandleNotice handles a notice received from a peer. It is called on that peer's goroutine.
+func (s *Service) HandleNotice(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
 	r := s.rooms.Room(id)
 	if r == nil || !r.View().Eligible(from) || r.View().Private() {
 		s.host.Count(ordering.NotMember)
@@ -121,7 +123,7 @@ func (s *Service) Hear(from ordering.DeviceKey, id ordering.RoomID, m *ordering.
 		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
 	}
 	if m.Device != s.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
-		s.unkept[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
+		s.unsaved[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
 	}
 }
 
@@ -133,13 +135,13 @@ func (s *Service) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.N
 	rm := s.roomOf(v.Meta.ID)
 	switch {
 	case m.Version == 0:
-		delete(rm.listeners, from)
+		delete(rm.noticePeers, from)
 		return false
 	case !v.Inside() || !v.Member[from] || !v.Member[m.Device]: // the admission may not have arrived yet
-		rm.missed[from] = censusOf(v)
+		rm.missed[from] = membershipStampOf(v)
 		return false
 	}
-	if l := rm.listeners[from]; l != nil {
+	if l := rm.noticePeers[from]; l != nil {
 		l.has[m.Device] = max(l.has[m.Device], m.Version)
 	}
 	return rm.notices[m.Device] == nil || rm.notices[m.Device].Version < m.Version
@@ -164,16 +166,16 @@ func (s *Service) loadNotices(ctx context.Context) error {
 	return err
 }
 
-// keepNotices persists the changed notices of other members, so that their addresses still work if this node
+// saveNotices persists the changed notices of other members, so that their addresses still work if this node
 // restarts while they are offline.
-func (s *Service) keepNotices(ctx context.Context) {
+func (s *Service) saveNotices(ctx context.Context) {
 	s.mu.Lock()
-	if len(s.unkept) == 0 {
+	if len(s.unsaved) == 0 {
 		s.mu.Unlock()
 		return
 	}
-	put := s.unkept
-	s.unkept = make(map[string][]byte)
+	put := s.unsaved
+	s.unsaved = make(map[string][]byte)
 	s.mu.Unlock()
 	if err := s.host.Store.Commit(context.WithoutCancel(ctx), &storage.Write{Put: put}); err != nil {
 		s.host.Log.Warn("could not keep the addresses of other members", "err", err)
@@ -185,7 +187,7 @@ func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 	for d := range rm.notices {
 		if match(d) {
 			delete(rm.notices, d)
-			s.unkept[noticeKey(rm.id, d)] = nil
+			s.unsaved[noticeKey(rm.id, d)] = nil
 		}
 	}
 }
@@ -199,7 +201,7 @@ func (s *Service) sign(rm *room, now time.Time) {
 	}
 	for _, a := range s.addresses {
 		if a.Room == rm.id && !a.Projector {
-			says.Page = ordering.Page{Key: s.keyName, Port: uint16(s.place.port.Load()), TLS: s.place.scheme == "https", URL: s.place.named()} //nolint:gosec // a port
+			says.Page = ordering.Page{Key: s.keyName, Port: uint16(s.endpoint.port.Load()), TLS: s.endpoint.scheme == "https", URL: s.endpoint.named()} //nolint:gosec // a port
 			says.Addresses = append(says.Addresses, ordering.Address{Hash: hashIn(rm.id, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))})
 		}
 	}
@@ -213,11 +215,11 @@ func (s *Service) sign(rm *room, now time.Time) {
 	rm.notices[s.host.Device] = &notice{ordering.SignNotice(s.host.Key, rm.id, version, data), says}
 }
 
-// tell sends each connected member the notices it lacks. If rate limited, it returns when to retry, and
+// sendNotices sends each connected member the notices it lacks. If rate limited, it returns when to retry, and
 // otherwise zero. The caller must hold s.mu.
-func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
+func (s *Service) sendNotices(rm *room, v *roomview.View, now time.Time) time.Time {
 	for d, then := range rm.missed {
-		if then != censusOf(v) {
+		if then != membershipStampOf(v) {
 			delete(rm.missed, d)
 			s.host.Net.Send(d, rm.id, &ordering.Notice{})
 		}
@@ -230,15 +232,15 @@ func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
 		return time.Time{}
 	}
 	peers, sent := s.host.Connections.Sharing(rm.id), 0
-	maps.DeleteFunc(rm.listeners, func(d ordering.DeviceKey, l *listener) bool { return peers[d].Session != l.session || !v.Member[d] })
+	maps.DeleteFunc(rm.noticePeers, func(d ordering.DeviceKey, l *noticePeer) bool { return peers[d].Session != l.session || !v.Member[d] })
 	for d, peer := range peers {
 		if !v.Member[d] {
 			continue
 		}
-		if rm.listeners[d] == nil {
-			rm.listeners[d] = &listener{peer.Session, make(map[ordering.DeviceKey]uint64)}
+		if rm.noticePeers[d] == nil {
+			rm.noticePeers[d] = &noticePeer{peer.Session, make(map[ordering.DeviceKey]uint64)}
 		}
-		has := rm.listeners[d].has
+		has := rm.noticePeers[d].has
 		for of, n := range rm.notices {
 			if has[of] < n.Version && (of == s.host.Device || of == d || !slices.Contains(peer.Vital.Hears, of)) {
 				has[of], sent = n.Version, sent+len(n.Data)
@@ -247,7 +249,7 @@ func (s *Service) tell(rm *room, v *roomview.View, now time.Time) time.Time {
 		}
 	}
 	if sent > 0 {
-		rm.quiet = now.Add(tellEvery + time.Duration(sent)*tellByte)
+		rm.quiet = now.Add(noticeInterval + time.Duration(sent)*noticeDelayPerByte)
 	}
 	return time.Time{}
 }
@@ -300,7 +302,7 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 			}
 			origin = schemeOf(x.page.TLS) + "://" + netip.AddrPortFrom(ip, x.page.Port).String()
 		}
-		list = append(list, chat.PageServer{Origin: origin, Key: spell(x.page.Key), Host: v.TitleOf(x.device)})
+		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device)})
 	}
 	return list
 }

@@ -36,14 +36,14 @@ type Service struct {
 	Key      *ecdh.PrivateKey // derived from the device key, so it survives restarts
 	Listener *Listener
 
-	host    *host.Host
-	people  *people.People
-	rooms   *registry.Registry
-	setName func(context.Context, string) error
-	place   place
-	keyName [10]byte      // truncated hash of the public key; precedes the secret in URLs
-	wake    wake.Signal   // signals Run
-	joining chan struct{} // semaphore for concurrent writes of "joined" lines
+	host     *host.Host
+	people   *people.People
+	rooms    *registry.Registry
+	setName  func(context.Context, string) error
+	endpoint endpoint
+	keyName  [10]byte      // truncated hash of the public key; precedes the secret in URLs
+	wake     wake.Signal   // signals Run
+	joining  chan struct{} // semaphore for concurrent writes of "joined" lines
 
 	// changing serializes adding and removing addresses, including the commit. Lock it before mu.
 	changing sync.Mutex
@@ -52,7 +52,7 @@ type Service struct {
 	addresses []*address                 // oldest first
 	visits    map[string]map[*visit]bool // by address secret
 	served    map[ordering.RoomID]*room
-	unkept    map[string][]byte // notices waiting to be persisted, by setting key
+	unsaved   map[string][]byte // notices waiting to be persisted, by setting key
 	folder    string            // folder with the offered installers
 }
 
@@ -67,18 +67,18 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	s := &Service{
 		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
 		wake: wake.New(), joining: make(chan struct{}, maxJoining),
-		visits: make(map[string]map[*visit]bool), unkept: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
+		visits: make(map[string]map[*visit]bool), unsaved: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
 	copy(s.keyName[:], sum[:])
 	folder, err := h.Store.Get(ctx, host.SettingInstallers)
 	s.folder = string(folder)
-	return s, errors.Join(err, s.place.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
+	return s, errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
 }
 
 // Run reacts to room changes and expiry times until ctx is done.
 func (s *Service) Run(ctx context.Context) error {
-	defer s.keepNotices(ctx)
+	defer s.saveNotices(ctx)
 	defer s.Listener.stop()
 	changes := s.host.Changes(ctx)
 	timer := time.NewTimer(0)
@@ -92,10 +92,10 @@ func (s *Service) Run(ctx context.Context) error {
 		case <-timer.C:
 		}
 		s.changing.Lock()
-		next := s.tidy(ctx)
+		next := s.refreshAddresses(ctx)
 		s.changing.Unlock()
-		next = earlier(next, s.settle())
-		s.keepNotices(ctx)
+		next = earlier(next, s.reconcile())
+		s.saveNotices(ctx)
 		if next.IsZero() {
 			timer.Stop()
 		} else {

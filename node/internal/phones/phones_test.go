@@ -12,7 +12,7 @@ import (
 	"tertulia/ordering"
 )
 
-func loadService(t *testing.T, g *parttest.Ground, cfg Config) *Service {
+func loadService(t *testing.T, g *parttest.Fixture, cfg Config) *Service {
 	t.Helper()
 	return parttest.Must(Load(t.Context(), g.Host, g.People, g.Rooms, cfg, g.People.Rename))(t)
 }
@@ -55,7 +55,7 @@ func TestOnlyTheInterfacesThatAddressesNeedAreBound(t *testing.T) {
 		{"localhost:8080", []*address{local, remote}, []string{"127.0.0.1:8080"}},
 		{"192.0.2.7:8080", []*address{local, remote}, []string{"192.0.2.7:8080", "127.0.0.1:8080"}},
 	} {
-		if got := loadService(t, g, Config{Listen: c.listen}).place.toBind(c.addresses); !slices.Equal(got, c.want) {
+		if got := loadService(t, g, Config{Listen: c.listen}).endpoint.toBind(c.addresses); !slices.Equal(got, c.want) {
 			t.Errorf("case %d binds %q, want %q", i, got, c.want)
 		}
 	}
@@ -63,7 +63,7 @@ func TestOnlyTheInterfacesThatAddressesNeedAreBound(t *testing.T) {
 
 func TestAnAddressIsReusedAfterARestartUntilItIsRevoked(t *testing.T) {
 	g := parttest.New(t)
-	g.Found(ordering.Genesis{Name: "lobby"})
+	g.CreateRoom(ordering.Genesis{Name: "lobby"})
 	open := func() (*Service, chat.PhoneAddress) {
 		s := loadService(t, g, Config{Listen: "localhost:0"})
 		defer s.Listener.stop()

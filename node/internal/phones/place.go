@@ -27,8 +27,8 @@ const (
 
 const loopback = "127.0.0.1"
 
-// place is the scheme, host and port on which the page is served.
-type place struct {
+// endpoint is the scheme, host and port on which the page is served.
+type endpoint struct {
 	scheme string
 	public string // configured public URL without a trailing slash, or ""
 	host   string // host to listen on; "" for all interfaces
@@ -38,7 +38,7 @@ type place struct {
 	failing bool // binding failed and was logged; guarded by Service.changing
 }
 
-func (p *place) load(ctx context.Context, store *storage.Store, cfg Config) error {
+func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) error {
 	p.scheme = schemeOf(cfg.TLS)
 	if p.public = strings.TrimRight(cfg.URL, "/"); cfg.URL != "" && !isBase(p.public) {
 		return chat.Errorf(chat.CodeInvalid, "%q cannot be the address of the page.", cfg.URL).WithHint("Write it as https://chat.example.org.")
@@ -81,12 +81,12 @@ func isBase(text string) bool {
 
 func drawPort() uint32 { return lowestPort + rand.Uint32N(highestPort-lowestPort+1) }
 
-func (p *place) at(host string) string {
+func (p *endpoint) at(host string) string {
 	return net.JoinHostPort(host, strconv.Itoa(int(p.port.Load())))
 }
 
 // toBind returns the host:port pairs needed to serve addresses.
-func (p *place) toBind(addresses []*address) []string {
+func (p *endpoint) toBind(addresses []*address) []string {
 	local, far := false, false
 	for _, a := range addresses {
 		local, far = local || a.Local, far || !a.Local
@@ -102,17 +102,17 @@ func (p *place) toBind(addresses []*address) []string {
 }
 
 // named returns the page's URL if a URL or host was configured, or else "".
-func (p *place) named() string {
+func (p *endpoint) named() string {
 	if p.public == "" && p.host != "" {
 		return p.urlAt(p.host)
 	}
 	return p.public
 }
 
-func (p *place) urlAt(host string) string { return p.scheme + "://" + p.at(host) }
+func (p *endpoint) urlAt(host string) string { return p.scheme + "://" + p.at(host) }
 
 // bases returns the base URLs at which phones can currently reach the page, best first.
-func (p *place) bases() (urls []string) {
+func (p *endpoint) bases() (urls []string) {
 	if named := p.named(); named != "" {
 		return []string{named}
 	}
@@ -124,7 +124,7 @@ func (p *place) bases() (urls []string) {
 
 // listen binds the ports for addresses and persists a new port number. unknown means that no existing address
 // uses the port, so other random ports may be tried if binding fails.
-func (p *place) listen(ctx context.Context, store *storage.Store, l *Listener, addresses []*address, unknown bool) error {
+func (p *endpoint) listen(ctx context.Context, store *storage.Store, l *Listener, addresses []*address, unknown bool) error {
 	kept := p.port.Load()
 	p.port.Store(cmp.Or(kept, drawPort()))
 	err := l.listenOn(p.toBind(addresses))

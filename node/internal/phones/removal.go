@@ -23,7 +23,7 @@ func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, membe
 		return err != nil, err
 	}
 	if !p.At(s.host.Device) {
-		if err := v.Administrator("remove others"); err != nil {
+		if err := v.RequireAdmin("remove others"); err != nil {
 			return true, err
 		}
 	}
@@ -36,10 +36,10 @@ func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, membe
 		return true, err
 	}
 	shown := v.PersonOf(p.Person, p.Name)
-	entry := replica.Act(ordering.LineDecision, ordering.Dismissal{By: by, Person: p.Person, Name: naming.Shown(shown.Called(), p.Name)}.Encode(), nil)
+	entry := replica.PlainEntry(ordering.LineDecision, ordering.Dismissal{By: by, Person: p.Person, Name: naming.Shown(shown.Called(), p.Name)}.Encode(), nil)
 	entry.Client = ordering.SignClient(key, r.ID, 0, s.host.Device, uuid.NewString(), entry.Body)
-	defer s.settle()
-	return true, say(ctx, r, entry)
+	defer s.reconcile()
+	return true, writeAndPublish(ctx, r, entry)
 }
 
 // phoneCalled returns the phone user with the id or name who, or nil. Ids take precedence, so nobody can

@@ -24,8 +24,8 @@ import (
 const (
 	// requestLingers is how long a request outlives its last page, for example while the screen is locked.
 	requestLingers = 2 * time.Minute
-	answerLasts    = replica.RequestLasts // lifetime of an answer and of a refused request
-	maxNewcomers   = 2048                 // requests shown to an administrator, across all members
+	answerTTL      = replica.RequestTTL // lifetime of an answer and of a refused request
+	maxNewcomers   = 2048               // requests shown to an administrator, across all members
 )
 
 // request is a phone user's pending join request at this node.
@@ -168,19 +168,19 @@ func (rm *room) verdicts(v *roomview.View) map[ordering.PersonKey]verdict {
 // decide applies verdicts to the local requests, wakes their pages, and drops finished or expired requests
 // and answers. It returns the next expiry time and whether any request changed.
 func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (next time.Time, changed bool) {
-	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerLasts)) })
+	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return !mustAsk(v, a.Person) || !now.Before(a.at.Add(answerTTL)) })
 	if len(rm.answers) > 0 {
-		next = rm.answers[0].at.Add(answerLasts)
+		next = rm.answers[0].at.Add(answerTTL)
 	}
 	approval := chat.Waiting{Reason: chat.WaitApproval}
 	if len(rm.requests) > 0 {
-		approval.Members, approval.Away = v.Doorkeepers()
+		approval.Members, approval.Away = v.Approvers()
 	}
 	for p, q := range rm.requests {
 		said, answered := verdicts[p]
 		in, state, lasts := said.accepted || !mustAsk(v, p), approval, requestLingers
 		if answered && !in {
-			state, lasts = chat.Waiting{Reason: chat.WaitDeclined}, answerLasts
+			state, lasts = chat.Waiting{Reason: chat.WaitDeclined}, answerTTL
 		}
 		if in != q.in || state.Reason != q.waiting.Reason || state.Away != q.waiting.Away || !slices.Equal(state.Members, q.waiting.Members) {
 			close(q.changed)
@@ -230,7 +230,7 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 	slices.SortStableFunc(list, func(a, b newcomer) int { return place[a.person] - place[b.person] })
 	for _, c := range list {
 		if place[c.person] == 0 && c.RefusedBy == "" {
-			rm.untold = append(rm.untold, chat.Event{Type: chat.EventNewcomer, Room: v.Meta.Name, RoomID: v.Room.ID, NodeID: c.NodeID, Title: c.Name, PersonID: c.PeerID})
+			rm.pendingEvents = append(rm.pendingEvents, chat.Event{Type: chat.EventNewcomer, Room: v.Meta.Name, RoomID: v.Room.ID, NodeID: c.NodeID, Title: c.Name, PersonID: c.PeerID})
 		}
 	}
 	return list
@@ -239,7 +239,7 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 // Answer accepts or refuses a phone user's join request. It reports whether who, an id or a name, matches
 // such a request. A name shared with another newcomer is an error.
 func (s *Service) Answer(r *replica.Room, who string, accept bool) (meant bool, err error) {
-	defer s.settle()
+	defer s.reconcile()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	v, rm := r.View(), s.served[r.ID]

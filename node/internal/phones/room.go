@@ -17,20 +17,20 @@ type room struct {
 	here    map[ordering.PersonKey]int // number of active sessions per person
 	removed int                        // count of removed people when sessions were last checked
 
-	notices   map[ordering.DeviceKey]*notice
-	listeners map[ordering.DeviceKey]*listener
-	missed    map[ordering.DeviceKey]census // peers to ask for their notices again once membership changes
-	quiet     time.Time                     // no notices are sent before this time
-	shown     []server                      // servers as last reported to front ends
+	notices     map[ordering.DeviceKey]*notice
+	noticePeers map[ordering.DeviceKey]*noticePeer
+	missed      map[ordering.DeviceKey]membershipStamp // peers to ask for their notices again once membership changes
+	quiet       time.Time                              // no notices are sent before this time
+	shown       []server                               // servers as last reported to front ends
 
 	reported    []ordering.PersonPrefix // who is present according to this device's notice, sorted
 	reportAfter time.Time               // until then, reported does not change
 	reportDue   bool                    // here has changed since the last report
 
-	requests  map[ordering.PersonKey]*request
-	answers   []answer // oldest first
-	newcomers []newcomer
-	untold    []chat.Event // newcomer events not yet emitted
+	requests      map[ordering.PersonKey]*request
+	answers       []answer // oldest first
+	newcomers     []newcomer
+	pendingEvents []chat.Event // newcomer events not yet emitted
 }
 
 // roomOf returns a room's state, creating it if needed. The caller must hold s.mu.
@@ -38,15 +38,15 @@ func (s *Service) roomOf(id ordering.RoomID) *room {
 	if s.served[id] == nil {
 		s.served[id] = &room{
 			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request),
-			notices: make(map[ordering.DeviceKey]*notice), listeners: make(map[ordering.DeviceKey]*listener), missed: make(map[ordering.DeviceKey]census),
+			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
 		}
 	}
 	return s.served[id]
 }
 
-// settle reconciles sessions, requests and notices with the current addresses and rooms. It returns when it
+// reconcile reconciles sessions, requests and notices with the current addresses and rooms. It returns when it
 // must run next, or zero.
-func (s *Service) settle() (next time.Time) {
+func (s *Service) reconcile() (next time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := time.Now()
@@ -59,7 +59,7 @@ func (s *Service) settle() (next time.Time) {
 	for id, rm := range s.served {
 		switch r := s.rooms.Room(id); {
 		case r != nil && r.View().Inside():
-			next = earlier(next, s.settleRoom(rm, r.View(), now))
+			next = earlier(next, s.reconcileRoom(rm, r.View(), now))
 		case r == nil || r.View().Room.State != chat.Joining:
 			s.dropNotices(rm, func(ordering.DeviceKey) bool { return true })
 			if len(rm.here) == 0 {
@@ -70,8 +70,8 @@ func (s *Service) settle() (next time.Time) {
 	return next
 }
 
-// settleRoom does the work of [Service.settle] for one joined room. The caller must hold s.mu.
-func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Time {
+// reconcileRoom does the work of [Service.settle] for one joined room. The caller must hold s.mu.
+func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.Time {
 	if rm.removed != v.Phones.Removed {
 		rm.removed = v.Phones.Removed
 		s.endRemoved(v)
@@ -85,12 +85,12 @@ func (s *Service) settleRoom(rm *room, v *roomview.View, now time.Time) time.Tim
 		rm.newcomers, rm.shown = newcomers, servers
 		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{v.Room.ID: ""}})
 	}
-	for _, e := range rm.untold {
+	for _, e := range rm.pendingEvents {
 		s.host.Emit(e)
 	}
-	rm.untold = nil
+	rm.pendingEvents = nil
 	next := earlier(earlier(lapses, expires), rm.reportPresence(now))
-	return earlier(next, s.tell(rm, v, now))
+	return earlier(next, s.sendNotices(rm, v, now))
 }
 
 // Complete adds the phone data that the room's view lacks to c: the number of users present and, for

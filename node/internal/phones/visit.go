@@ -57,9 +57,9 @@ func (p presence) SetAway(away bool) {
 	p.service.setOnline(p.visit, !away)
 }
 
-// opens returns the valid address with this secret, or nil. For the secret of another member's address, it
+// addressFor returns the valid address with this secret, or nil. For the secret of another member's address, it
 // returns this node's newest address for the same room. The caller must hold s.mu.
-func (s *Service) opens(secret string, now time.Time) *address {
+func (s *Service) addressFor(secret string, now time.Time) *address {
 	for _, a := range s.addresses {
 		if subtle.ConstantTimeCompare([]byte(a.Secret), []byte(secret)) == 1 && !s.hasEnded(a, now) {
 			return a
@@ -77,7 +77,7 @@ func (s *Service) opens(secret string, now time.Time) *address {
 func (s *Service) Door(secret string, local bool) (chat.Door, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	a := s.opens(secret, time.Now())
+	a := s.addressFor(secret, time.Now())
 	if a == nil || a.Local && !local {
 		return chat.Door{}, errExpired
 	}
@@ -112,7 +112,7 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 	switch {
 	case r != nil:
 		if err = s.await(ended, r, x.person, name, waiting); err == nil {
-			err = s.present(ended, r, key, name)
+			err = s.announce(ended, r, key, name)
 		}
 	case name != "":
 		err = s.setName(ended, name)
@@ -141,19 +141,19 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 func (s *Service) project(ctx context.Context, secret string) (chat.Visit, bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	a := s.opens(secret, time.Now())
+	a := s.addressFor(secret, time.Now())
 	if a == nil || !a.Projector {
 		return chat.Visit{}, false
 	}
 	ended, end := context.WithCancelCause(ctx)
 	x := &visit{secret: secret, address: a, end: end}
-	s.note(x)
+	s.trackVisit(x)
 	context.AfterFunc(ended, func() { s.leave(x) })
 	return chat.Visit{Door: s.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
 }
 
-// note registers a session, so that it ends when its address does. The caller must hold s.mu.
-func (s *Service) note(x *visit) {
+// trackVisit registers a session, so that it ends when its address does. The caller must hold s.mu.
+func (s *Service) trackVisit(x *visit) {
 	if s.visits[x.secret] == nil {
 		s.visits[x.secret] = make(map[*visit]bool)
 	}
@@ -166,7 +166,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now := time.Now()
-	a := s.opens(x.secret, now)
+	a := s.addressFor(x.secret, now)
 	if a == nil || a.Projector || a.Local && !pass.Local {
 		return nil, "", errExpired
 	}
@@ -203,7 +203,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 		a.tickets = a.tickets[1:]
 	}
 	x.visitor.visits++
-	s.note(x)
+	s.trackVisit(x)
 	return r, name, nil
 }
 
@@ -220,7 +220,7 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 		return known.Name, nil
 	case own:
 		return "", chat.Errorf(chat.CodeInvalid, "%s writes on this node.", wanted)
-	case known == nil && !v.Phones.HasPlace(s.host.Device):
+	case known == nil && !v.Phones.HasCapacity(s.host.Device):
 		return "", errFull
 	}
 	name, err := naming.Clean("Your name", wanted)
@@ -235,8 +235,8 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	return name, nil
 }
 
-// present writes a phone user's "joined" or "renamed" line, unless the room is up to date.
-func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
+// announce writes a phone user's "joined" or "renamed" line, unless the room is up to date.
+func (s *Service) announce(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
 	person := people.PersonKey(key)
 	if known := r.View().Phones.Find(person); known != nil && known.Name == name {
 		return nil
@@ -250,8 +250,8 @@ func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.Priv
 	// The first client id is the same on all members, so the line is shown only once. The second is needed if
 	// an older version without phone support already stored a line under the first.
 	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + s.host.Origin().Tag()} {
-		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasPlace(s.host.Device) {
-			err := say(ctx, r, r.Person(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
+		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(s.host.Device) {
+			err := writeAndPublish(ctx, r, r.Person(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
 			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first
 				return err
 			}
@@ -261,14 +261,14 @@ func (s *Service) present(ctx context.Context, r *replica.Room, key ed25519.Priv
 	case known == nil:
 		return errFull
 	case known.Name != name:
-		return say(ctx, r, r.Person(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
+		return writeAndPublish(ctx, r, r.Person(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
 	}
 	return nil
 }
 
-// say writes entry and waits until it is durable and visible in the room's view.
-func say(ctx context.Context, r *replica.Room, entry *replica.Saying) error {
-	said := r.SayAndWait(ctx, entry)
+// writeAndPublish writes entry and waits until it is durable and visible in the room's view.
+func writeAndPublish(ctx context.Context, r *replica.Room, entry *replica.PendingEntry) error {
+	said := r.WriteAndWait(ctx, entry)
 	_, err := replica.Inspect(ctx, r, func(*core.Core) bool { return true }) // barrier: the room publishes its view before the next call
 	return cmp.Or(said, err)
 }
@@ -343,7 +343,7 @@ func (s *Service) setOnline(x *visit, online bool) {
 // endVisits ends the sessions whose secret is no longer valid. The caller must hold s.mu.
 func (s *Service) endVisits(now time.Time) {
 	for secret, visits := range s.visits {
-		if s.opens(secret, now) != nil {
+		if s.addressFor(secret, now) != nil {
 			continue
 		}
 		for x := range visits {

@@ -13,7 +13,7 @@ import (
 
 func TestAnExportBecomesAnArchiveUnlessAWordWasChanged(t *testing.T) {
 	from, to := New(t), New(t)
-	from.Say(from.Found(ordering.Genesis{Name: "lobby"}), ordering.LineMessage, ordering.Payload{Text: "yes"})
+	from.Post(from.CreateRoom(ordering.Genesis{Name: "lobby"}), ordering.LineMessage, ordering.Payload{Text: "yes"})
 	var file strings.Builder
 	Check(t, portable.NewArchives(from.Env, from.Rooms, from.Cache, from.Host.Store.Drop).Export(t.Context(), "lobby", false, func(object []byte) error {
 		_, err := fmt.Fprintf(&file, "%s\n", object)

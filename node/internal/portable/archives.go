@@ -76,7 +76,7 @@ func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room
 	v.Room = chat.Room{
 		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),
 	}
-	if v.Room.Settings, err = placeOf(ctx, e.Host, meta.ID); err != nil {
+	if v.Room.Settings, err = loadSettings(ctx, e.Host, meta.ID); err != nil {
 		return nil, err
 	}
 	return replica.NewArchive(e, v), nil

@@ -14,8 +14,8 @@ import (
 // person signed the name and text. The order hash covers the sequence of lines, and a digest covers the
 // remaining fields.
 
-// evidence verifies the records of an export. They must be passed in order, starting with the first.
-type evidence struct {
+// verifier verifies the records of an export. They must be passed in order, starting with the first.
+type verifier struct {
 	room   ordering.RoomID
 	index  uint64        // of the last record
 	tail   bool          // the records that were tentative at export have begun
@@ -31,7 +31,7 @@ type signedChain struct {
 }
 
 // checkLine is like check, but also verifies the line's digest.
-func (ev *evidence) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Payload, error) {
+func (ev *verifier) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Payload, error) {
 	e, p, err := ev.check(&l.Record)
 	if err != nil {
 		return nil, nil, err
@@ -44,7 +44,7 @@ func (ev *evidence) checkLine(l *archive.Line) (*ordering.Entry, *ordering.Paylo
 
 // check verifies the next record and returns its entry and its payload, if any. An error is a *chat.Error
 // that describes the modification.
-func (ev *evidence) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
+func (ev *verifier) check(r *archive.Record) (*ordering.Entry, *ordering.Payload, error) {
 	ev.tail = ev.tail || r.Index == 0
 	if ev.index++; !ev.tail && r.Index != ev.index || ev.tail && r.Index+r.SeqNumber > 0 {
 		return nil, nil, chat.Errorf(chat.CodeInvalid, "After message %d comes message %d.", ev.index-1, r.Index).
@@ -92,7 +92,7 @@ func quote(r *archive.Record) string {
 
 // take reports whether the encoded run b is validly signed and continues its author's chain without a gap. It
 // keeps the entries until their lines are checked.
-func (ev *evidence) take(b []byte) bool {
+func (ev *verifier) take(b []byte) bool {
 	run, err := ordering.DecodeRun(b)
 	if err != nil {
 		return false
@@ -126,7 +126,7 @@ func (c *signedChain) follows(run ordering.Run) bool {
 }
 
 // entry returns the signed entry of a record, nil if there is none.
-func (ev *evidence) entry(r *archive.Record) (found *ordering.Entry) {
+func (ev *verifier) entry(r *archive.Record) (found *ordering.Entry) {
 	tag, seq, err := ordering.ParseEntryID(r.ID)
 	c := ev.chains[tag]
 	if err != nil || c == nil {
@@ -150,7 +150,7 @@ func checkWords(r *archive.Record, e *ordering.Entry) (*ordering.Payload, error)
 		return nil, changed(r, "its type is not the one that was signed")
 	}
 	if !e.Kind.Encrypted() {
-		if name, text := said(e, nil); r.Message != text || r.Sender != name {
+		if name, text := signedText(e, nil); r.Message != text || r.Sender != name {
 			return nil, changed(r, "its text is not the one that was signed, “"+text+"”")
 		}
 		return nil, nil

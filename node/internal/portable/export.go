@@ -195,13 +195,13 @@ func (x *Exporter) Line(ctx context.Context, row storage.Row) (Line, error) {
 			line.ReplyTo = p.ReplyTo.String()
 		}
 	}
-	line.Sender, line.Message = said(e, p)
+	line.Sender, line.Message = signedText(e, p)
 	line.said = entrytext.LineOf(e, p)
 	return line, nil
 }
 
-// said returns the name and the text that the author of a line has signed.
-func said(e *ordering.Entry, p *ordering.Payload) (name, text string) {
+// signedText returns the name and the text that the author of a line has signed.
+func signedText(e *ordering.Entry, p *ordering.Payload) (name, text string) {
 	if p != nil {
 		return p.Name, p.Text
 	}
@@ -220,14 +220,14 @@ func typeOf(e *ordering.Entry) string {
 
 // exportedChain tracks the export's progress through one origin's chain.
 type exportedChain struct {
-	ahead []ordering.Run    // runs read from disk but not yet exported
-	read  uint64            // the seq up to which runs were read
-	told  []*ordering.Entry // entries of exported runs that take has not consumed
+	ahead    []ordering.Run    // runs read from disk but not yet exported
+	read     uint64            // the seq up to which runs were read
+	exported []*ordering.Entry // entries of exported runs that take has not consumed
 }
 
 // upTo returns the encoded runs not yet exported, up to and including the run that contains row's entry.
 func (c *exportedChain) upTo(ctx context.Context, x *Exporter, row storage.Row) (runs [][]byte, err error) {
-	for !slices.ContainsFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == row.Hash }) {
+	for !slices.ContainsFunc(c.exported, func(e *ordering.Entry) bool { return e.Hash() == row.Hash }) {
 		if len(c.ahead) == 0 {
 			if err := c.readOn(ctx, x, row); err != nil {
 				return nil, err
@@ -235,7 +235,7 @@ func (c *exportedChain) upTo(ctx context.Context, x *Exporter, row storage.Row) 
 		}
 		run := c.ahead[0]
 		c.ahead = c.ahead[1:]
-		c.told = append(c.told, run.Entries...)
+		c.exported = append(c.exported, run.Entries...)
 		runs = append(runs, withoutSecrets(run).Bytes())
 	}
 	return runs, nil
@@ -262,9 +262,9 @@ func (c *exportedChain) readOn(ctx context.Context, x *Exporter, row storage.Row
 
 // take returns the exported entry with this hash, and discards it and all earlier entries.
 func (c *exportedChain) take(hash ordering.Hash) *ordering.Entry {
-	i := slices.IndexFunc(c.told, func(e *ordering.Entry) bool { return e.Hash() == hash })
-	e := c.told[i]
-	c.told = slices.DeleteFunc(c.told, func(o *ordering.Entry) bool { return o.Seq <= e.Seq })
+	i := slices.IndexFunc(c.exported, func(e *ordering.Entry) bool { return e.Hash() == hash })
+	e := c.exported[i]
+	c.exported = slices.DeleteFunc(c.exported, func(o *ordering.Entry) bool { return o.Seq <= e.Seq })
 	return e
 }
 

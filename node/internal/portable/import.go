@@ -30,7 +30,7 @@ func (as *Archives) ImportFile(ctx context.Context, name string, file io.Reader)
 	i := &importer{Archives: as, name: name, in: importstream.NewReader(file)}
 	r, err := i.run(ctx)
 	if err != nil {
-		i.giveUp()
+		i.abort()
 		return nil, 0, err
 	}
 	return r, i.added, nil
@@ -50,7 +50,7 @@ type importer struct {
 	added   uint64          // how many of those lines are new
 	draft   *draft          // nil while the result is a prefix of olds[0]
 	loose   []files.ID      // files that were added since the last commit
-	reading reading
+	reading readTracker
 }
 
 func (i *importer) run(ctx context.Context) (*replica.Room, error) {
@@ -107,17 +107,17 @@ func (i *importer) begin(ctx context.Context, first *SavedLine) (func(context.Co
 		}
 		// Files from WhatsApp and from the predecessor programs have no unique conversation id, so compare
 		// the first lines.
-		if byKey || l != nil && !old.signed && l.Conversation == first.Conversation && isAgain(&l.Record, &first.Record) {
+		if byKey || l != nil && !old.signed && l.Conversation == first.Conversation && sameMessage(&l.Record, &first.Record) {
 			i.olds = append(i.olds, old)
 		}
 	}
 	return take, nil
 }
 
-// isAgain reports whether the imported record l is the same message as the archived record was. Other
+// sameMessage reports whether the imported record l is the same message as the archived record was. Other
 // programs' messages are compared by id, which depends neither on the time zone nor on whether the attachment
 // was exported.
-func isAgain(was, l *archive.Record) bool {
+func sameMessage(was, l *archive.Record) bool {
 	if l.Conversation == "" {
 		return SameLine(was, l)
 	}
@@ -135,7 +135,7 @@ func (i *importer) follow(ctx context.Context, l *SavedLine) error {
 			return err
 		case was == nil:
 			ended = append(ended, old)
-		case isAgain(&was.Record, &l.Record):
+		case sameMessage(&was.Record, &l.Record):
 			same = append(same, old)
 		case l.Entry != nil:
 			return chat.Errorf(chat.CodeConflict, "Message %d (%s) is another one in the archive %s, which is here already.", l.Index, quote(&l.Record), old.View().Meta.Name).
@@ -341,8 +341,8 @@ func (i *importer) newArchive() (storage.Room, error) {
 	return storage.Room{ID: id, Name: shown(i.name, id.String()[:12]), State: string(chat.Archived), Mode: ordering.Lamport}, nil
 }
 
-// giveUp deletes the draft and its attachments. If that fails, the next start cleans up.
-func (i *importer) giveUp() {
+// abort deletes the draft and its attachments. If that fails, the next start cleans up.
+func (i *importer) abort() {
 	if i.draft == nil {
 		return
 	}

@@ -10,8 +10,8 @@ import (
 	"tertulia/ordering"
 )
 
-// SetPlace stores an archive's settings, which determine its position in the room list.
-func (as *Archives) SetPlace(ctx context.Context, id ordering.RoomID, s chat.RoomSettings) error {
+// SetSettings stores an archive's settings, which determine its position in the room list.
+func (as *Archives) SetSettings(ctx context.Context, id ordering.RoomID, s chat.RoomSettings) error {
 	if !as.importing.TryLock() {
 		return errImporting
 	}
@@ -34,8 +34,8 @@ func (as *Archives) SetPlace(ctx context.Context, id ordering.RoomID, s chat.Roo
 	return nil
 }
 
-// placeOf loads the settings stored by [Archives.SetPlace]. Undecodable settings yield the zero value.
-func placeOf(ctx context.Context, h *host.Host, id ordering.RoomID) (s chat.RoomSettings, err error) {
+// loadSettings loads the settings stored by [Archives.SetSettings]. Undecodable settings yield the zero value.
+func loadSettings(ctx context.Context, h *host.Host, id ordering.RoomID) (s chat.RoomSettings, err error) {
 	b, err := h.Store.Get(ctx, host.SettingRoom+id.String())
 	if json.Unmarshal(b, &s) != nil {
 		s = chat.RoomSettings{}

@@ -71,7 +71,7 @@ func ArchivedLines(ctx context.Context, s *storage.Store, room ordering.RoomID) 
 // are checked.
 func Check(lines iter.Seq2[archive.Line, error]) iter.Seq2[SavedLine, error] {
 	return func(yield func(SavedLine, error) bool) {
-		var ev evidence
+		var ev verifier
 		signed, index := false, uint64(0)
 		for line, err := range lines {
 			index++
@@ -107,7 +107,7 @@ func StoredLines(ctx context.Context, s *storage.Store, room storage.Room, list 
 		for _, k := range keys {
 			ring.Add(k)
 		}
-		var ev evidence
+		var ev verifier
 		x := NewExporter(s, room, &ring, ordering.Origin.Tag)
 		for line, err := range x.lines(ctx, list.Index()) {
 			l := SavedLine{Line: archive.Line{Record: line.Record}}

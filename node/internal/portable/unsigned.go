@@ -31,7 +31,7 @@ const (
 	left                // the sender left
 )
 
-var comings = map[string]form{"join": joined, "joined": joined, "leave": left, "left": left}
+var joinLeaveForms = map[string]form{"join": joined, "joined": joined, "leave": left, "left": left}
 
 func formOf(r *archive.Record) form {
 	switch kind := strings.ToLower(r.Type); {
@@ -40,10 +40,10 @@ func formOf(r *archive.Record) form {
 	case kind == archive.ReadConfirm:
 		return noLine
 	case r.Message == "" && r.Sender != "":
-		return comings[kind]
+		return joinLeaveForms[kind]
 	case r.Message == "":
 		return noLine
-	case kind == archive.System, comings[kind] != noLine, r.Sender == "":
+	case kind == archive.System, joinLeaveForms[kind] != noLine, r.Sender == "":
 		return notice
 	}
 	return message
@@ -119,14 +119,14 @@ func shown(name, instead string) string {
 // confirmable is the minimum number of recent lines that are remembered for matching read confirmations.
 const confirmable = 4096
 
-// reading derives read positions from the read confirmations in files of the predecessor programs.
-type reading struct {
+// readTracker derives read positions from the read confirmations in files of the predecessor programs.
+type readTracker struct {
 	newer, older map[string]uint64 // two generations of recent line indexes, by msg_id
 	upTo         map[string]uint64 // by the name of the reader
 }
 
 // saw notes the index of a line.
-func (b *reading) saw(l *SavedLine, index uint64) {
+func (b *readTracker) saw(l *SavedLine, index uint64) {
 	if l.Entry != nil || len(l.ID) > ordering.MaxClientID {
 		return
 	}
@@ -137,7 +137,7 @@ func (b *reading) saw(l *SavedLine, index uint64) {
 }
 
 // note advances a reader's position if l is a read confirmation.
-func (b *reading) note(l *archive.Line) {
+func (b *readTracker) note(l *archive.Line) {
 	var confirmed struct {
 		Reader string `json:"reader"`
 		ID     string `json:"ref_msg_id"`
@@ -154,7 +154,7 @@ func (b *reading) note(l *archive.Line) {
 	}
 }
 
-func (b *reading) receipts() (all []ordering.Receipt) {
+func (b *readTracker) receipts() (all []ordering.Receipt) {
 	for _, name := range slices.Sorted(maps.Keys(b.upTo)) {
 		var r ordering.Receipt
 		r.Person, r.Name, r.UpTo = personOf(name), name, b.upTo[name]

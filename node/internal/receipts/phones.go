@@ -22,10 +22,10 @@ const (
 
 func (p *Book) isPhone(key roomview.ReaderKey) bool { return p.IsPhone != nil && p.IsPhone(key) }
 
-// Messages returns the next receipt messages for the peer d: the result of [Book.News], followed by phone
+// Messages returns the next receipt messages for the peer d: the result of [Book.Unsent], followed by phone
 // users' receipts. peers is the number of connected peers. more reports that receipts remain unsent.
 func (p *Book) Messages(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, peers int, hidden func(*ordering.Receipt) bool) (all []*ordering.Ephemeral, more bool) {
-	list, more := p.News(d, hears, self, hidden)
+	list, more := p.Unsent(d, hears, self, hidden)
 	if len(list) > 0 {
 		all = append(all, &ordering.Ephemeral{Receipts: list})
 	}
@@ -63,15 +63,15 @@ func (p *Book) phonesAfter(version uint64) []receipt {
 	return p.byVersion[i:]
 }
 
-// HearPhone records a phone user's typing indicator from the member d, if d serves that user.
-func (p *Book) HearPhone(now time.Time, d ordering.DeviceKey, who *roomview.Phone) {
+// ReceivePhoneTyping records a phone user's typing indicator from the member d, if d serves that user.
+func (p *Book) ReceivePhoneTyping(now time.Time, d ordering.DeviceKey, who *roomview.Phone) {
 	if who != nil && (who.At(d) || !who.Removed() && p.Owner[who.Person] == d) {
-		p.phoneWrites(now, d, ordering.Typing{Person: who.Person, Name: who.Name})
+		p.setPhoneTyping(now, d, ordering.Typing{Person: who.Person, Name: who.Name})
 	}
 }
 
-// phoneWrites records that a phone user is typing. It returns false if d has reached maxPhoneTypists.
-func (p *Book) phoneWrites(now time.Time, d ordering.DeviceKey, t ordering.Typing) bool {
+// setPhoneTyping records that a phone user is typing. It returns false if d has reached maxPhoneTypists.
+func (p *Book) setPhoneTyping(now time.Time, d ordering.DeviceKey, t ordering.Typing) bool {
 	key, others := roomview.ReaderKey{Device: d, Person: t.Person}, 0
 	for k, x := range p.Typing {
 		if x.phone && k.Device == d && k != key {
@@ -79,22 +79,22 @@ func (p *Book) phoneWrites(now time.Time, d ordering.DeviceKey, t ordering.Typin
 		}
 	}
 	if others < maxPhoneTypists {
-		p.Typing[key] = typist{t, now.Add(typingLasts), true}
+		p.Typing[key] = typist{t, now.Add(typingTTL), true}
 	}
 	return others < maxPhoneTypists
 }
 
-// WritesHere records that a local user is typing and returns the message to send to members, or nil if rate
+// LocalTyping records that a local user is typing and returns the message to send to members, or nil if rate
 // limited. seen means that the room has phone users, who must see the indicator too.
-func (p *Book) WritesHere(now time.Time, self ordering.DeviceKey, t ordering.Typing, seen bool) *ordering.Ephemeral {
+func (p *Book) LocalTyping(now time.Time, self ordering.DeviceKey, t ordering.Typing, seen bool) *ordering.Ephemeral {
 	if key := (roomview.ReaderKey{Device: self, Person: t.Person}); p.isPhone(key) {
-		if p.Typing[key].until.Sub(now) > typingLasts-TypingEvery || !p.phoneWrites(now, self, t) {
+		if p.Typing[key].until.Sub(now) > typingTTL-TypingEvery || !p.setPhoneTyping(now, self, t) {
 			return nil
 		}
 		return &ordering.Ephemeral{Typing: &t, Phones: true}
 	}
 	if seen {
-		p.Typing[roomview.ReaderKey{Device: self}] = typist{Typing: t, until: now.Add(typingLasts)}
+		p.Typing[roomview.ReaderKey{Device: self}] = typist{Typing: t, until: now.Add(typingTTL)}
 	}
 	if now.Sub(p.Typed) < TypingEvery {
 		return nil
@@ -134,7 +134,7 @@ func (p *Book) Show(v, old *roomview.View, sameNames bool, own ordering.PersonKe
 		return d != v.Origin.Device || t.phone && !blocked(t.Person)
 	})
 	if phones {
-		v.PhoneTyping = p.Writing(v.PersonOf)
+		v.PhoneTyping = p.Typists(v.PersonOf)
 	}
 }
 

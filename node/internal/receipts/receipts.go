@@ -25,7 +25,7 @@ const (
 	maxEarly         = 256             // held-back receipts; at most maxReadersDevice per device
 	ReceiptsEvery    = time.Second     // minimum interval between a room's rounds of receipts
 	TypingEvery      = 3 * time.Second // minimum interval between typing indicators
-	typingLasts      = 6 * time.Second // lifetime of a typing indicator
+	typingTTL        = 6 * time.Second // lifetime of a typing indicator
 )
 
 // receipt is a recorded receipt with the data needed to relay it.
@@ -90,7 +90,7 @@ func (p *Book) Take(now time.Time, from ordering.DeviceKey, r ordering.Receipt) 
 	p.Receipts[key] = receipt{r, p.Version, from, phone}
 	p.Owner[r.Person] = r.Device
 	p.Unkept = append(p.Unkept, r)
-	p.Plan(now)
+	p.Schedule(now)
 }
 
 // Receive records a verified receipt if counts accepts it, and otherwise holds it back.
@@ -148,8 +148,8 @@ func countOf(receipts map[roomview.ReaderKey]receipt, d ordering.DeviceKey) (n i
 	return n
 }
 
-// Plan schedules the next round of sending, at least ReceiptsEvery after the last.
-func (p *Book) Plan(now time.Time) {
+// Schedule schedules the next round of sending, at least ReceiptsEvery after the last.
+func (p *Book) Schedule(now time.Time) {
 	if p.Due.IsZero() {
 		p.Due = now
 		if next := p.Last.Add(ReceiptsEvery); next.After(now) {
@@ -158,10 +158,10 @@ func (p *Book) Plan(now time.Time) {
 	}
 }
 
-// Again schedules resending the receipts to all peers, because some may no longer be hidden.
-func (p *Book) Again(now time.Time) {
+// ResendAll schedules resending the receipts to all peers, because some may no longer be hidden.
+func (p *Book) ResendAll(now time.Time) {
 	clear(p.Told)
-	p.Plan(now)
+	p.Schedule(now)
 }
 
 // Forget drops a disconnected peer's typing indicators and send state, so that it gets all receipts when it
@@ -172,16 +172,16 @@ func (p *Book) Forget(d ordering.DeviceKey) {
 	maps.DeleteFunc(p.Typing, func(k roomview.ReaderKey, _ typist) bool { return k.Device == d })
 }
 
-// Writes records that a person on the device d is typing.
-func (p *Book) Writes(now time.Time, d ordering.DeviceKey, t ordering.Typing) {
+// SetTyping records that a person on the device d is typing.
+func (p *Book) SetTyping(now time.Time, d ordering.DeviceKey, t ordering.Typing) {
 	if owner, known := p.Owner[t.Person]; known && owner != d {
 		return // the person belongs to another device
 	}
-	p.Typing[roomview.ReaderKey{Device: d}] = typist{Typing: t, until: now.Add(typingLasts)}
+	p.Typing[roomview.ReaderKey{Device: d}] = typist{Typing: t, until: now.Add(typingTTL)}
 }
 
-// Wrote clears a person's typing indicator when their message arrives.
-func (p *Book) Wrote(d ordering.DeviceKey, key ordering.PersonKey) {
+// ClearTyping clears a person's typing indicator when their message arrives.
+func (p *Book) ClearTyping(d ordering.DeviceKey, key ordering.PersonKey) {
 	if own := (roomview.ReaderKey{Device: d}); p.Typing[own].Person == key {
 		delete(p.Typing, own)
 	}
@@ -204,10 +204,10 @@ func (p *Book) Deadline() time.Time {
 	return next
 }
 
-// News returns up to ordering.MaxReceipts unsent receipts for the peer d, and whether more remain. It omits
+// Unsent returns up to ordering.MaxReceipts unsent receipts for the peer d, and whether more remain. It omits
 // receipts that came from d, that d gets directly from the devices in hears, that belong to phone users, or
 // that hidden selects.
-func (p *Book) News(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, hidden func(*ordering.Receipt) bool) (list []ordering.Receipt, more bool) {
+func (p *Book) Unsent(d ordering.DeviceKey, hears []ordering.DeviceKey, self ordering.DeviceKey, hidden func(*ordering.Receipt) bool) (list []ordering.Receipt, more bool) {
 	if p.Told[d] == p.Version {
 		return nil, false
 	}
@@ -255,7 +255,7 @@ func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 	return slices.CompactFunc(list, func(a, b roomview.Reader) bool { return a.Key == b.Key }) // keep each person's highest position
 }
 
-// Writing returns the people who are typing, converted by show and sorted by name.
-func (p *Book) Writing(show func(ordering.PersonKey, string) chat.Person) []chat.Person {
+// Typists returns the people who are typing, converted by show and sorted by name.
+func (p *Book) Typists(show func(ordering.PersonKey, string) chat.Person) []chat.Person {
 	return p.writing(show, func(ordering.DeviceKey, typist) bool { return true })
 }

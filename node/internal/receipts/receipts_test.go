@@ -61,7 +61,7 @@ func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
 	}
 	shown := func(string) bool { return false }
 	names := func(d ordering.DeviceKey, hears []ordering.DeviceKey) string {
-		list, _ := p.News(d, hears, self, func(r *ordering.Receipt) bool { return shown(r.Name) })
+		list, _ := p.Unsent(d, hears, self, func(r *ordering.Receipt) bool { return shown(r.Name) })
 		s := ""
 		for _, r := range list {
 			s += r.Name
@@ -77,7 +77,7 @@ func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
 	if got := names(c, nil); got != "" {
 		t.Errorf("once more: %q", got)
 	}
-	p.Again(now)
+	p.ResendAll(now)
 	shown = func(name string) bool { return name == "Ana" }
 	if got := names(c, nil); got != "Bea" {
 		t.Errorf("without what is hidden: %q", got)
@@ -94,7 +94,7 @@ func TestReceiptsAreToldOnceASecondAndToWhoLacksThem(t *testing.T) {
 	total := 0
 	for more := true; more; {
 		var list []ordering.Receipt
-		if list, more = p.News(b, nil, self, func(*ordering.Receipt) bool { return false }); len(list) > ordering.MaxReceipts {
+		if list, more = p.Unsent(b, nil, self, func(*ordering.Receipt) bool { return false }); len(list) > ordering.MaxReceipts {
 			t.Fatalf("%d at once", len(list))
 		}
 		total += len(list)
@@ -108,34 +108,34 @@ func TestTypingEndsBySilenceOrByWords(t *testing.T) {
 	p := NewBook()
 	now, d := time.Unix(100, 0), ordering.DeviceKey{2}
 	ana := ordering.Typing{Person: ordering.PersonKey{7}, Name: "Ana"}
-	p.Writes(now, d, ana)
-	if got := p.Writing(people.PersonOf); len(got) != 1 || got[0].Name != "Ana" {
+	p.SetTyping(now, d, ana)
+	if got := p.Typists(people.PersonOf); len(got) != 1 || got[0].Name != "Ana" {
 		t.Fatalf("writing: %+v", got)
 	}
-	if at := p.Deadline(); !at.Equal(now.Add(typingLasts)) {
+	if at := p.Deadline(); !at.Equal(now.Add(typingTTL)) {
 		t.Errorf("looked at again at %s", at)
 	}
-	p.Writes(now.Add(TypingEvery), d, ana)
-	p.Expire(now.Add(typingLasts))
-	if len(p.Writing(people.PersonOf)) != 1 {
+	p.SetTyping(now.Add(TypingEvery), d, ana)
+	p.Expire(now.Add(typingTTL))
+	if len(p.Typists(people.PersonOf)) != 1 {
 		t.Error("who goes on writing is forgotten")
 	}
-	p.Expire(now.Add(TypingEvery + typingLasts))
-	if len(p.Writing(people.PersonOf)) != 0 {
+	p.Expire(now.Add(TypingEvery + typingTTL))
+	if len(p.Typists(people.PersonOf)) != 0 {
 		t.Error("who stopped is still writing")
 	}
-	p.Writes(now, d, ana)
-	p.Wrote(d, ordering.PersonKey{8})
-	if len(p.Writing(people.PersonOf)) != 1 {
+	p.SetTyping(now, d, ana)
+	p.ClearTyping(d, ordering.PersonKey{8})
+	if len(p.Typists(people.PersonOf)) != 1 {
 		t.Error("another's words end it")
 	}
-	p.Wrote(d, ana.Person)
-	if len(p.Writing(people.PersonOf)) != 0 {
+	p.ClearTyping(d, ana.Person)
+	if len(p.Typists(people.PersonOf)) != 0 {
 		t.Error("her own words do not end it")
 	}
 	p.Take(now, ordering.DeviceKey{1}, ordering.Receipt{Device: ordering.DeviceKey{1}, Person: ana.Person, Name: "Ana", UpTo: 1})
-	p.Writes(now, d, ana)
-	if len(p.Writing(people.PersonOf)) != 0 {
+	p.SetTyping(now, d, ana)
+	if len(p.Typists(people.PersonOf)) != 0 {
 		t.Error("a device writes in the name of another's person")
 	}
 }
@@ -148,12 +148,12 @@ func TestPhonesTakeNoPlaceAndNoTurnFromOthers(t *testing.T) {
 		r := ordering.Receipt{Device: self, Person: ordering.PersonKey{2, byte(i), byte(i >> 8)}, UpTo: 1}
 		p.Take(now, self, r)
 		p.hold(self, r)
-		p.WritesHere(now, self, ordering.Typing{Person: r.Person}, true)
+		p.LocalTyping(now, self, ordering.Typing{Person: r.Person}, true)
 	}
 	own := ordering.Receipt{Device: self, Person: host, UpTo: 1}
 	p.Take(now, self, own)
 	p.hold(self, own)
-	if told := p.WritesHere(now, self, ordering.Typing{Person: host}, true); told == nil || told.Phones || len(p.Typing) != maxPhoneTypists+1 {
+	if told := p.LocalTyping(now, self, ordering.Typing{Person: host}, true); told == nil || told.Phones || len(p.Typing) != maxPhoneTypists+1 {
 		t.Errorf("%d are writing, and members are told %+v", len(p.Typing), told)
 	}
 	if len(p.Receipts) != maxPhoneReaders+1 || len(p.Early) != maxPhoneReaders+1 {

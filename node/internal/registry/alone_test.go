@@ -11,7 +11,7 @@ import (
 
 func TestARoomIsFoundByItsNameOrTheBeginningOfItsID(t *testing.T) {
 	g := New(t)
-	first, second, garden := g.Found(ordering.Genesis{Name: "lobby"}), g.Found(ordering.Genesis{Name: "lobby"}), g.Found(ordering.Genesis{Name: "garden"})
+	first, second, garden := g.CreateRoom(ordering.Genesis{Name: "lobby"}), g.CreateRoom(ordering.Genesis{Name: "lobby"}), g.CreateRoom(ordering.Genesis{Name: "garden"})
 	for ref, want := range map[string]*replica.Room{"garden": garden, first.ID.String(): first, second.ID.String()[:12]: second} {
 		if got, err := g.Rooms.Find(t.Context(), ref); got != want {
 			t.Errorf("%s is another room: %v", ref, err)

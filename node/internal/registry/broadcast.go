@@ -11,9 +11,9 @@ import (
 	"tertulia/storage"
 )
 
-// ShowPeopleAnew refreshes names in all rooms and makes readers reload them. Call it after the user verifies
+// RefreshPeople refreshes names in all rooms and makes readers reload them. Call it after the user verifies
 // or blocks somebody.
-func (g *Registry) ShowPeopleAnew(ctx context.Context) error {
+func (g *Registry) RefreshPeople(ctx context.Context) error {
 	changed := chat.Changes{Node: true, Rooms: make(map[string]string)}
 	for _, r := range g.Readable(ctx) {
 		changed.Rooms[r.ID.String()] = chat.BeforeAll
@@ -32,21 +32,21 @@ func (g *Registry) ShowPeopleAnew(ctx context.Context) error {
 // front ends.
 func (g *Registry) SetDisk(err error) {
 	defer g.Host.Notify(chat.Changes{Node: true})
-	defer g.TellHealth()
+	defer g.BroadcastHealth()
 	g.Host.SetError(err)
 }
 
-// TellHealth reports to peers and rooms whether this node is fit to lead.
-func (g *Registry) TellHealth() {
+// BroadcastHealth reports to peers and rooms whether this node is fit to lead.
+func (g *Registry) BroadcastHealth() {
 	g.Host.Net.SetHealth(g.Host.DiskOK(), g.Host.Draining.Load())
 	for _, r := range g.All() {
 		r.HealthChanged()
 	}
 }
 
-// LeaveOriginal gives a copied data directory a new instance id. It must run before any entry is written,
+// RenewCopiedInstance gives a copied data directory a new instance id. It must run before any entry is written,
 // because the original may have written more and two writers must never share a chain.
-func (g *Registry) LeaveOriginal(ctx context.Context) error {
+func (g *Registry) RenewCopiedInstance(ctx context.Context) error {
 	instance := &g.Host.Opened.Instance
 	rand.Read(instance[:])
 	put := map[string][]byte{host.SettingInstance: instance[:], host.SettingMachine: []byte(host.MachineID())}

@@ -94,14 +94,14 @@ func (g *Registry) OwnsDevice(p ordering.PersonKey) bool {
 	return false
 }
 
-// HomesOf returns the member devices, across all rooms, that hold p's key, with the name used on each. p's
+// DevicesOf returns the member devices, across all rooms, that hold p's key, with the name used on each. p's
 // own signature is the proof.
-func (g *Registry) HomesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
+func (g *Registry) DevicesOf(p ordering.PersonKey) map[ordering.DeviceKey]string {
 	homes := make(map[ordering.DeviceKey]string)
 	for _, r := range g.All() {
 		v := r.View()
 		for d := range v.Member {
-			if v.Meta.State != roomview.StateLeft && v.Authors.AtHome(d, p) {
+			if v.Meta.State != roomview.StateLeft && v.Authors.IsOwnDevice(d, p) {
 				homes[d], _ = v.Authors.NameOf(d, p)
 			}
 		}
@@ -125,7 +125,7 @@ func (g *Registry) Outsiders(v *roomview.View) (titles []string) {
 	for _, m := range v.Members {
 		signed := func(r *replica.Room) bool {
 			as := r.View().Authors
-			return as.AtHome(m.Device, v.Pair.Own) || as.AtHome(m.Device, v.Pair.Other)
+			return as.IsOwnDevice(m.Device, v.Pair.Own) || as.IsOwnDevice(m.Device, v.Pair.Other)
 		}
 		if !v.Ours(m.Device) && !slices.ContainsFunc(g.All(), signed) {
 			titles = append(titles, v.Titles[m.Device])

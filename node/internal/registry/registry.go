@@ -39,7 +39,7 @@ func (g *Registry) Readable(ctx context.Context) []*replica.Room {
 
 // IsPrivate reports whether the room with this id is hidden from guests.
 func (g *Registry) IsPrivate(id string) bool {
-	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool { return r.View().KeptFromGuests() && r.ID.String() == id })
+	return slices.ContainsFunc(slices.Concat(g.All(), g.Archives()), func(r *replica.Room) bool { return r.View().HiddenFromGuests() && r.ID.String() == id })
 }
 
 // All returns all rooms, including those that were left. The caller must not modify the slice.
@@ -170,7 +170,7 @@ func (g *Registry) ForgetArchive(id ordering.RoomID) {
 // that was merged into another. Otherwise it returns nil.
 func (g *Registry) mergedError(ctx context.Context, ref string) error {
 	for _, r := range g.All() {
-		if v := r.View(); v.Merged() && host.MayKnow(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.Room.ID, ref) {
+		if v := r.View(); v.Merged() && host.IsOwner(ctx) && len(ref) >= shortestPrefix && strings.HasPrefix(v.Room.ID, ref) {
 			return chat.Errorf(chat.CodeNotFound, "This conversation goes on under another id.").
 				WithHint("Open it by its name: %q", v.Room.Name)
 		}

@@ -16,7 +16,7 @@ import (
 // administrators may admit, the member forwards the request to the connected administrators. The newcomer
 // retries until the entry exists.
 
-const passOnWait = 5 * time.Second // timeout for a request forwarded to administrators
+const forwardJoinTimeout = 5 * time.Second // timeout for a request forwarded to administrators
 
 // JoinProof returns the bytes that a newcomer signs with the invite's key. asked is the member that receives
 // the request.
@@ -30,10 +30,10 @@ func JoinProof(req wire.JoinRequest, asked ordering.DeviceKey) []byte {
 	return e.B
 }
 
-// PassOn forwards a join request to the connected administrators and returns the reason why the newcomer is
+// ForwardJoin forwards a join request to the connected administrators and returns the reason why the newcomer is
 // not admitted yet.
-func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string) {
-	reply, err := r.requests.tellAdmins(ctx, req)
+func (r *Room) ForwardJoin(ctx context.Context, req wire.JoinRequest) (refused string) {
+	reply, err := r.requests.sendToAdmins(ctx, req)
 	switch {
 	case err != nil:
 		r.Log.Debug("no administrator knows of the newcomer", "err", err)
@@ -45,12 +45,12 @@ func (r *Room) PassOn(ctx context.Context, req wire.JoinRequest) (refused string
 	return reply.Refused
 }
 
-// tellAdmins sends req to the connected administrators, and also to the connected mailboxes if req reports a
+// sendToAdmins sends req to the connected administrators, and also to the connected mailboxes if req reports a
 // refusal.
-func (q *requests) tellAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
+func (q *requests) sendToAdmins(ctx context.Context, req wire.JoinRequest) (wire.JoinReply, error) {
 	v := q.View()
 	admins := slices.DeleteFunc(slices.Clone(v.Connected), func(d ordering.DeviceKey) bool { return !v.IsAdmin(d) && (!req.Declined || !v.IsMailbox(d)) })
-	ctx, cancel := context.WithTimeout(ctx, passOnWait)
+	ctx, cancel := context.WithTimeout(ctx, forwardJoinTimeout)
 	defer cancel()
 	reply, _, err := q.Host.Net.Join(ctx, nil, admins, func(ordering.DeviceKey) wire.JoinRequest { return req })
 	return reply, err
@@ -97,8 +97,8 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	case g.IsMember(c.Device):
 		answer <- r.welcome()
 	case problem == dag.UnknownInvite && r.Directs.Expects(r, c.Device):
-		r.outbox.Say(Act(ordering.KindInvite, ordering.Invite{Key: c.Invite, Uses: 1}.Encode(), nil))
-		r.letIn(c, answer)
+		r.outbox.Enqueue(PlainEntry(ordering.KindInvite, ordering.Invite{Key: c.Invite, Uses: 1}.Encode(), nil))
+		r.writeAdmit(c, answer)
 	case problem != "":
 		answer <- wire.JoinReply{Refused: string(problem)}
 	case r.Host.Mailbox: // a mailbox cannot write entries (M1)
@@ -106,15 +106,15 @@ func (r *Room) admit(c Joiner, answer chan<- wire.JoinReply) {
 	case g.HasRule(ordering.Ask):
 		answer <- wire.JoinReply{Refused: r.requests.Note(c, now)}
 	default:
-		r.letIn(c, answer)
+		r.writeAdmit(c, answer)
 	}
 }
 
-// letIn writes the Admit entry and sends the reply once the entry is durable.
-func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
+// writeAdmit writes the Admit entry and sends the reply once the entry is durable.
+func (r *Room) writeAdmit(c Joiner, answer chan<- wire.JoinReply) {
 	r.reportName(c)
 	a := ordering.Admit{Device: c.Device, Invite: c.Invite, Name: c.Node}
-	r.outbox.Say(Act(ordering.KindAdmit, a.Encode(), func(_ ordering.Ref, _ bool, err error) {
+	r.outbox.Enqueue(PlainEntry(ordering.KindAdmit, a.Encode(), func(_ ordering.Ref, _ bool, err error) {
 		if err != nil {
 			answer <- wire.JoinReply{Refused: wire.RefusedNotMember}
 			return
@@ -122,7 +122,7 @@ func (r *Room) letIn(c Joiner, answer chan<- wire.JoinReply) {
 		if len(r.core.Graph().Mailboxes()) > 0 {
 			r.keys.RekeyAt = time.Now() // grant keys now, as this node may soon go offline (M2)
 		}
-		r.views.show() // publish first, or the newcomer's next request is refused
+		r.views.publish() // publish first, or the newcomer's next request is refused
 		answer <- r.welcome()
 	}))
 }

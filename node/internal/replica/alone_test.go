@@ -13,8 +13,8 @@ import (
 
 func TestARoomRunsWithoutANodeAndReadsTheSameFromItsDisk(t *testing.T) {
 	g := New(t)
-	r := g.Found(ordering.Genesis{Name: "lobby"})
-	g.Say(r, ordering.LineMessage, ordering.Payload{Text: "hello"})
+	r := g.CreateRoom(ordering.Genesis{Name: "lobby"})
+	g.Post(r, ordering.LineMessage, ordering.Payload{Text: "hello"})
 	was := r.View()
 	if was.Room.Name != "lobby" || !was.Inside() || was.TitleOf(g.Host.Device) != "Ana" || was.Order.FinalIndex != 2 {
 		t.Fatalf("the view is %+v", was.Room)
@@ -31,9 +31,9 @@ func TestARoomRunsWithoutANodeAndReadsTheSameFromItsDisk(t *testing.T) {
 }
 
 func TestNothingIsSaidInARoomThatWasLeft(t *testing.T) {
-	r := New(t).Found(ordering.Genesis{Name: "lobby"})
+	r := New(t).CreateRoom(ordering.Genesis{Name: "lobby"})
 	Check(t, r.Resign(t.Context()))
-	if err := r.SayAndWait(t.Context(), replica.Act(ordering.KindNull, nil, nil)); chat.CodeOf(err) != chat.CodeForbidden {
+	if err := r.WriteAndWait(t.Context(), replica.PlainEntry(ordering.KindNull, nil, nil)); chat.CodeOf(err) != chat.CodeForbidden {
 		t.Error(err)
 	}
 }

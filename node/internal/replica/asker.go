@@ -66,15 +66,15 @@ func (j *joining) soleOwner() *people.Profile {
 	return &people.Profile{Name: name, Key: key, Person: people.PersonKey(key)}
 }
 
-// present writes "joined" lines for the node's own person and for the person who requested to join.
-func (j *joining) present() {
-	j.outbox.PresentSelf()
+// announceJoined writes "joined" lines for the node's own person and for the person who requested to join.
+func (j *joining) announceJoined() {
+	j.outbox.AnnounceSelf()
 	who := cmp.Or(j.asker.Swap(nil), j.soleOwner())
 	if who == nil {
 		return
 	}
 	j.saveAsker(nil)
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Say(j.outbox.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
+		j.outbox.Enqueue(j.outbox.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
 	}
 }

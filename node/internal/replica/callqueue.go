@@ -27,8 +27,8 @@ func (q *callQueue) post(ctx context.Context, f func()) error {
 	}
 }
 
-// hint queues f for the room's goroutine, or drops it if the inbox is full. Anti-entropy repairs the loss.
-func (q *callQueue) hint(f func()) {
+// tryPost queues f for the room's goroutine, or drops it if the inbox is full. Anti-entropy repairs the loss.
+func (q *callQueue) tryPost(f func()) {
 	select {
 	case q.inbox <- f:
 	default:

@@ -30,7 +30,7 @@ func (r *Room) Open(ctx context.Context) error {
 	if err := r.load(ctx); err != nil {
 		return err
 	}
-	r.views.show()
+	r.views.publish()
 	return nil
 }
 
@@ -41,7 +41,7 @@ func (r *Room) Reopen(ctx context.Context) error {
 	}
 	r.finishResign()
 	r.separation.Restored()
-	r.views.show()
+	r.views.publish()
 	return nil
 }
 
@@ -76,30 +76,30 @@ func (r *Room) Refresh(ctx context.Context) error { return r.calls.do(ctx, r.vie
 func (r *Room) LinesChanged(ctx context.Context) error {
 	return r.calls.post(ctx, func() {
 		r.lines.changedFrom = chat.BeforeAll
-		r.views.show()
+		r.views.publish()
 	})
 }
 
 // Reconcile signals the room to refresh the set of peers that share it. It never blocks.
-func (r *Room) Reconcile() { r.again.Wake() }
+func (r *Room) Reconcile() { r.reconcileSignal.Wake() }
 
 // Observe passes a peer's health from the failure detector to the room. It never blocks.
-func (r *Room) Observe(d ordering.DeviceKey, v core.Vital) {
-	r.calls.hint(func() {
+func (r *Room) Observe(d ordering.DeviceKey, v core.PeerHealth) {
+	r.calls.tryPost(func() {
 		now := time.Now()
 		r.core.Observe(now, d, v)
-		r.separation.Heard(now, d, !v.Suspected)
+		r.separation.SetResponsive(now, d, !v.Suspected)
 	})
 }
 
 // HealthChanged notifies the room that the disk failed or recovered, or that the node is about to stop. It
 // never blocks.
 func (r *Room) HealthChanged() {
-	r.calls.hint(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
+	r.calls.tryPost(func() { r.core.Health(time.Now(), r.Host.DiskOK(), r.Host.Draining.Load()) })
 }
 
 // Woke notifies the room that the machine resumed from sleep. It never blocks.
-func (r *Room) Woke() { r.calls.hint(func() { r.core.Woke(time.Now()) }) }
+func (r *Room) Woke() { r.calls.tryPost(func() { r.core.Woke(time.Now()) }) }
 
 // CatchUp returns the subset of peers that this replica has caught up with: it holds every entry that the
 // peer held at some moment after since. It queries the remaining peers, so a later call may return them too.
@@ -118,22 +118,24 @@ func (r *Room) RecoverOrder(ctx context.Context) error {
 }
 
 // TryRecover is like RecoverOrder but does not wait for the result. The core refuses if the voters are back.
-func (r *Room) TryRecover() { r.calls.hint(func() { _ = r.core.Recover(time.Now()) }) }
+func (r *Room) TryRecover() { r.calls.tryPost(func() { _ = r.core.Recover(time.Now()) }) }
 
 // RenewSoon asynchronously switches the room to the instance id that is stored for it.
 func (r *Room) RenewSoon() {
 	r.Host.Go(func(ctx context.Context) { r.calls.post(ctx, r.renew) }) //nolint:errcheck // stopping
 }
 
-// PresentSelf announces that the node's own person has joined or changed their name, unless the room already
+// AnnounceSelf announces that the node's own person has joined or changed their name, unless the room already
 // records that.
-func (r *Room) PresentSelf(ctx context.Context) error { return r.calls.post(ctx, r.outbox.PresentSelf) }
+func (r *Room) AnnounceSelf(ctx context.Context) error {
+	return r.calls.post(ctx, r.outbox.AnnounceSelf)
+}
 
-// PresentSelfSoon is PresentSelf for a caller that cannot wait.
-func (r *Room) PresentSelfSoon() { r.calls.hint(r.outbox.PresentSelf) }
+// AnnounceSelfSoon is AnnounceSelf for a caller that cannot wait.
+func (r *Room) AnnounceSelfSoon() { r.calls.tryPost(r.outbox.AnnounceSelf) }
 
-// PresentPortraits schedules writing the local people's profile pictures that the room lacks.
-func (r *Room) PresentPortraits(ctx context.Context) error {
+// AnnouncePortraits schedules writing the local people's profile pictures that the room lacks.
+func (r *Room) AnnouncePortraits(ctx context.Context) error {
 	return r.calls.post(ctx, func() { r.lines.portraitsDue = true })
 }
 
@@ -142,13 +144,13 @@ func (r *Room) HasOrder(ctx context.Context, mode ordering.Mode) (bool, error) {
 	return ask(ctx, r.calls, func() bool { return r.pending.hasOrder(mode) })
 }
 
-// LastTurns returns the last changes of leader and epoch.
-func (r *Room) LastTurns(ctx context.Context) ([]chat.Turn, error) {
-	return ask(ctx, r.calls, func() []chat.Turn { return slices.Clone(r.turns) })
+// LeaderChanges returns the last changes of leader and epoch.
+func (r *Room) LeaderChanges(ctx context.Context) ([]chat.LeaderChange, error) {
+	return ask(ctx, r.calls, func() []chat.LeaderChange { return slices.Clone(r.leaderChanges) })
 }
 
-// Founding returns the room's genesis run, or an empty run if it is not stored locally.
-func (r *Room) Founding(ctx context.Context) (ordering.Run, error) {
+// GenesisRun returns the room's genesis run, or an empty run if it is not stored locally.
+func (r *Room) GenesisRun(ctx context.Context) (ordering.Run, error) {
 	return ask(ctx, r.calls, func() ordering.Run {
 		run, _ := r.genesis()
 		return run
@@ -175,8 +177,8 @@ func (r *Room) SetSettings(ctx context.Context, s chat.RoomSettings) error {
 			r.OnDeletion()
 		}
 		r.settings = s
-		r.presence.Again(time.Now())
-		r.views.show()
+		r.presence.ResendAll(time.Now())
+		r.views.publish()
 		return nil
 	})
 }

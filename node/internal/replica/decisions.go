@@ -12,18 +12,18 @@ import (
 	"tertulia/ordering/dag"
 )
 
-// Decides builds the entry for an admin action. If this device created the room and byCreator is not zero,
+// AdminEntry builds the entry for an admin action. If this device created the room and byCreator is not zero,
 // the entry has that kind and body instead, which older versions understand.
-func (r *Room) Decides(ctx context.Context, d ordering.Decision, byCreator ordering.Kind, body []byte) (*Saying, error) {
-	if byCreator != 0 && r.made() {
-		return Act(byCreator, body, nil), nil
+func (r *Room) AdminEntry(ctx context.Context, d ordering.Decision, byCreator ordering.Kind, body []byte) (*PendingEntry, error) {
+	if byCreator != 0 && r.createdHere() {
+		return PlainEntry(byCreator, body, nil), nil
 	}
-	return r.DecidesAs(ctx, "", d)
+	return r.AdminEntryWithPrefix(ctx, "", d)
 }
 
-// DecidesAs builds the entry for an admin action signed by the node's own person. The entry's client id
+// AdminEntryWithPrefix builds the entry for an admin action signed by the node's own person. The entry's client id
 // begins with prefix.
-func (r *Room) DecidesAs(ctx context.Context, prefix string, d ordering.Decision) (*Saying, error) {
+func (r *Room) AdminEntryWithPrefix(ctx context.Context, prefix string, d ordering.Decision) (*PendingEntry, error) {
 	name, err := r.People.Person(ctx, "")
 	if err != nil {
 		return nil, err
@@ -38,20 +38,20 @@ func (r *Room) DecidesAs(ctx context.Context, prefix string, d ordering.Decision
 
 // Decision builds the entry for an admin action, with the client id id, signed with the deciding person's
 // key.
-func (r *Room) Decision(key ed25519.PrivateKey, id string, d ordering.Decision) *Saying {
-	s := Act(ordering.LineDecision, d.Encode(), nil)
+func (r *Room) Decision(key ed25519.PrivateKey, id string, d ordering.Decision) *PendingEntry {
+	s := PlainEntry(ordering.LineDecision, d.Encode(), nil)
 	s.Client = ordering.SignClient(key, r.ID, 0, r.Host.Device, id, s.Body)
 	return s
 }
 
-// made reports whether this device created the room.
-func (r *Room) made() bool {
+// createdHere reports whether this device created the room.
+func (r *Room) createdHere() bool {
 	return slices.ContainsFunc(r.View().Members, func(m dag.Member) bool { return m.Creator && m.Device == r.Host.Device })
 }
 
-// AboutOwnDevice builds the entry for an admin action that the node's person takes on another of their own
+// OwnDeviceEntry builds the entry for an admin action that the node's person takes on another of their own
 // devices.
-func (r *Room) AboutOwnDevice(d ordering.Decision) *Saying {
+func (r *Room) OwnDeviceEntry(d ordering.Decision) *PendingEntry {
 	own, _ := r.People.Profile() // a linked device always has a profile
 	d.By, d.Name = own.Name, own.Name
 	return r.Decision(own.Key, entrytext.ClientDevice+uuid.NewString(), d)

@@ -44,7 +44,7 @@ func (r *Room) load(ctx context.Context) error {
 	if err := r.restore(ctx, c); err != nil {
 		return err
 	}
-	if err := r.pending.place(ctx); err != nil {
+	if err := r.pending.loadIndexes(ctx); err != nil {
 		return err
 	}
 	if err := r.lines.load(ctx); err != nil {
@@ -56,7 +56,7 @@ func (r *Room) load(ctx context.Context) error {
 	if err := r.joining.loadRefusal(ctx, time.Now()); err != nil {
 		return err
 	}
-	if err := r.loadAside(ctx); err != nil {
+	if err := r.loadLocalState(ctx); err != nil {
 		return err
 	}
 	now := time.Now()
@@ -77,14 +77,14 @@ func (r *Room) load(ctx context.Context) error {
 	}
 	clear(r.peers)
 	r.outbox.Timed = nil
-	r.keys.plan()
+	r.keys.scheduleRekey()
 	return nil
 }
 
 // restore replays the stored entries into the new core c.
 func (r *Room) restore(ctx context.Context, c *core.Core) error {
 	restored := func(e *ordering.Entry) {
-		r.separation.Has(e)
+		r.separation.Record(e)
 		r.keys.take(e, c.Graph())
 		r.pending.take(e, c.Graph())
 	}
@@ -126,9 +126,9 @@ func SavedOrder(ctx context.Context, store *storage.Store, room ordering.RoomID)
 	return s, errors.Join(errs[:]...)
 }
 
-// loadAside loads the room's local state: settings, partition markers and who requested to join. It does
+// loadLocalState loads the room's local state: settings, partition markers and who requested to join. It does
 // nothing on a reload.
-func (r *Room) loadAside(ctx context.Context) error {
+func (r *Room) loadLocalState(ctx context.Context) error {
 	if r.core != nil {
 		return nil
 	}
@@ -172,7 +172,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		return nil, err
 	}
 	meta := r.meta
-	if meta.Name = cmp.Or(r.pending.named(ready), meta.Name); meta.Name != r.meta.Name {
+	if meta.Name = cmp.Or(r.pending.nameAfter(ready), meta.Name); meta.Name != r.meta.Name {
 		w.Meta, w.Follows = &meta, false
 	}
 	// Ignore cancellation: we must know whether the commit succeeded, even during shutdown.
@@ -185,7 +185,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 	}
 	r.outbox.timeFinals(ready.Final)
 	if len(ready.Final) > 0 {
-		r.presence.Plan(time.Now())
+		r.presence.Schedule(time.Now())
 	}
 	if r.Log.Enabled(r.ctx, slog.LevelDebug) {
 		r.logWrite(w)
@@ -257,16 +257,16 @@ func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 	}
 }
 
-// learn updates keys, typing indicators and other in-memory state after entries have been persisted.
-func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
+// afterPersist updates keys, typing indicators and other in-memory state after entries have been persisted.
+func (r *Room) afterPersist(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	for _, k := range keys {
 		r.lines.AddKey(k)
 	}
-	r.separation.look(accepted, r.transfers.pulled)
+	r.separation.observe(accepted, r.transfers.pulled)
 	for _, a := range accepted {
 		for _, e := range a.Entries() {
 			if (e.Kind.Said() || e.Kind == ordering.LineEdited) && e.Client != nil {
-				r.presence.Wrote(e.Origin.Device, ordering.PersonKey(e.Client.Key))
+				r.presence.ClearTyping(e.Origin.Device, ordering.PersonKey(e.Client.Key))
 			}
 			r.keys.take(e, r.core.Graph())
 			if e.Kind == ordering.KindAdmit {
@@ -279,7 +279,7 @@ func (r *Room) learn(accepted []dag.Accepted, keys []ordering.RoomKey) {
 	}
 	if len(accepted) > 0 {
 		r.joining.StallAt = time.Time{}
-		r.keys.plan()
+		r.keys.scheduleRekey()
 		r.lines.wantCurrent()
 	}
 }
@@ -295,18 +295,18 @@ func (r *Room) saveMeta() error {
 	return r.Host.Store.Commit(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m})
 }
 
-// breakDown marks the room as broken after a failed commit. The core holds entries that are not on disk, so
+// markBroken marks the room as broken after a failed commit. The core holds entries that are not on disk, so
 // it must not be used again. The room stays readable.
-func (r *Room) breakDown(err error) {
+func (r *Room) markBroken(err error) {
 	r.broken, r.probeAt = true, time.Now().Add(ProbeEvery)
 	r.Siblings.SetDisk(err)
 	r.outbox.fail(r.Host.DiskError())
 	r.Log.Error("the disk takes no writes", "err", err)
 }
 
-// mend tests whether the disk is writable again and, if so, reloads the room from it. It reports whether it
+// retryDisk tests whether the disk is writable again and, if so, reloads the room from it. It reports whether it
 // succeeded.
-func (r *Room) mend() bool {
+func (r *Room) retryDisk() bool {
 	err := r.Host.Store.Put(r.ctx, "probe", make([]byte, probeBytes)) // larger than most commits
 	if err == nil {
 		err = r.Host.Store.Put(r.ctx, "probe", nil)

@@ -15,7 +15,7 @@ type Env struct {
 	Host     *host.Host
 	People   *people.People
 	Siblings siblings
-	Directs  pairs
+	Directs  directRooms
 	Metrics  Metrics
 	Order    core.Config // Priority, Waits and Keep apply to all rooms
 
@@ -40,8 +40,8 @@ type siblings interface {
 	OwnsDevice(ordering.PersonKey) bool
 }
 
-// pairs gives access to the node's direct conversations.
-type pairs interface {
+// directRooms gives access to the node's direct conversations.
+type directRooms interface {
 	// Trusts reports whether a conversation request from other to own is accepted automatically.
 	Trusts(own, other ordering.PersonKey) bool
 	// Expects reports whether a device may join a room without an invite.

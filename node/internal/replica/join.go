@@ -26,18 +26,18 @@ import (
 
 // Timeouts and retry delays for joining.
 const (
-	JoinTimeout = 15 * time.Second // for one attempt at all of an invite's addresses
-	joinAgain   = 500 * time.Millisecond
-	// joinUnknown is how long to retry while members have not received the invite.
-	joinUnknown = 2 * time.Minute
-	joinSlowest = 15 * time.Second // upper limit of the backoff
-	// joinWaiting is the retry delay while approval is pending. Members do not serve requests much more
+	JoinTimeout  = 15 * time.Second // for one attempt at all of an invite's addresses
+	joinMinDelay = 500 * time.Millisecond
+	// unknownInviteTimeout is how long to retry while members have not received the invite.
+	unknownInviteTimeout = 2 * time.Minute
+	joinMaxDelay         = 15 * time.Second // upper limit of the backoff
+	// approvalPollInterval is the retry delay while approval is pending. Members do not serve requests much more
 	// often.
-	joinWaiting = 4 * time.Second
+	approvalPollInterval = 4 * time.Second
 	// joinStall is the time without progress after which the join counts as stalled.
 	joinStall = 30 * time.Second
-	// joinLeft replaces joinStall when only the Admit entry is missing.
-	joinLeft = 3 * time.Second
+	// rejoinStall replaces joinStall when only the Admit entry is missing.
+	rejoinStall = 3 * time.Second
 )
 
 // Unjoined returns the metadata of a room that this device is about to join with the invite l.
@@ -67,15 +67,15 @@ type joining struct {
 	sharing        *sharing
 	views          *views
 
-	StallAt time.Time   // when the join counts as stalled
-	spare   invite.Link // latest invite received while apparently still a member
-	Looks   Looks       // retry schedule after a refusal (refused.go)
+	StallAt time.Time     // when the join counts as stalled
+	spare   invite.Link   // latest invite received while apparently still a member
+	Looks   RetrySchedule // retry schedule after a refusal (refused.go)
 	// asker is the local person who requested to join, if known. The room's goroutine sets it.
 	asker atomic.Pointer[people.Profile]
 }
 
-// askBy restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
-func (j *joining) askBy(l invite.Link) error {
+// joinWith restarts joining an existing room with the invite l, unless this device was admitted in the meantime.
+func (j *joining) joinWith(l invite.Link) error {
 	asking := j.state.asking()
 	if !asking && j.state.meta.State == string(chat.Joining) {
 		return nil
@@ -83,7 +83,7 @@ func (j *joining) askBy(l invite.Link) error {
 	j.state.meta = Unjoined(l, j.state.meta.Mode)
 	j.state.core.Health(time.Now(), j.Host.DiskOK(), j.Host.Draining.Load()) // clear the draining flag that leaving set
 	err := j.saveMeta()
-	j.views.show()
+	j.views.publish()
 	if err == nil && !asking {
 		j.Host.Go(j.AskToJoin)
 	}
@@ -99,7 +99,7 @@ func (r *shared) asking() bool {
 // AskToJoin sends join requests, with backoff, to the members named in the invite until one admits or refuses
 // this device, or the room is left.
 func (j *joining) AskToJoin(ctx context.Context) {
-	pause, unknown := joinAgain, time.Time{}
+	pause, unknown := joinMinDelay, time.Time{}
 	for {
 		m := j.View().Meta
 		if m.State != string(chat.Joining) || m.Via != (ordering.DeviceKey{}) {
@@ -132,8 +132,8 @@ func (j *joining) AskToJoin(ctx context.Context) {
 		case reply.Refused == wire.RefusedNeedsCreator && j.View().Removed:
 			j.wait(ctx, chat.WaitCreator)
 		case reply.Refused == wire.RefusedNeedsCreator:
-			j.waitForYes(ctx, reply)
-			pause = min(pause, joinWaiting)
+			j.waitForApproval(ctx, reply)
+			pause = min(pause, approvalPollInterval)
 		case reply.Kept:
 			j.wait(ctx, chat.WaitMailbox)
 		case reply.Refused == wire.RefusedNotMember && reply.Away: // from a mailbox that cannot store the request
@@ -142,7 +142,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 			j.noMember(ctx)
 		case reply.Refused == wire.RefusedUnknownInvite: // the invite may not have replicated yet
 			if unknown.IsZero() {
-				unknown = time.Now().Add(joinUnknown)
+				unknown = time.Now().Add(unknownInviteTimeout)
 			} else if time.Now().After(unknown) {
 				j.GiveUp(ctx, chat.WaitUnknown, nil)
 				return
@@ -163,7 +163,7 @@ func (j *joining) AskToJoin(ctx context.Context) {
 		case <-time.After(pause):
 		case <-news:
 		}
-		pause = backoff.Double(pause, joinSlowest)
+		pause = backoff.Double(pause, joinMaxDelay)
 	}
 }
 
@@ -211,7 +211,7 @@ func (j *joining) wait(ctx context.Context, why chat.WaitReason) {
 		}
 		news := (why == chat.WaitApproval || why == chat.WaitMailbox) && j.state.meta.Reason != string(why)
 		if j.state.meta.Reason = string(why); news { // notify the user, who can remind an administrator
-			j.tellState()
+			j.emitState()
 		}
 	})
 }
@@ -223,8 +223,8 @@ func (j *joining) noMember(ctx context.Context) {
 	}
 }
 
-// waitForYes records that the join awaits approval, and which administrators can give it.
-func (j *joining) waitForYes(ctx context.Context, reply wire.JoinReply) {
+// waitForApproval records that the join awaits approval, and which administrators can give it.
+func (j *joining) waitForApproval(ctx context.Context, reply wire.JoinReply) {
 	w := chat.Waiting{Reason: chat.WaitApproval, Away: reply.Away}
 	for _, name := range reply.Admins {
 		if name = naming.Shown(name, ""); name != "" {
@@ -250,12 +250,12 @@ func (j *joining) GiveUp(ctx context.Context, why chat.WaitReason, err error) {
 		if err := save(); err != nil {
 			j.Log.Warn("could not store that joining failed", "err", err)
 		}
-		j.tellState()
+		j.emitState()
 	})
 }
 
-// tellState emits an event with the room's join state.
-func (j *joining) tellState() {
+// emitState emits an event with the room's join state.
+func (j *joining) emitState() {
 	m := &j.state.meta
 	j.Host.Emit(chat.Event{Type: chat.EventRoom, Room: m.Name, RoomID: j.ID.String(), State: m.State, Waiting: chat.Waiting{Reason: chat.WaitReason(m.Reason)}})
 }
@@ -291,7 +291,7 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 		if !j.state.core.Graph().Holds(genesis.Run().First().ID()) {
 			j.transfers.refused(j.state.core.Receive(time.Now(), via, genesis))
 		}
-		j.views.show()
+		j.views.publish()
 		j.Siblings.MembersChanged()
 		j.sharing.reconcile()
 		return nil
@@ -303,10 +303,10 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 	return "", nil
 }
 
-// Pursue completes the join once all entries up to the heads reported at admission have arrived. The download
+// CheckProgress completes the join once all entries up to the heads reported at admission have arrived. The download
 // can stall, because the heads may be false or the admitting member offline. Pursue then completes the join
 // without the missing entries, or requests admission again.
-func (j *joining) Pursue(now time.Time) {
+func (j *joining) CheckProgress(now time.Time) {
 	if j.state.meta.State != string(chat.Joining) || j.state.asking() {
 		j.StallAt = time.Time{}
 		return
@@ -314,12 +314,12 @@ func (j *joining) Pursue(now time.Time) {
 	g := j.state.core.Graph()
 	member := j.state.isMember()
 	if member && g.Have().Covers(j.state.meta.Target) {
-		j.arrive()
+		j.complete()
 		return
 	}
 	stall := joinStall
 	if g.Have().Covers(j.state.meta.Target) { // the member that replied had not yet seen this device leave
-		stall = joinLeft
+		stall = rejoinStall
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {
 		j.StallAt = until
@@ -331,17 +331,17 @@ func (j *joining) Pursue(now time.Time) {
 	j.StallAt = time.Time{}
 	if member && len(j.peers) > 0 {
 		j.Log.Warn("joined without some entries that the admitting member named: nobody has them", "via", j.Siblings.NameOf(j.state.meta.Via))
-		j.arrive()
+		j.complete()
 		return
 	}
 	j.state.meta.Via = ordering.DeviceKey{}
-	j.views.show() // AskToJoin reads the published view
+	j.views.publish() // AskToJoin reads the published view
 	j.Siblings.MembersChanged()
 	j.Host.Go(j.AskToJoin)
 }
 
-// arrive completes the join: it marks the room as joined, drops the preview and announces the local people.
-func (j *joining) arrive() {
+// complete completes the join: it marks the room as joined, drops the preview and announces the local people.
+func (j *joining) complete() {
 	j.state.meta.State, j.state.meta.Target, j.state.meta.Reason = string(chat.Joined), nil, ""
 	if err := j.saveMeta(); err != nil {
 		j.Log.Warn("could not store that the room is joined", "err", err)
@@ -350,10 +350,10 @@ func (j *joining) arrive() {
 		j.Log.Warn("could not clear the preview", "err", err)
 	}
 	j.lines.changedFrom = chat.BeforeAll
-	j.tellState()
+	j.emitState()
 	j.orphans.salvage()
-	j.outbox.PresentAgain()
-	j.Host.Go(func(ctx context.Context) { j.calls.post(ctx, j.present) }) //nolint:errcheck // stopping
+	j.outbox.AnnounceRejoin()
+	j.Host.Go(func(ctx context.Context) { j.calls.post(ctx, j.announceJoined) }) //nolint:errcheck // stopping
 }
 
 // preview fetches the newest page of messages, to show while the rest of the history downloads. The graph
@@ -408,9 +408,9 @@ func (j *joining) showEarly(runs ...ordering.Verified) {
 }
 
 // KeepInvite saves an invite for use if this device turns out to have been removed. It never blocks.
-func (r *Room) KeepInvite(l invite.Link) { r.calls.hint(func() { r.joining.spare = l }) }
+func (r *Room) KeepInvite(l invite.Link) { r.calls.tryPost(func() { r.joining.spare = l }) }
 
-// AskBy requests admission with the invite l, unless this device was admitted in the meantime.
-func (r *Room) AskBy(ctx context.Context, l invite.Link) error {
-	return r.calls.do(ctx, func() error { return r.joining.askBy(l) })
+// JoinWith requests admission with the invite l, unless this device was admitted in the meantime.
+func (r *Room) JoinWith(ctx context.Context, l invite.Link) error {
+	return r.calls.do(ctx, func() error { return r.joining.joinWith(l) })
 }

@@ -22,7 +22,7 @@ func (r *Room) Resign(ctx context.Context) error {
 		if err := r.handOver(ctx, func() bool { return r.core.MayLeave() }); err != nil {
 			return err
 		}
-		if err := r.SayAndWait(ctx, append(r.outbox.farewells(), Act(ordering.KindLeave, nil, nil))...); err != nil {
+		if err := r.WriteAndWait(ctx, append(r.outbox.leftLines(), PlainEntry(ordering.KindLeave, nil, nil))...); err != nil {
 			return err
 		}
 		if err := r.handOver(ctx, func() bool { return alone || !r.core.HasSeat(r.Host.Device) }); err != nil {
@@ -32,7 +32,7 @@ func (r *Room) Resign(ctx context.Context) error {
 	return r.calls.do(ctx, func() error {
 		r.meta.State, r.meta.Invite, r.meta.Reason = roomview.StateLeft, "", reason
 		err := r.saveMeta()
-		r.views.show()
+		r.views.publish()
 		return err
 	})
 }
@@ -63,7 +63,7 @@ func (r *Room) GiveUp(ctx context.Context, reason string) error {
 // handOver marks this replica as draining, so that others take over its roles as leader and voter. It waits
 // until done returns true, or at most HandoverWait; the timeout is not an error.
 func (r *Room) handOver(ctx context.Context, done func() bool) error {
-	ticker := time.NewTicker(handoverLook)
+	ticker := time.NewTicker(handoverPollInterval)
 	defer ticker.Stop()
 	until := time.Now().Add(HandoverWait)
 	for {

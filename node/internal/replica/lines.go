@@ -39,16 +39,16 @@ type lines struct {
 	Phones      roomview.Phones
 	joiners     joinerNames
 	changedFrom string // earliest position changed since readers were last notified
-	Wanted      map[ordering.KeyID]*Wanted
+	Wanted      map[ordering.KeyID]*KeyRetry
 	AskAt       time.Time // earliest time for the next key request
 	restored    bool      // rejoining after a backup restore, so history may be unread
 
-	portraitsDue bool // the room may lack a local author's profile picture
-	census       int  // MembersVersion of the published view; -1 forces a rebuild
+	portraitsDue        bool // the room may lack a local author's profile picture
+	shownMembersVersion int  // MembersVersion of the published view; -1 forces a rebuild
 }
 
-// Wanted is the retry schedule for requesting a missing room key.
-type Wanted struct {
+// KeyRetry is the retry schedule for requesting a missing room key.
+type KeyRetry struct {
 	At    time.Time
 	Pause time.Duration
 }
@@ -81,9 +81,9 @@ func (ls *lines) load(ctx context.Context) error {
 	ls.Authors = make(roomview.Authors)
 	phones, _, others := roomview.Phones{}.With(known, nil, nil)
 	ls.Phones = phones
-	ls.Authors.Take(others)
+	ls.Authors.Update(others)
 	ls.People.Remember(ls.ID, ls.Host.Device, known)
-	ls.census, ls.portraitsDue = -1, true
+	ls.shownMembersVersion, ls.portraitsDue = -1, true
 	return err
 }
 
@@ -91,11 +91,11 @@ func (ls *lines) load(ctx context.Context) error {
 // is being joined they must reload everything, because commits remove preview lines.
 func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	phones, news, others := ls.Phones.With(w.Authors, ls.Authors, ls.namesake)
-	others = ls.Authors.OnAllDevices(ls.Authors.News(others, ls.namesake))
+	others = ls.Authors.OnAllDevices(ls.Authors.Changed(others, ls.namesake))
 	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
 	w.Authors = slices.Concat(others, news, gone)
 	if ls.joiners.save(w) {
-		ls.census = -1
+		ls.shownMembersVersion = -1
 	}
 	if err := ls.Host.Store.Commit(ctx, w); err != nil {
 		return err
@@ -109,9 +109,9 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	ls.notePortraits(w)
 	if len(w.Authors) > 0 {
 		ls.Phones = phones
-		ls.Authors.Take(others)
+		ls.Authors.Update(others)
 		ls.People.Remember(ls.ID, ls.Host.Device, w.Authors)
-		ls.census = -1
+		ls.shownMembersVersion = -1
 	}
 	return nil
 }
@@ -181,7 +181,7 @@ func (ls *lines) quiet(e *ordering.Entry) bool {
 	if e.Kind.Known() && !e.Kind.Said() || ls.isHistory(e) {
 		return true
 	}
-	own, ok := ls.resident()
+	own, ok := ls.ownProfile()
 	return e.Client != nil && (ok && e.Client.Key == own.Person || ls.People.Blocks.Has(e.Client.Key))
 }
 
@@ -192,7 +192,7 @@ func (ls *lines) writtenHere(e *ordering.Entry, l *storage.Line, pending []stora
 	if l == nil || l.Bot || e.Client == nil || e.Origin.Device != ls.Host.Device || ls.People.Chosen() != "" {
 		return false
 	}
-	return ls.Authors.AtHome(ls.Host.Device, e.Client.Key) || slices.ContainsFunc(pending, func(a storage.Author) bool {
+	return ls.Authors.IsOwnDevice(ls.Host.Device, e.Client.Key) || slices.ContainsFunc(pending, func(a storage.Author) bool {
 		return a.Device == ls.Host.Device && a.Person == e.Client.Key && a.Marks&storage.AuthorAtHome != 0
 	})
 }
@@ -206,12 +206,12 @@ func (ls *lines) isHistory(e *ordering.Entry) bool {
 // AddKey adds an already persisted room key to the key ring and decrypts the stored entries that need it.
 func (ls *lines) AddKey(k ordering.RoomKey) {
 	ls.keys.Ring.Add(k)
-	ls.openSealed(k.ID())
-	ls.openSealed(k.ID().Short())
+	ls.decryptWaiting(k.ID())
+	ls.decryptWaiting(k.ID().Short())
 }
 
-// openSealed decrypts the stored entries that were waiting for the key id, which is now available.
-func (ls *lines) openSealed(id ordering.KeyID) {
+// decryptWaiting decrypts the stored entries that were waiting for the key id, which is now available.
+func (ls *lines) decryptWaiting(id ordering.KeyID) {
 	delete(ls.Wanted, id)
 	for {
 		sealed, err := ls.Host.Store.Unreadable(ls.state.ctx, ls.ID, id, reopenBatch)
@@ -234,9 +234,9 @@ func (ls *lines) openSealed(id ordering.KeyID) {
 	}
 }
 
-// reopen retries the lines that arrived before their key. It decrypts those whose key is stored, which a
+// retryUnreadable retries the lines that arrived before their key. It decrypts those whose key is stored, which a
 // crash can leave behind, and requests the other keys.
-func (ls *lines) reopen() {
+func (ls *lines) retryUnreadable() {
 	ids, err := ls.Host.Store.Sealed(ls.state.ctx, ls.ID)
 	if err != nil {
 		ls.Log.Warn("could not look for sealed messages", "err", err)
@@ -246,7 +246,7 @@ func (ls *lines) reopen() {
 		if k, ok := ls.keys.Ring.Get(id); ok {
 			ls.AddKey(k)
 		} else if id == storage.ReadAgain {
-			ls.openSealed(id)
+			ls.decryptWaiting(id)
 		} else {
 			ls.wantKey(id)
 		}
@@ -257,14 +257,14 @@ func (ls *lines) reopen() {
 // traffic.
 func (ls *lines) wantKey(id ordering.KeyID) {
 	if _, ok := ls.Wanted[id]; !ok && len(ls.Wanted) < maxWanted {
-		ls.Wanted[id] = &Wanted{At: time.Now(), Pause: KeysEvery}
+		ls.Wanted[id] = &KeyRetry{At: time.Now(), Pause: KeysEvery}
 	}
 }
 
 // wantCurrent schedules a request for the room's current encryption key if it is missing.
 func (ls *lines) wantCurrent() {
 	for g := range ls.keys.safe {
-		if _, ok := ls.keys.Ring.Get(g.ID); !ok && ls.keys.somebodyWent() {
+		if _, ok := ls.keys.Ring.Get(g.ID); !ok && ls.keys.hasFormerMember() {
 			ls.wantKey(g.ID)
 		}
 		return
@@ -297,7 +297,7 @@ func (ls *lines) AskKeys(now time.Time) {
 	for id, w := range ls.Wanted {
 		if !now.Before(w.At) && len(ids) < wire.MaxRoomKeys {
 			ids = append(ids, id)
-			w.At, w.Pause = now.Add(w.Pause), backoff.Double(w.Pause, keysRarely)
+			w.At, w.Pause = now.Add(w.Pause), backoff.Double(w.Pause, maxKeyRetryDelay)
 		}
 	}
 	peers := slices.DeleteFunc(ls.state.core.Connected(), ls.state.core.Graph().IsMailbox)

@@ -13,7 +13,7 @@ import (
 
 // ungranted returns the room keys that some members were never granted, starting with the room's first key.
 // It returns nil in a room without mailboxes (M2).
-func (ks *keys) ungranted() (due []lack) {
+func (ks *keys) ungranted() (due []missingGrant) {
 	g := ks.state.core.Graph()
 	state := [3]int{g.MembersVersion(), len(ks.Grants), len(ks.Ring.All())}
 	if state == ks.named || len(g.Mailboxes()) == 0 {
@@ -24,7 +24,7 @@ func (ks *keys) ungranted() (due []lack) {
 		mailed = mailed || !b.Former
 	}
 	for _, key := range ks.Newest() {
-		l, id := lack{key: key}, key.ID()
+		l, id := missingGrant{key: key}, key.ID()
 		for _, m := range g.Members() {
 			names := func(x KeyGrant) bool { return (x.ID == id || x.ID == id.Short()) && slices.Contains(x.To, m.Device) }
 			if mailed && len(l.members) < ordering.MaxMembers-1 && !slices.ContainsFunc(ks.Grants, names) {
@@ -41,8 +41,8 @@ func (ks *keys) ungranted() (due []lack) {
 	return due
 }
 
-// lack is a room key that some members may not have.
-type lack struct {
+// missingGrant is a room key that some members may not have.
+type missingGrant struct {
 	key     ordering.RoomKey
 	members []ordering.DeviceKey
 }
@@ -63,7 +63,7 @@ func (o *outbox) grantAgain() {
 		}
 		// The zero device gets no encrypted key, because anybody could decrypt it.
 		g.Keys = append(g.Keys, ordering.SealedKey{})
-		o.sayRun([]*Saying{Act(ordering.KindKey, g.Encode(), func(ordering.Ref, bool, error) {})}, l.key) // a failed grant is retried later
+		o.writeRun([]*PendingEntry{PlainEntry(ordering.KindKey, g.Encode(), func(ordering.Ref, bool, error) {})}, l.key) // a failed grant is retried later
 	}
 }
 

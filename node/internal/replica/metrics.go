@@ -34,8 +34,8 @@ func NewMetrics() Metrics {
 // maxTimed is the maximum number of tentative messages per room whose latency is tracked.
 const maxTimed = 1024
 
-// timed tracks a locally written message until it is final.
-type timed struct {
+// inFlightMessage tracks a locally written message until it is final.
+type inFlightMessage struct {
 	id    ordering.EntryID
 	by    ordering.PersonKey
 	at    time.Time     // when it was written
@@ -60,5 +60,5 @@ func (o *outbox) timeFinals(finals []linear.Final) {
 			o.finalAt = time.Now()
 		}
 	}
-	o.letGo()
+	o.releasePaused()
 }

@@ -20,8 +20,8 @@ import (
 
 // Limits on join requests that await approval.
 const (
-	MaxRequests  = 64             // per room
-	RequestLasts = 24 * time.Hour // lifetime after the last request or refusal
+	MaxRequests = 64             // per room
+	RequestTTL  = 24 * time.Hour // lifetime after the last request or refusal
 )
 
 // requests holds the join requests that await approval in a room with the rule Ask. They are not persisted,
@@ -51,31 +51,31 @@ func (x *request) isRefused() bool { return slices.Contains(x.refused, x.Invite)
 
 // Note records a join request and returns the reason why the newcomer is not admitted yet.
 func (q *requests) Note(c Joiner, now time.Time) (refused string) {
-	q.tidy(now)
+	q.prune(now)
 	x, known := q.List[c.Device]
 	named := x.person == "" && c.person != ""
 	c.person = cmp.Or(c.person, x.person)
 	switch {
 	case slices.Contains(x.refused, c.Invite):
 		if x.by == q.state.self.Device {
-			q.tellRefusal(c) // another administrator may have come online since
+			q.sendRefusal(c) // another administrator may have come online since
 		}
 		return wire.RefusedDeclined
 	case !known && len(q.List) >= MaxRequests:
 		return wire.RefusedNeedsCreator // the list is full until other requests are answered
 	case !known || x.isRefused():
 		x.since = now
-		q.tell(c)
+		q.emitRequest(c)
 	case named: // the earlier event had only the computer's name
-		q.tell(c)
+		q.emitRequest(c)
 	}
 	x.Joiner, x.asked = c, now
 	q.List[c.Device] = x
 	return wire.RefusedNeedsCreator
 }
 
-// tell emits an event about the join request for local users.
-func (q *requests) tell(c Joiner) {
+// emitRequest emits an event about the join request for local users.
+func (q *requests) emitRequest(c Joiner) {
 	q.Host.Emit(chat.Event{Type: chat.EventNewcomer, Room: q.state.meta.Name, RoomID: q.ID.String(), NodeID: c.Node, Title: c.name(), RemovedBy: q.removerOf(q.View(), c.Device)})
 }
 
@@ -103,30 +103,30 @@ func (q *requests) refusedBy() (keys []ordering.InviteKey) {
 	return keys
 }
 
-// tellRefusal notifies the other administrators that this device refused c, so that none admits c unaware of
+// sendRefusal notifies the other administrators that this device refused c, so that none admits c unaware of
 // the refusal.
-func (q *requests) tellRefusal(c Joiner) {
+func (q *requests) sendRefusal(c Joiner) {
 	req := wire.JoinRequest{Room: q.ID, Invite: c.Invite, Origin: ordering.Origin{Device: c.Device}, Name: c.Node, Person: c.person, Declined: true}
 	q.Host.Go(func(ctx context.Context) {
-		if _, err := q.tellAdmins(ctx, req); err != nil {
+		if _, err := q.sendToAdmins(ctx, req); err != nil {
 			q.Log.Debug("no administrator knows of the refusal", "err", err)
 		}
 	})
 }
 
-// HearRefusal records that another administrator has refused a newcomer.
-func (r *Room) HearRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
+// RecordRefusal records that another administrator has refused a newcomer.
+func (r *Room) RecordRefusal(ctx context.Context, c Joiner, by ordering.DeviceKey) {
 	_ = r.calls.post(ctx, func() {
 		r.requests.refuse(c, by, time.Now())
-		r.views.show()
+		r.views.publish()
 	})
 }
 
-// tidy drops requests that have expired, whose invite is no longer valid, or whose device is now a member.
-func (q *requests) tidy(now time.Time) {
+// prune drops requests that have expired, whose invite is no longer valid, or whose device is now a member.
+func (q *requests) prune(now time.Time) {
 	g := q.state.core.Graph()
 	maps.DeleteFunc(q.List, func(d ordering.DeviceKey, x request) bool {
-		return now.Sub(x.asked) > RequestLasts || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.state.self.Device, d, 0) != ""
+		return now.Sub(x.asked) > RequestTTL || g.IsMember(d) || !g.HasRule(ordering.Ask) || g.CheckInvite(x.Invite, q.state.self.Device, d, 0) != ""
 	})
 }
 
@@ -135,7 +135,7 @@ func (q *requests) show(v *roomview.View) {
 	if len(q.List) == 0 {
 		return
 	}
-	q.tidy(time.Now())
+	q.prune(time.Now())
 	list := slices.SortedFunc(maps.Values(q.List), func(a, b request) int {
 		return cmp.Or(a.since.Compare(b.since), strings.Compare(string(a.Device[:]), string(b.Device[:])))
 	})
@@ -172,7 +172,7 @@ func (r *Room) Accept(ctx context.Context, who string) error {
 		return err
 	}
 	answer := make(chan wire.JoinReply, 1)
-	if err := r.calls.post(ctx, func() { r.letIn(x.Joiner, answer) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.writeAdmit(x.Joiner, answer) }); err != nil {
 		return err
 	}
 	reply, err := await(ctx, r.calls, answer)
@@ -190,19 +190,19 @@ func (r *Room) Refuse(ctx context.Context, who string) error {
 	}
 	return r.calls.post(ctx, func() {
 		r.requests.refuse(x.Joiner, r.self.Device, time.Now())
-		r.requests.tellRefusal(x.Joiner)
-		r.views.show()
+		r.requests.sendRefusal(x.Joiner)
+		r.views.publish()
 	})
 }
 
 // requestOf returns the request whose name, node id or peer id is who. It fails unless exactly one matches.
 func (r *Room) requestOf(ctx context.Context, who string) (x request, err error) {
 	v := r.View()
-	if err := v.Administrator("let newcomers in"); err != nil {
+	if err := v.RequireAdmin("let newcomers in"); err != nil {
 		return x, err
 	}
 	found, err := ask(ctx, r.calls, func() (found []request) {
-		r.requests.tidy(time.Now())
+		r.requests.prune(time.Now())
 		for d, x := range r.requests.List {
 			if p2p.PeerIDOf(d) == who || x.name() == who || x.Node == who {
 				found = append(found, x)

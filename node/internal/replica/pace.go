@@ -13,21 +13,21 @@ import (
 
 // Limits of pacing.
 const (
-	PaceFree  = 8             // tentative messages that a person may have without being slowed
-	PaceBusy  = 64            // tentative local messages above which pacing starts
-	PaceBatch = 16            // messages written per batch
-	PaceMost  = time.Second   // the longest wait between two batches of a person
-	paceStuck = 10 * PaceMost // pacing stops if nothing becomes final for this long
+	PaceFree     = 8                 // tentative messages that a person may have without being slowed
+	PaceBusy     = 64                // tentative local messages above which pacing starts
+	PaceBatch    = 16                // messages written per batch
+	MaxPaceDelay = time.Second       // the longest wait between two batches of a person
+	paceStuck    = 10 * MaxPaceDelay // pacing stops if nothing becomes final for this long
 )
 
-// pace waits until pause is closed, or at most PaceMost. It returns at once if pause is nil.
+// pace waits until pause is closed, or at most MaxPaceDelay. It returns at once if pause is nil.
 func (r *Room) pace(ctx context.Context, pause <-chan struct{}) {
 	if pause == nil {
 		return
 	}
 	select {
 	case <-pause:
-	case <-time.After(PaceMost):
+	case <-time.After(MaxPaceDelay):
 	case <-ctx.Done():
 	case <-r.calls.done:
 	}
@@ -54,8 +54,8 @@ func (o *outbox) pause(person ordering.PersonKey) <-chan struct{} {
 	return o.paced
 }
 
-// letGo releases the paused senders if the backlog is within PaceBusy.
-func (o *outbox) letGo() {
+// releasePaused releases the paused senders if the backlog is within PaceBusy.
+func (o *outbox) releasePaused() {
 	if o.paced != nil && len(o.Timed) <= PaceBusy {
 		close(o.paced)
 		o.paced = nil

@@ -9,9 +9,9 @@ import (
 	"tertulia/ordering"
 )
 
-// tellPair signals when a private room's members or waiting reason changed between old and v, and emits an
+// notifyPairChange signals when a private room's members or waiting reason changed between old and v, and emits an
 // event for a new conversation request.
-func (vs *views) tellPair(old, v *roomview.View, members bool) {
+func (vs *views) notifyPairChange(old, v *roomview.View, members bool) {
 	now := v.Room.Waiting.Reason
 	if !v.Private() || old == nil || !members && old.Room.Waiting.Reason == now {
 		return
@@ -46,8 +46,8 @@ func (vs *views) pairingOf(v *roomview.View) roomview.Pairing {
 	return p
 }
 
-// resident returns the person whom this node automatically announces in the room, if there is one.
-func (ls *lines) resident() (people.Profile, bool) {
+// ownProfile returns the person whom this node automatically announces in the room, if there is one.
+func (ls *lines) ownProfile() (people.Profile, bool) {
 	v := ls.View()
 	if ls.state.pair == (ordering.Pair{}) {
 		return ls.People.Profile()

@@ -52,9 +52,9 @@ func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
 	}
 }
 
-// named returns the room's name after ready is persisted: that of the last final rename that was not
+// nameAfter returns the room's name after ready is persisted: that of the last final rename that was not
 // overruled. It returns "" if nothing affects the name.
-func (w *pendingChanges) named(ready core.Ready) string {
+func (w *pendingChanges) nameAfter(ready core.Ready) string {
 	news := w.judged != w.state.core.Graph().MembersVersion()
 	place := func(id ordering.EntryID, index uint64) {
 		if t := w.titles[id]; t != nil && index > 0 {
@@ -89,8 +89,8 @@ func (w *pendingChanges) name(g *dag.Graph) string {
 	return name
 }
 
-// place loads the final index of each rename from disk.
-func (w *pendingChanges) place(ctx context.Context) error {
+// loadIndexes loads the final index of each rename from disk.
+func (w *pendingChanges) loadIndexes(ctx context.Context) error {
 	for id, t := range w.titles {
 		row, err := w.store.Find(ctx, w.ID, ordering.OriginTag(id.Origin), id.Seq)
 		if err != nil {

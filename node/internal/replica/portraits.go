@@ -24,9 +24,9 @@ func (ls *lines) notePortraits(w *storage.Write) {
 	}
 }
 
-// presentPortraits writes each local author's newest profile picture to the room, even if it was chosen on
+// announcePortraits writes each local author's newest profile picture to the room, even if it was chosen on
 // another device.
-func (o *outbox) presentPortraits() {
+func (o *outbox) announcePortraits() {
 	if !o.lines.portraitsDue || o.state.meta.State != string(chat.Joined) || !o.state.isMember() {
 		return
 	}
@@ -42,7 +42,7 @@ func (o *outbox) presentPortraits() {
 			// Ignore errors: the room may already have the picture under an earlier name, and a failed commit
 			// is retried.
 			s.Reply = func(ordering.Ref, bool, error) {}
-			o.Say(s)
+			o.Enqueue(s)
 		}
 	}
 }

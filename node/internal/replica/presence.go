@@ -38,7 +38,7 @@ type presence struct {
 // load reads the receipts on disk.
 func (p *presence) load(ctx context.Context) error {
 	kept, err := p.Host.Store.Receipts(ctx, p.ID)
-	counts := p.counting(p.state.core.Order().FinalIndex)
+	counts := p.receiptFilter(p.state.core.Order().FinalIndex)
 	p.IsPhone = func(k roomview.ReaderKey) bool {
 		return p.lines.Phones.Find(k.Person) != nil && p.lines.Authors.Find(k.Device, k.Person) < 0
 	}
@@ -49,10 +49,10 @@ func (p *presence) load(ctx context.Context) error {
 	return err
 }
 
-// counting returns a filter for valid receipts. A remote receipt must come from a member, name a known
+// receiptFilter returns a filter for valid receipts. A remote receipt must come from a member, name a known
 // author, and not exceed the index final. Otherwise a member could claim that messages not yet written have
 // been read.
-func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
+func (p *presence) receiptFilter(final uint64) func(ordering.Receipt) bool {
 	return func(r ordering.Receipt) bool {
 		known := p.lines.Phones.Find(r.Person) != nil
 		if !known {
@@ -62,9 +62,9 @@ func (p *presence) counting(final uint64) func(ordering.Receipt) bool {
 	}
 }
 
-// Heard handles read receipts and typing indicators from the peer d. It runs on the peer's goroutine, and
+// HandleEphemeral handles read receipts and typing indicators from the peer d. It runs on the peer's goroutine, and
 // verifies signatures only for receipts that advance a read position.
-func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
+func (p *presence) HandleEphemeral(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	v := p.View()
 	if !v.Eligible(d) {
 		p.Host.Count(ordering.NotMember)
@@ -89,8 +89,8 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 	if len(good) == 0 && typing == nil {
 		return
 	}
-	p.calls.hint(func() {
-		now, counts := time.Now(), p.counting(p.state.core.Order().FinalIndex)
+	p.calls.tryPost(func() {
+		now, counts := time.Now(), p.receiptFilter(p.state.core.Order().FinalIndex)
 		for _, x := range good {
 			// An unknown phone user's receipt would take up a waiting slot meant for a member's.
 			if !m.Phones || p.lines.Phones.Find(x.Person) != nil {
@@ -98,34 +98,34 @@ func (p *presence) Heard(d ordering.DeviceKey, m *ordering.Ephemeral) {
 			}
 		}
 		if typing != nil && m.Phones {
-			p.HearPhone(now, d, p.lines.Phones.Find(typing.Person))
+			p.ReceivePhoneTyping(now, d, p.lines.Phones.Find(typing.Person))
 		} else if typing != nil {
 			if p.lines.Authors.Find(d, typing.Person) >= 0 { // the person may have read at another device
 				p.Owner[typing.Person] = d
 			}
-			p.Writes(now, d, *typing)
+			p.SetTyping(now, d, *typing)
 		}
 	})
 }
 
-// Tell expires typing indicators and, when due, persists new receipts and sends them to the connected
+// SendDue expires typing indicators and, when due, persists new receipts and sends them to the connected
 // members.
-func (p *presence) Tell(now time.Time) {
+func (p *presence) SendDue(now time.Time) {
 	p.Expire(now)
 	if spreader := p.state.core.Spreader(); spreader != p.spreader {
 		p.spreader = spreader
-		p.Plan(now) // the previous relay may not have forwarded everything
+		p.Schedule(now) // the previous relay may not have forwarded everything
 	}
 	if p.Due.IsZero() || now.Before(p.Due) {
 		return
 	}
 	p.Due, p.Last = time.Time{}, now
-	p.noteElsewhere()
+	p.applyRemoteReads()
 	p.noteOwn(now)
 	if len(p.Unkept) > 0 {
 		if err := p.Host.Store.Commit(context.WithoutCancel(p.state.ctx), &storage.Write{Room: p.ID, Read: p.Unkept}); err != nil {
 			p.Log.Warn("could not keep how far was read", "err", err)
-			p.Plan(now)
+			p.Schedule(now)
 			return
 		}
 		p.Unkept = nil
@@ -150,14 +150,14 @@ func (p *presence) Tell(now time.Time) {
 			p.Host.Net.Send(d, p.ID, m)
 		}
 		if more {
-			p.Plan(now)
+			p.Schedule(now)
 		}
 	}
 }
 
-// noteElsewhere marks messages as read that a local person has read on another node. A message that is still
+// applyRemoteReads marks messages as read that a local person has read on another node. A message that is still
 // tentative locally is marked once it is final.
-func (p *presence) noteElsewhere() {
+func (p *presence) applyRemoteReads() {
 	reader, upTo := p.People.Chosen(), uint64(0)
 	for key, r := range p.Receipts {
 		if key.Device == p.Host.Device || reader != "" && reader != r.Name {
@@ -218,7 +218,7 @@ func (p *presence) confirm(now time.Time, key ed25519.PrivateKey, name string, u
 func (r *Room) NoteRead(ctx context.Context, key ed25519.PrivateKey, name string) error {
 	err := r.calls.post(ctx, func() {
 		if name == r.People.Chosen() {
-			r.presence.Plan(time.Now())
+			r.presence.Schedule(time.Now())
 		} else {
 			r.presence.noteRead(time.Now(), key, name)
 		}
@@ -253,15 +253,15 @@ func (r *Room) TakeReceipt(ctx context.Context, x ordering.Receipt) error {
 
 // Typing sends a typing indicator to the members. It never blocks.
 func (r *Room) Typing(t ordering.Typing) {
-	r.calls.hint(func() { r.presence.TellTyping(time.Now(), t) })
+	r.calls.tryPost(func() { r.presence.SendTyping(time.Now(), t) })
 }
 
-// ReaderCame signals the room to apply the read positions that local people reached on other nodes. It never
+// SyncReadPosition signals the room to apply the read positions that local people reached on other nodes. It never
 // blocks.
-func (r *Room) ReaderCame() { r.calls.hint(r.presence.noteElsewhere) }
+func (r *Room) SyncReadPosition() { r.calls.tryPost(r.presence.applyRemoteReads) }
 
-func (p *presence) TellTyping(now time.Time, t ordering.Typing) {
-	if m := p.WritesHere(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.state.isMember() {
+func (p *presence) SendTyping(now time.Time, t ordering.Typing) {
+	if m := p.LocalTyping(now, p.Host.Device, t, len(p.lines.Phones.List) > 0); m != nil && p.state.isMember() {
 		for d := range p.listeners {
 			p.Host.Net.Send(d, p.ID, m)
 		}

@@ -31,7 +31,7 @@ type Probe struct {
 	Views      *views
 	Joining    *joining
 	Requests   *requests
-	Served     *fetchlimit.Ration
+	Served     *fetchlimit.Limiter
 
 	Core     func() *core.Core
 	Meta     *storage.Room
@@ -53,6 +53,6 @@ func (r *Room) Probe() Probe {
 		Do: r.calls.do, Post: r.calls.post, Keys: r.keys, Lines: r.lines, Outbox: r.outbox, Transfers: r.transfers, Strangers: r.strangers, Presence: r.presence,
 		Separation: r.separation, Orphans: r.orphans, Views: r.views, Joining: r.joining, Requests: r.requests, Served: r.served,
 		Core: func() *core.Core { return r.core }, Meta: &r.meta, View: &r.view, Peers: r.peers, Broken: &r.broken, ProbeAt: &r.probeAt,
-		IsMember: r.isMember, SaveMeta: r.saveMeta, Deadline: r.deadline, Flush: r.flush, Persist: r.persist, Learn: r.learn,
+		IsMember: r.isMember, SaveMeta: r.saveMeta, Deadline: r.deadline, Flush: r.flush, Persist: r.persist, Learn: r.afterPersist,
 	}
 }

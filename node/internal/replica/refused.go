@@ -16,13 +16,13 @@ import (
 
 // Polling intervals after a declined join request.
 const (
-	lookSoon   = 15 * time.Second   // initial interval, which grows over time
-	lookRarely = time.Hour          // maximum interval
-	LookLasts  = 7 * 24 * time.Hour // polling ends this long after the refusal
+	minRefusalPoll      = 15 * time.Second   // initial interval, which grows over time
+	maxRefusalPoll      = time.Hour          // maximum interval
+	RefusalPollDuration = 7 * 24 * time.Hour // polling ends this long after the refusal
 )
 
-// Looks is the schedule on which a refused device polls for admission.
-type Looks struct {
+// RetrySchedule is the schedule on which a refused device polls for admission.
+type RetrySchedule struct {
 	Since time.Time // time of the refusal, or of a later node start
 	Next  time.Time // next poll; zero for none
 	Until time.Time
@@ -36,7 +36,7 @@ func (r *shared) declined() bool {
 
 // saveRefusal starts the polling schedule and persists the refusal with the time when polling ends.
 func (j *joining) saveRefusal(now time.Time) error {
-	j.Looks = Looks{Since: now, Next: now.Add(lookSoon), Until: now.Add(LookLasts)}
+	j.Looks = RetrySchedule{Since: now, Next: now.Add(minRefusalPoll), Until: now.Add(RefusalPollDuration)}
 	m := j.state.meta
 	until := binary.BigEndian.AppendUint64(nil, uint64(j.Looks.Until.UnixMilli()))
 	return j.Host.Store.Commit(context.WithoutCancel(j.state.ctx), &storage.Write{Room: j.ID, Meta: &m, Put: map[string][]byte{host.SettingLooks + j.ID.String(): until}})
@@ -49,13 +49,13 @@ func (j *joining) loadRefusal(ctx context.Context, now time.Time) error {
 	}
 	until, err := j.Host.Store.Get(ctx, host.SettingLooks+j.ID.String())
 	if len(until) == 8 {
-		j.Looks = Looks{Since: now, Next: now, Until: time.UnixMilli(int64(binary.BigEndian.Uint64(until)))}
+		j.Looks = RetrySchedule{Since: now, Next: now, Until: time.UnixMilli(int64(binary.BigEndian.Uint64(until)))}
 	}
 	return err
 }
 
-// LookAgain polls the members, if a poll is due, to see whether this refused device has been admitted.
-func (j *joining) LookAgain(now time.Time) {
+// PollAdmission polls the members, if a poll is due, to see whether this refused device has been admitted.
+func (j *joining) PollAdmission(now time.Time) {
 	l := &j.Looks
 	if !j.state.declined() || now.After(l.Until) {
 		l.Next = time.Time{}
@@ -63,7 +63,7 @@ func (j *joining) LookAgain(now time.Time) {
 	if l.Next.IsZero() || now.Before(l.Next) {
 		return
 	}
-	l.Next = now.Add(min(max(now.Sub(l.Since)/4, lookSoon), lookRarely))
+	l.Next = now.Add(min(max(now.Sub(l.Since)/4, minRefusalPoll), maxRefusalPoll))
 	link := j.state.meta.Invite
 	j.Host.Go(func(ctx context.Context) {
 		l, _ := invite.Parse(link, now) // an expired invite is good enough for polling

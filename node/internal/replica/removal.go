@@ -16,16 +16,16 @@ import (
 
 // Expel removes a device from the room and waits until the removal is durable.
 func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title string) error {
-	removal, err := r.Decides(ctx, ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
+	removal, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.Expel, Device: device, Name: title}, ordering.KindRemove, ordering.Remove{Device: device}.Encode())
 	if err != nil {
 		return err
 	}
 	answer := make(chan error, 1)
 	removal.Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
 	err = r.calls.post(ctx, func() {
-		r.outbox.Say(removal)
+		r.outbox.Enqueue(removal)
 		if removal.Kind == ordering.KindRemove { // unlike a Decision, this kind has no history line of its own
-			r.outbox.tellRemoval(device)
+			r.outbox.queueRemovalLine(device)
 		}
 	})
 	if err != nil {
@@ -35,10 +35,10 @@ func (r *Room) Expel(ctx context.Context, device ordering.DeviceKey, title strin
 	return cmp.Or(err, failed)
 }
 
-// tellRemoval queues the history line about the removal of d, for the same commit as the removal itself.
-func (o *outbox) tellRemoval(d ordering.DeviceKey) {
+// queueRemovalLine queues the history line about the removal of d, for the same commit as the removal itself.
+func (o *outbox) queueRemovalLine(d ordering.DeviceKey) {
 	line := ordering.Removed{Device: d, Name: o.View().TitleOf(d)}
-	o.Say(Act(ordering.LineRemoved, line.Encode(), nil))
+	o.Enqueue(PlainEntry(ordering.LineRemoved, line.Encode(), nil))
 }
 
 // A connected member receives its own removal like any other entry. A member that was offline can no longer
@@ -46,9 +46,9 @@ func (o *outbox) tellRemoval(d ordering.DeviceKey) {
 // device cannot add this entry to its graph, because it lacks the causal past. It stores the entry separately
 // and honours it for as long as the graph does not contain it.
 
-// showRemovals sends each removed device that still tries to share the room its removal entry, once per
+// pushRemovals sends each removed device that still tries to share the room its removal entry, once per
 // connection.
-func (s *strangers) showRemovals() {
+func (s *strangers) pushRemovals() {
 	if s.state.meta.State != string(chat.Joined) {
 		return
 	}
@@ -59,14 +59,14 @@ func (s *strangers) showRemovals() {
 		}
 		if at, removed := g.Removal(d); removed {
 			s.expelled[d] = p.Session
-			s.showEntry(at, d)
+			s.pushEntry(at, d)
 		}
 	}
 }
 
-// showEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
+// pushEntry pushes the single-entry run identified by at to the given devices. If the run cannot be read from
 // disk, the next connection retries.
-func (s *strangers) showEntry(at ordering.Ref, to ...ordering.DeviceKey) {
+func (s *strangers) pushEntry(at ordering.Ref, to ...ordering.DeviceKey) {
 	for run, err := range s.Host.Store.Runs(s.state.ctx, s.ID, []ordering.Want{{Origin: at.Origin, After: at.Seq - 1}}, 1) {
 		if err != nil || run.First().Ref() != at {
 			return
@@ -102,9 +102,9 @@ func (s *strangers) learnRemoval(v ordering.Verified) bool {
 	return true
 }
 
-// comeBack rejoins with an invite that the user entered before this device learned of its removal. It uses
+// rejoinWithSpare rejoins with an invite that the user entered before this device learned of its removal. It uses
 // only an invite that is missing from the graph, since those in the graph predate the removal.
-func (j *joining) comeBack() {
+func (j *joining) rejoinWithSpare() {
 	l := j.spare
 	if l.Name == "" || j.state.meta.State != string(chat.Joined) || !j.state.isRemoved() {
 		return
@@ -113,18 +113,18 @@ func (j *joining) comeBack() {
 	if j.state.core.Graph().CheckInvite(l.PublicKey(), j.state.self.Device, j.state.self.Device, 0) != dag.UnknownInvite {
 		return
 	}
-	if err := j.askBy(l); err != nil {
+	if err := j.joinWith(l); err != nil {
 		j.Log.Warn("could not ask to come back", "err", err)
 	}
 }
 
-// tellRemoved emits an event if this device has been removed since the view old.
-func (vs *views) tellRemoved(old *roomview.View) {
+// emitRemoved emits an event if this device has been removed since the view old.
+func (vs *views) emitRemoved(old *roomview.View) {
 	v := vs.view.Load()
 	if old == nil || old.Removed || !v.Removed || v.Meta.State != string(chat.Joined) {
 		return
 	}
-	vs.Host.Emit(chat.Event{Type: chat.EventRoom, Room: v.Meta.Name, RoomID: vs.ID.String(), State: chat.StateRemoved, Waiting: v.Because(chat.WaitRemoved)})
+	vs.Host.Emit(chat.Event{Type: chat.EventRoom, Room: v.Meta.Name, RoomID: vs.ID.String(), State: chat.StateRemoved, Waiting: v.WaitingWith(chat.WaitRemoved)})
 }
 
 // loadRemoval reads what learnRemoval stored.

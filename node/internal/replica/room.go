@@ -31,14 +31,14 @@ import (
 
 // Limits and timeouts of a room's goroutine.
 const (
-	inboxSize    = 1024 // calls queued for the room's goroutine
-	drainMost    = 256  // queued calls batched into one commit
-	probeBytes   = 512 << 10
-	ProbeEvery   = time.Second // retry interval while the disk is not writable
-	PreviewSize  = 50          // newest messages shown while the history downloads
-	fetchTimeout = 10 * time.Minute
-	handoverLook = 20 * time.Millisecond
-	HandoverWait = 3 * time.Second // timeout for handing over leadership before leaving
+	inboxSize            = 1024 // calls queued for the room's goroutine
+	maxDrain             = 256  // queued calls batched into one commit
+	probeBytes           = 512 << 10
+	ProbeEvery           = time.Second // retry interval while the disk is not writable
+	PreviewSize          = 50          // newest messages shown while the history downloads
+	fetchTimeout         = 10 * time.Minute
+	handoverPollInterval = 20 * time.Millisecond
+	HandoverWait         = 3 * time.Second // timeout for handing over leadership before leaving
 )
 
 // Room is the local replica of one room. Only its goroutine touches the core and the components below; other
@@ -57,27 +57,27 @@ type Room struct {
 	settings chat.RoomSettings
 	peers    peerSessions
 
-	keys       *keys              // chooses the encryption key (roomkeys.go)
-	lines      *lines             // decrypted lines and their authors (lines.go)
-	pending    *pendingChanges    // requested mode changes and renames (pending.go)
-	outbox     *outbox            // entries waiting to be written (say.go)
-	transfers  *transfers         // fetches from peers (sharing.go)
-	strangers  *strangers         // proofs of admission and removal (strangers.go, removal.go)
-	presence   *presence          // read receipts and typing indicators (presence.go)
-	separation *separation        // detects healed network partitions (separation.go)
-	orphans    *orphans           // recovers entries after a rollback (setback.go)
-	sharing    *sharing           // the peers that currently share the room (sharing.go)
-	views      *views             // publishes snapshots (views.go)
-	joining    *joining           // this device's admission and first sync (join.go)
-	requests   *requests          // join requests that await approval (newcomers.go)
-	served     *fetchlimit.Ration // rate limit for members' fetches (serve.go)
-	delivered  delivered          // delivery status as of the last shutdown (delivered.go)
+	keys       *keys               // chooses the encryption key (roomkeys.go)
+	lines      *lines              // decrypted lines and their authors (lines.go)
+	pending    *pendingChanges     // requested mode changes and renames (pending.go)
+	outbox     *outbox             // entries waiting to be written (say.go)
+	transfers  *transfers          // fetches from peers (sharing.go)
+	strangers  *strangers          // proofs of admission and removal (strangers.go, removal.go)
+	presence   *presence           // read receipts and typing indicators (presence.go)
+	separation *separation         // detects healed network partitions (separation.go)
+	orphans    *orphans            // recovers entries after a rollback (setback.go)
+	sharing    *sharing            // the peers that currently share the room (sharing.go)
+	views      *views              // publishes snapshots (views.go)
+	joining    *joining            // this device's admission and first sync (join.go)
+	requests   *requests           // join requests that await approval (newcomers.go)
+	served     *fetchlimit.Limiter // rate limit for members' fetches (serve.go)
+	delivered  delivered           // delivery status as of the last shutdown (delivered.go)
 
-	started atomic.Bool
-	again   wake.Signal // signals Reconcile
-	turns   []chat.Turn
-	probeAt time.Time // when to try the disk again
-	stop    func()    // stops Run; call only on the room's goroutine
+	started         atomic.Bool
+	reconcileSignal wake.Signal // signals Reconcile
+	leaderChanges   []chat.LeaderChange
+	probeAt         time.Time // when to try the disk again
+	stop            func()    // stops Run; call only on the room's goroutine
 }
 
 // shared holds the core and the other values that are replaced while a room exists, for example when it reloads
@@ -102,11 +102,11 @@ type peerSessions map[ordering.DeviceKey]uint64
 func New(e *Env, meta storage.Room) *Room {
 	r := &Room{
 		Env: e, ID: meta.ID, Log: e.Host.Log.With("room", meta.ID.String()[:8]),
-		shared: &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
-		calls:  &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
-		peers:  make(peerSessions),
-		again:  wake.New(),
-		served: &fetchlimit.Ration{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
+		shared:          &shared{ctx: context.Background(), meta: meta, device: e.Host.Device},
+		calls:           &callQueue{inbox: make(chan func(), inboxSize), done: make(chan struct{}), count: e.Host.Count},
+		peers:           make(peerSessions),
+		reconcileSignal: wake.New(),
+		served:          &fetchlimit.Limiter{Measure: func(ctx context.Context) (int, error) { return e.Host.Store.Size(ctx, meta.ID) }},
 	}
 	r.Deletes.Store(1)
 	r.buildComponents()
@@ -131,7 +131,7 @@ func (r *Room) buildComponents() {
 		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers,
 		View: r.View, committed: r.committed,
 		keys:   r.keys,
-		Wanted: make(map[ordering.KeyID]*Wanted), census: -1,
+		Wanted: make(map[ordering.KeyID]*KeyRetry), shownMembersVersion: -1,
 	}
 	r.presence = &presence{
 		ID: r.ID, Host: r.Host, People: r.People, Log: r.Log, state: r.shared, calls: r.calls, peers: r.peers, settings: &r.settings,
@@ -172,10 +172,10 @@ func (r *Room) Run(ctx context.Context) error {
 	defer r.stop()
 	r.ctx = ctx
 	r.awaitMember()
-	r.lines.reopen()
+	r.lines.retryUnreadable()
 	r.sharing.reconcile()
 	r.orphans.salvage()
-	r.outbox.PresentSelf()
+	r.outbox.AnnounceSelf()
 	r.flush()
 	timer := time.NewTimer(0)
 	defer timer.Stop()
@@ -184,7 +184,7 @@ func (r *Room) Run(ctx context.Context) error {
 	r.drain()
 	r.flush()
 	r.leave(timer)
-	r.separation.part()
+	r.separation.shutdown()
 	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View().Held)
 	return nil
 }
@@ -202,7 +202,7 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	case f := <-r.calls.inbox:
 		f()
 		r.drain()
-	case <-r.again:
+	case <-r.reconcileSignal:
 		r.sharing.reconcile()
 	case <-timer.C:
 	}
@@ -221,7 +221,7 @@ func (r *Room) leave(timer *time.Timer) {
 }
 
 func (r *Room) drain() {
-	for range drainMost {
+	for range maxDrain {
 		select {
 		case f := <-r.calls.inbox:
 			f()
@@ -249,28 +249,28 @@ func (r *Room) flush() {
 	now := time.Now()
 	if r.broken {
 		r.outbox.fail(r.Host.DiskError())
-		if now.Before(r.probeAt) || !r.mend() {
+		if now.Before(r.probeAt) || !r.retryDisk() {
 			return
 		}
 	}
 	for {
-		r.outbox.Speak()
+		r.outbox.WriteQueued()
 		r.core.Tick(time.Now())
-		r.due(time.Now())
+		r.runTimers(time.Now())
 		ready := r.core.Ready()
-		if ready.Empty() && len(r.outbox.waits) == 0 && len(r.outbox.sayings) == 0 {
+		if ready.Empty() && len(r.outbox.waits) == 0 && len(r.outbox.queued) == 0 {
 			r.core.Advance(time.Now())
 			break
 		}
 		keys, err := r.persist(ready)
 		if err != nil {
-			r.breakDown(err)
+			r.markBroken(err)
 			return
 		}
 		r.outbox.answer(nil)
 		if ready.Install != nil {
 			if err := r.load(r.ctx); err != nil {
-				r.breakDown(err)
+				r.markBroken(err)
 				return
 			}
 			r.sharing.reconcile()
@@ -278,30 +278,30 @@ func (r *Room) flush() {
 		}
 		r.transfers.send(ready)
 		r.core.Advance(time.Now())
-		r.learn(ready.Persist, keys)
-		r.tell(ready.Events)
+		r.afterPersist(ready.Persist, keys)
+		r.handleEvents(ready.Events)
 		if r.broken {
 			return
 		}
 	}
-	r.joining.Pursue(time.Now())
-	r.joining.LookAgain(time.Now())
-	r.joining.comeBack()
-	r.views.show()
+	r.joining.CheckProgress(time.Now())
+	r.joining.PollAdmission(time.Now())
+	r.joining.rejoinWithSpare()
+	r.views.publish()
 }
 
-// due runs the timed tasks whose deadline has passed.
-func (r *Room) due(now time.Time) {
+// runTimers runs the timed tasks whose deadline has passed.
+func (r *Room) runTimers(now time.Time) {
 	if !r.keys.RekeyAt.IsZero() && !now.Before(r.keys.RekeyAt) {
 		r.keys.RekeyAt = time.Time{}
-		if r.keys.owed() {
+		if r.keys.needsRotation() {
 			_, _ = r.outbox.rekey() // rekey logs its errors
 		} else {
 			r.outbox.grantAgain()
 		}
 	}
-	r.presence.Tell(now)
-	r.outbox.presentPortraits()
+	r.presence.SendDue(now)
+	r.outbox.announcePortraits()
 	r.separation.settle(now)
 	if due := r.lines.keysDue(); !due.IsZero() && !now.Before(due) {
 		r.lines.AskKeys(now)

@@ -15,12 +15,12 @@ import (
 
 // Limits and delays for room keys.
 const (
-	KeysEvery   = 5 * time.Second // initial delay between requests for a missing key; doubles
-	keysRarely  = 10 * time.Minute
-	maxWanted   = 1024 // missing keys tracked at once
-	rekeyFirst  = 500 * time.Millisecond
-	rekeyStep   = 2 * time.Second // extra delay for each member that ranks before this device
-	reopenBatch = 256             // entries decrypted per commit
+	KeysEvery        = 5 * time.Second // initial delay between requests for a missing key; doubles
+	maxKeyRetryDelay = 10 * time.Minute
+	maxWanted        = 1024 // missing keys tracked at once
+	rekeyFirst       = 500 * time.Millisecond
+	rekeyStep        = 2 * time.Second // extra delay for each member that ranks before this device
+	reopenBatch      = 256             // entries decrypted per commit
 )
 
 // keys tracks the room's keys and grants, and chooses the key that encrypts new entries.
@@ -78,7 +78,7 @@ func (ks *keys) safe(yield func(KeyGrant) bool) {
 // hold. A later key has no advantage, and nobody can verify that its author gave it to all members. If there
 // is no such key, the caller must rekey.
 func (ks *keys) Current() (ordering.RoomKey, bool) {
-	if k, ok := ks.Ring.First(); ok && !ks.somebodyWent() {
+	if k, ok := ks.Ring.First(); ok && !ks.hasFormerMember() {
 		return k, true
 	}
 	for g := range ks.safe {
@@ -95,8 +95,8 @@ func (ks *keys) leaked(g KeyGrant) bool {
 	return g.At.Compare(ks.gone) < 0 || slices.ContainsFunc(g.To, func(d ordering.DeviceKey) bool { return !ks.state.core.Graph().IsMember(d) })
 }
 
-// somebodyWent reports whether the room has a former member, which still holds the room's first key.
-func (ks *keys) somebodyWent() bool {
+// hasFormerMember reports whether the room has a former member, which still holds the room's first key.
+func (ks *keys) hasFormerMember() bool {
 	return slices.ContainsFunc(ks.state.core.Graph().Known(), func(m dag.Member) bool { return m.Former })
 }
 
@@ -122,18 +122,18 @@ func (ks *keys) Newest() []ordering.RoomKey {
 	return keys
 }
 
-// owed reports whether a new key is needed because every existing key may be known to a non-member.
-func (ks *keys) owed() bool {
+// needsRotation reports whether a new key is needed because every existing key may be known to a non-member.
+func (ks *keys) needsRotation() bool {
 	for range ks.safe {
 		return false
 	}
-	return ks.somebodyWent()
+	return ks.hasFormerMember()
 }
 
-// plan sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
+// scheduleRekey sets RekeyAt if a key rotation or a repeated grant is needed. The delay grows with this device's rank
 // among the connected members, so the first acts soon and the others are fallbacks.
-func (ks *keys) plan() {
-	if !ks.state.isMember() || ks.state.meta.State != string(chat.Joined) || !ks.owed() && len(ks.ungranted()) == 0 {
+func (ks *keys) scheduleRekey() {
+	if !ks.state.isMember() || ks.state.meta.State != string(chat.Joined) || !ks.needsRotation() && len(ks.ungranted()) == 0 {
 		ks.RekeyAt = time.Time{}
 		return
 	}
@@ -159,7 +159,7 @@ func (o *outbox) rekey() (key ordering.RoomKey, err error) {
 	key = roomkey.New()
 	g, err := roomkey.Grant(key, devices)
 	if err == nil {
-		o.sayRun([]*Saying{Act(ordering.KindKey, g.Encode(), func(_ ordering.Ref, _ bool, failed error) { err = failed })}, key)
+		o.writeRun([]*PendingEntry{PlainEntry(ordering.KindKey, g.Encode(), func(_ ordering.Ref, _ bool, failed error) { err = failed })}, key)
 	}
 	if err != nil {
 		o.Log.Warn("could not make a room key", "err", err)

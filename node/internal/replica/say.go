@@ -37,18 +37,18 @@ type outbox struct {
 	keys    *keys
 	lines   *lines
 
-	sayings []*Saying
-	waits   []func(error) // called with the result of the next commit
-	Timed   []timed       // own messages that are not final yet, oldest first, at most maxTimed
-	finalAt time.Time     // when a message in Timed last became final
-	paced   chan struct{} // closed to release senders paused by backpressure
+	queued  []*PendingEntry
+	waits   []func(error)     // called with the result of the next commit
+	Timed   []inFlightMessage // own messages that are not final yet, oldest first, at most maxTimed
+	finalAt time.Time         // when a message in Timed last became final
+	paced   chan struct{}     // closed to release senders paused by backpressure
 
 	renames int // the last number that renameID took; its line may not be stored yet
 }
 
-// Saying is an entry waiting to be written. For an encrypted kind, Payload holds the plaintext, because
+// PendingEntry is an entry waiting to be written. For an encrypted kind, Payload holds the plaintext, because
 // encryption depends on the entry's id, which is not assigned yet.
-type Saying struct {
+type PendingEntry struct {
 	core.Draft
 	Payload []byte
 	Reply   func(ref ordering.Ref, duplicate bool, err error) // called with the result; if nil, failures are logged
@@ -56,27 +56,27 @@ type Saying struct {
 
 	// Then, if set, is called with this entry's id and returns an encrypted entry to write next, in the same
 	// commit.
-	Then func(ordering.EntryID) *Saying
+	Then func(ordering.EntryID) *PendingEntry
 }
 
-// Act returns a pending entry with an unencrypted body.
-func Act(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate bool, err error)) *Saying {
-	return &Saying{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
+// PlainEntry returns a pending entry with an unencrypted body.
+func PlainEntry(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, duplicate bool, err error)) *PendingEntry {
+	return &PendingEntry{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
 }
 
 // Person returns a pending entry with the payload p, signed with a person's key under the client id id.
-func (r *Room) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
+func (r *Room) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
 	return r.outbox.Person(key, kind, id, p)
 }
 
 // Person implements [Room.Person]. Any goroutine may call it.
-func (o *outbox) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *Saying {
+func (o *outbox) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
 	stamp, plain := roomkey.Stamped(key, o.ID, o.Host.Device, id, p)
-	return &Saying{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
+	return &PendingEntry{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
 }
 
-// Say queues entries for the next flush.
-func (o *outbox) Say(says ...*Saying) {
+// Enqueue queues entries for the next flush.
+func (o *outbox) Enqueue(says ...*PendingEntry) {
 	for _, s := range says {
 		if s.Reply == nil {
 			s.Reply = func(_ ordering.Ref, _ bool, err error) {
@@ -86,14 +86,14 @@ func (o *outbox) Say(says ...*Saying) {
 			}
 		}
 	}
-	o.sayings = append(o.sayings, says...)
+	o.queued = append(o.queued, says...)
 }
 
-// Speak passes the queued entries to the core in as few runs as possible. It skips duplicates and rotates the
+// WriteQueued passes the queued entries to the core in as few runs as possible. It skips duplicates and rotates the
 // room key when needed.
-func (o *outbox) Speak() {
-	says := o.sayings
-	o.sayings = nil
+func (o *outbox) WriteQueued() {
+	says := o.queued
+	o.queued = nil
 	if len(says) == 0 {
 		return
 	}
@@ -104,7 +104,7 @@ func (o *outbox) Speak() {
 		return
 	}
 	pending := make(map[string]*repeats)
-	says = slices.DeleteFunc(says, func(s *Saying) bool { return o.repeated(s, pending) })
+	says = slices.DeleteFunc(says, func(s *PendingEntry) bool { return o.repeated(s, pending) })
 	key, ok := o.keys.Current()
 	for len(says) > 0 {
 		var err error
@@ -118,7 +118,7 @@ func (o *outbox) Speak() {
 			continue
 		}
 		_, removes := (&ordering.Entry{Kind: says[0].Kind, Body: says[0].Body}).Removes()
-		says = o.sayRun(says, key)
+		says = o.writeRun(says, key)
 		if removes {
 			key, err = o.rekey()
 			ok = err == nil
@@ -150,12 +150,12 @@ func (o *outbox) closed() error {
 // repeats holds the content hash for a client id, and the later entries of the same batch that duplicate it.
 type repeats struct {
 	hash ordering.Hash
-	also []*Saying
+	also []*PendingEntry
 }
 
 // repeated reports whether s must be skipped because its client id was used before, on disk or in this batch.
 // It then takes care of the reply: a duplicate if the content matches, or else a conflict.
-func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
+func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 	if s.Client == nil {
 		return false
 	}
@@ -194,9 +194,9 @@ func (o *outbox) repeated(s *Saying, pending map[string]*repeats) bool {
 	return false
 }
 
-// sayRun writes as many of says as fit in one run, at least one, encrypting them with key. It returns the
+// writeRun writes as many of says as fit in one run, at least one, encrypting them with key. It returns the
 // rest.
-func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
+func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*PendingEntry {
 	seq := o.state.core.NextSeq()
 	var drafts []core.Draft
 	size, n := 0, 0
@@ -210,7 +210,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 		d := s.Draft
 		if s.Kind.Encrypted() {
 			id := ordering.EntryID{Origin: o.state.self, Seq: seq + uint64(n)}
-			d.Body = roomkey.Seal(key, s.Payload, ordering.BodyPlace(o.ID, 0, id, s.Kind))
+			d.Body = roomkey.Encrypt(key, s.Payload, ordering.BodyPlace(o.ID, 0, id, s.Kind))
 			if s.Then != nil {
 				says = slices.Insert(says, n+1, s.Then(id))
 			}
@@ -238,7 +238,7 @@ func (o *outbox) sayRun(says []*Saying, key ordering.RoomKey) []*Saying {
 		o.Log.Debug("said", "entry", ref.EntryID.String())
 		s := said[i]
 		if (s.Kind.Said() || s.Final != nil) && len(o.Timed) < maxTimed {
-			o.Timed = append(o.Timed, timed{ref.EntryID, ordering.PersonKey(s.Client.Key), now, s.Final})
+			o.Timed = append(o.Timed, inFlightMessage{ref.EntryID, ordering.PersonKey(s.Client.Key), now, s.Final})
 		}
 		o.waits = append(o.waits, func(err error) { s.Reply(ref, false, err) })
 	}
@@ -256,20 +256,20 @@ func (o *outbox) answer(err error) {
 // fail reports err to all waiting callbacks and drops the queued entries.
 func (o *outbox) fail(err error) {
 	o.answer(err)
-	for _, s := range o.sayings {
+	for _, s := range o.queued {
 		s.Reply(ordering.Ref{}, false, err)
 	}
-	o.sayings = nil
+	o.queued = nil
 }
 
-// SayAndWait writes entries in one batch and waits until they are durable. It returns the last entry's error.
-func (r *Room) SayAndWait(ctx context.Context, says ...*Saying) error {
+// WriteAndWait writes entries in one batch and waits until they are durable. It returns the last entry's error.
+func (r *Room) WriteAndWait(ctx context.Context, says ...*PendingEntry) error {
 	answer := make(chan error, 1)
 	for _, s := range says {
 		s.Reply = func(ordering.Ref, bool, error) {} // only the last entry's result is reported
 	}
 	says[len(says)-1].Reply = func(_ ordering.Ref, _ bool, err error) { answer <- err }
-	if err := r.calls.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.outbox.Enqueue(says...) }); err != nil {
 		return err
 	}
 	failed, err := await(ctx, r.calls, answer)

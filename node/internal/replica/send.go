@@ -14,7 +14,7 @@ import (
 
 // Message is a validated draft with its author's name and key.
 type Message struct {
-	*Saying
+	*PendingEntry
 	Name    string
 	Key     ed25519.PrivateKey
 	Outcome *chat.Outcome // filled in by Send
@@ -44,7 +44,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 	}
 	answers := make(chan answer, len(messages))
 	joined := make(map[string]bool) // by name
-	var says []*Saying
+	var says []*PendingEntry
 	for i := range messages {
 		m := &messages[i]
 		// A person's first message joins the room implicitly. Phone users have joined already.
@@ -61,9 +61,9 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 			}
 			answers <- answer{m, r.outbox.pause(ordering.PersonKey(m.Client.Key)), o}
 		}
-		says = append(says, m.Saying)
+		says = append(says, m.PendingEntry)
 	}
-	if err := r.calls.post(ctx, func() { r.outbox.Say(says...) }); err != nil {
+	if err := r.calls.post(ctx, func() { r.outbox.Enqueue(says...) }); err != nil {
 		return err
 	}
 	var pause <-chan struct{}
@@ -76,7 +76,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 			r.Metrics.Tentative.Observe(time.Since(began).Seconds())
 		}
 		if pause = a.pause; a.Err == nil && a.to.Final != nil {
-			r.awaitFinal(ctx, a.to.Saying, &a.to.Outcome.Sent)
+			r.awaitFinal(ctx, a.to.PendingEntry, &a.to.Outcome.Sent)
 			pause = nil
 		}
 	}

@@ -43,12 +43,12 @@ func (s *separation) settle(now time.Time) {
 		s.Open.Last = now
 		return
 	}
-	s.tell()
+	s.closeMerge()
 }
 
-// tell closes the current merge, and records it for display if this side of the partition also wrote
+// closeMerge closes the current merge, and records it for display if this side of the partition also wrote
 // messages.
-func (s *separation) tell() {
+func (s *separation) closeMerge() {
 	done := s.Close()
 	if done == nil {
 		return
@@ -64,8 +64,8 @@ func (s *separation) tell() {
 	}
 }
 
-// look feeds accepted entries to the merge detection. pulled is when a fetch last delivered a run.
-func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
+// observe feeds accepted entries to the merge detection. pulled is when a fetch last delivered a run.
+func (s *separation) observe(accepted []dag.Accepted, pulled time.Time) {
 	var entries []*ordering.Entry
 	for _, a := range accepted {
 		entries = append(entries, a.Entries()...)
@@ -75,7 +75,7 @@ func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 	}
 	if s.state.meta.State != string(chat.Joined) {
 		for _, e := range entries {
-			s.Has(e)
+			s.Record(e)
 		}
 		return
 	}
@@ -83,14 +83,14 @@ func (s *separation) look(accepted []dag.Accepted, pulled time.Time) {
 	s.Learn(now, s.Host.Device, entries, s.state.core.Fetching() || now.Sub(pulled) < partition.MergeQuiet)
 }
 
-// part records all peers as unreachable from now on. It is called at shutdown.
-func (s *separation) part() {
+// shutdown records all peers as unreachable from now on. It is called at shutdown.
+func (s *separation) shutdown() {
 	if s.Open != nil {
-		s.tell()
+		s.closeMerge()
 	}
 	now := time.Now()
 	for d := range s.peers {
-		s.Gone(now, d)
+		s.Disconnected(now, d)
 	}
 	if len(s.peers) > 0 {
 		s.save()

@@ -29,13 +29,13 @@ import (
 
 // Retry delays for reposting entries from the old copy.
 const (
-	salvageAgain   = 5 * time.Second // initial delay after an error or while entries are tentative
-	salvageSlowest = 10 * time.Minute
+	salvageMinDelay = 5 * time.Second // initial delay after an error or while entries are tentative
+	salvageMaxDelay = 10 * time.Minute
 )
 
-// goOnAnew handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
+// handleRollback handles a detected rollback. In one commit, it sets the room's data aside, resets the room to be
 // fetched again and, if needed, stores a new instance id, to which the other rooms switch too.
-func (r *Room) goOnAnew() {
+func (r *Room) handleRollback() {
 	if s := r.meta.State; s != string(chat.Joined) && s != string(chat.Joining) {
 		return // this device no longer writes to the room
 	}
@@ -51,7 +51,7 @@ func (r *Room) goOnAnew() {
 	}
 	put[host.SettingKept+r.ID.String()] = nil
 	m := r.meta
-	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.wayBack()
+	m.State, m.Reason, m.Via, m.Target, m.Invite = string(chat.Joining), string(chat.WaitRestored), ordering.DeviceKey{}, nil, r.refetchLink()
 	if r.Host.Mailbox { // a mailbox does not join; members introduce themselves to it
 		m = r.meta
 	}
@@ -61,7 +61,7 @@ func (r *Room) goOnAnew() {
 	}
 	err := r.Host.Store.SetAside(context.WithoutCancel(r.ctx), &storage.Write{Room: r.ID, Meta: &m, Entries: entries, Put: put})
 	if err != nil {
-		r.breakDown(err)
+		r.markBroken(err)
 		return
 	}
 	r.Log.Warn("the room is fetched anew: its order was recovered elsewhere, or this data directory is an older copy",
@@ -73,15 +73,15 @@ func (r *Room) goOnAnew() {
 		r.Siblings.RenewOthers(r)
 	}
 	if err := r.load(r.ctx); err != nil {
-		r.breakDown(err)
+		r.markBroken(err)
 		return
 	}
 	r.sharing.reconcile()
-	r.views.show()
+	r.views.publish()
 	r.Siblings.MembersChanged()
 	r.Host.Go(r.joining.AskToJoin)
 	r.orphans.salvage()
-	r.joining.tellState()
+	r.joining.emitState()
 }
 
 // awaitMember makes the core wait for a member if the data directory was copied and this room kept its old
@@ -90,7 +90,7 @@ func (r *Room) goOnAnew() {
 func (r *Room) awaitMember() {
 	term, err := r.Host.Store.Get(r.ctx, host.SettingCopied+r.ID.String())
 	if err != nil && r.ctx.Err() == nil {
-		r.breakDown(err)
+		r.markBroken(err)
 	} else if string(term) == fmt.Sprint(r.core.Order().Term) {
 		r.core.AwaitMember()
 		if r.Host.Mailbox {
@@ -110,7 +110,7 @@ func (r *Room) renew() {
 		err = r.load(r.ctx)
 	}
 	if err != nil {
-		r.breakDown(err)
+		r.markBroken(err)
 		return
 	}
 	r.sharing.reconcile()
@@ -126,9 +126,9 @@ func (r *Room) genesis() (run ordering.Run, ok bool) {
 	return run, false
 }
 
-// wayBack returns an invite link with members' addresses, which this device uses to fetch the room again. The
+// refetchLink returns an invite link with members' addresses, which this device uses to fetch the room again. The
 // secret is random and grants nothing; the device is already a member.
-func (r *Room) wayBack() string {
+func (r *Room) refetchLink() string {
 	l := invite.Link{Room: r.ID, Name: r.meta.Name}
 	rand.Read(l.Secret[:])
 	ask := r.core.Connected()
@@ -137,7 +137,7 @@ func (r *Room) wayBack() string {
 	}
 	for _, d := range ask {
 		known := d == r.self.Device || slices.ContainsFunc(l.Peers, func(p invite.Peer) bool { return p.Device == d })
-		if addrs := host.WorthTelling(r.Host.Net.AddrsOf(d)); !known && len(addrs) > 0 && len(l.Peers) < invite.MaxPeers {
+		if addrs := host.InviteAddrs(r.Host.Net.AddrsOf(d)); !known && len(addrs) > 0 && len(l.Peers) < invite.MaxPeers {
 			l.Peers = append(l.Peers, invite.Peer{Device: d, Addrs: addrs})
 		}
 	}
@@ -170,8 +170,8 @@ func (l *orphans) salvage() {
 	}
 	l.busy = true
 	l.Host.Go(func(ctx context.Context) {
-		for pause := salvageAgain; ; pause = backoff.Double(pause, salvageSlowest) {
-			done, err := l.sayAll(ctx)
+		for pause := salvageMinDelay; ; pause = backoff.Double(pause, salvageMaxDelay) {
+			done, err := l.repostAll(ctx)
 			if done || ctx.Err() != nil {
 				break
 			}
@@ -187,10 +187,10 @@ func (l *orphans) salvage() {
 	})
 }
 
-// sayAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
+// repostAll reposts the entries of each set-aside copy. It drops a copy only once this device's messages from it
 // are final, because until then they could still lose to another branch of a fork. It is idempotent: our
 // messages keep their client ids, and other devices' runs are unchanged.
-func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
+func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 	asides, err := l.Host.Store.Asides(ctx, l.ID)
 	if err != nil {
 		return false, err
@@ -207,7 +207,7 @@ func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
 				return false, err
 			}
 			if run.Origin().Device == l.Host.Device {
-				said, err := l.SayAgain(ctx, run)
+				said, err := l.Repost(ctx, run)
 				if err != nil {
 					return false, err
 				}
@@ -228,13 +228,13 @@ func (l *orphans) sayAll(ctx context.Context) (done bool, err error) {
 	return done, nil
 }
 
-// SayAgain reposts, from one of this device's old runs, the messages that are not final and the
+// Repost reposts, from one of this device's old runs, the messages that are not final and the
 // administrative entries that the room still lacks. It waits until they are durable and returns their number.
-func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
-	var says []*Saying
+func (l *orphans) Repost(ctx context.Context, run ordering.Run) (int, error) {
+	var says []*PendingEntry
 	answers := make(chan error, len(run.Entries))
 	for _, e := range run.Entries {
-		s := &Saying{Draft: core.Draft{Kind: e.Kind, Client: e.Client, WallMS: e.WallMS}, Reply: func(_ ordering.Ref, _ bool, err error) { answers <- err }}
+		s := &PendingEntry{Draft: core.Draft{Kind: e.Kind, Client: e.Client, WallMS: e.WallMS}, Reply: func(_ ordering.Ref, _ bool, err error) { answers <- err }}
 		if e.Client != nil {
 			row, found, err := l.Host.Store.Client(ctx, l.ID, e.Client.Key, e.Client.ID)
 			if err != nil {
@@ -251,7 +251,7 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 			continue
 		default:
 			var err error
-			if s.Payload, err = l.keys.Ring.Open(e); err != nil {
+			if s.Payload, err = l.keys.Ring.Decrypt(e); err != nil {
 				l.Log.Warn("cannot say again what cannot be opened", "entry", e.ID().String(), "err", err)
 				continue
 			}
@@ -259,11 +259,11 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 		says = append(says, s)
 	}
 	said, err := ask(ctx, l.calls, func() int {
-		says = slices.DeleteFunc(says, func(s *Saying) bool { return s.Client == nil && !l.owes(s) })
-		l.outbox.Say(says...)
+		says = slices.DeleteFunc(says, func(s *PendingEntry) bool { return s.Client == nil && !l.stillNeeded(s) })
+		l.outbox.Enqueue(says...)
 		if len(says) == 1 && says[0].Kind == ordering.KindRemove {
 			if m, err := ordering.DecodeRemove(says[0].Body); err == nil {
-				l.outbox.tellRemoval(m.Device)
+				l.outbox.queueRemovalLine(m.Device)
 			}
 		}
 		return len(says)
@@ -284,8 +284,8 @@ func (l *orphans) SayAgain(ctx context.Context, run ordering.Run) (int, error) {
 	return waits, nil
 }
 
-// owes reports whether the room still lacks the effect of s, an old administrative entry without a client id.
-func (l *orphans) owes(s *Saying) bool {
+// stillNeeded reports whether the room still lacks the effect of s, an old administrative entry without a client id.
+func (l *orphans) stillNeeded(s *PendingEntry) bool {
 	g := l.state.core.Graph()
 	switch s.Kind {
 	case ordering.KindInvite:
@@ -322,7 +322,7 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 		switch {
 		case l.state.broken:
 			answer <- l.Host.DiskError()
-		case l.state.core.Graph().Holds(run.Last().ID()) || !founded(l.state.core.Graph(), run):
+		case l.state.core.Graph().Holds(run.Last().ID()) || !holdsDeps(l.state.core.Graph(), run):
 			answer <- nil
 		default:
 			l.transfers.refused(l.state.core.Receive(time.Now(), l.state.self.Device, v))
@@ -336,8 +336,8 @@ func (l *orphans) offer(ctx context.Context, run ordering.Run) error {
 	return cmp.Or(err, failed)
 }
 
-// founded reports whether g holds the predecessor and all dependencies of run.
-func founded(g *dag.Graph, run ordering.Run) bool {
+// holdsDeps reports whether g holds the predecessor and all dependencies of run.
+func holdsDeps(g *dag.Graph, run ordering.Run) bool {
 	if first := run.First(); first.Seq > 1 && !g.Holds(ordering.EntryID{Origin: first.Origin, Seq: first.Seq - 1}) {
 		return false
 	}

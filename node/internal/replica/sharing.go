@@ -49,7 +49,7 @@ func (sh *sharing) reconcile() {
 			sh.state.core.Disconnect(now, d)
 			delete(sh.peers, d)
 			sh.presence.Forget(d)
-			sh.separation.Gone(now, d)
+			sh.separation.Disconnected(now, d)
 			left = true
 		}
 	}
@@ -58,15 +58,15 @@ func (sh *sharing) reconcile() {
 			sh.state.core.Connect(now, d)
 			sh.state.core.Observe(now, d, p.Vital)
 			sh.peers[d] = p.Session
-			sh.separation.Came(now, d)
-			sh.presence.Plan(now)
+			sh.separation.Connected(now, d)
+			sh.presence.Schedule(now)
 		}
 	}
 	if left {
 		sh.separation.save()
 	}
 	sh.strangers.introduce()
-	sh.strangers.showRemovals()
+	sh.strangers.pushRemovals()
 }
 
 func (sh *sharing) mayShare(d ordering.DeviceKey) bool {
@@ -113,14 +113,14 @@ func (t *transfers) read(v ordering.Verified) {
 
 // received queues a verified run that a peer pushed. The run is dropped if the inbox is full.
 func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
-	r.calls.hint(func() {
+	r.calls.tryPost(func() {
 		if r.broken {
 			return
 		}
 		r.Log.Debug("received", "entry", v.Run().Last().ID().String())
-		if r.strangers.removes(v) && (r.transfers.full || !founded(r.core.Graph(), v.Run())) {
+		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
-				r.views.show()
+				r.views.publish()
 			}
 			return
 		}
@@ -180,8 +180,8 @@ func (t *transfers) fetch(f core.Fetch) {
 // maxChecks limits the runs of one fetch that are being verified or await delivery, to 16 MiB at most.
 const maxChecks = 64
 
-// checks verifies runs in parallel, because a long history has many signatures.
-type checks struct {
+// runVerifier verifies runs in parallel, because a long history has many signatures.
+type runVerifier struct {
 	verify func(ordering.Run) (ordering.Verified, error)
 	queue  chan chan checkedRun // in the order of the runs
 	ended  chan error
@@ -194,8 +194,8 @@ type checkedRun struct {
 
 // CheckRuns returns a parallel verifier that passes runs to take sequentially, in the order they were added.
 // On the first error from verification or take, it calls cancel and discards the remaining runs.
-func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error) *checks {
-	c := &checks{verify: t.verify, queue: make(chan chan checkedRun, maxChecks), ended: make(chan error, 1)}
+func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error) *runVerifier {
+	c := &runVerifier{verify: t.verify, queue: make(chan chan checkedRun, maxChecks), ended: make(chan error, 1)}
 	go func() {
 		var failed error
 		for next := range c.queue {
@@ -217,7 +217,7 @@ func (t *transfers) CheckRuns(cancel func(), take func(ordering.Verified) error)
 }
 
 // Add starts verifying run. It blocks while maxChecks runs are outstanding.
-func (c *checks) Add(run ordering.Run) error {
+func (c *runVerifier) Add(run ordering.Run) error {
 	result := make(chan checkedRun, 1)
 	c.queue <- result
 	go func() {
@@ -228,7 +228,7 @@ func (c *checks) Add(run ordering.Run) error {
 }
 
 // End waits until all added runs are processed and returns the first error.
-func (c *checks) End() error {
+func (c *runVerifier) End() error {
 	close(c.queue)
 	return <-c.ended
 }
@@ -288,10 +288,10 @@ func (t *transfers) send(ready core.Ready) {
 	}
 }
 
-// Hear handles a protocol message from the peer d. It is called on that peer's goroutine.
-func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
+// HandleMessage handles a protocol message from the peer d. It is called on that peer's goroutine.
+func (r *Room) HandleMessage(d ordering.DeviceKey, m ordering.Message) {
 	if !r.View().Eligible(d) {
-		if push, ok := m.(*ordering.Push); !ok || !r.meet(d, push.Run) {
+		if push, ok := m.(*ordering.Push); !ok || !r.handleIntroduction(d, push.Run) {
 			r.Host.Count(ordering.NotMember)
 		}
 		return
@@ -305,9 +305,9 @@ func (r *Room) Hear(d ordering.DeviceKey, m ordering.Message) {
 		}
 		r.received(d, v)
 	case *ordering.Ephemeral:
-		r.presence.Heard(d, m)
+		r.presence.HandleEphemeral(d, m)
 	case *ordering.Digest, *ordering.Have, *ordering.Relay, ordering.Signal:
-		r.calls.hint(func() {
+		r.calls.tryPost(func() {
 			if _, records := m.(*ordering.Raft); r.broken || records && r.transfers.full && !r.core.HasSeat(r.Host.Device) {
 				return
 			}

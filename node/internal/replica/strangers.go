@@ -57,7 +57,7 @@ func (s *strangers) introduce() {
 		return
 	}
 	for _, at := range g.Admissions(s.state.self.Device, maxIntroduction) {
-		s.showEntry(at, to...)
+		s.pushEntry(at, to...)
 	}
 }
 
@@ -70,9 +70,9 @@ func (r *Room) Reintroduce(ctx context.Context, mailbox ordering.DeviceKey) erro
 	})
 }
 
-// meet handles an entry that an unknown peer pushed to prove that it is a member or mailbox. It reports
+// handleIntroduction handles an entry that an unknown peer pushed to prove that it is a member or mailbox. It reports
 // whether the entry was examined, whether or not it was valid.
-func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
+func (r *Room) handleIntroduction(d ordering.DeviceKey, run ordering.Run) bool {
 	device, includes := run.First().Includes()
 	if len(run.Entries) != 1 || !includes || run.First().Room != r.ID {
 		return false
@@ -87,7 +87,7 @@ func (r *Room) meet(d ordering.DeviceKey, run ordering.Run) bool {
 	}
 	return r.calls.post(r.Host.Ctx, func() {
 		if r.strangers.vouch(device, voucher{v.Run().Origin().Device, v.Run().First().Ref()}) {
-			r.views.show()
+			r.views.publish()
 		}
 	}) == nil
 }
@@ -100,7 +100,7 @@ type voucher struct {
 
 // vouch provisionally accepts device on the evidence of v, and reports whether it did.
 func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
-	if s.state.broken || s.state.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.tellsNews(device, v) {
+	if s.state.broken || s.state.meta.State != string(chat.Joined) || len(s.Vouched) >= maxVouched || !s.isNewAdmission(device, v) {
 		return false
 	}
 	s.Vouched[device] = v
@@ -112,13 +112,13 @@ func (s *strangers) vouch(device ordering.DeviceKey, v voucher) bool {
 func (s *strangers) endVouching() {
 	for before := -1; before != len(s.Vouched); {
 		before = len(s.Vouched)
-		maps.DeleteFunc(s.Vouched, func(d ordering.DeviceKey, v voucher) bool { return !s.tellsNews(d, v) })
+		maps.DeleteFunc(s.Vouched, func(d ordering.DeviceKey, v voucher) bool { return !s.isNewAdmission(d, v) })
 	}
 }
 
-// tellsNews reports whether v is a credible admission of d that the graph does not have yet. Only an
+// isNewAdmission reports whether v is a credible admission of d that the graph does not have yet. Only an
 // administrator can readmit a removed device.
-func (s *strangers) tellsNews(d ordering.DeviceKey, v voucher) bool {
+func (s *strangers) isNewAdmission(d ordering.DeviceKey, v voucher) bool {
 	g := s.state.core.Graph()
 	if _, removed := g.Removal(d); removed && !g.IsAdmin(v.by) {
 		return false

@@ -13,14 +13,14 @@ import (
 
 // ShowTitles republishes the view with recomputed display names.
 func (vs *views) ShowTitles() error {
-	vs.lines.census = -1
-	vs.show()
+	vs.lines.shownMembersVersion = -1
+	vs.publish()
 	return nil
 }
 
-// PresentSelf queues a "joined" or "renamed" line for the node's own person, unless the room is up to date.
-func (o *outbox) PresentSelf() {
-	own, ok := o.lines.resident()
+// AnnounceSelf queues a "joined" or "renamed" line for the node's own person, unless the room is up to date.
+func (o *outbox) AnnounceSelf() {
+	own, ok := o.lines.ownProfile()
 	if !ok || o.state.meta.State != string(chat.Joined) || !o.state.core.Graph().IsMember(o.Host.Device) {
 		return
 	}
@@ -30,9 +30,9 @@ func (o *outbox) PresentSelf() {
 		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
 			id = entrytext.ClientLinked + o.state.self.Tag()
 		}
-		o.Say(o.Person(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
+		o.Enqueue(o.Person(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
-		o.Say(o.Person(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
+		o.Enqueue(o.Person(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
 	}
 }
 
@@ -53,8 +53,8 @@ func (o *outbox) renameID(p ordering.PersonKey) string {
 	return uuid.NewString()
 }
 
-// farewells returns a "left" line for each person who writes from this device.
-func (o *outbox) farewells() (says []*Saying) {
+// leftLines returns a "left" line for each person who writes from this device.
+func (o *outbox) leftLines() (says []*PendingEntry) {
 	if o.People.Linked.LeftElsewhere(o.ID) { // a linked device already wrote the lines
 		return nil
 	}
@@ -66,9 +66,9 @@ func (o *outbox) farewells() (says []*Saying) {
 	return says
 }
 
-// PresentAgain queues new "joined" lines for this device's earlier authors after the device left or was
+// AnnounceRejoin queues new "joined" lines for this device's earlier authors after the device left or was
 // removed and has been readmitted. The lines are written once per admission, ahead of any other entry.
-func (o *outbox) PresentAgain() {
+func (o *outbox) AnnounceRejoin() {
 	admitted := o.state.core.Graph().Admissions(o.Host.Device, 1)
 	if len(admitted) == 0 || !o.state.core.Graph().EverWent(o.Host.Device) { // the device may only have refetched the room
 		return
@@ -82,6 +82,6 @@ func (o *outbox) PresentAgain() {
 		if a.Marks&storage.AuthorAtHome != 0 {
 			id = entrytext.ClientJoined
 		}
-		o.Say(o.Person(key, ordering.LineJoined, id+"/"+admitted[0].String(), ordering.Payload{Name: a.Name}))
+		o.Enqueue(o.Person(key, ordering.LineJoined, id+"/"+admitted[0].String(), ordering.Payload{Name: a.Name}))
 	}
 }

@@ -10,9 +10,9 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// tell handles the core's events: it reports leader changes, new epochs and forks, and starts recovery from a
+// handleEvents handles the core's events: it reports leader changes, new epochs and forks, and starts recovery from a
 // rollback.
-func (r *Room) tell(events []core.Event) {
+func (r *Room) handleEvents(events []core.Event) {
 	self, setBack := r.self, false
 	for _, e := range events {
 		v := r.View()
@@ -21,7 +21,7 @@ func (r *Room) tell(events []core.Event) {
 		case core.LeaderChanged:
 			at.Type = chat.EventLeader
 			if e.Leader == (ordering.Origin{}) {
-				r.turn(at, "")
+				r.recordLeaderChange(at, "")
 				continue // emit no event, as a new leader follows soon
 			}
 			at.Leader, at.Order = v.NameOf(e.Leader), entrytext.OrderOf(v.Mode())
@@ -40,16 +40,16 @@ func (r *Room) tell(events []core.Event) {
 			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
 			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: r.ID.String(), NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
 			continue
-		case core.SetBack:
+		case core.RolledBack:
 			setBack = true
-			r.goOnAnew()
+			r.handleRollback()
 			continue
 		}
 		r.Log.Debug("order", "event", string(at.Type), "term", at.Term, "leader", at.Leader, "epoch", at.Epoch)
 		if r.isNews(at) {
 			r.Host.Emit(at)
 		}
-		r.turn(at, e.Reason)
+		r.recordLeaderChange(at, e.Reason)
 	}
 }
 
@@ -59,7 +59,7 @@ func (r *Room) isNews(e chat.Event) bool {
 	if e.Type == chat.EventEpoch {
 		return e.Epoch == r.core.Order().Epoch
 	}
-	for _, t := range slices.Backward(r.turns) {
+	for _, t := range slices.Backward(r.leaderChanges) {
 		if t.Leader != "" {
 			return t.Leader != e.Leader || t.Term != e.Term
 		}
@@ -67,13 +67,13 @@ func (r *Room) isNews(e chat.Event) bool {
 	return true
 }
 
-// turn records a leader or epoch change, keeping the last chat.MaxTurns.
-func (r *Room) turn(e chat.Event, reason string) {
+// recordLeaderChange records a leader or epoch change, keeping the last chat.MaxTurns.
+func (r *Room) recordLeaderChange(e chat.Event, reason string) {
 	if v := r.View(); e.Order == "" && v != nil {
 		e.Order = entrytext.OrderOf(v.Mode())
 	}
-	r.turns = append(r.turns, chat.Turn{
+	r.leaderChanges = append(r.leaderChanges, chat.LeaderChange{
 		Time: time.Now(), Type: e.Type, Term: e.Term, Leader: e.Leader, Epoch: e.Epoch, Order: e.Order, View: e.View, Reason: reason,
 	})
-	r.turns = slices.Clone(r.turns[max(0, len(r.turns)-chat.MaxTurns):])
+	r.leaderChanges = slices.Clone(r.leaderChanges[max(0, len(r.leaderChanges)-chat.MaxTurns):])
 }

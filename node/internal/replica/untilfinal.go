@@ -7,14 +7,14 @@ import (
 	"tertulia/chat"
 )
 
-// FinalLook is the interval at which awaitFinal polls the disk. The room signals at once when a local entry
+// FinalPollInterval is the interval at which awaitFinal polls the disk. The room signals at once when a local entry
 // becomes final, but polling is needed if the message was also submitted to another node or gets its index
 // from a snapshot.
-const FinalLook = time.Second
+const FinalPollInterval = time.Second
 
 // awaitFinal waits up to chat.FinalWait for a sent message to become final, and sets sent.Index.
-func (r *Room) awaitFinal(ctx context.Context, s *Saying, sent *chat.Sent) {
-	look := time.NewTimer(FinalLook)
+func (r *Room) awaitFinal(ctx context.Context, s *PendingEntry, sent *chat.Sent) {
+	look := time.NewTimer(FinalPollInterval)
 	defer look.Stop()
 	if sent.Duplicate {
 		look.Reset(0)
@@ -26,7 +26,7 @@ func (r *Room) awaitFinal(ctx context.Context, s *Saying, sent *chat.Sent) {
 			if row, found, _ := r.Host.Store.Client(ctx, r.ID, s.Client.Key, s.Client.ID); found { // on error, the next poll retries
 				sent.ID, sent.Index = row.ID.String(), row.Index
 			}
-			look.Reset(FinalLook)
+			look.Reset(FinalPollInterval)
 		case <-ctx.Done():
 			return
 		case <-r.calls.done:

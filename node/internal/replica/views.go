@@ -31,7 +31,7 @@ type views struct {
 	Host       *host.Host
 	People     *people.People
 	Siblings   siblings
-	Directs    pairs
+	Directs    directRooms
 	state      *shared
 	settings   *chat.RoomSettings
 	view       *atomic.Pointer[roomview.View]
@@ -49,11 +49,11 @@ type views struct {
 	fullAt        map[ordering.DeviceKey]roomview.Space // storage status last reported by each mailbox
 }
 
-// show publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
+// publish publishes a new snapshot and notifies readers of the changes. It runs after every input, so it reuses
 // the unchanged parts of the previous snapshot.
-func (vs *views) show() {
+func (vs *views) publish() {
 	g, old := vs.state.core.Graph(), vs.view.Load()
-	if vs.lines.census != g.MembersVersion() {
+	if vs.lines.shownMembersVersion != g.MembersVersion() {
 		vs.strangers.endVouching()
 	}
 	v := &roomview.View{
@@ -67,36 +67,36 @@ func (vs *views) show() {
 	v.Removed = !v.Self && v.Remover != ordering.DeviceKey{}
 	v.Consented = vs.strangers.unlinked && !g.HoldsRef(vs.state.removal)
 	v.Guests = vs.guests(&v.Order)
-	sameMembers := old != nil && vs.lines.census == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
+	sameMembers := old != nil && vs.lines.shownMembersVersion == g.MembersVersion() && maps.Equal(v.Guests, old.Guests)
 	if sameMembers {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
 	} else {
-		vs.showMembers(v)
+		vs.fillMembers(v)
 	}
-	if sameMembers && v.SameCircle(old) {
+	if sameMembers && v.SameTopology(old) {
 		v.Near, v.Quick = old.Near, old.Quick
 	} else {
-		v.Near, v.Quick = v.Circle()
+		v.Near, v.Quick = v.Topology()
 		sameMembers = sameMembers && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 	}
-	vs.showConnections(v, old, sameMembers)
-	vs.showPeople(v, old)
-	vs.showRoom(v)
+	vs.fillConnections(v, old, sameMembers)
+	vs.fillReceipts(v, old)
+	vs.fillSummary(v)
 	own, _ := vs.People.Profile()
 	vs.presence.Show(v, old, sameMembers, own.Person, vs.People.Blocks.Has)
 	vs.view.Store(v)
-	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SameTies(old) || v.TiesToMailboxesMoved(old) {
+	if old == nil || v.Meta.State != old.Meta.State || !sameMembers && !v.SamePeerConfig(old) || v.MailboxPeersChanged(old) {
 		vs.Siblings.MembersChanged()
 	}
-	vs.tellRemoved(old)
-	vs.tellPair(old, v, !sameMembers)
-	vs.tellChanges(old, v, !sameMembers)
+	vs.emitRemoved(old)
+	vs.notifyPairChange(old, v, !sameMembers)
+	vs.notifyChanges(old, v, !sameMembers)
 }
 
-// showConnections fills in which members are connected or online.
-func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
+// fillConnections fills in which members are connected or online.
+func (vs *views) fillConnections(v, old *roomview.View, sameMembers bool) {
 	version, peers := vs.Host.Connections.Version.Load(), vs.state.core.Connected()
 	if sameMembers && version == vs.shownLinks && slices.Equal(peers, vs.shownPeers) {
 		v.Connected, v.Online, v.Heard, v.Seen = old.Connected, old.Online, old.Heard, old.Seen
@@ -104,12 +104,12 @@ func (vs *views) showConnections(v, old *roomview.View, sameMembers bool) {
 	}
 	vs.shownLinks, vs.shownPeers = version, peers
 	v.Connected = slices.DeleteFunc(slices.Clone(peers), vs.Host.Connections.Silent)
-	v.Heard, v.Seen = v.HeardBy(&vs.Host.Connections), vs.separation.Seen()
+	v.Heard, v.Seen = v.OnlineViaPeers(&vs.Host.Connections), vs.separation.Seen()
 	v.Online = slices.DeleteFunc(slices.Clone(peers), func(d ordering.DeviceKey) bool { return v.Heard[d] || !vs.Host.Connections.SeemsOnline(d) })
 }
 
-// tellChanges notifies readers of the differences between old and v.
-func (vs *views) tellChanges(old, v *roomview.View, members bool) {
+// notifyChanges notifies readers of the differences between old and v.
+func (vs *views) notifyChanges(old, v *roomview.View, members bool) {
 	from := vs.lines.changedFrom
 	vs.lines.changedFrom = ""
 	if old == nil || members && (!maps.Equal(v.Names, old.Names) || !slices.Equal(v.Overruled, old.Overruled) || !slices.Equal(v.Pinners(), old.Pinners())) {
@@ -119,7 +119,7 @@ func (vs *views) tellChanges(old, v *roomview.View, members bool) {
 	}
 	switch {
 	// The room is not registered yet, so the notification would not be hidden from guests.
-	case old == nil && v.KeptFromGuests():
+	case old == nil && v.HiddenFromGuests():
 	case members || from != "" || !v.Room.Equal(&old.Room) || v.Removed != old.Removed || !v.SameForPhones(old):
 		vs.Host.Notify(chat.Changes{Node: members, Rooms: map[string]string{v.Room.ID: from}})
 	case !v.SameStatus(old):
@@ -140,14 +140,14 @@ func (vs *views) guests(o *core.Order) map[ordering.DeviceKey]bool {
 	return guests
 }
 
-// showMembers fills in who belongs to the room.
-func (vs *views) showMembers(v *roomview.View) {
+// fillMembers fills in who belongs to the room.
+func (vs *views) fillMembers(v *roomview.View) {
 	g := vs.state.core.Graph()
-	vs.lines.census = g.MembersVersion()
+	vs.lines.shownMembersVersion = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
 	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
-	v.NameOwners = v.WhoHasNames(vs.state.ctx, vs.People)
+	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })
 	v.Mailboxes, v.Settlers = g.Mailboxes(), g.Settlers()
@@ -161,12 +161,12 @@ func (vs *views) showMembers(v *roomview.View) {
 	v.Firsts, v.Founder, v.Room.Phones = v.FirstDevices(), g.Founder(), v.CountPhones()
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
 	v.AskLapsed = g.RuleLapsed(ordering.Ask)
-	vs.presence.Plan(time.Now()) // send the known receipts to new members
+	vs.presence.Schedule(time.Now()) // send the known receipts to new members
 }
 
-// showPeople fills in delivery status and read receipts, recomputing them only if they changed.
-func (vs *views) showPeople(v, old *roomview.View) {
-	vs.presence.Admit(time.Now(), vs.presence.counting(v.Order.FinalIndex))
+// fillReceipts fills in delivery status and read receipts, recomputing them only if they changed.
+func (vs *views) fillReceipts(v, old *roomview.View) {
+	vs.presence.Admit(time.Now(), vs.presence.receiptFilter(v.Order.FinalIndex))
 	if version := vs.state.core.HeldVersion() + uint64(vs.state.core.Graph().MembersVersion()); old != nil && vs.shownHeld == version && maps.Equal(v.Firsts, old.Firsts) {
 		v.Held = old.Held
 	} else if vs.shownHeld = version; v.HasAudience() {
@@ -187,8 +187,8 @@ func (vs *views) showPeople(v, old *roomview.View) {
 	}
 }
 
-// showRoom fills in v.Room, the summary shown in room lists.
-func (vs *views) showRoom(v *roomview.View) {
+// fillSummary fills in v.Room, the summary shown in room lists.
+func (vs *views) fillSummary(v *roomview.View) {
 	v.Room = chat.Room{
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
 		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
@@ -219,7 +219,7 @@ func (vs *views) receivedFrom(old, now []core.Held) (from string) {
 		if i < 0 {
 			return chat.BeforeAll
 		}
-		first, last := roomview.Unequal(old[i].Seqs, h.Seqs)
+		first, last := roomview.ChangedRange(old[i].Seqs, h.Seqs)
 		if low, high := min(old[i].Mailed, h.Mailed), max(old[i].Mailed, h.Mailed); low < high {
 			first, last = min(cmp.Or(first, high), low+1), max(last, high)
 		}

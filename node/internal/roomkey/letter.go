@@ -17,8 +17,8 @@ const nonceSize = 24
 // ErrLetter means that an encrypted letter is not from the expected device or was modified.
 var ErrLetter = errors.New("node: a letter does not open")
 
-// SealLetter encrypts and authenticates text from one device to another, using NaCl box.
-func SealLetter(text []byte, from ed25519.PrivateKey, to ordering.DeviceKey) ([]byte, error) {
+// EncryptLetter encrypts and authenticates text from one device to another, using NaCl box.
+func EncryptLetter(text []byte, from ed25519.PrivateKey, to ordering.DeviceKey) ([]byte, error) {
 	public, err := publicX(to)
 	if err != nil {
 		return nil, err
@@ -28,8 +28,8 @@ func SealLetter(text []byte, from ed25519.PrivateKey, to ordering.DeviceKey) ([]
 	return box.Seal(nonce[:], text, &nonce, public, privateX(from)), nil
 }
 
-// OpenLetter decrypts the output of [SealLetter]. It returns ErrLetter on failure.
-func OpenLetter(sealed []byte, from ordering.DeviceKey, to ed25519.PrivateKey) ([]byte, error) {
+// DecryptLetter decrypts the output of [EncryptLetter]. It returns ErrLetter on failure.
+func DecryptLetter(sealed []byte, from ordering.DeviceKey, to ed25519.PrivateKey) ([]byte, error) {
 	if public, err := publicX(from); err == nil && len(sealed) >= nonceSize {
 		if text, ok := box.Open(nil, sealed[nonceSize:], (*[nonceSize]byte)(sealed), public, privateX(to)); ok {
 			return text, nil

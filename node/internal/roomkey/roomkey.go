@@ -70,8 +70,8 @@ func (r *Ring) Add(k ordering.RoomKey) {
 // An encrypted body consists of the key id, a nonce and the ciphertext. The entry's position in its author's
 // chain is authenticated as additional data.
 
-// Seal encrypts plain into an entry body. place is the entry's ordering.BodyPlace.
-func Seal(k ordering.RoomKey, plain, place []byte) []byte {
+// Encrypt encrypts plain into an entry body. place is the entry's ordering.BodyPlace.
+func Encrypt(k ordering.RoomKey, plain, place []byte) []byte {
 	id := k.ID()
 	const before = ordering.KeyIDSize + chacha20poly1305.NonceSizeX
 	b := make([]byte, before, before+len(plain)+chacha20poly1305.Overhead)
@@ -84,8 +84,8 @@ func Seal(k ordering.RoomKey, plain, place []byte) []byte {
 // ErrNoKey means that the key needed to decrypt an entry is missing. It may arrive later.
 var ErrNoKey = errors.New("node: the room key is not here")
 
-// Open decrypts the body of e. ErrNoKey means that the key may arrive later; any other error is permanent.
-func (r *Ring) Open(e *ordering.Entry) ([]byte, error) {
+// Decrypt decrypts the body of e. ErrNoKey means that the key may arrive later; any other error is permanent.
+func (r *Ring) Decrypt(e *ordering.Entry) ([]byte, error) {
 	id, sealed := KeyOf(e)
 	if len(sealed) < chacha20poly1305.NonceSizeX {
 		return nil, errors.New("node: a sealed body is too short")
@@ -105,9 +105,9 @@ func (r *Ring) Open(e *ordering.Entry) ([]byte, error) {
 	return plain, nil
 }
 
-// Read decrypts e, like [Ring.Open], and decodes its payload.
+// Read decrypts e, like [Ring.Decrypt], and decodes its payload.
 func (r *Ring) Read(e *ordering.Entry) (*ordering.Payload, error) {
-	plain, err := r.Open(e)
+	plain, err := r.Decrypt(e)
 	if err != nil {
 		return nil, err
 	}

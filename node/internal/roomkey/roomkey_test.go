@@ -19,15 +19,15 @@ func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
 	k := New()
 	e := ordering.Entry{Room: ordering.RoomID{1}, Origin: ordering.Origin{Device: device}, Seq: 7, TS: 9, Kind: ordering.LineMessage}
 	stamp, plain := Stamped(client, e.Room, device, "c1", ordering.Payload{Name: "Ana", Text: "olá"})
-	e.Version, e.Client, e.Body = 2, stamp, Seal(k, plain, ordering.BodyPlace(e.Room, e.Gen, e.ID(), e.Kind))
+	e.Version, e.Client, e.Body = 2, stamp, Encrypt(k, plain, ordering.BodyPlace(e.Room, e.Gen, e.ID(), e.Kind))
 
 	var ring Ring
-	if _, err := ring.Open(&e); !errors.Is(err, ErrNoKey) {
+	if _, err := ring.Decrypt(&e); !errors.Is(err, ErrNoKey) {
 		t.Errorf("without the key: %v", err)
 	}
 	ring.Add(New())
 	ring.Add(k)
-	if got, err := ring.Open(&e); err != nil || !bytes.Equal(got, plain) {
+	if got, err := ring.Decrypt(&e); err != nil || !bytes.Equal(got, plain) {
 		t.Fatalf("got %q, %v", got, err)
 	}
 	for what, change := range map[string]func(*ordering.Entry){
@@ -44,12 +44,12 @@ func TestASealedBodyOpensInItsPlaceAlone(t *testing.T) {
 	} {
 		other := e
 		change(&other)
-		if got, err := ring.Open(&other); err == nil || errors.Is(err, ErrNoKey) {
+		if got, err := ring.Decrypt(&other); err == nil || errors.Is(err, ErrNoKey) {
 			t.Errorf("another %s: %q, %v", what, got, err)
 		}
 	}
 	nonces := make(map[[24]byte]bool)
-	for _, body := range [][]byte{Seal(k, plain, nil), Seal(k, plain[1:], nil), Seal(k, plain, []byte{1}), Seal(New(), plain, nil)} {
+	for _, body := range [][]byte{Encrypt(k, plain, nil), Encrypt(k, plain[1:], nil), Encrypt(k, plain, []byte{1}), Encrypt(New(), plain, nil)} {
 		nonces[[24]byte(body[ordering.KeyIDSize:])] = true
 	}
 	if len(nonces) != 4 {

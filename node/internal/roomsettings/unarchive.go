@@ -16,13 +16,13 @@ import (
 // archived. Only later lines unarchive the room.
 const settingArchived = "archived/"
 
-// waits reports whether a new message would unarchive a room with the settings s.
-func waits(s chat.RoomSettings) bool { return s.Archived && s.Notify != chat.NotifyNone }
+// unarchivesOnMessage reports whether a new message would unarchive a room with the settings s.
+func unarchivesOnMessage(s chat.RoomSettings) bool { return s.Archived && s.Notify != chat.NotifyNone }
 
 // prepareUnarchive must be called before a room's settings change to s. If the room becomes archived and unmuted, it
 // records the newest line, so that only later messages unarchive the room.
 func prepareUnarchive(ctx context.Context, r *replica.Room, s chat.RoomSettings) error {
-	if !waits(s) || waits(r.View().Room.Settings) {
+	if !unarchivesOnMessage(s) || unarchivesOnMessage(r.View().Room.Settings) {
 		return nil
 	}
 	var last uint64
@@ -42,7 +42,7 @@ func RunUnarchive(ctx context.Context, h *host.Host, rooms *registry.Registry, l
 	changes := h.Changes(ctx)
 	for c, open := (chat.Changes{All: true}), true; open; c, open = <-changes {
 		for _, r := range rooms.All() {
-			if v := r.View(); !waits(v.Room.Settings) || !c.All && c.Rooms[v.Room.ID] == "" {
+			if v := r.View(); !unarchivesOnMessage(v.Room.Settings) || !c.All && c.Rooms[v.Room.ID] == "" {
 				continue
 			}
 			if err := bringBack(ctx, r, lines); err != nil && ctx.Err() == nil {

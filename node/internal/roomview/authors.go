@@ -69,9 +69,9 @@ func (as Authors) FormerName(d ordering.DeviceKey, p ordering.PersonKey, claimed
 	return claimed
 }
 
-// News returns the authors in said that are new or changed, within the per-device limit. judge determines
+// Changed returns the authors in said that are new or changed, within the per-device limit. judge determines
 // whose name an author may be imitating.
-func (as Authors) News(said []storage.Author, judge func(storage.Author) storage.Namesake) (news []storage.Author) {
+func (as Authors) Changed(said []storage.Author, judge func(storage.Author) storage.Namesake) (news []storage.Author) {
 	next := Authors{} // updated authors of the devices in said
 	for _, a := range said {
 		if _, ok := next[a.Device]; !ok {
@@ -97,14 +97,14 @@ func (as Authors) News(said []storage.Author, judge func(storage.Author) storage
 		if i < 0 && len(next[a.Device]) >= places {
 			continue
 		}
-		next.Take([]storage.Author{a})
+		next.Update([]storage.Author{a})
 		news = append(news, a)
 	}
 	return news
 }
 
-// Take adds or updates authors that have been persisted.
-func (as Authors) Take(said []storage.Author) {
+// Update adds or updates authors that have been persisted.
+func (as Authors) Update(said []storage.Author) {
 	for _, a := range said {
 		known := slices.Clone(as[a.Device]) // published views may share the old slice
 		if i := as.Find(a.Device, a.Person); i >= 0 {

@@ -21,9 +21,9 @@ const (
 	neighbours = 2              // ring neighbours on each side
 )
 
-// Circle returns the members to stay connected to (near), and the subset that needs fast failure detection
+// Topology returns the members to stay connected to (near), and the subset that needs fast failure detection
 // (quick).
-func (v *View) Circle() (near, quick []ordering.DeviceKey) {
+func (v *View) Topology() (near, quick []ordering.DeviceKey) {
 	self := v.Origin.Device
 	all := slices.DeleteFunc(slices.Collect(maps.Keys(v.Member)), func(d ordering.DeviceKey) bool { return d == self })
 	slices.SortFunc(all, ordering.DeviceKey.Compare)
@@ -71,23 +71,23 @@ func (v *View) catchingUp() (devices []ordering.DeviceKey) {
 	return devices
 }
 
-// SameCircle reports whether [View.Circle] has the same inputs in v and old, which must have the same
+// SameTopology reports whether [View.Topology] has the same inputs in v and old, which must have the same
 // members.
-func (v *View) SameCircle(old *View) bool {
+func (v *View) SameTopology(old *View) bool {
 	a, b := &v.Order, &old.Order
 	return v.Mode() == old.Mode() && slices.Equal(a.Voters, b.Voters) && slices.Equal(a.Outgoing, b.Outgoing) &&
 		slices.Equal(a.Learners, b.Learners) && slices.Equal(a.View, b.View) &&
 		v.Meta.State == old.Meta.State && slices.Equal(v.catchingUp(), old.catchingUp())
 }
 
-// SameTies reports whether v and old need the same peer configuration in the network layer.
-func (v *View) SameTies(old *View) bool {
+// SamePeerConfig reports whether v and old need the same peer configuration in the network layer.
+func (v *View) SamePeerConfig(old *View) bool {
 	return slices.Equal(v.Members, old.Members) && reflect.DeepEqual(v.Mailboxes, old.Mailboxes) && maps.Equal(v.Guests, old.Guests) && slices.Equal(v.Near, old.Near) && slices.Equal(v.Quick, old.Quick)
 }
 
-// HeardBy returns the members of a large room that peers report as online but that are not connected to this
+// OnlineViaPeers returns the members of a large room that peers report as online but that are not connected to this
 // device.
-func (v *View) HeardBy(c *host.Connections) map[ordering.DeviceKey]bool {
+func (v *View) OnlineViaPeers(c *host.Connections) map[ordering.DeviceKey]bool {
 	if len(v.Near) >= len(v.Member)-1 {
 		return nil
 	}

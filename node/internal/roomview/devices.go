@@ -16,7 +16,7 @@ func (v *View) Inside() bool { return v.Self && v.Meta.State == string(chat.Join
 // administrator of this room.
 func (v *View) unlinked() bool {
 	own, _ := v.Authors.Owner(v.Origin.Device)
-	return v.Authors.AtHome(v.Remover, own.Person) || v.RemovedByConsent()
+	return v.Authors.IsOwnDevice(v.Remover, own.Person) || v.RemovedByConsent()
 }
 
 // RemovedByConsent reports whether a linked device has unlinked this one. It also covers a device that was

@@ -1,8 +1,8 @@
 package roomview
 
-// Unequal returns the range of sequence numbers whose number of holders differs between a and b, or zeros if
+// ChangedRange returns the range of sequence numbers whose number of holders differs between a and b, or zeros if
 // there is none. Each slice has the highest seq held by each member, in ascending order.
-func Unequal(a, b []uint64) (first, last uint64) {
+func ChangedRange(a, b []uint64) (first, last uint64) {
 	if len(a) > len(b) {
 		a, b = b, a
 	}

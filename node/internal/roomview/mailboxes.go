@@ -89,9 +89,9 @@ func (v *View) OtherVoters() (list []ordering.DeviceKey) {
 	return list
 }
 
-// TiesToMailboxesMoved reports whether a room with mailboxes needs different connections than in old, because
+// MailboxPeersChanged reports whether a room with mailboxes needs different connections than in old, because
 // the voters changed or a member connected to this mailbox for the first time.
-func (v *View) TiesToMailboxesMoved(old *View) bool {
+func (v *View) MailboxPeersChanged(old *View) bool {
 	if len(v.Mailboxes) == 0 {
 		return false
 	}

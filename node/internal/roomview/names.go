@@ -9,10 +9,10 @@ import (
 	"tertulia/storage"
 )
 
-// WhoHasNames decides who is shown under each name without a tag. Local people take priority, then verified
+// AssignNames decides who is shown under each name without a tag. Local people take priority, then verified
 // people, administrators, and the rest in order of arrival. A person who copied a known person's name does
 // not get it.
-func (v *View) WhoHasNames(ctx context.Context, ps *people.People) NameOwners {
+func (v *View) AssignNames(ctx context.Context, ps *people.People) NameOwners {
 	const own, verified, administrator, other, taker = 0, 1, 2, 3, 4
 	kept, claims := make(NameOwners, 2*len(v.Phones.List)), make(map[string]int, len(v.Phones.List))
 	if me, ok := ps.Profile(); ok { // even if the person has not written in this room

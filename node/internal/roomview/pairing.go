@@ -31,8 +31,8 @@ func (v *View) Merged() bool {
 // Private reports whether the room is a direct conversation, or notes.
 func (v *View) Private() bool { return v.Pair.Kind != chat.Group }
 
-// AtHome reports whether p has joined from d as its own device, meaning that d holds p's key.
-func (as Authors) AtHome(d ordering.DeviceKey, p ordering.PersonKey) bool {
+// IsOwnDevice reports whether p has joined from d as its own device, meaning that d holds p's key.
+func (as Authors) IsOwnDevice(d ordering.DeviceKey, p ordering.PersonKey) bool {
 	i := as.Find(d, p)
 	return i >= 0 && as[d][i].Marks&storage.AuthorAtHome != 0
 }
@@ -40,7 +40,7 @@ func (as Authors) AtHome(d ordering.DeviceKey, p ordering.PersonKey) bool {
 // Joined reports whether p has joined from any device of their own.
 func (as Authors) Joined(p ordering.PersonKey) bool {
 	for d := range as {
-		if as.AtHome(d, p) {
+		if as.IsOwnDevice(d, p) {
 			return true
 		}
 	}
@@ -49,7 +49,7 @@ func (as Authors) Joined(p ordering.PersonKey) bool {
 
 // Ours reports whether a device in a private room belongs to the local person.
 func (v *View) Ours(d ordering.DeviceKey) bool {
-	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.AtHome(d, v.Pair.Own)
+	return d == v.Origin.Device || v.Pair.Linked(d) || v.Authors.IsOwnDevice(d, v.Pair.Own)
 }
 
 // Bars reports whether d is denied access to this private room because the other person is blocked.

@@ -57,8 +57,8 @@ func (ps *Phones) Find(p ordering.PersonKey) *Phone {
 	return nil
 }
 
-// HasPlace reports whether the limits allow another phone user to join through d.
-func (ps *Phones) HasPlace(d ordering.DeviceKey) bool {
+// HasCapacity reports whether the limits allow another phone user to join through d.
+func (ps *Phones) HasCapacity(d ordering.DeviceKey) bool {
 	return len(ps.List) < MaxPhones && ps.at[d] < MaxPhonesDevice
 }
 
@@ -103,7 +103,7 @@ func (ps *Phones) next(known *Phone, a storage.Author, judge func(storage.Author
 	switch {
 	case known != nil:
 		p = *known
-	case !ps.HasPlace(a.Device):
+	case !ps.HasCapacity(a.Device):
 		return nil
 	}
 	marks := p.Marks | a.Marks&storage.AuthorRemoved | storage.AuthorPhone | storage.AuthorHuman

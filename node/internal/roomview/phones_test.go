@@ -16,7 +16,7 @@ func TestPhonesHaveSoManyPlacesOfTheirOwn(t *testing.T) {
 	}
 	first, _, _ := Phones{}.With(said[:MaxPhonesDevice+1], nil, nil)
 	all, _, rest := first.With(append(said, storage.Author{Person: ordering.PersonKey{9}, Name: "Ana"}), nil, nil)
-	if len(first.List) != MaxPhonesDevice || first.HasPlace(ordering.DeviceKey{0}) || !first.HasPlace(ordering.DeviceKey{1}) || first.Find(ordering.PersonKey{1}) != nil {
+	if len(first.List) != MaxPhonesDevice || first.HasCapacity(ordering.DeviceKey{0}) || !first.HasCapacity(ordering.DeviceKey{1}) || first.Find(ordering.PersonKey{1}) != nil {
 		t.Errorf("one device has %d", len(first.List))
 	}
 	if len(all.List) != MaxPhones || len(rest) != 1 || rest[0].Name != "Ana" {

@@ -14,8 +14,8 @@ import (
 
 // This file has the permission checks.
 
-// Administrator returns an error unless this device is an administrator of the room.
-func (v *View) Administrator(act string) error {
+// RequireAdmin returns an error unless this device is an administrator of the room.
+func (v *View) RequireAdmin(act string) error {
 	admins := v.Admins()
 	switch {
 	case v.Private():
@@ -47,9 +47,9 @@ func (v *View) Admins() (titles []string) {
 	return titles
 }
 
-// Doorkeepers returns the administrators' names for a reply to a newcomer, and whether all of them are
+// Approvers returns the administrators' names for a reply to a newcomer, and whether all of them are
 // offline.
-func (v *View) Doorkeepers() (names []string, away bool) {
+func (v *View) Approvers() (names []string, away bool) {
 	for _, name := range v.Admins() {
 		if len(name) <= wire.MaxTitle && len(names) < wire.MaxAdmins {
 			names = append(names, name)
@@ -60,7 +60,7 @@ func (v *View) Doorkeepers() (names []string, away bool) {
 
 // MayRevoke reports whether this device may revoke i: it must have issued i or be an administrator.
 func (v *View) MayRevoke(i dag.Invite) bool {
-	return i.By == v.Origin.Device || v.Administrator("") == nil
+	return i.By == v.Origin.Device || v.RequireAdmin("") == nil
 }
 
 // A message's last pin or unpin line wins. Under chat.RuleClass, only the lines of current administrators
@@ -88,8 +88,8 @@ func (v *View) OverrulesPin(c *storage.Row) bool {
 	return by != nil && !slices.Contains(by, c.ID.Origin.Device)
 }
 
-// CreatorAlone returns an error unless this device is the room's creator or the creator's successor.
-func (v *View) CreatorAlone(act string) error {
+// RequireCreator returns an error unless this device is the room's creator or the creator's successor.
+func (v *View) RequireCreator(act string) error {
 	made := slices.IndexFunc(v.Members, func(m dag.Member) bool { return m.Device == v.Founder })
 	switch {
 	case made < 0:
@@ -106,7 +106,7 @@ func (v *View) MayInvite() error {
 	if v.Room.MayInvite() {
 		return nil
 	}
-	return v.Administrator("invite people")
+	return v.RequireAdmin("invite people")
 }
 
 // MayInviteAt reports whether the rules of the room let people at a device invite others.

@@ -110,7 +110,7 @@ func (v *View) Waiting() chat.Waiting {
 	reason := chat.WaitReason(v.Meta.Reason)
 	switch chat.RoomState(v.Meta.State) {
 	case chat.Failed:
-		return v.Because(reason)
+		return v.WaitingWith(reason)
 	case chat.Joining:
 		switch {
 		case len(v.Rules) > 0 && v.Former(v.Origin.Device): // admitted by a member that runs an older version
@@ -118,7 +118,7 @@ func (v *View) Waiting() chat.Waiting {
 		case len(v.Online) > 0 && !v.Removed:
 			return chat.Waiting{Reason: chat.WaitHistory}
 		}
-		return v.Because(cmp.Or(reason, chat.WaitAdmission))
+		return v.WaitingWith(cmp.Or(reason, chat.WaitAdmission))
 	case chat.Archived:
 		return chat.Waiting{Reason: chat.WaitArchive}
 	case chat.Joined:
@@ -127,7 +127,7 @@ func (v *View) Waiting() chat.Waiting {
 	case v.Order.Diverged > 0:
 		return chat.Waiting{Reason: chat.WaitDiffers, Index: v.Order.Diverged}
 	case !v.Self:
-		return v.Because(chat.WaitRemoved)
+		return v.WaitingWith(chat.WaitRemoved)
 	case others <= 0:
 		return chat.Waiting{Reason: chat.WaitAlone}
 	case len(v.oldVoters()) > 0:
@@ -165,8 +165,8 @@ func (v *View) VotersAway(reached []ordering.DeviceKey) (away []ordering.Origin,
 	return nil, 0
 }
 
-// Because returns a Waiting for reason, with the names of the administrators involved, if any.
-func (v *View) Because(reason chat.WaitReason) chat.Waiting {
+// WaitingWith returns a Waiting for reason, with the names of the administrators involved, if any.
+func (v *View) WaitingWith(reason chat.WaitReason) chat.Waiting {
 	w := chat.Waiting{Reason: reason}
 	switch {
 	case reason == v.Approval.Reason:
@@ -268,11 +268,11 @@ func (v *View) ShownTo(ctx context.Context) bool {
 	if g := host.PhoneOf(ctx); g != nil && g.Room != v.Room.ID {
 		return false
 	}
-	return !v.Kept && v.Meta.State != StateLeft && (!v.KeptFromGuests() || host.MayKnow(ctx))
+	return !v.Kept && v.Meta.State != StateLeft && (!v.HiddenFromGuests() || host.IsOwner(ctx))
 }
 
-// KeptFromGuests reports whether the room is hidden from guests because it is or may be private. That
+// HiddenFromGuests reports whether the room is hidden from guests because it is or may be private. That
 // includes all archives.
-func (v *View) KeptFromGuests() bool {
+func (v *View) HiddenFromGuests() bool {
 	return v.Private() || v.Unknown || v.Meta.State == string(chat.Archived)
 }

@@ -34,7 +34,7 @@ func TestWhoStaysConnectedWithWhom(t *testing.T) {
 		quick := make(map[ordering.DeviceKey][]ordering.DeviceKey)
 		for i := range size {
 			v := oneOf(size, i)
-			near[v.Origin.Device], quick[v.Origin.Device] = v.Circle()
+			near[v.Origin.Device], quick[v.Origin.Device] = v.Topology()
 		}
 		for a, list := range near {
 			want := min(size-1, 3+2*neighbours)
@@ -72,7 +72,7 @@ func TestNamesakesFindAPlaceAmongManyPeople(t *testing.T) {
 	}
 	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Namesake: storage.Namesake{Line: "first"}})
 	said = append(said, storage.Author{Device: device, Person: ordering.PersonKey{200}, Name: "Ana", Marks: storage.AuthorHuman, Namesake: storage.Namesake{Line: "second"}})
-	as.Take(as.News(said, judge))
+	as.Update(as.Changed(said, judge))
 	if got := as[device]; len(got) != maxAuthorsDevice+1 || got[maxAuthorsDevice].Namesake != (storage.Namesake{Of: anna, Line: "first"}) {
 		t.Errorf("%d people are known, the last of them %+v", len(got), got[len(got)-1])
 	}

@@ -29,15 +29,15 @@ func (rp *Reporter) CausesAt(ctx context.Context, now time.Time) (all []chat.War
 	for _, r := range rp.rooms.All() {
 		if v := r.View(); v.ShownTo(ctx) {
 			views = append(views, v)
-		} else if v.Kept && host.MayKnow(ctx) {
-			all = append(all, restored(v, false)...)
+		} else if v.Kept && host.IsOwner(ctx) {
+			all = append(all, restoreWarnings(v, false)...)
 		}
 	}
 	if rp.host.Net.Offline() && rp.Online() == 0 { // members on this computer need no network
 		all = append(all, chat.Warning{Kind: chat.WarnNoNetwork})
 	}
 	for _, v := range views {
-		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restored(v, rp.Stalls.isUnsettled(v.Room.ID))...)
+		all = append(append(all, rp.mailboxWarnings(ctx, v, now)...), restoreWarnings(v, rp.Stalls.isUnsettled(v.Room.ID))...)
 	}
 	return slices.Concat(all, obstacleWarnings(rp.host.Net.Obstacles(), views), rp.Stalls.Warnings(views), rp.cache.Deliveries.Warnings(ctx, views), lapsedApprovals(views))
 }
@@ -108,9 +108,9 @@ type stall struct {
 	lasts time.Duration // time without progress, as of the last check
 }
 
-// Look checks the rooms for stalls and reports whether a warning appeared or disappeared. It is called every
+// Check checks the rooms for stalls and reports whether a warning appeared or disappeared. It is called every
 // second.
-func (s *Stalls) Look(now time.Time, rooms []*replica.Room) (changed bool) {
+func (s *Stalls) Check(now time.Time, rooms []*replica.Room) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	old, oldUnsettled := s.rooms, s.unsettled
@@ -143,8 +143,8 @@ func (s *Stalls) isUnsettled(room string) bool {
 	return slices.Contains(s.unsettled, room)
 }
 
-// Forget resets the stall timers. Call it after the machine has slept, since no progress was possible then.
-func (s *Stalls) Forget() {
+// Reset resets the stall timers. Call it after the machine has slept, since no progress was possible then.
+func (s *Stalls) Reset() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.rooms = nil
@@ -155,7 +155,7 @@ func (s *Stalls) Warnings(views []*roomview.View) (all []chat.Warning) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, v := range views {
-		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restored(v, false)) == 0 {
+		if at := s.rooms[v.Room.ID]; at.lasts >= StallAfter && at.final == v.Order.FinalIndex && len(restoreWarnings(v, false)) == 0 {
 			w := chat.Warning{Kind: chat.WarnStalled, Room: v.Room.Name, RoomID: v.Room.ID, Time: at.lasts}
 			if leader := v.Order.Leader; leader != (ordering.Origin{}) && leader != v.Origin {
 				w.Members = []string{v.TitleOf(leader.Device)}

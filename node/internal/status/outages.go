@@ -23,8 +23,8 @@ type Outages struct {
 	since map[ordering.DeviceKey]time.Time
 }
 
-// Look updates the set of unreachable devices. It is called every second.
-func (o *Outages) Look(now time.Time, h *host.Host, rooms []*replica.Room) {
+// Check updates the set of unreachable devices. It is called every second.
+func (o *Outages) Check(now time.Time, h *host.Host, rooms []*replica.Room) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	old := o.since
@@ -54,9 +54,9 @@ func (o *Outages) Look(now time.Time, h *host.Host, rooms []*replica.Room) {
 	}
 }
 
-// Forget resets the outage timers. Call it after the machine has slept, since no connection was attempted
+// Reset resets the outage timers. Call it after the machine has slept, since no connection was attempted
 // then.
-func (o *Outages) Forget() {
+func (o *Outages) Reset() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.since = nil

@@ -9,13 +9,13 @@ import (
 	core "tertulia/ordering/room"
 )
 
-// restored returns a warning if the room is blocked because a voter or designated voter (M13) was restored
+// restoreWarnings returns a warning if the room is blocked because a voter or designated voter (M13) was restored
 // from a backup or moved. An idle room gets the warning about a waiting voter only if tracked is set, meaning
 // that Stalls will report when the wait ends.
-func restored(v *roomview.View, tracked bool) []chat.Warning {
+func restoreWarnings(v *roomview.View, tracked bool) []chat.Warning {
 	var w chat.Warning
 	var who []ordering.Origin
-	switch old := oldSelves(v); {
+	switch old := replacedSettlers(v); {
 	case len(v.Order.Awaited) > 0 && (v.Kept || slices.Contains(v.Settlers, v.Origin.Device)):
 		w.Kind = chat.WarnRestored
 		for _, d := range v.Order.Awaited {
@@ -26,7 +26,7 @@ func restored(v *roomview.View, tracked bool) []chat.Warning {
 	case !v.Inside() || v.Kept:
 		return nil
 	case v.Room.Waiting.Restored:
-		return []chat.Warning{{Kind: chat.WarnOldVoter, Room: v.Room.Name, RoomID: v.Room.ID, Members: v.Room.Waiting.Members, Creator: v.CreatorAlone("") == nil}}
+		return []chat.Warning{{Kind: chat.WarnOldVoter, Room: v.Room.Name, RoomID: v.Room.ID, Members: v.Room.Waiting.Members, Creator: v.RequireCreator("") == nil}}
 	case len(old) > 0:
 		w.Kind, who = chat.WarnMailboxRestored, old
 		w.Admin, w.Member = v.Private() || v.Room.Admin, v.Member[old[0].Device]
@@ -42,9 +42,9 @@ func restored(v *roomview.View, tracked bool) []chat.Warning {
 	return []chat.Warning{w}
 }
 
-// oldSelves returns the designated voters whose devices have returned as new instances, if there is no quorum
+// replacedSettlers returns the designated voters whose devices have returned as new instances, if there is no quorum
 // without them.
-func oldSelves(v *roomview.View) []ordering.Origin {
+func replacedSettlers(v *roomview.View) []ordering.Origin {
 	renewed := func(d ordering.DeviceKey) bool {
 		return slices.ContainsFunc(v.Order.Replicas, func(r core.Replica) bool {
 			return r.Origin.Device == d && !slices.Contains(v.Order.Voters, r.Origin) && !slices.Contains(v.Order.Outgoing, r.Origin)

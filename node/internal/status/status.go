@@ -144,7 +144,7 @@ func (rp *Reporter) roomStatus(ctx context.Context, r *replica.Room) (chat.RoomS
 		s.Clocks[name] = max(s.Clocks[name], ts)
 	}
 	s.Links = rp.links(v)
-	s.Turns, err = r.LastTurns(ctx)
+	s.Turns, err = r.LeaderChanges(ctx)
 	return s, err
 }
 

@@ -19,10 +19,10 @@ import (
 
 // Thresholds for warnings.
 const (
-	clockOff  = 10 * time.Second   // clock skew between this node and a member
-	longLag   = 5 * time.Minute    // time for which a connected member lacks a final message
-	maxLagged = 16                 // lagging members examined per room
-	nameFor   = 7 * 24 * time.Hour // how long a warning about a copied name is shown
+	maxClockSkew   = 10 * time.Second   // clock skew between this node and a member
+	longLag        = 5 * time.Minute    // time for which a connected member lacks a final message
+	maxLagged      = 16                 // lagging members examined per room
+	nameWarningTTL = 7 * 24 * time.Hour // how long a warning about a copied name is shown
 )
 
 // warnings returns the warnings about the node itself.
@@ -93,7 +93,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 			if voters, some := v.VotersAway(v.Online); some > 0 {
 				away, enough = voters, some
 			}
-			all = append(all, chat.Warning{Kind: chat.WarnMajority, Members: v.TitlesOf(away), Enough: enough, Creator: v.CreatorAlone("") == nil})
+			all = append(all, chat.Warning{Kind: chat.WarnMajority, Members: v.TitlesOf(away), Enough: enough, Creator: v.RequireCreator("") == nil})
 		}
 		behind, lag, err := rp.behind(ctx, r.ID, v)
 		if err != nil {
@@ -113,7 +113,7 @@ func (rp *Reporter) roomWarnings(ctx context.Context, r *replica.Room) (all []ch
 // (ours).
 func (rp *Reporter) takenNames(ctx context.Context, v *roomview.View) (names, ours []string) {
 	look := func(a storage.Author) {
-		if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameFor {
+		if time.Since(time.UnixMilli(a.Namesake.SeenMS)) >= nameWarningTTL {
 			return
 		}
 		who := v.PersonOf(a.Person, a.Name)
@@ -148,7 +148,7 @@ func (rp *Reporter) peerWarnings() (all []chat.Warning) {
 			continue
 		}
 		name := rp.rooms.TitleOf(p.Device)
-		if p.Ahead.Abs() > clockOff {
+		if p.Ahead.Abs() > maxClockSkew {
 			clock.Members = append(clock.Members, name)
 			clock.Time = -p.Ahead
 		}

@@ -45,7 +45,7 @@ func New() *Gate { return &Gate{in: map[ordering.DeviceKey]int{}} }
 func (g *Gate) Enter(d ordering.DeviceKey, known bool) (release func(), ok bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if !g.hasPlace(d, known) || g.Seldom && !g.hasTurn(d, known, time.Now()) {
+	if !g.hasCapacity(d, known) || g.Seldom && !g.allowRate(d, known, time.Now()) {
 		return nil, false
 	}
 	stranger := 0
@@ -73,17 +73,17 @@ func (g *Gate) Serving() int {
 	return g.total
 }
 
-// hasPlace checks the concurrency limits. The caller must hold g.mu.
-func (g *Gate) hasPlace(d ordering.DeviceKey, known bool) bool {
+// hasCapacity checks the concurrency limits. The caller must hold g.mu.
+func (g *Gate) hasCapacity(d ordering.DeviceKey, known bool) bool {
 	if !known {
 		return g.in[d] < perStrangerStreams && g.strangers < strangerStreams && g.total < totalStreams
 	}
 	return g.in[d] == 0 || g.in[d] < perPeerStreams && g.total < totalStreams
 }
 
-// hasTurn counts a stream against a peer's rate limit and reports whether it is allowed. The number of
+// allowRate counts a stream against a peer's rate limit and reports whether it is allowed. The number of
 // unknown peers per window is limited too. The caller must hold g.mu.
-func (g *Gate) hasTurn(d ordering.DeviceKey, known bool, now time.Time) bool {
+func (g *Gate) allowRate(d ordering.DeviceKey, known bool, now time.Time) bool {
 	if now.Sub(g.since) > joinWindow {
 		g.since, g.came = now, map[ordering.DeviceKey]int{}
 	}

@@ -52,8 +52,8 @@ func NewPuncher(h host.Host) (*Puncher, error) {
 	return p, nil
 }
 
-// See records an address at which a peer observed this node.
-func (p *Puncher) See(own ma.Multiaddr) {
+// AddObserved records an address at which a peer observed this node.
+func (p *Puncher) AddObserved(own ma.Multiaddr) {
 	if own == nil || !manet.IsPublicAddr(own) || netaddr.IsRelayed(own) {
 		return
 	}

@@ -94,8 +94,8 @@ func (o *Own) Renew(addrs []ma.Multiaddr) []ma.Multiaddr {
 		return append(named, addrs...)
 	}
 	kindOf := func(a ma.Multiaddr) netwatch.Kind { return state[max(0, state.Index(IP(a)))].Kind }
-	if len(state) > 0 && kindOf(local[0]) < netwatch.Guests {
-		local = slices.DeleteFunc(local, func(a ma.Multiaddr) bool { return kindOf(a) == netwatch.Guests })
+	if len(state) > 0 && kindOf(local[0]) < netwatch.Virtual {
+		local = slices.DeleteFunc(local, func(a ma.Multiaddr) bool { return kindOf(a) == netwatch.Virtual })
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()

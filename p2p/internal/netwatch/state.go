@@ -20,7 +20,7 @@ const (
 	Default  Kind = iota // the source address of a default route
 	Physical             // Ethernet or Wi-Fi
 	Tunnel               // VPN
-	Guests               // a bridge for local containers or virtual machines
+	Virtual              // a bridge for local containers or virtual machines
 	Loopback
 )
 
@@ -122,7 +122,7 @@ func kindOf(i net.Interface) Kind {
 	case i.Flags&net.FlagLoopback != 0:
 		return Loopback
 	case slices.ContainsFunc(guestNames, begins):
-		return Guests
+		return Virtual
 	case slices.ContainsFunc(tunnelNames, begins):
 		return Tunnel
 	}

@@ -51,7 +51,7 @@ type Queue struct {
 	carried  int                     // total payload bytes in signals
 	sending  *wire.Room              // the large Raft message in flight, until the next Take
 	queue    list.List               // of *wire.Room
-	hints    list.List               // the elements of queue that are pushes
+	pushes   list.List               // the elements of queue that are pushes
 	bytes    int                     // total size of the queued pushes
 	bytesOf  map[ordering.RoomID]int // size of the queued pushes per room
 	control  map[controlKey]*list.Element
@@ -87,11 +87,11 @@ func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 	defer o.mu.Unlock()
 	switch m := f.Msg.(type) {
 	case *ordering.Push:
-		o.hints.PushBack(o.queue.PushBack(f))
+		o.pushes.PushBack(o.queue.PushBack(f))
 		o.bytes += m.Run.Size()
 		o.bytesOf[f.Room] += m.Run.Size()
-		for o.hints.Len() > MaxQueuedHints || o.bytes > MaxQueuedBytes && o.hints.Len() > 1 {
-			o.drop(o.hints.Front())
+		for o.pushes.Len() > MaxQueuedHints || o.bytes > MaxQueuedBytes && o.pushes.Len() > 1 {
+			o.drop(o.pushes.Front())
 			gone.Hints++
 		}
 	case *ordering.Digest, *ordering.Notice:
@@ -109,13 +109,13 @@ func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 			gone.Hints++
 		}
 	default:
-		if o.isOnItsWay(f) {
+		if o.isDuplicate(f) {
 			return Dropped{Signals: 1}
 		}
 		o.signals.PushBack(f)
-		o.carried += carries(f)
+		o.carried += payloadSize(f)
 		for o.signals.Len() > maxQueuedSignals || o.carried > maxQueuedSignalBytes {
-			o.dropSignal(o.leastMissed())
+			o.dropSignal(o.signalToDrop())
 			gone.Signals++
 		}
 	}
@@ -123,9 +123,9 @@ func (o *Queue) Put(f *wire.Room) (gone Dropped) {
 	return gone
 }
 
-// isOnItsWay reports whether f duplicates a large Raft message that is queued or in flight. Raft can
+// isDuplicate reports whether f duplicates a large Raft message that is queued or in flight. Raft can
 // retransmit faster than a slow link delivers.
-func (o *Queue) isOnItsWay(f *wire.Room) bool {
+func (o *Queue) isDuplicate(f *wire.Room) bool {
 	raft, ok := f.Msg.(*ordering.Raft)
 	if !ok || BulkBytes(f) == 0 {
 		return false
@@ -142,9 +142,9 @@ func (o *Queue) isOnItsWay(f *wire.Room) bool {
 	return o.sending != nil && same(o.sending)
 }
 
-// carries returns the payload size of a signal or relay. Small signal types count as 0, and are limited only
+// payloadSize returns the payload size of a signal or relay. Small signal types count as 0, and are limited only
 // in number.
-func carries(f *wire.Room) int {
+func payloadSize(f *wire.Room) int {
 	switch m := f.Msg.(type) {
 	case *ordering.Raft:
 		return len(m.Data)
@@ -156,12 +156,12 @@ func carries(f *wire.Room) int {
 	return 0
 }
 
-// leastMissed picks the signal to drop: the oldest that its sender will retransmit, or else the oldest of
+// signalToDrop picks the signal to drop: the oldest that its sender will retransmit, or else the oldest of
 // all. o.signals must not be empty.
-func (o *Queue) leastMissed() *list.Element {
+func (o *Queue) signalToDrop() *list.Element {
 	for e := o.signals.Front(); e != nil; e = e.Next() {
 		switch e.Value.(*wire.Room).Msg.(type) {
-		case *ordering.Raft, *ordering.Standing, *ordering.Ack:
+		case *ordering.Raft, *ordering.ReplicaStatus, *ordering.Ack:
 			return e
 		}
 	}
@@ -170,7 +170,7 @@ func (o *Queue) leastMissed() *list.Element {
 
 func (o *Queue) dropSignal(e *list.Element) *wire.Room {
 	f := o.signals.Remove(e).(*wire.Room)
-	o.carried -= carries(f)
+	o.carried -= payloadSize(f)
 	return f
 }
 
@@ -185,7 +185,7 @@ func (o *Queue) replace(key controlKey, f *wire.Room) {
 
 // drop removes a push from the queue and returns it.
 func (o *Queue) drop(hint *list.Element) *wire.Room {
-	f := o.queue.Remove(o.hints.Remove(hint).(*list.Element)).(*wire.Room)
+	f := o.queue.Remove(o.pushes.Remove(hint).(*list.Element)).(*wire.Room)
 	size := BulkBytes(f)
 	o.bytes -= size
 	if o.bytesOf[f.Room] -= size; o.bytesOf[f.Room] == 0 {
@@ -205,8 +205,8 @@ func (o *Queue) Share(rooms *wire.Rooms) {
 	o.Ready.Wake()
 }
 
-// Tell queues signed addresses, or drops them if too many are pending.
-func (o *Queue) Tell(r *wire.PeerRecords) {
+// PutRecords queues signed addresses, or drops them if too many are pending.
+func (o *Queue) PutRecords(r *wire.PeerRecords) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if len(o.records) < maxRecordLists {
@@ -267,7 +267,7 @@ func (o *Queue) next(withBulk bool) wire.Frame {
 			return o.queue.Remove(e).(*wire.Room)
 		}
 		if withBulk {
-			return o.drop(cmp.Or(o.lightPush(), o.hints.Front()))
+			return o.drop(cmp.Or(o.lightPush(), o.pushes.Front()))
 		}
 	}
 	if e := o.ephemera.Front(); e != nil {
@@ -297,7 +297,7 @@ func (o *Queue) urgentSignal() *list.Element {
 func (o *Queue) lightPush() *list.Element {
 	for _, size := range o.bytesOf {
 		if size <= fewBytes {
-			e := o.hints.Front()
+			e := o.pushes.Front()
 			for o.bytesOf[pushOf(e).Room] > fewBytes {
 				e = e.Next()
 			}

@@ -56,8 +56,8 @@ func TestQueueIsBoundedInBytes(t *testing.T) {
 	for i := range uint64(200) {
 		dropped += o.Put(&wire.Room{Room: testRoom, Msg: &ordering.Push{Run: testRun(1, i+1, ordering.MaxBody)}}).Hints
 	}
-	if o.bytes > MaxQueuedBytes || dropped == 0 || o.hints.Len()+dropped != 200 {
-		t.Errorf("%d bytes wait, %d dropped, %d kept", o.bytes, dropped, o.hints.Len())
+	if o.bytes > MaxQueuedBytes || dropped == 0 || o.pushes.Len()+dropped != 200 {
+		t.Errorf("%d bytes wait, %d dropped, %d kept", o.bytes, dropped, o.pushes.Len())
 	}
 }
 
@@ -102,9 +102,9 @@ func TestSignalsOvertakeWhatWaitsInTheirOwnOrder(t *testing.T) {
 	o := New()
 	push, have := room(&ordering.Push{Run: testRun(1, 1, 1)}), room(&ordering.Have{})
 	raft, bully := room(&ordering.Raft{}), room(&ordering.Bully{})
-	standing, relay := room(&ordering.Standing{}), room(testRelay(&ordering.Raft{}))
+	standing, relay := room(&ordering.ReplicaStatus{}), room(testRelay(&ordering.Raft{}))
 	records := &wire.PeerRecords{}
-	o.Tell(records)
+	o.PutRecords(records)
 	for _, f := range []*wire.Room{push, raft, have, bully, standing, relay} {
 		o.Put(f)
 	}
@@ -121,7 +121,7 @@ func TestSignalsOvertakeWhatWaitsInTheirOwnOrder(t *testing.T) {
 
 func TestFullLaneDropsTheOldestRaftOrStandingFirst(t *testing.T) {
 	o := New()
-	bully, standing := room(&ordering.Bully{Kind: ordering.OK}), room(&ordering.Standing{})
+	bully, standing := room(&ordering.Bully{Kind: ordering.OK}), room(&ordering.ReplicaStatus{})
 	o.Put(bully)
 	o.Put(standing)
 	for range maxQueuedSignals - 2 {

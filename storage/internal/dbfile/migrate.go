@@ -73,7 +73,7 @@ func migrateOne(ctx context.Context, conn *sql.Conn, step string, version int) e
 	return nil
 }
 
-const leastWaste = 256 // minimum number of free pages for ShrinkOld to vacuum
+const minFreePages = 256 // minimum number of free pages for ShrinkOld to vacuum
 
 // ShrinkOld vacuums a database created without auto_vacuum if at least a tenth of it is free. This enables
 // incremental vacuum, so the file can later shrink while in use. On failure, such as a full disk, the
@@ -81,7 +81,7 @@ const leastWaste = 256 // minimum number of free pages for ShrinkOld to vacuum
 func ShrinkOld(ctx context.Context, conn *sql.Conn) {
 	var worth bool
 	err := conn.QueryRowContext(ctx, `SELECT auto_vacuum = 0 AND freelist_count >= max(?, page_count / 10)
-		FROM pragma_auto_vacuum, pragma_freelist_count, pragma_page_count`, leastWaste).Scan(&worth)
+		FROM pragma_auto_vacuum, pragma_freelist_count, pragma_page_count`, minFreePages).Scan(&worth)
 	if err == nil && worth {
 		// The copy may not fit into memory. Temporary files are encrypted, too.
 		_, _ = conn.ExecContext(ctx, `PRAGMA temp_store = FILE; PRAGMA auto_vacuum = INCREMENTAL; VACUUM`)

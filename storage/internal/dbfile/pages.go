@@ -29,17 +29,17 @@ type databaseFile interface {
 	vfs.FileBatchAtomicWrite
 }
 
-// blanked wraps a database file and zeroes the unallocated space of each leaf page it writes.
-type blanked struct {
+// zeroingFile wraps a database file and zeroes the unallocated space of each leaf page it writes.
+type zeroingFile struct {
 	databaseFile
 	page [pageBytes]byte
 }
 
 // Unwrap implements vfs.FileUnwrap. The WAL file needs it to find the database's encryption key.
-func (b *blanked) Unwrap() vfs.File { return b.databaseFile }
+func (b *zeroingFile) Unwrap() vfs.File { return b.databaseFile }
 
 // WriteAt implements vfs.File.
-func (b *blanked) WriteAt(p []byte, at int64) (int, error) {
+func (b *zeroingFile) WriteAt(p []byte, at int64) (int, error) {
 	if len(p) == pageBytes && (p[0] == indexLeaf || p[0] == tableLeaf) {
 		cells, content := int(binary.BigEndian.Uint16(p[3:])), int(binary.BigEndian.Uint16(p[5:]))
 		if unused := leafHead + 2*cells; unused < content && content <= pageBytes {

@@ -14,11 +14,11 @@ import (
 // reading, decrypting, encrypting and writing three blocks, so Log coalesces the writes.
 
 const (
-	encryptedVFS = "tertulia"
-	walPieces    = 1 << 20 // maximum size of the write buffer, in bytes
-	walBlock     = 4096    // encryption block size
-	walHead      = 32
-	walFrame     = 24 + pageBytes // frame header plus page
+	encryptedVFS   = "tertulia"
+	walBufferBytes = 1 << 20 // maximum size of the write buffer, in bytes
+	walBlock       = 4096    // encryption block size
+	walHead        = 32
+	walFrame       = 24 + pageBytes // frame header plus page
 )
 
 func init() { vfs.Register(encryptedVFS, encrypted{adiantum.Wrap(vfs.Find(""), nil)}) }
@@ -33,7 +33,7 @@ func (e encrypted) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.Fil
 		f = &Log{File: f}
 	}
 	if db, ok := f.(databaseFile); ok && err == nil && flags&vfs.OPEN_MAIN_DB != 0 {
-		f = &blanked{databaseFile: db}
+		f = &zeroingFile{databaseFile: db}
 	}
 	return f, flags, err
 }
@@ -43,10 +43,10 @@ func (e encrypted) OpenFilename(name *vfs.Filename, flags vfs.OpenFlag) (vfs.Fil
 // after the sync, so buffering starts only at a frame boundary.
 type Log struct {
 	vfs.File
-	pieces []byte
-	at     int64 // file offset of the buffered bytes
-	Lazy   bool  // skip the fsync of the current commit; a later sync covers it
-	Synced bool  // all commits are durable; initially false in case of an earlier crash
+	pending []byte
+	at      int64 // file offset of the buffered bytes
+	Lazy    bool  // skip the fsync of the current commit; a later sync covers it
+	Synced  bool  // all commits are durable; initially false in case of an earlier crash
 
 	sole   bool   // this is the only writer, so reads can be cached
 	read   []byte // cache of the last blocks read
@@ -70,25 +70,25 @@ func LogOf(conn *sqlite3.Conn) (*Log, error) {
 // WriteAt implements vfs.File.
 func (w *Log) WriteAt(p []byte, at int64) (int, error) {
 	w.read = w.read[:0]
-	if at != w.at+int64(len(w.pieces)) || len(w.pieces)+len(p) > walPieces {
+	if at != w.at+int64(len(w.pending)) || len(w.pending)+len(p) > walBufferBytes {
 		if err := w.flush(); err != nil {
 			return 0, err
 		}
 		w.at = at
 	}
-	if len(w.pieces) == 0 && (at-walHead)%walFrame != 0 {
+	if len(w.pending) == 0 && (at-walHead)%walFrame != 0 {
 		return w.File.WriteAt(p, at)
 	}
-	w.pieces = append(w.pieces, p...)
+	w.pending = append(w.pending, p...)
 	return len(p), nil
 }
 
 func (w *Log) flush() error {
-	if len(w.pieces) == 0 {
+	if len(w.pending) == 0 {
 		return nil
 	}
-	_, err := w.File.WriteAt(w.pieces, w.at)
-	w.at, w.pieces = w.at+int64(len(w.pieces)), w.pieces[:0] // on failure, SQLite rolls the commit back
+	_, err := w.File.WriteAt(w.pending, w.at)
+	w.at, w.pending = w.at+int64(len(w.pending)), w.pending[:0] // on failure, SQLite rolls the commit back
 	return err
 }
 
@@ -119,7 +119,7 @@ func (w *Log) readBlocks(at int64) bool {
 
 // Sync implements vfs.File.
 func (w *Log) Sync(flags vfs.SyncFlag) error {
-	commits := len(w.pieces) > 0 // otherwise this syncs a new WAL header or a checkpoint
+	commits := len(w.pending) > 0 // otherwise this syncs a new WAL header or a checkpoint
 	w.Synced = false
 	if err := w.flush(); err != nil || commits && w.Lazy {
 		return err

@@ -20,11 +20,11 @@ import (
 
 // Flags in the first byte of a packed entry. An unpacked entry starts with its version instead.
 const (
-	isPacked = 0x80
-	hasUUID  = 0x01 // the client ID is a UUID, stored as 16 bytes
-	isOpened = 0x02 // the plaintext payload replaces the body and its hashes
-	isSimple = 0x04 // the payload has only a salt and the row's Words
-	hasNonce = 0x08 // the nonce is stored, since it cannot be derived
+	isPacked    = 0x80
+	hasUUID     = 0x01 // the client ID is a UUID, stored as 16 bytes
+	isDecrypted = 0x02 // the plaintext payload replaces the body and its hashes
+	isSimple    = 0x04 // the payload has only a salt and the row's Words
+	hasNonce    = 0x08 // the nonce is stored, since it cannot be derived
 )
 
 const (
@@ -68,7 +68,7 @@ type Header struct {
 
 // HeaderOf returns the header of a packed or unpacked entry.
 func HeaderOf(stored []byte) (Header, error) {
-	if isWhole(stored) {
+	if isUnpacked(stored) {
 		e, err := ordering.DecodeEntry(stored)
 		if err != nil {
 			return Header{}, err
@@ -80,7 +80,7 @@ func HeaderOf(stored []byte) (Header, error) {
 	return h, d.Err
 }
 
-func isWhole(stored []byte) bool { return len(stored) == 0 || stored[0]&isPacked == 0 }
+func isUnpacked(stored []byte) bool { return len(stored) == 0 || stored[0]&isPacked == 0 }
 
 func decodeHeader(d *ordering.Decoder) Header {
 	return Header{d.Uvarint(), ordering.Kind(d.U8()), int64(d.Uvarint())}
@@ -130,7 +130,7 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 		w.Raw(e.Body)
 		return
 	}
-	w.B[0] |= isOpened
+	w.B[0] |= isDecrypted
 	if nonce := e.Body[ordering.KeyIDSize:nonceEnd]; [chacha20poly1305.NonceSizeX]byte(nonce) != s.key.Nonce(place, e.Client.Hash) {
 		w.B[0] |= hasNonce
 		w.Raw(nonce)
@@ -147,7 +147,7 @@ func packBody(w *ordering.Encoder, e *ordering.Entry, s *shared, words Words) {
 // unpack reconstructs the signed bytes of an entry. It verifies their hash, so that a different plaintext is
 // never sent under the same nonce.
 func unpack(stored []byte, s *shared, seq uint64, words Words) ([]byte, error) {
-	if isWhole(stored) {
+	if isUnpacked(stored) {
 		return stored, nil
 	}
 	form, d := stored[0], ordering.Decoder{B: stored[1:]}
@@ -176,7 +176,7 @@ func unpack(stored []byte, s *shared, seq uint64, words Words) ([]byte, error) {
 }
 
 func unpackBody(d *ordering.Decoder, form byte, e *ordering.Entry, s *shared, words Words) {
-	if form&isOpened == 0 {
+	if form&isDecrypted == 0 {
 		e.Client.Hash = d.Hash()
 		e.Body = d.B
 		return

@@ -26,8 +26,8 @@ type Reader struct {
 // lock.
 func NewReader(db *sql.DB) Reader { return Reader{db: db, ready: &sync.Map{}} }
 
-// makeReady prepares and caches a statement, unless it is already cached.
-func (q Reader) makeReady(ctx context.Context, text string) error {
+// prepare prepares and caches a statement, unless it is already cached.
+func (q Reader) prepare(ctx context.Context, text string) error {
 	if _, ok := q.ready.Load(text); ok {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (q Reader) makeReady(ctx context.Context, text string) error {
 func (q Reader) with(ctx context.Context, text string, use func(*sql.Stmt) error) error {
 	q = q.Current(ctx)
 	if q.tx == nil {
-		if err := q.makeReady(ctx, text); err != nil {
+		if err := q.prepare(ctx, text); err != nil {
 			return err
 		}
 	}
@@ -85,7 +85,7 @@ func (q Reader) Snapshot(ctx context.Context) (now Reader, end func(), err error
 	return now, func() {
 		_ = now.tx.Rollback() // the transaction is read-only
 		for _, text := range *now.missed {
-			_ = q.makeReady(ctx, text) // if this fails, the next snapshot tries again
+			_ = q.prepare(ctx, text) // if this fails, the next snapshot tries again
 		}
 	}, nil
 }

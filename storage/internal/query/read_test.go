@@ -24,12 +24,12 @@ func onEmptyDatabase(t *testing.T) Reader {
 func TestAnInterruptedReadFailsAsItsContextDid(t *testing.T) {
 	q := onEmptyDatabase(t)
 	const endless = `WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT max(i) FROM n`
-	if err := q.makeReady(t.Context(), endless); err != nil {
+	if err := q.prepare(t.Context(), endless); err != nil {
 		t.Fatal(err)
 	}
 	for range 20 { // the driver and database/sql race to notice
 		ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
-		if _, err := All(ctx, q, "numbers without end", endless, nil, Itself[int64]); !errors.Is(err, context.DeadlineExceeded) {
+		if _, err := All(ctx, q, "numbers without end", endless, nil, OneColumn[int64]); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("the read failed with %v", err)
 		}
 		cancel()
@@ -46,7 +46,7 @@ func TestASnapshotNeedsNoSecondConnection(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer end()
-		if n, err := First(ctx, now, "a number", `SELECT 7`, nil, Itself[int]); n != 7 || err != nil {
+		if n, err := First(ctx, now, "a number", `SELECT 7`, nil, OneColumn[int]); n != 7 || err != nil {
 			t.Errorf("read %d, %v", n, err)
 		}
 	}

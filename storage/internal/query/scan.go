@@ -13,8 +13,8 @@ type Unsigned uint64
 // Blob adapts a function to sql.Scanner. The function receives nil for NULL and must not retain the bytes.
 type Blob func([]byte) error
 
-// Itself is the columns argument of [All] for a single-column query.
-func Itself[T any](v *T) []any { return []any{v} }
+// OneColumn is the columns argument of [All] for a single-column query.
+func OneColumn[T any](v *T) []any { return []any{v} }
 
 // Number converts n to an SQLite integer, clamping it to math.MaxInt64. No stored value is larger.
 func Number(n uint64) int64 { return int64(min(n, math.MaxInt64)) }

@@ -103,7 +103,7 @@ func (s *importSheet) begin(order chatexport.Order) {
 		return
 	}
 	s.file.Remark.Set(kit.Tr(phrase.TakesLong), false)
-	var doubt *chatexport.Doubt
+	var doubt *chatexport.DateAmbiguity
 	var report chatexport.Report
 	s.stop = s.dialogs.Calls.Try(func(ctx context.Context) error {
 		x, err := chatexport.Open(ctx, path)
@@ -120,7 +120,7 @@ func (s *importSheet) begin(order chatexport.Order) {
 	}, func(err error) { s.end(doubt, report, err) })
 }
 
-func (s *importSheet) end(doubt *chatexport.Doubt, report chatexport.Report, err error) {
+func (s *importSheet) end(doubt *chatexport.DateAmbiguity, report chatexport.Report, err error) {
 	s.file.Remark.Set("", false)
 	s.Action.Enable()
 	switch {
@@ -138,7 +138,7 @@ func (s *importSheet) end(doubt *chatexport.Doubt, report chatexport.Report, err
 }
 
 // askOrder temporarily replaces the dialog with one that asks how to read an ambiguous date.
-func (s *importSheet) askOrder(doubt *chatexport.Doubt) {
+func (s *importSheet) askOrder(doubt *chatexport.DateAmbiguity) {
 	chosen := doubt.Readings[0]
 	days := kit.Selection(doubt.Readings[:], chosen, func(r chatexport.Reading) string { return kit.Lang().Date(r.Day, time.Time{}) },
 		func(r chatexport.Reading) { chosen = r })

@@ -19,7 +19,7 @@ import (
 var Icon fyne.Resource = kit.PollIcon
 
 func iconOf(t chat.CardType) fyne.Resource {
-	if path := cardview.Looks[t].Icon; path != "" {
+	if path := cardview.TypeSpecs[t].Icon; path != "" {
 		return kit.PathIcon("card-"+string(t), path)
 	}
 	return Icon

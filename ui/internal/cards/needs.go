@@ -149,7 +149,7 @@ func (d *Controller) showNames(v *cardview.View, a *cardview.Action) {
 			d.Refused(err)
 			return
 		}
-		face := newWidget(d, nil, cardview.Whole(c, cardview.Reader{Lang: kit.Lang(), Now: d.Calls.Now()}), true)
+		face := newWidget(d, nil, cardview.WithAllNames(c, cardview.Reader{Lang: kit.Lang(), Now: d.Calls.Now()}), true)
 		face.sheet = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Close), "", face, nil)
 		face.sheet.Show()
 	})

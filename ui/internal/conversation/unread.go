@@ -111,7 +111,7 @@ func (c *View) SetAtEnd(stuck bool) {
 // scrolls to the snapshot's target.
 func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	if jump {
-		c.List.Stuck = s.Aim.Kind == present.AimEnd
+		c.List.Stuck = s.Aim.Kind == present.ScrollToEnd
 	}
 	c.List.Before, c.List.All = s.Before, all
 	c.jumping = jump
@@ -125,7 +125,7 @@ func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	c.List.GoTo(s.Aim)
 	c.Seeking = false
 	c.OnJump()
-	if s.Aim.Kind == present.AimMessage {
+	if s.Aim.Kind == present.ScrollToMessage {
 		c.fade(s.Aim.Key)
 	}
 }
@@ -157,7 +157,7 @@ func (c *View) ShowMissed() {
 
 func (c *View) toUnread(first string) {
 	if c.List.Find(present.UnreadKey) >= 0 && c.List.Find(first) >= 0 {
-		c.List.GoTo(present.Aim{Kind: present.AimUnread})
+		c.List.GoTo(present.ScrollTarget{Kind: present.ScrollToUnread})
 		return
 	}
 	c.Seeking = true

@@ -73,7 +73,7 @@ func (c *Chooser) list(typed string) {
 		}
 		for _, f := range files {
 			path := filepath.Join(folder, f.Name())
-			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().Moment(zone.Local(f.ModTime()), c.calls.Now())}
+			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
 			item.Tickable, item.Ticked = !f.IsDir(), slices.Contains(c.ticked, path)
 			if f.IsDir() {
 				path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""

@@ -248,5 +248,5 @@ func drawActionIcon(s *kit.Sketch, f *chat.File, middle fyne.Position) {
 }
 
 func byWhom(m *chat.Message) string {
-	return kit.Lang().Moment(zone.Local(m.Time), time.Now()) + " · " + markup.VisibleLine(m.Author())
+	return kit.Lang().ShortTime(zone.Local(m.Time), time.Now()) + " · " + markup.VisibleLine(m.Author())
 }

@@ -143,7 +143,7 @@ func (v *viewer) describe() {
 			text = cmp.Or(text, v.album[i].Text)
 		}
 	}
-	v.title.Set(kit.CardWords{Who: who, Title: markup.VisibleLine(m.Author()), Note: lang.Moment(zone.Local(m.Time), v.from.Calls.Now()), Below: about})
+	v.title.Set(kit.CardWords{Who: who, Title: markup.VisibleLine(m.Author()), Note: lang.ShortTime(zone.Local(m.Time), v.from.Calls.Now()), Below: about})
 	if text = present.OneLine(lang, text); len(text) > maxViewedCaptionBytes {
 		text = markup.Cut(text, maxViewedCaptionBytes) + "…"
 	}

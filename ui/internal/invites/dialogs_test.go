@@ -33,7 +33,7 @@ func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	s.Until("a link", ready)
 	limits := s.Selects()
 	limits[0].SetSelected(phrase.Always)
-	s.Until("a second link", func() bool { return len(n.Said("invite")) == 2 && ready() })
+	s.Until("a second link", func() bool { return len(n.CallsWithPrefix("invite")) == 2 && ready() })
 	limits[1].SetSelected("1")
 	s.WaitForCalls(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
 	s.Until("a third link", ready)

@@ -25,8 +25,8 @@ func TestInvitingBeginsWithTheWaysAndOpensNoneUnasked(t *testing.T) {
 	if want := []string{phrase.ByPeople, phrase.ByNetwork, phrase.ByPhone, phrase.ByLink}; !slices.Equal(titles, want) {
 		t.Errorf("the ways are %q, want %q", titles, want)
 	}
-	if s.Press(phrase.ByPeople); chosen != "people" || s.SheetOpen() || len(n.Said("invite")) > 0 {
-		t.Errorf("%q was chosen, and the node was told %q", chosen, n.Said("invite"))
+	if s.Press(phrase.ByPeople); chosen != "people" || s.SheetOpen() || len(n.CallsWithPrefix("invite")) > 0 {
+		t.Errorf("%q was chosen, and the node was told %q", chosen, n.CallsWithPrefix("invite"))
 	}
 }
 

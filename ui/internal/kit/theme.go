@@ -166,7 +166,7 @@ var AvatarColors = [monogram.Colors]color.NRGBA{
 var OnAvatar = rgb(0xffffff)
 
 // Seating assigns colours to the people in the open room. It is changed only on the toolkit's goroutine.
-var Seating monogram.Seating
+var Seating monogram.ColorMap
 
 // AvatarColor returns the colour of a person in the open room.
 func AvatarColor(id string) color.NRGBA { return AvatarColors[Seating.Color(id)] }

@@ -109,7 +109,7 @@ func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
 	})
 	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[1])
 	s.Press(phrase.Demote)
-	if !strings.Contains(s.Words(), "Take back n2’s admin rights?") || len(n.Said("demote")) > 0 {
+	if !strings.Contains(s.Words(), "Take back n2’s admin rights?") || len(n.CallsWithPrefix("demote")) > 0 {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
 	s.Press(phrase.Demote)

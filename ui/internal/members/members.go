@@ -109,7 +109,7 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 			if at < 0 {
 				continue
 			}
-			if id != present.FaceKey(&m) || name != markup.VisibleLine(m.People[at].Name) {
+			if id != present.AvatarKey(&m) || name != markup.VisibleLine(m.People[at].Name) {
 				remark = kit.Tr(phrase.AtComputer, locale.Args{"Name": name, "Owner": markup.VisibleLine(m.Title)})
 			}
 			if !m.People[at].Owner {

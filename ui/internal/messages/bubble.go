@@ -143,7 +143,7 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	right := s.Top.X + s.Bubble.Width - kit.PadBubbleSide + 2
 	y := s.Top.Y + s.Bubble.Height - m.tiny - kit.PadBubbleTop + 3
 	ticks := float32(0)
-	if s.row.Stand != present.StandingNone {
+	if s.row.Stand != present.DeliveryNone {
 		ticks = tickWidth + 4
 	}
 	if s.overlaid {
@@ -160,14 +160,14 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 	v.show(v.clock, right-w, y, w, m.tiny)
 	y += m.tiny / 2
 	switch s.row.Stand {
-	case present.StandingHere:
+	case present.DeliveryLocal:
 		v.watch(right+12, y, muted)
-	case present.StandingReceived:
+	case present.DeliveryReceived:
 		v.tick(0, right+9, y, muted)
-	case present.StandingRead:
+	case present.DeliveryRead:
 		v.tick(0, right+4, y, read)
 		v.tick(1, right+9, y, read)
-	case present.StandingNone:
+	case present.DeliveryNone:
 	}
 }
 

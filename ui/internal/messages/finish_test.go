@@ -62,7 +62,7 @@ func TestRowsFollowTheColoursOfTheRoomInLightAndDark(t *testing.T) {
 		fyne.CurrentApp().Settings().SetTheme(kit.NewTheme(look, "", locale.English))
 		l.Refresh()
 		for c := range 2 {
-			kit.Seating = monogram.Seating{"ana": c}
+			kit.Seating = monogram.ColorMap{"ana": c}
 			l.SetRows(rows, false, false)
 			if got := l.Views[rows[3].Key].disc.FillColor; got != kit.AvatarColors[c] {
 				t.Errorf("with colour %d the face is %v", c, got)

@@ -15,7 +15,7 @@ import (
 
 func TestFactsOfASheetDoNotOverlap(t *testing.T) {
 	test.NewTempApp(t)
-	info := fakenode.AboutMessage()
+	info := fakenode.SampleInfo()
 	info.Message = fakenode.Message(7, strings.Repeat("B", 300))
 	info.Message.ID = strings.Repeat("0123456789", 20)
 	s := &kit.Sketch{Width: kit.SizeForm}

@@ -110,7 +110,7 @@ func newWorld(t testing.TB, l *List, count int) *world {
 }
 
 func rowsOf(messages []chat.Message) []present.Row {
-	return present.Stretch{Messages: messages, Now: fakenode.Start}.Rows()
+	return present.MessageRange{Messages: messages, Now: fakenode.Start}.Rows()
 }
 
 func (w *world) set() {
@@ -118,7 +118,7 @@ func (w *world) set() {
 	for i := range chat.MaxMerges {
 		room.Merges = append(room.Merges, chat.Merge{Before: fmt.Sprintf("m/%d", 2999-i/2*7), Count: i})
 	}
-	w.list.SetRows(present.Stretch{Messages: w.feed.Messages, Unread: "m/2989", Room: room, Now: fakenode.Start}.Rows(), w.feed.Older, w.feed.Newer)
+	w.list.SetRows(present.MessageRange{Messages: w.feed.Messages, Unread: "m/2989", Room: room, Now: fakenode.Start}.Rows(), w.feed.Older, w.feed.Newer)
 }
 
 // vary gives messages every look that a message can have.

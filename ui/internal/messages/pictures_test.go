@@ -147,7 +147,7 @@ func TestEachPictureOfAnAlbumStaysAMessage(t *testing.T) {
 			t.Errorf("clicks on %s were about %q", id, got)
 		}
 	}
-	if l.GoTo(present.Aim{Kind: present.AimMessage, Key: ids[2]}); l.Lit != ids[2] || l.Step(-1) != ids[1] || l.Step(1) != ids[2] {
+	if l.GoTo(present.ScrollTarget{Kind: present.ScrollToMessage, Key: ids[2]}); l.Lit != ids[2] || l.Step(-1) != ids[1] || l.Step(1) != ids[2] {
 		t.Errorf("after a jump and two steps, %q is lit", l.Lit)
 	}
 

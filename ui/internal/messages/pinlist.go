@@ -61,7 +61,7 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
 			kit.SetVisible(unpin, b.Unpin.Visible())
 			m := &b.whole[i]
-			who := kit.NewCardButton(kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().Moment(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}, show)
+			who := kit.NewCardButton(kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}, show)
 			text := &kit.Tappable{OnTap: show}
 			drawn := drawPin(m, ruler, width-edges-2*pinPad)
 			text.Min.Height, text.Place = drawn.Y, func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }

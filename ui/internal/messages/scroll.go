@@ -120,13 +120,13 @@ func (l *List) Place() present.Place {
 }
 
 // GoTo scrolls to the target a.
-func (l *List) GoTo(a present.Aim) {
+func (l *List) GoTo(a present.ScrollTarget) {
 	switch a.Kind {
-	case present.AimMessage:
+	case present.ScrollToMessage:
 		l.spotlight(a.Key)
-	case present.AimUnread:
+	case present.ScrollToUnread:
 		l.put(present.UnreadKey, func(int) float32 { return l.Size().Height / 3 })
-	case present.AimTop:
+	case present.ScrollToTop:
 		l.put(a.Key, func(i int) float32 {
 			y := kit.PadList
 			for ; i > 0 && !l.Rows[i-1].IsMessage(); i-- {
@@ -134,9 +134,9 @@ func (l *List) GoTo(a present.Aim) {
 			}
 			return y
 		})
-	case present.AimPlace:
+	case present.ScrollToPlace:
 		l.put(a.Key, func(i int) float32 { return a.Bottom - l.Bars() - l.Height(i) })
-	case present.AimEnd:
+	case present.ScrollToEnd:
 		l.PinToEnd()
 	}
 }

@@ -191,7 +191,7 @@ func (l *List) SelectedText() string {
 			text = markup.Visible(s.row.Body) // copy the full text, even if the message is collapsed
 		}
 		if from.row != to.row {
-			text = s.row.Signed(text)
+			text = s.row.WithByline(text)
 		}
 		said = append(said, text)
 	}

@@ -138,7 +138,7 @@ func (s *MultiSelect) add(from, to string) {
 	}
 	all := slices.Clone(s.Messages)
 	for _, m := range s.loaded[min(i, j) : max(i, j)+1] {
-		if present.Spoken(&m) && !s.Has(m.ID) {
+		if present.IsChatMessage(&m) && !s.Has(m.ID) {
 			all = append(all, m)
 		}
 	}
@@ -193,7 +193,7 @@ func (s *MultiSelect) step(by int) string {
 	}
 	was := l.Lit
 	for from := was; l.Step(by) != "" && l.Lit != from; from = l.Lit {
-		if i := present.IndexOf(s.loaded, l.Lit); i >= 0 && present.Spoken(&s.loaded[i]) {
+		if i := present.IndexOf(s.loaded, l.Lit); i >= 0 && present.IsChatMessage(&s.loaded[i]) {
 			return l.Lit
 		}
 	}
@@ -236,7 +236,7 @@ func (s *MultiSelect) text() string {
 		case len(s.Messages) == 1:
 			return markup.Visible(r.Body)
 		default:
-			said = append(said, r.Signed(markup.Visible(r.Body)))
+			said = append(said, r.WithByline(markup.Visible(r.Body)))
 		}
 	}
 	return strings.Join(said, "\n\n")
@@ -288,7 +288,7 @@ func (s *MultiSelect) Items(m *chat.Message, room *chat.Room) (items []*fyne.Men
 	if room.State == chat.Joined {
 		items = append(items, kit.DangerItem(kit.Tr(phrase.Delete)+"…", theme.DeleteIcon(), func() { s.OnDelete(messages) }))
 	}
-	if present.Spoken(m) && !s.Has(m.ID) {
+	if present.IsChatMessage(m) && !s.Has(m.ID) {
 		items = append(items, kit.Item(kit.Tr(phrase.Select), theme.ConfirmIcon(), func() { s.toggle(m.ID) }))
 	}
 	return items

@@ -118,7 +118,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	widest = max(widest, s.layText(room, m, open))
 	widest = max(widest, s.layInvite(room, m))
 	clock := clockGap + typeset.TextWidth(r.Clock, kit.TextSizeTiny, fyne.TextStyle{})
-	if r.Stand != present.StandingNone {
+	if r.Stand != present.DeliveryNone {
 		clock += tickWidth + 4
 	}
 	last := &s.Lines[len(s.Lines)-1]

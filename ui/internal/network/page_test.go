@@ -102,7 +102,7 @@ func checkPages(t *testing.T) {
 	t.Helper()
 	long := fakenode.Circle()
 	long[1].Name = strings.Repeat("a long name ", 5)
-	status, diverged := fakenode.AboutNetwork(), fakenode.AboutNetwork()
+	status, diverged := fakenode.SampleStatus(), fakenode.SampleStatus()
 	diverged.Rooms[0].Diverged = 7
 	many, crowd := fakenode.Crowd(40)
 	of := func(s *chat.Status, members []chat.Member) *netview.State {

@@ -92,7 +92,7 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 	kit.SetParagraph(p.heading, p.summary(len(list), online, waiting))
 
 	room, _ := present.FindRoom(p.dialogs.Rooms(), p.room.ID)
-	p.welcome = slices.DeleteFunc(present.Welcome(room.Newcomers), func(n chat.Newcomer) bool { return !n.Phone })
+	p.welcome = slices.DeleteFunc(present.BulkAdmissible(room.Newcomers), func(n chat.Newcomer) bool { return !n.Phone })
 	p.all.SetText(kit.Tr(phrase.LetAllIn, count(len(p.welcome))))
 	kit.SetVisible(p.all, len(p.welcome) > 0)
 	return waiting

@@ -33,7 +33,7 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", kit.Column(4, controls, heading, list.Root), nil)
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
-			card.Set(kit.CardWords{Who: present.RoomFace(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
 			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite()}); len(controls.Objects) == 0 || now != drawn {
 				drawn, controls.Objects = now, d.roomControls(s, card, room, members)
 				controls.Refresh()
@@ -109,7 +109,7 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 		order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Switch), nil, next(d.AskSwitch)))))
 	}
 	if stuck(&room) {
-		names, _ := kit.Lang().Enough(&room.Waiting)
+		names, _ := kit.Lang().AwaitedNames(&room.Waiting)
 		needs := phrase.RecoverNeeds
 		if room.Waiting.Restored {
 			needs = phrase.RecoverOldNeeds

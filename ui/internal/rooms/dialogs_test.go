@@ -38,7 +38,7 @@ func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
 	keep := s.Selects()[1]
 	for _, sure := range []string{phrase.Cancel, phrase.Erase} {
 		keep.SetSelectedIndex(1)
-		if !s.Reads(kit.Tr(phrase.KeepAbout)) || len(n.Said("settings")) > 0 {
+		if !s.Reads(kit.Tr(phrase.KeepAbout)) || len(n.CallsWithPrefix("settings")) > 0 {
 			t.Error("nothing says what it means, or it is in force already")
 		}
 		s.Press(sure)
@@ -46,9 +46,9 @@ func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
 			t.Errorf("after %s it says %s", sure, keep.Selected)
 		}
 	}
-	s.Until("it is saved", func() bool { return len(n.Said("settings")) == 1 })
+	s.Until("it is saved", func() bool { return len(n.CallsWithPrefix("settings")) == 1 })
 	keep.SetSelectedIndex(0)
-	s.Until("it is saved without a question", func() bool { return len(n.Said("settings")) == 2 })
+	s.Until("it is saved without a question", func() bool { return len(n.CallsWithPrefix("settings")) == 2 })
 }
 
 func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
@@ -99,8 +99,8 @@ func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
 		t.Error("it does not say who waits")
 	}
 	s.Press(phrase.Cancel)
-	if !approve.Checked || len(n.Said("rule")) > 0 {
-		t.Errorf("after Cancel, the toggle is %t and the node was told %q", approve.Checked, n.Said("rule"))
+	if !approve.Checked || len(n.CallsWithPrefix("rule")) > 0 {
+		t.Errorf("after Cancel, the toggle is %t and the node was told %q", approve.Checked, n.CallsWithPrefix("rule"))
 	}
 	approve.SetChecked(false)
 	s.Press(phrase.LetIn)
@@ -143,10 +143,10 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	test.Tap(toggles[0])
 	last := fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyNone, HideRead: true})
 	s.Until("the last of them", func() bool {
-		said := n.Said("settings")
+		said := n.CallsWithPrefix("settings")
 		return len(said) > 0 && said[len(said)-1] == last
 	})
-	if got := n.Said("settings"); len(got) != 2 || got[0] != fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyMentions}) {
+	if got := n.CallsWithPrefix("settings"); len(got) != 2 || got[0] != fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyMentions}) {
 		t.Errorf("saved %q", got)
 	}
 	s.Until("the settings", func() bool { return s.Room("a").Settings.HideRead })

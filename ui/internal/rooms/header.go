@@ -203,7 +203,7 @@ func (h *Header) muted() bool { return h.Room.Settings.Notify == chat.NotifyNone
 // Place returns the objects of the title at a size.
 func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	const across = kit.SizeAvatar + 2
-	s := &kit.Sketch{Objects: kit.Avatar(present.RoomFace(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
+	s := &kit.Sketch{Objects: kit.Avatar(present.RoomAvatarKey(&h.Room), h.Room.Name, 0, (size.Height-across)/2, across)}
 	about, color := h.about()
 	name, below := kit.Ink{Size: kit.TextSizeHeading, Color: kit.ColorText, Bold: true}, kit.Ink{Size: kit.TextSizeSmall, Color: color}
 	high := name.Height()

@@ -239,7 +239,7 @@ func NewRoomCell(list *List) *RoomCell {
 func (c *RoomCell) set(r chat.Room, open bool, draft string) {
 	when := ""
 	if r.Last != nil {
-		when = kit.Lang().Moment(zone.Local(r.Last.Time), time.Now())
+		when = kit.Lang().ShortTime(zone.Local(r.Last.Time), time.Now())
 	}
 	if c.archive == nil && c.open == open && c.draft == draft && c.when == when && c.faces == pictures.Portraits.Redraws && c.Room.Equal(&r) {
 		return
@@ -283,7 +283,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 		ground = theme.ColorNameSelection
 		s.Objects = append(s.Objects, kit.HighlightBackground(size))
 	}
-	s.Objects = append(s.Objects, kit.RoomAvatar(present.RoomFace(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
+	s.Objects = append(s.Objects, kit.RoomAvatar(present.RoomAvatarKey(r), r.Name, 6, (size.Height-kit.SizeAvatarRoom)/2, kit.SizeAvatarRoom)...)
 	if r.State == chat.Joined && present.OthersOnline(r) {
 		s.Objects = append(s.Objects, kit.Presence(kit.ColorOnline, ground, 6+kit.SizeAvatarRoom, (size.Height+kit.SizeAvatarRoom)/2)...)
 	}
@@ -293,7 +293,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 	upper := (size.Height - high - kit.TextHeight(kit.TextSizeSmall)) / 2
 	lower := upper + high
 	room := size.Width - left - right - gap - s.RightAligned(c.when, clock, size.Width-right, upper+(high-clock.Height())/2)
-	room -= drawDeliveryStatus(s, present.LastStanding(kit.Lang(), r), left+room+gap/2, upper+high/2)
+	room -= drawDeliveryStatus(s, present.LastDelivery(kit.Lang(), r), left+room+gap/2, upper+high/2)
 	muted := r.Settings.Notify == chat.NotifyNone
 	if muted {
 		room -= kit.SizeMark + gap
@@ -333,7 +333,7 @@ func (c *RoomCell) Draw(size fyne.Size) []fyne.CanvasObject {
 // RoomItem returns a picker item for a room. A direct chat uses the contact's title if the contact has a tag.
 func RoomItem(r *chat.Room, contacts []present.Contact) kit.PickItem {
 	who, text, _ := present.RoomPreview(kit.Lang(), r)
-	item := kit.PickItem{Key: r.ID, Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: present.RoomFace(r), Face: true}
+	item := kit.PickItem{Key: r.ID, Title: markup.VisibleLine(r.Name), By: who, Text: text, Who: present.RoomAvatarKey(r), Face: true}
 	if i := slices.IndexFunc(contacts, func(c present.Contact) bool { return c.Direct == r.ID && c.Tag != "" }); i >= 0 {
 		item.Title, item.By, item.Text = contacts[i].Title(), "", contacts[i].Known(kit.Lang())
 	}

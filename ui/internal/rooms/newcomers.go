@@ -44,7 +44,7 @@ func NewApprovalBar() *ApprovalBar {
 			d.OnResize()
 		}
 	})
-	d.All = kit.NewButton("", nil, func() { d.OnAll(present.Welcome(d.waiting), d.pause()) })
+	d.All = kit.NewButton("", nil, func() { d.OnAll(present.BulkAdmissible(d.waiting), d.pause()) })
 	buttons := container.NewCenter(container.NewVBox(container.NewHBox(d.Yes, d.No, d.Next), d.All))
 	d.Root = container.NewStack(kit.NewBackground(kit.ColorNotice, 0), kit.Padded(6, 6, kit.PadEdge-8, kit.PadEdge, container.NewBorder(nil, nil, nil, buttons, d.Text)))
 	d.Root.Hide()
@@ -83,7 +83,7 @@ func (d *ApprovalBar) Set(r *chat.Room) bool {
 	}
 	d.waiting, d.asked = r.Newcomers, at
 	kit.SetVisible(d.Next, len(d.waiting) > 1)
-	all := len(present.Welcome(d.waiting))
+	all := len(present.BulkAdmissible(d.waiting))
 	changed := d.ask() || !d.Root.Visible() || d.All.Visible() != (all > 1)
 	kit.SetVisible(d.All, all > 1)
 	if text := kit.Tr(phrase.LetAllIn, locale.Args{"Count": kit.Lang().Number(uint64(all))}); text != d.All.Text {

@@ -66,7 +66,7 @@ func (s *Screen) Press(text string) {
 // WaitForCalls waits until the calls recorded by n that begin with prefix equal want.
 func (s *Screen) WaitForCalls(n *fakenode.Node, prefix string, want ...string) {
 	s.T.Helper()
-	s.Until(prefix, func() bool { return slices.Equal(n.Said(prefix), want) })
+	s.Until(prefix, func() bool { return slices.Equal(n.CallsWithPrefix(prefix), want) })
 }
 
 // Words returns the text of all paragraphs in the topmost dialog.
@@ -140,7 +140,7 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	win := app.NewWindow("")
 	win.Resize(fyne.NewSize(1100, 760))
 	s := &Stage{Screen: NewScreen(t, win), Node: fakenode.New()}
-	fakenode.Furnish(s.Node)
+	fakenode.Populate(s.Node)
 	s.Node.People = fakenode.ThreeMembers()
 	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
 	s.Host = &sheets.Host{

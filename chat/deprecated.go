@@ -1,0 +1,6 @@
+package chat
+
+// Turn is the former name of [LeaderChange].
+//
+// Deprecated: Use [LeaderChange].
+type Turn = LeaderChange

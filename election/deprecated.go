@@ -1,0 +1,6 @@
+package election
+
+// Scene is the former name of [Input].
+//
+// Deprecated: Use [Input].
+type Scene = Input

@@ -1,0 +1,6 @@
+package p2p
+
+// Tie is the former name of [LinkPriority].
+//
+// Deprecated: Use [LinkPriority].
+type Tie = LinkPriority
