@@ -197,7 +197,7 @@ func (m *failover) closeAll() {
 	}
 }
 
-// failoverConn is a connection that unregisters from its [mover] when closed.
+// failoverConn is a connection that unregisters from its [failover] when closed.
 type failoverConn struct {
 	net.Conn
 	failover *failover

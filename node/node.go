@@ -128,7 +128,7 @@ type Node struct {
 	// update cannot overwrite a newer one. Lock it before the connections' mutex.
 	peerConfigMu      sync.Mutex
 	peerConfigVersion atomic.Uint64 // number of calls of membersChanged
-	peerConfigApplied uint64        // how many of those calls have been applied; guarded by [Node.telling]
+	peerConfigApplied uint64        // how many of those calls have been applied; guarded by [Node.peerConfigMu]
 }
 
 // Open locks and loads the data directory. Errors that the user can fix are of type *chat.Error.

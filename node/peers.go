@@ -117,7 +117,7 @@ func (n *Node) share(d ordering.DeviceKey) {
 	n.shareLocked(d)
 }
 
-// shareLocked is like share, but the caller must hold [Node.telling].
+// shareLocked is like share, but the caller must hold [Node.peerConfigMu].
 func (n *Node) shareLocked(d ordering.DeviceKey) {
 	var rooms []ordering.RoomID
 	for _, r := range n.rooms.All() {

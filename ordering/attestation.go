@@ -14,7 +14,7 @@ const MaxAttestedSnapshot = MaxRaft - maxSeat
 type Attestation struct {
 	From       Origin
 	FinalIndex uint64 // the length of the signer's final list
-	Seat       string // the signer's voter certificates, as in [Standing]
+	Seat       string // the signer's voter certificates, as in [ReplicaStatus]
 	// Snapshot is a control log snapshot, opaque outside package control. It is empty if the signer has no
 	// seat.
 	Snapshot []byte

@@ -9,7 +9,7 @@ const (
 	MaxRaft   = 300 << 10       // bytes of a Raft message
 	MaxSignal = MaxRaft + 8<<10 // bytes of an encoded signal
 	MaxHops   = 4               // hop limit of a Relay
-	maxSeat   = 16 << 10        // bytes of Standing.Seat
+	maxSeat   = 16 << 10        // bytes of ReplicaStatus.Seat
 )
 
 // legacyClaimsSize is the size in bytes of an obsolete part of [ReplicaStatus], in which older versions sent unsigned

@@ -113,7 +113,7 @@ func (c *client) Direct(ctx context.Context, to ordering.DeviceKey, req wire.Dir
 }
 
 // stream sends a request and passes each reply frame to take, until take reports the last one. It fails if
-// take fails, ctx is done, or the stream is idle or too slow (see [pace]). If came is not nil, it is called
+// take fails, ctx is done, or the stream is idle or too slow (see [throughputCheck]). If came is not nil, it is called
 // with the size of every read.
 func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.ID, req wire.Frame, came func(bytes int), take func(wire.Frame) (last bool, err error)) (err error) {
 	s, err := c.ask(ctx, d, id, req)
@@ -165,7 +165,7 @@ func (p *throughputCheck) left() time.Duration { return max(0, p.window-p.waited
 
 func (p *throughputCheck) wait(d time.Duration) { p.waited += d }
 
-// addFrame counts a received frame, and any of its bytes not yet passed to [pace.moved].
+// addFrame counts a received frame, and any of its bytes not yet passed to [throughputCheck.addBytes].
 func (p *throughputCheck) addFrame(bytes int) {
 	p.runs++
 	p.addBytes(bytes)

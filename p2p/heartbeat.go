@@ -262,7 +262,7 @@ func (s *session) checkLiveness(now time.Time) (next time.Duration, dead bool) {
 }
 
 // reportSuspicion notifies the Handler if the peer's suspected state differs from the last one reported. Both
-// the reader and the watch goroutine call [session.judge], so either may report first.
+// the reader and the watch goroutine call [session.checkLiveness], so either may report first.
 func (s *session) reportSuspicion(h Handler) {
 	if now := s.status().suspected; now != s.toldSuspected {
 		s.toldSuspected = now

@@ -114,7 +114,7 @@ func (k *connManager) dialDirect(id peer.ID) {
 }
 
 // watchDirect migrates a session as soon as a direct connection appears. Any new connection also triggers a
-// check of whether the peer has abandoned the old one; see [whereabouts].
+// check of whether the peer has abandoned the old one; see [migrationDetector].
 func (k *connManager) watchDirect() {
 	k.host.Network().Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) {
 		d, err := deviceOf(c.RemotePeer())

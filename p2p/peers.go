@@ -24,8 +24,8 @@ type link struct {
 	quick     atomic.Bool // use fast failure detection
 	bootstrap bool
 	nearby    bool        // a non-member on the local network that this node dialled
-	greeting  bool        // [keeper.greetNearby] is running for this peer
-	kept      bool        // [keeper.keep] is running for this peer
+	greeting  bool        // [connManager.greetNearby] is running for this peer
+	kept      bool        // [connManager.keep] is running for this peer
 	cur       *session    // current session; its handshake may be incomplete
 	began     time.Time   // when cur was set
 	last      wire.Hello  // the peer's latest hello

@@ -35,7 +35,7 @@ type session struct {
 	*conn
 	k        *connManager
 	device   ordering.DeviceKey
-	link     *link // set by [keeper.claim]
+	link     *link // set by [connManager.claim]
 	opened   bool  // this side opened the stream
 	out      *outbox.Queue
 	ctx      context.Context
@@ -266,7 +266,7 @@ func (s *session) callHandler(f func(Handler)) {
 	}
 }
 
-// callHandlerFromReader is like [session.tell], for the reader goroutine. It pauses failure detection during the call, because
+// callHandlerFromReader is like [session.callHandler], for the reader goroutine. It pauses failure detection during the call, because
 // nothing is read from the peer meanwhile.
 func (s *session) callHandlerFromReader(f func(Handler)) {
 	s.busy.Store(true)

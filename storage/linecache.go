@@ -47,7 +47,7 @@ type roomLines struct {
 	afterFinal uint64 // math.MaxUint64 until a line becomes final
 }
 
-// update applies a commit's changes to the cache. Every commit must call either this method or [newest.forget].
+// update applies a commit's changes to the cache. Every commit must call either this method or [lineCache.reset].
 func (n *lineCache) update(room ordering.RoomID, w *lineDelta) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -151,7 +151,7 @@ func (n *lineCache) line(room ordering.RoomID, originTag string, seq uint64) (Ro
 	return Row{}, false
 }
 
-// reset clears the cache. It is called after changes that [news] cannot describe.
+// reset clears the cache. It is called after changes that [lineDelta] cannot describe.
 func (n *lineCache) reset() {
 	n.mu.Lock()
 	defer n.mu.Unlock()

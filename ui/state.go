@@ -26,7 +26,7 @@ type viewState struct {
 	OnMailbox          func() // opens the add-mailbox dialog; nil without mailbox support
 }
 
-// restoreViewState restores a [memory] from the saved state s.
+// restoreViewState restores a [viewState] from the saved state s.
 func restoreViewState(s *State) *viewState {
 	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji}, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
 	for id, r := range s.Rooms {

@@ -10,7 +10,7 @@ import (
 
 // An origin has forked if it wrote two different entries with the same seq (docs/protocol.md#forks). The
 // branch that was stored first is the main branch and is in [Graph.chains]. The others are side branches, in
-// [Graph.beside].
+// [Graph.sideEntries].
 
 // MaxWants is the most entries that Wants returns.
 const MaxWants = 64

@@ -65,12 +65,12 @@ func (f *fact) removes() bool { return f.kind == ordering.KindRemove || f.action
 type facts struct {
 	bits             []uint64
 	member           map[ordering.DeviceKey]bool // caches [membership.isMember]
-	inEffect         map[int]bool                // caches [membership.counts]
+	inEffect         map[int]bool                // caches [membership.inEffect]
 	rules            map[ordering.Rule]bool      // caches [membership.hasRule]
 	known            []Member                    // caches [membership.known]
-	roles            *deviceRoles                // caches [membership.keepers]
-	withoutDecisions *facts                      // caches [membership.undecided]
-	old              bool                        // this set is a result of [membership.undecided]
+	roles            *deviceRoles                // caches [membership.roles]
+	withoutDecisions *facts                      // caches [membership.withoutDecisions]
+	old              bool                        // this set is a result of [membership.withoutDecisions]
 }
 
 func (f *facts) has(i int) bool {

@@ -15,7 +15,7 @@
 //   - [peers] tracks connections and the reported state of each replica (peers.go), and relays messages to
 //     members that are not connected (relay.go). The rules for large rooms are in large.go.
 //   - [exchange] replicates every entry to every member (exchange.go, fork.go, holders.go).
-//   - [standings] sends each peer our progress and our record of the peer's progress, which lets a replica
+//   - [statusExchange] sends each peer our progress and our record of the peer's progress, which lets a replica
 //     detect that its disk was rolled back (status.go, hardstate.go).
 //   - [finality] puts entries in their final order (finality.go), with a leader (election.go, leader.go,
 //     planning.go) or without one (lamport.go, viewchange.go). It also updates replicas that lack the control

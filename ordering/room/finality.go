@@ -434,7 +434,7 @@ func (f *finality) handle(d ordering.DeviceKey, s ordering.Signal) error {
 	case *ordering.Attestation:
 		f.wake() // its voter certificate may reveal a recovery
 		return f.attestations.handle(d, s)
-	case *ordering.ReplicaStatus: // handled by [standings]
+	case *ordering.ReplicaStatus: // handled by [statusExchange]
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ func OrderingOf(seed uint64) Ordering {
 	return Ordering(newRand(seed, ofOrdering).IntN(len(orderingNames)))
 }
 
-// Further stream IDs for [dice].
+// Further stream IDs for [newRand].
 const (
 	ofOrdering = 2000 + iota
 	ofEpochs

@@ -198,7 +198,7 @@ func (w *World) release(l *link) {
 	}
 }
 
-// cut cuts the link from i to j. Calls nest, and each is undone by [World.mend].
+// cut cuts the link from i to j. Calls nest, and each is undone by [World.uncut].
 func (w *World) cut(i, j int)   { l := w.links[i][j]; w.change(l, &l.cuts, 1) }
 func (w *World) uncut(i, j int) { l := w.links[i][j]; w.change(l, &l.cuts, -1) }
 

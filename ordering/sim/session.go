@@ -176,7 +176,7 @@ func (n *node) openSession(peer *node, session int) {
 	w, s := n.w, &n.peerStates[peer.i]
 	s.session, s.suspected, s.since = session, false, w.now
 	w.topologyChanged = true
-	w.after(meetWait, func() { w.topologyChanged = true }) // re-evaluate [World.heard] once meetWait has passed
+	w.after(meetWait, func() { w.topologyChanged = true }) // re-evaluate [World.hasSteadyQuorum] once meetWait has passed
 	s.health = room.PeerHealth{DiskOK: true, RTT: w.links[n.i][peer.i].delay + w.links[peer.i][n.i].delay}
 	w.note(n.i, "connected with n%d", peer.i)
 	w.refresh(n.i, peer.i)

@@ -128,7 +128,7 @@ func newRand(seed uint64, purpose int) *rand.Rand {
 	return rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15*uint64(purpose+1)))
 }
 
-// Stream IDs for [dice]. Lower IDs belong to the fault classes.
+// Stream IDs for [newRand]. Lower IDs belong to the fault classes.
 const (
 	ofPlan = 100 + iota
 	ofNet

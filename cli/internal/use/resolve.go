@@ -226,7 +226,7 @@ func humansHere(ctx context.Context, c *client.Client, room string) (names []str
 	return names, err
 }
 
-// usernameInRoom is like [speaker], but for one room. If the default name has not written there, it returns the only
+// usernameInRoom is like [resolveUsername], but for one room. If the default name has not written there, it returns the only
 // local user who has, and fails if there are several.
 func usernameInRoom(ctx context.Context, c *client.Client, room, username string) (string, error) {
 	usual, err := resolveUsername(ctx, c, username)
@@ -244,7 +244,7 @@ func usernameInRoom(ctx context.Context, c *client.Client, room, username string
 		WithHint("Say who you are, with --username.")
 }
 
-// chatUsername is like [speaker], with two exceptions. A private room ignores username and uses its one local
+// chatUsername is like [resolveUsername], with two exceptions. A private room ignores username and uses its one local
 // participant, and a bot never defaults to the name of the only human user.
 func chatUsername(ctx context.Context, c *client.Client, room, username string, bot bool) (string, error) {
 	if r, err := c.Room(ctx, room); err == nil && r.Private() {

@@ -28,7 +28,7 @@ type Move struct {
 	Text    string   `json:"text,omitempty"`
 	Seconds int      `json:"seconds,omitempty"`
 	Card    *Opening `json:"card,omitempty"`
-	Digest  string   `json:"digest,omitempty"` // for signing minutes; see [Stretch]
+	Digest  string   `json:"digest,omitempty"` // for signing minutes; see [MinutesRange]
 	Order   string   `json:"order,omitempty"`
 }
 

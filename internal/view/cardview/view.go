@@ -89,7 +89,7 @@ const (
 	NeedsText    Needs = "text"    // prompt for text
 	NeedsSeconds Needs = "seconds" // prompt for a duration
 	NeedsReading Needs = "reading" // show the minutes as text, then offer the move, if any
-	NeedsNames   Needs = "names"   // show the view that [Whole] returns
+	NeedsNames   Needs = "names"   // show the view that [WithAllNames] returns
 	NeedsCSV     Needs = "csv"     // save the result as CSV
 	NeedsPage    Needs = "page"    // save the minutes as a web page
 )

@@ -67,7 +67,7 @@ const (
 )
 
 // Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
-// requests. The fields above [Session.wants] are owned by Run's goroutine.
+// requests. The fields above [Session.requests] are owned by Run's goroutine.
 type Session struct {
 	*Calls
 

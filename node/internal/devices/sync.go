@@ -141,7 +141,7 @@ func (ds *Devices) apply(ctx context.Context, key, value string) (done bool, err
 		s.Notify, s.MutedUntil = chat.Notify(value), 0
 		return true, ds.node.SetRoomSettings(ctx, about, s)
 	case kind == people.ChoiceRoom && value == people.Chosen:
-		return inside, nil // [Devices.talk] requests the invite
+		return inside, nil // [Devices.syncWith] requests the invite
 	case kind == people.ChoiceRoom && r != nil && r.View().Meta.State != roomview.StateLeft:
 		return true, ds.node.LeaveRoom(ctx, about)
 	}

@@ -67,7 +67,7 @@ const (
 	NoSpace  OfferStatus = "no-space"
 )
 
-// member returns a room with [kept.turn] locked, or UnknownRoom if d is not a member.
+// member returns a room with [storedRoom.writeMu] locked, or UnknownRoom if d is not a member.
 func (m *Mailbox) member(d ordering.DeviceKey, id ordering.RoomID) (*replica.Room, *storedRoom, error) {
 	r := m.rooms.Room(id)
 	if r == nil || !r.View().Member[d] {
@@ -111,7 +111,7 @@ func (m *Mailbox) offer(ctx context.Context, d ordering.DeviceKey, id ordering.R
 }
 
 // takeFile records an offered file if the limits allow it, and returns its status. The caller must hold
-// [kept.turn].
+// [storedRoom.writeMu].
 func (m *Mailbox) takeFile(ctx context.Context, r *replica.Room, k *storedRoom, o Offer) (OfferStatus, error) {
 	e, arrived, err := m.host.Store.Entry(ctx, r.ID, ordering.EntryID(o.Entry))
 	switch {
@@ -158,7 +158,7 @@ func (m *Mailbox) fileDays(k *storedRoom) int {
 func filesKey(room ordering.RoomID) string { return host.SettingMailboxFile + room.String() + "/" }
 
 // noteFiles updates file records of a room. A record without entries is deleted, together with the file
-// unless another room refers to it. The caller must hold [kept.turn].
+// unless another room refers to it. The caller must hold [storedRoom.writeMu].
 func (m *Mailbox) noteFiles(ctx context.Context, room ordering.RoomID, k *storedRoom, changed map[files.ID]keptFile) (err error) {
 	if len(changed) == 0 {
 		return nil

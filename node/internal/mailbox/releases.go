@@ -69,7 +69,7 @@ func (m *Mailbox) erase(ctx context.Context, d ordering.DeviceKey, id ordering.R
 }
 
 // without returns the records of the files that the given entries refer to, with those references removed.
-// The caller must hold [kept.turn].
+// The caller must hold [storedRoom.writeMu].
 func (k *storedRoom) without(entries map[EntryID]bool) map[files.ID]keptFile {
 	changed := make(map[files.ID]keptFile)
 	gone := func(e EntryID) bool { return entries[e] }

@@ -38,14 +38,14 @@ type record struct {
 // storedRoom is the state of a room stored at this mailbox.
 type storedRoom struct {
 	writeMu sync.Mutex // serializes writes of the room's records; lock before Mailbox.mu
-	gone    bool       // the room was dropped; guarded by [kept.turn]
+	gone    bool       // the room was dropped; guarded by [storedRoom.writeMu]
 
 	// Only Run uses these fields.
 	logged  chat.Fullness
 	stopped bool // the replica is refusing new entries
 	removed bool // whether the stored record shows a removal
 
-	// Mailbox.mu guards the remaining fields. Changing record or files also requires [kept.turn].
+	// Mailbox.mu guards the remaining fields. Changing record or files also requires [storedRoom.writeMu].
 	record
 	files                 map[files.ID]keptFile
 	entryBytes, fileBytes int64
@@ -183,7 +183,7 @@ func (m *Mailbox) forget(id ordering.RoomID) {
 	delete(m.kept, id)
 }
 
-// lockRoom returns a room with [kept.turn] locked, or UnknownRoom.
+// lockRoom returns a room with [storedRoom.writeMu] locked, or UnknownRoom.
 func (m *Mailbox) lockRoom(id ordering.RoomID) (*storedRoom, error) {
 	m.mu.Lock()
 	k := m.kept[id]

@@ -67,7 +67,7 @@ func (s *Tracker) Record(e *ordering.Entry) {
 	}
 }
 
-// Restored marks all lines passed to Has as old. Call it after loading the room from disk.
+// Restored marks all lines passed to Record as old. Call it after loading the room from disk.
 func (s *Tracker) Restored() { s.old = max(s.old, s.top) }
 
 // Forget resets the tracker, because all entries will be fetched again.

@@ -70,7 +70,7 @@ func (s *Service) reconcile() (next time.Time) {
 	return next
 }
 
-// reconcileRoom does the work of [Service.settle] for one joined room. The caller must hold s.mu.
+// reconcileRoom does the work of [Service.reconcile] for one joined room. The caller must hold s.mu.
 func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.Time {
 	if rm.removed != v.Phones.Removed {
 		rm.removed = v.Phones.Removed

@@ -58,7 +58,7 @@ type joining struct {
 	View           func() *roomview.View
 	Knows          func(ed25519.PrivateKey) bool
 	saveMeta       func() error
-	dropIfReplaced func(context.Context) bool // see pairs.DropIfReplaced
+	dropIfReplaced func(context.Context) bool // see directRooms.DropIfReplaced
 	lines          *lines
 	pending        *pendingChanges
 	outbox         *outbox

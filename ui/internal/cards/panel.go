@@ -97,7 +97,7 @@ func (p *panel) update() {
 	}
 }
 
-// widgetPad is the space around the drawing in a Face, in points.
+// widgetPad is the space around the drawing in a Widget, in points.
 const widgetPad float32 = 12
 
 // Widget is the widget for a card in a dialog. The arrow keys select one of its clickable spots, and Enter or

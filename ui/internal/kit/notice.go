@@ -33,7 +33,7 @@ type Notice struct {
 }
 
 const (
-	infoTimeout            = 5 * time.Second // how long [Notice.Tell] shows a message
+	infoTimeout            = 5 * time.Second // how long [Notice.InfoBriefly] shows a message
 	errorTimeout           = 8 * time.Second // how long FailBriefly shows an error
 	maxNoticeWidth float32 = 560
 )

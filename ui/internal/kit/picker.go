@@ -16,7 +16,7 @@ import (
 
 // PickItem is an item of a Picker, such as a room, a person or a search hit.
 type PickItem struct {
-	Key   string // identifies the item in a [Ticks]
+	Key   string // identifies the item in a [MultiPicker]
 	Title string
 	When  string
 	By    string // the author of the text, and a colon; may be ""

@@ -326,7 +326,7 @@ func rootLayoutOf(c fyne.Canvas) *RootLayout {
 	return nil
 }
 
-// OverlayClosed must be called after a menu or dialog on c closes. If it was the last, Uncover calls OnBare.
+// OverlayClosed must be called after a menu or dialog on c closes. If it was the last, OverlayClosed calls OnBare.
 func OverlayClosed(c fyne.Canvas) {
 	if l := rootLayoutOf(c); l != nil && c.Overlays().Top() == nil {
 		l.OnBare()
@@ -340,7 +340,7 @@ func (l *RootLayout) MinSize(o []fyne.CanvasObject) fyne.Size { return o[0].MinS
 type Strip struct {
 	Root   *fyne.Container
 	Text   *widget.RichText
-	Action *Button // hidden until [Strip.Offer] sets an action
+	Action *Button // hidden until [Strip.SetAction] sets an action
 }
 
 // NewStrip returns an empty, hidden strip.

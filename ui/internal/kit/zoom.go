@@ -36,7 +36,7 @@ type Zoom struct {
 	OnShortcut func(fyne.Shortcut)
 
 	Image  *canvas.Image
-	Sizes  []*image.RGBA // the result of [Halves]; nil if there is no picture
+	Sizes  []*image.RGBA // the result of [Mipmaps]; nil if there is no picture
 	factor float32       // zoom factor; at 1 the whole picture fits
 	shift  fyne.Position // offset of the picture's centre from the view's centre
 }
