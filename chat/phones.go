@@ -74,7 +74,7 @@ type PhoneCode string
 // Pass holds the credentials that a browser presents to log in.
 type Pass struct {
 	Secret string                 // from a PhoneCode of this node or another member serving the room
-	Seed   [ed25519.SeedSize]byte // seed of the person's key; with Mine, only identifies the browser
+	Seed   [ed25519.SeedSize]byte // seed of the person's key; on the owner's own page, only identifies the browser
 	Name   string                 // a new value renames the person; "" keeps the name
 	Local  bool                   // the page runs on the node's computer
 }

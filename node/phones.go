@@ -39,7 +39,7 @@ func (n *Node) OfferInstallers(ctx context.Context, folder string) ([]string, er
 // Installers returns the Tertulia installers currently in the offered folder.
 func (n *Node) Installers() []chat.Installer { return n.phones.Installers() }
 
-// PageListener returns the listener for the web page. Its port is bound only while some address is valid.
+// PageListener returns the listener for the web page. Its port is bound only while a link for phones is valid.
 // Connections are closed one second after the last address ends.
 func (n *Node) PageListener() net.Listener { return n.phones.Listener }
 

@@ -111,7 +111,7 @@ func (p *peers) access(d ordering.DeviceKey) (known, mayAsk bool) {
 	return p.mayDo(d)
 }
 
-// mayDo is access for callers that hold mu.
+// mayDo is the variant of the access method for callers that hold mu.
 func (p *peers) mayDo(d ordering.DeviceKey) (known, mayAsk bool) {
 	l := p.links[d]
 	mayAsk = l != nil && l.member || len(p.shares[d]) > 0 || p.welcomed[d]

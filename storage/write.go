@@ -40,7 +40,7 @@ type writer struct {
 	deltas     map[ordering.RoomID]*lineDelta // line changes in this transaction
 	delta      *lineDelta                     // line changes in the room being written
 	changes    bool                           // the current Write has lines that modify others
-	grown      map[int64]bool                 // rooms that may have enough entries for another outline
+	grown      map[int64]bool                 // rooms that may need a new summary of their entries (outline.go)
 	converting bool                           // the packer may have rows to convert
 	scrub      bool                           // the WAL needs truncating, e.g. after an erasure
 	scrubAt    time.Time                      // earliest time for the next attempt to truncate

@@ -135,7 +135,7 @@ func (l *Log) propose(data []byte) bool {
 	return ok
 }
 
-// ProposeChange appends a change of seats. It returns false if the change is not valid, another
+// ProposeChange appends a Raft membership change. It returns false if the change is not valid, another
 // one is pending, or this replica does not lead. The change is done when Status has it in Conf
 // and ConfPending is false (P13).
 func (l *Log) ProposeChange(c Change) bool {
@@ -152,7 +152,7 @@ func (l *Log) ProposeChange(c Change) bool {
 	return l.proposing
 }
 
-// confPending reports whether a change of seats is not applied yet, or the configuration is
+// confPending reports whether a Raft membership change is not applied yet, or the configuration is
 // joint.
 func (l *Log) confPending() bool {
 	return l.proposing || l.confLast > l.node.BasicStatus().Applied || l.conf.Joint()

@@ -108,7 +108,7 @@ type Envelope struct {
 // Committed is a committed record.
 type Committed struct {
 	Index, Term uint64
-	Command     ordering.Command // nil for an empty record or a change of seats
+	Command     ordering.Command // nil for an empty record or a Raft membership change
 	Conf        bool             // a configuration change, which Log has already applied
 }
 

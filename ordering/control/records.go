@@ -17,7 +17,7 @@ type RecordKind uint8
 // The kinds.
 const (
 	KindNormal RecordKind = 1 // an encoded ordering.Command, or empty
-	KindConf   RecordKind = 2 // a change of seats
+	KindConf   RecordKind = 2 // a Raft membership change
 )
 
 // Record is a record of the control log as it is stored.

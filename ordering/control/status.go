@@ -38,7 +38,7 @@ type Status struct {
 	RaftApplied  uint64
 	Leading      bool // is leader and has applied a record from its own term (P6)
 	Conf         Conf
-	ConfPending  bool            // a change of seats is not applied yet, or Conf is joint
+	ConfPending  bool            // a Raft membership change is not applied yet, or Conf is joint
 	Transferring ordering.Origin // target of the current leadership transfer, or zero
 	Progress     []Progress      // the other replicas, sorted by origin; set only on a leader
 }
@@ -97,7 +97,7 @@ func (l *Log) Promised() (term, vote, match uint64) {
 	return l.hard.Term, l.hard.Vote, match
 }
 
-// commitIndex returns the commit index as of the last Ready. After a change of seats, raft may
+// commitIndex returns the commit index as of the last Ready. After a Raft membership change, raft may
 // already have a higher one.
 func (l *Log) commitIndex() uint64 { return min(l.node.BasicStatus().GetCommit(), l.hard.Commit) }
 

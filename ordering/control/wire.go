@@ -27,7 +27,7 @@ const (
 	wireHeartbeatResp wireKind = 9  // no fields
 	wireTimeoutNow    wireKind = 10 // no fields
 	wireFeed          wireKind = 11 // as wireApp, with only committed records, from any seat holder (P5)
-	wireFeedSnap      wireKind = 12 // as wireSnap, from any seat holder
+	wireFeedSnap      wireKind = 12 // a snapshot that any Raft member may send, not only the leader
 )
 
 // raftTypes has raft's type for each kind.

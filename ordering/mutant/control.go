@@ -9,10 +9,10 @@ const (
 	PromiseLazily    Mutant = "promise-lazily"    // P7: the term, vote and records are not synced to disk
 	SnapshotAhead    Mutant = "snapshot-ahead"    // P8: a snapshot has an index one above the last applied record
 	SnapshotBehind   Mutant = "snapshot-behind"   // P8: a snapshot has an index one below the last applied record
-	SnapshotOldConf  Mutant = "snapshot-old-conf" // P13: a snapshot may be older than the newest change of seats
+	SnapshotOldConf  Mutant = "snapshot-old-conf" // P13: a snapshot may be older than the newest Raft membership change
 	CompactUnapplied Mutant = "compact-unapplied" // P12: compaction drops records that the final list has not applied
 	InstallAtOnce    Mutant = "install-at-once"   // P8: a snapshot is installed before its entries are fetched
-	CountUnapplied   Mutant = "count-unapplied"   // P13: a change of seats counts as done when it is proposed
+	CountUnapplied   Mutant = "count-unapplied"   // P13: a Raft membership change counts as done when it is proposed
 	AckUncommitted   Mutant = "ack-uncommitted"   // a follower acknowledges its last record, which the leader may not have
 	FeedUncommitted  Mutant = "feed-uncommitted"  // P5: observers receive records that are not committed
 	DropAcknowledged Mutant = "drop-acknowledged" // P8: an installed snapshot replaces later records that were acknowledged

@@ -1,5 +1,5 @@
 // Package room is the state machine of one replica of a room. A [Core] has no goroutine, clock or I/O, and is
-// not safe for concurrent use. As with etcd's raft, its owner passes in events (a local write, a received
+// not safe for concurrent use. As with etcd's raft, its caller passes in events (a local write, a received
 // run, a peer connecting, a tick), takes a [Ready], and then must:
 //
 //   - persist the fields before Send in a single commit;
@@ -7,7 +7,7 @@
 //   - call Advance;
 //   - show the newly durable state to users.
 //
-// This order ensures that nothing is sent or shown that a crash could undo. If the commit fails, the owner
+// This order ensures that nothing is sent or shown that a crash could undo. If the commit fails, the caller
 // discards the Core and rebuilds it from disk.
 //
 // Core dispatches each input to one of four components:
@@ -122,7 +122,7 @@ func (s *shared) send(to ordering.DeviceKey, m ordering.Message) {
 
 func (s *shared) addEvent(e Event) { s.ready.Events = append(s.ready.Events, e) }
 
-// markRolledBack stops this replica from sending and emits a SetBack event, upon which the owner restarts it as a
+// markRolledBack stops this replica from sending and emits a RolledBack event, upon which the caller restarts it as a
 // new instance.
 func (s *shared) markRolledBack() {
 	if !s.rolledBack {
@@ -214,7 +214,7 @@ func (c *Core) RestoreOutline(outline []byte, restored func(*ordering.Entry)) er
 	})
 }
 
-// RestoreRecent adds one of the last linear.Window entries of the final list, in any order. The owner must
+// RestoreRecent adds one of the last linear.Window entries of the final list, in any order. The caller must
 // supply all of them, either this way or in Saved.Recent.
 func (c *Core) RestoreRecent(r linear.Recent) { c.disk.Recent = append(c.disk.Recent, r) }
 
@@ -398,7 +398,7 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 	c.now = now
 	p := c.peers.connected[d]
 	if p == nil {
-		// A busy owner may report a disconnection before the peer's last messages. An attestation is valid however
+		// A busy caller may report a disconnection before the peer's last messages. An attestation is valid however
 		// late it is, and a signer that has stopped cannot repeat it (M14).
 		if a, ok := m.(*ordering.Attestation); ok && a.From.Device == d && c.graph.IsMailbox(c.cfg.Self.Device) {
 			return c.handleSignal(d, a, true)
@@ -418,8 +418,8 @@ func (c *Core) Hear(now time.Time, d ordering.DeviceKey, m ordering.Message) err
 			return err
 		}
 		return c.handleSignal(m.From, s, false)
-	case *ordering.Ephemeral, *ordering.Notice: // handled by the owner
-	case *ordering.Push: // unverified; passing it here is a bug in the owner
+	case *ordering.Ephemeral, *ordering.Notice: // handled by the caller
+	case *ordering.Push: // unverified; passing it here is a bug in the caller
 		panic("room: a push goes through Receive")
 	}
 	return nil
@@ -448,7 +448,7 @@ func (c *Core) Fetched(now time.Time, from ordering.DeviceKey, err error) {
 	}
 }
 
-// FetchesFrom reports whether a fetch from d is in progress. The owner should cancel a fetch once this is
+// FetchesFrom reports whether a fetch from d is in progress. The caller should cancel a fetch once this is
 // false, because another has replaced it.
 func (c *Core) FetchesFrom(d ordering.DeviceKey) bool { return c.exchange.fetch.of(d) != nil }
 
@@ -458,7 +458,7 @@ func (c *Core) Fetching() bool {
 }
 
 // CatchUp reports whether this replica holds every entry that a connected peer held at some moment after since. If
-// the peer has not sent its vector since then, CatchUp asks for it, and the owner calls again later. Entries of former
+// the peer has not sent its vector since then, CatchUp asks for it, and the caller calls again later. Entries of former
 // members do not count, because they may be refused for good.
 func (c *Core) CatchUp(now time.Time, d ordering.DeviceKey, since time.Time) bool {
 	c.now = now
@@ -498,7 +498,7 @@ func (c *Core) FinalsEnded(now time.Time, from ordering.DeviceKey, err error) {
 	}
 }
 
-// Tick advances the time and runs expired timers. The owner calls it at Deadline, or more often.
+// Tick advances the time and runs expired timers. The caller calls it at Deadline, or more often.
 func (c *Core) Tick(now time.Time) {
 	c.now = now
 	c.exchange.tick()

@@ -49,7 +49,7 @@ func (c *Config) mutantVoteTwice() bool            { return c.Mutant == mutant.V
 func (c *Config) mutantWaitForLearner() bool       { return c.Mutant == mutant.WaitForLearner }
 func (c *Config) mutantWideView() bool             { return c.Mutant == mutant.WideView }
 
-// mutateReady lets the owner skip the sync of state that must be durable.
+// mutateReady lets the caller skip the sync of state that must be durable.
 func (c *Core) mutateReady(r *Ready) {
 	if c.cfg.Mutant == mutant.PromiseLazily {
 		r.Follows = r.Install == nil

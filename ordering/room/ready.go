@@ -10,7 +10,7 @@ import (
 // LoadBytes is the maximum total size of the runs in one response to Ready.Load.
 const LoadBytes = 1 << 20
 
-// Ready is what the owner must do now, in the order of the fields.
+// Ready is what the caller must do now, in the order of the fields.
 type Ready struct {
 	// The fields up to Attestations must be persisted in one commit, before anything is sent.
 	Persist []dag.Accepted // runs to store, in order
@@ -19,7 +19,7 @@ type Ready struct {
 	Mark    []byte           // replaces the final list's metadata; nil if unchanged
 	Seal    []byte           // encoded lamport.Seal; nil if unchanged
 	Seen    []ordering.Seen  // updated records of other replicas' progress
-	Install *control.Install // a snapshot; the owner must then rebuild the Core from disk
+	Install *control.Install // a snapshot; the caller must then rebuild the Core from disk
 	// Attestations replaces the attestations that a mailbox stores. It is nil if they are unchanged.
 	Attestations []byte
 	// Follows is set if the commit needs no sync, because it can be rederived from data that is already
@@ -51,13 +51,13 @@ type Envelope struct {
 	Msg ordering.Message
 }
 
-// Fetch asks a peer for entries. The owner hands each run to Pulled, and then calls Fetched.
+// Fetch asks a peer for entries. The caller hands each run to Pulled, and then calls Fetched.
 type Fetch struct {
 	From  ordering.DeviceKey
 	Wants []ordering.Want
 }
 
-// FetchFinals asks a peer for the final list after an index. The owner hands each part to
+// FetchFinals asks a peer for the final list after an index. The caller hands each part to
 // FinalsPulled, and then calls FinalsEnded.
 type FetchFinals struct {
 	From  ordering.DeviceKey

@@ -61,9 +61,9 @@ func (l *Linked) LeftElsewhere(room ordering.RoomID) bool {
 // Kinds of synchronized settings. A key in the book has the form kind/id.
 const (
 	ChoiceName     = "name"     // the person's name
-	ChoiceRoom     = "room"     // Chosen while the person is in the room
+	ChoiceRoom     = "room"     // has the value [Chosen] while the person is in the room
 	ChoiceNotify   = "notify"   // a room's chat.Notify
-	ChoiceVerified = "verified" // Chosen while a person is verified
+	ChoiceVerified = "verified" // has the value [Chosen] while a person is verified
 	ChoiceBlocked  = "blocked"  // the name of a person who is blocked
 	ChoiceMailbox  = "mailbox"  // a mailbox's mode of use and its link
 

@@ -11,7 +11,7 @@ import (
 
 // Delays used by Listener.
 const (
-	closeGrace       = time.Second            // grace period to notify pages that their address has ended
+	closeGrace       = time.Second            // grace period to notify pages that their link expired or was revoked
 	acceptRetryDelay = 100 * time.Millisecond // retry delay after an error such as too many open files
 )
 
