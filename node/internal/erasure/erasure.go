@@ -107,7 +107,7 @@ func (x *Eraser) forgetIn(ctx context.Context, r *replica.Room, forgotten map[or
 		forgotten[r.ID] = from
 	}
 	if erased {
-		return r.LinesChanged(ctx)
+		return errors.Join(err, r.LinesChanged(ctx))
 	}
 	return err
 }
