@@ -2,7 +2,9 @@ package access_test
 
 import (
 	"errors"
+	"net"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/access"
@@ -22,5 +24,16 @@ func TestAGrantOutlastsARestartAndEndsWhatItHasOpened(t *testing.T) {
 	Check(t, errors.Join(err, after.RevokeGrant(t.Context(), granted.ID)))
 	if _, _, err := after.UseGrant(t.Context(), chat.GrantClient, secret); err == nil || ended.Err() == nil {
 		t.Error("a link that was revoked still works")
+	}
+}
+
+func TestAConnectionBeyondTheLimitOfItsGrantIsClosed(t *testing.T) {
+	guests := access.NewGuests()
+	for i := range access.MaxGrantConns + 1 {
+		c, _ := net.Pipe()
+		guests.Serve(t.Context(), c, &chat.Guest{})
+		if closed := c.SetDeadline(time.Time{}) != nil; closed != (i == access.MaxGrantConns) {
+			t.Errorf("connection %d: closed is %v", i+1, closed)
+		}
 	}
 }

@@ -51,6 +51,11 @@ func (g *Guests) Addr() net.Addr { return guestAddr{id: "guests"} }
 func (g *Guests) HasCapacity(grant string) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+	return g.hasCapacity(grant)
+}
+
+// hasCapacity is HasCapacity for callers that hold g.mu.
+func (g *Guests) hasCapacity(grant string) bool {
 	all := 0
 	for _, n := range g.open {
 		all += n
@@ -58,12 +63,17 @@ func (g *Guests) HasCapacity(grant string) bool {
 	return all < maxGuestConns && g.open[grant] < MaxGrantConns
 }
 
-// enter queues c for Accept, or closes it if the queue is full. That can happen when several connections pass
-// [Guests.HasCapacity] concurrently.
+// enter queues c for Accept, or closes it if it exceeds a limit or the queue is full. That can happen when
+// several connections pass [Guests.HasCapacity] concurrently.
 func (g *Guests) enter(c *guestConn) {
 	g.mu.Lock()
-	g.open[c.guest.ID]++
+	fits := g.hasCapacity(c.guest.ID)
+	g.open[c.guest.ID]++ // even if c does not fit, because Close decrements the count
 	g.mu.Unlock()
+	if !fits {
+		c.Close()
+		return
+	}
 	select {
 	case g.arrived <- c:
 	default:
