@@ -2,7 +2,6 @@ package use
 
 import (
 	"context"
-	"os"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -68,7 +67,7 @@ func chatCommand(env command.Env) *cobra.Command {
 		if !flags.json && !cfg.Quiet {
 			cfg.Console = console(env)
 		}
-		cfg.Colour = cfg.Width > 0 && os.Getenv("NO_COLOR") == ""
+		cfg.Colour = useColour(cfg.Width)
 		cfg.Replay = cmd.Flags().Changed("from")
 		if !flags.json && !cfg.Quiet {
 			if !cfg.Bot && flags.remote == nil {

@@ -99,3 +99,6 @@ func terminalWidth(w io.Writer) int {
 	}
 	return width
 }
+
+// useColour reports whether to colour an output whose [terminalWidth] is width.
+func useColour(width int) bool { return width > 0 && os.Getenv("NO_COLOR") == "" }

@@ -47,7 +47,7 @@ func historyCommand(env command.Env) *cobra.Command {
 		}
 		out := bufio.NewWriter(env.Out)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt, Days: days || command.IsTerminal(env.Out)}
+		print := terminal.Printer{Out: out, JSON: flags.json, Colour: useColour(width), Width: width, Advice: env.Adapt, Days: days || command.IsTerminal(env.Out)}
 		tell := func(m chat.Message) error {
 			print.Message(m)
 			return print.Err
@@ -123,7 +123,7 @@ func searchCommand(env command.Env) *cobra.Command {
 		}
 		slices.Reverse(found)
 		width := terminalWidth(env.Out)
-		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: width > 0, Width: width, Advice: env.Adapt, Query: q.Text}
+		print := terminal.Printer{Out: env.Out, JSON: flags.json, Colour: useColour(width), Width: width, Advice: env.Adapt, Query: q.Text}
 		print.Found(found)
 		switch {
 		case !q.Until.IsZero() && !q.Since.Before(q.Until):

@@ -171,10 +171,11 @@ func roomRecoverCommand(env command.Env) *cobra.Command {
 	var sure bool
 	cmd := &cobra.Command{
 		Use:   "recover NAME",
-		Short: "Go on without computers that are lost for good; only the room's creator can",
+		Short: "Go on without computers that are lost for good",
 		Long: `Messages only become final while most of the computers that vote can be reached.
 If too many of them are lost for good, this lets the room go on without them.
-An administrator who took the votes back from a lost mailbox can do it, too.
+Only the room's creator can do it, or an administrator who took the votes back
+from a lost mailbox.
 
 ` + recoveryRisk,
 	}
