@@ -81,3 +81,26 @@ func TestAChatGoesOnInTheSuccessorOfItsRoom(t *testing.T) {
 	n.Put("Bob", bob("n2/1", "crossed"))
 	p.until("Bob: crossed")
 }
+
+// mergingPolls is a merging node that has polls only in the successor.
+type mergingPolls struct{ polling }
+
+func (n mergingPolls) Rooms(ctx context.Context) ([]chat.Room, error) {
+	return merging(n.polling).Rooms(ctx)
+}
+
+func (n mergingPolls) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
+	if r, err := n.Room(ctx, q.Room); err != nil || r.Name == "lobby" {
+		return nil, err
+	}
+	return n.polling.Cards(ctx, q)
+}
+
+func TestAChatShowsTheCardsOfTheSuccessorOfItsRoom(t *testing.T) {
+	n := apitest.New()
+	n.SetWaiting("lobby", chat.WaitConsent)
+	p := sit(t, apitest.Serve(t, mergingPolls{polling{n}}), 60, 30)
+	p.until("has not accepted")
+	n.AddRoom("Bob", chat.Joined)
+	p.until("Dinner?")
+}

@@ -53,6 +53,7 @@ func (s *session) enterSuccessor() {
 		}
 	}
 	s.awaited = ""
+	s.cards.enter(*s.listener.successor)
 	// Replay the whole room, since none of it was printed. An interactive session shows recent messages
 	// anyway.
 	s.listener.enter(*s.listener.successor, s.console == nil || s.cfg.Replay, 1)
