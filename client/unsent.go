@@ -27,8 +27,11 @@ func (u *unsent) kept() (*journal.Journal, string) {
 }
 
 // Keep makes a remote client store person's messages in j until they are final, and resubmits those already
-// in j. The caller must close j after the client.
+// in j. The caller must close j after the client. Keep does nothing on a local client.
 func (c *Client) Keep(j *journal.Journal, person string) {
+	if c.failover == nil {
+		return
+	}
 	c.unsent.mu.Lock()
 	c.unsent.journal, c.unsent.person = j, person
 	c.unsent.mu.Unlock()

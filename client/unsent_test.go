@@ -24,3 +24,10 @@ func TestTheJournalLetsGoOfAMessageThatReadsOtherwiseWhenItIsFinal(t *testing.T)
 		}
 	}
 }
+
+func TestALocalClientKeepsNoJournal(t *testing.T) {
+	var c Client
+	if c.Keep(new(journal.Journal), "ana"); c.Keeps() {
+		t.Error("the client claims to keep messages that it would never resubmit")
+	}
+}
