@@ -622,6 +622,9 @@ func (s *Session) ask(w request) {
 	select {
 	case s.requests <- w:
 	default:
+		if w.kind == reqRead {
+			s.moved.Store(false)
+		}
 	}
 }
 
