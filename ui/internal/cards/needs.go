@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
-	"net/url"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -207,7 +205,7 @@ func (d *Controller) offerFile(path string) {
 	var s *kit.Sheet
 	where := kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.Close), kit.Tr(phrase.Open), where, func() {
-		s.Done(d.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}))
+		s.Done(d.App.OpenURL(kit.FileURL(path)))
 	})
 	s.Show()
 }

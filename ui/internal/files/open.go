@@ -3,9 +3,7 @@ package files
 import (
 	"context"
 	"log/slog"
-	"net/url"
 	"path/filepath"
-	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/file/savefile"
@@ -62,7 +60,7 @@ func (d *Downloads) openExternally(call func(context.Context, string) error, pat
 		}
 	}
 	if call == nil {
-		done(d.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(instead), "/")}))
+		done(d.App.OpenURL(kit.FileURL(instead)))
 		return
 	}
 	d.Calls.Do(func(ctx context.Context) error { return call(ctx, path) }, done)

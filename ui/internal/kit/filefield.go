@@ -3,6 +3,7 @@ package kit
 import (
 	"fmt"
 	"mime"
+	"net/url"
 	"os"
 	"path"
 	"path/filepath"
@@ -140,4 +141,10 @@ func (f *FileField) Path() string {
 func (f *FileField) Refuse(words string) {
 	f.Remark.Set(words, true)
 	Focus(f.Entry)
+}
+
+// FileURL returns the URL of an absolute path. The URL's path always starts with a slash, because a Windows
+// drive letter would otherwise be parsed as the host.
+func FileURL(name string) *url.URL {
+	return &url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(name), "/")}
 }

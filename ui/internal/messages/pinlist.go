@@ -1,10 +1,7 @@
 package messages
 
 import (
-	"net/url"
-	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -142,7 +139,7 @@ func (b *PinBar) print() (string, error) {
 		return "", err
 	}
 	words := kit.Tr(phrase.PhonesPrintFile) + " " + markup.VisibleLine(path) // always show the path: some systems do not report whether a browser opened
-	if fyne.CurrentApp().OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
+	if fyne.CurrentApp().OpenURL(kit.FileURL(path)) != nil {
 		words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
 	}
 	return words, nil

@@ -5,10 +5,7 @@ package phones
 
 import (
 	"context"
-	"net/url"
-	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -351,7 +348,7 @@ func (v *view) print() {
 			return
 		}
 		words := kit.Tr(phrase.PhonesPrintFile) // always show the path: some systems do not report whether a browser opened
-		if v.dialogs.App.OpenURL(&url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(path), "/")}) != nil {
+		if v.dialogs.App.OpenURL(kit.FileURL(path)) != nil {
 			words = kit.Tr(phrase.PhonesPrintFailed) + " " + words
 		}
 		v.Notice.Info(words, markup.VisibleLine(path))

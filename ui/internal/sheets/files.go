@@ -3,7 +3,6 @@ package sheets
 import (
 	"errors"
 	"io/fs"
-	"net/url"
 	"path/filepath"
 
 	"fyne.io/fyne/v2"
@@ -58,7 +57,7 @@ func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title,
 func (d *Host) ShowSaved(title, path, about string) {
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.OpenFolder), kit.Column(2, kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(about)), func() {
-		if err := d.App.OpenURL(&url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Dir(path))}); err != nil {
+		if err := d.App.OpenURL(kit.FileURL(filepath.Dir(path))); err != nil {
 			s.Fail(err)
 		}
 	})
