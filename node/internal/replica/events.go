@@ -38,7 +38,7 @@ func (r *Room) handleEvents(events []core.Event) {
 				continue
 			}
 			r.Log.Warn("a member signed two entries for one place of its chain, or two votes in one term; it takes no part in the order", "member", v.NameOf(e.Origin), "origin", e.Origin.Tag())
-			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: r.ID.String(), NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
+			r.Host.Emit(chat.Event{Type: chat.EventPeer, Room: at.Room, RoomID: at.RoomID, NodeID: v.NameOf(e.Origin), Title: v.TitleOf(e.Origin.Device), State: string(chat.PeerForked)})
 			continue
 		case core.RolledBack:
 			setBack = true

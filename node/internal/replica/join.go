@@ -363,8 +363,11 @@ func (j *joining) preview(ctx context.Context, via ordering.DeviceKey) {
 	entries := 0
 	_, err := j.Host.Net.Fetch(ctx, via, wire.FetchRequest{Room: j.ID, Newest: PreviewSize}, func(run ordering.Run) error {
 		v, err := j.transfers.verify(run)
-		if err != nil || entries > PreviewSize+ordering.MaxRunEntries {
+		if err != nil {
 			return fmt.Errorf("node: preview: %w", err)
+		}
+		if entries > PreviewSize+ordering.MaxRunEntries {
+			return errors.New("node: preview: the peer sent too many entries")
 		}
 		runs, entries = append(runs, v), entries+len(run.Entries)
 		return nil
