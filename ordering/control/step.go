@@ -193,12 +193,34 @@ func (l *Log) contradicts(m *message, commit uint64) bool {
 			return true
 		}
 		if i > l.store.index && i < l.tail.from {
-			if own := l.store.at(i); own.GetType() != e.GetType() || !bytes.Equal(own.GetData(), e.GetData()) {
+			if own := l.store.at(i); own.GetType() != e.GetType() || !sameRecord(own.GetData(), e.GetData()) {
 				return true
 			}
 		}
 	}
 	return false
+}
+
+// sameRecord reports whether two records have the same data, apart from erased bodies. Replicas erase a deleted
+// message at different times, so correct copies of a record can differ in their bytes.
+func sameRecord(a, b []byte) bool {
+	return bytes.Equal(a, b) || bytes.Equal(withoutBodies(a), withoutBodies(b))
+}
+
+// withoutBodies re-encodes a batch with only the headers of its entries, which include the hash of each body.
+// It returns any other data unchanged.
+func withoutBodies(data []byte) []byte {
+	command, _ := ordering.DecodeCommand(data)
+	batch, ok := command.(*ordering.Batch)
+	if !ok {
+		return data
+	}
+	for _, run := range batch.Runs {
+		for i, e := range run.Entries {
+			run.Entries[i] = e.Erase()
+		}
+	}
+	return ordering.EncodeCommand(batch)
 }
 
 // trim removes already committed records from a Feed message, because Raft rejects a message that starts

@@ -347,3 +347,35 @@ func TestChangedMessagesDoNoHarm(t *testing.T) {
 		mutate(t, seed, script)
 	}
 }
+
+func TestARecordThatIsResentAfterAnErasureIsNoDivergence(t *testing.T) {
+	c := newCluster(t, 1)
+	three := c.voters(3)
+	leader, l := three[0], three[1].log
+	c.elect(leader)
+	batchOf := func(text string) *ordering.Batch {
+		e := ordering.Seal(ordering.Entry{
+			Room: ordering.RoomID{1}, Origin: leader.self, Seq: 1, TS: 1, Kind: ordering.LineMessage,
+			Client: &ordering.Stamp{ID: "a"}, Body: bytes.Repeat([]byte(text), 100),
+		})
+		return &ordering.Batch{Epoch: 1, Leader: leader.self, Runs: []ordering.Run{{Entries: []*ordering.Entry{e}}}}
+	}
+	leader.log.Propose(batchOf("deleted"))
+	c.run()
+	c.tick(1)
+	deleted := batchOf("deleted").Runs[0].First()
+	l.Erase(ordering.Released{deleted.Hash(): deleted.Release(ordering.Release{})})
+
+	st := l.Status()
+	resend := func(text string) error {
+		record := entryOf(Record{Term: st.Term, Kind: KindNormal, Data: ordering.EncodeCommand(batchOf(text))})
+		m := &raftpb.Message{Type: raftpb.MsgApp.Enum(), Term: &st.Term, Index: new(st.LastIndex - 1), LogTerm: &st.Term, Entries: []*raftpb.Entry{record}}
+		return l.Step(leader.self.Device, encoded(leader.self, l.self, m, false))
+	}
+	if err := resend("deleted"); err != nil || l.Diverged() {
+		t.Fatalf("the same record: %v, diverged %v", err, l.Diverged())
+	}
+	if err := resend("another"); !l.Diverged() {
+		t.Errorf("a different record is not noticed: %v", err)
+	}
+}
