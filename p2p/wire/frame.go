@@ -332,7 +332,8 @@ type FileRequest struct {
 	First, Count int
 }
 
-// IfWhole, as FileRequest.First with Count 0, requests the hashes only if the member has the complete file.
+// IfWhole is a value of FileRequest.First. With Count 0, it requests the hashes only if
+// the member has the complete file.
 const IfWhole = 1
 
 func (f *FileRequest) fields(c *coder) {
