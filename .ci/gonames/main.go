@@ -7,8 +7,12 @@
 package main
 
 import (
+	"cmp"
+	"go/types"
 	"log"
 	"os"
+	"regexp"
+	"slices"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
@@ -19,7 +23,10 @@ func main() {
 	if len(os.Args) != 3 {
 		log.Fatal("usage: gonames OLD NEW")
 	}
-	report := apidiff.ModuleChanges(load(os.Args[1]), load(os.Args[2]))
+	current := load(os.Args[2])
+	report := apidiff.ModuleChanges(load(os.Args[1]), current)
+	aliases := aliasesOf(current)
+	report.Changes = slices.DeleteFunc(report.Changes, func(c apidiff.Change) bool { return onlyRenamed(c.Message, aliases) })
 	if err := report.TextIncompatible(os.Stdout, false); err != nil {
 		log.Fatal(err)
 	}
@@ -42,4 +49,30 @@ func load(dir string) *apidiff.Module {
 		}
 	}
 	return module
+}
+
+// aliasesOf maps the qualified name of each type alias in a module to the type that it denotes.
+func aliasesOf(module *apidiff.Module) map[string]string {
+	aliases := make(map[string]string)
+	for _, p := range module.Packages {
+		for _, name := range p.Scope().Names() {
+			if t, ok := p.Scope().Lookup(name).(*types.TypeName); ok && t.IsAlias() {
+				aliases[p.Path()+"."+name] = types.Unalias(t.Type()).String()
+			}
+		}
+	}
+	return aliases
+}
+
+var (
+	typeChange    = regexp.MustCompile(`: changed from (.+) to (.+)$`)
+	qualifiedName = regexp.MustCompile(`[\w/]+\.\w+`)
+)
+
+// onlyRenamed reports whether a message of apidiff is only about types whose old names remain as aliases.
+// Such a change breaks no program, but apidiff follows an alias only within the package that declares it.
+func onlyRenamed(message string, aliases map[string]string) bool {
+	m := typeChange.FindStringSubmatch(message)
+	resolve := func(name string) string { return cmp.Or(aliases[name], name) }
+	return m != nil && m[1] != m[2] && qualifiedName.ReplaceAllStringFunc(m[1], resolve) == m[2]
 }
