@@ -22,7 +22,7 @@ func Waiting(room string, w chat.Waiting) string {
 	case "":
 		return ""
 	case chat.WaitAlone:
-		return fmt.Sprintf("Nobody else is in this room. Invite somebody: tertulia invite --room %.12s", room)
+		return fmt.Sprintf("Nobody else is here yet. Invite somebody: tertulia invite --room %.12s", room)
 	case chat.WaitNobody:
 		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	case chat.WaitReturn:
