@@ -31,7 +31,7 @@ type Author struct {
 // Namesake records that a person used the same name as someone this node had seen earlier.
 type Namesake struct {
 	Of     ordering.PersonKey // the earlier person; if zero, all fields are zero
-	Line   string             // client id of the first line under that name
+	Line   string             // client id of the later person's first line under the shared name
 	SeenMS int64              // when that line arrived, in Unix ms; 0 if renamed since
 }
 

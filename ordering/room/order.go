@@ -29,7 +29,7 @@ type Order struct {
 	Diverged     uint64 // index at which the local list diverged and froze, or 0
 	Differs      uint64 // index at which a peer reported a different order, or 0
 	SetBack      bool
-	Forks        []ordering.Origin // origins barred from view and seats for forking or voting twice
+	Forks        []ordering.Origin // origins that may not vote, lead or join the Lamport view for forking or voting twice
 	Transferring ordering.Origin   // target of the current leadership transfer, or zero
 
 	Awaited []ordering.DeviceKey // members that AwaitMember is still waiting for

@@ -50,7 +50,7 @@ type peer struct {
 	farAhead     bool                        // was over longHistory ahead; its Ack is yet to be requested (L12)
 
 	// State of the status exchange.
-	// met is set once the peer has sent its record of our progress and that showed no rollback. Until then we
+	// handshakeDone is set once the peer has sent its record of our progress and that showed no rollback. Until then we
 	// send the peer only our status.
 	handshakeDone bool
 	lastSent      sentStatus // the last status that we sent to the peer

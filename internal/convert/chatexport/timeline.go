@@ -34,7 +34,7 @@ type timeline struct {
 	last     time.Time // time of the previous message
 	spoken   bool      // the last message is a person's, not a system line
 
-	held      []datedLine // possible agenda lines, buffered until the next message
+	held      []datedLine // dated lines that may be part of a message, buffered until the next message
 	heldBytes int
 }
 

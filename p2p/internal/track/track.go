@@ -24,7 +24,7 @@ type Track struct {
 	Moved func() // called by Read after it switches streams
 }
 
-// New returns a track that begins on a stream.
+// New returns a Track that uses the given stream until another replaces it.
 func New(s network.Stream) *Track { return &Track{in: s, out: s} }
 
 // Offer prepares to switch to next once the peer has switched.
