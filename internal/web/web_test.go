@@ -85,8 +85,9 @@ func TestAPhoneComesBackToItsFirstUnreadMessage(t *testing.T) {
 				h.say(fmt.Sprint(i))
 			}
 			back := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark})
+			back.until("all missed messages are counted", func() bool { return back.Head.Unread == count })
 			line := slices.IndexFunc(back.Rows, func(r view.Row) bool { return r.Kind == "unread" })
-			if back.Head.Unread != count || !back.Head.Mentioned || back.Head.Mention != first || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
+			if !back.Head.Mentioned || back.Head.Mention != first || back.Aim.Kind != "unread" || line < 0 || back.Rows[line+1].Key != first {
 				t.Errorf("head %+v, aim %+v, the line is row %d", back.Head, back.Aim, line)
 			}
 			if stays := h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: kim.Mark, At: seen}); stays.Aim.Kind != "place" || stays.Aim.Key != seen {

@@ -86,7 +86,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 		}
 		if m.State == chat.Final {
 			u.finals = append(u.finals, x)
-		} else {
+		} else if !slices.ContainsFunc(u.finals, func(f unreadMessage) bool { return f.id == m.ID }) { // a later query may have found m final
 			tentative = append(tentative, x)
 		}
 	}

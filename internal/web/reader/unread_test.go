@@ -53,3 +53,16 @@ func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 		}
 	}
 }
+
+func TestAMessageThatBecomesFinalBetweenTwoQueriesCountsOnce(t *testing.T) {
+	var all []chat.Message
+	for i := range uint64(3) {
+		all = append(all, chat.Message{ID: fmt.Sprint(i), Kind: chat.KindText, SenderID: "other", State: chat.Final, Position: present.FinalPosition(i + 1)})
+	}
+	newest := chat.Page{Messages: slices.Clone(all[1:]), Older: true}
+	newest.Messages[1].State, newest.Messages[1].Position = chat.Tentative, chat.BeforeTentative+"1"
+	u := unread{of: chat.Person{ID: "me"}}
+	if n, _, _ := u.count(Mark{}, &newest, func(chat.PageQuery) []chat.Message { return all }); n != len(all) {
+		t.Errorf("%d of %d messages are unread", n, len(all))
+	}
+}
