@@ -26,7 +26,10 @@ LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 # The tests of each package run in a network of their own. They skip vet, which is part of the linter.
 OFFLINE := -exec "'$(CURDIR)/.ci/offline'"
 UNIT := $(PLAIN) go test -vet=off $(OFFLINE) -tags ci -timeout 20m
-RACE := CGO_ENABLED=1 go test -vet=off $(OFFLINE) -race -tags ci -timeout 45m
+# SQLite's generated code is not instrumented, because that more than doubles the time. Its driver is, so a
+# connection that two goroutines share is still detected.
+RACEFLAGS := -race -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
+RACE := CGO_ENABLED=1 go test -vet=off $(OFFLINE) $(RACEFLAGS) -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
 	.ci/test-with-retry -vet=off $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
@@ -106,17 +109,17 @@ long-tests:
 
 # Compiles for the race detector ahead of its tests, without linking.
 race-build:
-	CGO_ENABLED=1 go list -export -test -deps -race -tags ci $$(.ci/list race) >/dev/null
+	CGO_ENABLED=1 go list -export -test -deps $(RACEFLAGS) -tags ci $$(.ci/list race) >/dev/null
 
 # Storage is apart from the nodes, again because of the disk.
 race: ## the short tests of the packages that use goroutines or locks, under the race detector
 	$(RACE) -short $$(.ci/list race | grep -E '^./(storage|p2p)')
-	$(RACE) -short $$(.ci/list race | grep -vE '^./(storage|p2p)')
+	$(RACE) -short -parallel 4 $$(.ci/list race | grep -vE '^./(storage|p2p)')
 
 # The last line is for the end-to-end tests of p2p.
 long-race:
 	$(RACE) -p 1 $$(.ci/list race)
-	CGO_ENABLED=1 .ci/test-with-retry -vet=off $(OFFLINE) -race -tags 'ci e2e' -run Process ./p2p
+	CGO_ENABLED=1 .ci/test-with-retry -vet=off $(OFFLINE) $(RACEFLAGS) -tags 'ci e2e' -run Process ./p2p
 
 main-e2e: page-tools
 	$(E2E) -run '^Test($(MAIN_E2E))' ./e2e
