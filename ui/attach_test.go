@@ -171,11 +171,11 @@ func TestAClickFetchesCancelsRetriesOrSavesAFile(t *testing.T) {
 		}
 	}
 	s.clickFile("m/0")
-	s.WaitForCalls(n, "fetch file", "fetch file m/0")
+	s.WaitForCalls(n, "fetch file", "fetch file lobby m/0")
 	s.clickFile("m/1")
-	s.WaitForCalls(n, "cancel file", "cancel file m/1")
+	s.WaitForCalls(n, "cancel file", "cancel file lobby m/1")
 	s.clickFile("m/2")
-	s.WaitForCalls(n, "fetch file", "fetch file m/0", "fetch file m/2")
+	s.WaitForCalls(n, "fetch file", "fetch file lobby m/0", "fetch file lobby m/2")
 	s.clickFile("m/3")
 	s.Until("it is saved", s.win.notice.Root.Visible)
 	if got, err := os.ReadFile(filepath.Join(home, "plan (1).txt")); string(got) != "at nine" {

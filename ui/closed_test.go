@@ -43,7 +43,7 @@ func TestARemovedMemberIsToldSoInPlaceOfTheComposer(t *testing.T) {
 		t.Errorf("it does not say what becomes of the messages, but %q", s.Words())
 	}
 	s.Press(phrase.Remove)
-	s.WaitForCalls(n, "leave", "leave a")
+	s.WaitForCalls(n, "leave", "leave room a")
 
 	n.Mu.Lock()
 	n.ChangeRoom("b", func(r *chat.Room) { r.Waiting = chat.Waiting{Reason: chat.WaitRemoved} })
@@ -115,6 +115,6 @@ func TestARoomThatCannotBeJoinedSaysWhyAndCanGo(t *testing.T) {
 		t.Errorf("the button says %q, is hidden, or is there twice", c.Remove.Text)
 	}
 	test.Tap(s.win.room.Closed.Remove)
-	s.WaitForCalls(n, "leave", "leave d")
+	s.WaitForCalls(n, "leave", "leave room d")
 	s.Until("another room", func() bool { return s.win.shown.Room == "a" && s.win.room.Editor.Root.Visible() })
 }

@@ -1,12 +1,15 @@
 package ui
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/testing/fakenode"
 )
 
 func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
@@ -15,7 +18,7 @@ func TestTheCardOfAPersonBlocksOrOpensADirectConversation(t *testing.T) {
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
 	s.Press(phrase.Block)
 	s.Press(phrase.Block)
-	s.WaitForCalls(n, "block", "block bob true")
+	s.Until("the call", onlyCall(n, "is blocked", "bob of  is blocked: true")) // The window passes no room.
 	s.Until("the question is gone", func() bool { return !s.SheetOpen() })
 	s.win.dialogs.members.ShowPerson(*s.room("a"), nil, &m, "")
 	s.Press(phrase.WriteTo)
@@ -33,6 +36,14 @@ func TestADirectRequestStandsInPlaceOfTheComposer(t *testing.T) {
 	n.Signal()
 	s.Until("it asks", func() bool { return !s.win.room.Editor.Root.Visible() })
 	test.Tap(s.win.room.Closed.Direct.Accept)
-	s.WaitForCalls(n, "answer", "answer a true")
+	s.Until("the call", onlyCall(n, "is accepted", "a is accepted: true"))
 	s.Until("one can write", s.win.room.Editor.Root.Visible)
+}
+
+// onlyCall returns a condition that holds when want is the only recorded call that contains part.
+func onlyCall(n *fakenode.Node, part, want string) func() bool {
+	return func() bool {
+		calls := slices.DeleteFunc(n.CallsWithPrefix(""), func(c string) bool { return !strings.Contains(c, part) })
+		return slices.Equal(calls, []string{want})
+	}
 }

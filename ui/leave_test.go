@@ -22,7 +22,7 @@ func TestWhoLeavesAConversationSeesTheNextOneAtOnce(t *testing.T) {
 		t.Error("what is being left is still shown")
 	}
 	close(n.Hold)
-	s.WaitForCalls(n, "leave ", "leave a")
+	s.WaitForCalls(n, "leave ", "leave room a")
 }
 
 func TestAConversationThatCannotBeLeftComesBack(t *testing.T) {

@@ -259,7 +259,7 @@ func TestOnesOwnNameIsChangedInTheSettings(t *testing.T) {
 	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	test.Type(name, "Ana Maria")
 	press(name, fyne.KeyReturn)
-	s.WaitForCalls(n, "name", "name Ana Maria")
+	s.WaitForCalls(n, "username", "username Ana Maria")
 	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.shown.View.Username == "Ana Maria" })
 }
 

@@ -30,11 +30,11 @@ func TestAnAdminAnswersNewcomersOneByOne(t *testing.T) {
 	test.Tap(door.Next)
 	asks("“Ben” would like to join, invited by Ana. (1 of 2)")
 	test.Tap(door.Yes)
-	s.WaitForCalls(n, "accept", "accept a peer-ben")
+	s.WaitForCalls(n, "accept", "accept peer-ben in a")
 	asks("“Carla” would like to join.")
 	s.Until("the buttons", func() bool { return !door.No.Disabled() })
 	test.Tap(door.No)
-	s.WaitForCalls(n, "refuse", "refuse a peer-carla")
+	s.WaitForCalls(n, "refuse", "refuse peer-carla in a")
 	s.Until("nobody waits", func() bool { return !door.Root.Visible() })
 }
 
@@ -52,5 +52,5 @@ func TestWhoWaitsToBeLetInCanGiveUp(t *testing.T) {
 		t.Errorf("the button says %q", s.win.room.Closed.Remove.Text)
 	}
 	test.Tap(s.win.room.Closed.Remove)
-	s.WaitForCalls(n, "leave", "leave a")
+	s.WaitForCalls(n, "leave", "leave room a")
 }

@@ -49,7 +49,7 @@ func TestLetAllInSparesThoseWhoNeedAnAnswerOfTheirOwn(t *testing.T) {
 	})
 	s.Until("the button", func() bool { return door.Root.Visible() && door.All.Visible() && door.All.Text == "Let all in (2)" })
 	test.Tap(door.All)
-	s.WaitForCalls(n, "accept", "accept a k", "accept a peer-ben")
+	s.WaitForCalls(n, "accept", "accept k in a", "accept peer-ben in a")
 	s.Until("the others still wait", func() bool { return door.Root.Visible() && !door.All.Visible() && !door.Yes.Disabled() })
 }
 
@@ -160,7 +160,7 @@ func TestAClickOnAWaitingPhoneOffersBothAnswers(t *testing.T) {
 			s.Until("who waits", func() bool { return s.Reads("1 waiting") && s.Reads(phrase.WebCodeAsk) })
 			test.Tap(sheetstest.OnTop[*kit.CardButton](s)[0])
 			s.Press(button)
-			s.WaitForCalls(n, call, call+" a k")
+			s.WaitForCalls(n, call, call+" k in a")
 		})
 	}
 }

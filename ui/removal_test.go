@@ -28,7 +28,7 @@ func TestARemovalHidesTheRoomAndStopsItsCodeUnlessThatIsUnticked(t *testing.T) {
 			}
 		}
 		s.Press(phrase.Remove)
-		s.WaitForCalls(n, "remove", "remove a "+bob.PeerID)
+		s.WaitForCalls(n, "remove", "remove "+bob.PeerID+" from a")
 		room, err := n.Room(t.Context(), "a")
 		if stopped := n.CallsWithPrefix("phones revoke"); err != nil || room.Settings.Nearby == ticked || (len(stopped) == 1) != ticked {
 			t.Errorf("ticked %t: visible %t, %q, %v", ticked, room.Settings.Nearby, stopped, err)

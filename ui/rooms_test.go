@@ -88,7 +88,7 @@ func TestTheOrderIsSwitchedAfterAnExplanation(t *testing.T) {
 		t.Error("Enter alone switches the order")
 	}
 	s.Press(phrase.Switch)
-	s.WaitForCalls(n, "switch", "switch a leader")
+	s.WaitForCalls(n, "switch", "switch a to leader")
 	s.Until("the sheet's end", func() bool { return !s.SheetOpen() })
 	s.Until("the other mark", func() bool { return s.win.room.Header.Room.Order == chat.Leader })
 }
@@ -102,7 +102,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	}
 	test.Type(name, "Evening circle")
 	press(name, fyne.KeyReturn)
-	s.WaitForCalls(n, "rename", "rename a Evening circle")
+	s.WaitForCalls(n, "rename", "rename a to Evening circle")
 	s.Until("the name", func() bool { return !s.SheetOpen() && s.win.room.Header.Room.Name == "Evening circle" })
 
 	s.win.dialogs.members.ShowMembers(*s.room("a"))
@@ -113,7 +113,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
 	s.Press(phrase.Remove)
-	s.WaitForCalls(n, "remove", "remove a peer-n3")
+	s.WaitForCalls(n, "remove", "remove peer-n3 from a")
 	s.Until("two members", func() bool { return len(sheetstest.OnTop[*kit.CardButton](s)) == 2 })
 	s.closeSheets()
 
@@ -126,7 +126,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.win.dialogs.rooms.AskLeave(*s.room("a"))
 	s.Until("the question", s.SheetOpen)
 	s.Press(phrase.LeaveConfirm)
-	s.WaitForCalls(n, "leave", "leave a")
+	s.WaitForCalls(n, "leave", "leave room a")
 	s.Until("another room", func() bool { return s.win.shown.Room == "b" && !s.SheetOpen() })
 }
 
@@ -176,7 +176,7 @@ func TestOpenInvitesAreListedAndRevoked(t *testing.T) {
 		}
 	}
 	s.Press(phrase.Revoke) // Bob's is not one's own to end
-	s.WaitForCalls(n, "revoke", "revoke a 2")
+	s.WaitForCalls(n, "revoke", "revoke 2 of a")
 	s.Until("another link in place of the one that was shown", func() bool { return len(n.CallsWithPrefix("invite")) == 2 })
 	s.Until("the shorter list", func() bool { return s.Button(phrase.Revoke) == nil })
 }

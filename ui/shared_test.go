@@ -39,7 +39,7 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	test.Tap(p.Tabs[1])
 	lists(1, "m/1")
 	press(p.Shelf, fyne.KeyReturn)
-	s.WaitForCalls(n, "fetch file", "fetch file m/1")
+	s.WaitForCalls(n, "fetch file", "fetch file lobby m/1")
 	test.Tap(p.Tabs[2])
 	lists(2, "m/0")
 	at, size := p.Shelf.Cell(1)

@@ -27,7 +27,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 		t.Error("the cursor is not in the name's field")
 	}
 	test.Tap(o.Next)
-	if !o.Name.Remark.Text.Visible() || len(n.CallsWithPrefix("name")) > 0 {
+	if !o.Name.Remark.Text.Visible() || len(n.CallsWithPrefix("username")) > 0 {
 		t.Error("an empty name was not refused at its field")
 	}
 	test.Type(o.Name.Entry, " Ana ")
@@ -40,7 +40,7 @@ func TestOnboardingAsksForNameThenRoomAndOpensIt(t *testing.T) {
 	test.Type(o.Room.Entry, "Friday")
 	test.Tap(o.Create)
 	s.Until("the room", func() bool { return s.win.main.Visible() && s.win.room.Header.Room.Name == "Friday" })
-	if got, want := n.CallsWithPrefix(""), []string{"name Ana", "create Friday lamport"}; !slices.Equal(got, want) {
+	if got, want := n.CallsWithPrefix(""), []string{"username Ana", "create Friday lamport"}; !slices.Equal(got, want) {
 		t.Errorf("calls = %q, want %q", got, want)
 	}
 }

@@ -1,21 +1,31 @@
 // Package apitest provides a fake in-memory node for testing the API service and its clients. The test
 // controls when messages become final.
+//
+// The node is a layer over the module's internal fake node, which stores the messages, pages and
+// searches them, and records calls. This package adds message ordering, canned [Answers], and the methods of
+// [chat.Node] that only the API uses.
 package apitest
 
 import (
 	"fmt"
-	"slices"
 	"sync"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/fakenode"
 )
 
 // Start is the time of the first message; each later one is a second later.
 var Start = time.Date(2026, 1, 2, 3, 4, 5, 678e6, time.UTC)
 
-// Node is an api.Node. Set its exported fields before it is served.
+// interactive lets Node embed the fake's implementation of the interface without exporting the rest of it.
+type interactive = chat.Interactive
+
+// Node is an api.Node. Create it with [New], and set its exported fields before it is served. The methods of
+// [chat.Interactive] that are not listed here only record the call; see [Node.Calls].
 type Node struct {
+	interactive
+
 	Name    string // defaults to "n1"
 	Peer    string
 	Answers Answers
@@ -25,9 +35,10 @@ type Node struct {
 	// OnSend, if set, can reject a draft by returning an error.
 	OnSend func(chat.Draft) error
 
-	mu      sync.Mutex
+	fake *fakenode.Node
+
+	mu      sync.Mutex // guards the fields below, and fake.Messages
 	rooms   []*room
-	calls   []string
 	read    int
 	readers []chat.Reader
 	waiters map[chan chat.Changes]bool
@@ -52,7 +63,9 @@ type Answers struct {
 
 // New returns a node with the room `lobby`.
 func New() *Node {
-	n := &Node{Name: "n1", Peer: "12D3KooWtest", waiters: make(map[chan chat.Changes]bool)}
+	fake := fakenode.New()
+	fake.RecordOnly = true
+	n := &Node{interactive: fake, fake: fake, Name: "n1", Peer: "12D3KooWtest", waiters: make(map[chan chat.Changes]bool)}
 	n.AddRoom(chat.DefaultRoom, chat.Joined)
 	return n
 }
@@ -88,7 +101,7 @@ func (n *Node) AddRoom(name string, state chat.RoomState) {
 	}
 	// The id begins with the room's number, so that prefixes differ.
 	id := fmt.Sprintf("%06x%058x", 0xabc000+len(n.rooms), 0)
-	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, sent: make(map[string]chat.Message)})
+	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, fake: n.fake, sent: make(map[string]chat.Message)})
 }
 
 // SetWaiting sets the reason why a room is waiting.
@@ -120,26 +133,24 @@ func (n *Node) Put(name string, m chat.Message) (stored chat.Message) {
 func (n *Node) Finalise(name string, ids ...string) {
 	n.change(name, func(r *room) {
 		for _, id := range ids {
-			r.finalise(r.arrivals[r.arrivalOf(id)])
+			r.finalise(id)
 		}
 	})
 }
 
 // SetMailed marks a message as stored by a mailbox.
 func (n *Node) SetMailed(name, id string) {
-	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Mailed = true })
+	n.change(name, func(r *room) { r.message(id).Mailed = true })
 }
 
 // SetReceived sets how many members have received a message.
 func (n *Node) SetReceived(name, id string, members int) {
-	n.change(name, func(r *room) { r.arrivals[r.arrivalOf(id)].Received = members })
+	n.change(name, func(r *room) { r.message(id).Received = members })
 }
 
 // Skip drops an index from the final list, to simulate a faulty node.
 func (n *Node) Skip(name string, index uint64) {
-	n.change(name, func(r *room) {
-		r.finals = slices.DeleteFunc(r.finals, func(l *storedMessage) bool { return l.Index == index })
-	})
+	n.change(name, func(r *room) { r.skipped = append(r.skipped, index) })
 }
 
 // Read returns how many messages Page, Since and Finals have returned.
@@ -150,8 +161,4 @@ func (n *Node) Read() int {
 }
 
 // Calls returns the calls that changed something, oldest first.
-func (n *Node) Calls() []string {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return slices.Clone(n.calls)
-}
+func (n *Node) Calls() []string { return n.fake.CallsWithPrefix("") }

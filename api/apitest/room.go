@@ -9,27 +9,26 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/testing/fakenode"
 )
 
+// room orders the messages that the fake node stores for one room.
 type room struct {
 	chat.Room
-	shown    []*storedMessage        // by position
-	arrivals []*storedMessage        // by arrival
-	finals   []*storedMessage        // by index
-	sent     map[string]chat.Message // by client id
+	fake       *fakenode.Node
+	arrivals   uint64                  // number of messages put so far
+	duplicates []chat.Message          // hidden, because they repeat a final message
+	skipped    []uint64                // indexes passed to Skip
+	sent       map[string]chat.Message // by client id
 }
 
-// storedMessage is a stored message in its current state.
-type storedMessage struct {
-	chat.Message
-	hidden bool // duplicate of a final message
-}
-
-func byPosition(l *storedMessage, position string) int { return strings.Compare(l.Position, position) }
+// shown returns the messages by position. The first FinalIndex of them are final.
+func (r *room) shown() []chat.Message { return r.fake.Messages[r.ID] }
 
 // put stores m as written by the node origin.
 func (r *room) put(origin string, m chat.Message) chat.Message {
-	m.Arrival = uint64(len(r.arrivals) + 1)
+	r.arrivals++
+	m.Arrival = r.arrivals
 	m.Position = chat.BeforeTentative + hex.EncodeToString([]byte(cmp.Or(m.Position, fmt.Sprintf("p%08d", m.Arrival))))
 	m.ID = cmp.Or(m.ID, fmt.Sprintf("%s/%d", origin, m.Arrival))
 	m.Room, m.RoomID = r.Name, r.ID
@@ -39,91 +38,71 @@ func (r *room) put(origin string, m chat.Message) chat.Message {
 	m.Time = Start.Add(time.Duration(m.Arrival) * time.Second)
 	final := m.State == chat.Final
 	m.State = chat.Tentative
-	l := &storedMessage{Message: m}
-	l.hidden = l.ClientID != "" && slices.ContainsFunc(r.finals, l.repeats)
-	r.arrivals = append(r.arrivals, l)
-	if !l.hidden {
-		r.show(l)
+	if r.original(&m) != nil {
+		r.duplicates = append(r.duplicates, m)
+		return m
 	}
+	at, _ := slices.BinarySearchFunc(r.shown(), m.Position, func(o chat.Message, p string) int { return strings.Compare(o.Position, p) })
+	r.fake.Messages[r.ID] = slices.Insert(r.shown(), at, m)
 	if final {
-		r.finalise(l)
+		return r.finalise(m.ID)
 	}
-	return l.Message
+	return m
 }
 
-func (r *room) show(l *storedMessage) {
-	at, _ := slices.BinarySearchFunc(r.shown, l.Position, byPosition)
-	r.shown = slices.Insert(r.shown, at, l)
-}
-
-func (r *room) hide(l *storedMessage) {
-	if at, ok := slices.BinarySearchFunc(r.shown, l.Position, byPosition); ok {
-		r.shown = slices.Delete(r.shown, at, at+1)
+// finalise gives a tentative message the next index and hides its duplicates. It returns the message.
+func (r *room) finalise(id string) chat.Message {
+	tentative := r.shown()[r.FinalIndex:]
+	at := fakenode.IndexOf(tentative, id)
+	if at < 0 {
+		return *r.message(id)
 	}
-}
-
-// repeats reports whether l and o are the same message, submitted twice.
-func (l *storedMessage) repeats(o *storedMessage) bool {
-	return l.ClientID == o.ClientID && l.SenderID == o.SenderID && l.Text == o.Text
-}
-
-// finalise gives l the next index and hides its duplicates.
-func (r *room) finalise(l *storedMessage) {
-	if l.hidden {
-		return
-	}
-	r.hide(l)
-	l.State = chat.Final
-	l.Index = uint64(len(r.finals) + 1)
-	l.Hash = cmp.Or(l.Hash, fmt.Sprintf("%064x", l.Index))
-	l.Position = fmt.Sprintf("%s%016x", chat.BeforeAll, l.Index)
-	r.finals = append(r.finals, l)
-	r.FinalIndex = l.Index
-	r.show(l)
-	// A message without a client id has no duplicates. Skip the scan, because tests store thousands of such
-	// messages.
-	if l.ClientID == "" {
-		return
-	}
-	for _, o := range r.arrivals {
-		if o != l && !o.hidden && o.repeats(l) {
-			o.hidden = true
-			r.hide(o)
+	m := tentative[at]
+	r.FinalIndex++
+	fakenode.Finalize(&m, r.FinalIndex)
+	m.Hash = cmp.Or(m.Hash, fmt.Sprintf("%064x", m.Index))
+	copy(tentative[1:], tentative[:at])
+	tentative[0] = m
+	for i := len(r.shown()) - 1; i >= int(r.FinalIndex) && m.ClientID != ""; i-- {
+		if o := &r.shown()[i]; repeats(o, &m) {
+			r.duplicates = append(r.duplicates, *o)
+			r.fake.Messages[r.ID] = slices.Delete(r.shown(), i, i+1)
 		}
 	}
+	return m
 }
 
-// arrivalOf returns the place of a message in arrivals, -1 if it is not there.
-func (r *room) arrivalOf(id string) int {
-	return slices.IndexFunc(r.arrivals, func(l *storedMessage) bool { return l.ID == id })
-}
-
-// page returns the part of shown that q asks for.
-func (r *room) page(q chat.PageQuery) (begin, end int, err error) {
-	limit := cmp.Or(q.Limit, 100)
-	switch {
-	case q.After != "":
-		at, found := slices.BinarySearchFunc(r.shown, q.After, byPosition)
-		if found {
-			at++
+// finals returns up to limit final messages that follow the index after.
+func (r *room) finals(after uint64, limit int) []chat.Message {
+	list := []chat.Message{}
+	for i := after; i < r.FinalIndex && len(list) < limit; i++ {
+		if !slices.Contains(r.skipped, i+1) {
+			list = append(list, r.shown()[i])
 		}
-		begin = at
-	case q.Before != "":
-		end, _ := slices.BinarySearchFunc(r.shown, q.Before, byPosition)
-		return max(end-limit, 0), end, nil
-	case q.Around != "":
-		at := r.arrivalOf(q.Around)
-		if at < 0 {
-			return 0, 0, chat.Errorf(chat.CodeNotFound, "There is no message %q.", q.Around)
-		}
-		l := r.arrivals[at]
-		if l.hidden {
-			l = r.finals[slices.IndexFunc(r.finals, l.repeats)]
-		}
-		place, _ := slices.BinarySearchFunc(r.shown, l.Position, byPosition)
-		begin = max(place-limit/2, 0)
-	default:
-		begin = max(len(r.shown)-limit, 0)
 	}
-	return begin, min(begin+limit, len(r.shown)), nil
+	return list
+}
+
+// original returns the final message that m repeats, or nil. A message without a client id repeats nothing.
+func (r *room) original(m *chat.Message) *chat.Message {
+	finals := r.shown()[:r.FinalIndex]
+	for i := 0; i < len(finals) && m.ClientID != ""; i++ {
+		if repeats(m, &finals[i]) {
+			return &finals[i]
+		}
+	}
+	return nil
+}
+
+// repeats reports whether a and b are the same message, submitted twice.
+func repeats(a, b *chat.Message) bool {
+	return a.ClientID == b.ClientID && a.SenderID == b.SenderID && a.Text == b.Text
+}
+
+// message returns a shown or hidden message. It panics if the id is unknown.
+func (r *room) message(id string) *chat.Message {
+	if at := fakenode.IndexOf(r.duplicates, id); at >= 0 {
+		return &r.duplicates[at]
+	}
+	return &r.shown()[fakenode.IndexOf(r.shown(), id)]
 }

@@ -6,11 +6,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
-	"tertulia/chat/search"
+	"tertulia/internal/testing/fakenode"
 )
 
 func (n *Node) find(ref string) (*room, error) {
@@ -40,16 +41,6 @@ func (n *Node) with(ref string, f func(*room) error) error {
 	return f(r)
 }
 
-// copies returns copies of the messages in lines and adds their number to the Read counter.
-func (n *Node) copies(lines []*storedMessage) []chat.Message {
-	n.read += len(lines)
-	list := make([]chat.Message, len(lines))
-	for i, l := range lines {
-		list[i] = l.Message
-	}
-	return list
-}
-
 func (n *Node) Changes(ctx context.Context) <-chan chat.Changes {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -73,18 +64,17 @@ func (n *Node) Events(ctx context.Context) <-chan chat.Event {
 	return events
 }
 
-func (n *Node) Page(_ context.Context, q chat.PageQuery) (page chat.Page, err error) {
+func (n *Node) Page(ctx context.Context, q chat.PageQuery) (page chat.Page, err error) {
 	if n.OnPage != nil {
 		n.OnPage()
 	}
 	err = n.with(q.Room, func(r *room) error {
-		begin, end, err := r.page(q)
-		page = chat.Page{
-			Messages: n.copies(r.shown[begin:end]),
-			Older:    begin > 0,
-			Newer:    end < len(r.shown),
-			Total:    uint64(len(r.shown)),
+		q.Room, q.Limit = r.ID, cmp.Or(q.Limit, 100)
+		if at := fakenode.IndexOf(r.duplicates, q.Around); at >= 0 {
+			q.Around = r.original(&r.duplicates[at]).ID
 		}
+		page, err = n.fake.Page(ctx, q)
+		n.read += len(page.Messages)
 		return err
 	})
 	return page, err
@@ -92,13 +82,16 @@ func (n *Node) Page(_ context.Context, q chat.PageQuery) (page chat.Page, err er
 
 func (n *Node) Since(_ context.Context, ref string, arrival uint64, limit int) (later []chat.Message, err error) {
 	err = n.with(ref, func(r *room) error {
-		var lines []*storedMessage
-		for i := int(arrival); i < len(r.arrivals) && len(lines) < limit; i++ {
-			if !r.arrivals[i].hidden {
-				lines = append(lines, r.arrivals[i])
+		shown, byArrival := r.shown(), make([]*chat.Message, r.arrivals)
+		for i := range shown {
+			byArrival[shown[i].Arrival-1] = &shown[i]
+		}
+		for _, m := range byArrival[min(arrival, r.arrivals):] {
+			if m != nil && len(later) < limit {
+				later = append(later, *m)
 			}
 		}
-		later = n.copies(lines)
+		n.read += len(later)
 		return nil
 	})
 	return later, err
@@ -109,25 +102,28 @@ func (n *Node) Finals(_ context.Context, ref string, after uint64, limit int) (f
 		n.OnFinals()
 	}
 	err = n.with(ref, func(r *room) error {
-		begin, _ := slices.BinarySearchFunc(r.finals, after+1, func(l *storedMessage, index uint64) int { return cmp.Compare(l.Index, index) })
-		finals = n.copies(r.finals[begin:min(begin+limit, len(r.finals))])
+		finals = r.finals(after, limit)
+		n.read += len(finals)
 		return nil
 	})
 	return finals, err
 }
 
-func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, error) {
+func (n *Node) Search(ctx context.Context, q chat.SearchQuery) (found []chat.Message, err error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	var found []chat.Message
-	for _, r := range n.rooms {
-		for _, l := range r.shown {
-			if search.Matches(&q, &l.Message) && strings.HasPrefix(l.Sender, q.From) && (q.Room == "" || q.Room == r.ID || q.Room == r.Name) {
-				found = append(found, l.Message)
+	for _, r := range slices.Backward(n.rooms) {
+		if q.Room == "" || q.Room == r.ID || q.Room == r.Name {
+			all := q // The fake matches From against ids, but clients pass the beginning of a name.
+			all.Room, all.From, all.Limit = r.ID, "", math.MaxInt
+			hits, err := n.fake.Search(ctx, all)
+			if err != nil {
+				return nil, err
 			}
+			found = append(found, hits...)
 		}
 	}
-	slices.Reverse(found) // newest first
+	found = slices.DeleteFunc(found, func(m chat.Message) bool { return !strings.HasPrefix(m.Sender, q.From) })
 	if q.Limit > 0 {
 		found = found[:min(len(found), q.Limit)]
 	}
@@ -141,7 +137,7 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (sent chat.Sent, err error)
 		}
 	}
 	err = n.with(d.Room, func(r *room) error {
-		d.ClientID = cmp.Or(d.ClientID, fmt.Sprintf("made-%d", len(r.arrivals)))
+		d.ClientID = cmp.Or(d.ClientID, fmt.Sprintf("made-%d", r.arrivals))
 		m, repeat := r.sent[d.ClientID]
 		if repeat && m.Text != d.Text {
 			return chat.Errorf(chat.CodeConflict, "This client_id was used for another text.")
@@ -210,10 +206,7 @@ func (n *Node) Readers(context.Context, string) ([]chat.Reader, error) {
 // The remaining methods return canned Answers or record the call.
 
 func (n *Node) note(format string, args ...any) error {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.calls = append(n.calls, fmt.Sprintf(format, args...))
-	return nil
+	return n.fake.Do(fmt.Sprintf(format, args...), func() {})
 }
 
 func (n *Node) View(context.Context) (chat.View, error) {
@@ -244,10 +237,6 @@ func (n *Node) Devices(context.Context) ([]chat.Device, error) {
 
 func (n *Node) LinkCode(context.Context, string) (string, error) { return "code", nil }
 
-func (n *Node) LinkDevice(_ context.Context, code string) error { return n.note("link by %s", code) }
-
-func (n *Node) RemoveDevice(_ context.Context, d string) error { return n.note("remove device %s", d) }
-
 func (n *Node) Grant(_ context.Context, o chat.GrantOptions) (chat.Grant, string, error) {
 	return chat.Grant{ID: "ab12", Kind: o.Kind, Username: o.Username, Room: o.Room, Owner: o.Owner}, "secret", nil
 }
@@ -260,18 +249,14 @@ func (n *Node) RevokeGrant(_ context.Context, id string) error { return n.note("
 
 // Export calls each with the text of every final message.
 func (n *Node) Export(_ context.Context, name string, _ bool, each func([]byte) error) error {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	r, err := n.find(name)
-	if err != nil {
-		return err
-	}
-	for _, l := range r.finals {
-		if err := each([]byte(l.Text)); err != nil {
-			return err
+	return n.with(name, func(r *room) error {
+		for _, m := range r.finals(0, math.MaxInt) {
+			if err := each([]byte(m.Text)); err != nil {
+				return err
+			}
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // Import records the call and returns the file's size as the number of messages added.
@@ -293,14 +278,6 @@ func (n *Node) AddFile(_ context.Context, name string, file io.Reader, o chat.Fi
 		return "", err
 	}
 	return fmt.Sprintf("%s:%d", name, size), n.note("add file %s", name)
-}
-
-func (n *Node) FetchFile(_ context.Context, room, id string) error {
-	return n.note("fetch file %s %s", room, id)
-}
-
-func (n *Node) CancelFile(_ context.Context, room, id string) error {
-	return n.note("cancel file %s %s", room, id)
 }
 
 func (n *Node) Space(_ context.Context) (chat.Space, error) {
@@ -333,20 +310,12 @@ func (n *Node) Pins(_ context.Context, room string) ([]chat.Message, error) {
 	return nil, n.note("pins %s", room)
 }
 
-func (n *Node) Hide(_ context.Context, room string, ids []string) error {
-	return n.note("hide %s %s", room, ids)
-}
-
 func (n *Node) Confirmations(_ context.Context, room, username, id string) ([]chat.Confirmation, error) {
 	return n.Answers.Confirmations, n.note("confirmations %s %s %s", room, username, id)
 }
 
 func (n *Node) ConfirmRead(_ context.Context, room, username, id string) error {
 	return n.note("confirm %s %s %s", room, username, id)
-}
-
-func (n *Node) MarkRead(_ context.Context, room, position string) error {
-	return n.note("read %s %s", room, position)
 }
 
 func (n *Node) JoinUser(_ context.Context, _, username string) error {
@@ -357,49 +326,13 @@ func (n *Node) LeaveUser(_ context.Context, _, username string) error {
 	return n.note("leave user %s", username)
 }
 
-func (n *Node) SetUsername(_ context.Context, name string) error { return n.note("username %s", name) }
-
-func (n *Node) SetPortrait(_ context.Context, username string, jpeg []byte) error {
-	return n.note("portrait of %s: %s", username, jpeg)
-}
-
 func (n *Node) Portrait(_ context.Context, person string) ([]byte, error) {
 	return []byte("portrait of " + person), nil
-}
-
-func (n *Node) Typing(_ context.Context, room string) error { return n.note("typing %s", room) }
-
-func (n *Node) LeaveRoom(_ context.Context, room string) error { return n.note("leave room %s", room) }
-
-func (n *Node) RenameRoom(_ context.Context, room, name string) error {
-	return n.note("rename %s to %s", room, name)
-}
-
-func (n *Node) SwitchOrder(_ context.Context, room string, order chat.Order) error {
-	return n.note("switch %s to %s", room, order)
-}
-
-func (n *Node) RecoverRoom(_ context.Context, room string) error { return n.note("recover %s", room) }
-
-func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettings) error {
-	return n.note("settings %s %+v", room, s)
-}
-
-func (n *Node) RemoveMember(_ context.Context, room, member string) error {
-	return n.note("remove %s from %s", member, room)
 }
 
 // Compare records the call, although it is read-only.
 func (n *Node) Compare(_ context.Context, room, username, person string) (chat.Comparison, error) {
 	return n.Answers.Comparison, n.note("compare %s with %s in %s", username, person, room)
-}
-
-func (n *Node) SetVerified(_ context.Context, room, person string, verified bool) error {
-	return n.note("%s of %s is verified: %t", person, room, verified)
-}
-
-func (n *Node) SetBlocked(_ context.Context, room, person string, blocked bool) error {
-	return n.note("%s of %s is blocked: %t", person, room, blocked)
 }
 
 func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error) {
@@ -408,34 +341,6 @@ func (n *Node) OpenDirect(ctx context.Context, room, username, person string) (c
 		found = chat.Room{Name: person, Kind: chat.Direct}
 	}
 	return found, n.note("%s writes to %s of %s", username, person, room)
-}
-
-func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
-	return n.note("%s is accepted: %t", room, accept)
-}
-
-func (n *Node) PromoteMember(_ context.Context, room, member string) error {
-	return n.note("promote %s in %s", member, room)
-}
-
-func (n *Node) DemoteMember(_ context.Context, room, member string) error {
-	return n.note("demote %s in %s", member, room)
-}
-
-func (n *Node) AcceptNewcomer(_ context.Context, room, newcomer string) error {
-	return n.note("accept %s in %s", newcomer, room)
-}
-
-func (n *Node) RefuseNewcomer(_ context.Context, room, newcomer string) error {
-	return n.note("refuse %s in %s", newcomer, room)
-}
-
-func (n *Node) SetRule(_ context.Context, room string, rule chat.Rule, on bool) error {
-	return n.note("rule %s of %s: %t", rule, room, on)
-}
-
-func (n *Node) RevokeInvite(_ context.Context, room, id string) error {
-	return n.note("revoke %s of %s", id, room)
 }
 
 // SealedBackup writes placeholder text instead of a backup.

@@ -1,5 +1,8 @@
-// Package fakenode provides an in-memory node for tests of sessions and windows, and sample rooms, members
-// and messages to fill it with. It has no network, storage or ordering protocol.
+// Package fakenode provides the in-memory node for tests, and sample rooms, members and messages to fill it
+// with. It has no network, storage or ordering protocol.
+//
+// Tests of sessions and windows use it directly. Tests of the API and its clients use it through the released
+// package [tertulia/api/apitest], which exposes the wording of the recorded calls, so keep that wording stable.
 package fakenode
 
 import (
@@ -19,40 +22,6 @@ import (
 	"tertulia/chat"
 	"tertulia/chat/search"
 )
-
-// Devices implements ui.Node.
-func (n *Node) Devices(context.Context) ([]chat.Device, error) {
-	return []chat.Device{{Name: "desk", Self: true}, {Name: "laptop", PeerID: "p2"}}, nil
-}
-
-// LinkCode implements ui.Node.
-func (n *Node) LinkCode(context.Context, string) (string, error) { return DeviceCode, nil }
-
-// LinkDevice implements ui.Node.
-func (n *Node) LinkDevice(context.Context, string) error {
-	return n.Do("link", func() { n.State.Username = "Ana" })
-}
-
-// RemoveDevice implements ui.Node.
-func (n *Node) RemoveDevice(_ context.Context, device string) error {
-	return n.Do("remove device "+device, func() {})
-}
-
-// OpenDirect implements ui.Node.
-func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
-	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
-	return r, n.Do("direct "+person, func() { n.State.Rooms = append(n.State.Rooms, r) })
-}
-
-// AnswerRequest implements ui.Node.
-func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
-	return n.Do(fmt.Sprintf("answer %s %t", room, accept), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
-}
-
-// SetBlocked implements ui.Node.
-func (n *Node) SetBlocked(_ context.Context, _, person string, blocked bool) error {
-	return n.Do(fmt.Sprintf("block %s %t", person, blocked), func() {})
-}
 
 // Node is a fake node that keeps its rooms in memory and records the calls it receives.
 type Node struct {
@@ -78,6 +47,8 @@ type Node struct {
 	Fail     error // if set, every mutating call returns this error
 	// If Hold is not nil, SetUsername, JoinRoom and LeaveRoom block until it is closed.
 	Hold chan struct{}
+	// If RecordOnly is set, mutating calls are recorded but have no effect.
+	RecordOnly bool
 }
 
 // New returns a node with no username and no rooms.
@@ -90,17 +61,18 @@ func New() *Node {
 	}
 }
 
-// Do records a call, runs change with Mu held and notifies the Changed channel. If Fail is set, Do only
-// records the call and returns Fail.
+// Do records a call, runs change with Mu held and notifies the Changed channel. If Fail or RecordOnly is set,
+// Do only records the call and returns Fail.
 func (n *Node) Do(call string, change func()) error {
 	n.Mu.Lock()
 	n.Calls = append(n.Calls, call)
 	err := n.Fail
-	if err == nil {
+	apply := err == nil && !n.RecordOnly
+	if apply {
 		change()
 	}
 	n.Mu.Unlock()
-	if err == nil {
+	if apply {
 		n.Signal()
 	}
 	return err
@@ -159,7 +131,7 @@ func changedFrom(a, b []chat.Message) string {
 	return from
 }
 
-// View implements ui.Node.
+// View implements chat.Interactive.
 func (n *Node) View(context.Context) (chat.View, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -180,7 +152,7 @@ func (n *Node) withLast(r chat.Room) chat.Room {
 	return r
 }
 
-// Room implements ui.Node.
+// Room implements chat.Interactive.
 func (n *Node) Room(_ context.Context, id string) (chat.Room, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -192,12 +164,12 @@ func (n *Node) Room(_ context.Context, id string) (chat.Room, error) {
 	return n.withLast(n.State.Rooms[i]), nil
 }
 
-// Info implements ui.Node.
+// Info implements chat.Interactive.
 func (n *Node) Info(_ context.Context, room, id string) (chat.Info, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	n.Calls = append(n.Calls, "info "+id)
-	i := indexOfMessage(n.Messages[room], id)
+	i := IndexOf(n.Messages[room], id)
 	if i < 0 {
 		return chat.Info{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", id)
 	}
@@ -206,7 +178,7 @@ func (n *Node) Info(_ context.Context, room, id string) (chat.Info, error) {
 	return info, nil
 }
 
-// Status implements ui.Node.
+// Status implements chat.Interactive.
 func (n *Node) Status(context.Context) (chat.Status, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -216,27 +188,61 @@ func (n *Node) Status(context.Context) (chat.Status, error) {
 	return s, nil
 }
 
-// SwitchOrder implements ui.Node.
-func (n *Node) SwitchOrder(_ context.Context, room string, order chat.Order) error {
-	return n.Do("switch "+room+" "+string(order), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Order = order }) })
+// Devices implements chat.Interactive.
+func (n *Node) Devices(context.Context) ([]chat.Device, error) {
+	return []chat.Device{{Name: "desk", Self: true}, {Name: "laptop", PeerID: "p2"}}, nil
 }
 
-// RecoverRoom implements ui.Node.
+// LinkCode implements chat.Interactive.
+func (n *Node) LinkCode(context.Context, string) (string, error) { return DeviceCode, nil }
+
+// LinkDevice implements chat.Interactive.
+func (n *Node) LinkDevice(_ context.Context, code string) error {
+	return n.Do("link by "+code, func() { n.State.Username = "Ana" })
+}
+
+// RemoveDevice implements chat.Interactive.
+func (n *Node) RemoveDevice(_ context.Context, device string) error {
+	return n.Do("remove device "+device, func() {})
+}
+
+// OpenDirect implements chat.Interactive.
+func (n *Node) OpenDirect(_ context.Context, _, _, person string) (chat.Room, error) {
+	r := chat.Room{ID: "with-" + person, Name: person, Kind: chat.Direct, State: chat.Joined, With: chat.Person{ID: person}}
+	return r, n.Do("direct "+person, func() { n.State.Rooms = append(n.State.Rooms, r) })
+}
+
+// AnswerRequest implements chat.Interactive.
+func (n *Node) AnswerRequest(_ context.Context, room string, accept bool) error {
+	return n.Do(fmt.Sprintf("%s is accepted: %t", room, accept), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
+}
+
+// SetBlocked implements chat.Interactive.
+func (n *Node) SetBlocked(_ context.Context, room, person string, blocked bool) error {
+	return n.Do(fmt.Sprintf("%s of %s is blocked: %t", person, room, blocked), func() {})
+}
+
+// SwitchOrder implements chat.Interactive.
+func (n *Node) SwitchOrder(_ context.Context, room string, order chat.Order) error {
+	return n.Do("switch "+room+" to "+string(order), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Order = order }) })
+}
+
+// RecoverRoom implements chat.Interactive.
 func (n *Node) RecoverRoom(_ context.Context, room string) error {
 	return n.Do("recover "+room, func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting = chat.Waiting{} }) })
 }
 
-// RenameRoom implements ui.Node.
+// RenameRoom implements chat.Interactive.
 func (n *Node) RenameRoom(_ context.Context, room, name string) error {
-	return n.Do("rename "+room+" "+name, func() { n.ChangeRoom(room, func(r *chat.Room) { r.Name = name }) })
+	return n.Do("rename "+room+" to "+name, func() { n.ChangeRoom(room, func(r *chat.Room) { r.Name = name }) })
 }
 
-// SetRoomSettings implements ui.Node.
+// SetRoomSettings implements chat.Interactive.
 func (n *Node) SetRoomSettings(_ context.Context, room string, s chat.RoomSettings) error {
 	return n.Do(fmt.Sprintf("settings %s %+v", room, s), func() { n.ChangeRoom(room, func(r *chat.Room) { r.Settings = s }) })
 }
 
-// Export implements ui.Node.
+// Export implements chat.Interactive.
 func (n *Node) Export(_ context.Context, room string, tentative bool, each func([]byte) error) error {
 	err := errors.Join(n.Do("export "+room, func() {}), each([]byte(`{"index":1}`)))
 	if tentative {
@@ -245,7 +251,7 @@ func (n *Node) Export(_ context.Context, room string, tentative bool, each func(
 	return err
 }
 
-// Import implements ui.Node.
+// Import implements chat.Interactive.
 func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room, uint64, error) {
 	text, err := io.ReadAll(file)
 	if err != nil || !strings.HasPrefix(string(text), "{") {
@@ -255,12 +261,12 @@ func (n *Node) Import(_ context.Context, name string, file io.Reader) (chat.Room
 	return r, 2, n.Do("import "+string(text), func() { n.State.Rooms = append(n.State.Rooms, r) })
 }
 
-// Typing implements ui.Node.
+// Typing implements chat.Interactive.
 func (n *Node) Typing(_ context.Context, room string) error {
 	return n.Do("typing "+room, func() {})
 }
 
-// Nearby implements ui.Node.
+// Nearby implements chat.Interactive.
 func (n *Node) Nearby(context.Context) ([]chat.Nearby, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -276,15 +282,15 @@ func (n *Node) ChangeRoom(room string, change func(*chat.Room)) {
 	}
 }
 
-// Changes implements ui.Node.
+// Changes implements chat.Interactive.
 func (n *Node) Changes(context.Context) <-chan chat.Changes { return n.Changed }
 
-// Page implements ui.Node.
+// Page implements chat.Interactive.
 func (n *Node) Page(_ context.Context, q chat.PageQuery) (chat.Page, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	n.Reads = append(n.Reads, "page "+q.Room)
-	if q.Around != "" && indexOfMessage(n.Messages[q.Room], q.Around) < 0 {
+	if q.Around != "" && IndexOf(n.Messages[q.Room], q.Around) < 0 {
 		return chat.Page{}, chat.Errorf(chat.CodeNotFound, "There is no message %s.", q.Around)
 	}
 	return pageOf(n.Messages[q.Room], q), nil
@@ -298,7 +304,7 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 	low, high := max(len(all)-q.Limit, 0), len(all)
 	switch {
 	case q.Around != "":
-		i := indexOfMessage(all, q.Around)
+		i := IndexOf(all, q.Around)
 		high = min(i+q.Limit-q.Limit/2, len(all))
 		low = max(high-q.Limit, 0)
 		high = min(low+q.Limit, len(all))
@@ -323,14 +329,14 @@ func pageOf(all []chat.Message, q chat.PageQuery) chat.Page {
 	}
 }
 
-// Send implements ui.Node.
+// Send implements chat.Interactive.
 func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 	err := n.Do("send "+d.Text, func() {
 		all := n.Messages[d.Room]
 		if d.Kind.Changes() {
 			n.edits = append(n.edits, d)
 			all = slices.Clone(all)
-			i := indexOfMessage(all, d.ReplyTo)
+			i := IndexOf(all, d.ReplyTo)
 			all[i].Take(&chat.Message{Kind: d.Kind, Text: d.Text, Sender: d.Username, SenderID: all[i].SenderID, Mine: true})
 			n.Messages[d.Room] = all
 			chat.Changes{Rooms: map[string]string{d.Room: chat.BeforeAll}}.Tell(n.Changed)
@@ -341,7 +347,7 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			m.File = &chat.File{Name: name, Size: int64(len(data)), State: chat.FileHere}
 		}
 		if from := n.Messages[d.Forward.Room]; d.Forward.ID != "" {
-			first := from[indexOfMessage(from, d.Forward.ID)]
+			first := from[IndexOf(from, d.Forward.ID)]
 			d.Text, m.Forwarded = first.Text, first.Sender
 		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
@@ -351,16 +357,16 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 	return chat.Sent{}, err
 }
 
-// Pins implements ui.Node.
+// Pins implements chat.Interactive.
 func (n *Node) Pins(_ context.Context, room string) ([]chat.Message, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool { return !m.Pinned }), nil
 }
 
-// Hide implements ui.Node.
+// Hide implements chat.Interactive.
 func (n *Node) Hide(_ context.Context, room string, ids []string) error {
-	return n.Do("hide "+strings.Join(ids, " "), func() {
+	return n.Do(fmt.Sprintf("hide %s %s", room, ids), func() {
 		n.Messages[room] = slices.DeleteFunc(slices.Clone(n.Messages[room]), func(m chat.Message) bool { return slices.Contains(ids, m.ID) })
 	})
 }
@@ -372,44 +378,44 @@ func (n *Node) SentChanges() []chat.Draft {
 	return slices.Clone(n.edits)
 }
 
-// AddFile implements ui.Node.
+// AddFile implements chat.Interactive.
 func (n *Node) AddFile(_ context.Context, name string, file io.Reader, _ chat.FileOptions) (string, error) {
 	data, err := io.ReadAll(file)
 	return name + ":" + string(data), errors.Join(err, n.Do("add file "+name, func() {}))
 }
 
-// FetchFile implements ui.Node.
-func (n *Node) FetchFile(_ context.Context, _, id string) error {
-	return n.Do("fetch file "+id, func() {})
+// FetchFile implements chat.Interactive.
+func (n *Node) FetchFile(_ context.Context, room, id string) error {
+	return n.Do("fetch file "+room+" "+id, func() {})
 }
 
-// CancelFile implements ui.Node.
-func (n *Node) CancelFile(_ context.Context, _, id string) error {
-	return n.Do("cancel file "+id, func() {})
+// CancelFile implements chat.Interactive.
+func (n *Node) CancelFile(_ context.Context, room, id string) error {
+	return n.Do("cancel file "+room+" "+id, func() {})
 }
 
-// ReadFile implements ui.Node.
+// ReadFile implements chat.Interactive.
 func (n *Node) ReadFile(_ context.Context, _, id string, w io.Writer) error {
 	_, err := io.WriteString(w, "file of "+id)
 	return err
 }
 
-// SetUsername implements ui.Node.
+// SetUsername implements chat.Interactive.
 func (n *Node) SetUsername(_ context.Context, name string) error {
-	err := n.Do("name "+name, func() { n.State.Username = name })
+	err := n.Do("username "+name, func() { n.State.Username = name })
 	if n.Hold != nil {
 		<-n.Hold
 	}
 	return err
 }
 
-// CreateRoom implements ui.Node.
+// CreateRoom implements chat.Interactive.
 func (n *Node) CreateRoom(_ context.Context, name string, order chat.Order) (chat.Room, error) {
 	r := chat.Room{ID: "id-" + name, Name: name, Order: order, State: chat.Joined, Members: 1, Online: 1}
 	return r, n.Do("create "+name+" "+string(order), func() { n.State.Rooms = append(n.State.Rooms, r) })
 }
 
-// JoinRoom implements ui.Node.
+// JoinRoom implements chat.Interactive.
 func (n *Node) JoinRoom(_ context.Context, invite string) (chat.Room, error) {
 	r := chat.Room{
 		ID: "id-" + invite, Name: invite, Order: chat.Lamport, State: chat.Joining,
@@ -422,26 +428,26 @@ func (n *Node) JoinRoom(_ context.Context, invite string) (chat.Room, error) {
 	return r, err
 }
 
-// Invite implements ui.Node.
+// Invite implements chat.Interactive.
 func (n *Node) Invite(_ context.Context, o chat.InviteOptions) (string, error) {
 	return cmp.Or(n.Link, "tertulia:"+strings.Repeat("abcdefgh", 24)), n.Do(fmt.Sprintf("invite %s %v %d", o.Room, o.Expires, o.Uses), func() {})
 }
 
-// Invites implements ui.Node.
+// Invites implements chat.Interactive.
 func (n *Node) Invites(context.Context, string) ([]chat.Invite, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
 	return slices.Clone(n.Issued), nil
 }
 
-// RevokeInvite implements ui.Node.
+// RevokeInvite implements chat.Interactive.
 func (n *Node) RevokeInvite(_ context.Context, room, id string) error {
-	return n.Do("revoke "+room+" "+id, func() {
+	return n.Do("revoke "+id+" of "+room, func() {
 		n.Issued = slices.DeleteFunc(n.Issued, func(i chat.Invite) bool { return i.ID == id })
 	})
 }
 
-// Members implements ui.Node.
+// Members implements chat.Interactive.
 func (n *Node) Members(context.Context, string) ([]chat.Member, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -451,14 +457,14 @@ func (n *Node) Members(context.Context, string) ([]chat.Member, error) {
 	return ThreeMembers(), nil
 }
 
-// Compare implements ui.Node. It returns the same verification code for every person.
+// Compare implements chat.Interactive. It returns the same verification code for every person.
 func (n *Node) Compare(_ context.Context, _, _, person string) (chat.Comparison, error) {
 	return chat.Comparison{Person: chat.Person{ID: person}, Code: "18460 89308 67520 45925 58446 77006"}, nil
 }
 
-// SetVerified implements ui.Node.
+// SetVerified implements chat.Interactive.
 func (n *Node) SetVerified(_ context.Context, room, person string, verified bool) error {
-	return n.Do(fmt.Sprintf("verify %s %s %t", room, person, verified), func() {
+	return n.Do(fmt.Sprintf("%s of %s is verified: %t", person, room, verified), func() {
 		for i := range n.People {
 			n.People[i].People = slices.Clone(n.People[i].People)
 			for j := range n.People[i].People {
@@ -477,31 +483,31 @@ func (n *Node) SetVerified(_ context.Context, room, person string, verified bool
 	})
 }
 
-// RemoveMember implements ui.Node.
+// RemoveMember implements chat.Interactive.
 func (n *Node) RemoveMember(_ context.Context, room, member string) error {
-	return n.Do("remove "+room+" "+member, func() {
+	return n.Do("remove "+member+" from "+room, func() {
 		n.People = slices.DeleteFunc(n.People, func(m chat.Member) bool { return m.PeerID == member })
 	})
 }
 
-// PromoteMember implements ui.Node.
+// PromoteMember implements chat.Interactive.
 func (n *Node) PromoteMember(_ context.Context, room, member string) error {
-	return n.Do("promote "+room+" "+member, func() { n.member(member).Admin = 2 })
+	return n.Do("promote "+member+" in "+room, func() { n.member(member).Admin = 2 })
 }
 
-// DemoteMember implements ui.Node.
+// DemoteMember implements chat.Interactive.
 func (n *Node) DemoteMember(_ context.Context, room, member string) error {
-	return n.Do("demote "+room+" "+member, func() { n.member(member).Admin = 0 })
+	return n.Do("demote "+member+" in "+room, func() { n.member(member).Admin = 0 })
 }
 
-// AcceptNewcomer implements ui.Node.
+// AcceptNewcomer implements chat.Interactive.
 func (n *Node) AcceptNewcomer(_ context.Context, room, newcomer string) error {
-	return n.Do("accept "+room+" "+newcomer, func() { n.answered(room, newcomer) })
+	return n.Do("accept "+newcomer+" in "+room, func() { n.answered(room, newcomer) })
 }
 
-// RefuseNewcomer implements ui.Node.
+// RefuseNewcomer implements chat.Interactive.
 func (n *Node) RefuseNewcomer(_ context.Context, room, newcomer string) error {
-	return n.Do("refuse "+room+" "+newcomer, func() { n.answered(room, newcomer) })
+	return n.Do("refuse "+newcomer+" in "+room, func() { n.answered(room, newcomer) })
 }
 
 func (n *Node) answered(room, newcomer string) {
@@ -510,9 +516,9 @@ func (n *Node) answered(room, newcomer string) {
 	})
 }
 
-// SetRule implements ui.Node.
+// SetRule implements chat.Interactive.
 func (n *Node) SetRule(_ context.Context, room string, rule chat.Rule, on bool) error {
-	return n.Do(fmt.Sprintf("rule %s %s %t", room, rule, on), func() {
+	return n.Do(fmt.Sprintf("rule %s of %s: %t", rule, room, on), func() {
 		n.ChangeRoom(room, func(r *chat.Room) {
 			r.Rules = nil
 			if on {
@@ -526,24 +532,24 @@ func (n *Node) member(peer string) *chat.Member {
 	return &n.People[slices.IndexFunc(n.People, func(m chat.Member) bool { return m.PeerID == peer })]
 }
 
-// LeaveRoom implements ui.Node.
+// LeaveRoom implements chat.Interactive.
 func (n *Node) LeaveRoom(_ context.Context, room string) error {
 	// Simulate the moment when the device has lost its membership but the room is still listed.
 	if n.Hold != nil {
 		_ = n.Do("leaving", func() { n.ChangeRoom(room, func(r *chat.Room) { r.Waiting.Reason = chat.WaitRemoved }) })
 		<-n.Hold
 	}
-	return n.Do("leave "+room, func() {
+	return n.Do("leave room "+room, func() {
 		n.State.Rooms = slices.DeleteFunc(n.State.Rooms, func(r chat.Room) bool { return r.ID == room })
 	})
 }
 
-// MarkRead implements ui.Node.
+// MarkRead implements chat.Interactive.
 func (n *Node) MarkRead(_ context.Context, room, position string) error {
 	return n.Do("read "+room+" "+position, func() {})
 }
 
-// Search implements ui.Node.
+// Search implements chat.Interactive.
 func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, error) {
 	n.Mu.Lock()
 	defer n.Mu.Unlock()
@@ -559,7 +565,8 @@ func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, er
 	return hits[:min(len(hits), q.Limit)], nil
 }
 
-func indexOfMessage(messages []chat.Message, id string) int {
+// IndexOf returns the index of the message with the given id, or -1.
+func IndexOf(messages []chat.Message, id string) int {
 	return slices.IndexFunc(messages, func(m chat.Message) bool { return m.ID == id })
 }
 
@@ -585,28 +592,28 @@ func (n *Node) SetFile(i int, f *chat.File) {
 	})
 }
 
-// SetPortrait implements ui.Node.
+// SetPortrait implements chat.Interactive.
 func (n *Node) SetPortrait(_ context.Context, username string, jpeg []byte) error {
-	return n.Do("portrait of "+username, func() {
+	return n.Do(fmt.Sprintf("portrait of %s: %s", username, jpeg), func() {
 		if n.State.Portraits = nil; jpeg != nil {
 			n.State.Portraits = []chat.Portrait{{Person: "id-" + username, Version: 1}}
 		}
 	})
 }
 
-// Portrait implements ui.Node.
+// Portrait implements chat.Interactive.
 func (n *Node) Portrait(context.Context, string) ([]byte, error) {
 	var file bytes.Buffer
 	err := jpeg.Encode(&file, image.NewGray(image.Rect(0, 0, 9, 9)), nil)
 	return file.Bytes(), err
 }
 
-// Space implements ui.Node.
+// Space implements chat.Interactive.
 func (n *Node) Space(_ context.Context) (chat.Space, error) {
 	return chat.Space{Rooms: []chat.RoomSpace{{ID: "a", Name: "Book circle", Files: 5 << 20}, {ID: "z", Name: "Choir", Left: true}}}, nil
 }
 
-// ClearFiles implements ui.Node.
+// ClearFiles implements chat.Interactive.
 func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, error) {
 	var c chat.Cleared
 	if !what.Force {
@@ -615,12 +622,12 @@ func (n *Node) ClearFiles(_ context.Context, what chat.Clearing) (chat.Cleared, 
 	return c, n.Do(fmt.Sprint("clear ", what), func() {})
 }
 
-// SetFileLimits implements ui.Node.
+// SetFileLimits implements chat.Interactive.
 func (n *Node) SetFileLimits(_ context.Context, l chat.FileLimits) (chat.Cleared, error) {
 	return chat.Cleared{}, n.Do(fmt.Sprint("limits ", l), func() {})
 }
 
-// DeleteRoom implements ui.Node.
+// DeleteRoom implements chat.Interactive.
 func (n *Node) DeleteRoom(_ context.Context, room string, force bool) error {
 	if !force {
 		return chat.Errorf(chat.CodeConflict, "Nobody was online.")

@@ -101,7 +101,7 @@ func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
 	s.Press(phrase.Promote)
-	s.WaitForCalls(n, "promote", "promote a peer-n2")
+	s.WaitForCalls(n, "promote", "promote peer-n2 in a")
 	s.CloseSheets()
 	s.dialogs.ShowMembers(*s.Room("a"))
 	s.Until("the mark", func() bool {
@@ -113,7 +113,7 @@ func TestAMemberIsMadeAdminAndThatIsTakenBack(t *testing.T) {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
 	s.Press(phrase.Demote)
-	s.WaitForCalls(n, "demote", "demote a peer-n2")
+	s.WaitForCalls(n, "demote", "demote peer-n2 in a")
 }
 
 func TestAnElderAdminIsNotOfferedForRemoval(t *testing.T) {

@@ -38,7 +38,7 @@ func TestOneOfManyPeopleOnPhonesIsFoundAndRemoved(t *testing.T) {
 		t.Errorf("the question is %q", s.Words())
 	}
 	s.Press(phrase.Remove)
-	s.WaitForCalls(n, "remove", "remove a phone-300")
+	s.WaitForCalls(n, "remove", "remove phone-300 from a")
 }
 
 func TestAMemberThatIsNoAdminRemovesOnlyThePhonesThatItServes(t *testing.T) {

@@ -64,7 +64,7 @@ func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
 		return nil
 	}
 	find().SetChecked(true)
-	s.WaitForCalls(n, "rule", "rule a ask true")
+	s.WaitForCalls(n, "rule", "rule ask of a: true")
 	s.Until("it has the rule", func() bool { return len(s.Room("a").Rules) == 1 })
 	s.Press(phrase.Close)
 	if x := find(); !x.Checked {
@@ -104,7 +104,7 @@ func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
 	}
 	approve.SetChecked(false)
 	s.Press(phrase.LetIn)
-	s.WaitForCalls(n, "rule", "rule a ask false")
+	s.WaitForCalls(n, "rule", "rule ask of a: false")
 }
 
 func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
@@ -123,7 +123,7 @@ func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
 		t.Error("it does not say who was refused")
 	}
 	s.Press(phrase.LetIn)
-	s.WaitForCalls(n, "accept", "accept a peer-ben")
+	s.WaitForCalls(n, "accept", "accept peer-ben in a")
 }
 
 func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {

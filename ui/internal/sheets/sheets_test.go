@@ -22,7 +22,7 @@ func TestANameIsCheckedBeforeItIsSaved(t *testing.T) {
 	field.SetText(" Ana Maria ")
 	s.Press(phrase.Save)
 	s.Until("the sheet is gone", func() bool { return !s.SheetOpen() })
-	s.WaitForCalls(s.Node, "name", "name Ana Maria")
+	s.WaitForCalls(s.Node, "username", "username Ana Maria")
 }
 
 func TestOnlyOpenSheetsHearOfMembers(t *testing.T) {
