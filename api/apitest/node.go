@@ -18,14 +18,8 @@ import (
 // Start is the time of the first message; each later one is a second later.
 var Start = time.Date(2026, 1, 2, 3, 4, 5, 678e6, time.UTC)
 
-// interactive lets Node embed the fake's implementation of the interface without exporting the rest of it.
-type interactive = chat.Interactive
-
-// Node is an api.Node. Create it with [New], and set its exported fields before it is served. The methods of
-// [chat.Interactive] that are not listed here only record the call; see [Node.Calls].
+// Node is an api.Node. Set its exported fields before it is served.
 type Node struct {
-	interactive
-
 	Name    string // defaults to "n1"
 	Peer    string
 	Answers Answers
@@ -35,9 +29,10 @@ type Node struct {
 	// OnSend, if set, can reject a draft by returning an error.
 	OnSend func(chat.Draft) error
 
-	fake *fakenode.Node
+	once sync.Once
+	base *fakenode.Node
 
-	mu      sync.Mutex // guards the fields below, and fake.Messages
+	mu      sync.Mutex // guards the fields below, and base.Messages
 	rooms   []*room
 	read    int
 	readers []chat.Reader
@@ -63,9 +58,7 @@ type Answers struct {
 
 // New returns a node with the room `lobby`.
 func New() *Node {
-	fake := fakenode.New()
-	fake.RecordOnly = true
-	n := &Node{interactive: fake, fake: fake, Name: "n1", Peer: "12D3KooWtest", waiters: make(map[chan chat.Changes]bool)}
+	n := &Node{Name: "n1", Peer: "12D3KooWtest", waiters: make(map[chan chat.Changes]bool)}
 	n.AddRoom(chat.DefaultRoom, chat.Joined)
 	return n
 }
@@ -101,7 +94,7 @@ func (n *Node) AddRoom(name string, state chat.RoomState) {
 	}
 	// The id begins with the room's number, so that prefixes differ.
 	id := fmt.Sprintf("%06x%058x", 0xabc000+len(n.rooms), 0)
-	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, fake: n.fake, sent: make(map[string]chat.Message)})
+	n.rooms = append(n.rooms, &room{Room: chat.Room{ID: id, Name: name, Order: chat.Lamport, State: state}, fake: n.fake(), sent: make(map[string]chat.Message)})
 }
 
 // SetWaiting sets the reason why a room is waiting.
@@ -161,4 +154,4 @@ func (n *Node) Read() int {
 }
 
 // Calls returns the calls that changed something, oldest first.
-func (n *Node) Calls() []string { return n.fake.CallsWithPrefix("") }
+func (n *Node) Calls() []string { return n.fake().CallsWithPrefix("") }

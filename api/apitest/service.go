@@ -73,7 +73,7 @@ func (n *Node) Page(ctx context.Context, q chat.PageQuery) (page chat.Page, err 
 		if at := fakenode.IndexOf(r.duplicates, q.Around); at >= 0 {
 			q.Around = r.original(&r.duplicates[at]).ID
 		}
-		page, err = n.fake.Page(ctx, q)
+		page, err = n.fake().Page(ctx, q)
 		n.read += len(page.Messages)
 		return err
 	})
@@ -116,7 +116,7 @@ func (n *Node) Search(ctx context.Context, q chat.SearchQuery) (found []chat.Mes
 		if q.Room == "" || q.Room == r.ID || q.Room == r.Name {
 			all := q // The fake matches From against ids, but clients pass the beginning of a name.
 			all.Room, all.From, all.Limit = r.ID, "", math.MaxInt
-			hits, err := n.fake.Search(ctx, all)
+			hits, err := n.fake().Search(ctx, all)
 			if err != nil {
 				return nil, err
 			}
@@ -206,7 +206,7 @@ func (n *Node) Readers(context.Context, string) ([]chat.Reader, error) {
 // The remaining methods return canned Answers or record the call.
 
 func (n *Node) note(format string, args ...any) error {
-	return n.fake.Do(fmt.Sprintf(format, args...), func() {})
+	return n.fake().Do(fmt.Sprintf(format, args...), func() {})
 }
 
 func (n *Node) View(context.Context) (chat.View, error) {
