@@ -87,7 +87,7 @@ func TestAnArchiveSaysThatItCanOnlyBeRead(t *testing.T) {
 		t.Error("it has a network")
 	}
 	for i := range s.win.shown.Rows {
-		if r := &s.win.shown.Rows[i]; r.Stand != present.DeliveryNone {
+		if r := &s.win.shown.Rows[i]; r.Delivery != present.DeliveryNone {
 			t.Errorf("%s waits to be delivered", r.Key)
 		}
 	}

@@ -78,7 +78,7 @@ func TestTheKeyUpCorrectsTheLastMessage(t *testing.T) {
 	if c.Text != "half a thought" {
 		t.Errorf("what was being written before is %q", c.Text)
 	}
-	if r := s.win.room.List.Rows[s.win.room.List.Find(id)]; r.Clock == locale.Clock(s.win.shown.Message(id).Time.Local()) {
+	if r := s.win.room.List.Rows[s.win.room.List.Find(id)]; r.Footer == locale.Clock(s.win.shown.Message(id).Time.Local()) {
 		t.Errorf("the row does not say that it was edited: %+v", r)
 	}
 	if d := n.SentChanges(); len(d) != 1 || d[0].Kind != chat.KindEdited || d[0].ReplyTo != id {

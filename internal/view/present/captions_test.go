@@ -30,7 +30,7 @@ func TestAMessageDoesNotWaitForAMemberThatIsGone(t *testing.T) {
 	}
 	ms[1].Kind = chat.KindRemoved
 	rows := MessageRange{Messages: ms, Room: chat.Room{Members: 1, State: chat.Joined}}.Rows()
-	if before, after := rows[1].Stand, rows[3].Stand; before != DeliveryNone || after != DeliveryLocal {
+	if before, after := rows[1].Delivery, rows[3].Delivery; before != DeliveryNone || after != DeliveryLocal {
 		t.Errorf("before the removal it stands at %d, and after it at %d", before, after)
 	}
 }

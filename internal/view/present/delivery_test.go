@@ -91,10 +91,10 @@ func TestAFileThatNobodyFetchedIsNeitherDeliveredNorRead(t *testing.T) {
 		t.Errorf("the network page says %q", got)
 	}
 	l := MessageRange{lang: locale.English, Room: room}
-	if got := l.albumRow([]*chat.Message{&unfetched, &fetched}).Stand; got != DeliveryLocal {
+	if got := l.albumRow([]*chat.Message{&unfetched, &fetched}).Delivery; got != DeliveryLocal {
 		t.Errorf("an album whose first picture is unfetched stands at %d", got)
 	}
-	if got := l.albumRow([]*chat.Message{&fetched, &fetched}).Stand; got != DeliveryRead {
+	if got := l.albumRow([]*chat.Message{&fetched, &fetched}).Delivery; got != DeliveryRead {
 		t.Errorf("a fetched album stands at %d", got)
 	}
 }

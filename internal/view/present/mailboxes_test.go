@@ -34,8 +34,8 @@ func TestAMessageAtAMailboxIsDelivered(t *testing.T) {
 	lang, m := locale.English, chat.Message{Kind: chat.KindText, Text: "hi", Mine: true, Received: 1, Mailed: true}
 	room := chat.Room{State: chat.Joined, Members: 2, Online: 1, Last: &m, Mailboxes: []chat.Mailbox{{Online: true}}}
 	var row Row
-	if (MessageRange{lang: lang, Room: room}).receipts(&row, &m); row.Stand != DeliveryReceived || !strings.Contains(TipOf(lang, &row), phrase.MailboxHas) {
-		t.Errorf("it stands at %v, with the tip %q", row.Stand, TipOf(lang, &row))
+	if (MessageRange{lang: lang, Room: room}).receipts(&row, &m); row.Delivery != DeliveryReceived || !strings.Contains(TipOf(lang, &row), phrase.MailboxHas) {
+		t.Errorf("it stands at %v, with the tip %q", row.Delivery, TipOf(lang, &row))
 	}
 	if text := InfoText(lang, &chat.Info{Message: m, Signed: true, Missing: []string{"Bob"}}); !strings.HasPrefix(text, phrase.MailboxHasInfo) {
 		t.Errorf("its info reads %q", text)

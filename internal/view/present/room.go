@@ -371,5 +371,5 @@ func LastDelivery(lang locale.Language, r *chat.Room) Delivery {
 	}
 	var row Row
 	MessageRange{lang: lang, Room: *r}.receipts(&row, r.Last)
-	return row.Stand
+	return row.Delivery
 }

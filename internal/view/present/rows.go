@@ -59,24 +59,24 @@ type Row struct {
 	Name string // author's name, shown if First is set
 	// Tag follows the name. It marks bots, and admins in a class room, and has part of the author's key if
 	// someone else has a similar name.
-	Tag      string
-	Verified bool   // the author is verified, and gets a badge after the name
-	Who      string // key that selects the avatar colour
-	Doubted  bool   // someone else has this name, so no profile picture is shown
-	Clock    string
-	at       time.Time // when it was written, to the second, in the reader's zone
-	Day      string    // date of a RowDay, formatted by locale.DayOf
-	Mine     bool
-	Private  bool // direct conversation or notes: alignment shows the author
-	First    bool // first of consecutive messages by one author
-	Last     bool // last of consecutive messages by one author
-	Tail     bool // not final yet, so drawn slightly lighter
-	Alarm    bool // RowNamesake only: the name belongs to a verified person
-	Blocked  bool // blocked author: Note replaces Body until the row is expanded
-	Stand    Delivery
-	mailed   bool // stored by a mailbox
-	Quote    Quote
-	Named    markup.Mentions
+	Tag       string
+	Verified  bool   // the author is verified, and gets a badge after the name
+	Who       string // key that selects the avatar colour
+	Doubted   bool   // someone else has this name, so no profile picture is shown
+	Footer    string
+	at        time.Time // when it was written, to the second, in the reader's zone
+	Day       string    // date of a RowDay, formatted by locale.DayOf
+	Mine      bool
+	Private   bool // direct conversation or notes: alignment shows the author
+	First     bool // first of consecutive messages by one author
+	Last      bool // last of consecutive messages by one author
+	Tentative bool // not final yet, so drawn slightly lighter
+	Alarm     bool // RowNamesake only: the name belongs to a verified person
+	Blocked   bool // blocked author: Note replaces Body until the row is expanded
+	Delivery  Delivery
+	mailed    bool // stored by a mailbox
+	Quote     Quote
+	Named     markup.Mentions
 
 	Card      *cardview.View // replaces Body; the pointer changes only with the content
 	File      RowFile        // attachment of the message whose ID is Key
@@ -215,11 +215,11 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	if !Own(m) || l.Room.State == chat.Archived || l.Room.Kind == chat.Notes {
 		return
 	}
-	r.Stand, r.mailed = DeliveryLocal, m.Mailed
+	r.Delivery, r.mailed = DeliveryLocal, m.Mailed
 	if delivered(m) {
-		r.Stand = DeliveryReceived
+		r.Delivery = DeliveryReceived
 	} else if l.deserted(m) {
-		r.Stand = DeliveryNone
+		r.Delivery = DeliveryNone
 	}
 	if m.State != chat.Final || m.File != nil && m.File.Unfetched {
 		return
@@ -238,7 +238,7 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 	if len(names) == 0 {
 		return
 	}
-	r.Stand, r.Readers = DeliveryRead, strings.Join(names, ", ")
+	r.Delivery, r.Readers = DeliveryRead, strings.Join(names, ", ")
 	if more > 0 {
 		r.Readers += ", +" + l.lang.Number(uint64(more))
 	}
@@ -286,16 +286,16 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 func RowOf(lang locale.Language, m *chat.Message) Row {
 	written := zone.Local(m.Time)
 	r := Row{
-		Tag:      tagOf(lang, m),
-		Key:      m.ID,
-		Name:     markup.VisibleLine(m.Sender),
-		Who:      m.SenderID,
-		Clock:    locale.Clock(written),
-		Mine:     Own(m),
-		Verified: m.Verified,
-		Doubted:  !m.Verified && (m.Tag != "" || m.Namesake != ""),
-		at:       written.Truncate(time.Second),
-		Tail:     m.State != chat.Final,
+		Tag:       tagOf(lang, m),
+		Key:       m.ID,
+		Name:      markup.VisibleLine(m.Sender),
+		Who:       m.SenderID,
+		Footer:    locale.Clock(written),
+		Mine:      Own(m),
+		Verified:  m.Verified,
+		Doubted:   !m.Verified && (m.Tag != "" || m.Namesake != ""),
+		at:        written.Truncate(time.Second),
+		Tentative: m.State != chat.Final,
 	}
 	if m.Unreadable {
 		r.Note = lang.Tr(phrase.Unreadable)
@@ -315,10 +315,10 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 		case m.Forgotten():
 			r.Note = lang.Tr(phrase.Forgotten)
 		case m.Edited:
-			r.Clock = lang.Tr(phrase.Edited) + " " + r.Clock
+			r.Footer = lang.Tr(phrase.Edited) + " " + r.Footer
 		}
 		if m.Pinned {
-			r.Clock = lang.Tr(phrase.Pinned) + " · " + r.Clock
+			r.Footer = lang.Tr(phrase.Pinned) + " · " + r.Footer
 		}
 		if m.Forwarded != "" {
 			r.Forwarded = lang.Tr(phrase.Forwarded, locale.Args{"Name": markup.VisibleLine(m.Forwarded)})
@@ -504,7 +504,7 @@ func PlainLine(lang locale.Language, text string) string {
 // foldBlocked returns the collapsed row for a blocked person's message. Expanding it reveals only the text.
 func foldBlocked(lang locale.Language, r *Row) Row {
 	return Row{
-		Key: r.Key, Name: r.Name, Tag: r.Tag, Who: r.Who, Clock: r.Clock, at: r.at, Tail: r.Tail,
+		Key: r.Key, Name: r.Name, Tag: r.Tag, Who: r.Who, Footer: r.Footer, at: r.at, Tentative: r.Tentative,
 		Body: r.Body, Note: lang.Tr(phrase.BlockedMessage), Blocked: true,
 	}
 }

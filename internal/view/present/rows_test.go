@@ -130,8 +130,8 @@ func TestAnOwnMessageSaysWhoHasItAndWhoReadIt(t *testing.T) {
 		if got := TipOf(locale.English, &r); got != want[r.Key] {
 			t.Errorf("%s: %q, want %q", r.Key, got, want[r.Key])
 		}
-		if r.Stand != stands[r.Key] {
-			t.Errorf("%s stands at %d, want %d", r.Key, r.Stand, stands[r.Key])
+		if r.Delivery != stands[r.Key] {
+			t.Errorf("%s stands at %d, want %d", r.Key, r.Delivery, stands[r.Key])
 		}
 	}
 }

@@ -141,8 +141,8 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	if r.Kind != present.RowMessage || m == nil {
 		return row
 	}
-	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Clock, r.Forwarded
-	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tail, int(r.Stand), m.Pinned
+	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Footer, r.Forwarded
+	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tentative, int(r.Delivery), m.Pinned
 	row.Tip = present.TipOf(sc.Lang, r)
 	who := FaceOf(s, r.Who, r.Name)
 	if row.Face = &who; r.Doubted {

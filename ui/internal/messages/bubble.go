@@ -17,7 +17,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	v.fill(v.ground, theme.Color(bubbleColor(r)), 2*kit.RadiusBubble)
 	ink := kit.ColorText
 	v.ground.Shadow = canvas.Shadow{Color: theme.Color(kit.ColorShade), BlurRadius: 2, Offset: fyne.NewPos(0, 1)}
-	if r.Tail {
+	if r.Tentative {
 		ink, v.ground.Shadow = kit.ColorTentative, canvas.Shadow{}
 	}
 	if r.Note != "" {
@@ -104,11 +104,11 @@ func (v *rowView) bindName(s Shape, x, y float32, m Metrics) {
 
 func bubbleColor(r *present.Row) fyne.ThemeColorName {
 	switch {
-	case r.Mine && r.Tail:
+	case r.Mine && r.Tentative:
 		return kit.ColorBubbleMineTail
 	case r.Mine:
 		return kit.ColorBubbleMine
-	case r.Tail:
+	case r.Tentative:
 		return kit.ColorBubbleTail
 	}
 	return kit.ColorBubble
@@ -139,11 +139,11 @@ func (v *rowView) bindQuote(s Shape, x, y float32, m Metrics) {
 
 func (v *rowView) bindClock(s Shape, m Metrics) {
 	muted, read := theme.Color(kit.ColorClock), theme.Color(theme.ColorNamePrimary)
-	w := typeset.TextWidth(s.row.Clock, kit.TextSizeTiny, fyne.TextStyle{})
+	w := typeset.TextWidth(s.row.Footer, kit.TextSizeTiny, fyne.TextStyle{})
 	right := s.Top.X + s.Bubble.Width - kit.PadBubbleSide + 2
 	y := s.Top.Y + s.Bubble.Height - m.tiny - kit.PadBubbleTop + 3
 	ticks := float32(0)
-	if s.row.Stand != present.DeliveryNone {
+	if s.row.Delivery != present.DeliveryNone {
 		ticks = tickWidth + 4
 	}
 	if s.overlaid {
@@ -156,10 +156,10 @@ func (v *rowView) bindClock(s Shape, m Metrics) {
 		v.show(v.patch(bubbleColor(&s.row), m.tiny/2+2), right-ticks-w-pillInset, y-2, w+max(ticks-4, 0)+2*pillInset, m.tiny+4)
 	}
 	right -= ticks
-	v.clock.Text, v.clock.Color = s.row.Clock, muted
+	v.clock.Text, v.clock.Color = s.row.Footer, muted
 	v.show(v.clock, right-w, y, w, m.tiny)
 	y += m.tiny / 2
-	switch s.row.Stand {
+	switch s.row.Delivery {
 	case present.DeliveryLocal:
 		v.watch(right+12, y, muted)
 	case present.DeliveryReceived:

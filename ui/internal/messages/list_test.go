@@ -326,7 +326,7 @@ func sameEdges(t *testing.T, l *List, before []Edge, was []present.Row, after st
 	}
 	tentative := func(rows []present.Row, key string) bool {
 		i := slices.IndexFunc(rows, func(r present.Row) bool { return r.Key == key })
-		return i >= 0 && rows[i].Tail
+		return i >= 0 && rows[i].Tentative
 	}
 	top := before[0]
 	for _, e := range before {

@@ -218,7 +218,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 		return
 	}
 	right, foot := s.Top.X+s.Bubble.Width, y+s.Height
-	left := right - kit.PadBubbleSide - typeset.TextWidth(s.row.Clock, kit.TextSizeTiny, fyne.TextStyle{}) - tickWidth
+	left := right - kit.PadBubbleSide - typeset.TextWidth(s.row.Footer, kit.TextSizeTiny, fyne.TextStyle{}) - tickWidth
 	if e.Position.X < left || e.Position.X > right || e.Position.Y < foot-l.Metrics.tiny-kit.PadBubbleTop {
 		l.Tip.Hide()
 		return

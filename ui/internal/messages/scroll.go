@@ -12,9 +12,9 @@ import (
 // Edge records the bottom position of a visible message. Scroll anchoring uses the bottom, because a row's
 // upper part grows and shrinks depending on the preceding rows.
 type Edge struct {
-	Key    string
-	tail   bool
-	Bottom float32
+	Key       string
+	tentative bool
+	Bottom    float32
 }
 
 func sameEdge(a, b Edge) bool { return a.Key == b.Key && a.Bottom == b.Bottom }
@@ -26,7 +26,7 @@ func (l *List) VisibleEdges() []Edge {
 	for i := l.Anchor; i < l.Last && i < len(l.Rows); i++ {
 		y += l.Shape(i).Height
 		if r := &l.Rows[i]; r.IsMessage() && y > 0 {
-			edges = append(edges, Edge{Key: r.Key, tail: r.Tail, Bottom: y})
+			edges = append(edges, Edge{Key: r.Key, tentative: r.Tentative, Bottom: y})
 		}
 	}
 	return edges
@@ -44,7 +44,7 @@ func stableAnchor(rows []present.Row, view []Edge) (int, Edge) {
 	first, which := -1, Edge{}
 	for _, e := range view {
 		i, ok := at[e.Key]
-		if ok && rows[i].Tail == e.tail {
+		if ok && rows[i].Tentative == e.tentative {
 			return i, e
 		}
 		if ok && first < 0 {

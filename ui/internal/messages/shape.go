@@ -117,8 +117,8 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 	}
 	widest = max(widest, s.layText(room, m, open))
 	widest = max(widest, s.layInvite(room, m))
-	clock := clockGap + typeset.TextWidth(r.Clock, kit.TextSizeTiny, fyne.TextStyle{})
-	if r.Stand != present.DeliveryNone {
+	clock := clockGap + typeset.TextWidth(r.Footer, kit.TextSizeTiny, fyne.TextStyle{})
+	if r.Delivery != present.DeliveryNone {
 		clock += tickWidth + 4
 	}
 	last := &s.Lines[len(s.Lines)-1]
