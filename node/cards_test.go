@@ -224,7 +224,7 @@ func TestWhatAChangedProgramMovesWithoutTheRightCountsNowhere(t *testing.T) {
 	room, of := cid.inner(), must(cid.Node.history.Row(t.Context(), cid.inner(), id))(t)
 	for i, text := range []string{`{"do":"vote","choices":[2]}`, `{"do":"close"}`, `{"do":"vote","choices":"all"}`, "\x00"} {
 		key := must(cid.people.ClientKey(t.Context(), "Cid"))(t)
-		must(0, room.WriteAndWait(t.Context(), room.Person(key, ordering.LineMove, fmt.Sprint("forged ", i), ordering.Payload{Name: "Bob", ReplyTo: &of.ID, Text: text})))(t)
+		must(0, room.WriteAndWait(t.Context(), room.StampedEntry(key, ordering.LineMove, fmt.Sprint("forged ", i), ordering.Payload{Name: "Bob", ReplyTo: &of.ID, Text: text})))(t)
 	}
 	last := cid.say("done").ID
 	ana.untilShown(last)
@@ -270,7 +270,7 @@ func BenchmarkAVote(b *testing.B) {
 			for i := range before {
 				key, p := people.NewClientKey(), ordering.Payload{Name: "Ana", ReplyTo: &of.ID, Text: `{"do":"vote","choices":[1]}`}
 				own := must(r.people.ClientKey(b.Context(), "n1"))(b) // so that nobody joins
-				votes = append(votes, replica.Message{PendingEntry: room.Person(key, ordering.LineMove, "vote", p), Name: "n1", Key: own, Outcome: new(chat.Outcome)})
+				votes = append(votes, replica.Message{PendingEntry: room.StampedEntry(key, ordering.LineMove, "vote", p), Name: "n1", Key: own, Outcome: new(chat.Outcome)})
 				if len(votes) == 100 || i == before-1 {
 					must(0, room.Send(b.Context(), time.Now(), votes))(b)
 					votes = nil

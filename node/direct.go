@@ -63,7 +63,7 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	case v.Pair.Agreed:
 		return nil
 	case accept:
-		if err := r.WriteAndWait(ctx, r.Person(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
+		if err := r.WriteAndWait(ctx, r.StampedEntry(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
 			return err
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change

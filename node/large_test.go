@@ -168,7 +168,7 @@ func TestALongRoomGoesOnFromItsOutlinesAndTakesANewcomer(t *testing.T) {
 }
 
 func (r *rig) message(key ed25519.PrivateKey, id, text string) *replica.PendingEntry {
-	return r.inner().Person(key, ordering.LineMessage, id, ordering.Payload{Name: person, Text: text})
+	return r.inner().StampedEntry(key, ordering.LineMessage, id, ordering.Payload{Name: person, Text: text})
 }
 
 // BenchmarkRoom measures what a window asks of a node whose room is long, on the disk.

@@ -199,7 +199,7 @@ func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	opening.Card.Stretch.Digest = strings.Repeat("0", 64)
 	id := ana.says(chat.Draft{Text: opening.Card.Text()})
 	row := must(ana.Node.history.Row(t.Context(), r, id))(t)
-	saying := r.Person(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
+	saying := r.StampedEntry(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
 	must(0, r.Send(t.Context(), time.Now(), []replica.Message{{PendingEntry: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
 	caughtUp(ana, bob)
 	for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {

@@ -61,7 +61,7 @@ func TestAProfilePictureReachesNewcomersAndIsNoLine(t *testing.T) {
 	wantCode(t, a.SetPortrait(t.Context(), "", huge), chat.CodeInvalid)
 	own, _ := a.people.Profile()
 	for version, file := range map[string][]byte{"1": nil, "2": square(t, 60), "9000000000000": huge, "9000000000001": []byte("none"), "x": nil} {
-		s := a.inner().Person(own.Key, ordering.LinePortrait, entrytext.ClientPortrait+version, ordering.Payload{Name: "Ana", Text: base64.StdEncoding.EncodeToString(file)})
+		s := a.inner().StampedEntry(own.Key, ordering.LinePortrait, entrytext.ClientPortrait+version, ordering.Payload{Name: "Ana", Text: base64.StdEncoding.EncodeToString(file)})
 		must(0, a.inner().WriteAndWait(t.Context(), s))(t)
 	}
 	b.untilShown(a.say("after them").ID)

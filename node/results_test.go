@@ -43,7 +43,7 @@ func (r *rig) editsUnchecked(name, id, text string) {
 	r.t.Helper()
 	room, key := r.inner(), must(r.people.ClientKey(r.t.Context(), name))(r.t)
 	of := must(r.Node.history.Row(r.t.Context(), room, id))(r.t)
-	must(0, room.WriteAndWait(r.t.Context(), room.Person(key, ordering.LineEdited, "edit", ordering.Payload{Name: name, ReplyTo: &of.ID, Text: text})))(r.t)
+	must(0, room.WriteAndWait(r.t.Context(), room.StampedEntry(key, ordering.LineEdited, "edit", ordering.Payload{Name: name, ReplyTo: &of.ID, Text: text})))(r.t)
 }
 
 func TestAResultIsTheReadersOwnCountWhateverItsTextSays(t *testing.T) {

@@ -51,5 +51,5 @@ func (n *Node) announce(ctx context.Context, ref, username string, kind ordering
 	if kind == ordering.LineJoined && r.Knows(key) {
 		return nil
 	}
-	return r.WriteAndWait(ctx, r.Person(key, kind, id, ordering.Payload{Name: name}))
+	return r.WriteAndWait(ctx, r.StampedEntry(key, kind, id, ordering.Payload{Name: name}))
 }

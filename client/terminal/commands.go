@@ -21,14 +21,14 @@ type helpLine struct{ usage, what string }
 
 // commandHelp lists all commands, with the card commands inserted before /help and /quit.
 var commandHelp = func() []helpLine {
-	all := slices.Clone(messageHelp)
+	all := slices.Clone(builtinHelp)
 	for _, c := range cards.Commands {
 		all = slices.Insert(all, len(all)-2, helpLine{c.Usage, c.What})
 	}
 	return all
 }()
 
-var messageHelp = []helpLine{
+var builtinHelp = []helpLine{
 	{"/reply MESSAGE TEXT", "answer a message, named by its number"},
 	{"/edit MESSAGE TEXT", "correct what you wrote"},
 	{"/delete MESSAGE", "delete a message for everybody"},

@@ -76,7 +76,7 @@ func (s *Sender) open(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{}, err
 	}
 	m.Then = func(words ordering.EntryID) *replica.PendingEntry {
-		move := r.Person(by.key, ordering.LineMove, id, ordering.Payload{Name: by.Name, ReplyTo: &words, Text: opening.Encode()})
+		move := r.StampedEntry(by.key, ordering.LineMove, id, ordering.Payload{Name: by.Name, ReplyTo: &words, Text: opening.Encode()})
 		move.Reply = func(ordering.Ref, bool, error) {} // the text message reports the outcome of both entries
 		return move
 	}
@@ -108,7 +108,7 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{}, err
 	}
 	p := ordering.Payload{Name: by.Name, ReplyTo: &of.ID, Text: m.Encode()}
-	message := replica.Message{PendingEntry: r.Person(by.key, ordering.LineMove, d.ClientID, p), Name: by.Name, Key: by.key}
+	message := replica.Message{PendingEntry: r.StampedEntry(by.key, ordering.LineMove, d.ClientID, p), Name: by.Name, Key: by.key}
 	if d.UntilFinal {
 		message.Final = make(chan uint64, 1)
 	}

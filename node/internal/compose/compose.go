@@ -117,7 +117,7 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 	if id := cmp.Or(d.ClientID, uuid.NewString()); kind == ordering.LineDecision {
 		m.PendingEntry = r.Decision(key, id, ordering.Decision{Deed: ordering.Delete, By: name, Message: about.ID, Releases: p.Releases})
 	} else {
-		m.PendingEntry = r.Person(key, kind, id, p)
+		m.PendingEntry = r.StampedEntry(key, kind, id, p)
 	}
 	if d.UntilFinal {
 		m.Final = make(chan uint64, 1)

@@ -93,7 +93,7 @@ func (ds *Conversations) repost(ctx context.Context, r, to *replica.Room, row *s
 			return err
 		}
 	}
-	s := to.Person(key, e.Kind, row.ClientID, *p)
+	s := to.StampedEntry(key, e.Kind, row.ClientID, *p)
 	s.WallMS = e.WallMS
 	return to.WriteAndWait(ctx, s)
 }

@@ -47,7 +47,7 @@ var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineUnpinned:  chat.KindUnpinned,
 }
 
-var deeds = map[ordering.AdminAction]chat.Kind{
+var actionKinds = map[ordering.AdminAction]chat.Kind{
 	ordering.Appoint:   chat.KindPromoted,
 	ordering.Withdraw:  chat.KindDemoted,
 	ordering.Expel:     chat.KindRemoved,
@@ -124,7 +124,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 // KindOf returns the user-facing kind for an entry kind or admin action, or KindUnknown for those of a newer
 // version.
 func KindOf(k ordering.Kind, d ordering.AdminAction) chat.Kind {
-	return cmp.Or(kinds[k], deeds[d], chat.KindUnknown)
+	return cmp.Or(kinds[k], actionKinds[d], chat.KindUnknown)
 }
 
 // KindOfRow is like KindOf for a stored line. It uses the text to tell whether a mailbox setting was turned

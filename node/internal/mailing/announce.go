@@ -98,5 +98,5 @@ func announce(ctx context.Context, r *replica.Room, name string, key ed25519.Pri
 	if err != nil || old.version >= now.version || old.text == now.text || old.version == 0 && len(l.used()) == 0 {
 		return err
 	}
-	return r.WriteAndWait(ctx, r.Person(key, ordering.LinePortrait, clientMailbox+strconv.FormatInt(now.version, 10), ordering.Payload{Name: name, Text: now.text}))
+	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LinePortrait, clientMailbox+strconv.FormatInt(now.version, 10), ordering.Payload{Name: name, Text: now.text}))
 }

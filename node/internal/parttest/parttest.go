@@ -89,7 +89,7 @@ func (g *Fixture) Post(r *replica.Room, kind ordering.Kind, p ordering.Payload) 
 	ana, _ := g.People.Profile()
 	p.Name = ana.Name
 	var outcome chat.Outcome
-	m := replica.Message{PendingEntry: r.Person(ana.Key, kind, rand.Text(), p), Name: ana.Name, Key: ana.Key, Outcome: &outcome}
+	m := replica.Message{PendingEntry: r.StampedEntry(ana.Key, kind, rand.Text(), p), Name: ana.Name, Key: ana.Key, Outcome: &outcome}
 	m.Final = make(chan uint64, 1)
 	Check(g.t, r.Send(g.t.Context(), time.Now(), []replica.Message{m}))
 	Check(g.t, outcome.Err)

@@ -251,7 +251,7 @@ func (s *Service) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	// an older version without phone support already stored a line under the first.
 	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + s.host.Origin().Tag()} {
 		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(s.host.Device) {
-			err := writeAndPublish(ctx, r, r.Person(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
+			err := writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
 			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first
 				return err
 			}
@@ -261,7 +261,7 @@ func (s *Service) announce(ctx context.Context, r *replica.Room, key ed25519.Pri
 	case known == nil:
 		return errFull
 	case known.Name != name:
-		return writeAndPublish(ctx, r, r.Person(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
+		return writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineRenamed, uuid.NewString(), ordering.Payload{Name: name, Text: known.Name}))
 	}
 	return nil
 }

@@ -75,6 +75,6 @@ func (j *joining) announceJoined() {
 	}
 	j.saveAsker(nil)
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Enqueue(j.outbox.Person(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
+		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
 	}
 }

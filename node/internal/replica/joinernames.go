@@ -86,5 +86,5 @@ func (r *Room) reportName(c Joiner) {
 		return
 	}
 	p := ordering.Payload{Name: r.Host.NodeID, Text: hex.EncodeToString(c.Device[:]) + c.person}
-	r.outbox.Enqueue(r.Person(r.Host.Key, ordering.LinePortrait, clientJoinerName+uuid.NewString()[:8], p))
+	r.outbox.Enqueue(r.StampedEntry(r.Host.Key, ordering.LinePortrait, clientJoinerName+uuid.NewString()[:8], p))
 }

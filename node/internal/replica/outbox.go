@@ -64,13 +64,13 @@ func PlainEntry(kind ordering.Kind, body []byte, reply func(ref ordering.Ref, du
 	return &PendingEntry{Draft: core.Draft{Kind: kind, Body: body}, Reply: reply}
 }
 
-// Person returns a pending entry with the payload p, signed with a person's key under the client id id.
-func (r *Room) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
-	return r.outbox.Person(key, kind, id, p)
+// StampedEntry returns a pending entry with the payload p, signed with a person's key under the client id id.
+func (r *Room) StampedEntry(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
+	return r.outbox.StampedEntry(key, kind, id, p)
 }
 
-// Person implements [Room.Person]. Any goroutine may call it.
-func (o *outbox) Person(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
+// StampedEntry implements [Room.StampedEntry]. Any goroutine may call it.
+func (o *outbox) StampedEntry(key ed25519.PrivateKey, kind ordering.Kind, id string, p ordering.Payload) *PendingEntry {
 	stamp, plain := roomkey.Stamped(key, o.ID, o.Host.Device, id, p)
 	return &PendingEntry{Draft: core.Draft{Kind: kind, Client: stamp, Plain: &p}, Payload: plain}
 }

@@ -49,7 +49,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 		m := &messages[i]
 		// A person's first message joins the room implicitly. Phone users have joined already.
 		if !joined[m.Name] && !r.Knows(m.Key) && host.PhoneOf(ctx) == nil {
-			join := r.Person(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
+			join := r.StampedEntry(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
 			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome covers the join too
 			says = append(says, join)
 		}

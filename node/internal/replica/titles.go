@@ -30,9 +30,9 @@ func (o *outbox) AnnounceSelf() {
 		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
 			id = entrytext.ClientLinked + o.state.self.Tag()
 		}
-		o.Enqueue(o.Person(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
+		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
-		o.Enqueue(o.Person(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
+		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
 	}
 }
 
@@ -60,7 +60,7 @@ func (o *outbox) leftLines() (says []*PendingEntry) {
 	}
 	for _, a := range o.View().Authors[o.Host.Device] {
 		if key, ok := o.People.KeyOf(a.Person); ok {
-			says = append(says, o.Person(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name}))
+			says = append(says, o.StampedEntry(key, ordering.LineLeft, uuid.NewString(), ordering.Payload{Name: a.Name}))
 		}
 	}
 	return says
@@ -82,6 +82,6 @@ func (o *outbox) AnnounceRejoin() {
 		if a.Marks&storage.AuthorAtHome != 0 {
 			id = entrytext.ClientJoined
 		}
-		o.Enqueue(o.Person(key, ordering.LineJoined, id+"/"+admitted[0].String(), ordering.Payload{Name: a.Name}))
+		o.Enqueue(o.StampedEntry(key, ordering.LineJoined, id+"/"+admitted[0].String(), ordering.Payload{Name: a.Name}))
 	}
 }
