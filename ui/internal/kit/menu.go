@@ -104,12 +104,7 @@ func keyHint(s fyne.KeyboardShortcut) (hint string) {
 
 // Icons for menus that the toolkit lacks.
 var (
-	PinIcon   = pathIcon("menu-pin.svg", `M7 3h10v2h-1.5v6l2.5 3v2h-5v5l-1 1l-1-1v-5h-5v-2l2.5-3v-6h-1.5z`)
-	PollIcon  = pathIcon("menu-poll.svg", `M4 11h4v9H4z M10 4h4v16h-4z M16 14h4v6h-4z`)
-	ReactIcon = pathIcon("menu-react.svg", `M12 21l-7.6-7.8a5.2 5.2 0 0 1 7.6-7.1a5.2 5.2 0 0 1 7.6 7.1z`)
+	PinIcon   = PathIcon("menu-pin", `M7 3h10v2h-1.5v6l2.5 3v2h-5v5l-1 1l-1-1v-5h-5v-2l2.5-3v-6h-1.5z`)
+	PollIcon  = PathIcon("menu-poll", `M4 11h4v9H4z M10 4h4v16h-4z M16 14h4v6h-4z`)
+	ReactIcon = PathIcon("menu-react", `M12 21l-7.6-7.8a5.2 5.2 0 0 1 7.6-7.1a5.2 5.2 0 0 1 7.6 7.1z`)
 )
-
-func pathIcon(name, path string) fyne.Resource {
-	return theme.NewThemedResource(fyne.NewStaticResource(name, []byte(
-		`<svg xmlns="http://www.w3.org/2000/svg" width="24" height="24" viewBox="0 0 24 24"><path fill="#000000" d="`+path+`"/></svg>`)))
-}
