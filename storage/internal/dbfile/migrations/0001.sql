@@ -1,4 +1,5 @@
--- Version 1. Rooms and origins are named by small numbers inside the database.
+-- Version 1. Other tables refer to rooms and origins by their integer key, num. A "line" is an entry of the
+-- chat history, a "place" is its sort key, and the "tail" is the tentative part of the history.
 
 CREATE TABLE rooms (
   num     INTEGER PRIMARY KEY,
@@ -24,8 +25,7 @@ CREATE TABLE origins (
 );
 CREATE INDEX origins_tag ON origins (tag);
 
--- What was accepted, exactly as it was signed, and what people read of it; num is
--- the order of acceptance.
+-- Accepted entries: their signed bytes and their decrypted content. num is the order of acceptance.
 CREATE TABLE entries (
   num        INTEGER PRIMARY KEY,
   room       INTEGER NOT NULL,
@@ -67,7 +67,7 @@ CREATE VIRTUAL TABLE words USING fts5 (
   tokenize = 'unicode61 remove_diacritics 2'
 );
 
--- Lines shown while a room is being joined, before their past is here.
+-- Lines that are shown while a room is being joined, before their dependencies have arrived.
 CREATE TABLE previews (
   num        INTEGER PRIMARY KEY,
   room       INTEGER NOT NULL,
@@ -87,7 +87,7 @@ CREATE TABLE previews (
 CREATE UNIQUE INDEX previews_place ON previews (room, origin, seq);
 CREATE INDEX previews_shown ON previews (room, place);
 
--- How far each chain was emitted, and the hash of the entry there.
+-- The sequence number and hash of the last emitted entry of each chain.
 CREATE TABLE emitted (
   room   INTEGER NOT NULL,
   origin INTEGER NOT NULL,
@@ -96,7 +96,7 @@ CREATE TABLE emitted (
   PRIMARY KEY (room, origin)
 ) WITHOUT ROWID;
 
--- The control log. Terms, votes and indexes are unsigned: the same 64 bits.
+-- The Raft state of each room. Terms, votes and indexes are uint64 values, stored as int64 with the same bits.
 CREATE TABLE control (
   room         INTEGER PRIMARY KEY,
   term         INTEGER,
@@ -124,7 +124,7 @@ CREATE TABLE control_log (
   PRIMARY KEY (room, idx)
 ) WITHOUT ROWID;
 
--- What other replicas showed of themselves.
+-- The progress that other replicas have reported, used to detect that their disks were rolled back.
 CREATE TABLE seen (
   room   INTEGER NOT NULL,
   origin INTEGER NOT NULL,

@@ -1,3 +1,3 @@
--- What a replica said to have on its disk in a Lamport epoch, as ordering.Acked
--- encodes it; NULL for nothing.
+-- Version 2. The last acknowledgement of another replica in a Lamport epoch, as an encoded ordering.Acked, or
+-- NULL if there is none.
 ALTER TABLE seen ADD COLUMN acked BLOB;

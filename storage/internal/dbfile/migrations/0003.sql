@@ -1,8 +1,8 @@
--- Version 3. When an entry came, and how far people have read.
+-- Version 3. Arrival times of entries, and read receipts.
 
-ALTER TABLE entries ADD COLUMN arrived_ms INTEGER;  -- Unix time; NULL: it was not noted
+ALTER TABLE entries ADD COLUMN arrived_ms INTEGER;  -- Unix time; NULL if unknown
 
--- Each as the person and the device signed it.
+-- Read receipts, with the signatures of the person and the device.
 CREATE TABLE receipts (
   room   INTEGER NOT NULL,
   device BLOB NOT NULL,

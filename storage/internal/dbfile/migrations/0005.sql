@@ -1,5 +1,5 @@
--- Version 5. Words are found by room, and by their first letters without reading
--- all words that begin so. What was set aside, which is not listed, stays out.
+-- Version 5. The search index gains the room and word prefixes, so that a prefix search need not scan every
+-- matching word. Rooms that are not listed are not indexed.
 
 DROP TABLE words;
 CREATE VIRTUAL TABLE words USING fts5 (

@@ -1,5 +1,4 @@
--- Version 6. Who writes at which device, by the name they use there, in the order in
--- which they first did.
+-- Version 6. The people who write from each device, with their names there, in order of first appearance.
 
 CREATE TABLE authors (
   num    INTEGER PRIMARY KEY,

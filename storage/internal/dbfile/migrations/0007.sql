@@ -1,6 +1,5 @@
--- Version 7. A room key's id has 16 bytes and is computed from the key. Lines that
--- were sealed under an id of 8 bytes have zeros behind it. A room that is being
--- joined asks again, since what it waits for is written in another way.
+-- Version 7. A room key's id has 16 bytes and is derived from the key. Stored ids of 8 bytes are padded with
+-- zeros. A join in progress repeats its request, because the encoding of rooms.target has changed.
 
 CREATE TABLE keys (
   num  INTEGER PRIMARY KEY,

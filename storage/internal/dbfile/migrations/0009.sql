@@ -1,3 +1,3 @@
--- Version 9. A line of an archive has the object of the file that it came from.
+-- Version 9. An imported line keeps its original record from the archive file.
 
 ALTER TABLE entries ADD COLUMN record BLOB;

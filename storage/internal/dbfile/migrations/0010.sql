@@ -1,3 +1,3 @@
--- Version 10. What is known of a person who writes at a device: see storage.AuthorMarks.
+-- Version 10. Flags for each author: see storage.AuthorMarks.
 
-ALTER TABLE authors ADD COLUMN marks INTEGER NOT NULL DEFAULT 1; -- before, nobody came from elsewhere
+ALTER TABLE authors ADD COLUMN marks INTEGER NOT NULL DEFAULT 1; -- existing authors were their device's own users

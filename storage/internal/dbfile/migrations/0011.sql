@@ -1,4 +1,4 @@
--- Version 11. Whose name a person has taken: see storage.Namesake.
+-- Version 11. Records that an author uses another person's name: see storage.Namesake.
 
 ALTER TABLE authors ADD COLUMN namesake BLOB;
 ALTER TABLE authors ADD COLUMN namesake_line TEXT NOT NULL DEFAULT '';

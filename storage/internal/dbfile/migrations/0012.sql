@@ -1,4 +1,4 @@
--- Version 12. What another replica has promised, as an ordering.Pledge with its signature.
+-- Version 12. The signed hard state of another replica replaces its separate, unsigned fields.
 
 ALTER TABLE seen ADD COLUMN pledge BLOB;
 ALTER TABLE seen DROP COLUMN term;

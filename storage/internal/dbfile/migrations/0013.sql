@@ -1,4 +1,4 @@
--- Version 13. Words are indexed later than they are stored, many lines at once.
+-- Version 13. The search index is updated in batches, after the lines are stored.
 
 CREATE TABLE searchable (up_to INTEGER NOT NULL); -- one row: the words of entries up to this number are indexed
 INSERT INTO searchable SELECT coalesce(max(num), 0) FROM entries;

@@ -1,5 +1,5 @@
--- Version 16. Routine writes go to the journal first. Records of the control log are large, so they
--- are no part of a key any more. Long rooms have an outline.
+-- Version 16. Routine writes go to the journal first. control_log becomes a rowid table, because its records
+-- are too large for a WITHOUT ROWID table. Outlines speed up the loading of long rooms.
 
 CREATE TABLE journaled (up_to INTEGER NOT NULL); -- one row: the database has the journal's records up to this number
 INSERT INTO journaled VALUES (0);
@@ -16,7 +16,7 @@ INSERT INTO records SELECT room, idx, term, kind, data FROM control_log ORDER BY
 DROP TABLE control_log;
 ALTER TABLE records RENAME TO control_log;
 
--- Each is of the entries of a room after the outline before it: see storage.Outline.
+-- Each outline summarizes a room's entries since the previous outline: see storage.Outline.
 CREATE TABLE outlines (
   room       INTEGER NOT NULL,
   up_to      INTEGER NOT NULL, -- the number of its last entry

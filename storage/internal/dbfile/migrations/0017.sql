@@ -1,4 +1,4 @@
--- Version 17. Profile pictures: the newest that each person has shown in a room.
+-- Version 17. The newest profile picture of each person in each room.
 
 CREATE TABLE portraits (
   room    INTEGER NOT NULL, -- 0: it was chosen on this node

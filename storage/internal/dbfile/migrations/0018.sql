@@ -1,8 +1,8 @@
 -- Version 18. Pins, forwarded messages, and messages that were deleted on this node alone.
 
-ALTER TABLE entries ADD COLUMN forwarded TEXT NOT NULL DEFAULT ''; -- the name of the first author
+ALTER TABLE entries ADD COLUMN forwarded TEXT NOT NULL DEFAULT ''; -- the name of the original author
 ALTER TABLE previews ADD COLUMN forwarded TEXT NOT NULL DEFAULT '';
-ALTER TABLE entries ADD COLUMN pin INTEGER; -- 1: it pins the line that it is about; 0: it unpins it; else NULL
+ALTER TABLE entries ADD COLUMN pin INTEGER; -- 1 pins the target line, 0 unpins it; NULL for other lines
 
 CREATE TABLE dismissed (
   room   INTEGER NOT NULL,
@@ -11,7 +11,7 @@ CREATE TABLE dismissed (
   PRIMARY KEY (room, origin, seq)
 ) WITHOUT ROWID;
 
--- Repeats of a line have its text, too.
+-- Finds the hidden duplicates of a line, which hold copies of its text.
 CREATE INDEX lines_twins ON entries (room, stamp, payload) WHERE hidden = 1 AND stamp IS NOT NULL;
 
 -- Earlier versions kept pins as lines of an unknown kind. Byte 123 of an entry counts its links, and the kind follows them.

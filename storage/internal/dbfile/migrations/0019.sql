@@ -1,7 +1,7 @@
--- Version 19. Messages are found by author, time and content, and files by their names. The functions
--- are in index.go.
+-- Version 19. Search by author, time, type of content and file name. The custom SQL functions are implemented
+-- in Go.
 
--- One short row for each message and each correction, so that a search without words reads little.
+-- One small row for each message and edit, so that a search with only filters need not scan the entries.
 CREATE TABLE traits (
   num        INTEGER PRIMARY KEY, -- of the entry
   room       INTEGER NOT NULL,
