@@ -50,7 +50,8 @@ const (
 	KindMove      Kind = "move"      // acts on a card, e.g. votes in a poll; see Cards
 )
 
-// Said reports whether k is an ordinary message, as opposed to a system message or a change.
+// Said reports whether k is an ordinary message: content that a person posted, and that can be answered,
+// edited or forwarded. It is false for system messages, and for changes such as edits and reactions.
 func (k Kind) Said() bool { return k == KindText }
 
 // Changes reports whether messages of kind k modify another message.
@@ -58,7 +59,8 @@ func (k Kind) Changes() bool {
 	return k == KindEdited || k == KindDeleted || k == KindReacted || k == KindUnreacted || k.Pins() || k == KindMove
 }
 
-// Written reports whether k is an ordinary message or a change to one, as opposed to a system message.
+// Written reports whether k is an ordinary message or a change to one, as opposed to a system message. Unlike
+// [Kind.Said], it includes edits, deletions, reactions, pins and moves.
 func (k Kind) Written() bool { return k.Said() || k.Changes() }
 
 // Message is one line of a room's history.
@@ -165,7 +167,9 @@ type Change struct {
 type Draft struct {
 	Room     string // name, id, or unique prefix of an id with 6 or more characters
 	Username string
-	Kind     Kind // the change to apply to ReplyTo; KindText or "" for a new message
+	// Kind is the kind of message to send. Leave it empty for a text, a card or a move. If [Kind.Changes] is
+	// true, as for KindEdited, the draft modifies the message ReplyTo. System messages cannot be sent.
+	Kind     Kind
 	Text     string
 	ReplyTo  string
 	File     string    // attachment, as returned by AddFile; "" for none

@@ -197,7 +197,8 @@ func (l *Message) change(m *chat.Message) {
 	}
 }
 
-// ChangeWords returns an English description of a system message or of a change to a message.
+// ChangeWords describes an event in English: either a system message ("Ana joined") or a change to another
+// message ("Ana deleted a message"). It does not modify m. For an ordinary message, use m.Text instead.
 func ChangeWords(m *chat.Message) string {
 	if m.Kind.Changes() {
 		return ChangeWordsOf(m, "a message")
@@ -310,7 +311,8 @@ type Attached struct {
 	Index      uint64 `json:"index"`       // the stream continues after this final index
 }
 
-// Said is an input line with which a program posts or modifies a message.
+// Said is one line of JSON input: a program's request to post, forward or modify a message. It is
+// unrelated to [chat.Kind.Said].
 type Said struct {
 	Text     string `json:"text"`
 	Username string `json:"username"`

@@ -28,6 +28,7 @@ var commandHelp = func() []helpLine {
 	return all
 }()
 
+// builtinHelp lists every command except those that card types define.
 var builtinHelp = []helpLine{
 	{"/reply MESSAGE TEXT", "answer a message, named by its number"},
 	{"/edit MESSAGE TEXT", "correct what you wrote"},

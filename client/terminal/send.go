@@ -69,7 +69,7 @@ func (s *session) enqueue(in input) {
 			return
 		}
 	}
-	if in.command == "" && in.kind == "" && in.card == nil && s.console != nil {
+	if in.command == "" && (in.kind == "" || in.kind.Said()) && in.card == nil && s.console != nil {
 		m := sendretry.Tentative(d)
 		m.Sender, m.SenderID = s.own.name, s.own.personID
 		s.print.pane.add(m)

@@ -115,7 +115,7 @@ func RoomWaiting(r *chat.Room) string {
 		return text + "Your messages are saved, and sent when you are both online, or through a mailbox if one of you has one."
 	case r.Last != nil && r.Last.Mailed:
 		return text + "Your messages wait at the mailbox " + List(names) + "."
-	case r.Last != nil && r.Last.Kind == chat.KindText:
+	case r.Last != nil && r.Last.Kind.Said():
 		return text + "Your last message is saved, and has not reached the mailbox " + List(names) + " yet."
 	}
 	return text + "What you write goes to the mailbox " + List(names) + "."

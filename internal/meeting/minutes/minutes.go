@@ -66,10 +66,14 @@ func (x *Exhibit) IsMove() bool {
 // Is reports whether the entry has kind k and is signed by a person.
 func (x *Exhibit) Is(k ordering.Kind) bool { return x.Entry.Client != nil && x.Entry.Kind == k }
 
+// IsMessage reports whether minutes record the entry as a message. It must not use [ordering.Kind.Said]:
+// every release has to render the same page from the same entries, so another kind needs a new [Version].
+func (x *Exhibit) IsMessage() bool { return x.Is(ordering.LineMessage) }
+
 // IsPostedResult reports whether the entry is a posted result that minutes of the given version leave out. Minutes
 // count the votes themselves, so they need neither that text nor its edits.
 func (x *Exhibit) IsPostedResult(version int) bool {
-	if version < 2 || !x.Is(ordering.LineMessage) {
+	if version < 2 || !x.IsMessage() {
 		return false
 	}
 	_, ok := card.ResultOf(x.Entry.Client.ID)
@@ -170,7 +174,7 @@ func (r *reading) take(x *Exhibit) error {
 	if r.To = r.timeOf(x); x.Index == r.Opening.Stretch.First {
 		r.From = r.To
 	}
-	message := x.Is(ordering.LineMessage) && !x.IsPostedResult(r.version())
+	message := x.IsMessage() && !x.IsPostedResult(r.version())
 	edit, acts := x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
 	shown := message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
 	switch {

@@ -281,7 +281,7 @@ func (c *checker) appoint(x *Exhibit) string {
 
 func (c *checker) delete(x *Exhibit) string {
 	at := x.Index - c.opening.Stretch.First
-	if at >= uint64(len(c.places)) || !c.places[at].Is(ordering.LineMessage) || !c.deletes(x, c.places[at].Entry) {
+	if at >= uint64(len(c.places)) || !c.places[at].IsMessage() || !c.deletes(x, c.places[at].Entry) {
 		return "Neither its author nor an administrator has signed its deletion."
 	}
 	return ""

@@ -81,11 +81,14 @@ func Around(ctx context.Context, n Reader, d chat.Draft, id string, limit int) (
 	return []chat.Message{info.Message}, nil
 }
 
-// Tentative returns the placeholder that the author sees for a text draft until the node reports the message.
-// It has no ID.
+// Tentative returns the placeholder that the author sees for a new message until the node reports it. The
+// placeholder has no ID.
 func Tentative(d chat.Draft) chat.Message {
+	if !d.Kind.Said() {
+		d.Kind = chat.KindText
+	}
 	return chat.Message{
-		Kind: chat.KindText, State: chat.Tentative, Mine: true, ClientID: d.ClientID,
+		Kind: d.Kind, State: chat.Tentative, Mine: true, ClientID: d.ClientID,
 		Sender: d.Username, Bot: d.Bot, Text: d.Text, ReplyTo: d.ReplyTo, Time: d.Written,
 	}
 }

@@ -45,7 +45,7 @@ func idsOf(messages []*chat.Message) string {
 
 // inAlbum reports whether m is a displayable picture that was sent as part of an album.
 func inAlbum(m *chat.Message) bool {
-	return m.Album != "" && m.Kind == chat.KindText && IsPicture(m.File) && HasContent(*m) && !m.Blocked
+	return m.Album != "" && m.Kind.Said() && IsPicture(m.File) && HasContent(*m) && !m.Blocked
 }
 
 // pictureText returns the placeholder text for a picture without a caption.

@@ -60,21 +60,21 @@ type Row struct {
 	// Tag follows the name. It marks bots, and admins in a class room, and has part of the author's key if
 	// someone else has a similar name.
 	Tag       string
-	Verified  bool   // the author is verified, and gets a badge after the name
-	Who       string // key that selects the avatar colour
-	Doubted   bool   // someone else has this name, so no profile picture is shown
-	Footer    string
+	Verified  bool      // the author is verified, and gets a badge after the name
+	Who       string    // key that selects the avatar colour
+	Doubted   bool      // someone else has this name, so no profile picture is shown
+	Footer    string    // time of day, after the labels "pinned" and "edited" if they apply
 	at        time.Time // when it was written, to the second, in the reader's zone
 	Day       string    // date of a RowDay, formatted by locale.DayOf
 	Mine      bool
-	Private   bool // direct conversation or notes: alignment shows the author
-	First     bool // first of consecutive messages by one author
-	Last      bool // last of consecutive messages by one author
-	Tentative bool // not final yet, so drawn slightly lighter
-	Alarm     bool // RowNamesake only: the name belongs to a verified person
-	Blocked   bool // blocked author: Note replaces Body until the row is expanded
-	Delivery  Delivery
-	mailed    bool // stored by a mailbox
+	Private   bool     // direct conversation or notes: alignment shows the author
+	First     bool     // first of consecutive messages by one author
+	Last      bool     // last of consecutive messages by one author
+	Tentative bool     // not final yet, so drawn slightly lighter
+	Alarm     bool     // RowNamesake only: the name belongs to a verified person
+	Blocked   bool     // blocked author: Note replaces Body until the row is expanded
+	Delivery  Delivery // selects the ticks on the user's own message
+	mailed    bool     // stored by a mailbox
 	Quote     Quote
 	Named     markup.Mentions
 

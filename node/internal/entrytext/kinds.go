@@ -47,6 +47,7 @@ var kinds = map[ordering.Kind]chat.Kind{
 	ordering.LineUnpinned:  chat.KindUnpinned,
 }
 
+// actionKinds maps the admin action of a LineDecision to the kind shown to users.
 var actionKinds = map[ordering.AdminAction]chat.Kind{
 	ordering.Appoint:   chat.KindPromoted,
 	ordering.Withdraw:  chat.KindDemoted,

@@ -92,7 +92,7 @@ func (f *evidenceCollector) exhibit(ctx context.Context, role minutes.Role, id o
 	x := minutes.Exhibit{Role: role, Entry: e, Hash: hash[:]}
 	if e.Kind == ordering.LineDecision {
 		x.Payload = e.Body
-	} else if x.Is(ordering.LineMessage) || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined) || x.IsMove() {
+	} else if x.IsMessage() || x.Is(ordering.LineEdited) || x.Is(ordering.LineDeleted) || x.Is(ordering.LineJoined) || x.IsMove() {
 		plain, err := f.Room.Keyring().Decrypt(e)
 		if errors.Is(err, roomkey.ErrNoKey) && !e.Erased {
 			return x, errNotHere
@@ -117,7 +117,7 @@ func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) erro
 	switch x.Index = row.Index; {
 	case x.IsPostedResult(f.stretch.Version):
 		x.Payload = nil
-	case x.Is(ordering.LineMessage):
+	case x.IsMessage():
 		err = f.addMessage(ctx, row, &x)
 	case x.Is(ordering.LineEdited):
 		if x.Entry.HasRelease() {
