@@ -304,21 +304,23 @@ func (j *joining) admitted(ctx context.Context, reply wire.JoinReply, via orderi
 }
 
 // CheckProgress completes the join once all entries up to the heads reported at admission have arrived. The download
-// can stall, because the heads may be false or the admitting member offline. Pursue then completes the join
+// can stall, because the heads may be false or the admitting member offline. CheckProgress then completes the join
 // without the missing entries, or requests admission again.
 func (j *joining) CheckProgress(now time.Time) {
 	if j.state.meta.State != string(chat.Joining) || j.state.asking() {
 		j.StallAt = time.Time{}
 		return
 	}
-	g := j.state.core.Graph()
+	// A forked chain counts with its longest branch, as it does for fetching. The branch that was stored first may
+	// be shorter here than at the admitting member, and stay so.
+	fetched := j.state.core.Graph().Sync().Covers(j.state.meta.Target)
 	member := j.state.isMember()
-	if member && g.Have().Covers(j.state.meta.Target) {
+	if member && fetched {
 		j.complete()
 		return
 	}
 	stall := joinStall
-	if g.Have().Covers(j.state.meta.Target) { // the member that replied had not yet seen this device leave
+	if fetched { // the member that replied had not yet seen this device leave
 		stall = rejoinStall
 	}
 	if until := now.Add(stall); j.StallAt.IsZero() || until.Before(j.StallAt) {
