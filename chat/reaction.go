@@ -17,6 +17,7 @@ type Reaction struct {
 }
 
 // Take applies the change c (an edit, deletion, pin or reaction) to m. Changes must be applied in room order.
+// Take assumes one local user. A caller with several must recompute Reaction.Mine from Reaction.By.
 func (m *Message) Take(c *Message) {
 	by := Person{Name: c.Sender, ID: c.SenderID, Tag: c.Tag}
 	switch {
@@ -66,7 +67,7 @@ func (m *Message) unreact(sign string, by Person, mine bool) {
 	for _, r := range m.Reactions {
 		if r.Emoji == sign {
 			r.By = slices.DeleteFunc(slices.Clone(r.By), func(p Person) bool { return p.ID == by.ID })
-			r.Mine = r.Mine && !mine // assumes one local user, as on most nodes
+			r.Mine = r.Mine && !mine
 		}
 		if len(r.By) > 0 {
 			left = append(left, r)

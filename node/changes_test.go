@@ -159,3 +159,27 @@ func TestADeletionMayBeRepeatedUnderItsClientID(t *testing.T) {
 		wantCode(t, err, chat.CodeNotFound)
 	}
 }
+
+func TestAReactionIsMineUntilTheLastLocalPersonWithdrawsIt(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2")
+	a, b := nodes[0], nodes[1]
+	id := b.say("lunch?").ID
+	b.does(chat.KindReacted, id, "👍")
+	a.untilShown(b.say("anybody?").ID)
+	for _, step := range []struct {
+		who  string
+		kind chat.Kind
+		mine bool
+	}{
+		{"Ana", chat.KindReacted, true},
+		{"Cid", chat.KindReacted, true},
+		{"Ana", chat.KindUnreacted, true},
+		{"Cid", chat.KindUnreacted, false},
+	} {
+		must(a.Send(t.Context(), chat.Draft{Room: lobby, Username: step.who, Kind: step.kind, ReplyTo: id, Text: "👍"}))(t)
+		if got := a.shown(id).Reactions; len(got) != 1 || got[0].Mine != step.mine {
+			t.Errorf("after %s %s: %+v", step.who, step.kind, got)
+		}
+	}
+}

@@ -48,6 +48,7 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 // applyChanges applies all valid changes to m.
 func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
+	local := make(map[string]bool) // by person id
 	for _, c := range h.changesOf(ctx, r, of) {
 		if c.Kind == ordering.LineMove {
 			if move := card.Decode(c.Line.Text); m.Card == "" && m.Text != "" {
@@ -59,8 +60,11 @@ func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Mes
 			continue
 		}
 		by := v.PersonOf(c.ClientKey, c.Line.Sender)
-		mine := h.isMine(ctx, c.ClientKey)
-		m.Take(&chat.Message{Kind: entrytext.KindOf(c.Kind, c.Deed), Text: c.Line.Text, Sender: by.Name, SenderID: by.ID, Tag: by.Tag, Mine: mine})
+		local[by.ID] = h.isMine(ctx, c.ClientKey)
+		m.Take(&chat.Message{Kind: entrytext.KindOf(c.Kind, c.Deed), Text: c.Line.Text, Sender: by.Name, SenderID: by.ID, Tag: by.Tag})
+	}
+	for i, reaction := range m.Reactions {
+		m.Reactions[i].Mine = slices.ContainsFunc(reaction.By, func(p chat.Person) bool { return local[p.ID] })
 	}
 }
 
