@@ -403,7 +403,7 @@ func Event(e chat.Event) *pb.EventsResponse {
 		Room:     e.Room,
 		RoomId:   e.RoomID,
 		Waiting:  waiting(e.Waiting),
-		Reason:   words.Waiting(e.RoomID, e.Waiting),
+		Reason:   words.ForPrograms(words.Waiting(e.RoomID, e.Waiting)),
 		Term:     e.Term,
 		Leader:   e.Leader,
 		Epoch:    e.Epoch,

@@ -437,7 +437,7 @@ func TestAPersonIsToldWhatTheRoomWaitsFor(t *testing.T) {
 	p.until("-- None of the members in the invite can be reached.")
 	n.SetWaiting("lobby", chat.WaitAlone)
 	n.AddRoom("lobby", chat.Joined)
-	p.until("-- Nobody else is here yet.")
+	p.until("-- Nobody else is here.")
 	p.until("lobby> ▮\n")
 }
 

@@ -237,7 +237,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
 		lines[i].Phones, lines[i].PhonesHere = r.Phones, r.PhonesHere
 		if r.State != chat.Archived {
-			lines[i].Waiting = words.RoomWaiting(&r)
+			lines[i].Waiting = words.ForPrograms(words.RoomWaiting(&r))
 		}
 		if r.State != chat.Joined {
 			lines[i].Reason = WaitingWords(r.ID, r.Waiting)

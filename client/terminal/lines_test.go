@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -39,5 +40,15 @@ func TestAJoinSaysHowMuchOfTheHistoryIsHere(t *testing.T) {
 	room := chat.Room{Waiting: chat.Waiting{Reason: chat.WaitHistory}, Progress: chat.Progress{Have: 549, Want: 3007}}
 	if got := joiningWords(room); got != "Fetching the history. 549 of 3007 entries are here." {
 		t.Error(got)
+	}
+}
+
+func TestOnlyJSONSaysThatNobodyIsHereYet(t *testing.T) {
+	r := chat.Room{ID: "0f", State: chat.Joined, Waiting: chat.Waiting{Reason: chat.WaitAlone}}
+	if got := RoomWords(r); !strings.Contains(got, "Nobody else is here. Invite") {
+		t.Errorf("people read %q", got)
+	}
+	if got := RoomLines([]chat.Room{r})[0].Waiting; got != "Nobody else is here yet. Invite somebody: tertulia invite --room 0f" {
+		t.Errorf("programs read %q", got)
 	}
 }

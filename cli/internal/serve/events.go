@@ -18,6 +18,7 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/locale/words"
 	"tertulia/p2p"
 )
 
@@ -161,7 +162,7 @@ func eventLine(e chat.Event) any {
 			RoomID string `json:"room_id"`
 			State  string `json:"state"`
 			Reason string `json:"reason"`
-		}{"room", e.Room, e.RoomID, e.State, terminal.WaitingWords(e.RoomID, e.Waiting)}
+		}{"room", e.Room, e.RoomID, e.State, words.ForPrograms(words.Waiting(e.RoomID, e.Waiting))}
 	case chat.EventLeader:
 		return struct {
 			Event  string `json:"event"`

@@ -22,7 +22,7 @@ func Waiting(room string, w chat.Waiting) string {
 	case "":
 		return ""
 	case chat.WaitAlone:
-		return fmt.Sprintf("Nobody else is here yet. Invite somebody: tertulia invite --room %.12s", room)
+		return fmt.Sprintf("Nobody else is here. Invite somebody: tertulia invite --room %.12s", room)
 	case chat.WaitNobody:
 		return "Nobody else can be reached. Your messages are saved, and sent when somebody can."
 	case chat.WaitReturn:
@@ -88,6 +88,15 @@ func Waiting(room string, w chat.Waiting) string {
 		return "The room could not be saved on the disk. Free some space, then join again."
 	}
 	return "The room could not be joined (" + string(w.Reason) + ")." + newInvite // unknown reason from a newer version
+}
+
+// ForPrograms converts a result of [Waiting] or [RoomWaiting] to the wording that was released in JSON and in
+// the API, which programs may compare.
+func ForPrograms(waiting string) string {
+	if rest, alone := strings.CutPrefix(waiting, "Nobody else is here."); alone {
+		return "Nobody else is here yet." + rest
+	}
+	return waiting
 }
 
 // OldVoter explains that nothing becomes final because the voting rights still belong to earlier instances of
