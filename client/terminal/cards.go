@@ -13,6 +13,7 @@ import (
 	"tertulia/chat/jsonline"
 	"tertulia/client"
 	"tertulia/client/terminal/cards"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/remote/sendretry"
 )
@@ -47,6 +48,9 @@ func (r *cardReader) sent(in input, id string) {
 	r.Sent(&chat.Draft{Card: in.card, Move: in.move, ReplyTo: in.replyTo}, id)
 	if in.move != nil && in.move.Do == chat.DoVote && len(r.votes) < maxRemembered {
 		r.votes[in.replyTo] = in
+	}
+	if in.deletesCard {
+		r.print.status(phrase.CardStaysInMinutes)
 	}
 }
 

@@ -37,3 +37,12 @@ func TestAPersonNamesOneOfSeveralPollsByItsNumber(t *testing.T) {
 		t.Errorf("the node gets %+v", d)
 	}
 }
+
+func TestDeletingAPollSaysThatMinutesKeepIt(t *testing.T) {
+	n := apitest.New()
+	n.Finalise("lobby", n.Put("lobby", chat.Message{Sender: "Ana", Text: "Lunch?", Card: chat.CardPoll}).ID)
+	p := sit(t, apitest.Serve(t, n), 100, 30)
+	p.until("Lunch?")
+	p.press("/delete 1" + enter)
+	p.until("-- Minutes still show a poll")
+}

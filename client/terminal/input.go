@@ -38,6 +38,8 @@ type input struct {
 	card     *chat.CardSpec // card to create
 	move     *chat.Move
 	album    string // album that the file belongs to
+
+	deletesCard bool // deletes a poll or list; set only in an interactive session
 }
 
 // quits reports whether the line ends the session.

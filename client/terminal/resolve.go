@@ -54,6 +54,9 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	if in.replyTo, problem = p.idOf(in.replyTo); problem == nil && in.kind == chat.KindReacted && p.reacted(in.replyTo, in.text) {
 		in.kind = chat.KindUnreacted
 	}
+	if i := p.withID(in.replyTo); i != nil && in.kind == chat.KindDeleted {
+		in.deletesCard = i.Card != "" && i.Card != chat.CardMinutes
+	}
 	return problem
 }
 

@@ -146,3 +146,14 @@ func TestAVoteFindsItsPollAndItsOptionByTheText(t *testing.T) {
 		}
 	}
 }
+
+func TestClosingAnAbandonedPollSaysWhyNobodyCan(t *testing.T) {
+	c := lunch("p")
+	c.Abandoned, c.Author.Name = true, "Rosa"
+	if _, err := (shelf{c}).run(t, watch(), "/close"); chat.CodeOf(err) != chat.CodeForbidden || !strings.Contains(err.Error(), "Rosa has left") {
+		t.Errorf("closing: %v", err)
+	}
+	if _, err := (shelf{c}).run(t, watch(), "/vote 1"); err != nil {
+		t.Errorf("voting: %v", err)
+	}
+}

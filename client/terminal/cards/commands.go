@@ -180,6 +180,9 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 			WithHint("Name one, as in: %s", strings.TrimSpace(a.name()+" "+w.name(w.example(a).ID)+" "+a.argument))
 	}
 	c, m := &a.cards[0], &chat.Move{Do: a.do}
+	if a.do == chat.DoClose && c.Abandoned {
+		return Answer{}, chat.Errorf(chat.CodeForbidden, "Nobody here can close it: %s has left, and there is no administrator.", c.Author.Called())
+	}
 	k := w.of(c)
 	if !k.read && a.do == chat.DoSign {
 		k.read = true
