@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
 )
 
 func TestHistoryIsNoNewsAndStaysDeliveredOverARestart(t *testing.T) {
@@ -73,6 +75,22 @@ func TestADirectRequestThatOnlyLinkedDevicesHaveIsNotDelivered(t *testing.T) {
 		r.until("both devices have the text, and it is undelivered", func() bool {
 			info := must(r.Info(t.Context(), room, id))(t)
 			return len(info.Holders) == 2 && info.Message.Received == 1
+		})
+	}
+}
+
+// A node that is killed restarts with only the receipts that it saved while it ran.
+func TestReceiptsAreSavedWithoutAShutdown(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	ana := all[0]
+	_, link := postOffice(t, "box")
+	ana.uses(link, false, all[1])
+	id := must(ana.Node.history.Row(t.Context(), ana.inner(), ana.say("for later").ID))(t).ID
+	for _, setting := range []string{host.SettingMailed, host.SettingHeld} {
+		ana.until("the receipt is saved under "+setting, func() bool {
+			saved := must(ana.host.Store.Get(t.Context(), setting+ana.inner().ID.String()))(t)
+			return (&ordering.Decoder{B: saved}).Vector()[id.Origin] >= id.Seq
 		})
 	}
 }

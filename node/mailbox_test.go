@@ -251,7 +251,7 @@ func TestAMessageStillWaitsAtTheMailboxAfterItsAuthorRestarts(t *testing.T) {
 		unmailed := ana.say("too late").ID
 		ana.stop()
 		ana = ana.again()
-		if settle { // A node that was killed has saved no receipts.
+		if settle { // A node that was killed at once has saved no receipts.
 			ana.succeeds(ana.host.Store.Put(t.Context(), host.SettingMailed+ana.inner().ID.String(), nil))
 			ana.stop()
 			ana = ana.again()

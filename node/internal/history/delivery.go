@@ -19,8 +19,8 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 			m.Mailed = row.ID.Seq <= by.Mailed
 		}
 	}
-	// A mailbox resends its receipts only on reconnection, so until then use the receipts saved at the last
-	// shutdown. A crash saves none, but a mailbox also has every message that it made final.
+	// A mailbox resends its receipts only on reconnection, so until then use the receipts saved before this
+	// start. A crash can lose the newest ones, but a mailbox also has every message that it made final.
 	m.Mailed = m.Mailed || len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID) || v.IsMailbox(row.Final.Leader.Device)
 	// At least one other member has the message if the user wrote it as a guest on that member's device, or
 	// if it was delivered before the last startup. A linked device counts as another member only in a room

@@ -71,7 +71,7 @@ type Room struct {
 	joining    *joining            // this device's admission and first sync (join.go)
 	requests   *requests           // join requests that await approval (newcomers.go)
 	served     *fetchlimit.Limiter // rate limit for members' fetches (serve.go)
-	delivered  delivered           // delivery status as of the last shutdown (delivered.go)
+	delivered  delivered           // delivery status that survives a restart (delivered.go)
 
 	started         atomic.Bool
 	reconcileSignal wake.Signal // signals Reconcile
@@ -236,7 +236,7 @@ func (r *Room) deadline() time.Time {
 		return r.probeAt
 	}
 	next := r.core.Deadline()
-	for _, t := range []time.Time{r.keys.RekeyAt, r.lines.keysDue(), r.joining.StallAt, r.joining.Looks.Next, r.presence.Deadline(), r.separation.Due()} {
+	for _, t := range []time.Time{r.keys.RekeyAt, r.lines.keysDue(), r.joining.StallAt, r.joining.Looks.Next, r.presence.Deadline(), r.separation.Due(), r.delivered.saveAt} {
 		if !t.IsZero() && (next.IsZero() || t.Before(next)) {
 			next = t
 		}
@@ -288,6 +288,9 @@ func (r *Room) flush() {
 	r.joining.PollAdmission(time.Now())
 	r.joining.rejoinWithSpare()
 	r.views.publish()
+	if held := r.View().Held; r.delivered.saveDue(now, held) {
+		r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, held)
+	}
 }
 
 // runTimers runs the timed tasks whose deadline has passed.
