@@ -1,0 +1,204 @@
+// Draws the part of a layout that lies in a viewport, up to the current step.
+import type { Position, Replay } from "../model/replay";
+import { caption, words } from "../words/words";
+import { type Arrow, type Column, fontFamily, gapWidth, type Layout, type Mark, namesWidth, nowAt, packetLook } from "./layout";
+
+const axisHeight = 20;
+const footHeight = 12;
+export const heightFor = (replay: Replay, laneHeight: number) => axisHeight + footHeight + replay.run.nodes.length * laneHeight;
+
+type Selection = { id?: string; select: (node: string, id: string) => void };
+/** Without a selection, the drawing is a still picture. */
+type Props = { at: Position; layout: Layout; left: number; width: number; height: number; selection?: Selection };
+type Frame = Position & { now: number; y: (node: string) => number; selection?: Selection };
+
+export function Drawing({ at, layout, left, width, height, selection }: Props) {
+  const { replay, step } = at;
+  const { nodes } = replay.run;
+  const laneHeight = (height - axisHeight - footHeight) / nodes.length;
+  const y = (node: string) => Math.round(axisHeight + (nodes.indexOf(node) + 0.5) * laneHeight + 12);
+  const now = nowAt(layout, step);
+  const frame = { ...at, now, y, selection };
+  const inView = (from: number, to: number) => to >= left && from <= left + width;
+  const columns = layout.columns.filter((c) => c.step <= step && inView(c.left - gapWidth, c.right + gapWidth));
+  const arrows = layout.arrows.filter((arrow) => arrow.sent <= step && inView(arrow.source.x, arrow.endX));
+  const current = selection && at.moved && columns.find((column) => column.step === step);
+  // The "now" line stands a little after the current column, where the next column's spans must not show yet.
+  const future = layout.columns.find((column) => column.step > step)?.left ?? Infinity;
+  return (
+    <svg
+      class="drawing"
+      width={width}
+      height={height}
+      viewBox={`${left} 0 ${width} ${height}`}
+      font-family={fontFamily}
+      role="group"
+      aria-label={words().diagram}
+    >
+      <rect class="paper" x={left} width={width} height={height} />
+      {current && <rect class="current" x={current.left} y={axisHeight} width={now - current.left} height={height} />}
+      {columns.map((column) => (
+        <Times key={column.step} column={column} height={height} />
+      ))}
+      {selection && nodes.map((node) => <path key={node} class="grid" d={`M${now} ${y(node)}H${Math.max(now, left + width)}`} />)}
+      {layout.spans
+        .filter((span) => span.left < future && inView(span.left, span.right))
+        .map((span) => {
+          const right = Math.min(span.right < future ? span.right : now, left + width);
+          return <path key={span} class={`span ${span.kind}`} d={`M${Math.max(span.left, left)} ${y(span.node)}H${right}`} />;
+        })}
+      <path class="now" d={`M${now} ${axisHeight}V${height}`} />
+      <text class="time" x={now + 5} y={height - 5}>
+        {words().now}
+      </text>
+      {arrows.map((arrow) => (
+        <PacketArrow key={arrow.packet.id} arrow={arrow} frame={frame} />
+      ))}
+      <FlightLabels arrows={arrows} frame={frame} />
+      {columns
+        .flatMap((column) => column.marks)
+        .map((mark) => (
+          <EventMark key={mark} mark={mark} frame={frame} />
+        ))}
+      <rect class="paper" x={left - 1} width={namesWidth} height={height} />
+      {replay.statesAt(step).map(({ node, role }) => (
+        <g key={node} class={replay.colour(node)} transform={`translate(${left + namesWidth / 2} ${y(node)})`}>
+          <text class="name" y={6}>
+            {node}
+          </text>
+          {role === "leader" && (
+            <text class="crown" y={-12}>
+              ★ {words().roles.leader}
+            </text>
+          )}
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+function Times({ column: { left, time, gap }, height }: { column: Column; height: number }) {
+  return (
+    <g transform={`translate(${left})`}>
+      {gap && <rect class="gap" x={4 - gapWidth} y={axisHeight} width={gapWidth - 8} height={height} />}
+      {gap && (
+        <text x={-gapWidth / 2} y={height - 5}>
+          {gap}
+        </text>
+      )}
+      {time && <path class="grid" d={`M0 4V${height}`} />}
+      {time && (
+        <text class="time" x={4} y={14}>
+          {time}
+        </text>
+      )}
+    </g>
+  );
+}
+
+const radiusOf = (mark?: Mark) => (mark && ["write", "message", "bully"].includes(mark.kind) ? 10 : 3);
+
+/** Returns where an arrow ends: at its receiver, just short of it if lost, or on the "now" line while in flight. */
+function tipOf({ packet, source, target, endX, ended }: Arrow, { step, now, y }: Frame) {
+  const [from, to] = [y(packet.from), y(packet.to)];
+  if (ended <= step) return { x: endX, y: target ? to : to - Math.sign(to - from) * 14 };
+  const progress = Math.min(0.8, Math.max(0.3, (now - source.x) / (endX - source.x)));
+  return { x: now, y: from + (to - from) * progress };
+}
+
+function PacketArrow({ arrow, frame }: { arrow: Arrow; frame: Frame }) {
+  const { packet, source, target } = arrow;
+  const { kind, entry, label } = packetLook(packet);
+  const tip = tipOf(arrow, frame);
+  const [dx, dy] = [tip.x - source.x, tip.y - frame.y(packet.from)];
+  const isFlying = arrow.ended > frame.step;
+  const inset = isFlying || !target ? 0 : radiusOf(target) + 1;
+  const degrees = (Math.atan2(dy, dx) * 180) / Math.PI;
+  return (
+    <g
+      class={`arrow ${kind} ${entry ? frame.replay.colour(entry.author) : ""}`}
+      transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`}
+    >
+      <title>{`${label}: ${packet.from} → ${packet.to}`}</title>
+      <path class={isFlying ? "shaft flying" : "shaft"} d={`M${-inset - 5} 0H${-Math.hypot(dx, dy)}`} />
+      {isFlying || target ? (
+        <path class="head" d={`M${-inset} 0${kind === "light" ? "l-7 -3v6z" : "l-10 -4.5v9z"}`} />
+      ) : (
+        <path class="lost" d="M-4 -4l8 8m0 -8l-8 8" transform={`rotate(${-degrees})`} />
+      )}
+    </g>
+  );
+}
+
+/** Labels the tips of the packets in flight as far as there is room, the light ones last. */
+function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
+  const rank = (arrow: Arrow) => Number(arrow.source.kind === "light" && arrow.held > frame.step);
+  const taken: number[] = [];
+  const labels = arrows
+    .filter((arrow) => arrow.ended > frame.step)
+    .sort((a, b) => rank(a) - rank(b))
+    .map((arrow) => {
+      const tip = tipOf(arrow, frame);
+      const y = [tip.y, tip.y + 14, tip.y - 14].find((free) => taken.every((used) => Math.abs(used - free) > 13));
+      if (y === undefined) return null;
+      taken.push(y);
+      const { kind, entry, label } = packetLook(arrow.packet);
+      return (
+        <text
+          key={arrow.packet.id}
+          class={`tip ${kind} ${entry ? frame.replay.colour(entry.author) : ""}`}
+          x={tip.x + 5}
+          y={y + 4}
+        >
+          {label} → {arrow.packet.to} {arrow.held <= frame.step && `(${words().held})`}
+        </text>
+      );
+    });
+  return <g>{labels}</g>;
+}
+
+function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; frame: Frame }) {
+  const { node, kind, label, entry, width, events } = mark;
+  const radius = radiusOf(mark);
+  const control = entry &&
+    selection && {
+      role: "button" as const,
+      tabindex: 0,
+      "aria-label": words().messageAt(label, node),
+      "aria-pressed": selection.id === entry.id,
+      onClick: () => selection.select(node, entry.id),
+      onKeyDown: ({ key }: KeyboardEvent) => (key === "Enter" || key === " ") && selection.select(node, entry.id),
+    };
+  const isPlain = kind === "light" || kind === "note";
+  return (
+    <g
+      class={`mark ${kind} ${entry ? replay.colour(entry.author) : ""}`}
+      transform={`translate(${mark.x} ${y(node)})`}
+      {...control}
+    >
+      <title>{caption(events)}</title>
+      {!isPlain && label && <path class="shaft" d="M0 0v-12" />}
+      <circle class={radius > 3 ? "clock" : "head"} r={radius} />
+      {radius > 3 && (
+        <text class="count" y={4}>
+          {events[0]?.clock}
+        </text>
+      )}
+      {label && (
+        <rect
+          class={isPlain ? "backdrop" : "pill"}
+          x={-width / 2}
+          y={isPlain ? -21 : -31}
+          width={width}
+          height={isPlain ? 14 : 19}
+          rx={6}
+        />
+      )}
+      {label && (
+        <text class={isPlain ? "" : "label"} y={isPlain ? -10 : -17}>
+          {label}
+        </text>
+      )}
+    </g>
+  );
+}

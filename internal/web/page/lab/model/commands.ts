@@ -1,0 +1,103 @@
+// The commands that need the server.
+import { words } from "../words/words";
+import { momentsOf } from "./replay";
+import { findMoment, now, restoreState, type Snapshot, state, update } from "./state";
+import type { Action, Lesson, Result, Start } from "./types";
+
+async function request(route: string, body?: object): Promise<Response> {
+  const secret = sessionStorage.getItem("secret");
+  if (!secret) throw new Error(words().noSecret);
+  const response = await fetch(`/api/${route}`, {
+    method: body ? "POST" : "GET",
+    headers: { Authorization: `Bearer ${secret}` },
+    body: body instanceof Blob ? body : JSON.stringify(body),
+  }).catch(() => Promise.reject(new Error(words().serverGone)));
+  if (response.ok) return response;
+  if (response.status === 401 || response.status === 403) throw new Error(words().noSecret);
+  const refusal = await response.json().catch(() => ({ error: response.statusText }));
+  throw new Error(words().refused(refusal.error));
+}
+
+let queue = Promise.resolve();
+
+/** Runs commands one at a time, so that each builds on the scene of the previous one, and shows their errors. */
+function enqueue(command: () => Promise<void>) {
+  update({ pendingRequests: state.pendingRequests + 1, playing: false, error: "" });
+  queue = queue
+    .then(command)
+    .catch((error: Error) => update({ error: error.message }))
+    .then(() => update({ pendingRequests: state.pendingRequests - 1 }));
+}
+
+/** Plays a scene on the server. It returns the change of state that shows the run from its start. */
+async function play(body: object) {
+  const result: Result = await (await request(body instanceof Blob ? "open" : "play", body)).json();
+  const { scene, lesson, cursor } = state;
+  const change = {
+    scene: result.scene,
+    moments: momentsOf(result.runs),
+    cursor: 0,
+    run: Math.min(state.run, result.runs.length - 1),
+    history: [...state.history, { scene, lesson, cursor }],
+    dialog: undefined,
+    selected: undefined,
+    discardNotice: state.discardNotice === "showing" ? ("seen" as const) : state.discardNotice,
+  };
+  return { change, step: result.step };
+}
+
+async function restore({ scene, lesson, cursor }: Snapshot, history: Snapshot[]) {
+  const { change } = await play({ scene });
+  update({ ...change, lesson, history, cursor: Math.min(cursor, change.moments.length - 1) });
+}
+
+/** Moves the secret out of the address bar, and shows the scene from before a reload, or else the server's choice. */
+export function begin() {
+  const secret = location.hash.slice(1);
+  if (secret && secret !== sessionStorage.getItem("secret")) {
+    sessionStorage.clear();
+    sessionStorage.setItem("secret", secret);
+  }
+  history.replaceState(null, "", location.pathname);
+  restoreState();
+  enqueue(async () => {
+    const start: Start = await (await request("start")).json();
+    update({ start });
+    await restore(state.scene ? state : { ...start, cursor: 0 }, []);
+  });
+}
+
+const load = (body: () => object, lesson?: string) =>
+  enqueue(async () => update({ ...(await play(body())).change, lesson: lesson ?? state.lesson }));
+
+export const openLesson = ({ scene, name }: Lesson) => load(() => ({ scene }), name);
+export const openFile = (file: File) => load(() => file, "");
+export const newRun = (nodes: number, ordering: string) => load(() => ({ nodes, ordering }), "");
+export const editScene = (scene: string) => load(() => ({ scene }));
+/** Switches one rule off. The empty name switches all rules on. */
+export const switchOff = (rule: string) => load(() => ({ scene: state.scene, rule }));
+
+/** Applies an action after the current step, which discards the later steps. */
+export const act = (action: Action) =>
+  enqueue(async () => {
+    const { scene, run, selected } = state;
+    const isFirstDiscard = state.discardNotice === "unseen" && state.stops.filter((stop) => stop > state.cursor).length > 1;
+    const { change, step } = await play({ scene, action: { ...action, run, step: now()[run]?.step } });
+    const discardNotice = isFirstDiscard ? "showing" : change.discardNotice;
+    update({ ...change, selected, discardNotice, cursor: findMoment(change.moments, run, step) });
+  });
+
+export const undo = () =>
+  enqueue(async () => {
+    const previous = state.history[state.history.length - 1];
+    if (previous) await restore(previous, state.history.slice(0, -1));
+  });
+
+/** Downloads text as a file that is named after the lesson. */
+export function save(suffix: string, text: string) {
+  const href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  Object.assign(document.createElement("a"), { href, download: (state.lesson || "lab") + suffix }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+export const saveShiViz = () => enqueue(async () => save(".log", await (await request("shiviz", { scene: state.scene })).text()));

@@ -1,0 +1,97 @@
+// Explains why the selected message is not final, and which invariants have broken.
+import type { Position } from "../model/replay";
+import { state } from "../model/state";
+import type { Entry, NodeState, Reason, Violation } from "../model/types";
+import type { en } from "../words/en";
+import { entryName, list, translated, words } from "../words/words";
+
+const lamportSection = "what-tertulia-does";
+const leaderSection = "what-tertulia-does-1";
+
+/** The name of the rule behind each reason, and the section of docs/algorithms.md that explains it. */
+const sources: Record<Reason, [keyof typeof en.rules, string]> = {
+  clock: ["stability", lamportSection],
+  gap: ["stability", lamportSection],
+  stored: ["storage", lamportSection],
+  behind: ["order", "the-textbook-rules"],
+  outside: ["view", lamportSection],
+  "view-change": ["view", lamportSection],
+  "no-leader": ["election", "the-bully-election"],
+  votes: ["election", leaderSection],
+  propose: ["majority", leaderSection],
+  replicate: ["majority", leaderSection],
+  commit: ["majority", leaderSection],
+  "no-majority": ["majority", leaderSection],
+  saving: ["storage", lamportSection],
+};
+
+export function Why({ at: { replay, step } }: { at: Position }) {
+  const w = words();
+  const entry = replay.entries.get(state.selected?.id ?? "");
+  const node = replay.statesAt(step).find(({ node }) => node === state.selected?.node);
+  const violations = replay.violationsBy(step);
+  return (
+    <section class={violations.length ? "why panel diverged" : "why panel"} aria-label={w.why} aria-live="polite" tabIndex={0}>
+      {entry && node && (
+        <h2>
+          {w.messageAt(entryName(entry), node.node)}
+          {!node.final?.includes(entry.id) && ` · ${w.why}`}
+        </h2>
+      )}
+      {entry && node && (entry.step > step ? <p>{w.notWritten}</p> : <Reasons entry={entry} node={node} />)}
+      {violations.map((violation) => (
+        <Broken key={violation} violation={violation} />
+      ))}
+      {violations.length > 0 && replay.run.stopped && <p class="muted">{w.stopped}</p>}
+      {!entry && violations.length === 0 && (
+        <>
+          <h2>{w.why}</h2>
+          <p class="muted">{w.whyHint}</p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Reasons({ entry, node }: { entry: Entry; node: NodeState }) {
+  const w = words();
+  const position = (node.final ?? []).indexOf(entry.id) + 1;
+  const waits = node.queue?.find(({ id }) => id === entry.id)?.waits;
+  if (position) return <p>{w.finalAt(position)}</p>;
+  if (node.status === "crashed") return <p>{w.nodeDown}</p>;
+  if (!waits) return <p>{entry.text ? w.notArrived : w.notQueued}</p>;
+  return (
+    <ul>
+      {node.status === "frozen" && <li>{w.nodeFrozen}</li>}
+      {waits.map((wait) => {
+        const [rule, section] = sources[wait.reason];
+        const facts = { ...wait, nodes: list(wait.nodes), timestamp: entry.timestamp };
+        return (
+          <li key={wait.reason}>
+            <a href={`algorithms.html#${section}`} target="_blank" rel="noopener">
+              {w.rules[rule]}
+            </a>
+            : {w.waits[wait.reason](facts)}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function Broken({ violation: { invariant, detail, divergence } }: { violation: Violation }) {
+  const w = words();
+  const promise = state.start?.catalog.invariants[invariant];
+  const sides = divergence?.entries.map((entry, i) => w.holds(divergence.position, divergence.nodes[i] ?? "", entryName(entry)));
+  return (
+    <>
+      <h2 class="warning">⚠ {w.says.violation(invariant)}</h2>
+      {promise && (
+        <p>
+          {w.promise} {translated(promise)}
+        </p>
+      )}
+      {sides ? <b>{sides.join(" ")}</b> : <p lang="en">{detail}</p>}
+    </>
+  );
+}

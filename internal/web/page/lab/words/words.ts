@@ -1,0 +1,74 @@
+// Chooses the dictionary, and turns the run's data into labels and sentences.
+import { state } from "../model/state";
+import type { Entry, Packet, RunEvent, Text } from "../model/types";
+import { en } from "./en";
+import { pt } from "./pt";
+
+export const words = () => (state.language === "pt-BR" ? pt : en);
+export const translated = (text: Text) => text[state.language];
+export const list = (items: string[] = []) => new Intl.ListFormat(state.language).format(items);
+
+export function duration(ms: number, digits = 3): string {
+  const text = ms < 1000 ? `${Number(ms.toFixed(1))} ms` : `${Number((ms / 1000).toFixed(digits))} s`;
+  return text.replace(".", words().decimalPoint);
+}
+
+export function shorten(text: string, length = 14): string {
+  const characters = [...text];
+  return characters.length > length ? `${characters.slice(0, length - 1).join("")}…` : text;
+}
+
+export const entryName = (entry: Entry) => shorten(entry.text ?? words().linkEntry);
+
+export function packetName({ type, entries = [], clock, relayed }: Packet): string {
+  const content = shorten(entries.map(entryName).join(", "));
+  const name = type === "MESSAGE" && content ? content : `${type} ${content || clock || ""}`.trim();
+  return relayed ? `${name} (${words().relayed})` : name;
+}
+
+/** Describes an event. For a packet, the nodes are its receivers; otherwise they are all nodes with such an event. */
+function sentence(e: RunEvent, nodes: string[]): string {
+  const { says, roles } = words();
+  const who = { names: list(nodes), many: nodes.length > 1 };
+  switch (e.event) {
+    case "start":
+    case "end":
+      return says[e.event];
+    case "crash":
+    case "restart":
+    case "freeze":
+    case "thaw":
+      return says[e.event](who);
+    case "write":
+      return says.write(who, entryName(e.entry), e.entry.timestamp);
+    case "final":
+      return says.final(who, entryName(e.entry), e.position);
+    case "send":
+    case "receive":
+    case "hold":
+    case "lose":
+      return says[e.event](who, packetName(e.packet), e.packet.from);
+    case "cut":
+    case "mend":
+    case "suspect":
+    case "trust":
+    case "view":
+      return says[e.event](who, list(e.peers));
+    case "role":
+      return says.role(who, roles[e.role], e.term ?? 0);
+    case "violation":
+      return says.violation(e.invariant);
+  }
+}
+
+/** Describes the events of a step. Events that differ only in their node or receiver share a sentence. */
+export function caption(events: RunEvent[]): string {
+  const alike = new Map<string, { event: RunEvent; nodes: Set<string> }>();
+  for (const event of events) {
+    const key = sentence(event, []);
+    const group = alike.get(key) ?? { event, nodes: new Set() };
+    group.nodes.add("packet" in event ? event.packet.to : (event.node ?? ""));
+    alike.set(key, group);
+  }
+  return [...alike.values()].map(({ event, nodes }) => sentence(event, [...nodes].sort())).join(" ");
+}
