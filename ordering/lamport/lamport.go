@@ -119,6 +119,7 @@ func (q *Queue) Restore(e *ordering.Entry, otherBranch bool, now time.Time) {
 		return
 	}
 	i, _ := slices.BinarySearchFunc(q.viewEntries, x.Key(), func(y *entry, k ordering.Key) int { return y.Key().Compare(k) })
+	q.mutateTie(&i, x)
 	q.viewEntries = slices.Insert(q.viewEntries, i, x)
 }
 

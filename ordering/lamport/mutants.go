@@ -71,3 +71,10 @@ func (q *Queue) mutateAckEpoch(a *ordering.Ack) {
 		a.Epoch = q.epoch
 	}
 }
+
+// mutateTie moves the insertion point i behind the queued entries that have the same timestamp as x.
+func (q *Queue) mutateTie(i *int, x *entry) {
+	for q.cfg.Mutant == mutant.TiesByArrival && *i < len(q.viewEntries) && q.viewEntries[*i].TS == x.TS {
+		*i++
+	}
+}

@@ -5,6 +5,8 @@ package mutant
 const (
 	// OwnClock (L6): an entry is final once the replica's own clock is past it. It breaks U1, L-6.
 	OwnClock Mutant = "own-clock"
+	// TiesByArrival (L5): entries with equal timestamps stay in their order of arrival. It breaks U1, L-3.
+	TiesByArrival Mutant = "ties-by-arrival"
 	// Uncovered (L6): an entry is final although a member does not have it. L-6, and U1
 	// after a view change.
 	Uncovered Mutant = "uncovered"

@@ -1,6 +1,6 @@
 // Package mutant lists deliberate bugs for mutation testing, one for each protocol rule that safety or
 // liveness depends on. The simulator must detect every one of them, which shows that its checks cover the
-// rules. Only tests enable a mutant; the program always runs with None.
+// rules. Only the simulator enables a mutant, for tests and for the lab; a real node always runs with None.
 //
 // Each package keeps its bugs in mutants.go, behind hooks named mutantX and mutateX. When you read the rest
 // of the package, take every mutantX call as false and skip every mutateX call.
@@ -13,3 +13,23 @@ type Mutant string
 
 // None selects the correct behavior.
 const None Mutant = ""
+
+// All returns every mutant except None.
+func All() []Mutant {
+	return []Mutant{
+		AckEarly, AckOfDevice, AckUncommitted, AnyAck, AnyBase, AnyBranch, AnyConsent, AnyEpoch, AnyRelease, AnyoneAdmits,
+		AnyoneLeads, AnyoneReadmits, ApartForEver, ApplyAgain, AsksLate, AsksOnce, Backdate, BelieveClaim, BelieveFeed,
+		BelieveSeal, BlindClock, BothRecover, CompactUnapplied, CoordinatorBelieved, CopyLeads, CopySettles,
+		CountUnapplied, DeliverGaps, DropAcknowledged, EarlyPledge, EarlyVector, ElectsDespiteLeader, EmitTwice,
+		FedIsFollowing, FeedUncommitted, FeedsOnward, FinalsStayAtMailbox, FollowsFormer, FollowsUnseated, ForgetPledge,
+		ForgetSeal, ForgetTail, ForgetTerm, ForgetVote, ForgetWindow, ForkWins, FormerSeals, ForwardAndForget, HeirOutside,
+		HiddenAdmit, IgnoreCheckpoint, IgnoreDecisions, IgnoreDeps, IgnoreRemoval, InstallAtOnce, InviteOutlives,
+		JoinWithoutHistory, KeepProposed, KeepRemoved, LonelyCut, LostTail, MailboxUnserved, MailboxVotes,
+		MailboxWithoutLeader, MembersVote, NamesAsStrings, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
+		NoSpreading, NoTakingBack, NoViewMember, OnlyNearVoters, OwnAckMoves, OwnClock, ParkCut, ParkSealed, ParkSnapshot,
+		PromiseLazily, ProposeEarly, RecoverBlind, RecoverInTerm, RestAtOnce, RestartIndex, SeatOfDevice,
+		SeatWithoutHistory, SelfRank, ShowRepeats, SilentObserver, SnapshotAhead, SnapshotBehind, SnapshotOldConf,
+		SparesTheView, StaleAdmission, StaleStanding, StandsForever, TakesOverAtOnce, TakesOverBehind, TiesByArrival,
+		Uncovered, VoidAdmits, VoteTwice, WaitForLearner, WaitForever, WakesBlind, WideView, YoungerDecides,
+	}
+}

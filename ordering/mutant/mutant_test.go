@@ -186,7 +186,8 @@ func violations(t *testing.T, forbidden rule, name, src string) (found []token.P
 	return found
 }
 
-// checkProgram applies a rule to the module's source, except for tests, the simulator and this package.
+// checkProgram applies a rule to the module's source, except for tests, the simulator, this package and
+// package lab. The import rules in tidy_test.go keep package lab away from real nodes.
 func checkProgram(t *testing.T, forbidden rule) {
 	tree, hookFiles := os.DirFS("../.."), 0
 	err := fs.WalkDir(tree, ".", func(name string, d fs.DirEntry, err error) error {
@@ -195,7 +196,7 @@ func checkProgram(t *testing.T, forbidden rule) {
 			return err
 		case d.IsDir() && (d.Name()[0] == '.' || d.Name() == "node_modules" || d.Name() == "testdata" || name == "ordering/sim" || name == "ordering/mutant"):
 			return fs.SkipDir
-		case path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go"):
+		case path.Ext(name) != ".go" || path.Dir(name) == "internal/lab" || strings.HasSuffix(name, "_test.go"):
 			return nil
 		case d.Name() == "mutants.go":
 			hookFiles++

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/ordering"
 	"tertulia/ordering/control"
+	"tertulia/ordering/lamport"
 )
 
 // Order is a snapshot of the local ordering state, for display.
@@ -77,6 +78,22 @@ func (c *Core) Order() Order {
 		v.WaitingFor = c.finality.missingMembers()
 	}
 	return v
+}
+
+// Inspection holds the details of the ordering state that explain why entries are not final.
+type Inspection struct {
+	Queue         lamport.Explanation
+	Log           control.Status
+	MissingVoters []ordering.Origin // the unreachable voters, if there is no majority without them
+}
+
+// Inspect returns the current details. Its cost grows with the hold-back queue.
+func (c *Core) Inspect() Inspection {
+	f := c.finality
+	if f == nil {
+		return Inspection{}
+	}
+	return Inspection{Queue: f.holdback.Explain(c.graph.Have()), Log: f.log.Status(), MissingVoters: f.missingVoters()}
 }
 
 // missingMembers returns the view members whose acknowledgement is overdue. If this replica is outside the

@@ -24,6 +24,8 @@ const (
 
 var raftKinds = []string{"?", "app", "appresp", "vote", "voteresp", "prevote", "prevoteresp", "snap", "heartbeat", "heartbeatresp", "timeoutnow", "feed", "feedsnap"}
 
+var bullyNames = [...]string{ordering.Election: "ELECTION", ordering.OK: "OK", ordering.Alive: "ALIVE", ordering.Coordinator: "COORDINATOR", ordering.Probe: "PROBE"}
+
 // parseRaftHeader decodes the kind and term of a Raft message. For a response, it also returns the acknowledged
 // index and whether it is a rejection.
 func parseRaftHeader(b []byte) (kind uint8, term, number uint64, refused bool) {
@@ -135,10 +137,7 @@ func (w *World) describe(m ordering.Message) string {
 	case *ordering.Raft:
 		return "raft " + describeRaft(m.Data)
 	case *ordering.Bully:
-		kind := map[ordering.BullyKind]string{
-			ordering.Election: "ELECTION", ordering.OK: "OK", ordering.Alive: "ALIVE", ordering.Coordinator: "COORDINATOR", ordering.Probe: "PROBE",
-		}[m.Kind]
-		return fmt.Sprintf("%s term=%d last=%d@%d leader=%s", kind, m.Term, m.LastIndex, m.LastTerm, w.who(m.Leader))
+		return fmt.Sprintf("%s term=%d last=%d@%d leader=%s", bullyNames[m.Kind], m.Term, m.LastIndex, m.LastTerm, w.who(m.Leader))
 	case *ordering.ReplicaStatus:
 		return fmt.Sprintf("standing leader=%s term=%d commit=%d last=%d@%d applied=%d final=%d", w.who(m.Leader), m.Term, m.Commit, m.LastIndex, m.LastTerm, m.Applied, m.FinalIndex)
 	case *ordering.Relay:

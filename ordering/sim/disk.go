@@ -166,6 +166,9 @@ func (d *disk) listed(c *canon, after uint64, most int) []ordering.Listed {
 
 // latency returns how long the next commit takes.
 func (n *node) latency() time.Duration {
+	if n.w.plan.teaching {
+		return 0
+	}
 	d := 300*time.Microsecond + time.Duration(n.rng.Int64N(int64(n.w.plan.fsync)))
 	if n.stall > n.w.now {
 		d += n.stall - n.w.now
@@ -177,6 +180,7 @@ func (n *node) latency() time.Duration {
 func (n *node) apply(r *room.Ready) {
 	d, w := n.disk, n.w
 	w.stats.Commits++
+	w.rec.commit(n, r)
 	if w.story != nil {
 		w.story.Commit(n.i, r)
 	}

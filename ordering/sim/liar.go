@@ -100,7 +100,7 @@ func (n *node) sendLie(l lie, to *node) {
 		return
 	}
 	n.w.note(n.i, "lies to n%d (%s): %s", to.i, l.name, n.w.describe(m))
-	n.w.carry(n.w.links[n.i][to.i], func() { to.deliver(n, session, m) })
+	n.transmit(to, session, m)
 }
 
 // forgeRaft builds a Raft message whose term is the receiver's term plus above.

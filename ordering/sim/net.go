@@ -85,7 +85,7 @@ func (n *node) send(m room.Envelope) {
 		m.Msg = back
 	}
 	for range copies {
-		w.carry(l, func() { to.deliver(n, s, m.Msg) })
+		n.transmit(to, s, m.Msg)
 	}
 	if n.lies && len(n.replayable) < maxReplayable {
 		n.replayable = append(n.replayable, m.Msg)
@@ -93,13 +93,22 @@ func (n *node) send(m room.Envelope) {
 	w.maybeRedeliver(n, to, m.Msg)
 }
 
-// carry calls arrive when a message sent now gets through the link.
-func (w *World) carry(l *link, arrive func()) {
+// transmit puts one copy of m on the link to a peer.
+func (n *node) transmit(to *node, session int, m ordering.Message) {
+	p := n.w.rec.sendMessage(n, to, m)
+	if !n.w.carry(n.w.links[n.i][to.i], p.intercept(func() { to.deliver(n, session, m, p) }, nil)) {
+		p.lose()
+	}
+}
+
+// carry calls arrive when a message sent now gets through the link. It returns false if the message is lost.
+func (w *World) carry(l *link, arrive func()) bool {
 	if !l.open() {
-		if (l.jams > 0 || w.plan.stream) && len(l.held) < maxHeld {
+		buffered := (l.jams > 0 || w.plan.stream) && len(l.held) < maxHeld
+		if buffered {
 			l.held = append(l.held, arrive)
 		}
-		return
+		return buffered
 	}
 	at := w.now + w.transitTime(l)
 	if !l.reorders {
@@ -107,10 +116,11 @@ func (w *World) carry(l *link, arrive func()) {
 		l.last = at
 	}
 	w.after(at-w.now, arrive)
+	return true
 }
 
 // deliver delivers an incoming message to n, unless its session has ended.
-func (n *node) deliver(from *node, session int, m ordering.Message) {
+func (n *node) deliver(from *node, session int, m ordering.Message, p *packet) {
 	w := n.w
 	if n.peerStates[from.i].session != session {
 		return
@@ -122,14 +132,14 @@ func (n *node) deliver(from *node, session int, m ordering.Message) {
 		if w.tracing() {
 			w.note(n.i, "<- n%d %s", from.i, w.describe(m))
 		}
-		if p, ok := m.(*ordering.Push); ok {
-			n.receive(from.self.Device, p.Run)
+		if push, ok := m.(*ordering.Push); ok {
+			p.receive(func() { n.receive(from.self.Device, push.Run) })
 			return
 		}
 		if n.lies {
 			m = n.stripEvidence(m)
 		}
-		n.deliverSignal(from, m)
+		p.receive(func() { n.deliverSignal(from, m) })
 	})
 }
 
@@ -219,13 +229,14 @@ func (n *node) publish(r ordering.Run) {
 		if to == n || to.core == nil || n.seesAsFormer(to) || to.mailbox && !n.connectsTo(to) || !w.reaches(n.i, to.i) || w.net.IntN(3) == 0 {
 			continue
 		}
-		w.after(w.transitTime(w.links[n.i][to.i]), func() {
+		p := w.rec.sendMessage(n, to, &ordering.Push{Run: r})
+		w.after(w.transitTime(w.links[n.i][to.i]), p.intercept(func() {
 			to.input(func() {
 				if to.core != nil {
-					to.receive(n.self.Device, r)
+					p.receive(func() { to.receive(n.self.Device, r) })
 				}
 			})
-		})
+		}, nil))
 	}
 }
 

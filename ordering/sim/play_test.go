@@ -242,6 +242,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"forged":           scripted("29_forged_record", "P-3"),
 	"seatless":         scripted("30_only_seats", "U8"),
 	"silent":           scripted("31_silent_member", "U8"),
+	"ties":             scripted("l01_first_words", "L-3"),
 	"idle":             scripted("31_idle_learner", "U8"),
 	"phantoms":         scripted("32_phantoms", "U8"),
 	"asked":            scripted("h06_ask", "H6"),

@@ -79,7 +79,7 @@ func (n *node) showRemoval(peer *node) {
 	if run, written := w.runs[at.Hash]; removed && written {
 		w.after(beatEvery, func() {
 			if n.runs() && n.peerStates[peer.i].session == session && n.disk.have[at.Origin] >= at.Seq {
-				w.carry(w.links[n.i][peer.i], func() { peer.deliver(n, session, &ordering.Push{Run: run.Run()}) })
+				n.transmit(peer, session, &ordering.Push{Run: run.Run()})
 			}
 		})
 	}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"container/heap"
+	"slices"
 	"time"
 )
 
@@ -77,6 +78,7 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 			}
 		}
 		if next > w.now {
+			w.rec.endStep()
 			w.now, ticks = next, 0
 		}
 		if w.stats.Steps++; w.stats.Steps > maxSteps {
@@ -102,4 +104,15 @@ func (w *World) run(d time.Duration, done func() bool) bool {
 		}
 	}
 	return false
+}
+
+// finishInstant handles everything that is due now, in the same order as run, without advancing time.
+func (w *World) finishInstant() {
+	for w.run(0, nil); w.fail == nil; w.run(0, nil) {
+		i := slices.IndexFunc(w.nodes, func(n *node) bool { return n.due >= 0 && n.due <= w.now })
+		if i < 0 {
+			return
+		}
+		w.nodes[i].tick()
+	}
 }

@@ -1,11 +1,14 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
+	"unicode"
 
 	"tertulia/ordering"
+	"tertulia/ordering/mutant"
 )
 
 // A script describes a scenario from docs/protocol.md as blocks of commands, each followed by its expected
@@ -33,7 +36,7 @@ const maxScriptWait = time.Hour // per command, in virtual time
 
 // RunScript runs a script. It returns the script's text with the actual traces filled in, and any failures.
 func (l *Lab) RunScript(text string) (string, []error) {
-	s := &script{lab: l, texts: make(map[ordering.Hash]string), images: make(map[*node]*disk)}
+	s := l.newScript()
 	var out strings.Builder
 	for _, b := range splitScript(text) {
 		out.WriteString(b.before)
@@ -65,9 +68,10 @@ type block struct {
 }
 
 type scriptLine struct {
-	number int
-	text   string
-	words  []string
+	number    int
+	text      string
+	words     []string
+	openQuote bool
 }
 
 // splitScript parses a script, without the expected traces.
@@ -83,7 +87,8 @@ func splitScript(text string) (blocks []block) {
 			trace = false
 			b.before += line + "\n"
 		default:
-			b.commands = append(b.commands, scriptLine{i + 1, line, splitWords(line)})
+			words, openQuote := splitWords(line)
+			b.commands = append(b.commands, scriptLine{i + 1, line, words, openQuote})
 		}
 	}
 	if len(b.commands) > 0 || b.before != "" {
@@ -92,10 +97,11 @@ func splitScript(text string) (blocks []block) {
 	return blocks
 }
 
-// splitWords splits a command at spaces outside quotes. It drops the quotes and a comment.
-func splitWords(line string) (words []string) {
+// splitWords splits a command at spaces outside quotes. It drops the quotes and a comment. Inside quotes, a
+// backslash protects the next character.
+func splitWords(line string) (words []string, openQuote bool) {
 	var word strings.Builder
-	quoted, any := false, false
+	quoted, escaped, any := false, false, false
 	flush := func() {
 		if any {
 			words = append(words, word.String())
@@ -105,19 +111,24 @@ func splitWords(line string) (words []string) {
 	}
 	for _, r := range line {
 		switch {
+		case escaped:
+			word.WriteRune(r)
+			escaped = false
+		case r == '\\' && quoted:
+			escaped = true
 		case r == '"':
 			quoted, any = !quoted, true
-		case r == ' ' && !quoted:
+		case unicode.IsSpace(r) && !quoted:
 			flush()
 		case r == '#' && !quoted && !any:
-			return words
+			return words, false
 		default:
 			word.WriteRune(r)
 			any = true
 		}
 	}
 	flush()
-	return words
+	return words, quoted
 }
 
 // script is the state of a running script.
@@ -130,6 +141,13 @@ type script struct {
 	marked mark
 	heals  int // how often heal was called
 	scriptTrace
+
+	rec         *recorder                // set only by Record
+	mutantNames map[string]mutant.Mutant // further names for mutant=
+}
+
+func (l *Lab) newScript() *script {
+	return &script{lab: l, texts: make(map[ordering.Hash]string), images: make(map[*node]*disk)}
 }
 
 // mark is the state saved by the "mark" command, as a baseline for later conditions.
@@ -140,37 +158,55 @@ type mark struct {
 	index   []uint64
 }
 
-// commands has the commands by name. Args do not include the name.
-var commands = map[string]func(s *script, args []string) error{
-	"room": (*script).room, "say": (*script).say, "run": (*script).runFor, "until": (*script).until, "expect": (*script).expect, "mark": (*script).mark,
-	"cut": linkwise((*World).cut), "mend": linkwise((*World).uncut), "jam": linkwise((*World).jam), "unjam": linkwise((*World).unjam),
-	"isolate": (*script).isolate, "split": (*script).split, "chain": (*script).chain, "heal": (*script).heal, "toggle": (*script).toggle,
-	"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
-	"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
-	"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) { n.setDisk(false, false) }),
-	"image": (*script).image, "restore": (*script).restore, "wipe": (*script).wipe, "wall": (*script).wall,
-	"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
-	"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
-	"copied":   each(func(n *node) { n.copied = true }),
-	"stubborn": each(func(n *node) { n.ignoresRemoval = true }),
-	"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
-	"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
-	"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,
+// commands returns the commands by name. Args do not include the name.
+func commands() map[string]func(s *script, args []string) error {
+	return map[string]func(s *script, args []string) error{
+		"room": (*script).room, "say": (*script).say, "run": (*script).runFor, "until": (*script).until, "expect": (*script).expect, "mark": (*script).mark,
+		"cut": linkwise((*World).cut), "mend": linkwise((*World).uncut), "jam": linkwise((*World).jam), "unjam": linkwise((*World).unjam),
+		"isolate": (*script).isolate, "split": (*script).split, "chain": (*script).chain, "heal": (*script).heal, "toggle": (*script).toggle,
+		"kill": (*script).kill, "restart": each((*node).revive), "freeze": each((*node).freeze), "thaw": each((*node).thaw),
+		"sleep": each((*node).sleep), "wake": (*script).wake, "drain": each(func(n *node) { n.drain(func() {}) }), "nervous": (*script).nervous,
+		"full": each(func(n *node) { n.setDisk(true, true) }), "low": each(func(n *node) { n.setDisk(false, true) }), "free": each(func(n *node) { n.setDisk(false, false) }),
+		"image": (*script).image, "restore": (*script).restore, "wipe": (*script).wipe, "wall": (*script).wall,
+		"join": (*script).join, "invite": (*script).invite, "switch": (*script).switchMode, "remove": (*script).remove, "readmit": (*script).readmit, "recover": (*script).recover, "poison": (*script).poison, "fork": (*script).fork, "twin": (*script).twin, "lie": (*script).lie, "backdate": (*script).backdate, "crowd": (*script).crowd,
+		"appoint": decides(ordering.Appoint), "withdraw": decides(ordering.Withdraw), "expel": decides(ordering.Expel), "unlink": (*script).unlink,
+		"copied":   each(func(n *node) { n.copied = true }),
+		"stubborn": each(func(n *node) { n.ignoresRemoval = true }),
+		"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
+		"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
+		"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,
+		"nodes": (*script).nodes, "at": (*script).runTo, "slow": (*script).slow, "finish": (*script).finish,
+		"hold": packetwise((*packet).hold), "drop": packetwise((*packet).drop), "deliver": packetwise((*packet).deliver),
+	}
 }
 
-// do runs one command.
-func (s *script) do(l scriptLine) {
-	f := commands[l.words[0]]
-	var err error
+// execute runs one command, unless the world has failed.
+func (s *script) execute(l scriptLine) error {
+	name := l.words[0]
+	f, creates := commands()[name], name == "room" || name == "nodes"
 	switch {
 	case f == nil:
-		err = fmt.Errorf("no command is called %s", l.words[0])
-	case s.w == nil && l.words[0] != "room":
-		err = fmt.Errorf("a script begins with room")
+		return fmt.Errorf("no command is called %.30q", name)
+	case l.openQuote:
+		return errors.New("a closing quotation mark is missing")
+	case s.w == nil && !creates:
+		return errors.New(`a scene begins with room or nodes, as in "nodes 3"`)
+	case s.w != nil && creates:
+		return errors.New("the room already exists")
+	case len(l.words) > 1 && (name == "heal" || name == "finish" || name == "mark"):
+		return fmt.Errorf("%s takes no arguments", name)
 	case s.w != nil && s.w.fail != nil:
+		return nil
+	}
+	return f(s, l.words[1:])
+}
+
+// do runs one command and traces the result.
+func (s *script) do(l scriptLine) {
+	failed := s.w != nil && s.w.fail != nil
+	err := s.execute(l)
+	if failed && err == nil {
 		return
-	default:
-		err = f(s, l.words[1:])
 	}
 	if s.w != nil {
 		s.traceChanges()

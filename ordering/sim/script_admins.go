@@ -18,7 +18,7 @@ func decides(deed ordering.AdminAction) func(*script, []string) error {
 		}
 		m, err := s.one(args, 1)
 		if err != nil || n.core == nil {
-			return fmt.Errorf("want the name of a node that runs, and that of a member: %w", err)
+			return usage(err, "the name of a node that runs, and that of a member")
 		}
 		m.leaving = m.leaving || deed == ordering.Expel
 		n.decides(deed, m)
@@ -51,7 +51,7 @@ func (s *script) labelLastEntry(n *node, text string) {
 	})
 }
 
-var deeds = map[ordering.AdminAction]string{ordering.Appoint: "appoints", ordering.Withdraw: "withdraws", ordering.Expel: "removes"}
+var deeds = [...]string{ordering.Appoint: "appoints", ordering.Withdraw: "withdraws", ordering.Expel: "removes"}
 
 // isAdmins implements "admins n1,n2 [at n3,n4]": n3 and n4, or all running nodes, list exactly n1 and n2 as
 // administrators.
@@ -87,7 +87,7 @@ func restricts(r ordering.Rule, name string) func(*script, []string) error {
 	return func(s *script, args []string) error {
 		n, err := s.one(args, 0)
 		if err != nil || len(args) != 2 || n.core == nil {
-			return fmt.Errorf("want the name of a node that runs, and on or off: %w", err)
+			return usage(err, "the name of a node that runs, and on or off")
 		}
 		n.setRule(r, args[1] == "on")
 		s.labelLastEntry(n, name+" "+args[1])

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -8,6 +10,8 @@ import (
 	"strings"
 	"time"
 )
+
+const maxScriptNumber = 1 << 20
 
 // arguments are the arguments of a command: words, and pairs like key=value.
 type arguments struct {
@@ -40,7 +44,7 @@ func (o *arguments) duration(name string, d *time.Duration) error {
 		return nil
 	}
 	var err error
-	*d, err = time.ParseDuration(v)
+	*d, err = durationUpTo(v, maxScriptWait)
 	return err
 }
 
@@ -50,8 +54,10 @@ func (o *arguments) number(name string, k *int) error {
 		return nil
 	}
 	var err error
-	*k, err = strconv.Atoi(v)
-	return err
+	if *k, err = strconv.Atoi(v); err != nil || *k < 1 || *k > maxScriptNumber {
+		return fmt.Errorf("%s= wants a number from 1 to %d", name, maxScriptNumber)
+	}
+	return nil
 }
 
 // unused returns an error if any key has not been consumed.
@@ -106,3 +112,14 @@ func oneNumber(args []string) (int, error) {
 	}
 	return strconv.Atoi(args[0])
 }
+
+func durationUpTo(text string, most time.Duration) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d < 0 || d > most {
+		return 0, fmt.Errorf("%.30q is not a duration such as 50ms, from 0s to %s", text, most)
+	}
+	return d, nil
+}
+
+// usage returns err, or if that is nil, an error that says which arguments a command wants.
+func usage(err error, want string) error { return cmp.Or(err, errors.New("want "+want)) }

@@ -1,8 +1,10 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,7 +19,11 @@ import (
 // times appends a counter to each text, and size pads it with dots. The same text posted at two nodes counts
 // as one client message submitted twice.
 func (s *script) say(args []string) error {
-	o := parseArgs(args)
+	n, err := s.one(args, 0)
+	o := parseArgs(args[min(2, len(args)):])
+	if err != nil || len(args) < 2 || len(o.words) > 0 || strings.TrimSpace(args[1]) == "" {
+		return usage(err, `a node and a text, as in: say n1 "hello"`)
+	}
 	times, size, every := 1, 0, time.Duration(0)
 	counted := o.keys["times"] != ""
 	for _, err := range []error{o.number("times", &times), o.number("size", &size), o.duration("every", &every), o.unused()} {
@@ -25,12 +31,11 @@ func (s *script) say(args []string) error {
 			return err
 		}
 	}
-	n, err := s.one(o.words, 0)
-	if err != nil || len(o.words) != 2 {
-		return fmt.Errorf("want a name and a text: %w", err)
+	if err := s.rec.checkWrite(n, args[1], times); err != nil {
+		return err
 	}
 	for i := range times {
-		text := o.words[1]
+		text := args[1]
 		if counted {
 			text = fmt.Sprintf("%s %d", text, i+1)
 		}
@@ -55,7 +60,11 @@ func (s *script) speak(n *node, text string, size int) {
 			s.traceEvent(fmt.Sprintf("cannot say %q: the disk takes no writes", text), n.title())
 			return
 		}
-		stamp := ordering.SignClient(s.lab.people[0], s.w.room, 0, n.self.Device, text, body)
+		id := text
+		if s.w.plan.teaching { // in the lab's rooms, equal texts are different messages
+			id = strconv.Itoa(len(s.texts))
+		}
+		stamp := ordering.SignClient(s.lab.people[0], s.w.room, 0, n.self.Device, id, body)
 		refs, err := n.core.Say(n.clock(), n.wallClock(), room.Draft{Kind: ordering.LineMessage, Body: body, Client: stamp})
 		if err != nil {
 			s.traceEvent(fmt.Sprintf("cannot say %q: %v", text, err), n.title())
@@ -74,12 +83,9 @@ func (s *script) runFor(args []string) error {
 	if len(args) != 1 && !s.onlyLeader {
 		return fmt.Errorf("want a duration")
 	}
-	d, err := time.ParseDuration(args[0])
-	if err != nil || d > maxScriptWait {
-		return fmt.Errorf("%q is not a duration up to %s", args[0], maxScriptWait)
-	}
+	d, err := durationUpTo(args[0], maxScriptWait)
 	s.pass(d, nil)
-	return nil
+	return err
 }
 
 // mark saves the current state as the baseline for later conditions.
@@ -95,6 +101,9 @@ func (s *script) mark([]string) error {
 func each(do func(*node)) func(*script, []string) error {
 	return func(s *script, args []string) error {
 		list, err := s.list(strings.Join(args, ","))
+		if len(list) == 0 {
+			return usage(err, "the name of a node")
+		}
 		for _, n := range list {
 			do(n)
 		}
@@ -109,8 +118,8 @@ var boundaryNames = []string{"before-commit", "during-commit", "after-commit", "
 func (s *script) kill(args []string) error {
 	o := parseArgs(args)
 	at, nth := o.key("at"), 1
-	if err := o.number("nth", &nth); err != nil {
-		return err
+	if err := cmp.Or(o.number("nth", &nth), o.unused()); err != nil || len(o.words) == 0 {
+		return usage(err, "the name of a node")
 	}
 	list, err := s.list(strings.Join(o.words, ","))
 	if err != nil || at == "" {
@@ -153,7 +162,7 @@ func (s *script) nervous(args []string) error {
 	}
 	b, err := s.one(args, 1)
 	if err != nil || len(args) != 3 {
-		return fmt.Errorf("want two names and a duration: %w", err)
+		return usage(err, "two names and a duration")
 	}
 	d, err := time.ParseDuration(args[2])
 	if err == nil {
@@ -206,7 +215,7 @@ func (s *script) replace(n *node, d *disk) {
 func (s *script) wall(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || len(args) != 2 {
-		return fmt.Errorf("want a name and 1970 or a duration: %w", err)
+		return usage(err, "a name and 1970 or a duration")
 	}
 	if args[1] == "1970" {
 		n.wall = time.Unix(0, 0).Sub(time.Unix(1_700_000_000, 0))
@@ -289,7 +298,7 @@ func (s *script) poison(args []string) error {
 	}
 	b, err := s.one(args, 1)
 	if err != nil || len(args) != 3 || a.core == nil || b.core == nil {
-		return fmt.Errorf("want two names of nodes that run, and a ts: %w", err)
+		return usage(err, "two names of nodes that run, and a ts")
 	}
 	var ts uint64
 	if _, err := fmt.Sscan(args[2], &ts); err != nil {
@@ -334,7 +343,7 @@ func (s *script) lie(args []string) error {
 	o := parseArgs(args)
 	every := time.Duration(0)
 	if err := o.duration("every", &every); err != nil || len(o.words) != 3 {
-		return fmt.Errorf("want a name, a lie and names: %w", err)
+		return usage(err, "a name, a lie and names")
 	}
 	n, err := s.one(o.words, 0)
 	if err != nil {
@@ -378,7 +387,7 @@ func (s *script) lie(args []string) error {
 func (s *script) backdate(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || n.core == nil {
-		return fmt.Errorf("want the name of a node that runs: %w", err)
+		return usage(err, "the name of a node that runs")
 	}
 	n.lies = true
 	e := n.core.Graph().Next(n.self)
@@ -396,7 +405,7 @@ func (s *script) backdate(args []string) error {
 func (s *script) crowd(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || n.core == nil {
-		return fmt.Errorf("want the name of a node that runs: %w", err)
+		return usage(err, "the name of a node that runs")
 	}
 	n.lies = true
 	n.input(func() {
@@ -432,7 +441,7 @@ func (s *script) twin(args []string) error {
 	}
 	b, err := s.one(args, 1)
 	if err != nil || b.core == nil {
-		return fmt.Errorf("want two names of nodes that run: %w", err)
+		return usage(err, "two names of nodes that run")
 	}
 	run, id := s.lab.genesis(a.i, a.number, s.w.epochs.begins)
 	s.traceEvent(fmt.Sprintf("founds a room of the same name: the same room id is %t", id == s.w.room), a.title())

@@ -18,13 +18,15 @@ const untilWait = time.Minute
 // holds returns "" if a condition holds, or else why it does not.
 type holds func() string
 
-// conditions has the conditions by name. Args do not include the name.
-var conditions = map[string]func(s *script, args []string) (holds, error){
-	"rest": (*script).isRest, "leader": (*script).isLeader, "led": (*script).isLed, "followed": (*script).isFollowed, "elections": (*script).isElections, "term": (*script).isTerm,
-	"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
-	"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
-	"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
-	"caughtup": (*script).isCaughtUp, "forks": (*script).isForks,
+// conditions returns the conditions by name. Args do not include the name.
+func conditions() map[string]func(s *script, args []string) (holds, error) {
+	return map[string]func(s *script, args []string) (holds, error){
+		"rest": (*script).isRest, "leader": (*script).isLeader, "led": (*script).isLed, "followed": (*script).isFollowed, "elections": (*script).isElections, "term": (*script).isTerm,
+		"final": (*script).isFinal, "news": (*script).isNews, "once": (*script).isOnce, "all": (*script).isAll, "late": (*script).isLate, "order": (*script).isOrder, "last": (*script).isLast,
+		"finals": (*script).isFinals, "shown": (*script).isShown, "waits": (*script).isWaits, "voters": (*script).isVoters, "joint": (*script).isJoint,
+		"instance": (*script).isInstance, "installs": (*script).isInstalls, "dead": (*script).isDead, "clock": (*script).isClock, "epoch": (*script).isEpoch, "admins": (*script).isAdmins, "members": (*script).isMembers,
+		"caughtup": (*script).isCaughtUp, "forks": (*script).isForks, "sent": (*script).isSent,
+	}
 }
 
 var errNotSo = errors.New("does not hold")
@@ -79,10 +81,10 @@ func (s *script) condition(args []string) (holds, error) {
 	if not {
 		args = args[1:]
 	}
-	if len(args) == 0 || conditions[args[0]] == nil {
+	if len(args) == 0 || conditions()[args[0]] == nil {
 		return nil, fmt.Errorf("no such condition: %s", strings.Join(args, " "))
 	}
-	why, err := conditions[args[0]](s, args[1:])
+	why, err := conditions()[args[0]](s, args[1:])
 	if err != nil || !not {
 		return why, err
 	}
@@ -231,7 +233,7 @@ func (s *script) isFinal(args []string) (holds, error) {
 func (s *script) isNews(args []string) (holds, error) {
 	n, err := s.one(args, 1)
 	if err != nil || args[0] != "at" && args[0] != "from" {
-		return nil, fmt.Errorf("want at or from and a name: %w", err)
+		return nil, usage(err, "at or from and a name")
 	}
 	return func() string {
 		if args[0] == "at" {
@@ -361,7 +363,7 @@ func (s *script) isShown(args []string) (holds, error) {
 func (s *script) isWaits(args []string) (holds, error) {
 	n, err := s.one(args, 0)
 	if err != nil || len(args) != 2 {
-		return nil, fmt.Errorf("want a name and names: %w", err)
+		return nil, usage(err, "a name and names")
 	}
 	return func() string {
 		if n.core == nil {

@@ -65,6 +65,9 @@ func (s *script) isolate(args []string) error {
 
 // split cuts the links between groups: split n1,n2 n3,n4.
 func (s *script) split(args []string) error {
+	if len(args) < 2 {
+		return usage(nil, "two or more groups, as in: split n1,n2 n3")
+	}
 	side := make(map[*node]int)
 	for i, names := range args {
 		list, err := s.list(names)
@@ -107,11 +110,11 @@ func (s *script) heal([]string) error {
 func (s *script) toggle(args []string) error {
 	n, err := s.one(args, 0)
 	if err != nil || len(args) != 2 {
-		return fmt.Errorf("want a name and a period: %w", err)
+		return usage(err, "a name and a period")
 	}
 	period, err := time.ParseDuration(args[1])
-	if err != nil {
-		return err
+	if err != nil || period < time.Millisecond {
+		return usage(err, "a period of at least 1ms")
 	}
 	heals := s.heals
 	var turn func(cut bool)

@@ -1,7 +1,5 @@
 package sim
 
-import "fmt"
-
 // mailbox implements "mailbox n1 n9 on|off": the administrator n1 adds or removes the mailbox n9. An absent
 // mailbox is started; a removed one keeps running.
 func (s *script) mailbox(args []string) error {
@@ -34,7 +32,7 @@ func (s *script) parseOnOff(args []string) (n, m *node, on bool, err error) {
 		return nil, nil, false, err
 	}
 	if m, err = s.one(args, 1); err != nil || len(args) != 3 || n.core == nil {
-		return nil, nil, false, fmt.Errorf("want the name of a node that runs, another name, and on or off: %w", err)
+		return nil, nil, false, usage(err, "the name of a node that runs, another name, and on or off")
 	}
 	return n, m, args[2] == "on", nil
 }

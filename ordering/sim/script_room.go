@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"tertulia/internal/lab/timeline"
 	"tertulia/ordering"
 	"tertulia/ordering/mutant"
 	"tertulia/ordering/room"
@@ -37,16 +38,24 @@ func (s *script) room(args []string) error {
 	if err != nil {
 		return err
 	}
-	absent, mistake := o.key("absent"), mutant.Mutant(o.key("mutant"))
-	if err := o.unused(); err != nil || len(o.words) == 0 || len(o.words) > maxCrowd {
-		return fmt.Errorf("want 1 to %d names: %w", maxCrowd, err)
+	absent, rule := o.key("absent"), o.key("mutant")
+	mistake := cmp.Or(s.mutantNames[rule], mutant.Mutant(rule))
+	if mistake != mutant.None && !slices.Contains(mutant.All(), mistake) {
+		return fmt.Errorf("no rule is called %.40q", rule)
+	}
+	least, most := 1, maxCrowd
+	if s.rec != nil {
+		least, most = timeline.MinNodes, timeline.MaxNodes
+	}
+	if err := o.unused(); err != nil || len(o.words) < least || len(o.words) > most {
+		return usage(err, fmt.Sprintf("%d to %d nodes", least, most))
 	}
 	s.w = s.lab.scriptWorld(p, mistake)
 	w := s.w
-	w.epochs.begins = begins
+	w.epochs.begins, w.rec = begins, s.rec
 	for i, name := range o.words {
 		number, err := strconv.Atoi(strings.TrimPrefix(name, "n"))
-		if err != nil || s.find(name) != nil {
+		if err != nil || name != "n"+strconv.Itoa(number) || s.find(name) != nil {
 			return fmt.Errorf("%q is not a name like n1, or it stands twice", name)
 		}
 		if i == 0 {
@@ -55,6 +64,12 @@ func (s *script) room(args []string) error {
 		w.addNode(number)
 	}
 	s.shown = make([]nodeView, len(w.nodes))
+	return s.startRoom(absent)
+}
+
+// startRoom starts all nodes but the absent ones, and waits until the room is at rest.
+func (s *script) startRoom(absent string) error {
+	w := s.w
 	late, err := s.list(absent)
 	if err != nil {
 		return err
@@ -70,6 +85,9 @@ func (s *script) room(args []string) error {
 	s.lines = nil // the trace begins here
 	s.out.Reset()
 	s.began = w.now
+	if w.fail != nil {
+		return fmt.Errorf("invariant %s breaks while the room is created", w.fail.Invariant)
+	}
 	if !ok {
 		return fmt.Errorf("does not come to rest: %s", s.unsettled())
 	}
@@ -168,4 +186,4 @@ func modeOf(name string) (ordering.Mode, error) {
 	return 0, fmt.Errorf("%q is neither lamport nor leader", name)
 }
 
-var modeNames = map[ordering.Mode]string{ordering.Lamport: "lamport", ordering.Leader: "leader"}
+var modeNames = [...]string{ordering.Lamport: "lamport", ordering.Leader: "leader"}

@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"tertulia/ordering"
 )
 
 var rewriteFlag = flag.Bool("rewrite", false, "write the new traces into testdata/traces")
@@ -67,6 +65,7 @@ func TestAScriptFailsIfAConditionDoesNotHold(t *testing.T) {
 		{"room n1 n2 n3\nsay n1 \"x\"\nexpect not final \"x\" for 1s", `final x`},
 		{"room n1 n2 n3\nkill n3\nexpect followed n3 by n1 for 2s", "does not follow"},
 		{"room n1 n2 n3\ndance", "no command"},
+		{"room n1 n2 mutant=own-clok", "no rule is called"},
 	} {
 		script := c.commands + "\n----\nok\n"
 		first, errs := NewLab().RunScript(script)
@@ -80,12 +79,11 @@ func TestAScriptFailsIfAConditionDoesNotHold(t *testing.T) {
 }
 
 func TestAScriptFailsOnABrokenInvariant(t *testing.T) {
-	lab := NewLab()
-	s := &script{lab: lab, texts: make(map[ordering.Hash]string), images: make(map[*node]*disk)}
-	s.do(scriptLine{1, "room n1 n2 n3", []string{"room", "n1", "n2", "n3"}})
+	s := NewLab().newScript()
+	s.do(scriptLine{1, "room n1 n2 n3", []string{"room", "n1", "n2", "n3"}, false})
 	s.w.canon.order = append(s.w.canon.order, slot{}) // a final that nobody wrote
-	s.do(scriptLine{2, `say n1 "x"`, []string{"say", "n1", "x"}})
-	s.do(scriptLine{3, "run 1s", []string{"run", "1s"}})
+	s.do(scriptLine{2, `say n1 "x"`, []string{"say", "n1", "x"}, false})
+	s.do(scriptLine{3, "run 1s", []string{"run", "1s"}, false})
 	if len(s.errs) != 1 || !strings.Contains(s.errs[0].Error(), "U1") {
 		t.Errorf("got %v, want U1", s.errs)
 	}

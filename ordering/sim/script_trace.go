@@ -54,8 +54,11 @@ type nodeView struct {
 	waits    string
 }
 
-// traceChanges adds to the trace what has changed.
+// traceChanges adds to the trace what has changed. A recorded script has no trace.
 func (s *script) traceChanges() {
+	if s.rec != nil {
+		return
+	}
 	s.flush(joinWithin)
 	s.showFrames()
 	for of, run := range s.w.forged {
@@ -203,12 +206,11 @@ func (s *script) showFrames() {
 	s.w.opt.Trace.line = nil
 }
 
-var placePattern = regexp.MustCompile(`\bn(\d)\b`)
-
 // renumber replaces the node indexes in text with the script's node names.
 func (s *script) renumber(text string) string {
-	return placePattern.ReplaceAllStringFunc(text, func(p string) string {
-		return fmt.Sprintf("n%d", s.w.nodes[p[1]-'0'].number)
+	return regexp.MustCompile(`\bn\d+\b`).ReplaceAllStringFunc(text, func(name string) string {
+		i, _ := strconv.Atoi(name[1:]) // the pattern matches only digits
+		return s.w.nodes[i].label()
 	})
 }
 

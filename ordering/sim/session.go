@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"tertulia/internal/lab/timeline"
 	"tertulia/ordering/room"
 )
 
@@ -266,12 +267,15 @@ func (n *node) beat() {
 		}
 		v := v
 		v.RTT = l.delay + w.links[j][n.i].delay
-		w.after(w.transitTime(l), func() {
-			if peer.peerStates[n.i].session == s && peer.runs() {
-				peer.peerStates[n.i].health = v
-				peer.observe(n)
+		p := w.rec.send(n, peer, timeline.Packet{Type: "HEARTBEAT", Layer: timeline.Background, Fixed: true})
+		w.after(w.transitTime(l), p.intercept(func() {
+			if peer.peerStates[n.i].session != s || !peer.runs() {
+				p.lose()
+				return
 			}
-		})
+			p.receive(func() { peer.peerStates[n.i].health = v })
+			peer.observe(n)
+		}, nil))
 	}
 }
 

@@ -402,7 +402,10 @@ func TestMutantsAreListed(t *testing.T) {
 	for _, p := range readPinned(t, "mutants.txt", true) {
 		listed[p.mutant] = true
 	}
-	for name := range mutants(t) {
+	for name, m := range mutants(t) {
+		if !slices.Contains(mutant.All(), m) {
+			t.Errorf("mutant.All lacks %s", name)
+		}
 		if !listed[name] {
 			t.Errorf("mutant %s has no killing world in testdata/mutants.txt", name)
 		}

@@ -28,7 +28,11 @@ func (w *World) failf(node int, invariant, format string, args ...any) {
 	if w.fail != nil {
 		return
 	}
-	w.fail = &Failure{Invariant: invariant, Detail: fmt.Sprintf(format, args...), At: w.now, Node: node}
+	f := &Failure{Invariant: invariant, Detail: fmt.Sprintf(format, args...), At: w.now, Node: node}
+	if w.rec.violation(f) {
+		return
+	}
+	w.fail = f
 	w.note(node, "BROKEN %s: %s", invariant, w.fail.Detail)
 }
 

@@ -10,7 +10,8 @@
 //   - All replicas are repaired. They must agree, and the highest-ranking voter must lead (P-7).
 //
 // A world with mailboxes has two more phases: members come online one at a time, and then the designated
-// voters are lost. [Lab.RunScript] runs scripted scenarios instead of random ones.
+// voters are lost. [Lab.RunScript] runs scripted scenarios instead of random ones, and [Record] turns such a
+// scenario into events for the lab.
 //
 // After every commit, the invariants in docs/protocol.md are checked against a canonical history (see canon).
 // The first violation stops the simulation.
@@ -107,6 +108,7 @@ type World struct {
 	atHandOver      func(to *node) // one-shot fault for the next leadership transfer
 	alwaysClass     bool           // the class rule is on for the whole run
 	story           Story          // set only by Apart
+	rec             *recorder      // set only by Record
 }
 
 // plan holds the seed-derived parameters other than the faults.
@@ -120,6 +122,8 @@ type plan struct {
 	fsync    time.Duration // maximum commit latency, excluding stalls
 	lazy     time.Duration // maximum timer lateness
 	messages int           // number of posts in the fault phase
+
+	teaching bool // the room comes from the nodes command, so commits take no time
 }
 
 // newRand returns an independent random stream for the given seed and purpose. Separate streams keep the rest of

@@ -1,0 +1,214 @@
+package sim
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"tertulia/internal/lab/timeline"
+	"tertulia/ordering"
+)
+
+// packet is a recorded network message, which a script can hold, drop or deliver. In a world that is not
+// recorded, all packets are nil, and their methods leave the message alone.
+type packet struct {
+	timeline.Packet
+	rec     *recorder
+	to      *node
+	state   packetState
+	arrive  func()    // passes the message to its receiver
+	onDrop  func()    // optional
+	repeats []*packet // later packets with the same content, which the script controls together with this one
+}
+
+type packetState uint8
+
+const (
+	flying   packetState = iota
+	withheld             // until the script delivers or drops it
+	arrived              // in the receiver's inbox, or discarded there
+	received
+	lost
+)
+
+func (p *packet) finished() bool { return p.state == received || p.state == lost }
+
+// send records a packet that carries the given runs.
+func (r *recorder) send(from, to *node, header timeline.Packet, runs ...ordering.Run) *packet {
+	if !r.active() {
+		return nil
+	}
+	r.noteChanges(from)
+	r.packets++
+	p := &packet{Packet: header, rec: r, to: to}
+	p.ID, p.From, p.To = r.packets, from.label(), to.label()
+	for _, run := range runs {
+		for _, e := range run.Entries {
+			p.Entries = append(p.Entries, r.entry(e))
+		}
+	}
+	r.inFlight = append(r.inFlight, p)
+	r.emit(from, timeline.Event{Kind: timeline.Send, Packet: new(p.Packet)})
+	return p
+}
+
+// sendMessage records a packet that carries a message of the core.
+//
+// The core often sends the same content again, for example to ask for a reply. Such a packet becomes a REPEAT
+// in the background layer, and shares the fate of the original. Otherwise holding a packet would have no effect.
+func (r *recorder) sendMessage(from, to *node, m ordering.Message) *packet {
+	if r == nil {
+		return nil
+	}
+	header, content := headerOf(m, to)
+	key := contentKey{from, to, from.peerStates[to.i].session, content}
+	if first := r.originals[key]; content != "" && first != nil && (!first.finished() || first.state == received && header.Type == "ACK") {
+		p := r.send(from, to, timeline.Packet{Type: "REPEAT", Layer: timeline.Background, Fixed: true})
+		first.repeats = append(first.repeats, p)
+		if first.state == withheld {
+			p.hold()
+		}
+		return p
+	}
+	var runs []ordering.Run
+	if push, ok := m.(*ordering.Push); ok {
+		runs = append(runs, push.Run)
+		header.Relayed = key.session == 0 // gossip
+	}
+	p := r.send(from, to, header, runs...)
+	r.originals[key] = cmp.Or(p, &packet{state: received}) // the packets of the setup are not recorded
+	return p
+}
+
+// contentKey identifies the packets of one connection that say the same.
+type contentKey struct {
+	from, to *node
+	session  int
+	content  string
+}
+
+// intercept returns the function to schedule for the packet's arrival. That function calls arrive, unless the
+// script has taken control of the packet. onDrop, if not nil, is called if the script drops the packet.
+func (p *packet) intercept(arrive, onDrop func()) func() {
+	if p == nil {
+		return arrive
+	}
+	p.arrive, p.onDrop = arrive, onDrop
+	return func() {
+		if p.state == flying {
+			p.deliver()
+		}
+	}
+}
+
+// receive records that the receiver processes the packet, which handle does.
+func (p *packet) receive(handle func()) {
+	if p == nil {
+		handle()
+		return
+	}
+	r := p.rec
+	r.noteChanges(p.to)
+	p.state = received
+	at := len(r.step.Events)
+	r.emit(p.to, timeline.Event{Kind: timeline.Receive, Packet: new(p.Packet)})
+	handle()
+	r.step.Events[at].Clock = p.to.lamportClock()
+}
+
+func (p *packet) hold() {
+	p.state = withheld
+	p.rec.emit(nil, timeline.Event{Kind: timeline.Hold, Packet: new(p.Packet)})
+}
+
+func (p *packet) deliver() {
+	p.state = arrived
+	p.arrive()
+}
+
+func (p *packet) drop() {
+	p.lose()
+	if p.onDrop != nil {
+		p.onDrop()
+	}
+}
+
+func (p *packet) lose() {
+	if p != nil {
+		p.state = lost
+		p.rec.emit(nil, timeline.Event{Kind: timeline.Lose, Packet: new(p.Packet)})
+	}
+}
+
+// sweepPackets records the loss of packets that their receiver has discarded, and forgets finished packets.
+func (r *recorder) sweepPackets() {
+	r.inFlight = slices.DeleteFunc(r.inFlight, func(p *packet) bool {
+		if p.state == arrived && len(p.to.inbox) == 0 {
+			p.lose()
+		}
+		return p.finished()
+	})
+}
+
+func chatHeader(name string) timeline.Packet {
+	return timeline.Packet{Type: name, Layer: timeline.Chat}
+}
+
+// headerOf gives a message its name in the lab. Messages with the same non-empty content are repeats.
+func headerOf(m ordering.Message, to *node) (p timeline.Packet, content string) {
+	p = timeline.Packet{Type: "OTHER", Layer: timeline.Background}
+	switch m := m.(type) {
+	case *ordering.Push:
+		return chatHeader("MESSAGE"), fmt.Sprint(m.Run.Last().Hash())
+	case *ordering.Ack:
+		p.Type, p.Layer, p.Clock = "ACK", timeline.Chat, m.Clock
+		content = fmt.Sprint(m.Epoch, m.Clock, m.Have)
+	case *ordering.Bully:
+		if p.Type, p.Term = bullyNames[m.Kind], m.Term; m.Kind != ordering.Probe {
+			p.Layer, content = timeline.Bully, fmt.Sprint(p.Type, m.Term)
+		}
+	case *ordering.Raft:
+		p = raftHeader(m.Data)
+	case *ordering.SealAsk:
+		p.Type, p.Layer = "SEAL", timeline.Raft
+	case *ordering.SealOK:
+		p.Type, p.Layer = "SEAL-OK", timeline.Raft
+	case *ordering.CutWant:
+		p.Type, p.Layer = "CUT", timeline.Raft
+	case *ordering.CutHave:
+		p.Type, p.Layer = "CUT-OK", timeline.Raft
+	case *ordering.ReplicaStatus:
+		p.Type = "STATUS"
+	case *ordering.Digest:
+		p.Type = "DIGEST"
+	case *ordering.Have:
+		p.Type = "HAVE"
+	case *ordering.Relay:
+		p.Type = "RELAY"
+		if inner, err := ordering.DecodeSignal(m.Data); err == nil && m.To == to.self.Device { // the last hop
+			p, _ = headerOf(inner, to)
+			p.Relayed = true
+		}
+	}
+	return p, content
+}
+
+// raftTypes has the lab's name for each of raftKinds. A response gets OK or NO appended.
+var raftTypes = [...]string{"OTHER", "APPEND", "APPEND-", "VOTE", "VOTE-", "PREVOTE", "PREVOTE-", "SNAPSHOT", "PING", "PING-OK", "HANDOVER", "FEED", "SNAPSHOT"}
+
+func raftHeader(data []byte) timeline.Packet {
+	kind, term, _, refused := parseRaftHeader(data)
+	if int(kind) >= len(raftTypes) {
+		kind = 0
+	}
+	p := timeline.Packet{Type: raftTypes[kind], Layer: timeline.Raft, Term: term}
+	switch response := p.Type[len(p.Type)-1] == '-'; {
+	case kind == raftHeartbeat || kind == raftHeartbeat+1:
+		p.Layer = timeline.Background
+	case response && refused:
+		p.Type += "NO"
+	case response:
+		p.Type += "OK"
+	}
+	return p
+}

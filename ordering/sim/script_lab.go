@@ -1,0 +1,180 @@
+package sim
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"tertulia/internal/lab/timeline"
+	"tertulia/ordering"
+)
+
+// This file holds the commands that the lab's page writes into scenes.
+
+const (
+	progressWait = 20 * time.Second // for a connected majority to finalize its entries
+	faultWait    = 3 * time.Second  // for the nodes to react to a fault that lasts
+	maxSlow      = time.Second
+)
+
+var errNoPacket = errors.New("no such packet is in flight")
+
+// nodes implements "nodes 3", with the options of the room command. It creates a room that is easy to follow:
+// the order is Lamport's, ties go to the lower number, links take 10 ms, and disks take no time.
+func (s *script) nodes(args []string) error {
+	count, err := oneNumber(args[:min(1, len(args))])
+	if err != nil || count < timeline.MinNodes || count > timeline.MaxNodes {
+		return fmt.Errorf("want a number of nodes from %d to %d", timeline.MinNodes, timeline.MaxNodes)
+	}
+	s.lab = NewLab()
+	slices.SortFunc(s.lab.devices, func(a, b ed25519.PrivateKey) int { return bytes.Compare(a[ed25519.SeedSize:], b[ed25519.SeedSize:]) })
+	words := []string{"ordering=lamport", "delay=10ms"}
+	for i := range count {
+		words = append(words, "n"+strconv.Itoa(i+1))
+	}
+	if err := s.room(append(words, args[1:]...)); err != nil {
+		return err
+	}
+	s.w.plan.teaching = true
+	s.pass(faultWait-s.w.now%time.Second, nil) // let the packets of the setup arrive
+	s.began = s.w.now
+	return nil
+}
+
+// runTo implements "at 35ms", which advances to that time since the start, unless it has already passed.
+func (s *script) runTo(args []string) error {
+	t, err := durationUpTo(strings.Join(args, " "), maxScriptWait)
+	if err == nil {
+		s.pass(s.began+t-s.w.now, nil)
+		s.w.finishInstant()
+	}
+	return err
+}
+
+// slow implements "slow n1>n3 40ms", which adds a delay to links until the heal command.
+func (s *script) slow(args []string) error {
+	if len(args) < 2 {
+		return errors.New("want a link and a duration, as in: slow n1>n3 40ms")
+	}
+	d, err := durationUpTo(args[len(args)-1], maxSlow)
+	if err != nil {
+		return err
+	}
+	return linkwise(func(w *World, i, j int) { w.links[i][j].slow = d })(s, args[:len(args)-1])
+}
+
+// packetwise returns a command such as "drop n1>n3 ACK 2", which acts on the second oldest ACK in flight on
+// that link. The number defaults to 1.
+func packetwise(do func(*packet)) func(*script, []string) error {
+	return func(s *script, args []string) error {
+		if len(args) == 2 {
+			args = append(args, "1")
+		}
+		nth, err := oneNumber(args[min(2, len(args)):])
+		if err != nil {
+			return errors.New("want a link and a type of packet, such as n1>n3 ACK")
+		}
+		switch p := s.findPacket(args[0], args[1], nth); {
+		case p == nil:
+			return fmt.Errorf("%w: %.20s %.20s", errNoPacket, args[0], args[1])
+		case p.state == arrived:
+			return fmt.Errorf("the packet has already reached %s, which has not read it yet", p.To)
+		default:
+			for _, q := range append([]*packet{p}, p.repeats...) {
+				if q.state == flying || q.state == withheld {
+					do(q)
+				}
+			}
+			return nil
+		}
+	}
+}
+
+func (s *script) findPacket(link, name string, nth int) *packet {
+	if s.rec == nil {
+		return nil
+	}
+	for _, p := range s.rec.inFlight {
+		if !p.finished() && !p.Fixed && p.From+">"+p.To == link && strings.EqualFold(p.Type, name) {
+			if nth--; nth == 0 {
+				return p
+			}
+		}
+	}
+	return nil
+}
+
+// isSent implements "sent n1>n2 OK": such a packet is in flight.
+func (s *script) isSent(args []string) (holds, error) {
+	if len(args) != 2 {
+		return nil, errors.New("want a link and a type of packet, such as n1>n3 ACK")
+	}
+	return func() string {
+		if s.findPacket(args[0], args[1], 1) == nil {
+			return errNoPacket.Error()
+		}
+		return ""
+	}, nil
+}
+
+// finish runs until nothing more of interest happens. If a majority is connected and no packet is held, that
+// majority must elect a leader and finalize its entries (U8).
+func (s *script) finish([]string) error {
+	anyPacket := func(state packetState) bool {
+		return s.rec != nil && slices.ContainsFunc(s.rec.inFlight, func(p *packet) bool { return p.state == state && (state == withheld || p.Layer != timeline.Background) })
+	}
+	group := s.connectedMajority()
+	whole := len(group) == len(s.up())
+	if !whole || group == nil {
+		s.pass(faultWait, nil)
+	}
+	if group == nil {
+		return nil
+	}
+	progressed := false
+	s.pass(progressWait, func() bool {
+		stalled := s.w.stalled(group) != ""
+		progressed = progressed || !stalled
+		return !stalled && !anyPacket(flying) && (!whole || s.unsettled() == "")
+	})
+	if !progressed && !anyPacket(withheld) && slices.Equal(group, s.connectedMajority()) {
+		s.w.failf(-1, "U8", "%s after %s, although a majority is connected", s.w.stalled(group), progressWait)
+	}
+	return nil
+}
+
+// connectedMajority returns running nodes that include most voters and have open links among them, or nil.
+func (s *script) connectedMajority() []*node {
+	w := s.w
+	for _, first := range s.up() {
+		group := slices.DeleteFunc(s.up(), func(n *node) bool { return !w.links[first.i][n.i].open() })
+		connected := !slices.ContainsFunc(group, func(a *node) bool {
+			return slices.ContainsFunc(group, func(b *node) bool { return !w.links[a.i][b.i].open() })
+		})
+		if connected && w.canon.newestConfs(1)[0].majority(func(o ordering.Origin) bool { return slices.Contains(group, w.owner(o)) }) {
+			return group
+		}
+	}
+	return nil
+}
+
+// stalled returns "" if the nodes follow one of their own and have empty queues, or else what is missing.
+func (w *World) stalled(group []*node) string {
+	for _, n := range group {
+		if n.core == nil {
+			continue
+		}
+		switch o := n.core.Order(); {
+		case !slices.Contains(group, w.owner(o.Leader)):
+			return fmt.Sprintf("n%d has no leader", n.i)
+		case o.Tentative > 0:
+			return fmt.Sprintf("n%d still has messages that are not final", n.i)
+		}
+	}
+	return ""
+}
