@@ -123,13 +123,13 @@ func (r *recorder) limit(count, most int, what string) {
 }
 
 // checkWrite returns an error if n cannot write a text the given number of times in the lab.
-func (r *recorder) checkWrite(n *node, text string, times int) error {
+func (r *recorder) checkWrite(n *node, text string, times, size int) error {
 	switch {
 	case r == nil:
 		return nil
 	case n.state == dead:
 		return fmt.Errorf("%s has crashed and cannot write", n.label())
-	case utf8.RuneCountInString(text) > timeline.MaxText:
+	case max(utf8.RuneCountInString(text), size) > timeline.MaxText:
 		return fmt.Errorf("a message can have at most %d characters", timeline.MaxText)
 	}
 	r.writes += times

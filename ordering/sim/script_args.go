@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-const maxScriptNumber = 1 << 20
+const maxScriptNumber = 1 << 24
 
 // arguments are the arguments of a command: words, and pairs like key=value.
 type arguments struct {

@@ -31,7 +31,7 @@ func (s *script) say(args []string) error {
 			return err
 		}
 	}
-	if err := s.rec.checkWrite(n, args[1], times); err != nil {
+	if err := s.rec.checkWrite(n, args[1], times, size); err != nil {
 		return err
 	}
 	for i := range times {
