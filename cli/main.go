@@ -14,6 +14,7 @@ import (
 
 	"tertulia/cli/internal/attach"
 	"tertulia/cli/internal/command"
+	"tertulia/cli/internal/learn"
 	"tertulia/cli/internal/serve"
 	"tertulia/cli/internal/upkeep"
 	"tertulia/cli/internal/use"
@@ -120,6 +121,7 @@ func (b Build) env() command.Env {
 		root := serve.Command(env, desktop)
 		root.AddCommand(use.Commands(env)...)
 		root.AddCommand(upkeep.Commands(env)...)
+		root.AddCommand(learn.Command(env))
 		root.SetFlagErrorFunc(func(cmd *cobra.Command, _ error) error { return explainLegacyFlags(env, cmd) })
 		return root
 	}}

@@ -43,6 +43,11 @@ func Open(ctx context.Context, link string, getenv func(string) (string, bool)) 
 	return nil
 }
 
+// Explain returns a message and a hint for an error of [Open].
+func Explain(err error) (message, hint string) {
+	return fmt.Sprintf("No browser could be started: %s.", strings.ReplaceAll(err.Error(), "\n", "; ")), "Open the address in a browser on this computer."
+}
+
 // commandOf builds the command line for one entry of $BROWSER. link replaces a %s in the arguments, or else
 // is appended.
 func commandOf(entry, link string) []string {

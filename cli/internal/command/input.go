@@ -68,14 +68,14 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 		fd := int(env.In.(*os.File).Fd())
 		shown, _ := term.GetState(fd)
 		fmt.Fprint(env.Err, prompt)
-		text, err = readUntilDone(ctx, func() (string, error) {
+		text, err = ReadUntilDone(ctx, func() (string, error) {
 			b, err := term.ReadPassword(fd)
 			return string(b), err
 		})
 		term.Restore(fd, shown) //nolint:errcheck // there is nothing left to try
 		fmt.Fprintln(env.Err)
 	} else {
-		text, err = readUntilDone(ctx, cmp.Or(env.answers, newPromptReader(env.In)).passphrase)
+		text, err = ReadUntilDone(ctx, cmp.Or(env.answers, newPromptReader(env.In)).passphrase)
 	}
 	// With a trailing newline, the passphrase must still fit in a passphrase file.
 	if errors.Is(err, bufio.ErrTooLong) || len(datakey.Typed(text)) >= maxSecretBytes {
@@ -89,7 +89,7 @@ func (env Env) ReadPassphrase(ctx context.Context, prompt string) (text string, 
 
 // ReadLine reads one line without buffering, leaving the rest of in for the chat session.
 func ReadLine(ctx context.Context, in io.Reader) (string, error) {
-	line, err := readUntilDone(ctx, newPromptReader(in).line)
+	line, err := ReadUntilDone(ctx, newPromptReader(in).line)
 	if errors.Is(err, bufio.ErrTooLong) {
 		return "", chat.Errorf(chat.CodeInvalid, "The line is longer than %d bytes.", maxSecretBytes)
 	}
@@ -99,7 +99,7 @@ func ReadLine(ctx context.Context, in io.Reader) (string, error) {
 // ReadLinkInput reads lines until complete accepts the text or the input ends. A link may thus be wrapped or
 // surrounded by other text, and the input may stay open. On a terminal, an empty line also ends the text.
 func ReadLinkInput(ctx context.Context, in io.Reader, complete func(text string) bool) (string, error) {
-	return readUntilDone(ctx, func() (text string, err error) {
+	return ReadUntilDone(ctx, func() (text string, err error) {
 		for lines := newPromptReader(in); len(text) < maxLinkBytes && !complete(text); {
 			line, err := lines.line()
 			if errors.Is(err, io.EOF) || err == nil && line == "" && IsTerminal(in) {
@@ -144,9 +144,9 @@ func (a *promptReader) passphrase() (string, error) {
 	return line, err
 }
 
-// readUntilDone returns the result of read, or ctx.Err() if ctx ends first. read cannot be interrupted, so
+// ReadUntilDone returns the result of read, or ctx.Err() if ctx ends first. read cannot be interrupted, so
 // its goroutine may run until the program exits.
-func readUntilDone(ctx context.Context, read func() (string, error)) (string, error) {
+func ReadUntilDone(ctx context.Context, read func() (string, error)) (string, error) {
 	type answer struct {
 		text string
 		err  error

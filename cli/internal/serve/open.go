@@ -3,7 +3,6 @@ package serve
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -77,7 +76,7 @@ func showPage(ctx context.Context, env command.Env, n chat.Phones, json bool) er
 		return err
 	}
 	if err := browser.Open(ctx, address.URL, env.Getenv); err != nil {
-		env.Tell(fmt.Sprintf("No browser could be started: %s.", strings.ReplaceAll(err.Error(), "\n", "; ")), "Open the address in a browser on this computer.")
+		env.Tell(browser.Explain(err))
 	}
 	return nil
 }
