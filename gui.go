@@ -114,6 +114,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 
 		OpenFile:     desktop.OpenFile,
 		ShowInFolder: desktop.ShowInFolder,
+		OpenLab:      cli.LabOpener(),
 	}
 	if runtime.GOOS != "darwin" {
 		config.Paste = clipboard.Paste

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"tertulia/cli/internal/attach"
+	"tertulia/cli/internal/browser"
 	"tertulia/cli/internal/command"
 	"tertulia/cli/internal/learn"
 	"tertulia/cli/internal/serve"
@@ -74,6 +75,19 @@ func (w Window) Use(ctx context.Context, links string) (*client.Client, error) {
 // window. ServeStarts returns nil when ctx ends.
 func (w Window) ServeStarts(ctx context.Context, raise func(link string), words func() any) error {
 	return serve.Window(w).ServeStarts(ctx, raise, words)
+}
+
+// LabOpener returns a function that shows the lab in this computer's browser. Its calls share one child process,
+// which starts with the first call and ends with this process.
+func LabOpener() func(context.Context) error {
+	var lab learn.Launcher
+	return func(ctx context.Context) error {
+		url, err := lab.URL(ctx)
+		if err != nil {
+			return err
+		}
+		return browser.Open(ctx, url, os.LookupEnv)
+	}
 }
 
 // ErrStartAnew is returned by OpenWindow to restart the program after a backup was restored.

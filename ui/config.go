@@ -44,6 +44,9 @@ type Config struct {
 	// may block.
 	OpenFile, ShowInFolder func(ctx context.Context, path string) error
 
+	// OpenLab shows the lab, a simulator of the ordering algorithms, in the browser. It may block.
+	OpenLab func(context.Context) error
+
 	HasPassphrase func() bool // reports whether a passphrase protects the data
 	// SetPassphrase changes the passphrase; "" means no passphrase. It fails with chat.CodeForbidden if now
 	// is wrong.

@@ -73,7 +73,8 @@ func TestNoSheetIsCutAtTheLargestTextInTheSmallestWindow(t *testing.T) {
 		s := newStageWith(t, n, Config{
 			Settings: set, HasTray: yes, Autostarts: yes, SetAutostart: func(bool) error { return nil }, Backup: never, Restore: never,
 			HasPassphrase: func() bool { return false }, SetPassphrase: func(string, string) error { return nil },
-			Use: func(context.Context, string) (Source, error) { return Source{}, nil },
+			OpenLab: func(context.Context) error { return nil },
+			Use:     func(context.Context, string) (Source, error) { return Source{}, nil },
 		})
 		s.win.win.Resize(fyne.NewSize(600, 360))
 		s.Until("the talk", func() bool { return len(s.win.shown.Messages) > 0 })

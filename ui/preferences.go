@@ -76,6 +76,9 @@ func (p *preferences) show() {
 		body.Add(kit.Setting(kit.Tr(phrase.Backup), kit.NewButton(kit.Tr(phrase.BackupMake), nil, p.dialogs.settings.AskBackup)))
 	}
 	body.Add(opens(phrase.Archive, phrase.Import, p.dialogs.archive.AskImport))
+	if p.config.OpenLab != nil {
+		body.Add(kit.Setting(kit.Tr(phrase.Lab), kit.NewButton(kit.Tr(phrase.LabOpen), nil, func() { p.openLab(s.Notice) })))
+	}
 	s = kit.NewSheet(p.dialogs.Win, kit.Tr(phrase.Settings), kit.Tr(phrase.Close), kit.Tr(phrase.AboutProgram), body, func() {
 		s.Hide()
 		p.dialogs.settings.ShowAbout()
@@ -132,6 +135,16 @@ func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject
 		})
 	}
 	return container.NewHBox(box)
+}
+
+// openLab shows the lab in the browser, and reports a failure in notice.
+func (p *preferences) openLab(notice *kit.Notice) {
+	notice.Hide()
+	p.dialogs.Calls.Do(p.config.OpenLab, func(err error) {
+		if err != nil {
+			notice.Warn(kit.Tr(phrase.LabFailed), markup.VisibleLine(err.Error()))
+		}
+	})
 }
 
 // changeSettings calls change on the settings, then saves and applies the result.
