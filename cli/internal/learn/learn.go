@@ -112,7 +112,7 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 	default:
 		return showPage(ctx, env, start, !f.print)
 	}
-	return cmp.Or(err, firstViolation(result.Runs))
+	return cmp.Or(err, verdict(result.Runs))
 }
 
 // load returns the scene of the lesson with that name, or else of the file. The name "-" reads stdin.

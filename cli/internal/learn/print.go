@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"tertulia/chat"
@@ -72,17 +73,17 @@ func printEvents(out io.Writer, runs []timeline.Run) error {
 	return w.Flush()
 }
 
-// firstViolation returns an error that describes the first broken invariant, or nil if all of them held.
-func firstViolation(runs []timeline.Run) error {
-	for _, e := range eventsOf(runs) {
-		if e.Kind != timeline.Violation {
-			continue
-		}
-		detail, _, _ := strings.Cut(e.Detail, "\n")
-		if d := e.Divergence; d != nil {
-			detail = fmt.Sprintf("position %d has %q at %s, but %q at %s", d.Position, d.Entries[0].Text, d.Nodes[0], d.Entries[1].Text, d.Nodes[1])
-		}
-		return chat.Errorf(chat.CodeConflict, "Invariant %s broke after %.0f ms in the %s order: %s.", e.Invariant, e.Time, e.Ordering, strings.TrimSuffix(detail, "."))
+// verdict returns an error if an invariant broke. It describes a difference between two final lists, which is
+// the easiest to understand, or else the first violation.
+func verdict(runs []timeline.Run) error {
+	broken := slices.DeleteFunc(eventsOf(runs), func(e eventLine) bool { return e.Kind != timeline.Violation })
+	if len(broken) == 0 {
+		return nil
 	}
-	return nil
+	e := broken[max(0, slices.IndexFunc(broken, func(e eventLine) bool { return e.Divergence != nil }))]
+	detail, _, _ := strings.Cut(e.Detail, "\n")
+	if d := e.Divergence; d != nil {
+		detail = fmt.Sprintf("position %d has %q at %s, but %q at %s", d.Position, d.Entries[0].Text, d.Nodes[0], d.Entries[1].Text, d.Nodes[1])
+	}
+	return chat.Errorf(chat.CodeConflict, "Invariant %s broke after %.0f ms in the %s order: %s.", e.Invariant, e.Time, e.Ordering, strings.TrimSuffix(detail, "."))
 }

@@ -63,7 +63,7 @@ func TestShiVizAcceptsEveryLesson(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if log := Log(result.Runs); len(upload(t, log)) != len(result.Runs) || !strings.Contains(log, " receive ") {
+			if log := Log(result.Runs); len(upload(t, log)) != len(result.Runs) || !strings.Contains(log, " send ") {
 				t.Errorf("%s without %q:\n%s", lesson.Name, rule, log)
 			}
 		}
