@@ -38,11 +38,11 @@ BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages NothingSentIsLost WhenTheLeaderDies \
 	LamportAllWriteAtOnce WhatWasChangedApart AFileArrivesByteForByte ACircleThatWasKilled AnAdministratorLetsNewcomersIn \
 	TwoBehindRouters WhatAKilledClientHadTaken TheDataAndThePeersOfEveryVersion APassphraseOpens InstallPutsAll \
-	APhoneScansTheCode | tr ' ' '|')
+	APhoneScansTheCode TheLabShowsABrokenRule | tr ' ' '|')
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
-	shot shots phone-shots generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote scroll measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -163,7 +163,11 @@ phone-shots: bin/tertulia-headless ## the same of the page for phones, in build/
 	@$(MAKE) page-tools
 	E2E_SHOTS=$(CURDIR)/build/phone-shots $(E2E) -run '^TestShotsOfThePage$$' ./e2e
 
-generate: ## make the Go code of the API's schema
+lab-shots: bin/tertulia-headless page-tools ## pictures of the lab's lessons and dialogs, in build/lab-shots, and docs/lab.png; as root
+	E2E_SHOTS=$(CURDIR)/build/lab-shots $(E2E) -run '^TestShotsOfTheLab$$' ./e2e
+	cp build/lab-shots/lab.png docs/lab.png
+
+generate: ## make the Go code of the API's schema, and the bundles of the page for phones and of the lab
 	.ci/generate
 
 generated: # fails when the generated files are not current
@@ -224,6 +228,10 @@ mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (1
 
 history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureAHistory$$' -history $(N)
+
+lab-steps: N = 100
+lab-steps: bin/tertulia-headless page-tools ## how long N (100) steps back and forward take in the lab, in a run of over 2,000 events; as root
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureLabSteps$$' -lab-steps $(N)
 
 scroll: N = 2000
 scroll: build bin/empty-window ## the real window's memory after scrolling through N (2000) messages with pictures

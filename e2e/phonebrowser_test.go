@@ -80,6 +80,7 @@ type webPage struct {
 	*browser
 	number int
 	hosts  []string
+	paths  *regexp.Regexp // the paths that the page may request
 }
 
 // device says how a page differs from one on an English phone with touch, at 360 × 640.
@@ -92,7 +93,7 @@ type device struct {
 // opens shows an address on a new page.
 func (b *browser) opens(address string, d device) *webPage {
 	b.t.Helper()
-	p := &webPage{browser: b}
+	p := &webPage{browser: b, paths: pagePaths}
 	p.number = ask[int](p, "new", d)
 	p.mayAsk(address)
 	b.t.Cleanup(p.behaved)
@@ -133,7 +134,7 @@ func (p *webPage) behaved() {
 	}
 	for _, request := range ask[[]string](p, "requests") {
 		u, err := url.Parse(request)
-		if err != nil || u.Scheme != "blob" && (!slices.Contains(p.hosts, u.Host) || !pagePaths.MatchString(u.Path)) {
+		if err != nil || u.Scheme != "blob" && (!slices.Contains(p.hosts, u.Host) || !p.paths.MatchString(u.Path)) {
 			p.t.Errorf("page %d asks for %s", p.number, request)
 		}
 	}

@@ -71,16 +71,18 @@ function verbs(page, tap) {
     direction: (part) => one(part).evaluate((element) => getComputedStyle(element).direction),
     scrollUp: (part, text, goesOn) => one(part).evaluate(inside.scrollUp, { text, goesOn }),
     overflows: () => paint().then(() => page.evaluate(inside.overflows)),
+    overlaps: (selector) => paint().then(() => page.evaluate(inside.overlaps, selector)),
+    timeKey: (key) => page.evaluate(inside.timeKey, key),
     hide: (hidden) => page.evaluate(inside.hide, hidden),
     resize: (width, height) => page.setViewportSize({ width, height }),
     theme: (colorScheme) => page.emulateMedia({ colorScheme }),
     shot: async (path) => void (await paint().then(() => page.screenshot({ path }))),
-    axe: async () => {
+    axe: async (includeMinor) => {
       if (!(await page.evaluate("!!window.axe"))) {
         await page.evaluate(readFileSync(new URL("../node_modules/axe-core/axe.min.js", import.meta.url), "utf8"));
       }
       await paint();
-      return page.evaluate(inside.seriousFindings);
+      return page.evaluate(inside.axeFindings, includeMinor);
     },
     manifest: async () => {
       const tools = await page.context().newCDPSession(page);

@@ -1,4 +1,4 @@
-// Lets the tests in e2e/phone*_test.go use a browser: node driver.js chromium|firefox|webkit PROGRAM [FLAG...]
+// Lets the tests in e2e/ use a browser: node driver.js chromium|firefox|webkit PROGRAM [FLAG...]
 //
 // Each line of stdin is a list of a page's number, a verb and its arguments. Each line of stdout
 // answers one, with the result as JSON in `text`, or an error in `message`.

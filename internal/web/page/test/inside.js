@@ -41,11 +41,26 @@ export function overflows() {
     .map((element) => element.outerHTML.slice(0, 100));
 }
 
-export async function seriousFindings() {
+/** Names the pairs of matching elements that cover each other by more than 2 px. */
+export function overlaps(selector) {
+  const boxes = [...document.querySelectorAll(selector)].map((element) => [element.getBoundingClientRect(), element.textContent]);
+  const meet = (a, b) => Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 2;
+  return boxes.flatMap(([a, one], i) => boxes.slice(0, i).flatMap(([b, other]) => (meet(a, b) ? `${one} / ${other}` : [])));
+}
+
+/** Returns the nanoseconds from a key press until the next frame has been painted. */
+export async function timeKey(key) {
+  const start = performance.now();
+  dispatchEvent(new KeyboardEvent("keydown", { key }));
+  await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+  return Math.round((performance.now() - start) * 1e6);
+}
+
+export async function axeFindings(includeMinor) {
   // To preload, axe would fetch the style sheet, which the page's policy forbids.
   const { violations } = await window.axe.run({ resultTypes: ["violations"], preload: false });
   return violations
-    .filter(({ impact }) => impact === "serious" || impact === "critical")
+    .filter(({ impact }) => includeMinor || impact === "serious" || impact === "critical")
     .flatMap(({ id, nodes }) => nodes.slice(0, 3).map((node) => `${id}: ${node.html} ${node.failureSummary}`));
 }
 
