@@ -37,6 +37,7 @@ func TestTheLabStepsByButtonsAndKeys(t *testing.T) {
 		p.do("press", key)
 		p.sees(shows[i])
 	}
+	p.clicks(button("To the start")) // Space must not repeat this click.
 	p.do("press", "Space")
 	p.sees(button("Pause"))
 	p.do("press", "Space")

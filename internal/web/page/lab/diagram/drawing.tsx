@@ -3,9 +3,13 @@ import type { Position, Replay } from "../model/replay";
 import { caption, words } from "../words/words";
 import { type Arrow, type Column, fontFamily, gapWidth, type Layout, type Mark, namesWidth, nowAt, packetLook } from "./layout";
 
+const maxLaneHeight = 160;
 const axisHeight = 20;
-const footHeight = 12;
-export const heightFor = (replay: Replay, laneHeight: number) => axisHeight + footHeight + replay.run.nodes.length * laneHeight;
+const footHeight = 14;
+/** The least room between the outer lines and the edges, for labels. */
+const margin = 32;
+export const heightFor = (replay: Replay, laneHeight: number) =>
+  axisHeight + footHeight + 2 * margin + (replay.run.nodes.length - 1) * laneHeight;
 
 type Selection = { id?: string; select: (node: string, id: string) => void };
 /** Without a selection, the drawing is a still picture. */
@@ -15,8 +19,9 @@ type Frame = Position & { now: number; y: (node: string) => number; selection?: 
 export function Drawing({ at, layout, left, width, height, selection }: Props) {
   const { replay, step } = at;
   const { nodes } = replay.run;
-  const laneHeight = (height - axisHeight - footHeight) / nodes.length;
-  const y = (node: string) => Math.round(axisHeight + (nodes.indexOf(node) + 0.5) * laneHeight + 12);
+  const laneHeight = Math.min(maxLaneHeight, (height - heightFor(replay, 0)) / (nodes.length - 1));
+  const top = axisHeight + margin + (height - heightFor(replay, laneHeight)) / 2;
+  const y = (node: string) => Math.round(top + nodes.indexOf(node) * laneHeight);
   const now = nowAt(layout, step);
   const frame = { ...at, now, y, selection };
   const inView = (from: number, to: number) => to >= left && from <= left + width;
@@ -170,6 +175,9 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
       onKeyDown: ({ key }: KeyboardEvent) => (key === "Enter" || key === " ") && selection.select(node, entry.id),
     };
   const isPlain = kind === "light" || kind === "note";
+  // The last node has its labels below its line, where no arrow passes.
+  const side = replay.run.nodes.indexOf(node) === replay.run.nodes.length - 1 ? 1 : -1;
+  const labelY = side * (isPlain ? 14 : 22);
   return (
     <g
       class={`mark ${kind} ${entry ? replay.colour(entry.author) : ""}`}
@@ -177,7 +185,7 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
       {...control}
     >
       <title>{caption(events)}</title>
-      {!isPlain && label && <path class="shaft" d="M0 0v-12" />}
+      {!isPlain && label && <path class="shaft" d={`M0 0V${labelY}`} />}
       <circle class={radius > 3 ? "clock" : "head"} r={radius} />
       {radius > 3 && (
         <text class="count" y={4}>
@@ -188,14 +196,14 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
         <rect
           class={isPlain ? "backdrop" : "pill"}
           x={-width / 2}
-          y={isPlain ? -21 : -31}
+          y={labelY - (isPlain ? 6 : 9.5)}
           width={width}
-          height={isPlain ? 14 : 19}
+          height={isPlain ? 12 : 19}
           rx={6}
         />
       )}
       {label && (
-        <text class={isPlain ? "" : "label"} y={isPlain ? -10 : -17}>
+        <text class={isPlain ? "" : "label"} y={labelY + 4.5}>
           {label}
         </text>
       )}

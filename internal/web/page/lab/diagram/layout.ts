@@ -18,10 +18,10 @@ export type Arrow = Flight & { source: Mark; target?: Mark; endX: number };
 export type Span = { node: string; kind: string; left: number; right: number };
 export type Layout = { columns: Column[]; arrows: Arrow[]; spans: Span[] };
 
-export const namesWidth = 56;
+export const namesWidth = 62;
 export const gapWidth = 64;
 /** The room after the "now" line, for the labels of packets in flight. */
-export const tailWidth = 130;
+export const tailWidth = 150;
 export const fontFamily = "Helvetica, Arial, sans-serif";
 const longGapMs = 200;
 const minArrowWidth = 48;
@@ -40,7 +40,7 @@ export function packetLook(packet: Packet): Look {
 }
 
 function lookOf(e: RunEvent): Look | undefined {
-  const { marks, roles } = words();
+  const { marks, roles, term } = words();
   switch (e.event) {
     case "start":
     case "end":
@@ -68,6 +68,7 @@ function lookOf(e: RunEvent): Look | undefined {
     case "view":
       return { kind: e.event === "cut" ? "fault" : "note", label: `${marks[e.event]} ${e.peers?.join(" ") ?? ""}` };
     case "role":
+      if (e.role === "candidate") return { kind: "note", label: `${roles.candidate}, ${term} ${e.term}` };
       return e.role === "leader" ? { kind: "leader", label: `★ ${roles.leader}` } : { kind: "note", label: roles[e.role] };
     case "violation":
       return { kind: "fault", label: `⚠ ${e.invariant}` };
@@ -113,7 +114,7 @@ function addEvent(column: Column, e: RunEvent, replay: Replay, arrows: Map<numbe
   if (e.event === "send" && flight && mark) arrows.set(e.packet.id, { ...flight, source: mark, endX: Infinity });
   if (!arrow || e.event === "hold") return;
   arrow.target = mark;
-  arrow.endX = mark?.x ?? Math.max(minX, column.left + 8);
+  arrow.endX = mark?.x ?? Math.max(arrow.source.x + 16, column.left + 8);
   column.right = Math.max(column.right, arrow.endX + 6);
 }
 
@@ -146,11 +147,12 @@ export function layOut(replay: Replay, shown: Shown): Layout {
   replay.run.steps.forEach(({ time }, step) => {
     if (!replay.isVisible(step, shown)) return;
     const gap = time - previous.time >= longGapMs ? `+${duration(time - previous.time, 1)}` : undefined;
-    const left = previous.right + (gap ? gapWidth : 0);
+    const isLater = time !== labelled.time;
+    const left = Math.max(previous.right + (gap ? gapWidth : 0), isLater ? labelled.right : 0);
     const column: Column = { step, left, right: left + 12, marks: [], gap };
-    if (time !== labelled.time && left >= labelled.right) {
+    if (isLater) {
       column.time = duration(time);
-      labelled = { time, right: left + textWidth(column.time, "12px") + 16 };
+      labelled = { time, right: left + textWidth(column.time, "12px") + 8 };
     }
     for (const event of replay.eventsAt(step, shown)) addEvent(column, event, replay, arrows);
     columns.push(column);

@@ -27,7 +27,10 @@ export function App() {
   return (
     <>
       <Header catalog={start.catalog} />
-      <main class={now().length > 1 ? "lab comparing" : "lab"} aria-busy={state.pendingRequests > 0}>
+      <main
+        class={now().length > 1 ? "lab comparing" : at.replay.run.nodes.length > 4 ? "lab crowded" : "lab"}
+        aria-busy={state.pendingRequests > 0}
+      >
         <Lesson key={state.lesson} catalog={start.catalog} ruleOff={at.replay.run.rule} />
         <Player at={at} />
         <Nodes at={at} />
@@ -97,7 +100,7 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
         <h2>
           {lesson ? (
             <>
-              <span class="sound">{translated(lesson.title)} · </span>
+              <b class="sound">{translated(lesson.title)} · </b>
               {translated(lesson.question)}
             </>
           ) : (

@@ -20,11 +20,17 @@ const keys: Record<string, () => void> = {
 /** Handles the player's keys, unless the focused control needs the key itself. */
 function onKey(event: KeyboardEvent) {
   const move = keys[event.key];
-  const owners = event.key === " " ? "input:not([type=range]), button, [role=button]" : "input[type=text]";
+  const owners =
+    event.key === " " ? "input:not([type=range]), button, [role=button]" : "input[type=text]:not(:placeholder-shown)";
   if (!move || state.dialog || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   if (event.target instanceof Element && event.target.matches(owners)) return;
   event.preventDefault();
   move();
+}
+
+/** Takes the focus off a button after a mouse click, so that Space plays instead of repeating the click. */
+function onClick({ detail: clicks }: MouseEvent) {
+  if (clicks && !state.dialog) document.querySelector<HTMLElement>(":is(button, [role=button], [type=checkbox]):focus")?.blur();
 }
 
 export function Player({ at }: { at: Position }) {
@@ -69,7 +75,8 @@ export function Player({ at }: { at: Position }) {
 
 function Verdict() {
   const run = now().findIndex(({ replay }) => replay.violations.length > 0);
-  const violation = now()[run]?.replay.violations[0];
+  const violations = now()[run]?.replay.violations ?? [];
+  const violation = violations.find(({ divergence }) => divergence) ?? violations[0];
   if (!violation) return <span class="sound">✓ {words().sound}</span>;
   const jump = () => update({ run, cursor: findMoment(state.moments, run, violation.step), playing: false, selected: undefined });
   return (
@@ -90,7 +97,11 @@ function Transport() {
   const { playing, speed, stops, cursor } = state;
   useLayoutEffect(() => {
     addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
+    addEventListener("click", onClick, true);
+    return () => {
+      removeEventListener("keydown", onKey);
+      removeEventListener("click", onClick, true);
+    };
   }, []);
   useLayoutEffect(() => {
     const timer = playing ? setInterval(advancePlayback, stepMs / speed) : undefined;

@@ -29,7 +29,7 @@ export function Why({ at: { replay, step } }: { at: Position }) {
   const w = words();
   const entry = replay.entries.get(state.selected?.id ?? "");
   const node = replay.statesAt(step).find(({ node }) => node === state.selected?.node);
-  const violations = replay.violationsBy(step);
+  const violations = replay.violationsBy(step).sort((a, b) => Number(!a.divergence) - Number(!b.divergence) || b.step - a.step);
   return (
     <section class={violations.length ? "why panel diverged" : "why panel"} aria-label={w.why} aria-live="polite" tabIndex={0}>
       {entry && node && (
@@ -42,7 +42,7 @@ export function Why({ at: { replay, step } }: { at: Position }) {
       {violations.map((violation) => (
         <Broken key={violation} violation={violation} />
       ))}
-      {violations.length > 0 && replay.run.stopped && <p class="muted">{w.stopped}</p>}
+      {replay.run.stopped && violations.length === replay.violations.length && <p class="muted">{w.stopped}</p>}
       {!entry && violations.length === 0 && (
         <>
           <h2>{w.why}</h2>

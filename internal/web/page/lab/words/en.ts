@@ -157,6 +157,11 @@ export const en = {
     role: (who: Who, role: string, term: number) => `${subject(who, "takes", "take")} the role of ${role} in term ${term}.`,
     violation: (name: string) => `The invariant ${name} is broken.`,
   },
+  bursts: {
+    send: (count: number, type: string) => `${count} ${type} packets are sent.`,
+    receive: (count: number, type: string) => `${count} ${type} packets arrive.`,
+    lose: (count: number, type: string) => `${count} ${type} packets are lost.`,
+  },
   legend: {
     event: "An event, with the node's Lamport clock after it. Time runs to the right, not to scale.",
     message: "A message with its timestamp, in its author's colour. It is not final yet.",

@@ -163,6 +163,11 @@ export const pt: typeof en = {
     role: (who, role, term) => `${subject(who, "assume", "assumem")} o papel de ${role} no mandato ${term}.`,
     violation: (name) => `O invariante ${name} foi violado.`,
   },
+  bursts: {
+    send: (count, type) => `${count} pacotes ${type} são enviados.`,
+    receive: (count, type) => `${count} pacotes ${type} chegam.`,
+    lose: (count, type) => `${count} pacotes ${type} se perdem.`,
+  },
   legend: {
     event: "Um evento, com o relógio de Lamport do nó depois dele. O tempo corre para a direita, fora de escala.",
     message: "Uma mensagem com seu carimbo, na cor do autor. Ainda não é definitiva.",

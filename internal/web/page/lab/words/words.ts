@@ -61,14 +61,29 @@ function sentence(e: RunEvent, nodes: string[]): string {
   }
 }
 
+const maxListedPackets = 6;
+
+/** Finds the protocol packets that are too many to list, and maps each of their events to a sentence that counts them. */
+function burstsIn(events: RunEvent[]): Map<RunEvent, string> {
+  const bursts = new Map<RunEvent, string>();
+  for (const e of events) {
+    if (bursts.has(e) || !("packet" in e) || e.event === "hold" || e.packet.entries) continue;
+    const burst = events.filter((other) => other.event === e.event && other.packet.type === e.packet.type);
+    if (burst.length <= maxListedPackets) continue;
+    for (const other of burst) bursts.set(other, words().bursts[e.event](burst.length, e.packet.type));
+  }
+  return bursts;
+}
+
 /** Describes the events of a step. Events that differ only in their node or receiver share a sentence. */
 export function caption(events: RunEvent[]): string {
+  const bursts = burstsIn(events);
   const alike = new Map<string, { event: RunEvent; nodes: Set<string> }>();
   for (const event of events) {
-    const key = sentence(event, []);
+    const key = bursts.get(event) ?? sentence(event, []);
     const group = alike.get(key) ?? { event, nodes: new Set() };
     group.nodes.add("packet" in event ? event.packet.to : (event.node ?? ""));
     alike.set(key, group);
   }
-  return [...alike.values()].map(({ event, nodes }) => sentence(event, [...nodes].sort())).join(" ");
+  return [...alike.values()].map(({ event, nodes }) => bursts.get(event) ?? sentence(event, [...nodes].sort())).join(" ");
 }
