@@ -18,7 +18,7 @@ func TestTheLabShowsABrokenRule(t *testing.T) {
 	p.sees(named("note", ""))
 	p.clicks(labSwitch, labJump)
 	p.sees(labCaption("is broken"), labWhy.with(wording("It promises")), labWhy.with(wording("Position 1 at")))
-	if n := ask[int](p.webPage, "count", buttonFrom("≠")); n != 2 {
+	if n := ask[int](p.webPage, "count", buttonFrom("⚠")); n != 2 {
 		t.Errorf("the cards mark %d diverging messages, want 2", n)
 	}
 	p.clicks(button("Switch a rule off"), buttonFrom("All rules on"))
@@ -49,15 +49,29 @@ func TestTheLabStepsByButtonsAndKeys(t *testing.T) {
 	}
 	p.do("lacks", labDiagram.with(button("")))
 	p.clicks(button("Speed 1×"), button("Speed 2×"), button("Speed 4×"), button("Play"))
-	p.sees(last, button("Play"), labDiagram.with(wording("ACK")))
+	p.sees(last, button("Play"), saying("group", "sends ACK"))
 	p.clicks(named("checkbox", "ACKs"))
-	p.do("lacks", labDiagram.with(wording("ACK")))
+	p.do("lacks", saying("group", "sends ACK"))
 
 	p.do("fill", named("slider", "Step"), "1")
 	p.sees(second)
 	p.do("reload")
 	p.sees(second)
 	p.stepsTo(labCaption("n1 sends A to n2 and n3."))
+}
+
+func TestTheLabReachesTheBeginningOfALongRun(t *testing.T) {
+	p := openLab(t, sceneFile(t, oneMessageScene+strings.Repeat("say n2 \"B\"\nfinish\n", 8)))
+	p.clicks(button("To the end"))
+	written, final := labDiagram.with(button("A at n1")), labMessage("n1", "Final", "A")
+	p.do("lacks", written)
+	p.do("evaluate", `void document.querySelector(".scroller").scrollTo(0, 0)`)
+	p.do("seesInView", written)
+	p.clicks(button("Step back"))
+	p.do("lacks", written)
+	p.do("lacks", final)
+	p.clicks(labCard("n1").with(button("+4")))
+	p.sees(final)
 }
 
 func TestTheLabExplainsAHeldMessage(t *testing.T) {

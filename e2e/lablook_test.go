@@ -81,7 +81,7 @@ func TestShotsOfTheLab(t *testing.T) {
 	shot := func(name string) { p.do("shot", filepath.Join(folder, name+".png")) }
 	p.tour(shot)
 	p.clicks(labLesson(1))
-	p.stepsTo(labCaption("receive C"))
+	p.stepsTo(labCaption("becomes final"))
 	p.clicks(named("group", "Hold-back queue").with(button("")))
 	shot("lab")
 	p.clicks(labLesson(5), button("To the end"), button("Save and open"))

@@ -12,8 +12,12 @@ export function Diagram({ at, run }: { at: Position; run: number }) {
   const layout = useMemo(() => layOut(at.replay, state.shown), [at.replay, state.shown, state.language]);
   const scroller = useRef<HTMLElement>(null);
   const [{ width, height }, setSize] = useState({ width: 0, height: 0 });
-  const [left, setLeft] = useState(0);
   const fullWidth = Math.max(width, nowAt(layout, at.step) + tailWidth);
+  // The viewport shows the "now" line, unless it has been scrolled since the last step.
+  const [scrolled, setScrolled] = useState<{ at: Position; left: number }>();
+  const end = fullWidth - width;
+  const left = scrolled?.at === at ? Math.min(scrolled.left, end) : end;
+  const onScroll = (to: number) => setScrolled(Math.abs(to - end) < 1.5 ? undefined : { at, left: to });
 
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => entry && setSize(entry.contentRect));
@@ -22,8 +26,8 @@ export function Diagram({ at, run }: { at: Position; run: number }) {
   }, []);
   useLayoutEffect(() => {
     scroller.current?.scrollTo(fullWidth, 0);
-    setLeft(scroller.current?.scrollLeft ?? 0);
-  }, [fullWidth, width, layout]);
+    setScrolled(undefined);
+  }, [end, at]);
 
   const name = words().orderings[at.replay.run.ordering];
   const select = (node: string, id: string) => update({ run, selected: { node, id } });
@@ -37,7 +41,7 @@ export function Diagram({ at, run }: { at: Position; run: number }) {
         tabIndex={0}
         aria-label={name}
         style={{ minHeight: `${heightFor(at.replay, minLaneHeight)}px` }}
-        onScroll={(event) => setLeft(event.currentTarget.scrollLeft)}
+        onScroll={(event) => onScroll(event.currentTarget.scrollLeft)}
       >
         <div style={{ width: `${fullWidth}px` }}>
           {width > 0 && <Drawing at={at} layout={layout} left={left} width={width} height={height} selection={selection} />}

@@ -50,20 +50,25 @@ export function Drawing({ at, layout, left, width, height, selection }: Props) {
         .filter((span) => span.left < future && inView(span.left, span.right))
         .map((span) => {
           const right = Math.min(span.right < future ? span.right : now, left + width);
-          return <path key={span} class={`span ${span.kind}`} d={`M${Math.max(span.left, left)} ${y(span.node)}H${right}`} />;
+          return (
+            <path
+              key={span.node + span.kind + span.left}
+              class={`span ${span.kind}`}
+              d={`M${Math.max(span.left, left)} ${y(span.node)}H${right}`}
+            />
+          );
         })}
       <path class="now" d={`M${now} ${axisHeight}V${height}`} />
       <text class="time" x={now + 5} y={height - 5}>
         {words().now}
       </text>
-      {arrows.map((arrow) => (
-        <PacketArrow key={arrow.packet.id} arrow={arrow} frame={frame} />
-      ))}
+      <Arrows arrows={arrows.filter(({ source }) => source.kind === "light")} frame={frame} />
+      <Arrows arrows={arrows.filter(({ source }) => source.kind !== "light")} frame={frame} />
       <FlightLabels arrows={arrows} frame={frame} />
       {columns
         .flatMap((column) => column.marks)
         .map((mark) => (
-          <EventMark key={mark} mark={mark} frame={frame} />
+          <EventMark key={`${mark.node} ${mark.x}`} mark={mark} frame={frame} />
         ))}
       <rect class="paper" x={left - 1} width={namesWidth} height={height} />
       {replay.statesAt(step).map(({ node, role }) => (
@@ -111,26 +116,39 @@ function tipOf({ packet, source, target, endX, ended }: Arrow, { step, now, y }:
   return { x: now, y: from + (to - from) * progress };
 }
 
-function PacketArrow({ arrow, frame }: { arrow: Arrow; frame: Frame }) {
+/** Returns the shaft and the end of an arrow, each as a CSS class and path data. */
+function shapesOf(arrow: Arrow, frame: Frame): [string, string][] {
   const { packet, source, target } = arrow;
-  const { kind, entry, label } = packetLook(packet);
   const tip = tipOf(arrow, frame);
   const [dx, dy] = [tip.x - source.x, tip.y - frame.y(packet.from)];
+  const length = Math.hypot(dx, dy);
+  const point = (back: number, aside = 0) =>
+    `${(tip.x - (back * dx + aside * dy) / length).toFixed(1)} ${(tip.y - (back * dy - aside * dx) / length).toFixed(1)}`;
   const isFlying = arrow.ended > frame.step;
   const inset = isFlying || !target ? 0 : radiusOf(target) + 1;
-  const degrees = (Math.atan2(dy, dx) * 180) / Math.PI;
+  const size = source.kind === "light" ? 3 : 5;
+  const head = `M${point(inset)}L${point(inset + 2 * size, size)} ${point(inset + 2 * size, -size)}z`;
+  return [
+    [isFlying ? "shaft flying" : "shaft", `M${point(length)}L${point(inset + 5)}`],
+    isFlying || target ? ["head", head] : ["lost", `M${point(0)}m-4 -4l8 8m0 -8l-8 8`],
+  ];
+}
+
+/** Draws all arrows of one style as a single path, because hundreds of elements make a step slow. */
+function Arrows({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
+  const paths = new Map<string, string>();
+  for (const arrow of arrows) {
+    const { kind, entry } = arrow.source;
+    for (const [shape, data] of shapesOf(arrow, frame)) {
+      const style = `${shape} ${entry ? frame.replay.colour(entry.author) : kind}`;
+      paths.set(style, (paths.get(style) ?? "") + data);
+    }
+  }
   return (
-    <g
-      class={`arrow ${kind} ${entry ? frame.replay.colour(entry.author) : ""}`}
-      transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`}
-    >
-      <title>{`${label}: ${packet.from} → ${packet.to}`}</title>
-      <path class={isFlying ? "shaft flying" : "shaft"} d={`M${-inset - 5} 0H${-Math.hypot(dx, dy)}`} />
-      {isFlying || target ? (
-        <path class="head" d={`M${-inset} 0${kind === "light" ? "l-7 -3v6z" : "l-10 -4.5v9z"}`} />
-      ) : (
-        <path class="lost" d="M-4 -4l8 8m0 -8l-8 8" transform={`rotate(${-degrees})`} />
-      )}
+    <g>
+      {[...paths].map(([style, data]) => (
+        <path key={style} class={style} d={data} />
+      ))}
     </g>
   );
 }
@@ -144,7 +162,7 @@ function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
     .sort((a, b) => rank(a) - rank(b))
     .map((arrow) => {
       const tip = tipOf(arrow, frame);
-      const y = [tip.y, tip.y + 14, tip.y - 14].find((free) => taken.every((used) => Math.abs(used - free) > 13));
+      const y = [tip.y, tip.y + 17, tip.y - 17].find((free) => taken.every((used) => Math.abs(used - free) > 16));
       if (y === undefined) return null;
       taken.push(y);
       const { kind, entry, label } = packetLook(arrow.packet);
@@ -165,6 +183,7 @@ function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
 function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; frame: Frame }) {
   const { node, kind, label, entry, width, events } = mark;
   const radius = radiusOf(mark);
+  if (kind === "light" && !label) return <circle class="head light" cx={mark.x} cy={y(node)} r={radius} />;
   const control = entry &&
     selection && {
       role: "button" as const,
@@ -179,32 +198,30 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
   const side = replay.run.nodes.indexOf(node) === replay.run.nodes.length - 1 ? 1 : -1;
   const labelY = side * (isPlain ? 14 : 22);
   return (
-    <g
-      class={`mark ${kind} ${entry ? replay.colour(entry.author) : ""}`}
-      transform={`translate(${mark.x} ${y(node)})`}
-      {...control}
-    >
-      <title>{caption(events)}</title>
-      {!isPlain && label && <path class="shaft" d={`M0 0V${labelY}`} />}
-      <circle class={radius > 3 ? "clock" : "head"} r={radius} />
+    <g class={`mark ${kind} ${entry ? replay.colour(entry.author) : ""}`} transform={`translate(${mark.x} ${y(node)})`}>
+      <g {...control}>
+        <title>{caption(events)}</title>
+        {!isPlain && label && <path class="shaft" d={`M0 0V${labelY}`} />}
+        <circle class={radius > 3 ? "clock" : "head"} r={radius} />
+        {label && (
+          <rect
+            class={isPlain ? "backdrop" : "pill"}
+            x={-width / 2}
+            y={labelY - (isPlain ? 6 : 9.5)}
+            width={width}
+            height={isPlain ? 12 : 19}
+            rx={6}
+          />
+        )}
+        {label && (
+          <text class={isPlain ? "" : "label"} y={labelY + 4.5}>
+            {label}
+          </text>
+        )}
+      </g>{" "}
       {radius > 3 && (
         <text class="count" y={4}>
           {events[0]?.clock}
-        </text>
-      )}
-      {label && (
-        <rect
-          class={isPlain ? "backdrop" : "pill"}
-          x={-width / 2}
-          y={labelY - (isPlain ? 6 : 9.5)}
-          width={width}
-          height={isPlain ? 12 : 19}
-          rx={6}
-        />
-      )}
-      {label && (
-        <text class={isPlain ? "" : "label"} y={labelY + 4.5}>
-          {label}
         </text>
       )}
     </g>

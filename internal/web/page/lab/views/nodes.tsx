@@ -38,6 +38,9 @@ export function Nodes({ at }: { at: Position }) {
   );
 }
 
+/** How many messages a long list shows until it is expanded. */
+const recentMessages = 5;
+
 type Props = { at: Position; node: NodeState };
 
 function Card({ at, node }: Props) {
@@ -46,10 +49,18 @@ function Card({ at, node }: Props) {
     .violationsBy(at.step)
     .flatMap(({ divergence: d }) => d?.entries.filter((_, i) => d.nodes[i] === node.node) ?? [])
     .map((entry) => entry.id);
+  const [expanded, setExpanded] = useState(false);
+  const canFold = (name: string, ids: string[]) => name !== "queue" && diverged.length === 0 && ids.length > recentMessages + 1;
   const messages = (name: "arrived" | "queue" | "final", ids: string[] = []) => (
     <div class={name} role="group" aria-label={w[name]}>
       <span class="muted">{w[name]}</span>
-      {ids.map((id) => (
+      {canFold(name, ids) && (
+        <Button class="fold" title={w.earlier} aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+          {expanded ? "−" : "+"}
+          {ids.length - recentMessages}
+        </Button>
+      )}
+      {(canFold(name, ids) && !expanded ? ids.slice(-recentMessages) : ids).map((id) => (
         <Message key={id} at={at} node={node} id={id} diverges={name === "final" && diverged.includes(id)} />
       ))}
     </div>
@@ -116,7 +127,7 @@ function Message({ at: { replay }, node: { node }, id, diverges }: Props & { id:
       aria-pressed={state.selected?.id === id && state.selected.node === node}
       onClick={() => update({ selected: { node, id } })}
     >
-      {diverges && "≠ "}
+      {diverges && "⚠ "}
       <bdi>{entryName(entry)}</bdi>
       <sub>{entry.timestamp}</sub>
     </Button>

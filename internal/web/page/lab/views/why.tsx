@@ -29,6 +29,7 @@ export function Why({ at: { replay, step } }: { at: Position }) {
   const w = words();
   const entry = replay.entries.get(state.selected?.id ?? "");
   const node = replay.statesAt(step).find(({ node }) => node === state.selected?.node);
+  // A divergence is explained in preference to the latest other violation.
   const violations = replay.violationsBy(step).sort((a, b) => Number(!a.divergence) - Number(!b.divergence) || b.step - a.step);
   return (
     <section class={violations.length ? "why panel diverged" : "why panel"} aria-label={w.why} aria-live="polite" tabIndex={0}>
@@ -39,9 +40,11 @@ export function Why({ at: { replay, step } }: { at: Position }) {
         </h2>
       )}
       {entry && node && (entry.step > step ? <p>{w.notWritten}</p> : <Reasons entry={entry} node={node} />)}
-      {violations.map((violation) => (
-        <Broken key={violation} violation={violation} />
-      ))}
+      {violations
+        .filter((violation) => violation.step === violations[0]?.step)
+        .map((violation) => (
+          <Broken key={violation} violation={violation} />
+        ))}
       {replay.run.stopped && violations.length === replay.violations.length && <p class="muted">{w.stopped}</p>}
       {!entry && violations.length === 0 && (
         <>

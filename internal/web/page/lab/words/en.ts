@@ -69,6 +69,7 @@ export const en = {
   arrived: "Arrived",
   queue: "Hold-back queue",
   final: "Final",
+  earlier: "Earlier messages",
   textAt: (node: string) => `Message to write at ${node}`,
   messageAt: (text: string, node: string) => `${text} at ${node}`,
   actions: {

@@ -77,6 +77,7 @@ export const pt: typeof en = {
   arrived: "Chegada",
   queue: "Fila de espera",
   final: "Definitivas",
+  earlier: "Mensagens anteriores",
   textAt: (node) => `Mensagem para escrever em ${node}`,
   messageAt: (text, node) => `${text} em ${node}`,
   actions: {

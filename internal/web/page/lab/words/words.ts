@@ -6,7 +6,8 @@ import { pt } from "./pt";
 
 export const words = () => (state.language === "pt-BR" ? pt : en);
 export const translated = (text: Text) => text[state.language];
-export const list = (items: string[] = []) => new Intl.ListFormat(state.language).format(items);
+const listFormats = { en: new Intl.ListFormat("en"), "pt-BR": new Intl.ListFormat("pt-BR") };
+export const list = (items: string[] = []) => listFormats[state.language].format(items);
 
 export function duration(ms: number, digits = 3): string {
   const text = ms < 1000 ? `${Number(ms.toFixed(1))} ms` : `${Number((ms / 1000).toFixed(digits))} s`;
