@@ -18,7 +18,7 @@ var labSteps = flag.Int("lab-steps", 0, "how many steps of the lab a measurement
 
 const labLessons = 8
 
-// tour visits every lesson and dialog, a broken rule, and a run of seven nodes.
+// tour visits every lesson and dialog, faults with all layers, a broken rule, and a run of seven nodes.
 func (p *labPage) tour(visit func(name string)) {
 	visit("start")
 	for i := 1; i <= labLessons; i++ {
@@ -27,6 +27,12 @@ func (p *labPage) tour(visit func(name string)) {
 		p.do("fill", named("slider", "Step"), strconv.Itoa(steps*2/3))
 		visit(fmt.Sprint("lesson-", i))
 	}
+	p.clicks(labLesson(7))
+	p.stepsTo(labCaption("n1 writes B"))
+	p.clicks(labCard("n2").with(button("Freeze")), named("checkbox", "Raft"), named("checkbox", "Background"))
+	p.clicks(button("Step forward"), button("Step forward"), labMessage("n3", "Hold-back queue", "A"))
+	visit("faults")
+	p.clicks(named("checkbox", "Raft"), named("checkbox", "Background"))
 	p.clicks(labLesson(1), labSwitch, labJump)
 	visit("broken")
 	for _, dialog := range []string{"New run", "Switch a rule off", "Scene", "Save and open", "Glossary", "Partition"} {
@@ -90,15 +96,21 @@ func TestShotsOfTheLab(t *testing.T) {
 	shot("dark-portuguese")
 }
 
-// TestMeasureLabSteps prints how long a step takes, including the paint, with seven nodes and all layers shown.
+// TestMeasureLabSteps prints how long a step takes, including the paint, with all layers shown.
 func TestMeasureLabSteps(t *testing.T) {
 	if *labSteps == 0 {
 		t.Skip("make lab-steps runs it")
 	}
+	t.Run("3 nodes", func(t *testing.T) { measureLabSteps(t, 3, 60, 500) })
+	t.Run("7 nodes", func(t *testing.T) { measureLabSteps(t, 7, 40, 50) })
+}
+
+func measureLabSteps(t *testing.T, nodes, messages, intervalMs int) {
+	t.Helper()
 	var scene strings.Builder
-	scene.WriteString("nodes 7 ordering=lamport\n")
-	for i := range 40 {
-		fmt.Fprintf(&scene, "at %dms\nsay n%d \"M%d\"\n", 50*(i+1), i%7+1, i)
+	fmt.Fprintf(&scene, "nodes %d ordering=lamport\n", nodes)
+	for i := range messages {
+		fmt.Fprintf(&scene, "at %dms\nsay n%d \"M%d\"\n", intervalMs*(i+1), i%nodes+1, i)
 	}
 	file := sceneFile(t, scene.String()+"finish\n")
 	lines, err := exec.Command(built(t, "E2E_HEADLESS"), "lab", file, "--json").Output()

@@ -1,4 +1,5 @@
 // Draws the part of a layout that lies in a viewport, up to the current step.
+import { useMemo } from "preact/hooks";
 import type { Position, Replay } from "../model/replay";
 import { caption, words } from "../words/words";
 import { type Arrow, type Column, fontFamily, gapWidth, type Layout, type Mark, namesWidth, nowAt, packetLook } from "./layout";
@@ -183,6 +184,7 @@ function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
 function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; frame: Frame }) {
   const { node, kind, label, entry, width, events } = mark;
   const radius = radiusOf(mark);
+  const description = useMemo(() => caption(events), [events]);
   if (kind === "light" && !label) return <circle class="head light" cx={mark.x} cy={y(node)} r={radius} />;
   const control = entry &&
     selection && {
@@ -200,7 +202,7 @@ function EventMark({ mark, frame: { replay, y, selection } }: { mark: Mark; fram
   return (
     <g class={`mark ${kind} ${entry ? replay.colour(entry.author) : ""}`} transform={`translate(${mark.x} ${y(node)})`}>
       <g {...control}>
-        <title>{caption(events)}</title>
+        <title>{description}</title>
         {!isPlain && label && <path class="shaft" d={`M0 0V${labelY}`} />}
         <circle class={radius > 3 ? "clock" : "head"} r={radius} />
         {label && (

@@ -41,7 +41,6 @@ async function play(body: object) {
     history: [...state.history, { scene, lesson, cursor }],
     dialog: undefined,
     selected: undefined,
-    discardNotice: state.discardNotice === "showing" ? ("seen" as const) : state.discardNotice,
   };
   return { change, step: result.step };
 }
@@ -83,8 +82,8 @@ export const act = (action: Action) =>
     const { scene, run, selected } = state;
     const isFirstDiscard = state.discardNotice === "unseen" && state.stops.filter((stop) => stop > state.cursor).length > 1;
     const { change, step } = await play({ scene, action: { ...action, run, step: now()[run]?.step } });
-    const discardNotice = isFirstDiscard ? "showing" : change.discardNotice;
-    update({ ...change, selected, discardNotice, cursor: findMoment(change.moments, run, step) });
+    update({ ...change, selected, cursor: findMoment(change.moments, run, step) });
+    if (isFirstDiscard) update({ discardNotice: "showing" });
   });
 
 export const undo = () =>

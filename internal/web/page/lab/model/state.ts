@@ -38,6 +38,7 @@ export function onUpdate(render: () => void) {
 }
 
 export function update(change: Partial<typeof state>) {
+  if (change.cursor !== undefined && state.discardNotice === "showing") state.discardNotice = "seen";
   Object.assign(state, change);
   if (change.moments || change.shown) {
     const isStop = (moment: Moment) => moment.some(({ replay, step, moved }) => moved && replay.isVisible(step, state.shown));

@@ -104,7 +104,7 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
               {translated(lesson.question)}
             </>
           ) : (
-            w.ownRun
+            <b class="sound">{w.ownRun}</b>
           )}
         </h2>
         <p>
