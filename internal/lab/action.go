@@ -23,7 +23,8 @@ type Action struct {
 	Packet int      `json:"packet"`
 }
 
-// Act cuts a scene off after the action's step, appends the action, and plays the new scene.
+// Act cuts a scene off after the action's step, appends the action, and plays the new scene. Comment lines
+// from the discarded part move to the end.
 func Act(scene string, a Action) (Result, error) {
 	old, err := Play(scene)
 	if err != nil {
@@ -41,7 +42,8 @@ func Act(scene string, a Action) (Result, error) {
 		return Result{}, err
 	}
 	lines := append(linesUpTo(old.Scene, run, a.Step), command)
-	result, err := Play(strings.Join(lines, "\n") + "\nfinish\n")
+	comments := slices.DeleteFunc(strings.Split(old.Scene, "\n")[len(lines)-1:], func(line string) bool { return !strings.HasPrefix(strings.TrimSpace(line), "#") })
+	result, err := Play(strings.Join(slices.Concat(lines, []string{"finish"}, comments), "\n") + "\n")
 	if err != nil {
 		return Result{}, err
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -58,6 +59,21 @@ func TestAHeldAcknowledgementBlocksUntilItIsDelivered(t *testing.T) {
 	}
 }
 
+func TestARunLastsUntilACrashIsNoticedAndKeepsItsComments(t *testing.T) {
+	r, err := Act("nodes 3 ordering=leader\nfinish\n# my answer", Action{Do: "crash", Nodes: []string{"n1"}})
+	if err != nil || len(eventsOf(r.Runs[0], timeline.Suspect)) != 2 || !strings.Contains(r.Scene, "# my answer") {
+		t.Errorf("%v: %+v", err, r)
+	}
+}
+
+func TestAMessageFromOutsideTheViewIsLate(t *testing.T) {
+	run := play(t, "nodes 3\npartition n1 n2,n3\nwrite n1 A\nwrite n2 B\nrun 2s\nheal\nfinish", "").Runs[0]
+	finals := eventsOf(run, timeline.Final)
+	if len(finals) != 6 || slices.ContainsFunc(finals, func(e timeline.Event) bool { return e.Late != (e.Entry.Text == "A") }) {
+		t.Errorf("%+v", finals)
+	}
+}
+
 func TestAMessageStaysTextInTheScene(t *testing.T) {
 	for _, text := range []string{`"; kill n1 # \`, "times=3", "x=1 mutant=own-clock", "olá 👨‍👩‍👧", "a\nkill n2"} {
 		r, err := Act("nodes 2\nsay n2 times=3\nfinish", Action{Step: 1, Do: "write", Nodes: []string{"n1"}, Text: text})
@@ -86,7 +102,9 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 		"nodes 2\nrun -1s":                  `line 2: "-1s" is not a duration`,
 		"nodes 2\ndrop n1>n2 ACK":           "line 2: no such packet is in flight",
 		"nodes 2\nsay n1 A times=1000000":   "line 2: a run can have at most 60 messages",
-		"nodes 2\nrun 1h":                   "line 2: a run can have at most 10 simulated minutes",
+		"nodes 2\nat 1s\nat 5ms":            "line 3: want a time that is not before",
+		"nodes 3\nsplit n1, n2 n3":          "line 2: a list of nodes has no spaces",
+		"nodes 2\nrun 9m\nrun 9m":           "line 3: a run can have at most 10 simulated minutes",
 		"nodes 2\ntoggle n1 1ms\nrun 1m":    "line 3: a run can have at most 20000 events",
 		"nodes 2\nkill n1\nexpect forks n1": "line 3: the simulator cannot run this command here",
 		strings.Repeat("#", 70_000):         "a scene can have at most 64 KiB",
@@ -111,7 +129,7 @@ func TestTheScenesOfTheProtocolPlayOrExceedALimit(t *testing.T) {
 		switch r, err := Play(string(scene)); {
 		case err == nil && eventsOf(r.Runs[0], timeline.Violation) == nil:
 			played++
-		case err == nil || !strings.Contains(err.Error(), "at most") && !strings.Contains(err.Error(), "2 to 7"):
+		case err == nil || !regexp.MustCompile("at most|2 to 7|the limit").MatchString(err.Error()):
 			t.Errorf("%s: %v", file, err)
 		}
 	}

@@ -104,6 +104,9 @@ func TestEachLessonAgreesAndBreaksWithoutItsRule(t *testing.T) {
 func TestTheAnswersAreTrue(t *testing.T) {
 	run := func(name string) timeline.Run { return play(t, lesson(name), "").Runs[0] }
 	lamport, silent, returns, partition, both := run("lamport"), run("silent"), run("return"), run("partition"), play(t, lesson("compare"), "").Runs
+	packets := func(run timeline.Run) int {
+		return len(slices.DeleteFunc(eventsOf(run, timeline.Send), func(e timeline.Event) bool { return e.Packet.Layer == timeline.Background }))
+	}
 	var election []string
 	for _, e := range eventsOf(run("bully"), timeline.Send) {
 		if p := e.Packet; p.Layer == timeline.Bully {
@@ -117,7 +120,7 @@ func TestTheAnswersAreTrue(t *testing.T) {
 		"5 s for the old leader":   stateAt(returns, "n3", 4700).Leader == "n2" && stateAt(returns, "n3", 5700).Role == "leader",
 		"two leaders":              stateAt(partition, "n2", 500).Role == "leader" && stateAt(partition, "n3", 500).Role == "leader",
 		"no leader":                stateAt(partition, "n2", 4400).Role != "leader" && stateAt(partition, "n3", 4400).Role != "leader",
-		"a leader needs less":      len(eventsOf(both[1], timeline.Send)) < len(eventsOf(both[0], timeline.Send)),
+		"a leader needs less":      packets(both[1]) < packets(both[0]),
 		"the crash delays Lamport": len(stateAt(both[0], "n2", 200).Final) == 2 && len(stateAt(both[1], "n2", 200).Final) == 3,
 	} {
 		if !holds {

@@ -38,7 +38,7 @@ func (c *canon) checkTransfer(n, to *node) {
 	stuck := max(n.stall, n.stuckUntil())
 	heldUp := stuck > 0 && w.now-stuck < w.hold() // a disk stall hid the voter's reconnection from the core
 	if least := w.hold() - w.hold()/20; heard < least && !heldUp {
-		w.failf(n.i, "P-6", "hands over to n%d, which it has heard for %s; T_hold is %s", to.i, heard, w.hold())
+		w.failf(n.i, "P-6", "n%d hands over to n%d, which has been connected for only %s; the minimum is %s", n.i, to.i, heard.Round(time.Millisecond), w.hold())
 	}
 	if n.continued > 0 && n.continued > w.now-maxLag || stuck > 0 && stuck > w.now-timerGrace {
 		return // the leader could not send its newest records yet

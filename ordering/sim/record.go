@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -204,7 +206,7 @@ func (r *recorder) commit(n *node, ready *room.Ready) {
 			continue
 		}
 		x := r.entries[f.Hash]
-		r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: f.Index})
+		r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: f.Index, Late: f.Late})
 		r.nodes[n.i].divergence = cmp.Or(r.nodes[n.i].divergence, r.divergence(n, x, int(f.Index)))
 		list := r.nodes[n.i].final
 		r.nodes[n.i].final = append(list[:min(len(list), int(f.Index)-1)], x)
@@ -229,7 +231,7 @@ func (r *recorder) violation(f *Failure) bool {
 	fatal := strings.HasPrefix(f.Invariant, "U")
 	if r.active() && !slices.Contains(r.violated, f.Invariant) {
 		r.violated = append(r.violated, f.Invariant)
-		e := timeline.Event{Kind: timeline.Violation, Invariant: f.Invariant, Detail: r.s.renumber(f.Detail)}
+		e := timeline.Event{Kind: timeline.Violation, Invariant: f.Invariant, Detail: r.readable(f.Detail)}
 		var n *node
 		if f.Node >= 0 {
 			n = r.s.w.nodes[f.Node]
@@ -238,4 +240,19 @@ func (r *recorder) violation(f *Failure) bool {
 		r.emit(n, e)
 	}
 	return !fatal
+}
+
+// readable rewrites a checker's finding with the scene's node names, and with texts instead of entry IDs.
+func (r *recorder) readable(detail string) string {
+	return regexp.MustCompile(`n\d+/\d+| in epoch \d+`).ReplaceAllStringFunc(r.s.renumber(detail), func(found string) string {
+		if found[0] == ' ' {
+			return "" // the lab shows views, but not their numbers
+		}
+		for _, n := range r.nodes {
+			if i := slices.IndexFunc(n.final, func(x timeline.Entry) bool { return x.ID == found }); i >= 0 {
+				return strconv.Quote(n.final[i].Text)
+			}
+		}
+		return found
+	})
 }

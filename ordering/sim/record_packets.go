@@ -75,9 +75,26 @@ func (r *recorder) sendMessage(from, to *node, m ordering.Message) *packet {
 		runs = append(runs, push.Run)
 		header.Relayed = key.session == 0 // gossip
 	}
+	if ack, ok := m.(*ordering.Ack); ok && r.active() {
+		header.Stored = r.confirmed(from, ack)
+	}
 	p := r.send(from, to, header, runs...)
 	r.originals[key] = cmp.Or(p, &packet{state: received}) // the packets of the setup are not recorded
 	return p
+}
+
+// confirmed returns the entries that n's Ack covers, and that some member of the view has not made final yet.
+func (r *recorder) confirmed(n *node, ack *ordering.Ack) (list []timeline.Entry) {
+	view := n.history().epochs.views[ack.Epoch].members
+	for _, a := range n.disk.runs {
+		for _, e := range a.Entries() {
+			waits := func(o ordering.Origin) bool { return n.w.find(o.Device).disk.emitted[e.Origin].Seq < e.Seq }
+			if i := slices.Index(view, e.Origin); i >= 0 && i < len(ack.Have) && e.Seq <= ack.Have[i].Seq && slices.ContainsFunc(view, waits) {
+				list = append(list, r.entry(e))
+			}
+		}
+	}
+	return list
 }
 
 // contentKey identifies the packets of one connection that say the same.

@@ -45,7 +45,9 @@ func conditionOf(n *node) condition {
 	switch c.term = o.Term; {
 	case o.Role == control.Leader:
 		c.role = "leader"
-	case o.Role != control.Follower:
+	case o.Role == control.PreCandidate:
+		c.role = "pre-candidate"
+	case o.Role == control.Candidate:
 		c.role = "candidate"
 	case slices.Contains(o.Voters, n.self):
 		c.role = "follower"

@@ -139,7 +139,8 @@ type script struct {
 	texts  map[ordering.Hash]string // display text by entry hash
 	images map[*node]*disk
 	marked mark
-	heals  int // how often heal was called
+	heals  int           // how often heal was called
+	lastAt time.Duration // the argument of the last at command
 	scriptTrace
 
 	rec         *recorder                // set only by Record
@@ -175,6 +176,7 @@ func commands() map[string]func(s *script, args []string) error {
 		"ask":      restricts(ordering.Ask, "ask"), "class": restricts(ordering.Class, "class"), "claim": (*script).claim, "admit": (*script).admit,
 		"mailbox": (*script).mailbox, "settle": (*script).settle, "doomed": (*script).doomed,
 		"finals": (*script).finals, "status": (*script).status, "disk": (*script).disk, "frames": (*script).setFrames,
+		"crash": (*script).kill, "write": (*script).say, "partition": (*script).split, // as on the buttons of the lab
 		"nodes": (*script).nodes, "at": (*script).runTo, "slow": (*script).slow, "finish": (*script).finish,
 		"hold": packetwise((*packet).hold), "drop": packetwise((*packet).drop), "deliver": packetwise((*packet).deliver),
 	}

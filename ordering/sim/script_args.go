@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"tertulia/internal/lab/timeline"
 )
 
 const maxScriptNumber = 1 << 24
@@ -86,6 +88,9 @@ func (s *script) list(names string) (list []*node, err error) {
 		return s.w.nodes, nil
 	}
 	for name := range strings.SplitSeq(names, ",") {
+		if name == "" {
+			return nil, errors.New("a list of nodes has no spaces, as in n1,n2")
+		}
 		n := s.find(name)
 		if n == nil {
 			return nil, fmt.Errorf("no node is called %s", name)
@@ -115,10 +120,21 @@ func oneNumber(args []string) (int, error) {
 
 func durationUpTo(text string, most time.Duration) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
-	if err != nil || d < 0 || d > most {
-		return 0, fmt.Errorf("%.30q is not a duration such as 50ms, from 0s to %s", text, most)
+	if err != nil || d < 0 {
+		return 0, fmt.Errorf("%.30q is not a duration such as 50ms or 2s", text)
+	}
+	if d > most {
+		return 0, fmt.Errorf("%s is longer than the limit of %s", text, most)
 	}
 	return d, nil
+}
+
+// maxWait returns how far one command may advance time.
+func (s *script) maxWait() time.Duration {
+	if s.rec != nil {
+		return timeline.MaxMinutes * time.Minute
+	}
+	return maxScriptWait
 }
 
 // usage returns err, or if that is nil, an error that says which arguments a command wants.

@@ -83,7 +83,7 @@ func (s *script) runFor(args []string) error {
 	if len(args) != 1 && !s.onlyLeader {
 		return fmt.Errorf("want a duration")
 	}
-	d, err := durationUpTo(args[0], maxScriptWait)
+	d, err := durationUpTo(args[0], s.maxWait())
 	s.pass(d, nil)
 	return err
 }

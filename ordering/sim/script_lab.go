@@ -48,12 +48,14 @@ func (s *script) nodes(args []string) error {
 
 // runTo implements "at 35ms", which advances to that time since the start, unless it has already passed.
 func (s *script) runTo(args []string) error {
-	t, err := durationUpTo(strings.Join(args, " "), maxScriptWait)
-	if err == nil {
-		s.pass(s.began+t-s.w.now, nil)
-		s.w.finishInstant()
+	t, err := durationUpTo(strings.Join(args, " "), s.maxWait())
+	if err != nil || t < s.lastAt {
+		return usage(err, "a time that is not before the previous one, "+s.lastAt.String())
 	}
-	return err
+	s.lastAt = t
+	s.pass(s.began+t-s.w.now, nil)
+	s.w.finishInstant()
+	return nil
 }
 
 // slow implements "slow n1>n3 40ms", which adds a delay to links until the heal command.
@@ -140,7 +142,7 @@ func (s *script) finish([]string) error {
 	s.pass(progressWait, func() bool {
 		stalled := s.w.stalled(group) != ""
 		progressed = progressed || !stalled
-		return !stalled && !anyPacket(flying) && (!whole || s.unsettled() == "")
+		return !stalled && !anyPacket(flying) && !slices.ContainsFunc(group, (*node).trustsSilentPeer) && (!whole || s.unsettled() == "")
 	})
 	if !progressed && !anyPacket(withheld) && slices.Equal(group, s.connectedMajority()) {
 		s.w.failf(-1, "U8", "%s after %s, although a majority is connected", s.w.stalled(group), progressWait)
@@ -177,4 +179,12 @@ func (w *World) stalled(group []*node) string {
 		}
 	}
 	return ""
+}
+
+// trustsSilentPeer reports whether n has yet to notice that it no longer hears a peer.
+func (n *node) trustsSilentPeer() bool {
+	return slices.ContainsFunc(n.w.nodes, func(peer *node) bool {
+		s := &n.peerStates[peer.i]
+		return s.session != 0 && !s.suspected && !n.w.links[peer.i][n.i].passes
+	})
 }

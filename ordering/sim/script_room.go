@@ -36,7 +36,7 @@ func (s *script) room(args []string) error {
 	}
 	begins, err := modeOf(cmp.Or(o.key("ordering"), "leader"))
 	if err != nil {
-		return err
+		return fmt.Errorf("%w; the lab also takes ordering=both", err)
 	}
 	absent, rule := o.key("absent"), o.key("mutant")
 	mistake := cmp.Or(s.mutantNames[rule], mutant.Mutant(rule))

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -101,6 +102,11 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 	if err != nil {
 		return badScene(name, err)
 	}
+	for _, rule := range lab.Load().Rules {
+		if first := result.Runs[0]; len(result.Runs) == 1 && rule.Name == first.Rule && rule.Ordering != "" && rule.Ordering != first.Ordering {
+			env.Tell(fmt.Sprintf("The rule %s matters only in the %s order, but this scene starts in the %s order.", rule.Name, rule.Ordering, first.Ordering), "")
+		}
+	}
 	switch {
 	case f.scene:
 		_, err = io.WriteString(env.Out, start.Scene)
@@ -115,11 +121,11 @@ func run(ctx context.Context, env command.Env, f flags, name string) error {
 	return cmp.Or(err, verdict(result.Runs))
 }
 
-// load returns the scene of the lesson with that name, or else of the file. The name "-" reads stdin.
+// load returns the scene of the lesson with that name or number, or else of the file. The name "-" reads stdin.
 func load(ctx context.Context, in io.Reader, name string) (server.Start, error) {
-	for _, lesson := range lab.Load().Lessons {
-		if lesson.Name == name {
-			return server.Start{Lesson: name, Scene: lesson.Scene}, nil
+	for i, lesson := range lab.Load().Lessons {
+		if name == lesson.Name || name == strconv.Itoa(i+1) {
+			return server.Start{Lesson: lesson.Name, Scene: lesson.Scene}, nil
 		}
 	}
 	if name != "-" {

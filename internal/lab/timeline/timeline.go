@@ -41,7 +41,7 @@ const (
 	Start     Kind = "start"     // no Node
 	End       Kind = "end"       // no Node
 	Write     Kind = "write"     // Entry: Node wrote it
-	Final     Kind = "final"     // Entry, Position
+	Final     Kind = "final"     // Entry, Position, Late
 	Send      Kind = "send"      // Packet
 	Receive   Kind = "receive"   // Packet
 	Hold      Kind = "hold"      // Packet, no Node: it stays in flight until it is delivered or dropped
@@ -69,6 +69,7 @@ type Event struct {
 
 	Entry      *Entry      `json:"entry,omitempty"`
 	Position   uint64      `json:"position,omitempty"` // in the final list, from 1
+	Late       bool        `json:"late,omitempty"`     // written outside the view, and therefore not sorted by timestamp
 	Packet     *Packet     `json:"packet,omitempty"`
 	Peers      []string    `json:"peers,omitempty"`
 	Role       string      `json:"role,omitempty"`
@@ -109,6 +110,7 @@ type Packet struct {
 	Layer   Layer   `json:"layer"`
 	Entries []Entry `json:"entries,omitempty"` // for MESSAGE and FETCHED
 	Clock   uint64  `json:"clock,omitempty"`   // for ACK
+	Stored  []Entry `json:"stored,omitempty"`  // for ACK: what it confirms, without the entries that are final in the whole view
 	Term    uint64  `json:"term,omitempty"`
 	Relayed bool    `json:"relayed,omitempty"` // the last hop of a detour between two nodes without a connection
 	Fixed   bool    `json:"fixed,omitempty"`   // cannot be held, dropped or delivered early
@@ -126,7 +128,7 @@ type State struct {
 	Node     string   `json:"node"`
 	Status   string   `json:"status"` // "running", "frozen" or "crashed"; a crashed node shows only what is on its disk
 	Clock    uint64   `json:"clock"`
-	Role     string   `json:"role,omitempty"` // "leader", "candidate", "follower", or "observer" if it is not a voter
+	Role     string   `json:"role,omitempty"` // "leader", "candidate", "pre-candidate", "follower", or "observer" if it is not a voter
 	Term     uint64   `json:"term"`
 	Leader   string   `json:"leader,omitempty"`
 	Cut      []string `json:"cut,omitempty"`      // the nodes that its packets cannot reach

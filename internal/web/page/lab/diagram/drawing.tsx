@@ -44,7 +44,11 @@ export function Drawing({ at, layout, left, width, height, selection }: Props) {
       <rect class="paper" x={left} width={width} height={height} />
       {current && <rect class="current" x={current.left} y={axisHeight} width={now - current.left} height={height} />}
       {columns.map((column) => (
-        <Times key={column.step} column={column} height={height} />
+        <Times
+          key={column.step}
+          column={column.left + 4 < left + namesWidth ? { ...column, time: undefined } : column}
+          height={height}
+        />
       ))}
       {selection && nodes.map((node) => <path key={node} class="grid" d={`M${now} ${y(node)}H${Math.max(now, left + width)}`} />)}
       {layout.spans

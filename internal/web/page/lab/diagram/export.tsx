@@ -1,22 +1,38 @@
 import { render } from "preact";
 import type { Position, Shown } from "../model/replay";
+import { words } from "../words/words";
 import { Drawing, heightFor } from "./drawing";
-import { layOut, nowAt, tailWidth } from "./layout";
+import { layOut, namesWidth, nowAt, tailWidth } from "./layout";
 
+const slideRatio = 2;
+/** How much of the next row each row repeats, so that a label at the break is whole in one of them. */
+const rowOverlap = 110;
 const shapeProperties = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray"];
 const textProperties = ["fill", "font-size", "font-weight", "font-style", "text-anchor"];
 
 /**
  * Returns the diagram up to a position as an SVG file in the light theme. The styles become attributes,
- * because slide and drawing programs support little CSS.
+ * because slide and drawing programs support little CSS. A long run wraps into rows, to fit on a slide.
  */
 export function standaloneSvg(at: Position, shown: Shown): string {
   const layout = layOut(at.replay, shown);
   const holder = document.body.appendChild(document.createElement("div"));
   holder.hidden = true;
   holder.style.colorScheme = "light";
+  const length = nowAt(layout, at.step) + tailWidth - namesWidth;
+  const height = heightFor(at.replay, 90);
+  const rows = Math.max(1, Math.round(Math.sqrt(length / height / slideRatio)));
+  const rowLength = Math.ceil(length / rows);
+  const width = namesWidth + rowLength + (rows > 1 ? rowOverlap : 0);
   render(
-    <Drawing at={at} layout={layout} left={0} width={nowAt(layout, at.step) + tailWidth} height={heightFor(at.replay, 90)} />,
+    <svg width={width} height={rows * height} viewBox={`0 0 ${width} ${rows * height}`}>
+      <title>{words().diagram}</title>
+      {Array.from({ length: rows }, (_, row) => (
+        <g key={row} transform={`translate(0 ${row * height})`}>
+          <Drawing at={at} layout={layout} left={row * rowLength} width={width} height={height} />
+        </g>
+      ))}
+    </svg>,
     holder,
   );
   // Reading all styles before the first change avoids a recalculation for each element.

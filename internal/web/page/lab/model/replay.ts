@@ -13,6 +13,7 @@ export type Flight = { packet: Packet; sent: number; held: number; ended: number
 export class Replay {
   readonly entries = new Map<string, Entry & { step: number }>();
   readonly flights = new Map<number, Flight>();
+  readonly late = new Set<string>();
   readonly violations: Violation[] = [];
   /** The state of every node after each step. */
   private readonly states: NodeState[][] = [];
@@ -28,6 +29,7 @@ export class Replay {
 
   private index(e: RunEvent) {
     if (e.event === "write") this.entries.set(e.entry.id, { ...e.entry, step: e.step });
+    if (e.event === "final" && e.late) this.late.add(e.entry.id);
     if (e.event === "violation") this.violations.push(e);
     if (!("packet" in e)) return;
     const flight = this.flights.get(e.packet.id);

@@ -4,7 +4,7 @@ export type Language = "en" | "pt-BR";
 export type Text = Record<Language, string>;
 export type Ordering = "lamport" | "leader";
 export type Layer = "chat" | "bully" | "raft" | "background";
-export type Role = "leader" | "candidate" | "follower" | "observer";
+export type Role = "leader" | "candidate" | "pre-candidate" | "follower" | "observer";
 
 export type Lesson = { name: string; rule: string; title: Text; question: Text; task: Text; answer: Text; scene: string };
 export type Rule = { name: string; ordering?: Ordering; title: Text; about: Text };
@@ -22,7 +22,7 @@ export type Violation = Extract<RunEvent, { event: "violation" }>;
 export type RunEvent = { step: number; node?: string; clock?: number } & (
   | { event: "start" | "end" | "crash" | "restart" | "freeze" | "thaw" }
   | { event: "write"; entry: Entry }
-  | { event: "final"; entry: Entry; position?: number }
+  | { event: "final"; entry: Entry; position?: number; late?: boolean }
   | { event: "send" | "receive" | "hold" | "lose"; packet: Packet }
   | { event: "cut" | "mend" | "suspect" | "trust" | "view"; peers?: string[] }
   | { event: "role"; role: Role; term?: number }
@@ -36,6 +36,7 @@ export type Packet = {
   type: string;
   layer: Layer;
   entries?: Entry[];
+  stored?: Entry[];
   clock?: number;
   term?: number;
   relayed?: boolean;

@@ -92,6 +92,10 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
   const w = words();
   const [answered, setAnswered] = useState(false);
   const lesson = catalog.lessons.find(({ name }) => name === state.lesson);
+  const openingComment = /^(\s*#.*)*/
+    .exec(state.scene)?.[0]
+    .replace(/^\s*#+/gm, "")
+    .trim();
   const ruleName = ruleOff ?? lesson?.rule;
   const rule = catalog.rules.find(({ name }) => name === ruleName);
   return (
@@ -108,7 +112,7 @@ function Lesson({ catalog, ruleOff }: { catalog: Catalog; ruleOff?: string }) {
           )}
         </h2>
         <p>
-          <b>{w.task}</b> {lesson ? translated(lesson.task) : w.ownTask}
+          <b>{w.task}</b> {lesson ? translated(lesson.task) : openingComment || w.ownTask}
         </p>
       </div>
       <div class="row">

@@ -139,6 +139,21 @@ function Files() {
   );
 }
 
+const exampleCommands = [
+  'say n1 "A"',
+  "at 30ms",
+  "run 1s",
+  "kill n3",
+  "restart n3",
+  "freeze n3",
+  "thaw n3",
+  "split n1,n2 n3",
+  "slow n1>n3 40ms",
+  "heal",
+  "drop n1>n3 ACK",
+  "finish",
+];
+
 function Scene() {
   const [text, setText] = useState(state.scene);
   const numbers = text.split("\n").map((_, i) => i + 1);
@@ -155,6 +170,9 @@ function Scene() {
           onInput={(event) => setText(event.currentTarget.value)}
         />
       </div>
+      <p class="muted">
+        {words().examples} <code>{exampleCommands.join(" · ")}</code>
+      </p>
       <Button class="primary" onClick={() => editScene(text)}>
         {words().run}
       </Button>

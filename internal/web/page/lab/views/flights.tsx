@@ -8,7 +8,7 @@ import { Button } from "./button";
 export function Flights({ at: { replay, step } }: { at: Position }) {
   const w = words();
   const all = replay.sentBy(step).filter((flight) => flight.ended > step);
-  const shown = all.filter(({ packet, held }) => state.shown[groupOf(packet)] || held <= step);
+  const shown = all.filter(({ packet, held }) => state.shown[groupOf(packet)] || (held <= step && !packet.fixed));
   return (
     <section class="flights panel" aria-label={w.inFlight} tabIndex={0}>
       <h2>

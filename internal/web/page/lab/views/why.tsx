@@ -3,7 +3,7 @@ import type { Position } from "../model/replay";
 import { state } from "../model/state";
 import type { Entry, NodeState, Reason, Violation } from "../model/types";
 import type { en } from "../words/en";
-import { entryName, list, translated, words } from "../words/words";
+import { list, translated, words } from "../words/words";
 
 const lamportSection = "what-tertulia-does";
 const leaderSection = "what-tertulia-does-1";
@@ -35,11 +35,12 @@ export function Why({ at: { replay, step } }: { at: Position }) {
     <section class={violations.length ? "why panel diverged" : "why panel"} aria-label={w.why} aria-live="polite" tabIndex={0}>
       {entry && node && (
         <h2>
-          {w.messageAt(entryName(entry), node.node)}
+          {w.messageAt(entry.text ?? w.linkEntry, node.node)}
           {!node.final?.includes(entry.id) && ` · ${w.why}`}
         </h2>
       )}
       {entry && node && (entry.step > step ? <p>{w.notWritten}</p> : <Reasons entry={entry} node={node} />)}
+      {entry && node?.final?.includes(entry.id) && replay.late.has(entry.id) && <p>{w.late}</p>}
       {violations
         .filter((violation) => violation.step === violations[0]?.step)
         .map((violation) => (
@@ -85,7 +86,9 @@ function Reasons({ entry, node }: { entry: Entry; node: NodeState }) {
 function Broken({ violation: { invariant, detail, divergence } }: { violation: Violation }) {
   const w = words();
   const promise = state.start?.catalog.invariants[invariant];
-  const sides = divergence?.entries.map((entry, i) => w.holds(divergence.position, divergence.nodes[i] ?? "", entryName(entry)));
+  const sides = divergence?.entries.map((entry, i) =>
+    w.holds(divergence.position, divergence.nodes[i] ?? "", `${entry.text} (${entry.author})`),
+  );
   return (
     <>
       <h2 class="warning">⚠ {w.says.violation(invariant)}</h2>
@@ -94,7 +97,13 @@ function Broken({ violation: { invariant, detail, divergence } }: { violation: V
           {w.promise} {translated(promise)}
         </p>
       )}
-      {sides ? <b>{sides.join(" ")}</b> : <p lang="en">{detail}</p>}
+      {sides ? (
+        <b>{sides.join(" ")}</b>
+      ) : (
+        <p>
+          {w.finding} <span lang="en">{detail}.</span>
+        </p>
+      )}
     </>
   );
 }

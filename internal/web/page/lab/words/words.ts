@@ -14,16 +14,18 @@ export function duration(ms: number, digits = 3): string {
   return text.replace(".", words().decimalPoint);
 }
 
+/** Cuts out the middle of a long text, because similar messages often differ at the end. */
 export function shorten(text: string, length = 14): string {
   const characters = [...text];
-  return characters.length > length ? `${characters.slice(0, length - 1).join("")}…` : text;
+  return characters.length > length ? `${characters.slice(0, length - 6).join("")}…${characters.slice(-5).join("")}` : text;
 }
 
 export const entryName = (entry: Entry) => shorten(entry.text ?? words().linkEntry);
 
-export function packetName({ type, entries = [], clock, relayed }: Packet): string {
+export function packetName({ type, entries = [], stored, clock, relayed }: Packet): string {
   const content = shorten(entries.map(entryName).join(", "));
   const name = type === "MESSAGE" && content ? content : `${type} ${content || clock || ""}`.trim();
+  if (stored) return `${name} [${shorten(stored.map(entryName).join(" "))}]`;
   return relayed ? `${name} (${words().relayed})` : name;
 }
 
@@ -80,7 +82,9 @@ function burstsIn(events: RunEvent[]): Map<RunEvent, string> {
 export function caption(events: RunEvent[]): string {
   const bursts = burstsIn(events);
   const alike = new Map<string, { event: RunEvent; nodes: Set<string> }>();
-  for (const event of events) {
+  // The final events come in the order of their positions, after the events that caused them.
+  const rank = (e: RunEvent) => (e.event === "violation" ? Number.MAX_VALUE : e.event === "final" ? (e.position ?? 0) : 0);
+  for (const event of [...events].sort((a, b) => rank(a) - rank(b))) {
     const key = bursts.get(event) ?? sentence(event, []);
     const group = alike.get(key) ?? { event, nodes: new Set() };
     group.nodes.add("packet" in event ? event.packet.to : (event.node ?? ""));
