@@ -72,7 +72,7 @@ type Message struct {
 	Origin   string // node that wrote it, NAME or NAME~TAG
 	Sender   string // name of the person
 	SenderID string // 16 hex digits of the person's key
-	// Text is the latest text of a KindText, the text of a KindNotice, or the content of a change to another
+	// Text is the latest text of an ordinary message, the text of a notice, or the content of a change to another
 	// message. Otherwise it is empty. See also Forgotten.
 	Text     string
 	Change   Change // details of a system message

@@ -69,11 +69,12 @@ func (k Kind) IsMove(clientID string) bool {
 // IsLine reports whether the kind is a line of the history.
 func (k Kind) IsLine() bool { return k >= 16 }
 
-// Said reports whether the kind is a person's message, as opposed to a room event.
+// Said reports whether the kind is an ordinary message. It is false for room events, edits, reactions and moves.
 func (k Kind) Said() bool { return k == LineMessage }
 
 // Changes reports whether the kind modifies another line (an edit, deletion, reaction or pin) instead of
-// being displayed itself. Administrators' changes are Decisions and are not included.
+// being displayed itself. Administrators' changes are Decisions and are not included. Neither are moves on
+// cards, unlike in package chat.
 func (k Kind) Changes() bool { return k >= LineEdited && k <= LineUnpinned }
 
 // Pins reports whether an entry of this kind pins or unpins a message.

@@ -51,6 +51,7 @@ func (in *input) resolve(p *pane) (problem *chat.Error) {
 	if p == nil || in.command != "" {
 		return problem
 	}
+	// A message that gets here refers to another one, by default the newest. All others must return above.
 	if in.replyTo, problem = p.idOf(in.replyTo); problem == nil && in.kind == chat.KindReacted && p.reacted(in.replyTo, in.text) {
 		in.kind = chat.KindUnreacted
 	}
