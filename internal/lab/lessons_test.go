@@ -107,6 +107,7 @@ func TestTheAnswersAreTrue(t *testing.T) {
 	packets := func(run timeline.Run) int {
 		return len(slices.DeleteFunc(eventsOf(run, timeline.Send), func(e timeline.Event) bool { return e.Packet.Layer == timeline.Background }))
 	}
+	seven := play(t, strings.Replace(lesson("compare"), "nodes 3", "nodes 7", 1), "").Runs
 	var election []string
 	for _, e := range eventsOf(run("bully"), timeline.Send) {
 		if p := e.Packet; p.Layer == timeline.Bully {
@@ -120,7 +121,7 @@ func TestTheAnswersAreTrue(t *testing.T) {
 		"5 s for the old leader":   stateAt(returns, "n3", 4700).Leader == "n2" && stateAt(returns, "n3", 5700).Role == "leader",
 		"two leaders":              stateAt(partition, "n2", 500).Role == "leader" && stateAt(partition, "n3", 500).Role == "leader",
 		"no leader":                stateAt(partition, "n2", 4400).Role != "leader" && stateAt(partition, "n3", 4400).Role != "leader",
-		"a leader needs less":      packets(both[1]) < packets(both[0]),
+		"the numbers of packets":   packets(both[0]) == 30 && packets(both[1]) == 35 && packets(seven[0]) == 176 && packets(seven[1]) == 114,
 		"the crash delays Lamport": len(stateAt(both[0], "n2", 200).Final) == 2 && len(stateAt(both[1], "n2", 200).Final) == 3,
 	} {
 		if !holds {
