@@ -207,9 +207,9 @@ func (r *recorder) commit(n *node, ready *room.Ready) {
 		}
 		x := r.entries[f.Hash]
 		r.emit(n, timeline.Event{Kind: timeline.Final, Entry: &x, Position: f.Index, Late: f.Late})
-		r.nodes[n.i].divergence = cmp.Or(r.nodes[n.i].divergence, r.divergence(n, x, int(f.Index)))
-		list := r.nodes[n.i].final
-		r.nodes[n.i].final = append(list[:min(len(list), int(f.Index)-1)], x)
+		rn := &r.nodes[n.i]
+		rn.divergence = cmp.Or(rn.divergence, r.divergence(n, x, int(f.Index)))
+		rn.final = append(rn.final[:min(len(rn.final), int(f.Index)-1)], x) // a mutant may use a position again
 	}
 }
 

@@ -197,15 +197,17 @@ func (s *script) execute(l scriptLine) error {
 		return errors.New("the room already exists")
 	case len(l.words) > 1 && (name == "heal" || name == "finish" || name == "mark"):
 		return fmt.Errorf("%s takes no arguments", name)
-	case s.w != nil && s.w.fail != nil:
+	case s.failed():
 		return nil
 	}
 	return f(s, l.words[1:])
 }
 
+func (s *script) failed() bool { return s.w != nil && s.w.fail != nil }
+
 // do runs one command and traces the result.
 func (s *script) do(l scriptLine) {
-	failed := s.w != nil && s.w.fail != nil
+	failed := s.failed()
 	err := s.execute(l)
 	if failed && err == nil {
 		return
