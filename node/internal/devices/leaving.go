@@ -95,7 +95,7 @@ func ownChainsOf(c *core.Core, self ordering.DeviceKey, isOwn func(ordering.Devi
 			state.ended = append(state.ended, ordering.EntryID{Origin: o, Seq: seq})
 		}
 		hasMore := func(d ordering.DeviceKey) bool {
-			return d != o.Device && c.Holds(d, ordering.EntryID{Origin: o, Seq: seq + 1})
+			return d != o.Device && c.Holds(d, ordering.EntryID{Origin: o, Seq: g.Sync()[o] + 1}) // peers report the longest branch of a fork
 		}
 		state.incomplete = state.incomplete || o.Device != self && slices.ContainsFunc(c.Connected(), hasMore)
 	}
