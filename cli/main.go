@@ -78,15 +78,17 @@ func (w Window) ServeStarts(ctx context.Context, raise func(link string), words 
 }
 
 // LabOpener returns a function that shows the lab in this computer's browser. Its calls share one child process,
-// which starts with the first call and ends with this process.
-func LabOpener() func(context.Context) error {
+// which starts with the first call and ends with this process. If only the browser fails, the function returns
+// the lab's address along with the error.
+func LabOpener() func(ctx context.Context, language string) (url string, err error) {
 	var lab learn.Launcher
-	return func(ctx context.Context) error {
+	return func(ctx context.Context, language string) (string, error) {
 		url, err := lab.URL(ctx)
 		if err != nil {
-			return err
+			return "", err
 		}
-		return browser.Open(ctx, url, os.LookupEnv)
+		url += "?lang=" + language
+		return url, browser.Open(ctx, url, os.LookupEnv)
 	}
 }
 

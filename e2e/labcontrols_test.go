@@ -187,3 +187,17 @@ func TestTheLabSaysWhenItsSecretOrServerIsMissing(t *testing.T) {
 	p.clicks(button("Wait a second"), button("To the end"))
 	p.sees(saying("alert", "program has stopped"), labCaption("The scene ends"))
 }
+
+func TestTheLabFollowsTheWindowsLanguageAndJumpsByKeys(t *testing.T) {
+	p := openLab(t, sceneFile(t, "# Who is first?\nnodes 3\nsplit n1 n2,n3\nsay n1 A\nrun 2s\nheal\nfinish\n"))
+	p.sees(wording("Who is first?"))
+	for key, panel := range map[string]string{"n": ".cards", "p": ".flights"} {
+		p.do("press", key)
+		p.do("holds", `!!document.activeElement.closest("`+panel+`")`)
+	}
+	p.do("press", "End")
+	p.clicks(labMessage("n2", "Final", "late"))
+	p.sees(labWhy.with(wording("outside the view")))
+	p.openTab(p.browser, strings.Replace(p.address, "#", "?lang=pt-BR#", 1), "en-US")
+	p.sees(button("Salvar e abrir"))
+}

@@ -44,8 +44,9 @@ type Config struct {
 	// may block.
 	OpenFile, ShowInFolder func(ctx context.Context, path string) error
 
-	// OpenLab shows the lab, a simulator of the ordering algorithms, in the browser. It may block.
-	OpenLab func(context.Context) error
+	// OpenLab shows the lab, a simulator of the ordering algorithms, in the browser. It may block. If only the
+	// browser fails, it returns the address along with the error.
+	OpenLab func(ctx context.Context, language string) (url string, err error)
 
 	HasPassphrase func() bool // reports whether a passphrase protects the data
 	// SetPassphrase changes the passphrase; "" means no passphrase. It fails with chat.CodeForbidden if now

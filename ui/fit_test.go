@@ -73,7 +73,7 @@ func TestNoSheetIsCutAtTheLargestTextInTheSmallestWindow(t *testing.T) {
 		s := newStageWith(t, n, Config{
 			Settings: set, HasTray: yes, Autostarts: yes, SetAutostart: func(bool) error { return nil }, Backup: never, Restore: never,
 			HasPassphrase: func() bool { return false }, SetPassphrase: func(string, string) error { return nil },
-			OpenLab: func(context.Context) error { return nil },
+			OpenLab: func(context.Context, string) (string, error) { return "", nil },
 			Use:     func(context.Context, string) (Source, error) { return Source{}, nil },
 		})
 		s.win.win.Resize(fyne.NewSize(600, 360))

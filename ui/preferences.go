@@ -140,8 +140,15 @@ func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject
 // openLab shows the lab in the browser, and reports a failure in notice.
 func (p *preferences) openLab(notice *kit.Notice) {
 	notice.Hide()
-	p.dialogs.Calls.Do(p.config.OpenLab, func(err error) {
-		if err != nil {
+	url, language := "", string(kit.Lang())
+	p.dialogs.Calls.Do(func(ctx context.Context) (err error) {
+		url, err = p.config.OpenLab(ctx, language)
+		return err
+	}, func(err error) {
+		if err != nil && url != "" {
+			fyne.CurrentApp().Clipboard().SetContent(url)
+			notice.Warn(kit.Tr(phrase.LabNoBrowser), markup.VisibleLine(err.Error()))
+		} else if err != nil {
 			notice.Warn(kit.Tr(phrase.LabFailed), markup.VisibleLine(err.Error()))
 		}
 	})

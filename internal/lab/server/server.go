@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/url"
 	"path"
 	"slices"
 	"sync"
@@ -127,7 +128,8 @@ func (s *Server) enter(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "This address works only once. Open the lab again.", http.StatusForbidden)
 		return
 	}
-	http.Redirect(w, r, s.URL(), http.StatusSeeOther)
+	page := url.URL{Path: "/", RawQuery: r.URL.RawQuery, Fragment: s.secret} // the query may choose a language
+	http.Redirect(w, r, s.origin()+page.String(), http.StatusSeeOther)
 }
 
 func serveFile(w http.ResponseWriter, r *http.Request) {

@@ -482,6 +482,7 @@ const (
 	Updates          = "Tertulia never updates itself. Install a new version over this one; your conversations stay."
 	Lab              = "How it works"
 	LabOpen          = "Open the lab"
+	LabNoBrowser     = "No browser started. The address of the lab is copied: paste it into a browser."
 	LabFailed        = "The lab cannot be opened."
 	AboutProgram     = "About Tertulia"
 	AboutWords       = "Group chat without a server. Every computer keeps the whole conversation, in the same order."

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { groupOf, groups, type Position } from "../model/replay";
+import { type Flight, groupOf, groups, type Position } from "../model/replay";
 import { now, state, update } from "../model/state";
 import { words } from "../words/words";
 import { Drawing, heightFor } from "./drawing";
@@ -51,13 +51,15 @@ export function Diagram({ at, run }: { at: Position; run: number }) {
   );
 }
 
+const withoutBackground = (flights: Flight[]) => flights.filter(({ packet }) => packet.layer !== "background").length;
+
 /** Counts the packets sent so far, including the hidden ones. */
 function PacketCounts({ at: { replay, step }, name }: { at: Position; name: string }) {
   const sent = replay.sentBy(step);
   return (
     <div class="counts">
       <h2>
-        {name} · {words().packets(sent.length, replay.flights.size)}
+        {name} · {words().packets(withoutBackground(sent), withoutBackground([...replay.flights.values()]))}
       </h2>
       {groups.map((group) => (
         <span key={group}>

@@ -81,7 +81,7 @@ export function Drawing({ at, layout, left, width, height, selection }: Props) {
           <text class="name" y={6}>
             {node}
           </text>
-          {role === "leader" && (
+          {selection && role === "leader" && (
             <text class="crown" y={-12}>
               ★ {words().roles.leader}
             </text>

@@ -57,8 +57,10 @@ export function begin() {
     sessionStorage.clear();
     sessionStorage.setItem("secret", secret);
   }
+  const language = new URLSearchParams(location.search).get("lang");
   history.replaceState(null, "", location.pathname);
   restoreState();
+  if (language === "en" || language === "pt-BR") update({ language });
   enqueue(async () => {
     const start: Start = await (await request("start")).json();
     update({ start });

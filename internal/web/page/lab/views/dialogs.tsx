@@ -184,6 +184,9 @@ function Glossary() {
   const { legend, glossary, readMore } = words();
   return (
     <>
+      <a href="algorithms.html" target="_blank" rel="noopener">
+        {readMore}
+      </a>
       <dl class="legend c0">
         <dt class="dial">5</dt>
         <dd>{legend.event}</dd>
@@ -208,9 +211,6 @@ function Glossary() {
           </div>
         ))}
       </dl>
-      <a href="algorithms.html" target="_blank" rel="noopener">
-        {readMore}
-      </a>
     </>
   );
 }

@@ -117,7 +117,7 @@ function Card({ at, node }: Props) {
   );
 }
 
-function Message({ at: { replay }, node: { node }, id, diverges }: Props & { id: string; diverges: boolean }) {
+function Message({ at: { replay }, node: { node, final }, id, diverges }: Props & { id: string; diverges: boolean }) {
   const entry = replay.entries.get(id);
   if (!entry) return <span class="chip">{id}</span>;
   return (
@@ -129,7 +129,10 @@ function Message({ at: { replay }, node: { node }, id, diverges }: Props & { id:
     >
       {diverges && "⚠ "}
       <bdi>{entryName(entry)}</bdi>
-      <sub>{entry.timestamp}</sub>
+      <sub>
+        {entry.timestamp}
+        {replay.late.has(id) && final?.includes(id) && ` ${words().lateMark}`}
+      </sub>
     </Button>
   );
 }

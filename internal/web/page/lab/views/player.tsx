@@ -15,13 +15,19 @@ const keys: Record<string, () => void> = {
   Home: moves.start,
   End: moves.end,
   " ": togglePlayback,
+  n: () => document.querySelector<HTMLElement>(".cards button:enabled")?.focus(),
+  p: () => document.querySelector<HTMLElement>(".flights")?.focus(),
 };
 
 /** Handles the player's keys, unless the focused control needs the key itself. */
 function onKey(event: KeyboardEvent) {
   const move = keys[event.key];
   const owners =
-    event.key === " " ? "input:not([type=range]), button, [role=button]" : "input[type=text]:not(:placeholder-shown)";
+    event.key === " "
+      ? "input:not([type=range]), button, [role=button]"
+      : event.key.length === 1
+        ? "input[type=text]"
+        : "input[type=text]:not(:placeholder-shown)";
   if (!move || state.dialog || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   if (event.target instanceof Element && event.target.matches(owners)) return;
   event.preventDefault();

@@ -87,7 +87,7 @@ function Broken({ violation: { invariant, detail, divergence } }: { violation: V
   const w = words();
   const promise = state.start?.catalog.invariants[invariant];
   const sides = divergence?.entries.map((entry, i) =>
-    w.holds(divergence.position, divergence.nodes[i] ?? "", `${entry.text} (${entry.author})`),
+    w.holds(divergence.position, divergence.nodes[i] ?? "", entry.text ?? "", entry.author),
   );
   return (
     <>

@@ -7,9 +7,9 @@ export const en = {
   darkTheme: "Dark theme",
   loading: "Running the scene…",
   noSecret:
-    "This address lacks the lab's secret. Run “tertulia lab” again, or open the whole address, including the part after #.",
+    "This address lacks the lab's secret. Open the lab again from Tertulia's Settings, or use the whole address that “tertulia lab” printed.",
   serverGone:
-    "The lab's program has stopped. You can still step through a loaded run and save its scene. To change it, run “tertulia lab” again.",
+    "The lab's program has stopped. You can still step through a loaded run and save its scene. To go on, save the scene and open it in a new lab, from Tertulia's Settings or with “tertulia lab”.",
   refused: (cause: string) => `That did not work: ${cause}`,
   discarded: "Your action replaced the steps that came after it. Undo brings them back.",
   close: "Close",
@@ -51,7 +51,7 @@ export const en = {
   diagram: "Space-time diagram",
   show: "Show",
   groups: { chat: "Messages", ack: "ACKs", bully: "Bully", raft: "Raft", background: "Background" },
-  packets: (sent: number, total: number) => `Packets: ${sent} of ${total}`,
+  packets: (sent: number, total: number) => `Packets: ${sent} of ${total}, plus background`,
   now: "now",
   linkEntry: "(link)",
   relayed: "relayed",
@@ -107,7 +107,8 @@ export const en = {
   hidden: (count: number) => `${count} hidden`,
   sound: "No invariant breaks in this run",
   unsound: (name: string) => `This run breaks ${name}: jump there`,
-  holds: (position: number, node: string, text: string) => `Position ${position} at ${node} is ${text}.`,
+  holds: (position: number, node: string, text: string, author: string) =>
+    `Position ${position} at ${node} is “${text}”, written by ${author}.`,
   finding: "The checker found:",
   promise: "It promises:",
   stopped: "The run stops here. Step back to try something else.",
@@ -115,6 +116,7 @@ export const en = {
   whyHint: "Click a message in the diagram or on a node's card.",
   finalAt: (position: number) => `It is final here, at position ${position}.`,
   late: "It is late: its author was outside the view, so it was added after the messages that were already final, whatever its timestamp.",
+  lateMark: "late",
   notArrived: "It has not arrived here.",
   notWritten: "It has not been written yet.",
   nodeDown: "This node has crashed, and decides nothing until it restarts.",
@@ -192,7 +194,7 @@ export const en = {
     View: "The nodes whose ACKs count in the Lamport order. A card lists the latest ACK of each.",
     "(link)": "An entry that the protocol writes, usually to bring in a message from outside the view.",
     "Voter, observer":
-      "Up to five nodes vote on leaders and views, and more than half of them are a majority. The others observe.",
+      "One, three or five nodes vote on leaders and views, and more than half of them are a majority. The others observe, and cannot lead even if their number is higher.",
     "Leader, candidate, follower":
       "Bully chooses a candidate, Raft's vote makes it the leader, and the other voters follow. In the Lamport order, the leader only coordinates changes of view and voters.",
     "Pre-candidate": "A node that asks in a trial vote whether it could win, before it starts a new term.",
@@ -200,10 +202,13 @@ export const en = {
     "Crash, freeze, suspect":
       "A crashed node keeps only its disk. A frozen node pauses until it thaws. The others suspect a node that they no longer hear.",
     "Partition, heal, relayed":
-      "A partition cuts the links between two sides, and healing restores them. A relayed packet takes a detour through a third node.",
+      "A partition cuts the links between two sides, and healing restores them. Packets already in flight still arrive. A relayed packet takes a detour through a third node.",
+    Late: "A message written outside the view. It follows what was already final, whatever its timestamp.",
+    Raft: "A consensus algorithm: a majority elects a leader and stores its log, the list of its decisions.",
+    "Keys N, P": "They move the focus to the nodes, and to the packets in flight.",
     Invariant: "A promise that must always hold. The simulator checks the invariants throughout a run.",
     "MESSAGE, ACK":
-      "A MESSAGE carries a chat message, and is labelled with its text. An ACK (acknowledgement) states the sender's clock and what it has stored.",
+      "A MESSAGE carries a chat message, and is labelled with its text. An ACK (acknowledgement) states the sender's clock and what it has stored; its label omits messages that are final in the whole view.",
     "FETCH, FETCHED": "A request for missing messages, and its answer.",
     "ELECTION, OK, COORDINATOR, ALIVE":
       "Bully: a call to higher nodes, their answer, the winner's announcement, and the reply that a leader still works.",

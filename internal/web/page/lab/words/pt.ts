@@ -8,9 +8,9 @@ export const pt: typeof en = {
   darkTheme: "Tema escuro",
   loading: "Executando a cena…",
   noSecret:
-    "Falta o segredo do laboratório neste endereço. Execute “tertulia lab” de novo ou abra o endereço inteiro, com a parte depois de #.",
+    "Falta o segredo do laboratório neste endereço. Abra o laboratório de novo nas Configurações do Tertulia, ou use o endereço inteiro que “tertulia lab” mostrou.",
   serverGone:
-    "O programa do laboratório parou. Você ainda pode percorrer uma execução já carregada e salvar a cena. Para alterá-la, execute “tertulia lab” de novo.",
+    "O programa do laboratório parou. Você ainda pode percorrer uma execução já carregada e salvar a cena. Para continuar, salve a cena e abra-a em um novo laboratório, nas Configurações do Tertulia ou com “tertulia lab”.",
   refused: (cause) => `Não deu certo: ${cause}`,
   discarded: "Sua ação substituiu os passos que vinham depois. Desfazer os traz de volta.",
   close: "Fechar",
@@ -52,7 +52,7 @@ export const pt: typeof en = {
   diagram: "Diagrama espaço-tempo",
   show: "Mostrar",
   groups: { chat: "Mensagens", ack: "ACKs", bully: "Bully", raft: "Raft", background: "Segundo plano" },
-  packets: (sent, total) => `Pacotes: ${sent} de ${total}`,
+  packets: (sent, total) => `Pacotes: ${sent} de ${total}, fora o segundo plano`,
   now: "agora",
   linkEntry: "(elo)",
   relayed: "repassado",
@@ -115,7 +115,7 @@ export const pt: typeof en = {
   hidden: (count) => `ocultos: ${count}`,
   sound: "Nenhum invariante é violado",
   unsound: (name) => `Esta execução viola ${name}: ver onde`,
-  holds: (position, node, text) => `A posição ${position} em ${node} é ${text}.`,
+  holds: (position, node, text, author) => `A posição ${position} em ${node} é “${text}”, escrita por ${author}.`,
   finding: "O verificador informa, em inglês:",
   promise: "Ele promete:",
   stopped: "A execução para aqui. Volte para tentar outra coisa.",
@@ -123,6 +123,7 @@ export const pt: typeof en = {
   whyHint: "Clique em uma mensagem no diagrama ou no cartão de um nó.",
   finalAt: (position) => `Ela é definitiva aqui, na posição ${position}.`,
   late: "Ela está atrasada: seu autor estava fora da visão, então ela entrou depois das mensagens que já eram finais, qualquer que seja seu timestamp.",
+  lateMark: "atrasada",
   notArrived: "Ela não chegou aqui.",
   notWritten: "Ela ainda não foi escrita.",
   nodeDown: "Este nó caiu e não decide nada até reiniciar.",
@@ -196,7 +197,8 @@ export const pt: typeof en = {
     "Ordem de Lamport, ordem por líder": "Ou cada nó ordena por carimbo e autor, ou um líder numera as mensagens no seu log.",
     Visão: "Os nós cujos ACKs contam na ordem de Lamport. O cartão lista o último ACK de cada um.",
     "(elo)": "Uma entrada que o protocolo escreve, em geral para incluir uma mensagem de fora da visão.",
-    "Votante, observador": "Até cinco nós votam em líderes e visões, e mais da metade deles é a maioria. Os demais observam.",
+    "Votante, observador":
+      "Um, três ou cinco nós votam em líderes e visões, e mais da metade deles é a maioria. Os demais observam, e não lideram mesmo que tenham número maior.",
     "Líder, candidato, seguidor":
       "O Bully escolhe um candidato, a votação do Raft o torna líder, e os outros votantes o seguem. Na ordem de Lamport, o líder só coordena mudanças de visão e de votantes.",
     "Pré-candidato": "Um nó que pergunta, numa votação de teste, se pode vencer, antes de iniciar um novo mandato.",
@@ -204,10 +206,13 @@ export const pt: typeof en = {
     "Cair, congelar, suspeitar":
       "Um nó que cai só conserva o disco. Um nó congelado fica em pausa. Os outros suspeitam de um nó que deixam de ouvir.",
     "Partição, religar, repassado":
-      "Uma partição corta as ligações entre dois lados, e religar as restaura. Um pacote repassado faz um desvio por um terceiro nó.",
+      "Uma partição corta as ligações entre dois lados, e religar as restaura. Pacotes já em trânsito ainda chegam. Um pacote repassado faz um desvio por um terceiro nó.",
+    Atrasada: "Uma mensagem escrita fora da visão. Vem depois do que já era final, qualquer que seja seu timestamp.",
+    Raft: "Um algoritmo de consenso: a maioria elege um líder e grava seu log, a lista de suas decisões.",
+    "Teclas N, P": "Levam o foco aos nós e aos pacotes em trânsito.",
     Invariante: "Uma promessa que deve valer sempre. O simulador verifica os invariantes durante toda a execução.",
     "MESSAGE, ACK":
-      "MESSAGE leva uma mensagem e tem o texto dela como rótulo. Um ACK (confirmação) informa o relógio do remetente e o que ele gravou.",
+      "MESSAGE leva uma mensagem e tem o texto dela como rótulo. Um ACK (confirmação) informa o relógio do remetente e o que ele gravou; seu rótulo omite as mensagens que já são finais em toda a visão.",
     "FETCH, FETCHED": "Um pedido de mensagens que faltam, e a resposta.",
     "ELECTION, OK, COORDINATOR, ALIVE":
       "Bully: o chamado aos nós maiores, a resposta deles, o anúncio do vencedor e o aviso de que ainda há um líder ativo.",

@@ -22,10 +22,14 @@ export function shorten(text: string, length = 14): string {
 
 export const entryName = (entry: Entry) => shorten(entry.text ?? words().linkEntry);
 
+/** Names the last three entries, and counts the others. */
+const entryNames = (entries: Entry[]) =>
+  entries.slice(-3).map(entryName).join(", ") + (entries.length > 3 ? ` +${entries.length - 3}` : "");
+
 export function packetName({ type, entries = [], stored, clock, relayed }: Packet): string {
-  const content = shorten(entries.map(entryName).join(", "));
+  const content = entryNames(entries);
   const name = type === "MESSAGE" && content ? content : `${type} ${content || clock || ""}`.trim();
-  if (stored) return `${name} [${shorten(stored.map(entryName).join(" "))}]`;
+  if (stored) return `${name} [${entryNames(stored)}]`;
   return relayed ? `${name} (${words().relayed})` : name;
 }
 
