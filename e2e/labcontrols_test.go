@@ -189,7 +189,7 @@ func TestTheLabSaysWhenItsSecretOrServerIsMissing(t *testing.T) {
 }
 
 func TestTheLabFollowsTheWindowsLanguageAndJumpsByKeys(t *testing.T) {
-	p := openLab(t, sceneFile(t, "# Who is first?\nnodes 3\nsplit n1 n2,n3\nsay n1 A\nrun 2s\nheal\nfinish\n"))
+	p := openLab(t, sceneFile(t, "# Who is first?\nnodes 3\nsplit n1 n2,n3\nsay n1 A\nsay n2 B\nrun 2s\nheal\nfinish\n"))
 	p.sees(wording("Who is first?"))
 	for key, panel := range map[string]string{"n": ".cards", "p": ".flights"} {
 		p.do("press", key)
@@ -197,7 +197,7 @@ func TestTheLabFollowsTheWindowsLanguageAndJumpsByKeys(t *testing.T) {
 	}
 	p.do("press", "End")
 	p.clicks(labMessage("n2", "Final", "late"))
-	p.sees(labWhy.with(wording("outside the view")))
+	p.sees(labWhy.with(wording("It is late")))
 	p.openTab(p.browser, strings.Replace(p.address, "#", "?lang=pt-BR#", 1), "en-US")
 	p.sees(button("Salvar e abrir"))
 }

@@ -69,7 +69,7 @@ type Event struct {
 
 	Entry      *Entry      `json:"entry,omitempty"`
 	Position   uint64      `json:"position,omitempty"` // in the final list, from 1
-	Late       bool        `json:"late,omitempty"`     // written outside the view, and therefore not sorted by timestamp
+	Late       bool        `json:"late,omitempty"`     // it missed its place in the timestamp order
 	Packet     *Packet     `json:"packet,omitempty"`
 	Peers      []string    `json:"peers,omitempty"`
 	Role       string      `json:"role,omitempty"`

@@ -25,6 +25,8 @@ export const tailWidth = 150;
 export const fontFamily = "Helvetica, Arial, sans-serif";
 const longGapMs = 200;
 const minArrowWidth = 48;
+/** A steeper arrow would have its head behind the label at the receiver. */
+const minMessageArrowWidth = 96;
 
 const ruler = document.createElement("canvas").getContext("2d");
 
@@ -109,7 +111,7 @@ function addEvent(column: Column, e: RunEvent, replay: Replay, arrows: Map<numbe
   }
   const flight = replay.flights.get(e.packet.id);
   const arrow = arrows.get(e.packet.id);
-  const minX = arrow ? arrow.source.x + minArrowWidth : 0;
+  const minX = arrow ? arrow.source.x + (arrow.source.entry ? minMessageArrowWidth : minArrowWidth) : 0;
   const mark = addMark(column, e.node ?? "", e, minX);
   if (e.event === "send" && flight && mark) arrows.set(e.packet.id, { ...flight, source: mark, endX: Infinity });
   if (!arrow || e.event === "hold") return;

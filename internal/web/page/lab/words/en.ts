@@ -115,7 +115,7 @@ export const en = {
   why: "Why is this not final yet?",
   whyHint: "Click a message in the diagram or on a node's card.",
   finalAt: (position: number) => `It is final here, at position ${position}.`,
-  late: "It is late: its author was outside the view, so it was added after the messages that were already final, whatever its timestamp.",
+  late: "It is late: by its timestamp and author it sorts earlier, but others had become final without it, and final messages never move.",
   lateMark: "late",
   notArrived: "It has not arrived here.",
   notWritten: "It has not been written yet.",
@@ -203,7 +203,7 @@ export const en = {
       "A crashed node keeps only its disk. A frozen node pauses until it thaws. The others suspect a node that they no longer hear.",
     "Partition, heal, relayed":
       "A partition cuts the links between two sides, and healing restores them. Packets already in flight still arrive. A relayed packet takes a detour through a third node.",
-    Late: "A message written outside the view. It follows what was already final, whatever its timestamp.",
+    Late: "A message that missed its place in the timestamp order, usually because its author was cut off.",
     Raft: "A consensus algorithm: a majority elects a leader and stores its log, the list of its decisions.",
     "Keys N, P": "They move the focus to the nodes, and to the packets in flight.",
     Invariant: "A promise that must always hold. The simulator checks the invariants throughout a run.",

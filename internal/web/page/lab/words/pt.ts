@@ -122,7 +122,7 @@ export const pt: typeof en = {
   why: "Por que ainda não é definitiva?",
   whyHint: "Clique em uma mensagem no diagrama ou no cartão de um nó.",
   finalAt: (position) => `Ela é definitiva aqui, na posição ${position}.`,
-  late: "Ela está atrasada: seu autor estava fora da visão, então ela entrou depois das mensagens que já eram finais, qualquer que seja seu timestamp.",
+  late: "Ela está atrasada: pelo timestamp e pelo autor viria antes, mas outras se tornaram finais sem ela, e mensagens finais nunca se movem.",
   lateMark: "atrasada",
   notArrived: "Ela não chegou aqui.",
   notWritten: "Ela ainda não foi escrita.",
@@ -207,7 +207,7 @@ export const pt: typeof en = {
       "Um nó que cai só conserva o disco. Um nó congelado fica em pausa. Os outros suspeitam de um nó que deixam de ouvir.",
     "Partição, religar, repassado":
       "Uma partição corta as ligações entre dois lados, e religar as restaura. Pacotes já em trânsito ainda chegam. Um pacote repassado faz um desvio por um terceiro nó.",
-    Atrasada: "Uma mensagem escrita fora da visão. Vem depois do que já era final, qualquer que seja seu timestamp.",
+    Atrasada: "Uma mensagem que perdeu seu lugar na ordem dos timestamps, em geral porque seu autor estava isolado.",
     Raft: "Um algoritmo de consenso: a maioria elege um líder e grava seu log, a lista de suas decisões.",
     "Teclas N, P": "Levam o foco aos nós e aos pacotes em trânsito.",
     Invariante: "Uma promessa que deve valer sempre. O simulador verifica os invariantes durante toda a execução.",
