@@ -62,6 +62,11 @@ func linesUpTo(scene string, run *timeline.Run, step int) []string {
 	if !slices.Contains([]string{"at", "run", "until", "expect", "finish"}, strings.Fields(lines[last])[0]) {
 		return lines // the command takes no time
 	}
+	for _, s := range run.Steps[:step+1] {
+		if s.Line == len(lines) && slices.ContainsFunc(s.Events, func(e timeline.Event) bool { return e.Kind == timeline.Waited }) {
+			return lines // the command has ended
+		}
+	}
 	ms := run.Steps[step].Time
 	for _, perMs := range []float64{1, 1000} { // prefer a round time, if no step comes before it
 		if round := math.Ceil(ms*perMs) / perMs; step+1 == len(run.Steps) || round < run.Steps[step+1].Time {

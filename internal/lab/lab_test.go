@@ -66,6 +66,13 @@ func TestARunLastsUntilACrashIsNoticedAndKeepsItsComments(t *testing.T) {
 	}
 }
 
+func TestWaitingTakesASecondEvenIfNothingHappens(t *testing.T) {
+	r, err := Act("nodes 2\nkill n1 n2", Action{Step: 1, Do: "wait"})
+	if err != nil || r.Runs[0].Steps[r.Step].Time != 1000 {
+		t.Errorf("%v: %+v", err, r)
+	}
+}
+
 func TestAMessageFromOutsideTheViewIsLate(t *testing.T) {
 	run := play(t, "nodes 3\npartition n1 n2,n3\nwrite n1 A\nwrite n2 B\nrun 2s\nheal\nfinish", "").Runs[0]
 	finals := eventsOf(run, timeline.Final)

@@ -93,6 +93,9 @@ func (r *recorder) play(l scriptLine) (err error) {
 	if r.s.w.plan.teaching {
 		r.s.w.finishInstant()
 	}
+	if l.words[0] == "run" && !r.s.failed() {
+		r.emit(nil, timeline.Event{Kind: timeline.Waited})
+	}
 	r.endStep()
 	return r.limitErr
 }
@@ -113,7 +116,7 @@ func (r *recorder) start() {
 		r.run.Nodes = append(r.run.Nodes, n.label())
 		r.nodes = append(r.nodes, recordedNode{condition: conditionOf(n)})
 	}
-	r.emit(nil, timeline.Event{Kind: timeline.Start})
+	r.emit(nil, timeline.Event{Kind: timeline.Start, Peers: w.labels(^w.bits(w.canon.newestConfs(1)[0].voters))})
 }
 
 // limit stops the run with an error if count exceeds most.

@@ -222,6 +222,8 @@ func raftHeader(data []byte) timeline.Packet {
 	switch response := p.Type[len(p.Type)-1] == '-'; {
 	case kind == raftHeartbeat || kind == raftHeartbeat+1:
 		p.Layer = timeline.Background
+	case kind == raftTimeoutNow:
+		p.Layer = timeline.Bully // it replaces the election that a returning node starts in the textbook
 	case response && refused:
 		p.Type += "NO"
 	case response:

@@ -86,7 +86,7 @@ func (r *recorder) noteChanges(n *node) {
 	}
 	peers(timeline.Suspect, is.suspects&^was.suspects)
 	peers(timeline.Trust, was.suspects&^is.suspects)
-	if is.role != "" && (is.role != was.role || is.term != was.term) {
+	if is.role != "" && (is.role != was.role || is.role == "candidate" && is.term != was.term) {
 		r.emit(n, timeline.Event{Kind: timeline.Role, Role: is.role, Term: is.term})
 	}
 	if is.view != was.view {

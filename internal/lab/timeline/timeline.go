@@ -38,8 +38,9 @@ type Kind string
 
 // The comments name the fields of [Event] that each kind uses, apart from Node and Clock.
 const (
-	Start     Kind = "start"     // no Node
+	Start     Kind = "start"     // Peers: the nodes that do not vote; no Node
 	End       Kind = "end"       // no Node
+	Waited    Kind = "waited"    // no Node: the time of a run command has passed
 	Write     Kind = "write"     // Entry: Node wrote it
 	Final     Kind = "final"     // Entry, Position, Late
 	Send      Kind = "send"      // Packet
@@ -94,8 +95,8 @@ type Layer string
 // The comments list the packet types of each layer.
 const (
 	Chat       Layer = "chat"       // MESSAGE, ACK, FETCH, FETCHED
-	Bully      Layer = "bully"      // ELECTION, OK, COORDINATOR, ALIVE
-	Raft       Layer = "raft"       // PREVOTE, VOTE, APPEND, each also with -OK and -NO; HANDOVER, FEED, SNAPSHOT; SEAL, CUT, also with -OK
+	Bully      Layer = "bully"      // ELECTION, OK, COORDINATOR, ALIVE, HANDOVER
+	Raft       Layer = "raft"       // PREVOTE, VOTE, APPEND, each also with -OK and -NO; FEED, SNAPSHOT; SEAL, CUT, also with -OK
 	Background Layer = "background" // HEARTBEAT, PING, PING-OK, PROBE, STATUS, DIGEST, HAVE, RELAY, REPEAT, OTHER
 )
 

@@ -167,7 +167,9 @@ function FlightLabels({ arrows, frame }: { arrows: Arrow[]; frame: Frame }) {
     .sort((a, b) => rank(a) - rank(b))
     .map((arrow) => {
       const tip = tipOf(arrow, frame);
-      const y = [tip.y, tip.y + 17, tip.y - 17].find((free) => taken.every((used) => Math.abs(used - free) > 16));
+      const y = [0, 17, -17, 34, -34]
+        .map((shift) => tip.y + shift)
+        .find((free) => taken.every((used) => Math.abs(used - free) > 16));
       if (y === undefined) return null;
       taken.push(y);
       const { kind, entry, label } = packetLook(arrow.packet);

@@ -45,6 +45,7 @@ function lookOf(e: RunEvent): Look | undefined {
   const { marks, roles, term } = words();
   switch (e.event) {
     case "start":
+    case "waited":
     case "end":
     case "hold":
     case "lose":

@@ -31,6 +31,7 @@ function enqueue(command: () => Promise<void>) {
 
 /** Plays a scene on the server. It returns the change of state that shows the run from its start. */
 async function play(body: object) {
+  const { dialog } = state;
   const result: Result = await (await request(body instanceof Blob ? "open" : "play", body)).json();
   const { scene, lesson, cursor } = state;
   const change = {
@@ -39,7 +40,7 @@ async function play(body: object) {
     cursor: 0,
     run: Math.min(state.run, result.runs.length - 1),
     history: [...state.history, { scene, lesson, cursor }],
-    dialog: undefined,
+    dialog: state.dialog === dialog ? undefined : state.dialog, // A dialog that was opened meanwhile stays open.
     selected: undefined,
   };
   return { change, step: result.step };

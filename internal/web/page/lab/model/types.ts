@@ -20,11 +20,11 @@ export type Divergence = { position: number; nodes: [string, string]; entries: [
 export type Violation = Extract<RunEvent, { event: "violation" }>;
 
 export type RunEvent = { step: number; node?: string; clock?: number } & (
-  | { event: "start" | "end" | "crash" | "restart" | "freeze" | "thaw" }
+  | { event: "waited" | "end" | "crash" | "restart" | "freeze" | "thaw" }
   | { event: "write"; entry: Entry }
   | { event: "final"; entry: Entry; position?: number; late?: boolean }
   | { event: "send" | "receive" | "hold" | "lose"; packet: Packet }
-  | { event: "cut" | "mend" | "suspect" | "trust" | "view"; peers?: string[] }
+  | { event: "start" | "cut" | "mend" | "suspect" | "trust" | "view"; peers?: string[] }
   | { event: "role"; role: Role; term?: number }
   | { event: "violation"; invariant: string; detail: string; divergence?: Divergence }
 );

@@ -100,6 +100,7 @@ function Card({ at, node }: Props) {
         )}
         {node.suspects && (
           <span class="warning">
+            {node.cut && "· "}
             {w.marks.suspect} {list(node.suspects)}
           </span>
         )}

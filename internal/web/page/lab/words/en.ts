@@ -151,6 +151,9 @@ export const en = {
   says: {
     start: "The nodes are ready. Creating the room has already advanced the clocks and the term. Press Play, or → for one step.",
     end: "The scene ends here.",
+    waited: "The waiting time has passed.",
+    observers: (nodes: string) => `Only 1, 3 or 5 nodes vote, so ${nodes} can neither vote nor lead.`,
+    link: (who: Who) => `The protocol at ${who.names} writes an empty (link), which brings in messages from outside the view.`,
     write: (who: Who, text: string, timestamp: number) => `${who.names} writes ${text} with timestamp ${timestamp}.`,
     final: (who: Who, text: string, position?: number) =>
       `${text} becomes final at ${who.names}${position ? `, at position ${position}` : ""}.`,

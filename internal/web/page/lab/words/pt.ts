@@ -157,6 +157,9 @@ export const pt: typeof en = {
   says: {
     start: "Os nós estão prontos. Criar a sala já adiantou os relógios e o mandato. Aperte Reproduzir, ou → para dar um passo.",
     end: "A cena termina aqui.",
+    waited: "O tempo de espera passou.",
+    observers: (nodes) => `Só 1, 3 ou 5 nós votam. Sem votar nem liderar: ${nodes}.`,
+    link: (who) => `O protocolo em ${who.names} escreve uma entrada vazia, que traz as mensagens de fora da visão.`,
     write: (who, text, timestamp) => `${who.names} escreve ${text} com carimbo ${timestamp}.`,
     final: (who, text, position) => `${text} se torna definitiva em ${who.names}${position ? `, na posição ${position}` : ""}.`,
     send: (who, packet, from) => `${from} envia ${packet} para ${who.names}.`,

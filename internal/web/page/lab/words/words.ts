@@ -39,6 +39,8 @@ function sentence(e: RunEvent, nodes: string[]): string {
   const who = { names: list(nodes), many: nodes.length > 1 };
   switch (e.event) {
     case "start":
+      return e.peers ? `${says.start} ${says.observers(list(e.peers))}` : says.start;
+    case "waited":
     case "end":
       return says[e.event];
     case "crash":
@@ -47,7 +49,7 @@ function sentence(e: RunEvent, nodes: string[]): string {
     case "thaw":
       return says[e.event](who);
     case "write":
-      return says.write(who, entryName(e.entry), e.entry.timestamp);
+      return e.entry.text ? says.write(who, entryName(e.entry), e.entry.timestamp) : says.link(who);
     case "final":
       return says.final(who, entryName(e.entry), e.position);
     case "send":
