@@ -98,6 +98,9 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 	for scene, want := range map[string]string{
 		"":                                  "line 1: the scene has no commands",
 		"# a\n\nsay n1 A":                   "line 3: a scene begins with",
+		"nodes 3\n----\nsay n1 A\ndance":    "line 4: no command is called",
+		"nodes 3\nisolate n1 n2":            "line 2: want the name of one node",
+		"nodes 3\nsplit n1,n2 n2,n3":        "line 2: n2 is named twice",
 		"nodes 8":                           "line 1: want a number of nodes from 2 to 7",
 		"room n1 n2 n3 n4 n5 n6 n7 n8":      "line 1: want 2 to 7 nodes",
 		"nodes 2 mutant=none":               `line 1: no rule is called "none"`,

@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"strings"
 	"time"
 	"unicode"
@@ -78,15 +79,18 @@ type scriptLine struct {
 func splitScript(text string) (blocks []block) {
 	var b block
 	trace := false
+	// A line of a trace begins with a time, a position, a node or a verdict. Any other line ends the trace.
+	traceLinePattern := regexp.MustCompile(`^\s*(n?\d|ok$|FAILED )`)
 	for i, line := range strings.Split(strings.TrimSuffix(text, "\n"), "\n") {
 		switch {
-		case trace && line != "":
+		case trace && traceLinePattern.MatchString(line):
 		case line == "----":
 			blocks, b, trace = append(blocks, b), block{}, true
 		case line == "" || strings.HasPrefix(line, "#") && len(b.commands) == 0:
 			trace = false
 			b.before += line + "\n"
 		default:
+			trace = false
 			words, openQuote := splitWords(line)
 			b.commands = append(b.commands, scriptLine{i + 1, line, words, openQuote})
 		}

@@ -57,10 +57,11 @@ func (s *script) cutExcept(joined func(a, b *node) bool) {
 // isolate cuts all links of a node: isolate n1.
 func (s *script) isolate(args []string) error {
 	n, err := s.one(args, 0)
-	if err == nil {
-		s.cutExcept(func(a, b *node) bool { return a != n && b != n })
+	if err != nil || len(args) > 1 {
+		return usage(err, "the name of one node")
 	}
-	return err
+	s.cutExcept(func(a, b *node) bool { return a != n && b != n })
+	return nil
 }
 
 // split cuts the links between groups: split n1,n2 n3,n4.
@@ -75,6 +76,9 @@ func (s *script) split(args []string) error {
 			return err
 		}
 		for _, n := range list {
+			if _, twice := side[n]; twice {
+				return fmt.Errorf("%s is named twice", n.label())
+			}
 			side[n] = i
 		}
 	}
