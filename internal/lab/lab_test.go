@@ -66,6 +66,14 @@ func TestARunLastsUntilACrashIsNoticedAndKeepsItsComments(t *testing.T) {
 	}
 }
 
+func TestAnElectionSucceedsOnTheSlowestLinks(t *testing.T) {
+	for _, run := range play(t, "nodes 3 ordering=both\nslow all all 400ms\nkill n3\nsay n2 A\nfinish", "").Runs {
+		if v := eventsOf(run, timeline.Violation); v != nil || len(stateAt(run, "n1", atEnd).Final) != 1 {
+			t.Errorf("%s: A is not final, or invariants broke: %+v", run.Ordering, v)
+		}
+	}
+}
+
 func TestWaitingTakesASecondEvenIfNothingHappens(t *testing.T) {
 	r, err := Act("nodes 2\nkill n1 n2", Action{Step: 1, Do: "wait"})
 	if err != nil || r.Runs[0].Steps[r.Step].Time != 1000 {
@@ -101,6 +109,7 @@ func TestABrokenSceneGetsItsLineAndCause(t *testing.T) {
 		"nodes 3\n----\nsay n1 A\ndance":    "line 4: no command is called",
 		"nodes 3\nisolate n1 n2":            "line 2: want the name of one node",
 		"nodes 3\nsplit n1,n2 n2,n3":        "line 2: n2 is named twice",
+		"nodes 3\nslow n1 n2 1s":            "line 2: 1s is longer than the limit of 400ms",
 		"nodes 8":                           "line 1: want a number of nodes from 2 to 7",
 		"room n1 n2 n3 n4 n5 n6 n7 n8":      "line 1: want 2 to 7 nodes",
 		"nodes 2 mutant=none":               `line 1: no rule is called "none"`,

@@ -17,9 +17,9 @@ import (
 // This file holds the commands that the lab's page writes into scenes.
 
 const (
-	progressWait = 20 * time.Second // for a connected majority to finalize its entries
-	faultWait    = 3 * time.Second  // for the nodes to react to a fault that lasts
-	maxSlow      = time.Second
+	progressWait = 20 * time.Second       // for a connected majority to finalize its entries
+	faultWait    = 3 * time.Second        // for the nodes to react to a fault that lasts
+	maxSlow      = 400 * time.Millisecond // a leader steps down if its majority does not answer within a second (B11)
 )
 
 var errNoPacket = errors.New("no such packet is in flight")
@@ -67,7 +67,11 @@ func (s *script) slow(args []string) error {
 	if err != nil {
 		return err
 	}
-	return linkwise(func(w *World, i, j int) { w.links[i][j].slow = d })(s, args[:len(args)-1])
+	return linkwise(func(w *World, i, j int) {
+		w.links[i][j].slow = d
+		w.nodes[i].scheduleHeartbeat() // heartbeats carry the new round-trip time
+		w.nodes[j].scheduleHeartbeat()
+	})(s, args[:len(args)-1])
 }
 
 // packetwise returns a command such as "drop n1>n3 ACK 2", which acts on the second oldest ACK in flight on

@@ -178,7 +178,7 @@ func (n *node) openSession(peer *node, session int) {
 	s.session, s.suspected, s.since = session, false, w.now
 	w.topologyChanged = true
 	w.after(meetWait, func() { w.topologyChanged = true }) // re-evaluate [World.hasSteadyQuorum] once meetWait has passed
-	s.health = room.PeerHealth{DiskOK: true, RTT: w.links[n.i][peer.i].delay + w.links[peer.i][n.i].delay}
+	s.health = room.PeerHealth{DiskOK: true, RTT: w.measuredRTT(n.i, peer.i)}
 	w.note(n.i, "connected with n%d", peer.i)
 	w.refresh(n.i, peer.i)
 	w.refresh(peer.i, n.i)
@@ -266,7 +266,7 @@ func (n *node) beat() {
 			continue
 		}
 		v := v
-		v.RTT = l.delay + w.links[j][n.i].delay
+		v.RTT = w.measuredRTT(n.i, j)
 		p := w.rec.send(n, peer, timeline.Packet{Type: "HEARTBEAT", Layer: timeline.Background, Fixed: true})
 		w.after(w.transitTime(l), p.intercept(func() {
 			if peer.peerStates[n.i].session != s || !peer.runs() {
@@ -277,6 +277,16 @@ func (n *node) beat() {
 			peer.observe(n)
 		}, nil))
 	}
+}
+
+// measuredRTT returns the round-trip time that nodes i and j use for their timeouts. The extra delays of random
+// worlds are brief, so they take the nodes by surprise. Those of the lab last, so the nodes measure them.
+func (w *World) measuredRTT(i, j int) time.Duration {
+	there, back := w.links[i][j], w.links[j][i]
+	if w.rec == nil {
+		return there.delay + back.delay
+	}
+	return there.delay + there.slow + back.delay + back.slow
 }
 
 // reaches reports whether a message of i can get to j, perhaps through others.

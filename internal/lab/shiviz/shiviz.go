@@ -21,7 +21,7 @@ const header = `^(?<host>\S+) (?<clock>{\S+}) (?<time>\S+) (?<event>.*)$
 ^=== (?<trace>.*) ===$
 `
 
-// checker is the host of a violation that belongs to no particular node.
+// ShiViz needs a host name for every event. checker is the name for a broken invariant that no single node caused.
 const checker = "checker"
 
 // vector is a vector clock. Hosts without an event are absent, because ShiViz refuses a count of zero.
