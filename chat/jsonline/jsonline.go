@@ -217,6 +217,9 @@ func changed(m *chat.Message) string {
 	c := &m.Change
 	who := chat.Called(c.Who, m.Tag)
 	by := chat.Called(cmp.Or(c.By, "an administrator"), m.Tag) // earlier versions did not record the administrator
+	if m.Kind == chat.KindJoined && c.OwnDevice && c.Phone {
+		return who + " confirmed another browser as their own"
+	}
 	if words, known := ownDeviceWords[m.Kind]; known && c.OwnDevice {
 		return who + " " + words
 	}

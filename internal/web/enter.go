@@ -77,6 +77,9 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err := may.messages.Wait(ctx); err != nil { // rate-limited, because each login can post a name to the room
 		return err
 	}
+	if e.Claim && !d.Mine {
+		return s.serveClaim(ctx, c, d.RoomID, &e, lang)
+	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
 		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}
 		if f.Declined = w.Reason == chat.WaitDeclined; f.Declined {
@@ -85,7 +88,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		_ = c.Send(f) // a broken connection cancels ctx
 	})
 	if err != nil {
-		return err
+		return s.offerClaim(ctx, d.RoomID, e.Name, lang, err)
 	}
 	return s.newPageSession(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
 }

@@ -18,6 +18,9 @@ import (
 // serveOwn handles the calls that only the node's owner may make.
 func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+	if c.Call == "confirm" {
+		return v.confirmClaim(c.Text, c.Key)
+	}
 	if !v.Mine {
 		return unknown
 	}

@@ -24,6 +24,7 @@ type hello struct {
 type enter struct {
 	Seed                 []byte
 	Name, Read, Room, At string
+	Claim                bool
 }
 
 type download struct{ As, Room, ID string }
@@ -68,6 +69,15 @@ type frame struct {
 	Now      int64         `json:"now,omitempty"`
 	Stale    bool          `json:"stale,omitempty"`
 	Done     bool          `json:"done,omitempty"`
+
+	ClaimNumber string     `json:"claimNumber,omitempty"`
+	Continued   *continued `json:"continued,omitempty"`
+}
+
+// continued is the identity that a browser receives when its claim is confirmed.
+type continued struct {
+	Seed []byte `json:"seed"`
+	Read string `json:"read,omitempty"`
 }
 
 // missed identifies the card on which a move was rejected.
@@ -99,6 +109,8 @@ type refusal struct {
 	Code chat.Code `json:"code"`
 	Text string    `json:"text"`
 	Hint string    `json:"hint,omitempty"`
+
+	Holder string `json:"holder,omitempty"`
 }
 
 func (r *refusal) Error() string { return r.Text }

@@ -34,6 +34,8 @@ type Node interface {
 	Door(ctx context.Context, secret string, local bool) (chat.Door, error)
 	Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error)
 	PageServers(ctx context.Context, room string) []chat.PageServer
+	PhoneCalled(ctx context.Context, room, name string) (chat.Person, bool)
+	AnnounceBrowser(ctx context.Context) error
 	Installers() []chat.Installer
 }
 
@@ -56,6 +58,7 @@ type server struct {
 	node       Node
 	roomCaches reader.RoomCaches
 	quotas     quotaTable
+	claims     claimTable
 	pictures   *pictureCache
 	sessions   sync.Map       // active page sessions, by ticket
 	channels   sync.WaitGroup // counts open connections, which outlive their channels

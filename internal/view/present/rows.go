@@ -354,6 +354,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	c := &m.Change
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))
 	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // older versions do not name the admin
+	if m.Kind == chat.KindJoined && c.OwnDevice && c.Phone {
+		return lang.Tr(phrase.ClaimLine, locale.Args{"Name": author})
+	}
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
 		return lang.Tr(text, locale.Args{"Name": author})
 	}

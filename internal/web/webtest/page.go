@@ -19,12 +19,14 @@ type Person struct {
 	Name, Key  string
 	Lang, Zone string
 	Read, At   string
+	Claim      bool         // asks to continue as the person called Name
+	Seed       []byte       // replaces the derived key
 	FastBeats  bool         // the caller sends heartbeats as often as a browser
 	Client     *http.Client // nil means http.DefaultClient
 }
 
 // Refusal is an error that the node sends to a page.
-type Refusal struct{ Code, Text, Hint string }
+type Refusal struct{ Code, Text, Hint, Holder string }
 
 func (r *Refusal) Error() string { return r.Code + ": " + r.Text }
 
@@ -61,6 +63,9 @@ type Page struct {
 	Refused *Refusal // later rejection of a move that was accepted at first
 	Wall    view.Wall
 
+	ClaimNumber string
+	Continued   struct{ Seed []byte }
+
 	Head   view.Head
 	Rooms  []view.Room
 	Rows   []view.Row
@@ -81,9 +86,10 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 		return nil, err
 	}
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
+	copy(seed[:], who.Seed)
 	_ = p.Say( // fails if the node rejects us; Next returns the reason
 		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats},
-		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At},
+		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At, "claim": who.Claim},
 	)
 	return p, nil
 }

@@ -21,6 +21,9 @@ import (
 const (
 	ClientLinked = ClientJoined + "/device/" // the device joined
 	ClientDevice = "tertulia/device/"        // the device became an administrator or was removed
+
+	// ClientBrowser marks that a phone user confirmed another browser. Older versions show a second "joined" line.
+	ClientBrowser = ClientPhone + "/browser/"
 )
 
 // Client IDs of events that occur once per person and room.
@@ -77,7 +80,7 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 
 // IsAboutOwnDevice reports whether a line with a client id is about another device of its author.
 func IsAboutOwnDevice(clientID string) bool {
-	return strings.HasPrefix(clientID, ClientLinked) || strings.HasPrefix(clientID, ClientDevice)
+	return strings.HasPrefix(clientID, ClientLinked) || strings.HasPrefix(clientID, ClientDevice) || strings.HasPrefix(clientID, ClientBrowser)
 }
 
 // WrittenAt converts an author's timestamp in Unix milliseconds to a time. The value is untrusted, so it is

@@ -24,6 +24,8 @@ export interface Enter {
   /** The room to open. `at` is the topmost visible message, unless the list is pinned to the bottom. */
   room?: string;
   at?: string;
+  /** Asks to continue as the person called `name`. The node answers with `claimNumber`, and later `continued` or `ended`. */
+  claim?: boolean;
 }
 
 /** The page's only message on a file transfer channel. For an upload, the file's bytes follow. */
@@ -79,6 +81,13 @@ export type Call = { id?: number } & (
   | { call: "names"; room: string; key: string }
   /** Returns `voters`: the people who can be made eligible to vote in a decision. */
   | { call: "voters"; room: string }
+  /**
+   * Sends `View.copy` for a room, and then answers. `keys` lists the `Row.sum` values that the page has stored. It neither opens
+   * the room nor marks anything as read. The error "busy" means that too many phones are asking.
+   */
+  | { call: "copy"; room: string; keys: string[] }
+  /** Confirms the browser that shows the number `text` as the person's own. `key` is the last `View.read`, to pass on. */
+  | { call: "confirm"; text: string; key?: string }
   // The remaining calls require `Door.mine`.
   /** Creates a room named `text`, or joins with the invite `text`. Opens the room and returns it as `room`. */
   | { call: "create" | "join"; text: string }
@@ -103,6 +112,10 @@ export interface Frame {
   /** With `waiting`: an administrator has refused the person. */
   declined?: boolean;
   entered?: Entered;
+  /** The number that the person must type into the browser that has their key. */
+  claimNumber?: string;
+  /** The claim is confirmed. The node closes the channel, and the page signs in with this identity. */
+  continued?: { seed: string; read?: string };
   /** Why the node is closing the channel. */
   ended?: Refusal;
   view?: View;
@@ -157,6 +170,8 @@ export interface Refusal {
   code: string;
   text: string;
   hint?: string;
+  /** The name of the phone user who holds a refused name. The page may claim to be that person. */
+  holder?: string;
 }
 
 export interface Server {
@@ -197,6 +212,17 @@ export interface View {
   aim?: Aim;
   /** The user's read marker once this view is rendered. */
   read?: string;
+  /** The result of a "copy" call. A view with this field has no other. */
+  copy?: Copy;
+  /** The rooms whose copies may be outdated in a way that `rows` does not show. A room is listed once after each "copy" call. */
+  outdated?: string[];
+}
+
+/** The newest messages of a room, for reading without a connection. */
+export interface Copy {
+  head: Pick<Head, "room" | "title" | "face" | "closed">;
+  /** A string stands for the stored row with that `sum`. */
+  rows?: (Row | string)[];
 }
 
 export interface Aim {
@@ -250,6 +276,8 @@ export interface Room {
   who?: string;
   preview?: string;
   clock?: string;
+  /** Replaces `clock` in a list that was stored on an earlier day. */
+  date?: string;
   unread?: string;
   mentioned?: boolean;
   muted?: boolean;
@@ -268,6 +296,10 @@ export interface Face {
 }
 
 export interface Row {
+  /** For a day separator: the full date, which stays true on later days. */
+  date?: string;
+  /** In a Copy: a checksum of the other fields. */
+  sum?: string;
   key: string;
   kind: "message" | "system" | "day" | "unread" | "merge" | "namesake";
   /** For a message, the source text for copying and editing. For other kinds, the text to display. */

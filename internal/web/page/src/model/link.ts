@@ -69,9 +69,34 @@ export function enterAs(name: string): Promise<Refusal | undefined> {
     answerName = line && resolve;
     if (!line) resolve(undefined);
   });
-  update({ notice: undefined });
+  update({ notice: undefined, holder: undefined });
   connect();
   return answer;
+}
+
+/** Asks to continue as the person called `name`. The claim is stored, because a phone may unload a page in the background. */
+export function claim(name: string): void {
+  saved.set("claim", name);
+  wanted = undefined;
+  update({ stage: "opening", notice: undefined, holder: undefined });
+  connect();
+}
+
+/** Gives up the claim and asks for a name again. */
+export function cancelClaim(): void {
+  stop();
+  saved.set("claim");
+  update({ stage: "name", notice: undefined, claimNumber: undefined });
+}
+
+/** Takes over the identity that a confirmed claim has delivered, and signs in with it. */
+function continueAs({ seed, read }: NonNullable<Frame["continued"]>) {
+  saved.set("seed", seed);
+  saved.set("read", read);
+  saved.set("name", saved.get("claim"));
+  saved.set("claim");
+  update({ stage: "opening", claimNumber: undefined });
+  connect();
 }
 
 /** Erases the user's identity and asks for a new name. The server list is kept for the next user. */
@@ -106,7 +131,8 @@ function connect(pauseMs = 0) {
   stop();
   if (state.stage === "ended") return;
   nextEnter = 0;
-  running = [own, ...others()].map((server) => {
+  // Each node numbers its own claims, so a claim must stay at one node.
+  running = (saved.get("claim") ? [own] : [own, ...others()]).map((server) => {
     const controller = new AbortController();
     void keepTrying(server, controller.signal, pauseMs + (server.origin === last.origin ? 0 : headStartMs));
     return controller;
@@ -179,6 +205,8 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
       changed = false;
     } else if (frame.wall) update({ stage: "wall", wall: frame.wall, online: true });
+    else if (frame.claimNumber) update({ stage: "waiting", notice: undefined, claimNumber: frame.claimNumber });
+    else if (frame.continued) continueAs(frame.continued);
     else if (frame.refused && frame.missed) miss(frame.missed.room, frame.missed.card, reason(frame.refused));
     else if (frame.refused) toast(reason(frame.refused));
     else if (frame.answer) answered(frame.answer);
@@ -204,7 +232,8 @@ async function knock(channel: Channel, door: Door) {
     if (door.projector) return;
   } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
   else verdicts.set(channel.server.origin, "");
-  const name = wanted ?? (door.mine ? "" : saved.get<string>("name"));
+  const claimed = saved.get<string>("claim");
+  const name = claimed ?? wanted ?? (door.mine ? "" : saved.get<string>("name"));
   if (!name && !door.name) {
     update({ stage: "name", notice: undefined });
     return stop();
@@ -213,7 +242,8 @@ async function knock(channel: Channel, door: Door) {
   nextEnter = Date.now() + Math.max(wait, 0) + enterGapMs;
   if (wait > 0) await sleep(wait);
   if (!saved.get("seed")) saved.set("seed", btoa(String.fromCharCode(...randomBytes(32))));
-  channel.send({ seed: saved.get("seed") ?? "", name: name ?? "", read: saved.get("read"), room: state.head.room, at: state.at });
+  const person = { seed: saved.get<string>("seed") ?? "", name: name ?? "", read: saved.get<string>("read") };
+  channel.send({ ...person, room: state.head.room, at: state.at, claim: !!claimed });
 }
 
 /** Navigates to the node's version of the page and reports whether it did. It tries only once, to avoid a loop. */
@@ -272,6 +302,7 @@ async function answers(server: Server): Promise<boolean> {
 function refused(refusal: Refusal, server: Server): boolean {
   if (refusal.code === "forbidden" || (refusal.code === "expired" && server === own)) {
     saved.set("entered");
+    saved.set("claim");
     update({ stage: "ended", notice: reason(refusal), declined: refusal.code === "forbidden", sheet: undefined });
     stop();
   } else if (refusal.code === "invalid" && wanted && state.stage === "in") {
@@ -280,7 +311,10 @@ function refused(refusal: Refusal, server: Server): boolean {
     else toast(reason(refusal));
     connect();
   } else if (refusal.code === "invalid" && (server === own || wanted)) {
-    update({ stage: "name", notice: reason(refusal) });
+    // A browser that is already somebody in the room is not offered a claim, which would discard its key.
+    const holder = saved.get("entered") ? undefined : refusal.holder;
+    saved.set("claim");
+    update({ stage: "name", notice: holder ? refusal.text : reason(refusal), holder, claimNumber: undefined });
     stop();
   } else if (refusal.code === "expired") verdicts.set(server.origin, reason(refusal));
   return ["forbidden", "expired", "invalid"].includes(refusal.code);

@@ -14,6 +14,10 @@ export interface State {
   notice?: string;
   /** An administrator has refused or removed the person. */
   declined?: boolean;
+  /** The phone user who holds the name that was just refused. */
+  holder?: string;
+  /** The number with which the person can confirm this browser, while it claims to be them. */
+  claimNumber?: string;
   /** The user has just entered a name, so the composer should get the focus. */
   arrived?: boolean;
   /** Why sending is disabled: the original node is unreachable, and fallback servers report an expired access code. */

@@ -1,13 +1,21 @@
 // The entry screen, which asks for a name or explains why the user cannot enter.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { enterAs } from "../model/link";
+import { claim, enterAs } from "../model/link";
 import { saved } from "../model/saved";
-import { state } from "../model/state";
+import { state, update } from "../model/state";
 import { t } from "../words";
+import { ClaimSteps } from "./claim";
 import { Installers, useInstallers } from "./installers";
+
+/** Private and link-local IP addresses, and the names of local networks. */
+const localHost = /^(10\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[f[cde]|\.(local|lan|internal|home\.arpa)$/;
+
+/** Says from where the code works. */
+const reach = () => (localHost.test(location.hostname) ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
 
 export function Door() {
   const { stage, door, notice } = state;
+  const number = stage === "waiting" && !notice ? state.claimNumber : undefined;
   const installers = useInstallers(stage === "name" ? !door?.mine : stage === "ended" && !state.declined);
   return (
     <main class="door">
@@ -15,9 +23,11 @@ export function Door() {
         <img src="icon.svg" alt="" width={72} height={72} />
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
         {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: door.host })}</p>}
-        {stage === "name" ? <NameForm /> : <p role="status">{notice || t("NodeSeeking")}</p>}
-        {stage === "waiting" && state.name && <p class="muted">{t("PageYouAre", { Name: state.name })}</p>}
-        {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined)) && <span class="spinner" />}
+        {stage === "name" && door?.host && !door.mine && <p class="muted">{reach()}</p>}
+        {stage === "name" && <NameForm />}
+        {stage !== "name" && (number ? <ClaimSteps number={number} /> : <p role="status">{notice || t("NodeSeeking")}</p>)}
+        {stage === "waiting" && !number && state.name && <p class="muted">{t("PageYouAre", { Name: state.name })}</p>}
+        {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined && !number)) && <span class="spinner" />}
         {installers.length > 0 && (
           <section>
             <h2>{t("PageInstall")}</h2>
@@ -33,7 +43,12 @@ function NameForm() {
   const field = useRef<HTMLInputElement>(null);
   const [name, setName] = useState(saved.get<string>("name") ?? "");
   const [tried, setTried] = useState(false);
+  const { holder } = state;
   useLayoutEffect(() => field.current?.focus(), []);
+  const edit = (text: string) => {
+    setName(text);
+    if (holder) update({ holder: undefined, notice: undefined });
+  };
   const submit = (event: Event) => {
     event.preventDefault();
     setTried(true);
@@ -51,13 +66,19 @@ function NameForm() {
           enterkeyhint="go"
           placeholder={t("NameHint")}
           value={name}
-          onInput={(event) => setName(event.currentTarget.value)}
+          onInput={(event) => edit(event.currentTarget.value)}
         />
       </label>
       <p class="error" role="alert">
         {tried && !name.trim() ? t("NameNeeded") : state.notice}
       </p>
-      <button type="submit" class="button primary">
+      {holder && <p class="muted">{t("ClaimOffer")}</p>}
+      {holder && (
+        <button type="button" class="button primary" onClick={() => claim(holder)}>
+          {t("ClaimThatIsMe")}
+        </button>
+      )}
+      <button type="submit" class={holder ? "button" : "button primary"}>
         {state.door?.mine ? t("Continue") : t("Join")}
       </button>
     </form>

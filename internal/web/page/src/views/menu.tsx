@@ -5,6 +5,7 @@ import { state, update } from "../model/state";
 import { act } from "../model/view";
 import { t } from "../words";
 import { OwnKey } from "./cardacts";
+import { confirmBrowser } from "./claim";
 import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
@@ -46,6 +47,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         </>
       )}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
+      {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
       {mayNotify() && (
         <Choice icon="bell" label={notifying() ? t("PageNotifyOff") : t("PageNotifyOn")} run={toggleNotifications} />
       )}

@@ -147,12 +147,16 @@ interface PromptProps {
   label: string;
   button: string;
   value?: string;
+  /** An explanation above the field. */
+  about?: string;
+  /** Shows the keyboard for digits. */
+  numeric?: boolean;
   /** Handles the entered text. The dialog closes unless this returns an error. */
   submit: (text: string) => Promise<Refusal | undefined>;
 }
 
 /** Asks for one line of text. */
-export function Prompt({ title, label, button, value, submit }: PromptProps) {
+export function Prompt({ title, label, button, value, about, numeric, submit }: PromptProps) {
   const [text, setText] = useState(value ?? "");
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
@@ -167,10 +171,18 @@ export function Prompt({ title, label, button, value, submit }: PromptProps) {
   };
   return (
     <Sheet title={title}>
+      {about && <p>{about}</p>}
       <form onSubmit={onSubmit}>
         <label>
           {label}
-          <input dir="auto" data-focus autocomplete="off" value={text} onInput={(event) => setText(event.currentTarget.value)} />
+          <input
+            dir="auto"
+            data-focus
+            autocomplete="off"
+            inputMode={numeric ? "numeric" : undefined}
+            value={text}
+            onInput={(event) => setText(event.currentTarget.value)}
+          />
         </label>
         <p class="error" role="alert">
           {error}

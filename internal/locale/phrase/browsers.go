@@ -1,0 +1,24 @@
+package phrase
+
+// Texts about joining from a browser and continuing in another, translated in
+// ../translations/browsers.LANGUAGE.json.
+const (
+	JoinLocal  = "This code works only on this Wi-Fi, while that computer is on."
+	JoinPublic = "This code works wherever {{.Address}} can be reached, while that computer is on."
+
+	ClaimOffer       = "If you are that person, continue as them, with the same messages and one vote. If not, add your surname or an initial."
+	ClaimThatIsMe    = "That is me"
+	ClaimSteps       = "Open this conversation in the browser where you are {{.Name}}. Choose “Confirm another browser” in the menu, and type this number:"
+	ClaimLost        = "If you no longer have that browser, ask an admin to remove {{.Name}}, so that you do not count twice. Then join under another name."
+	ClaimConfirm     = "Confirm another browser"
+	ClaimAbout       = "In your other browser, enter your name and choose “That is me”. That browser will write and vote as you, so never type a number that somebody else gave you."
+	ClaimNumber      = "Number that your other browser shows"
+	ClaimButton      = "Confirm"
+	ClaimConfirmed   = "You can now continue in your other browser."
+	ClaimUnknown     = "No browser is waiting with this number."
+	ClaimUnknownHint = "Check the number. Both browsers must be connected to the computer of {{.Name}}."
+	ClaimNobody      = "Nobody on a phone is called {{.Name}} here any more."
+	ClaimExpired     = "The number was not confirmed in time. Enter your name again to get a new one."
+	ClaimsFull       = "Too many browsers are waiting to be confirmed."
+	ClaimLine        = "{{.Name}} confirmed another browser as their own"
+)

@@ -1,0 +1,45 @@
+// The screens with which a person continues in another browser: the new browser shows a number, and the old one confirms it.
+import { cancelClaim } from "../model/link";
+import { saved } from "../model/saved";
+import { state, toast } from "../model/state";
+import { ask } from "../net/calls";
+import type { Refusal } from "../protocol";
+import { t } from "../words";
+import { openSheet, Prompt } from "./sheet";
+
+/** Shows the number of this browser's claim, and how to confirm it. */
+export function ClaimSteps({ number }: { number: string }) {
+  const blanks = { Name: saved.get<string>("claim") };
+  return (
+    <>
+      <p>{t("ClaimSteps", blanks)}</p>
+      <p class="number" role="status">
+        {number}
+      </p>
+      <p class="muted">{t("ClaimLost", blanks)}</p>
+      <button type="button" class="button" onClick={cancelClaim}>
+        {t("Back")}
+      </button>
+    </>
+  );
+}
+
+async function confirmNumber(text: string): Promise<Refusal | undefined> {
+  const { error } = await ask({ call: "confirm", text, key: saved.get<string>("read") });
+  if (!error && state.sheet) toast(t("ClaimConfirmed"));
+  return error;
+}
+
+/** Asks for the number that the person's other browser shows. */
+export function confirmBrowser(): void {
+  openSheet(
+    <Prompt
+      title={t("ClaimConfirm")}
+      about={t("ClaimAbout")}
+      label={t("ClaimNumber")}
+      button={t("ClaimButton")}
+      numeric
+      submit={confirmNumber}
+    />,
+  );
+}
