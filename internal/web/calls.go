@@ -30,7 +30,7 @@ func (v *pageSession) serveCalls() error {
 			return err
 		}
 		cost := 1
-		if c.Call == "search" || c.Call == "members" || c.Call == "names" || c.Call == "voters" {
+		if c.Call == "search" || c.Call == "members" || c.Call == "names" || c.Call == "voters" || c.Call == "copy" {
 			cost = costlyCall
 		}
 		if err := v.quota.calls.WaitN(v.ctx, cost); err != nil {
@@ -75,6 +75,8 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 		return v.goTo(c.Room, c.Key)
 	case "whole":
 		a.Row = v.screen.Whole(shown, c.Key)
+	case "copy":
+		return v.sendCopy(shown, c)
 	case "search":
 		return v.search(shown, c, a)
 	case "members":

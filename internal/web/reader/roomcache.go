@@ -6,6 +6,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"tertulia/chat"
 	"tertulia/internal/view/present"
 )
@@ -21,8 +23,9 @@ const (
 type RoomCaches struct {
 	Node Node
 
-	mu     sync.Mutex // guards byRoom and the readers field of its values
+	mu     sync.Mutex // guards the fields below, and the readers field of each cache
 	byRoom map[string]*roomCache
+	copies *rate.Limiter
 }
 
 // roomCache caches the node's query results for one room, so that all phones share a single read. Callers must

@@ -25,6 +25,8 @@ type Row struct {
 	Key       string         `json:"key"`
 	Kind      string         `json:"kind"`
 	Text      string         `json:"text,omitempty"`
+	Date      string         `json:"date,omitempty"`
+	Sum       string         `json:"sum,omitempty"`
 	Body      []Passage      `json:"body,omitempty"`
 	More      string         `json:"more,omitempty"`
 	Note      string         `json:"note,omitempty"`
@@ -133,7 +135,7 @@ func (sc *Screen) Whole(s *present.Snapshot, id string) *Row {
 }
 
 func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
-	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text, Card: r.Card}
+	row := &Row{Key: r.Key, Kind: kinds[r.Kind], Text: r.Text, Date: sc.dateOf(r), Card: r.Card}
 	if r.Kind == present.RowNamesake { // the page cannot compare verification codes
 		row.Text = sc.Lang.Tr(phrase.WebNamesake, locale.Args{"Name": r.Name})
 	}

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"sync"
 	"time"
 
 	"tertulia/chat"
@@ -28,6 +29,9 @@ type Update struct {
 	Docked *Docked `json:"docked,omitempty"`
 	Aim    *Aim    `json:"aim,omitempty"`
 	Read   string  `json:"read,omitempty"`
+
+	Copy     *Copy    `json:"copy,omitempty"`
+	Outdated []string `json:"outdated,omitempty"`
 }
 
 // Aim is the position to which the message list should scroll.
@@ -86,6 +90,7 @@ type Room struct {
 	Who       string `json:"who,omitempty"`
 	Preview   string `json:"preview,omitempty"`
 	Clock     string `json:"clock,omitempty"`
+	Date      string `json:"date,omitempty"`
 	Unread    string `json:"unread,omitempty"`
 	Mentioned bool   `json:"mentioned,omitempty"`
 	Muted     bool   `json:"muted,omitempty"`
@@ -113,6 +118,8 @@ type Screen struct {
 	head  Head
 	rooms []Room
 	admin bool // the reader is an admin of the open room
+
+	copied sync.Map // ids of the rooms whose stored copies are up to date
 }
 
 // Update returns the changes that bring the page up to date with s, or nil if there are none.
@@ -145,8 +152,9 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 	if sc.shown == nil || sc.shown.Jumps != s.Jumps {
 		u.Aim = &Aim{Jump: s.Jumps, Kind: aims[s.Aim.Kind], Key: keyOf(s, s.Aim.Key)}
 	}
+	u.Outdated = sc.outdated(s)
 	sc.shown, sc.admin = s, room.Admin
-	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Docked == nil && u.Aim == nil {
+	if u.Head == nil && u.Rooms == nil && u.Rows == nil && u.Docked == nil && u.Aim == nil && u.Outdated == nil {
 		return nil
 	}
 	return &u
@@ -208,7 +216,7 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 			Pinned: r.Settings.Pinned, Archived: r.Settings.Archived, Marked: r.Settings.MarkedUnread,
 		}
 		if line.Who, line.Preview, _ = present.RoomPreview(sc.Lang, r); r.Last != nil {
-			line.Clock = sc.Lang.ShortTime(r.Last.Time, sc.Now())
+			line.Clock, line.Date = sc.Lang.ShortTime(r.Last.Time, sc.Now()), sc.Lang.ShortTime(r.Last.Time, time.Time{})
 		}
 		rooms = append(rooms, line)
 	}

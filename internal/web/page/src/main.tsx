@@ -1,6 +1,7 @@
 // Starts the page.
 import { render } from "preact";
 import { unpack } from "./model/carry";
+import { startCopies } from "./model/copy";
 import { start } from "./model/link";
 import { install } from "./model/notify";
 import { common } from "./model/saved";
@@ -25,6 +26,7 @@ unpack();
 const code = parseCode(location.hash);
 if (code) {
   start(code);
+  startCopies();
   void install();
 } else update({ stage: "ended", notice: location.hash ? t("PageDamaged") : t("PageScan") });
 

@@ -74,6 +74,13 @@ function verbs(page, tap) {
     overlaps: (selector) => paint().then(() => page.evaluate(inside.overlaps, selector)),
     timeKey: (key) => page.evaluate(inside.timeKey, key),
     hide: (hidden) => page.evaluate(inside.hide, hidden),
+    standalone: async () => void (await page.addInitScript(inside.standalone)),
+    stored: () => page.evaluate(inside.stored),
+    stores: (text, wanted) => eventually(async () => (await page.evaluate(inside.stored)).includes(text) === wanted),
+    limitStorage: async (quotaSize) => {
+      const tools = await page.context().newCDPSession(page);
+      await tools.send("Storage.overrideQuotaForOrigin", { origin: new URL(page.url()).origin, quotaSize });
+    },
     resize: (width, height) => page.setViewportSize({ width, height }),
     theme: (colorScheme) => page.emulateMedia({ colorScheme }),
     shot: async (path) => void (await paint().then(() => page.screenshot({ path }))),

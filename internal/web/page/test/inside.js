@@ -93,3 +93,23 @@ export async function scrollUp(list, { text, goesOn }) {
   }
   return false;
 }
+
+/** Makes the page believe that it was opened from the home screen. */
+export function standalone() {
+  const match = matchMedia;
+  window.matchMedia = (query) => match(query === "(display-mode: standalone)" ? "all" : query);
+}
+
+/** Returns everything in localStorage and IndexedDB, as JSON. */
+export async function stored() {
+  const done = (request) => new Promise((onsuccess, onerror) => Object.assign(request, { onsuccess, onerror }));
+  const all = [{ ...localStorage }];
+  for (const { name } of await indexedDB.databases()) {
+    const db = (await done(indexedDB.open(name))).target.result;
+    for (const store of db.objectStoreNames) {
+      all.push((await done(db.transaction(store).objectStore(store).getAll())).target.result);
+    }
+    db.close();
+  }
+  return JSON.stringify(all);
+}

@@ -3,6 +3,7 @@ import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
 import { savedText } from "./compose";
+import { noteView, showCopy, takeCopy } from "./copy";
 import { miss } from "./missed";
 import { flush, settle } from "./outbox";
 import { saved } from "./saved";
@@ -13,6 +14,8 @@ const newsMs = 4000;
 let newsTimer = 0;
 /** The room that the user asked to open, until the node sends its Head. */
 let opening: string | undefined;
+/** The room that the user opened without a connection. A sign-in that was already under way opens the previous room. */
+let openedOffline: string | undefined;
 
 export function setHead(head: Head): void {
   if (head.room !== state.head.room) {
@@ -25,6 +28,11 @@ export function setHead(head: Head): void {
 }
 
 export function applyView(view: View): void {
+  if (view.copy) takeCopy(view.copy);
+  else applyChanges(view);
+}
+
+function applyChanges(view: View) {
   const { rows: before, head } = state;
   if (view.head) setHead(view.head);
   if (view.rows) {
@@ -39,6 +47,10 @@ export function applyView(view: View): void {
   update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
   settle();
   flush();
+  noteView(view);
+  const wanted = openedOffline;
+  openedOffline = undefined;
+  if (wanted && wanted !== state.head.room && !state.listing && state.rooms.some(({ id }) => id === wanted)) go(wanted);
 }
 
 /** Announces to screen readers the incoming messages that were appended to the list. */
@@ -68,5 +80,21 @@ export function reveal(room?: string): void {
 export function go(room: string, key?: string): void {
   update({ seeksEnd: false });
   reveal(room);
+  if (!state.online && goOffline(room, key)) return;
   if (key || room !== state.head.room) void act({ call: "go", room, key });
+}
+
+/** Goes to a loaded message, or opens the stored copy of a room. Returns false if that takes a connection. */
+function goOffline(room: string, key?: string): boolean {
+  if (key) {
+    const loaded = room === state.head.room && state.rows.some((row) => row.key === key);
+    if (loaded) update({ aim: { jump: 0, kind: "message", key } });
+    return loaded;
+  }
+  const listed = state.rooms.find(({ id }) => id === room);
+  if (!listed || room === state.head.room) return false;
+  openedOffline = room;
+  setHead({ room, title: listed.title, face: listed.face });
+  showCopy();
+  return true;
 }

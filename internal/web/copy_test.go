@@ -1,0 +1,80 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/web/reader"
+	"tertulia/internal/web/view"
+)
+
+// copyOf makes the "copy" call. It returns the rows that the node sends in full, and the number of the others.
+func (p phone) copyOf(room string, sums []string) (rows []view.Row, kept int) {
+	p.t.Helper()
+	if err := p.Say(object{"call": "copy", "room": room, "keys": sums}); err != nil {
+		p.t.Fatal(err)
+	}
+	var f struct {
+		View struct {
+			Copy *struct{ Rows []json.RawMessage }
+		}
+	}
+	for f.View.Copy == nil {
+		if err := json.Unmarshal(must(p.Read(&p.Bytes)), &f); err != nil {
+			p.t.Fatal(err)
+		}
+	}
+	for _, raw := range f.View.Copy.Rows {
+		var row view.Row
+		if json.Unmarshal(raw, &row) == nil {
+			rows = append(rows, row)
+		} else {
+			kept++
+		}
+	}
+	return rows, kept
+}
+
+func TestACopyHasTheNewestMessagesAndRepeatsNoStoredRow(t *testing.T) {
+	h := newHost(t)
+	p := h.phone("Bia")
+	for i := range reader.CopyMessages + 50 {
+		h.say(fmt.Sprint("note ", i))
+	}
+	h.until("all is final", func(r chat.Room) bool { return !r.HasTentative() })
+	p.until("all is unread", func() bool { return p.Head.Unread == "250" })
+
+	rows, _ := p.copyOf(h.room.ID, nil)
+	if rows[0].Date == "" || rows[1].Text != "note 50" || rows[len(rows)-1].Text != "note 249" {
+		t.Errorf("the copy runs from %+v to %+v", rows[:2], rows[len(rows)-1])
+	}
+	var sums []string
+	for _, row := range rows[1:] {
+		sums = append(sums, row.Sum)
+	}
+	if again, kept := p.copyOf(h.room.ID, sums); len(again) != 1 || kept != len(sums) {
+		t.Errorf("the second copy has %d full rows and %d checksums", len(again), kept)
+	}
+}
+
+func TestACopyMarksNothingAsRead(t *testing.T) {
+	h := newHost(t)
+	bia := h.phone("Bia")
+	bia.send("unread")
+	bia.final("unread")
+	own := h.mine()
+	own.copyOf(h.room.ID, nil)
+	bia.send("also unread")
+	h.until("both are unread", func(r chat.Room) bool { return r.Unread == 2 })
+	own.until("the list says so", func() bool { return own.Rooms[0].Unread == "2" })
+}
+
+func TestAGuestGetsNoCopyOfAnotherRoom(t *testing.T) {
+	h := newHost(t)
+	other := must(h.CreateRoom(h.ctx, "Private", chat.Lamport))
+	if _, err := h.phone("Bia").Call(object{"call": "copy", "room": other.ID}); codeOf(err) != chat.CodeNotFound {
+		t.Errorf("the answer is %v", err)
+	}
+}
