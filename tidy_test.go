@@ -41,6 +41,7 @@ var reserved = []struct {
 	{"libp2p", []string{"github.com/libp2p/", "github.com/multiformats/", "github.com/ipfs/"}, []string{"p2p/..."}},
 	{"SQLite", []string{"github.com/ncruces/go-sqlite3"}, []string{"storage", "storage/internal/..."}},
 	{"age", []string{"filippo.io/age"}, []string{"storage/backup"}},
+	{"ACME", []string{"github.com/caddyserver/", "github.com/mholt/acmez"}, []string{"internal/autotls"}},
 	{"the system's keyring", []string{"github.com/zalando/go-keyring"}, []string{"storage/datakey"}},
 	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client"}},
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
@@ -117,6 +118,7 @@ var closed = []struct {
 	{"internal/lab", []string{"ordering/sim", "ordering/mutant", "internal/lab/timeline"}, []string{"github.com/BurntSushi/toml"}},
 	{"ordering/...", []string{"ordering/..."}, nil},
 	{"election/...", []string{"ordering/...", "election/..."}, nil},
+	{"internal/autotls", nil, []string{"github.com/caddyserver/certmagic", "github.com/mholt/acmez", "go.uber.org/zap", "golang.org/x/net/idna"}},
 	{"e2e/judge", nil, nil}, // else it could share our mistakes
 }
 

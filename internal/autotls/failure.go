@@ -1,0 +1,93 @@
+package autotls
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/mholt/acmez/v3/acme"
+)
+
+// Cause classifies a failure by what the operator has to fix.
+type Cause string
+
+// The causes of a failure.
+const (
+	DNS        Cause = "DNS"        // the authority cannot resolve the name, or a CAA record excludes the authority
+	ClosedPort Cause = "port"       // the authority's connection did not reach this server
+	RateLimit  Cause = "rate limit" // the authority refuses further requests for now
+	Authority  Cause = "authority"  // the authority is unreachable, or refuses for another reason
+	Other      Cause = "other"      // for example, the disk is full
+)
+
+// Failure explains why an attempt to obtain or renew the certificate failed.
+type Failure struct {
+	Cause  Cause  `json:"cause"`
+	Hint   string `json:"hint"`   // what to do, in whole sentences
+	Detail string `json:"detail"` // the underlying error; may contain untrusted text from the authority
+}
+
+// explain classifies an error of certmagic.
+func explain(cfg Config, err error) Failure {
+	problem, refused := errors.AsType[acme.Problem](err)
+	_, validating := problem.Resource.(acme.Authorization)
+	_, unreachable := errors.AsType[*url.Error](err)
+	failure := func(cause Cause, format string, args ...any) Failure {
+		f := Failure{Cause: cause, Hint: fmt.Sprintf(format, args...), Detail: err.Error()}
+		if problem.Detail != "" {
+			f.Detail = problem.Detail
+		}
+		return f
+	}
+	switch {
+	case problem.Type == acme.ProblemTypeRateLimited, problem.Status == http.StatusTooManyRequests:
+		return failure(RateLimit, "The authority has had too many requests for %s or from this address. Wait; a restart does not help.", cfg.Name)
+	case problem.Type == acme.ProblemTypeCAA:
+		return failure(DNS, "Allow the authority in the CAA records of %s.", cfg.Name)
+	// Some authorities report a failed lookup as a malformed request.
+	case problem.Type == acme.ProblemTypeDNS, validating && problem.Type == acme.ProblemTypeMalformed && strings.Contains(problem.Detail, "resolv"):
+		return failure(DNS, "Give %s an A or AAAA record with this computer's public address.", cfg.Name)
+	case validating && (problem.Type == acme.ProblemTypeConnection || problem.Type == acme.ProblemTypeTLS || problem.Type == acme.ProblemTypeUnauthorized):
+		return failure(ClosedPort, "TCP port %s of %s must lead to this node, which uses %s. Check the firewall, the router, other web servers, and that every A and AAAA record points here.",
+			Port, cfg.Name, cfg.Listen)
+	case strings.Contains(err.Error(), "could not start listener"): // certmagic has no type for this error
+		return failure(ClosedPort, "The node cannot listen on %s. On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE.", cfg.Listen)
+	case refused:
+		return failure(Authority, "The authority at %s refused the request.", cfg.Authority)
+	case unreachable:
+		return failure(Authority, "Check that this computer can reach %s and trusts its certificate.", cfg.Authority)
+	}
+	return failure(Other, "Check the free disk space, and that %s is an ACME directory.", cfg.Authority)
+}
+
+func failureFile(data string) string { return filepath.Join(data, folder, "failure.json") }
+
+func (f Failure) save(data string) error {
+	text, err := json.Marshal(f)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Join(data, folder), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(failureFile(data), text, 0o600)
+}
+
+// LastFailure returns the failure of the latest attempt in a data directory, or false if that attempt succeeded
+// or there was none. Another process may call it while the Manager runs.
+func LastFailure(data string) (f Failure, failed bool) {
+	text, err := os.ReadFile(failureFile(data))
+	failed = err == nil && json.Unmarshal(text, &f) == nil
+	return f, failed
+}
+
+// ForgetFailure removes the record that LastFailure reads. Call it at each start, because the settings that
+// caused the failure may have changed.
+func ForgetFailure(data string) {
+	_ = os.Remove(failureFile(data)) // there usually is no such file
+}
