@@ -40,8 +40,12 @@ func (n *Node) OfferInstallers(ctx context.Context, folder string) ([]string, er
 func (n *Node) Installers() []chat.Installer { return n.phones.Installers() }
 
 // PageListener returns the listener for the web page. Its port is bound only while a link for phones is valid.
-// Connections are closed one second after the last address ends.
+// Connections are closed one second after the last address ends. KeepPageOpen turns both rules off.
 func (n *Node) PageListener() net.Listener { return n.phones.Listener }
+
+// KeepPageOpen binds the page's port until the node stops, so that a certificate authority can connect at any
+// time. WebConfig.Listen must name a port. If binding fails, the node logs the error and retries.
+func (n *Node) KeepPageOpen(ctx context.Context) { n.phones.KeepOpen(ctx) }
 
 // PageKey returns the X25519 key that authenticates this node to web pages.
 func (n *Node) PageKey() *ecdh.PrivateKey { return n.phones.Key }

@@ -44,6 +44,14 @@ func TestWordsOfACommandStayWhole(t *testing.T) {
 	}
 }
 
+func TestOnlySystemUnitsMayListenOnPort443(t *testing.T) {
+	for name, u := range units {
+		if text := u.String(); strings.Contains(text, "\nAmbientCapabilities=CAP_NET_BIND_SERVICE\nCapabilityBoundingSet=CAP_NET_BIND_SERVICE\n") != u.System {
+			t.Errorf("%s: %s", name, text)
+		}
+	}
+}
+
 func TestSystemdFindsNoFaultInTheUnits(t *testing.T) {
 	analyze, err := exec.LookPath("systemd-analyze")
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -85,7 +86,10 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	l := n.PageListener()
 	if cfg.TLS != nil {
 		only := cfg.TLS.Clone()
-		only.NextProtos = []string{"http/1.1"} // no HTTP/2, because the limits count connections
+		// There is no HTTP/2, because the limits count connections. Other protocols stay, such as that of an ACME
+		// challenge; the server closes their connections after the handshake.
+		others := slices.DeleteFunc(slices.Clone(only.NextProtos), func(p string) bool { return p == "h2" })
+		only.NextProtos = append([]string{"http/1.1"}, others...)
 		l = tls.NewListener(l, only)
 	}
 	defer context.AfterFunc(ctx, func() { srv.Close() })()

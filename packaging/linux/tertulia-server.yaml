@@ -14,6 +14,7 @@ description: |-
 
   This package has the program without its window, and a service for systemd.
 conflicts: [tertulia] # both have /usr/bin/tertulia
+recommends: [ca-certificates] # --domain verifies the certificate authority with them
 contents:
   - {src: "${USR}", dst: /usr, type: tree, expand: true}
   - {src: packaging/linux/tertulia.toml, dst: /etc/tertulia.toml, type: config|noreplace, file_info: {mode: 0644}}

@@ -94,6 +94,10 @@ func (s *socket) listenTCP(address string) (err error) {
 // listen listens on a TCP address. flag names the address's flag in error hints.
 func listen(flag, address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
+	if errors.Is(err, os.ErrPermission) {
+		return nil, chat.Errorf(chat.CodeUnreachable, "The node may not listen on %s.", address).WithCause(err).
+			WithHint("On Linux, a port below 1024 needs the capability CAP_NET_BIND_SERVICE, which the system service has. Or name another address with %s.", flag)
+	}
 	if err != nil {
 		return nil, chat.Errorf(chat.CodeUnreachable, "The node cannot listen on %s.", address).WithCause(err).
 			WithHint("Another program may have the port. Name another address with %s.", flag)
@@ -102,7 +106,10 @@ func listen(flag, address string) (net.Listener, error) {
 }
 
 // checkPorts returns an error if the node could not listen on the ports of --api, --metrics and --web.
-func checkPorts(f nodeFlags) error {
+func checkPorts(f nodeFlags, page pageSetup) error {
+	if page.domain != nil {
+		f.web.listen = page.place.Listen
+	}
 	for flag, address := range map[string]string{"--api": f.api, "--metrics": f.metrics, "--web": f.web.listen} {
 		if address == "" {
 			continue

@@ -18,7 +18,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/cli/internal/command"
-	"tertulia/internal/web"
 	"tertulia/node"
 	"tertulia/node/invite"
 	"tertulia/storage"
@@ -146,10 +145,11 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 	if err != nil {
 		return err
 	}
-	var page web.Config
-	if cfg.Web, page, err = f.web.configs(cfg.Log.With("pkg", "web")); err != nil {
+	page, err := f.web.setUp(cfg.Dir, cfg.Log.With("pkg", "web"))
+	if err != nil {
 		return err
 	}
+	cfg.Web = page.place
 	if f.tray && link == "" && storage.InUse(cfg.Dir) {
 		slog.Info("it runs already", "dir", cfg.Dir)
 		return nil
@@ -169,7 +169,7 @@ func runNode(ctx context.Context, env command.Env, desktop Desktop, f nodeFlags,
 		return err
 	}
 	if !storage.Exists(cfg.Dir) { // check first, so that a failed first start leaves no data behind
-		if err := checkPorts(f); err != nil {
+		if err := checkPorts(f, page); err != nil {
 			return err
 		}
 	}
@@ -275,6 +275,8 @@ func checkRelay(f nodeFlags) error {
 		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").WithHint("A relay has no conversations to show.")
 	case f.relay && (f.bootstrap || len(f.join) > 0):
 		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").WithHint("Leave out --relay, or else --bootstrap and --join.")
+	case (f.mailbox || f.relay) && f.web.domain != "":
+		return errDomainWithoutPage
 	}
 	return nil
 }

@@ -38,6 +38,7 @@ func TestARefusedFirstStartLeavesNothingBehind(t *testing.T) {
 		{"--api", taken.Addr().String()},
 		{"--metrics", taken.Addr().String()},
 		{"--web", taken.Addr().String()},
+		{"--domain", "chat.example.test", "--acme-url", "https://127.0.0.1:1/dir", "--web", taken.Addr().String()},
 		{"--web-cert", "nowhere", "--web-key", "nowhere"},
 		{"--node-id", "a~b"},
 		{"--use-relay", "nobody"},

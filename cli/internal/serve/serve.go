@@ -34,7 +34,7 @@ type server struct {
 	dir     string
 	link    string // an invite that the window offers to accept, or ""
 	guard   guard
-	page    web.Config
+	page    pageSetup
 	node    *node.Node
 	log     *slog.Logger
 
@@ -76,6 +76,9 @@ func (s *server) run(ctx context.Context) error {
 
 // serve runs everything but the node.
 func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-chan chat.Event) error {
+	if err := s.openDomain(ctx); err != nil {
+		return err
+	}
 	socket, err := listenAPI(s.dir, s.flags.api, s.flags.tokenFile)
 	if err != nil {
 		return err
@@ -83,7 +86,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	defer socket.remove()
 	g, ctx := errgroup.WithContext(ctx)
 	log := s.log.With("pkg", "api")
-	n := servedNode{s.node, s.page.Proxied}
+	n := servedNode{s.node, s.page.server.Proxied}
 	service := api.NewHandler(n, log)
 	handler := http.NewServeMux()
 	handler.Handle("/", s.guard.wrap(service))
@@ -91,7 +94,10 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	api.HandleHealth(handler, s.node.Check)
 	g.Go(func() error { return api.Serve(ctx, socket.listener, handler) })
 	g.Go(func() error { return api.Serve(ctx, s.node.Guests(), service) })
-	g.Go(func() error { return web.Serve(ctx, s.node, s.page) })
+	g.Go(func() error { return web.Serve(ctx, s.node, s.page.server) })
+	if s.page.domain != nil {
+		g.Go(func() error { return s.page.domain.Run(ctx) })
+	}
 	if s.flags.metrics != "" {
 		l, err := listen("--metrics", s.flags.metrics)
 		if err != nil {

@@ -22,16 +22,22 @@ import (
 const namedPort = "8443"
 
 // webFlags say where and how the page for phones is served.
-type webFlags struct{ listen, url, cert, key string }
+type webFlags struct {
+	listen, url, cert, key    string
+	domain, acmeURL, acmeRoot string
+}
 
 func (f *webFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.listen, "web", "", "serve the page for phones on this `ADDR`; empty = all interfaces, and a port that the node keeps")
 	cmd.Flags().StringVar(&f.url, "web-url", "", "the `URL` at which phones reach the page, as behind a proxy")
 	command.PathFlag(cmd, &f.cert, "web-cert", "", "serve the page over HTTPS, with the certificate in this PEM `FILE`; it is read again when it changes")
 	command.PathFlag(cmd, &f.key, "web-key", "", "the key of --web-cert is in this PEM `FILE`")
+	cmd.Flags().StringVar(&f.domain, "domain", "", "serve the page at https://`NAME` on port 443, with a certificate that is obtained and renewed automatically; accepts the terms of the certificate authority")
+	cmd.Flags().StringVar(&f.acmeURL, "acme-url", "", "get the certificate of --domain from the ACME directory at this `URL`; empty = Let's Encrypt")
+	command.PathFlag(cmd, &f.acmeRoot, "acme-root", "", "verify the server of --acme-url with the root certificate in this PEM `FILE`")
 }
 
-// configs validates the flags and returns the listener and server configurations for the phones' web page.
+// configs returns the listener and server configurations for the phones' web page when --domain is not set.
 func (f webFlags) configs(log *slog.Logger) (place node.WebConfig, page web.Config, err error) {
 	place, page = node.WebConfig{Listen: f.listen}, web.Config{Log: log}
 	host, port, err := splitWeb(f.listen)

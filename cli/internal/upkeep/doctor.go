@@ -21,6 +21,7 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/autotls"
 	"tertulia/internal/file/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
@@ -248,6 +249,9 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
+	if f, failed := autotls.LastFailure(dir); failed {
+		x.problem("domain", fmt.Sprintf("The node cannot get a certificate (cause: %s): %s", f.Cause, f.Detail), f.Hint)
+	}
 }
 
 // adviceKinds are the warnings that are informational, not faults.

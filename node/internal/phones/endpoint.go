@@ -36,6 +36,16 @@ type endpoint struct {
 	port   atomic.Uint32
 
 	failing bool // binding failed and was logged; guarded by Service.changing
+	always  bool // the port is bound even without an address; guarded by Service.changing
+}
+
+// KeepOpen binds the configured port from now on, whether or not an address is valid.
+func (s *Service) KeepOpen(ctx context.Context) {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	s.endpoint.always = true
+	s.refreshAddresses(ctx)
+	s.Wake() // Run schedules the retry if binding failed
 }
 
 func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) error {
@@ -87,7 +97,7 @@ func (p *endpoint) at(host string) string {
 
 // toBind returns the host:port pairs needed to serve addresses.
 func (p *endpoint) toBind(addresses []*address) []string {
-	local, far := false, false
+	local, far := false, p.always
 	for _, a := range addresses {
 		local, far = local || a.Local, far || !a.Local
 	}

@@ -1,0 +1,91 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"log/slog"
+	"net"
+	"net/url"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/internal/autotls"
+	"tertulia/internal/web"
+	"tertulia/node"
+)
+
+var errDomainWithoutPage = chat.Errorf(chat.CodeInvalid, "--domain is for the page for phones, which a mailbox or relay does not serve.").
+	WithHint("Give --domain to a member. To put a DNS name into links, use --dns-name.")
+
+// pageSetup is the result of the flags for the page.
+type pageSetup struct {
+	place  node.WebConfig
+	server web.Config
+	domain *autotls.Manager // nil without --domain
+}
+
+// setUp validates the flags and prepares the page of the node in the data directory dir.
+func (f webFlags) setUp(dir string, log *slog.Logger) (p pageSetup, err error) {
+	if f.domain == "" {
+		if f.acmeURL != "" || f.acmeRoot != "" {
+			return p, chat.Errorf(chat.CodeInvalid, "--acme-url and --acme-root need --domain.").WithHint("Add it, as in: --domain chat.example.org")
+		}
+		p.place, p.server, err = f.configs(log)
+		return p, err
+	}
+	cfg, err := f.domainConfig()
+	if err != nil {
+		return p, err
+	}
+	cfg.Data, cfg.Log = dir, log
+	m := autotls.New(cfg)
+	// The URL has no port even if --web names one, because the authority requires port 443 to lead here.
+	return pageSetup{node.WebConfig{Listen: cfg.Listen, URL: "https://" + cfg.Name, TLS: true}, web.Config{TLS: m.TLSConfig(), Log: log}, m}, nil
+}
+
+// domainConfig validates --domain and the flags that go with it.
+func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
+	switch {
+	case f.cert != "" || f.key != "":
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain excludes --web-cert and --web-key.").WithHint("Leave out both files: --domain gets its own certificate.")
+	case f.url != "":
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain and --web-url exclude each other.").
+			WithHint("Behind a proxy that has the certificate, leave out --domain. Otherwise leave out --web-url.")
+	}
+	if cfg.Name, err = autotls.ParseName(f.domain); err != nil {
+		return cfg, chat.Errorf(chat.CodeInvalid, "--domain %q %v.", f.domain, err).WithHint("Write it as --domain chat.example.org")
+	}
+	host, port, err := splitWeb(f.listen)
+	if err != nil {
+		return cfg, err
+	}
+	cfg.Listen, cfg.Authority = net.JoinHostPort(host, cmp.Or(port, autotls.Port)), f.acmeURL
+	if u, err := url.Parse(f.acmeURL); f.acmeURL != "" && (err != nil || u.Scheme != "https" || u.Hostname() == "") {
+		return cfg, chat.Errorf(chat.CodeInvalid, "--acme-url has no HTTPS address %q.", f.acmeURL).WithHint("Write it as https://ca.example.org/acme/directory")
+	}
+	if f.acmeRoot == "" {
+		return cfg, nil
+	}
+	roots, err := command.ReadPEM("root certificate", f.acmeRoot)
+	if err != nil {
+		return cfg, err
+	}
+	if cfg.Roots = x509.NewCertPool(); !cfg.Roots.AppendCertsFromPEM(roots) {
+		return cfg, chat.Errorf(chat.CodeInvalid, "%s has no certificate.", f.acmeRoot).WithHint("--acme-root takes the authority's root certificate as PEM.")
+	}
+	return cfg, nil
+}
+
+// openDomain opens the page's port for the certificate authority, if --domain is set.
+func (s *server) openDomain(ctx context.Context) error {
+	autotls.ForgetFailure(s.dir)
+	if s.page.domain == nil {
+		return nil
+	}
+	if _, err := s.node.MailboxLinks(ctx); err == nil { // a mailbox stays one even when restarted without --mailbox
+		return errDomainWithoutPage
+	}
+	s.node.KeepPageOpen(ctx)
+	return nil
+}
