@@ -42,7 +42,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
-	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones vote scroll measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones anywhere vote scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -217,6 +217,10 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 phones: N = 300
 phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasurePhones$$' -phones $(N)
+
+anywhere: N = 300
+anywhere: bin/tertulia-headless ## what forwarding for N (300) simulated phones costs a mailbox, and how much time it adds
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureForwarding$$' -phones $(N)
 
 vote: N = 500
 vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes have voted, and have the result

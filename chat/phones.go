@@ -3,6 +3,7 @@ package chat
 import (
 	"context"
 	"crypto/ed25519"
+	"net"
 	"time"
 )
 
@@ -52,6 +53,7 @@ type PhoneAddress struct {
 	People     []Visitor // who joined through this address, oldest first
 	Installers string    // the folder of OfferInstallers, or ""
 	Projector  bool      // see PhoneOptions.Projector; People is empty
+	Anywhere   string    // the equivalent URL at a mailbox of the room that has a web address, or ""
 	Full       bool      // admits no new people; existing visitors can still return
 }
 
@@ -114,6 +116,17 @@ type PageServer struct {
 	Origin string // as in "http://192.168.1.7:23456"
 	Key    string // key hash, as in the prefix of a PhoneCode
 	Host   string // as Member.Title
+
+	// Mailbox reports that Origin is a mailbox, which forwards to the member. Such an entry can also name this node.
+	Mailbox bool
+}
+
+// PageTunnel is a connection through which a mailbox forwards the requests of web pages to a member. The
+// receiver closes Conn.
+type PageTunnel struct {
+	Conn   net.Conn
+	Origin string // at the member: the mailbox's web address
+	Key    string // at the mailbox: the member's key hash, as in the prefix of a PhoneCode
 }
 
 // Installer is a file that installs Tertulia.

@@ -36,7 +36,7 @@ func newHall(t *testing.T, engine string) *hall {
 	return h
 }
 
-type phoneAddress struct{ ID, URL string }
+type phoneAddress struct{ ID, URL, Anywhere string }
 
 func (m *member) phoneAddress(args ...string) (a phoneAddress) {
 	m.t.Helper()

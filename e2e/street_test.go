@@ -101,7 +101,13 @@ func (s *street) open() house {
 // behind is a house in the town behind a router.
 func (s *street) behind(r router) house {
 	s.t.Helper()
-	door, home := s.namespace(), s.namespace()
+	return s.route(s.namespace(), r)
+}
+
+// route connects a namespace with the town through a router of its own.
+func (s *street) route(home string, r router) house {
+	s.t.Helper()
+	door := s.namespace()
 	s.moveToTown(door)
 	s.cable(door, "home", home, "cable")
 	net := fmt.Sprintf("10.77.%d.", s.houses)

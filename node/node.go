@@ -283,6 +283,9 @@ func (n *Node) load(ctx context.Context) error {
 		Mailbox: n.host.Mailbox, NoMDNS: n.cfg.NoMDNS, NoDHT: n.cfg.NoDHT, BootstrapAddrs: append(slices.Clone(n.relays), n.bootstraps()...),
 		Log: n.cfg.Log.With("pkg", "p2p"), Handler: handler{n}, Mail: n.mailbox.Serve, CausesChanged: func() { n.host.Notify(chat.Changes{Node: true}) },
 	}
+	if n.host.Mailbox {
+		network.Tunnel = n.phones.AdmitTunnel
+	}
 	if n.cfg.noMail {
 		network.Mail = nil
 	}

@@ -40,6 +40,7 @@ const (
 	protocolDirect = "/tertulia/direct/1"
 	protocolFile   = "/tertulia/file/1"
 	protocolMail   = "/tertulia/mail/1"
+	protocolTunnel = "/tertulia/tunnel/1"
 	protocolNearby = "/tertulia/nearby/2"
 	protocolAttach = "/tertulia/attach/1" // for clients, which may have another version
 )

@@ -57,6 +57,9 @@ type Config struct {
 	CausesChanged func()
 	// Mail, if set, handles mailbox requests, which any peer may send.
 	Mail func(ctx context.Context, d ordering.DeviceKey, req wire.MailRequest) wire.MailReply
+	// Tunnel, if set, answers a member that opens a tunnel. Unless the reply is a refusal, serve is called with the
+	// connection. serve must not block, and is responsible for closing the connection.
+	Tunnel func(d ordering.DeviceKey, req wire.MailRequest) (reply wire.MailReply, serve func(net.Conn))
 }
 
 // DownReason is the reason why a peer disconnected.

@@ -27,7 +27,7 @@ type server struct {
 
 func newServer(b *base, p *peers) *server {
 	s := &server{base: b, peers: p, idle: strangerWait, gates: map[protocol.ID]*gate.Gate{}, lanes: lanes{of: map[network.Conn]*lane{}}}
-	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolNearby, protocolAttach} {
+	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolTunnel, protocolNearby, protocolAttach} {
 		s.gates[id] = gate.New()
 	}
 	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
@@ -146,6 +146,9 @@ func (v *server) handleRequests() {
 			reply := serve(v.ctx, d, *req)
 			return w.Send(&reply)
 		})
+	}
+	if v.cfg.Tunnel != nil {
+		v.handle(protocolTunnel, v.members, v.tunnel)
 	}
 	v.handle(protocolAttach, anybody, v.attach)
 	if !v.cfg.NoMDNS {

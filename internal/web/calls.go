@@ -56,6 +56,8 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 			return err
 		}
 		return v.sendDraft(&c.Draft, "")
+	case "confirm":
+		return v.confirmClaim(c.Text, c.Key)
 	case "typing":
 		v.session.Typing(c.Room)
 	case "look":

@@ -55,6 +55,12 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		return err
 	}
 	shown := door{Room: markup.VisibleLine(d.Room), RoomID: d.RoomID, Host: markup.VisibleLine(d.Host), Mine: d.Mine, Name: d.Name, Page: page.Path(), Projector: d.Projector}
+	if origin := forwardedBy(ctx); origin != "" {
+		if !s.mayForward(ctx, origin, d) {
+			return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.AnywhereRefused)}
+		}
+		shown.Page = "" // the mailbox serves its own version of the page
+	}
 	if err := c.Send(frame{Door: &shown}); err != nil {
 		return err
 	}

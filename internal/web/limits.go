@@ -14,6 +14,7 @@ import (
 const (
 	maxChannels        = 5000
 	maxHostChannels    = 1024
+	maxTunnelChannels  = 1024 // through one mailbox
 	maxConnections     = 10_000
 	maxHostConnections = 2 * maxHostChannels
 )

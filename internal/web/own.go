@@ -3,7 +3,6 @@ package web
 import (
 	"cmp"
 	"errors"
-	"slices"
 	"time"
 
 	"rsc.io/qr"
@@ -18,9 +17,6 @@ import (
 // serveOwn handles the calls that only the node's owner may make.
 func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
-	if c.Call == "confirm" {
-		return v.confirmClaim(c.Text, c.Key)
-	}
 	if !v.Mine {
 		return unknown
 	}
@@ -103,13 +99,11 @@ func (v *pageSession) openPhones(c *call, a *answer) error {
 	if address.Full {
 		return &refusal{Code: chat.CodeExpired, Text: lang.Tr(phrase.PhonesFull)}
 	}
-	if a.Key = address.ID; address.URL == "" {
+	if a.Key, a.Text = address.ID, cmp.Or(address.Anywhere, address.URL); a.Text == "" {
 		a.About = lang.Tr(phrase.NoNetwork) // not an error, because the page needs the key to ask again
 		return nil
 	}
-	if a.Text, a.About = address.URL, lang.Tr(phrase.WebCodeOpen); slices.Contains(room.Rules, chat.RuleAsk) {
-		a.About = lang.Tr(phrase.WebCodeAsk)
-	}
+	a.About = present.PhoneAccess(lang, &room, &address)
 	if len(address.People) > 0 {
 		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
 	}

@@ -166,7 +166,7 @@ func (v *pageSession) sendFailoverServers() {
 	v.others = servers
 	var list others
 	for _, s := range servers {
-		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host)})
+		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host), Mailbox: s.Mailbox})
 	}
 	v.send(frame{Others: &list})
 }

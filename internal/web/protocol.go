@@ -123,6 +123,8 @@ type otherServer struct {
 	Origin string `json:"origin"`
 	Key    string `json:"key"`
 	Host   string `json:"host"`
+
+	Mailbox bool `json:"mailbox,omitempty"`
 }
 
 type answer struct {

@@ -25,12 +25,11 @@ type host struct {
 	address chat.PhoneAddress
 }
 
-func newHost(t *testing.T) *host {
+// startNode runs a node on loopback, and the server of its page, until the test ends.
+func startNode(t *testing.T, cfg node.Config) *host {
 	t.Helper()
-	t.Parallel()
-	n := must(node.Open(node.Config{
-		Dir: t.TempDir(), NodeID: "desk", Listen: []string{"/ip4/127.0.0.1/tcp/0"}, NoMDNS: true, NoDHT: true, Web: node.WebConfig{Listen: "127.0.0.1:0"},
-	}))
+	cfg.Dir, cfg.Listen, cfg.NoMDNS, cfg.NoDHT = t.TempDir(), []string{"/ip4/127.0.0.1/tcp/0"}, true, true
+	n := must(node.Open(cfg))
 	h := &host{Node: n, t: t}
 	var (
 		cancel  context.CancelFunc
@@ -48,6 +47,14 @@ func newHost(t *testing.T) *host {
 		stop()
 		running.Wait()
 	})
+	return h
+}
+
+func newHost(t *testing.T) *host {
+	t.Helper()
+	t.Parallel()
+	h := startNode(t, node.Config{NodeID: "desk", Web: node.WebConfig{Listen: "127.0.0.1:0"}})
+	n := h.Node
 	h.ok(n.SetUsername(h.ctx, "Ana"))
 	h.room = must(n.CreateRoom(h.ctx, "Garden", chat.Lamport))
 	h.until("the room knows Ana", func(chat.Room) bool { return must(n.Members(h.ctx, h.room.ID))[0].Title == "Ana" })

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/web/gateway"
 	"tertulia/internal/web/page"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/sealed"
@@ -37,6 +38,8 @@ type Node interface {
 	PageServers(ctx context.Context, room string) []chat.PageServer
 	PhoneCalled(ctx context.Context, room, name string) (chat.Person, bool)
 	AnnounceBrowser(ctx context.Context) error
+	PageTunnels() <-chan chat.PageTunnel
+	ForwardsPages() bool
 	Installers() []chat.Installer
 }
 
@@ -74,7 +77,14 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 		channels.MaxHost, connections.maxHost = maxChannels, maxConnections
 	}
 	mux := http.NewServeMux()
-	channels.Handle(mux)
+	forwarding := &gateway.Gateway{Proxied: cfg.Proxied}
+	if n.ForwardsPages() {
+		forwarding.Handle(mux)
+	} else {
+		channels.Handle(mux)
+	}
+	tunnelsCtx, stopTunnels := context.WithCancel(ctx)
+	s.channels.Go(func() { s.serveTunnels(tunnelsCtx, forwarding) })
 	mux.HandleFunc("GET /installers/{$}", s.listInstallers)
 	mux.HandleFunc("GET /installers/{name}", s.sendInstaller)
 	mux.Handle("GET /", page.Handler())
@@ -95,6 +105,7 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	defer context.AfterFunc(ctx, func() { srv.Close() })()
 	err := srv.Serve(l)
 	srv.Close()
+	stopTunnels()
 	s.channels.Wait()
 	if ctx.Err() != nil || errors.Is(err, net.ErrClosed) {
 		return nil

@@ -11136,7 +11136,9 @@ type PhoneAddress struct {
 	// As in OpenPhonesRequest.
 	Projector bool `protobuf:"varint,11,opt,name=projector,proto3" json:"projector,omitempty"`
 	// The address admits no new people. Those who already joined can still reconnect.
-	Full          bool `protobuf:"varint,12,opt,name=full,proto3" json:"full,omitempty"`
+	Full bool `protobuf:"varint,12,opt,name=full,proto3" json:"full,omitempty"`
+	// The equivalent URL at a mailbox of the room that has a web address. Empty if there is none.
+	Anywhere      string `protobuf:"bytes,13,opt,name=anywhere,proto3" json:"anywhere,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11253,6 +11255,13 @@ func (x *PhoneAddress) GetFull() bool {
 		return x.Full
 	}
 	return false
+}
+
+func (x *PhoneAddress) GetAnywhere() string {
+	if x != nil {
+		return x.Anywhere
+	}
+	return ""
 }
 
 // Visitor is a person who joined through a PhoneAddress. If the address has `mine` set, each browser is a
@@ -14591,7 +14600,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"\xc7\x02\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\xe3\x02\n" +
 	"\fPhoneAddress\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03url\x18\x02 \x01(\tR\x03url\x12\x16\n" +
@@ -14607,7 +14616,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\tR\n" +
 	"installers\x12\x1c\n" +
 	"\tprojector\x18\v \x01(\bR\tprojector\x12\x12\n" +
-	"\x04full\x18\f \x01(\bR\x04full\"\x8a\x01\n" +
+	"\x04full\x18\f \x01(\bR\x04full\x12\x1a\n" +
+	"\banywhere\x18\r \x01(\tR\banywhere\"\x8a\x01\n" +
 	"\aVisitor\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12 \n" +
 	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +

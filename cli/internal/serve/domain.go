@@ -15,8 +15,8 @@ import (
 	"tertulia/node"
 )
 
-var errDomainWithoutPage = chat.Errorf(chat.CodeInvalid, "--domain is for the page for phones, which a mailbox or relay does not serve.").
-	WithHint("Give --domain to a member. To put a DNS name into links, use --dns-name.")
+var errDomainWithoutPage = chat.Errorf(chat.CodeInvalid, "--domain is for the page for phones, which a relay does not serve.").
+	WithHint("Give --domain to a member or a mailbox. To put a DNS name into links, use --dns-name.")
 
 // pageSetup is the result of the flags for the page.
 type pageSetup struct {
@@ -78,14 +78,9 @@ func (f webFlags) domainConfig() (cfg autotls.Config, err error) {
 }
 
 // openDomain opens the page's port for the certificate authority, if --domain is set.
-func (s *server) openDomain(ctx context.Context) error {
+func (s *server) openDomain(ctx context.Context) {
 	autotls.ForgetFailure(s.dir)
-	if s.page.domain == nil {
-		return nil
+	if s.page.domain != nil {
+		s.node.KeepPageOpen(ctx)
 	}
-	if _, err := s.node.MailboxLinks(ctx); err == nil { // a mailbox stays one even when restarted without --mailbox
-		return errDomainWithoutPage
-	}
-	s.node.KeepPageOpen(ctx)
-	return nil
 }

@@ -47,7 +47,6 @@ func TestWrongFlagsOfADomainAreUsageErrors(t *testing.T) {
 		"--domain a.test --acme-url http://ca.test": "no HTTPS address",
 		"--domain a.test --acme-root missing":       "cannot be read",
 		"--domain a.test --acme-root domain.go":     "has no certificate",
-		"--domain a.test --mailbox":                 "does not serve",
 		"--domain a.test --relay":                   "does not serve",
 		"":                                          "need --domain",
 	} {
@@ -58,19 +57,9 @@ func TestWrongFlagsOfADomainAreUsageErrors(t *testing.T) {
 	}
 }
 
-func TestTheDataOfAMailboxRefusesADomain(t *testing.T) {
-	dir := t.TempDir()
-	startsAsMailbox(t, dir, "--mailbox")
-	status, _, told := commands.Run(t, "--headless", "--data", filepath.Join(dir, "data"), "--no-mdns", "--no-dht", "--listen", "/ip4/127.0.0.1/tcp/0",
-		"--domain", pebble.Name, "--acme-url", nowhere, "--web", pebble.Target)
-	if status != command.ExitUsage || !strings.Contains(told, "does not serve") {
-		t.Errorf("exits %d, tells %s", status, told)
-	}
-}
-
-// runUntilLogged starts a member with --domain, and returns once its log has a line about the certificate's
-// state. That line must contain want. The member runs until stop is called or the test ends.
-func runUntilLogged(t *testing.T, ca *pebble.Authority, dir, want string) (stop func()) {
+// runUntilLogged starts a node with --domain and the flag role, and returns once its log has a line about the certificate's
+// state. That line must contain want. The node runs until stop is called or the test ends.
+func runUntilLogged(t *testing.T, ca *pebble.Authority, role, dir, want string) (stop func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
 	logged, log := io.Pipe()
@@ -78,11 +67,11 @@ func runUntilLogged(t *testing.T, ca *pebble.Authority, dir, want string) (stop 
 	tasks.Go(func() {
 		defer log.Close()
 		status := commands.RunIn(ctx, command.Env{Out: io.Discard, Err: log, Args: []string{
-			"--headless", "--bootstrap", "--data", dir, "--no-mdns", "--no-dht", "--listen", "/ip4/127.0.0.1/tcp/0",
+			"--headless", role, "--data", dir, "--no-mdns", "--no-dht", "--listen", "/ip4/127.0.0.1/tcp/0",
 			"--domain", pebble.Name, "--web", pebble.Target, "--acme-url", ca.URL, "--acme-root", ca.RootFile,
 		}})
 		if status != command.ExitDone {
-			t.Errorf("the member exits with %d", status)
+			t.Errorf("the node exits with %d", status)
 		}
 	})
 	stop = func() {
@@ -118,7 +107,7 @@ func phoneLink(t *testing.T, dir string) string {
 
 func TestAMemberServesThePageAtItsDomainAndKeepsTheCertificate(t *testing.T) {
 	ca, dir := pebble.Start(t, 90*24*time.Hour), filepath.Join(t.TempDir(), "data")
-	stop := runUntilLogged(t, ca, dir, "certificate in use") // no phone link exists yet
+	stop := runUntilLogged(t, ca, "--bootstrap", dir, "certificate in use") // no phone link exists yet
 	first, err := ca.Handshake(t)
 	if err != nil {
 		t.Fatal(err)
@@ -129,7 +118,7 @@ func TestAMemberServesThePageAtItsDomainAndKeepsTheCertificate(t *testing.T) {
 	stop()
 
 	ca.Down.Store(true)
-	runUntilLogged(t, ca, dir, "certificate in use")
+	runUntilLogged(t, ca, "--bootstrap", dir, "certificate in use")
 	browser := &http.Transport{TLSClientConfig: &tls.Config{ServerName: pebble.Name, RootCAs: ca.Issuers}, ForceAttemptHTTP2: true, DisableKeepAlives: true}
 	page, err := (&http.Client{Transport: browser}).Get("https://" + pebble.Target)
 	if err != nil {
@@ -141,10 +130,24 @@ func TestAMemberServesThePageAtItsDomainAndKeepsTheCertificate(t *testing.T) {
 	}
 }
 
+func TestAMailboxServesThePageAtItsDomain(t *testing.T) {
+	ca := pebble.Start(t, 90*24*time.Hour)
+	runUntilLogged(t, ca, "--mailbox", filepath.Join(t.TempDir(), "data"), "certificate in use")
+	browser := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{ServerName: pebble.Name, RootCAs: ca.Issuers}, DisableKeepAlives: true}}
+	answer, err := browser.Post("https://"+pebble.Target+"/tertulia/v1/open?to=nobody", "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer answer.Body.Close()
+	if answer.StatusCode != http.StatusBadGateway {
+		t.Errorf("a page whose member is off gets %s", answer.Status)
+	}
+}
+
 func TestAMemberRunsWhileTheAuthorityIsDown(t *testing.T) {
 	ca, dir := pebble.Start(t, time.Hour), filepath.Join(t.TempDir(), "data")
 	ca.Down.Store(true)
-	runUntilLogged(t, ca, dir, "cause=authority")
+	runUntilLogged(t, ca, "--bootstrap", dir, "cause=authority")
 	c, err := client.Local(dir)
 	if err != nil {
 		t.Fatal(err)

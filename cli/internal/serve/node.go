@@ -275,7 +275,7 @@ func checkRelay(f nodeFlags) error {
 		return chat.Errorf(chat.CodeInvalid, "--relay needs --headless.").WithHint("A relay has no conversations to show.")
 	case f.relay && (f.bootstrap || len(f.join) > 0):
 		return chat.Errorf(chat.CodeInvalid, "A relay is in no room.").WithHint("Leave out --relay, or else --bootstrap and --join.")
-	case (f.mailbox || f.relay) && f.web.domain != "":
+	case f.relay && !f.mailbox && f.web.domain != "":
 		return errDomainWithoutPage
 	}
 	return nil

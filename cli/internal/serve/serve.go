@@ -76,9 +76,7 @@ func (s *server) run(ctx context.Context) error {
 
 // serve runs everything but the node.
 func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-chan chat.Event) error {
-	if err := s.openDomain(ctx); err != nil {
-		return err
-	}
+	s.openDomain(ctx)
 	socket, err := listenAPI(s.dir, s.flags.api, s.flags.tokenFile)
 	if err != nil {
 		return err

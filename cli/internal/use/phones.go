@@ -134,6 +134,9 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	} else if !a.Mine {
 		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must keep running.", "")
 	}
+	if a.Anywhere != "" {
+		env.Tell("From anywhere, through the room's mailbox: "+a.Anywhere, "")
+	}
 	for _, other := range a.Others {
 		env.Tell("On another network of this computer: "+other, "")
 	}
@@ -186,6 +189,7 @@ func phonesRevokeCommand(env command.Env) *cobra.Command {
 type addressLine struct {
 	URL        string        `json:"url"` // "": the computer has no network
 	ID         string        `json:"id"`
+	Anywhere   string        `json:"anywhere,omitempty"`
 	Others     []string      `json:"other_urls,omitempty"`
 	Room       string        `json:"room,omitempty"`
 	RoomID     string        `json:"room_id,omitempty"`
@@ -210,7 +214,7 @@ type visitorLine struct {
 func addressLines(all []chat.PhoneAddress) []addressLine {
 	lines := make([]addressLine, len(all))
 	for i, a := range all {
-		l := addressLine{URL: a.URL, ID: a.ID, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
+		l := addressLine{URL: a.URL, ID: a.ID, Anywhere: a.Anywhere, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
 		if !a.Expires.IsZero() {
 			l.Expires = jsonline.Time(a.Expires)
 		}

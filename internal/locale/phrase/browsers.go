@@ -6,6 +6,18 @@ const (
 	JoinLocal  = "This code works only on this Wi-Fi, while that computer is on."
 	JoinPublic = "This code works wherever {{.Address}} can be reached, while that computer is on."
 
+	AnywhereOpen    = "Anyone who has the code can join from anywhere, and read the whole conversation."
+	AnywhereAsk     = "Anyone who has the code can ask to join from anywhere. An admin then lets them in."
+	AnywhereAdvice  = "Phones reach this computer through the mailbox, so they need the internet. This computer must stay on."
+	AnywhereScan    = "Scan with the Camera app"
+	AnywherePoster  = "No app and no account are needed, only a connection to the internet."
+	AnywhereRefused = "This code does not work at this address."
+	AnywhereNobody  = "No computer that serves this conversation is on. This page connects as soon as one is."
+	AnywhereMove    = "Use from anywhere"
+	AnywhereAbout   = "This address works only on this Wi-Fi. At {{.Address}}, you stay the same person and can also write from home. You then trust the owner of that mailbox with the page’s code."
+	AnywhereHint    = "To write from home too, choose “Use from anywhere” in the menu."
+	AnywhereHome    = "To find this page again, choose “Add to Home Screen” in your browser’s menu."
+
 	ClaimOffer       = "If you are that person, continue as them, with the same messages and one vote. If not, add your surname or an initial."
 	ClaimThatIsMe    = "That is me"
 	ClaimSteps       = "Open this conversation in the browser where you are {{.Name}}. Choose “Confirm another browser” in the menu, and type this number:"

@@ -50,6 +50,11 @@ func withWords(page []byte) []byte {
 // words maps the keys of the function t in src/words.ts to phrases.
 var words = map[string]string{
 	"Accept":            phrase.Accept,
+	"AnywhereAbout":     phrase.AnywhereAbout,
+	"AnywhereHint":      phrase.AnywhereHint,
+	"AnywhereHome":      phrase.AnywhereHome,
+	"AnywhereMove":      phrase.AnywhereMove,
+	"AnywhereNobody":    phrase.AnywhereNobody,
 	"AppName":           phrase.AppName,
 	"Back":              phrase.Back,
 	"BadPicture":        phrase.BadPicture,

@@ -49,6 +49,9 @@ type Server struct {
 	mu     sync.Mutex
 	open   map[channelID]*Conn
 	byHost map[string]int
+	closed bool
+
+	serving sync.WaitGroup // counts open channels
 }
 
 // Handle adds the routes to a mux.
@@ -56,12 +59,28 @@ func (s *Server) Handle(mux *http.ServeMux) {
 	s.open, s.byHost = make(map[channelID]*Conn), make(map[string]int)
 	for path, serve := range map[string]http.HandlerFunc{OpenPath: s.stream, SayPath: s.receiveFrames} {
 		mux.HandleFunc("POST "+path, func(w http.ResponseWriter, r *http.Request) {
-			// Pages served by other members fail over to this node. Allowing any origin is safe because no
-			// cookies are used.
-			w.Header().Set("Access-Control-Allow-Origin", "*")
+			SetHeaders(w.Header())
 			serve(w, r)
 		})
 	}
+}
+
+// SetHeaders sets the headers of a response on either route.
+func SetHeaders(h http.Header) {
+	// Pages served by other members fail over to this node. Allowing any origin is safe because no cookies are used.
+	h.Set("Access-Control-Allow-Origin", "*")
+	h.Set("Content-Type", "application/octet-stream")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cache-Control", "no-store, no-transform")
+	h.Set("X-Accel-Buffering", "no")
+}
+
+// Wait refuses new channels, and waits until all open ones have ended.
+func (s *Server) Wait() {
+	s.mu.Lock()
+	s.closed = true
+	s.mu.Unlock()
+	s.serving.Wait()
 }
 
 // stream handles OpenPath. It completes the handshake, and then streams the node's frames in the response
@@ -85,10 +104,6 @@ func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer s.remove(id, host)
-	w.Header().Set("Content-Type", "application/octet-stream")
-	w.Header().Set("X-Content-Type-Options", "nosniff")
-	w.Header().Set("Cache-Control", "no-store, no-transform")
-	w.Header().Set("X-Accel-Buffering", "no")
 	if c.flush(append(make([]byte, lengthBytes), reply...)) != nil {
 		return
 	}
@@ -151,9 +166,10 @@ func (s *Server) receiveFrames(w http.ResponseWriter, r *http.Request) {
 func (s *Server) add(id channelID, c *Conn, host string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.open) >= s.Max || s.byHost[host] >= s.MaxHost {
+	if s.closed || len(s.open) >= s.Max || s.byHost[host] >= s.MaxHost {
 		return false
 	}
+	s.serving.Add(1)
 	s.open[id] = c
 	s.byHost[host]++
 	return true
@@ -162,6 +178,7 @@ func (s *Server) add(id channelID, c *Conn, host string) bool {
 func (s *Server) remove(id channelID, host string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.serving.Done()
 	delete(s.open, id)
 	if s.byHost[host]--; s.byHost[host] == 0 {
 		delete(s.byHost, host)

@@ -30,6 +30,7 @@ type Channel struct {
 	ctx    context.Context
 	client *http.Client
 	origin string
+	key    string
 	stream *bufio.Reader
 	in     *noise.CipherState
 
@@ -41,7 +42,7 @@ type Channel struct {
 // Dial opens a channel to the node at origin, and checks that the node's key has the fingerprint key (see
 // [KeyOf]).
 func Dial(ctx context.Context, client *http.Client, origin, key string) (_ *Channel, err error) {
-	c := &Channel{client: client, origin: origin}
+	c := &Channel{client: client, origin: origin, key: key}
 	c.ctx, c.Close = context.WithCancel(ctx)
 	defer func() {
 		if err != nil {
@@ -87,7 +88,7 @@ func KeyOf(public []byte) string {
 func (c *Channel) ID() []byte { return c.id }
 
 func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
-	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route+"?to="+c.key, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}

@@ -124,6 +124,9 @@ func (s *Service) Open(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddr
 		s.refreshAddresses(ctx) // release ports bound for the failed address
 		return chat.PhoneAddress{}, err
 	}
+	if !a.Mine && !a.Projector {
+		s.awaitTunnels(ctx)
+	}
 	bases := s.endpoint.bases()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -304,6 +307,9 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 		} else {
 			c.Others = append(c.Others, url)
 		}
+	}
+	if origins := s.originsOf(a.Room); len(origins) > 0 && !a.Projector {
+		c.Anywhere = origins[0] + "/#" + encodeKeyName(s.keyName) + a.Secret
 	}
 	var v *roomview.View
 	if r := s.rooms.Room(a.Room); r != nil {

@@ -280,7 +280,8 @@ func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next ti
 	return list, next
 }
 
-// Servers returns the other online members that serve a room's web page.
+// Servers returns the other online members that serve a room's web page. If the room has a mailbox with a web
+// address, the list begins with the routes through it, to this node and to the others.
 func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServer) {
 	r, err := s.rooms.Find(ctx, ref)
 	if err != nil {
@@ -292,7 +293,14 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 	if rm := s.served[r.ID]; rm != nil {
 		servers, _ = rm.servers(v, time.Now())
 	}
+	origins := s.originsOf(r.ID)
 	s.mu.Unlock()
+	for _, origin := range origins {
+		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(s.keyName), Host: v.TitleOf(s.host.Device), Mailbox: true})
+		for _, x := range servers {
+			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
+		}
+	}
 	for _, x := range servers {
 		origin := strings.TrimRight(x.page.URL, "/")
 		if origin == "" {

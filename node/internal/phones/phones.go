@@ -1,9 +1,10 @@
 // Package phones lets people take part in rooms from a phone's browser. HTTP and the page itself are in
 // internal/web.
 //
-// [Service] stores the addresses, which are secret URLs, and binds a port only while one is valid. It admits
+// [Service] stores the addresses, which are secret URLs, and binds a port while one is valid. It admits
 // the people who open an address, after an administrator's approval if the room requires it. It also
-// exchanges signed notices with the other members about addresses, presence and join requests.
+// exchanges signed notices with the other members about addresses, presence and join requests, and keeps the tunnels
+// through which mailboxes forward pages to members.
 //
 // Service is safe for concurrent use. Its Run method handles expiry and changes in rooms.
 package phones
@@ -17,6 +18,7 @@ import (
 	"sync"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
@@ -35,6 +37,7 @@ type Config struct {
 type Service struct {
 	Key      *ecdh.PrivateKey // derived from the device key, so it survives restarts
 	Listener *Listener
+	Tunnels  chan chat.PageTunnel // passes tunnels to the web server
 
 	host     *host.Host
 	people   *people.People
@@ -54,6 +57,10 @@ type Service struct {
 	served    map[ordering.RoomID]*room
 	unsaved   map[string][]byte // notices waiting to be persisted, by setting key
 	folder    string            // folder with the offered installers
+
+	tunnels  map[ordering.DeviceKey]tunnel   // at a member, by mailbox
+	origins  map[ordering.DeviceKey]string   // at a member: the web addresses of mailboxes
+	admitted map[ordering.DeviceKey]admitted // at a mailbox, by member
 }
 
 // Load restores the Service from disk. setName is a callback that sets the name of the node's own person.
@@ -68,12 +75,19 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
 		wake: wake.New(), joining: make(chan struct{}, maxJoining),
 		visits: make(map[string]map[*visit]bool), unsaved: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
+		Tunnels: make(chan chat.PageTunnel), tunnels: make(map[ordering.DeviceKey]tunnel),
+		origins: make(map[ordering.DeviceKey]string), admitted: make(map[ordering.DeviceKey]admitted),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
 	copy(s.keyName[:], sum[:])
 	folder, err := h.Store.Get(ctx, host.SettingInstallers)
 	s.folder = string(folder)
-	return s, errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
+	err = errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
+	s.endpoint.always = s.Forwards() // a mailbox serves the page without an address of its own
+	if h.Mailbox && cfg != (Config{}) && !s.Forwards() {
+		h.Log.Warn("the mailbox does not serve the page for phones: it needs --domain, or a port in --web and a name or address that phones can reach")
+	}
+	return s, err
 }
 
 // Run reacts to room changes and expiry times until ctx is done.

@@ -51,6 +51,8 @@ func (s *Service) reconcile() (next time.Time) {
 	defer s.mu.Unlock()
 	now := time.Now()
 	s.endVisits(now)
+	s.reconcileTunnels()
+	s.closeUnauthorized()
 	for _, a := range s.addresses {
 		if !a.Mine {
 			s.roomOf(a.Room)

@@ -87,6 +87,7 @@ type fullscreenCode struct {
 	kit.Tappable
 	canvas  fyne.Canvas
 	title   string
+	advice  string // how to scan the code
 	picture *kit.QrPicture
 	link    string
 	waiting int // number of people waiting for approval
@@ -149,7 +150,7 @@ func (w *fullscreenCode) draw(size fyne.Size) []fyne.CanvasObject {
 	line(typeset.FitLine(w.title, size.Width, letters, true), letters/2, fyne.TextStyle{Bold: true})
 	line(strings.Join(poster.Typed(w.link), ""), size.Height-edge, fyne.TextStyle{})
 	letters *= 0.7
-	line(kit.Tr(phrase.PhonesSameWiFi), edge-1.75*letters, fyne.TextStyle{})
+	line(w.advice, edge-1.75*letters, fyne.TextStyle{})
 	foot := kit.Tr(phrase.PhonesWallLeave)
 	if w.waiting > 0 {
 		foot = kit.Tr(phrase.PhonesWaiting, count(w.waiting)) + " · " + foot

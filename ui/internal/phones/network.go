@@ -57,7 +57,7 @@ func newNetwork(d *Dialogs, installers bool) *network {
 func (n *network) set(a *chat.PhoneAddress) (link string) {
 	at := &url.URL{}
 	n.hosts, n.folder = nil, a.Installers
-	for _, other := range slices.Concat([]string{a.URL}, a.Others) {
+	for _, other := range slices.Concat([]string{a.Anywhere, a.URL}, a.Others) {
 		if u, err := url.Parse(other); err == nil && u.Host != "" {
 			if n.hosts = append(n.hosts, u.Host); link == "" || u.Host == n.chosen {
 				link, at = other, u
@@ -68,7 +68,7 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 	kit.SetVisible(n.several, len(n.hosts) > 1)
 	kit.SetVisible(n.fold.Root, link != "")
 	firewall := ""
-	if at.Port() != "" { // an address behind a proxy has no port
+	if at.Port() != "" && link != a.Anywhere { // the port of a proxy or mailbox is not this computer's
 		firewall = kit.Tr(phrase.PhonesFirewall, locale.Args{"Port": at.Port()})
 	}
 	n.firewall.Set(firewall, false)

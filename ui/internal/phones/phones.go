@@ -102,6 +102,7 @@ type view struct {
 	access     *kit.Remark // explains what access the code grants
 	top, words *fyne.Container
 	expiry     *widget.RichText
+	advice     *widget.RichText // says which network the phones need
 	limit      *fyne.Container
 	body       fyne.CanvasObject
 	stop       *kit.Button
@@ -125,7 +126,7 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	v.code.cover.OnTapped = func() { v.open(0) }
 	limits := kit.NewMenuButton(v.limits)
 	limits.SetText(kit.Tr(phrase.InviteEnds))
-	v.expiry = kit.Small("")
+	v.expiry, v.advice = kit.Small(""), kit.Small("")
 	v.limit = beside(v.expiry, limits)
 	v.stop = kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), v.askStop)
 	v.network, v.people = newNetwork(d, !v.mine && !d.Elsewhere), newPeople(d, room)
@@ -135,7 +136,7 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 		words.Add(kit.Paragraph(kit.Tr(phrase.MyPhoneSecret), theme.SizeNameText, theme.ColorNameForeground, true))
 		act = ""
 	}
-	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, kit.Small(kit.Tr(phrase.PhonesAdvice)), v.code.address, v.limit)
+	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, v.advice, v.code.address, v.limit)
 	if !v.mine {
 		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.network.chosen, v.Notice) }))))
 	}
@@ -237,6 +238,12 @@ func (v *view) newest() *chat.PhoneAddress {
 func (v *view) draw() {
 	a := v.newest()
 	link := v.network.set(a)
+	advice, scan := phrase.PhonesAdvice, phrase.PhonesSameWiFi
+	if link != "" && link == a.Anywhere {
+		advice, scan = phrase.AnywhereAdvice, phrase.AnywhereScan
+	}
+	kit.SetParagraph(v.advice, kit.Tr(advice))
+	v.code.fullscreen.advice = kit.Tr(scan)
 	switch {
 	case v.opening:
 		v.code.withhold("", "")
@@ -253,10 +260,8 @@ func (v *view) draw() {
 	default:
 		v.code.show(link, v.moved(a, link))
 	}
-	if room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID); slices.Contains(room.Rules, chat.RuleAsk) {
-		v.access.Set(kit.Tr(phrase.WebCodeAsk), false)
-	} else if !v.mine {
-		v.access.Set(kit.Tr(phrase.WebCodeOpen), false)
+	if room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID); !v.mine {
+		v.access.Set(present.PhoneAccess(kit.Lang(), &room, a), false)
 	}
 	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))
 	kit.SetVisible(v.limit, a.ID != "")
@@ -274,7 +279,7 @@ func (v *view) moved(a *chat.PhoneAddress, link string) string {
 	if v.paper.id != a.ID {
 		v.paper.id, v.paper.link = a.ID, link
 	}
-	if v.mine || v.paper.link == a.URL || slices.Contains(a.Others, v.paper.link) {
+	if v.mine || v.paper.link == a.URL || v.paper.link == a.Anywhere || slices.Contains(a.Others, v.paper.link) {
 		return ""
 	}
 	return kit.Tr(phrase.PhonesMoved)
@@ -335,9 +340,10 @@ func (v *view) askStop() {
 // print opens a printable poster with the code in the browser.
 func (v *view) print() {
 	lang, link, expires := kit.Lang(), v.code.link, v.newest().Expires
+	anywhere := link == v.newest().Anywhere
 	v.paper.link = link
 	present.Fetch(v.dialogs.Calls, func(context.Context) (string, error) {
-		page, err := poster.Page(lang, v.room.Name, link, expires)
+		page, err := poster.Page(lang, v.room.Name, link, anywhere, expires)
 		if err != nil {
 			return "", err
 		}

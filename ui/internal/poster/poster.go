@@ -26,8 +26,9 @@ var source string
 const quietZone = 4
 
 // Page returns a self-contained HTML poster for a room's address. A zero expires means that the address never
-// expires.
-func Page(lang locale.Language, room, address string, expires time.Time) ([]byte, error) {
+// expires. If anywhere is set,
+// the address works through a mailbox, so the page does not mention the Wi-Fi.
+func Page(lang locale.Language, room, address string, anywhere bool, expires time.Time) ([]byte, error) {
 	code, err := qr.Encode(address, qr.M)
 	if err != nil {
 		return nil, fmt.Errorf("poster: %w", err)
@@ -44,11 +45,15 @@ func Page(lang locale.Language, room, address string, expires time.Time) ([]byte
 	if t := zone.Local(expires); !expires.IsZero() { // use the full date, since a printout is read on later days
 		expiry = lang.Tr(phrase.Expires, locale.Args{"When": lang.Date(t, time.Time{}) + ", " + locale.Clock(t)})
 	}
+	steps, advice := []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)}, phrase.PosterAdvice
+	if anywhere {
+		steps, advice = steps[1:], phrase.AnywherePoster
+	}
 	var page bytes.Buffer
 	err = template.Must(template.New("poster").Parse(source)).Execute(&page, map[string]any{
 		"Language": lang, "Room": markup.VisibleLine(room), "Side": code.Size + 2*quietZone, "Modules": modules.String(),
-		"Join": lang.Tr(phrase.PosterJoin), "Steps": []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)},
-		"Advice": lang.Tr(phrase.PosterAdvice), "Type": lang.Tr(phrase.PosterType), "Address": Typed(address), "Expiry": expiry,
+		"Join": lang.Tr(phrase.PosterJoin), "Steps": steps,
+		"Advice": lang.Tr(advice), "Type": lang.Tr(phrase.PosterType), "Address": Typed(address), "Expiry": expiry,
 	})
 	return page.Bytes(), err
 }

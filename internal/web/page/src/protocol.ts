@@ -148,7 +148,7 @@ export interface Door {
   mine?: boolean;
   /** With `mine`: the owner's name. If there is no name, the page asks for one. */
   name?: string;
-  /** The URL path of this node's page. It changes with each version of the page's source code. */
+  /** The URL path of this node's page. It changes with each version of the page's source code. It is empty through a mailbox. */
   page: string;
   /** Read-only projector mode: the page sends no Enter, receives `wall`, and may make no calls. */
   projector?: boolean;
@@ -179,6 +179,8 @@ export interface Server {
   /** The fingerprint of the server's key, as in the first 16 characters of an access code. */
   key: string;
   host: string;
+  /** `origin` is a mailbox, which forwards to the member with `key`. */
+  mailbox?: boolean;
 }
 
 export interface Answer {

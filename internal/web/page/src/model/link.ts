@@ -2,8 +2,8 @@
 // the room.
 import { randomBytes } from "@noble/hashes/utils.js";
 import { answered, line, setLine } from "../net/calls";
-import { Channel, Full, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/channel";
-import type { Code } from "../net/code";
+import { Channel, Full, MemberOff, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/channel";
+import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { lang, t } from "../words";
 import { addressAt, choosePerson } from "./carry";
@@ -37,7 +37,7 @@ let nextEnter = 0;
 let wanted: string | undefined;
 /** Reports to the rename dialog whether the wanted name was accepted. */
 let answerName: ((refusal?: Refusal) => void) | undefined;
-/** Each fallback server's reply since the last sign-in, by origin: why the access code expired, or "" if it is valid. */
+/** Each fallback server's reply since the last sign-in, by `idOf`: why the access code expired, or "" if it is valid. */
 const verdicts = new Map<string, string>();
 
 export function start(code: Code): void {
@@ -122,8 +122,33 @@ function rest() {
   if (document.hidden && touch && !notifying() && !sending()) stop();
 }
 
+/** Identifies a server. Several members can share the origin of a mailbox. */
+const idOf = (server: Server) => `${server.origin}/${server.key}`;
+
+/** Returns the mailbox at which a visitor could continue from anywhere, unless the page is at a mailbox already. */
+export function anywhere(): Server | undefined {
+  const mailboxes = saved.get<Server[]>("others")?.filter((server) => server.mailbox) ?? [];
+  return standalone || mailboxes.some((server) => server.origin === own.origin) ? undefined : mailboxes[0];
+}
+
+/** Navigates to another server as the same person, once the node has taken all that was written here. */
+export function moveTo(server: Server): void {
+  if (allTaken()) location.assign(addressAt(server, secret));
+  else toast(t("PageOffline"));
+}
+
+/** Stores the fallback servers. The first time that one is a mailbox, it tells the user how to keep the page at hand. */
+function keepOthers(servers: Server[]) {
+  const listed = last === own || servers.some((server) => idOf(server) === idOf(last));
+  saved.set("others", [...(listed ? [] : [last]), ...servers]);
+  if (saved.get("toldAnywhere") || standalone || !touch || !servers.some((server) => server.mailbox)) return;
+  saved.set("toldAnywhere", true);
+  toast(anywhere() ? t("AnywhereHint") : t("AnywhereHome"));
+}
+
 function others(): Server[] {
-  const usable = ({ origin }: Server) => origin !== own.origin && (own.origin.startsWith("http:") || origin.startsWith("https:"));
+  const usable = (server: Server) =>
+    idOf(server) !== idOf(own) && (own.origin.startsWith("http:") || server.origin.startsWith("https:"));
   return state.door ? (saved.get<Server[]>("others") ?? []).filter(usable).slice(0, maxOthers) : [];
 }
 
@@ -134,7 +159,7 @@ function connect(pauseMs = 0) {
   // Each node numbers its own claims, so a claim must stay at one node.
   running = (saved.get("claim") ? [own] : [own, ...others()]).map((server) => {
     const controller = new AbortController();
-    void keepTrying(server, controller.signal, pauseMs + (server.origin === last.origin ? 0 : headStartMs));
+    void keepTrying(server, controller.signal, pauseMs + (idOf(server) === idOf(last) ? 0 : headStartMs));
     return controller;
   });
 }
@@ -153,7 +178,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
       notice = refusal ? reason(refusal) : "";
     } catch (error) {
       silent = !(error instanceof Full);
-      notice = error instanceof Full ? t("PageFull") : error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
+      notice = explain(error);
     } finally {
       channel.close();
       // Pause before reconnecting if the connection failed right after it opened.
@@ -169,13 +194,23 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
   }
 }
 
-/** Returns the error text for an unreachable node. At a loopback address, the network cannot be the cause. */
-const noAnswer = () => (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname) ? t("PageNotRunning") : t("PageNoAnswer"));
+/** Returns the text for a connection that has failed. */
+function explain(error: unknown): string {
+  if (error instanceof Full) return t("PageFull");
+  if (error instanceof MemberOff) return t("AnywhereNobody");
+  return error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
+}
+
+/** Returns the error text for an unreachable node. Advice about the Wi-Fi helps only on a local network. */
+function noAnswer(): string {
+  if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname)) return t("PageNotRunning");
+  return onLocalNetwork ? t("PageNoAnswer") : t("PageOffline");
+}
 
 /** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */
 function endedElsewhere(): string | undefined {
   const all = [...verdicts.values()];
-  return verdicts.get(last.origin) || (all.every(Boolean) ? all[0] : undefined);
+  return verdicts.get(idOf(last)) || (all.every(Boolean) ? all[0] : undefined);
 }
 
 /** Opens a channel and handles its frames until it ends. Returns the node's reason for ending it. */
@@ -198,7 +233,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
         update({ stage: "waiting", notice: frame.waiting, declined: frame.declined, name: saved.get("name") ?? "" });
     } else if (frame.entered) {
       for (const controller of running) if (controller.signal !== signal) controller.abort();
-      changed = channel.server.origin !== last.origin;
+      changed = channel.server.key !== last.key;
       enter(channel, frame.entered, host);
     } else if (frame.view) {
       applyView(frame.view);
@@ -212,7 +247,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.answer) answered(frame.answer);
     else if (frame.stale) update({ membersVersion: state.membersVersion + 1 });
     else if (frame.notify) void showNotification(frame.notify);
-    else if (frame.others) saved.set("others", [...(last === own ? [] : [last]), ...(frame.others.servers ?? [])]);
+    else if (frame.others) keepOthers(frame.others.servers ?? []);
     else rest();
   }
 }
@@ -231,7 +266,7 @@ async function knock(channel: Channel, door: Door) {
     if (movedTo(door.page)) return stop();
     if (door.projector) return;
   } else if (door.roomId !== state.door?.roomId) throw new Error("another room");
-  else verdicts.set(channel.server.origin, "");
+  else verdicts.set(idOf(channel.server), "");
   const claimed = saved.get<string>("claim");
   const name = claimed ?? wanted ?? (door.mine ? "" : saved.get<string>("name"));
   if (!name && !door.name) {
@@ -271,7 +306,7 @@ function enter(channel: Channel, entered: Entered, host: string) {
   const { name, maxFile, maxText } = entered;
   if (state.stage === "name" && !state.door?.mine) update({ arrived: true });
   update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });
-  if (channel.server !== own && !state.door?.mine && !standalone) void moveOver(channel);
+  if (channel.server.origin !== own.origin && !state.door?.mine && !standalone) void moveOver(channel);
 }
 
 /** Navigates to the fallback server's URL if the original node stays unreachable, so that reloading works. */
@@ -316,6 +351,6 @@ function refused(refusal: Refusal, server: Server): boolean {
     saved.set("claim");
     update({ stage: "name", notice: holder ? refusal.text : reason(refusal), holder, claimNumber: undefined });
     stop();
-  } else if (refusal.code === "expired") verdicts.set(server.origin, reason(refusal));
+  } else if (refusal.code === "expired") verdicts.set(idOf(server), reason(refusal));
   return ["forbidden", "expired", "invalid"].includes(refusal.code);
 }

@@ -20,6 +20,8 @@ export const patientMs = 10_000;
 const [lastPiece, morePieces, fileBytes] = [0, 1, 2];
 
 export class Full extends Error {}
+/** A mailbox has answered that the member is not connected to it. */
+export class MemberOff extends Error {}
 export class WrongKey extends Error {}
 
 export class Channel {
@@ -51,6 +53,7 @@ export class Channel {
     this.watch(this.patience());
     const response = await this.post("open", first);
     if (response.status === 503) throw new Full();
+    if (response.status === 502) throw new MemberOff();
     if (!response.ok || !response.body) throw new Error(`status ${response.status}`);
     this.reader = response.body.getReader();
     const { rs, payload, sending, receiving } = finish(await this.frame());
@@ -126,10 +129,10 @@ export class Channel {
     this.posting = undefined;
   }
 
-  /** Posts without custom headers, so that cross-origin requests need no CORS preflight. */
+  /** Posts without custom headers, so that cross-origin requests need no CORS preflight. Only a mailbox reads `to`. */
   private post(path: string, body: Uint8Array) {
     const request = { method: "POST", body: body as BodyInit, signal: this.ended.signal };
-    return fetch(`${this.server.origin}/tertulia/v1/${path}`, request);
+    return fetch(`${this.server.origin}/tertulia/v1/${path}?to=${this.server.key}`, request);
   }
 
   private async frame(): Promise<Uint8Array> {

@@ -17,3 +17,9 @@ export function keyName(publicKey: Uint8Array): string {
   const bits = Array.from(sha256(publicKey).subarray(0, 10), (byte) => byte.toString(2).padStart(8, "0")).join("");
   return bits.replace(/.{5}/g, (five) => "abcdefghijklmnopqrstuvwxyz234567".charAt(Number.parseInt(five, 2)));
 }
+
+/** Private and link-local IP addresses, and the names of local networks. */
+const localHost = /^(10\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[f[cde]|\.(local|lan|internal|home\.arpa)$/;
+
+/** The address of the page can be reached only from its own network. */
+export const onLocalNetwork = localHost.test(location.hostname);

@@ -3,15 +3,13 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { claim, enterAs } from "../model/link";
 import { saved } from "../model/saved";
 import { state, update } from "../model/state";
+import { onLocalNetwork } from "../net/code";
 import { t } from "../words";
 import { ClaimSteps } from "./claim";
 import { Installers, useInstallers } from "./installers";
 
-/** Private and link-local IP addresses, and the names of local networks. */
-const localHost = /^(10\.|192\.168\.|169\.254\.|172\.(1[6-9]|2\d|3[01])\.)[\d.]+$|^\[f[cde]|\.(local|lan|internal|home\.arpa)$/;
-
 /** Says from where the code works. */
-const reach = () => (localHost.test(location.hostname) ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
+const reach = () => (onLocalNetwork ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
 
 export function Door() {
   const { stage, door, notice } = state;

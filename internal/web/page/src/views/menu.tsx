@@ -1,8 +1,9 @@
 // The header menu of a conversation and of the conversation list.
-import { enterAs, forget } from "../model/link";
+import { anywhere, enterAs, forget, moveTo } from "../model/link";
 import { mayNotify, notifying, toggleNotifications } from "../model/notify";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
+import type { Server } from "../protocol";
 import { t } from "../words";
 import { OwnKey } from "./cardacts";
 import { confirmBrowser } from "./claim";
@@ -17,11 +18,25 @@ function rename() {
 
 const askToForget = () => confirm(t("PageForget"), t("PageForgetSure", { Name: state.name }), t("PageForget"), forget);
 
+function offerMailbox(server: Server) {
+  openSheet(
+    <Sheet title={t("AnywhereMove")}>
+      <p>{t("AnywhereAbout", { Address: new URL(server.origin).host })}</p>
+      <div class="buttons">
+        <button type="button" class="button primary" onClick={() => moveTo(server)}>
+          {t("Continue")}
+        </button>
+      </div>
+    </Sheet>,
+  );
+}
+
 /** The header menu. If `general` is set, it omits the items for the open room. */
 export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;
   const host = head.host || state.host;
+  const mailbox = anywhere();
   const installers = useInstallers(true);
   const offer = () =>
     openSheet(
@@ -47,6 +62,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         </>
       )}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
+      {mailbox && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox(mailbox)} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
       {mayNotify() && (
         <Choice icon="bell" label={notifying() ? t("PageNotifyOff") : t("PageNotifyOn")} run={toggleNotifications} />

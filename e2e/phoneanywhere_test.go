@@ -1,0 +1,143 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"tertulia/internal/testing/testenv"
+	"tertulia/internal/web/webtest"
+)
+
+func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
+	t.Parallel()
+	wifi := newVillage(t)
+	host, phone := wifi.laptop(0), wifi.laptop(1)
+	box := wifi.open().member("box")
+	boxIP := fmt.Sprintf("192.0.0.%d", 128+wifi.houses)
+	cert, key, trust := certificate(t, boxIP)
+	chromium := phone.browser("chromium", trust)
+	wifi.route(phone.namespace, strictRouter) // mobile data
+	phone.ip("-6", "address", "flush", "dev", "cable")
+	host.ip("route", "del", "default")
+	wifi.route(host.namespace, strictRouter)
+	second := wifi.behind(strictRouter).member("bruno")
+
+	host.up("--bootstrap", "--web", "192.168.78.1:8080")
+	ana := host.attach("Ana")
+	boxFlags := []string{"--web", boxIP + ":8443", "--web-cert", cert, "--web-key", key}
+	host.uses(box.up(append(boxFlags, "--mailbox")...).Mailbox, true)
+	second.up("--join", strings.TrimSpace(host.command("invite", "lobby")))
+	second.joined()
+	bruno := second.attach("Bruno")
+	address := host.phoneAddress("lobby")
+	if !strings.HasPrefix(address.Anywhere, "https://"+boxIP+":8443/#") {
+		t.Fatalf("the address from anywhere is %q", address.Anywhere)
+	}
+
+	p := chromium.joins(address.URL, "Bia")
+	p.mayAsk(address.Anywhere)
+	p.movesAfter(time.Second)
+	p.writes("On the Wi-Fi")
+	p.sees(row("On the Wi-Fi").with(named("img", "Delivered")))
+	p.taps(button("Menu"))
+	p.sees(button("Use from anywhere"))
+	p.do("press", "Escape")
+
+	phone.plug(false)
+	p.writes("On the way")
+	ana.hearsFrom("Bia", "On the way")
+	p.do("holds", `location.protocol === "https:"`)
+	p.writes("At home")
+	bruno.hearsFrom("Bia", "At home")
+
+	// The other member is reachable for the phone only through the mailbox.
+	eventually(t, "Bruno's tunnel", func() bool { return second.phoneAddress("lobby").Anywhere != "" })
+	p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("Bruno"))`)
+	host.kill()
+	p.writes("Through Bruno")
+	bruno.hearsFrom("Bia", "Through Bruno")
+	p.stores(`"text":"Through Bruno","body"`)
+
+	second.stop()
+	p.sees(saying("status", "No computer that serves this conversation is on."))
+	p.writes("While nobody was on")
+	p.do("holds", `navigator.serviceWorker.getRegistration().then((r) => r?.active?.state === "activated")`)
+	box.kill()
+	p.do("reload")
+	p.sees(row("At home"), row("While nobody was on").with(waiting))
+
+	box.up(boxFlags...)
+	second.up()
+	second.attach("Bruno").hearsFrom("Bia", "While nobody was on")
+	all := []string{"On the Wi-Fi", "On the way", "At home", "Through Bruno", "While nobody was on"}
+	p.showsOnce(all...)
+	second.oneAuthor(all...)
+	box.knowsNoneOf(all...)
+}
+
+// TestMeasureForwarding prints the memory that a mailbox needs for each forwarded phone, and the time of a call
+// through the mailbox beside that of a direct call to the same member.
+func TestMeasureForwarding(t *testing.T) {
+	n := *phonesMeasured
+	if n == 0 {
+		t.Skip("make anywhere runs it")
+	}
+	testenv.NeedsOwnNetwork(t)
+	box, host := newMember(t, "box"), newMember(t, "n1")
+	cert, key, _ := certificate(t, "127.0.0.1")
+	host.up("--bootstrap", "--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)))
+	host.uses(box.up("--mailbox", "--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)), "--web-cert", cert, "--web-key", key).Mailbox, false)
+	host.say("Ana", "here", 1)
+	address := host.phoneAddress("lobby")
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	open := func(url, name string) *webtest.Page {
+		p, err := webtest.Open(ctx, url, webtest.Person{Name: name, Client: trustingClient(t, cert)})
+		must(t, err)
+		must(t, p.Until(func() bool { return p.Aim.Kind != "" }))
+		return p
+	}
+	direct, forwarded := open(address.URL, "Direct"), open(address.Anywhere, "Forwarded")
+	before := memory(t, box.cmd.Process.Pid)
+	var reading sync.WaitGroup
+	for i := range n {
+		p := open(address.Anywhere, fmt.Sprint("Phone ", i))
+		reading.Go(func() { _ = p.Until(func() bool { return false }) }) // ends with ctx
+	}
+	var took [2][]time.Duration
+	for range 100 {
+		for i, p := range []*webtest.Page{direct, forwarded} {
+			began := time.Now()
+			_, err := p.Call(webtest.Object{"call": "mention", "text": "nobody"})
+			must(t, err)
+			took[i] = append(took[i], time.Since(began))
+		}
+		time.Sleep(60 * time.Millisecond) // stays below the rate limit of calls
+	}
+	median := func(all []time.Duration) time.Duration { return slices.Sorted(slices.Values(all))[len(all)/2] }
+	t.Logf("%d phones: %.3f MB each at the mailbox; a call takes %s directly and %s through the mailbox (medians)",
+		n, float64(memory(t, box.cmd.Process.Pid)-before)/float64(n), median(took[0]), median(took[1]))
+	cancel()
+	reading.Wait()
+}
+
+// trustingClient returns an HTTP client with connections of its own, which trusts the certificate in a file.
+func trustingClient(t *testing.T, certFile string) *http.Client {
+	t.Helper()
+	text, err := os.ReadFile(certFile)
+	must(t, err)
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(text)
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}}
+}

@@ -1,0 +1,249 @@
+package phones
+
+import (
+	"context"
+	"crypto/ecdh"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"net"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/async/backoff"
+	"tertulia/ordering"
+	"tertulia/p2p/wire"
+)
+
+// While a room is open to phones, a member keeps a tunnel to each of the room's mailboxes that has a web address.
+// The mailbox forwards the pages' encrypted channels through it (docs/protocol.md#anywhere). This file is the
+// member's side, and gateway.go is the mailbox's.
+
+// Timing of tunnels.
+const (
+	minTunnelRetry = 250 * time.Millisecond // doubles on each failure
+	maxTunnelRetry = time.Minute
+	tunnelWait     = 3 * time.Second // how long opening an address waits for the mailboxes' web addresses
+)
+
+// Reasons why a mailbox refuses a tunnel.
+const (
+	refusedNoPage = "no-page" // the mailbox has no web address
+	refusedRoom   = "room"    // the mailbox does not keep the room, or the caller is not a member
+	refusedProof  = "proof"   // the proof is missing or wrong; the reply carries a tunnelOffer
+)
+
+// tunnelCall is the name in the request that opens a tunnel.
+const tunnelCall = "page"
+
+var errNoPage = errors.New("phones: the mailbox has no web address")
+
+// tunnelOffer is the mailbox's half of the handshake.
+type tunnelOffer struct {
+	Origin string // the mailbox's web address
+	Key    []byte // the mailbox's public X25519 key
+}
+
+// tunnelProof shows that a member holds its page key, so that no other member can receive its pages' requests.
+type tunnelProof struct {
+	Key []byte // the member's public X25519 key
+	MAC []byte // see proofMAC
+}
+
+// proofMAC authenticates the member's device key with the secret that the two page keys share.
+func proofMAC(own *ecdh.PrivateKey, other []byte, member ordering.DeviceKey) ([]byte, error) {
+	public, err := ecdh.X25519().NewPublicKey(other)
+	if err != nil {
+		return nil, err
+	}
+	shared, err := own.ECDH(public)
+	if err != nil {
+		return nil, err
+	}
+	mac := hmac.New(sha256.New, shared)
+	mac.Write([]byte("tertulia page tunnel v1\x00"))
+	mac.Write(member[:])
+	return mac.Sum(nil), nil
+}
+
+// route says how a tunnel is opened. The tunnel is opened again whenever its route changes.
+type route struct {
+	room    ordering.RoomID // authorizes the tunnel
+	session uint64          // the connection to the mailbox
+}
+
+// tunnel is the goroutine that keeps a tunnel to one mailbox open.
+type tunnel struct {
+	route
+	stop  context.CancelFunc
+	tried chan struct{} // closed after the first attempt
+}
+
+// reconcileTunnels starts and stops tunnels to match the addresses and the connected mailboxes. The caller must hold
+// s.mu.
+func (s *Service) reconcileTunnels() {
+	wanted := make(map[ordering.DeviceKey]route)
+	for _, a := range s.addresses {
+		r := s.rooms.Room(a.Room)
+		if r == nil || a.Projector || len(r.View().Mailboxes) == 0 {
+			continue
+		}
+		for d, peer := range s.host.Connections.Sharing(a.Room) {
+			now := route{a.Room, peer.Session}
+			if _, chosen := wanted[d]; r.View().IsMailbox(d) && (!chosen || s.tunnels[d].route == now) {
+				wanted[d] = now
+			}
+		}
+	}
+	for d, t := range s.tunnels {
+		if wanted[d] != t.route {
+			// Like a port, the tunnel stays open briefly, so that pages learn that their address has ended.
+			if _, replaced := wanted[d]; replaced {
+				t.stop()
+			} else {
+				time.AfterFunc(closeGrace, t.stop)
+			}
+			delete(s.tunnels, d)
+		}
+	}
+	for d, to := range wanted {
+		if _, running := s.tunnels[d]; running {
+			continue
+		}
+		ctx, stop := context.WithCancel(context.Background())
+		t := tunnel{route: to, stop: stop, tried: make(chan struct{})}
+		s.tunnels[d] = t
+		s.host.Go(func(running context.Context) {
+			defer context.AfterFunc(running, stop)()
+			s.keepTunnel(ctx, d, t)
+		})
+	}
+}
+
+// keepTunnel opens a tunnel, and opens it again whenever it breaks, until ctx is done.
+func (s *Service) keepTunnel(ctx context.Context, mailbox ordering.DeviceKey, t tunnel) {
+	for first, pause := true, minTunnelRetry; ; first, pause = false, backoff.Double(pause, maxTunnelRetry) {
+		conn, origin, err := s.openTunnel(ctx, mailbox, t.room)
+		if err == nil || errors.Is(err, errNoPage) {
+			s.setOrigin(mailbox, origin)
+		}
+		if first {
+			close(t.tried)
+		}
+		switch {
+		case errors.Is(err, errNoPage): // a mailbox gets a web address only by a restart, which changes the route
+			return
+		case err != nil:
+			s.host.Log.Debug("could not open a tunnel for phones", "err", err)
+		default:
+			opened := time.Now()
+			if s.lend(ctx, chat.PageTunnel{Conn: conn, Origin: origin}); time.Since(opened) > pause {
+				pause = minTunnelRetry
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+// openTunnel asks a mailbox for its offer, and then opens the tunnel with a proof.
+func (s *Service) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, room ordering.RoomID) (conn net.Conn, origin string, err error) {
+	conn, reply, err := s.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room})
+	if conn != nil { // no mailbox accepts a tunnel without a proof
+		conn.Close()
+	}
+	var offer tunnelOffer
+	switch {
+	case err != nil:
+		return nil, "", err
+	case reply.Refused == refusedNoPage:
+		return nil, "", errNoPage
+	case reply.Refused != refusedProof || json.Unmarshal(reply.Data, &offer) != nil || !isBase(offer.Origin):
+		return nil, "", errors.New("phones: the mailbox offers no tunnel: " + reply.Refused)
+	}
+	mac, err := proofMAC(s.Key, offer.Key, s.host.Device)
+	if err != nil {
+		return nil, "", err
+	}
+	proof, _ := json.Marshal(tunnelProof{Key: s.Key.PublicKey().Bytes(), MAC: mac}) // bytes always encode
+	conn, reply, err = s.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room, Data: proof})
+	if err == nil && conn == nil {
+		err = errors.New("phones: the mailbox refused a tunnel: " + reply.Refused)
+	}
+	return conn, offer.Origin, err
+}
+
+// lend passes a tunnel to the web server, and returns when the server has closed it or ctx is done.
+func (s *Service) lend(ctx context.Context, t chat.PageTunnel) {
+	ctx, closed := context.WithCancel(ctx)
+	defer closed()
+	defer t.Conn.Close()
+	lent := t
+	lent.Conn = notifyingConn{t.Conn, closed}
+	select {
+	case s.Tunnels <- lent:
+		<-ctx.Done()
+	case <-ctx.Done():
+	}
+}
+
+// notifyingConn reports Close to the owner of the connection, which then closes it.
+type notifyingConn struct {
+	net.Conn
+	closed func()
+}
+
+// Close implements net.Conn.
+func (c notifyingConn) Close() error {
+	c.closed()
+	return nil
+}
+
+// setOrigin records a mailbox's web address, or "" if it has none. The address is kept while the mailbox is out of
+// reach, so that a displayed code does not change with each interruption.
+func (s *Service) setOrigin(mailbox ordering.DeviceKey, origin string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.origins[mailbox] != origin {
+		s.origins[mailbox] = origin
+		s.host.Notify(chat.Changes{All: true})
+	}
+}
+
+// originsOf returns the web addresses of a room's mailboxes. The caller must hold s.mu.
+func (s *Service) originsOf(room ordering.RoomID) (origins []string) {
+	r := s.rooms.Room(room)
+	if r == nil {
+		return nil
+	}
+	for _, b := range r.View().Mailboxes {
+		if origin := s.origins[b.Device]; !b.Former && origin != "" && !slices.Contains(origins, origin) {
+			origins = append(origins, origin)
+		}
+	}
+	return origins
+}
+
+// awaitTunnels waits briefly until each tunnel was tried, so that a new address is returned with its Anywhere URL.
+func (s *Service) awaitTunnels(ctx context.Context) {
+	s.mu.Lock()
+	s.reconcileTunnels()
+	var attempts []chan struct{}
+	for _, t := range s.tunnels {
+		attempts = append(attempts, t.tried)
+	}
+	s.mu.Unlock()
+	ctx, cancel := context.WithTimeout(ctx, tunnelWait)
+	defer cancel()
+	for _, tried := range attempts {
+		select {
+		case <-tried:
+		case <-ctx.Done():
+		}
+	}
+}
