@@ -69,8 +69,11 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	bruno.hearsFrom("Bia", "Through Bruno")
 	p.stores(`"text":"Through Bruno","body"`)
 
+	// A newcomer of Bruno's learns the way to Ana although she is off.
+	late := chromium.joins(second.phoneAddress("lobby").Anywhere, "Lia")
+	late.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("Ana"))`)
 	second.stop()
-	p.sees(saying("status", "No computer that serves this conversation is on."))
+	p.sees(saying("status", "The computer behind this code is off"))
 	p.writes("While nobody was on")
 	p.do("holds", `navigator.serviceWorker.getRegistration().then((r) => r?.active?.state === "activated")`)
 	box.kill()
@@ -78,11 +81,15 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	p.sees(row("At home"), row("While nobody was on").with(waiting))
 
 	box.up(boxFlags...)
-	second.up()
-	second.attach("Bruno").hearsFrom("Bia", "While nobody was on")
+	host.up("--web", "192.168.78.1:8080")
+	ana = host.attach("Ana")
+	ana.hearsFrom("Bia", "While nobody was on")
+	late.writes("Through Ana")
+	ana.hearsFrom("Lia", "Through Ana")
 	all := []string{"On the Wi-Fi", "On the way", "At home", "Through Bruno", "While nobody was on"}
 	p.showsOnce(all...)
-	second.oneAuthor(all...)
+	eventually(t, "Ana has all messages", func() bool { return strings.Contains(host.command("history", "lobby", "--tentative"), "Through Bruno") })
+	host.oneAuthor(all...)
 	box.knowsNoneOf(all...)
 }
 

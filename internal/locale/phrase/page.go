@@ -18,7 +18,7 @@ const (
 	PageYouAre        = "You are {{.Name}}."
 	PageRename        = "Change your name"
 	PageForget        = "Forget me"
-	PageForgetSure    = "This browser forgets you, and what it has not sent yet. You cannot write as {{.Name}} again. What you wrote stays in the conversation."
+	PageForgetSure    = "This page forgets that you are {{.Name}}, and what it has not sent yet. What you wrote stays in the conversation. If you have also used another address or browser, do the same there."
 	PageMenu          = "Menu"
 	PageMessages      = "Messages"
 	PageChoose        = "Choose a conversation."

@@ -55,6 +55,7 @@ var words = map[string]string{
 	"AnywhereHome":      phrase.AnywhereHome,
 	"AnywhereMove":      phrase.AnywhereMove,
 	"AnywhereNobody":    phrase.AnywhereNobody,
+	"AnywhereOffline":   phrase.AnywhereOffline,
 	"AppName":           phrase.AppName,
 	"Back":              phrase.Back,
 	"BadPicture":        phrase.BadPicture,

@@ -281,17 +281,19 @@ func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next ti
 }
 
 // Servers returns the other online members that serve a room's web page. If the room has a mailbox with a web
-// address, the list begins with the routes through it, to this node and to the others.
+// address, the list begins with the routes through it, to this node and to the others, and ends with the routes
+// to members that are offline.
 func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServer) {
 	r, err := s.rooms.Find(ctx, ref)
 	if err != nil {
 		return nil
 	}
-	var servers []server
+	var servers, absent []server
 	s.mu.Lock()
 	v := r.View()
 	if rm := s.served[r.ID]; rm != nil {
 		servers, _ = rm.servers(v, time.Now())
+		absent = rm.absentServers(v, time.Now())
 	}
 	origins := s.originsOf(r.ID)
 	s.mu.Unlock()
@@ -312,5 +314,22 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 		}
 		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device)})
 	}
+	for _, origin := range origins {
+		for _, x := range absent {
+			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
+		}
+	}
+	return list
+}
+
+// absentServers returns the members that have a valid address but are offline. A page can reach them through a
+// mailbox later, even if they are never online together with this node.
+func (rm *room) absentServers(v *roomview.View, now time.Time) (list []server) {
+	for d, n := range rm.notices {
+		if d != v.Origin.Device && n.serves(v, now) && !v.IsOnline(d) {
+			list = append(list, server{d, n.Page})
+		}
+	}
+	slices.SortFunc(list, func(a, b server) int { return a.device.Compare(b.device) })
 	return list
 }

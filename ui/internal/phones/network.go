@@ -28,12 +28,13 @@ type network struct {
 
 	fold                 *kit.Fold
 	several              *fyne.Container
+	choose               *kit.Remark // explains the choice of hosts
 	host, offering       *kit.Button
 	firewall, installers *kit.Remark
 }
 
 func newNetwork(d *Dialogs, installers bool) *network {
-	n := &network{dialogs: d, firewall: kit.NewRemark(), installers: kit.NewRemark()}
+	n := &network{dialogs: d, choose: kit.NewRemark(), firewall: kit.NewRemark(), installers: kit.NewRemark()}
 	n.host = kit.NewMenuButton(n.choices)
 	n.offering = kit.NewButton("", nil, func() {
 		if n.folder != "" {
@@ -42,7 +43,7 @@ func newNetwork(d *Dialogs, installers bool) *network {
 		}
 		kit.AskFolder(d.Win, n.offer)
 	})
-	n.several = beside(kit.Small(kit.Tr(phrase.PhonesOthers)), n.host)
+	n.several = beside(n.choose.Text, n.host)
 	body, title := kit.Column(0, n.several, n.firewall.Text), phrase.Network
 	if installers {
 		body.Add(beside(n.installers.Text, n.offering))
@@ -64,6 +65,11 @@ func (n *network) set(a *chat.PhoneAddress) (link string) {
 			}
 		}
 	}
+	choose := phrase.PhonesOthers
+	if a.Anywhere != "" {
+		choose = phrase.AnywhereChoose
+	}
+	n.choose.Set(kit.Tr(choose), false)
 	n.host.SetText(at.Host)
 	kit.SetVisible(n.several, len(n.hosts) > 1)
 	kit.SetVisible(n.fold.Root, link != "")

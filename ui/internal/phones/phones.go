@@ -238,6 +238,7 @@ func (v *view) newest() *chat.PhoneAddress {
 func (v *view) draw() {
 	a := v.newest()
 	link := v.network.set(a)
+	room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID)
 	advice, scan := phrase.PhonesAdvice, phrase.PhonesSameWiFi
 	if link != "" && link == a.Anywhere {
 		advice, scan = phrase.AnywhereAdvice, phrase.AnywhereScan
@@ -257,10 +258,12 @@ func (v *view) draw() {
 		v.code.withhold(kit.Tr(phrase.PhonesFull), kit.Tr(phrase.PhonesNew))
 	case link == "":
 		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
+	case link == a.Anywhere && !slices.ContainsFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Online }):
+		v.code.show(link, kit.Tr(phrase.AnywhereDown))
 	default:
 		v.code.show(link, v.moved(a, link))
 	}
-	if room, _ := present.FindRoom(v.dialogs.Rooms(), v.room.ID); !v.mine {
+	if !v.mine {
 		v.access.Set(present.PhoneAccess(kit.Lang(), &room, a), false)
 	}
 	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))

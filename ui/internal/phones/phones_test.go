@@ -252,3 +252,20 @@ func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
 	s.dialogs.FindOpen(func(rooms []string) { second = rooms })
 	s.Until("both answers", func() bool { return len(first) == 1 && len(second) == 1 })
 }
+
+func TestTheCodeOfAMailboxComesFirstAndWarnsWhileThatIsOutOfReach(t *testing.T) {
+	s, v := openRoom(t)
+	const anywhere = "https://box.example.org/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pga"
+	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere = anywhere })
+	s.says(phrase.AnywhereOpen)
+	s.says(phrase.AnywhereAdvice)
+	s.says(phrase.AnywhereDown)
+	if v.code.link != anywhere {
+		t.Errorf("the code is %q", v.code.link)
+	}
+	v.network.choices()[1].Action()
+	s.says(phrase.PhonesAdvice)
+	if s.Reads(phrase.AnywhereDown) || !s.Reads(phrase.AnywhereOpen) {
+		t.Error("the computer's own address needs no mailbox, but its secret still works from anywhere")
+	}
+}

@@ -204,7 +204,7 @@ function explain(error: unknown): string {
 /** Returns the error text for an unreachable node. Advice about the Wi-Fi helps only on a local network. */
 function noAnswer(): string {
   if (/^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname)) return t("PageNotRunning");
-  return onLocalNetwork ? t("PageNoAnswer") : t("PageOffline");
+  return onLocalNetwork ? t("PageNoAnswer") : t("AnywhereOffline", { Address: location.hostname });
 }
 
 /** Returns why the access code expired, if the last used server or all responding fallback servers rejected it. */
