@@ -60,6 +60,9 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	p.do("holds", `location.protocol === "https:"`)
 	p.writes("At home")
 	bruno.hearsFrom("Bia", "At home")
+	content := []byte(strings.Repeat("a large secret file ", 100_000))
+	p.sendsFile("Files", fileWith(t, "plan.txt", content), "The plan")
+	ana.hearsFrom("Bia", "The plan")
 
 	// The other member is reachable for the phone only through the mailbox.
 	eventually(t, "Bruno's tunnel", func() bool { return second.phoneAddress("lobby").Anywhere != "" })
@@ -146,5 +149,5 @@ func trustingClient(t *testing.T, certFile string) *http.Client {
 	must(t, err)
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(text)
-	return &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}}}
+	return &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots}, ForceAttemptHTTP2: true}}
 }

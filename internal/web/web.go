@@ -55,6 +55,8 @@ const (
 	maxHeaderBytes = 16 << 10
 	headerWait     = 10 * time.Second
 	idleWait       = 45 * time.Second // must exceed a page's heartbeat interval
+	maxStreams     = 128              // HTTP/2 requests on one connection; a browser's tabs and transfers share it
+	maxUnreadBytes = 256 << 10        // buffered request bodies on one HTTP/2 connection
 )
 
 type server struct {
@@ -96,10 +98,15 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	l := n.PageListener()
 	if cfg.TLS != nil {
 		only := cfg.TLS.Clone()
-		// There is no HTTP/2, because the limits count connections. Other protocols stay, such as that of an ACME
+		// A member offers no HTTP/2, because the limits count connections. Other protocols stay, such as that of an ACME
 		// challenge; the server closes their connections after the handshake.
 		others := slices.DeleteFunc(slices.Clone(only.NextProtos), func(p string) bool { return p == "h2" })
 		only.NextProtos = append([]string{"http/1.1"}, others...)
+		// A mailbox limits requests instead, and saves memory if a page needs one connection instead of two.
+		if n.ForwardsPages() {
+			srv.HTTP2 = &http.HTTP2Config{MaxConcurrentStreams: maxStreams, MaxReceiveBufferPerConnection: maxUnreadBytes}
+			only.NextProtos = append([]string{"h2"}, only.NextProtos...)
+		}
 		l = tls.NewListener(l, only)
 	}
 	defer context.AfterFunc(ctx, func() { srv.Close() })()
