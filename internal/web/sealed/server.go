@@ -65,7 +65,7 @@ func (s *Server) Handle(mux *http.ServeMux) {
 	}
 }
 
-// SetHeaders sets the headers of a response on either route.
+// SetHeaders sets the response headers for OpenPath and SayPath.
 func SetHeaders(h http.Header) {
 	// Pages served by other members fail over to this node. Allowing any origin is safe because no cookies are used.
 	h.Set("Access-Control-Allow-Origin", "*")

@@ -16,7 +16,8 @@ type Copy struct {
 	Rows []any `json:"rows,omitempty"` // each a *Row, or the Sum of a row that the page has stored
 }
 
-// CopyOf encodes s for a page that has stored the rows with the checksums in stored.
+// CopyOf converts a snapshot to a Copy. stored lists the checksums of the rows that the page already has; for
+// those rows, only the checksum is sent.
 func (sc *Screen) CopyOf(s *present.Snapshot, stored []string) *Copy {
 	room, _ := s.OpenedRoom()
 	h := sc.headOf(s, &room)
