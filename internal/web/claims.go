@@ -21,6 +21,12 @@ import (
 // person types that number into a browser that has their key. The node then passes the key on, so the room keeps
 // seeing one person with one vote. The confirming browser is never prompted, so nobody can agree by accident.
 
+// claimNode is what claims need of a node.
+type claimNode interface {
+	PhoneCalled(ctx context.Context, room, name string) (chat.Person, bool)
+	AnnounceBrowser(ctx context.Context) error
+}
+
 // Limits of claims.
 const (
 	claimTTL  = 10 * time.Minute

@@ -14,6 +14,12 @@ import (
 	"tertulia/node/invite"
 )
 
+// ownerNode is what the owner's page needs of a node.
+type ownerNode interface {
+	chat.Node
+	chat.Phones
+}
+
 // serveOwn handles the calls that only the node's owner may make.
 func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	unknown := &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}

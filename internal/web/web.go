@@ -27,8 +27,8 @@ import (
 
 // Node is what the server needs of a node.
 type Node interface {
-	chat.Node
-	chat.Phones
+	ownerNode
+	claimNode
 	chat.Cards
 
 	PageListener() net.Listener
@@ -36,8 +36,6 @@ type Node interface {
 	Door(ctx context.Context, secret string, local bool) (chat.Door, error)
 	Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error)
 	PageServers(ctx context.Context, room string) []chat.PageServer
-	PhoneCalled(ctx context.Context, room, name string) (chat.Person, bool)
-	AnnounceBrowser(ctx context.Context) error
 	PageTunnels() <-chan chat.PageTunnel
 	ForwardsPages() bool
 	Installers() []chat.Installer

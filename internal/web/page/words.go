@@ -3,6 +3,7 @@ package page
 import (
 	"encoding/json"
 	"html"
+	"maps"
 	"regexp"
 	"strings"
 
@@ -48,11 +49,21 @@ func withWords(page []byte) []byte {
 }
 
 // words maps the keys of the function t in src/words.ts to phrases.
-var words = map[string]string{
+var words = joined(commonWords, claimWords, notifyWords)
+
+func joined(parts ...map[string]string) map[string]string {
+	all := map[string]string{}
+	for _, part := range parts {
+		maps.Copy(all, part)
+	}
+	return all
+}
+
+// commonWords are the labels that belong to no topic with a file of its own.
+var commonWords = map[string]string{
 	"Accept":            phrase.Accept,
 	"AnywhereAbout":     phrase.AnywhereAbout,
 	"AnywhereHint":      phrase.AnywhereHint,
-	"AnywhereHome":      phrase.AnywhereHome,
 	"AnywhereMove":      phrase.AnywhereMove,
 	"AnywhereNobody":    phrase.AnywhereNobody,
 	"AnywhereOffline":   phrase.AnywhereOffline,
@@ -62,15 +73,6 @@ var words = map[string]string{
 	"Cancel":            phrase.Cancel,
 	"CancelReply":       phrase.CancelReply,
 	"Caption":           phrase.Caption,
-	"ClaimAbout":        phrase.ClaimAbout,
-	"ClaimButton":       phrase.ClaimButton,
-	"ClaimConfirm":      phrase.ClaimConfirm,
-	"ClaimConfirmed":    phrase.ClaimConfirmed,
-	"ClaimLost":         phrase.ClaimLost,
-	"ClaimNumber":       phrase.ClaimNumber,
-	"ClaimOffer":        phrase.ClaimOffer,
-	"ClaimSteps":        phrase.ClaimSteps,
-	"ClaimThatIsMe":     phrase.ClaimThatIsMe,
 	"Close":             phrase.Close,
 	"Continue":          phrase.Continue,
 	"Copied":            phrase.Copied,
@@ -133,9 +135,6 @@ var words = map[string]string{
 	"PageMoreEmoji":     phrase.PageMoreEmoji,
 	"PageNoAnswer":      phrase.PageNoAnswer,
 	"PageNotRunning":    phrase.PageNotRunning,
-	"PageNotifyDenied":  phrase.PageNotifyDenied,
-	"PageNotifyOff":     phrase.PageNotifyOff,
-	"PageNotifyOn":      phrase.PageNotifyOn,
 	"PageOffline":       phrase.PageOffline,
 	"PageOutboxFull":    phrase.PageOutboxFull,
 	"PagePhones":        phrase.PagePhones,

@@ -1,6 +1,5 @@
 // The header menu of a conversation and of the conversation list.
 import { anywhere, enterAs, forget, moveTo } from "../model/link";
-import { mayNotify, notifying, toggleNotifications } from "../model/notify";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
 import type { Server } from "../protocol";
@@ -10,6 +9,7 @@ import { confirmBrowser } from "./claim";
 import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
+import { NotifyChoices } from "./notify";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
 function rename() {
@@ -64,9 +64,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
       <Choice icon="edit" label={t("PageRename")} run={rename} />
       {mailbox && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox(mailbox)} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
-      {mayNotify() && (
-        <Choice icon="bell" label={notifying() ? t("PageNotifyOff") : t("PageNotifyOn")} run={toggleNotifications} />
-      )}
+      <NotifyChoices />
       {room && door?.mine && head.leave && (
         <Choice icon="leave" label={head.leave} danger run={() => leave(room, head.leave ?? "")} />
       )}

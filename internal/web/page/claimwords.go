@@ -1,0 +1,16 @@
+package page
+
+import "tertulia/internal/locale/phrase"
+
+// claimWords are the labels for continuing in another browser.
+var claimWords = map[string]string{
+	"ClaimAbout":     phrase.ClaimAbout,
+	"ClaimButton":    phrase.ClaimButton,
+	"ClaimConfirm":   phrase.ClaimConfirm,
+	"ClaimConfirmed": phrase.ClaimConfirmed,
+	"ClaimLost":      phrase.ClaimLost,
+	"ClaimNumber":    phrase.ClaimNumber,
+	"ClaimOffer":     phrase.ClaimOffer,
+	"ClaimSteps":     phrase.ClaimSteps,
+	"ClaimThatIsMe":  phrase.ClaimThatIsMe,
+}
