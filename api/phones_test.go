@@ -23,7 +23,7 @@ func TestTheCallsForPhonesReachTheNodeAndComeBackWhole(t *testing.T) {
 	ctx := t.Context()
 	n := apitest.Phones{Node: apitest.New(), Installers: []string{"a.deb", "b\xff.exe"}, Addresses: []chat.PhoneAddress{{
 		ID: "ab12", URL: "http://10.0.0.1:9/#code", Others: []string{"http://10.0.1.1:9/#code"}, Room: "lobby", RoomID: "0f",
-		Mine: true, Local: true, Expires: apitest.Start, Installers: "/srv",
+		Mine: true, Local: true, Expires: apitest.Start, Installers: "/srv", Anywhere: "https://box.example.org/#code", AnywhereDown: true,
 		People: []chat.Visitor{{Person: chat.Person{Name: "Kim", ID: "00ff", Phone: true}, Came: apitest.Start, Online: true, Waiting: true}},
 	}}}
 	c := client.New(apitest.Serve(t, n).Dial)

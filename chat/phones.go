@@ -55,10 +55,12 @@ type PhoneAddress struct {
 	Projector  bool      // see PhoneOptions.Projector; People is empty
 	Anywhere   string    // the equivalent URL at a mailbox of the room that has a web address, or ""
 	Full       bool      // admits no new people; existing visitors can still return
+
+	AnywhereDown bool // the mailbox of Anywhere does not forward to this node now
 }
 
 // Visitor is a person who joined through a [PhoneAddress]. With Mine, it is one browser of the node's own
-// user.
+// user. Person.Here and Person.Elsewhere report a page that is open through another address or member.
 type Visitor struct {
 	Person
 	Came    time.Time
@@ -121,12 +123,14 @@ type PageServer struct {
 	Mailbox bool
 }
 
-// PageTunnel is a connection through which a mailbox forwards the requests of web pages to a member. The
-// receiver closes Conn.
+// PageTunnel is a connection through which a mailbox forwards the requests of web pages of one room to a
+// member. The receiver closes Conn.
 type PageTunnel struct {
 	Conn   net.Conn
 	Origin string // at the member: the mailbox's web address
 	Key    string // at the mailbox: the member's key hash, as in the prefix of a PhoneCode
+	Room   string // at the mailbox: the room's id
+	Link   string // at the mailbox: the id of the mailbox link that added the room, or ""
 }
 
 // Installer is a file that installs Tertulia.

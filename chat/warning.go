@@ -28,6 +28,9 @@ type Warning struct {
 	// DNSName is the host name of Members[0], if known, for WarnMailboxAway and WarnMailboxUnreached.
 	DNSName  string
 	Shortage Shortage // WarnMailboxFull
+
+	// For WarnCertificate: what failed, such as "DNS" or "port", the underlying error, and what to do, in English.
+	Cause, Detail, Hint string
 }
 
 // StopsSettling reports whether w means that a room's voter is reachable but is not making messages final.
@@ -101,11 +104,13 @@ const (
 	// WarnMailboxRestored means that the designated voters in Members were restored from an older backup, so
 	// the room is waiting for their old instances.
 	WarnMailboxRestored WarningKind = "mailbox-restored"
+
+	WarnCertificate WarningKind = "certificate" // the node cannot obtain or renew the certificate for its domain
 )
 
 // WarningKinds lists all kinds.
 var WarningKinds = []WarningKind{
 	WarnOrder, WarnDisk, WarnDiskLow, WarnMajority, WarnFork, WarnStray, WarnOutsider, WarnWrongPiece, WarnTwin, WarnBehind, WarnClock, WarnUnreachable, WarnOlder, WarnNewer, WarnName, WarnOwnName, WarnLoneAdmin, WarnNewcomer,
 	WarnNoNetwork, WarnFirewall, WarnTooOld, WarnTooNew, WarnStalled, WarnUpload, WarnMailboxFull, WarnMailboxAway, WarnNeedsMailbox, WarnMailboxDropped,
-	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached,
+	WarnNoApproval, WarnOldVoter, WarnRestored, WarnMailboxWaits, WarnMailboxRestored, WarnMailboxUnreached, WarnCertificate,
 }

@@ -15,7 +15,7 @@ var ErrNoPhones error = chat.Errorf(chat.CodeLater, "The node that runs cannot s
 func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
 	return &pb.PhoneAddress{
 		Id: a.ID, Url: a.URL, Others: a.Others, Room: a.Room, RoomId: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector,
-		ExpiresUnixMs: UnixMS(a.Expires), Installers: fileName(a.Installers), Full: a.Full, Anywhere: a.Anywhere,
+		ExpiresUnixMs: UnixMS(a.Expires), Installers: fileName(a.Installers), Full: a.Full, Anywhere: a.Anywhere, AnywhereDown: a.AnywhereDown,
 		People: each(a.People, func(v chat.Visitor) *pb.Visitor {
 			return &pb.Visitor{Person: person(v.Person), CameUnixMs: UnixMS(v.Came), Online: v.Online, Waiting: v.Waiting}
 		}),
@@ -26,7 +26,7 @@ func PhoneAddress(a chat.PhoneAddress) *pb.PhoneAddress {
 func ChatPhoneAddress(a *pb.PhoneAddress) chat.PhoneAddress {
 	return chat.PhoneAddress{
 		ID: a.GetId(), URL: a.GetUrl(), Others: a.GetOthers(), Room: a.GetRoom(), RoomID: a.GetRoomId(), Mine: a.GetMine(), Local: a.GetLocal(), Projector: a.GetProjector(),
-		Expires: ChatTime(a.GetExpiresUnixMs()), Installers: a.GetInstallers(), Full: a.GetFull(), Anywhere: a.GetAnywhere(),
+		Expires: ChatTime(a.GetExpiresUnixMs()), Installers: a.GetInstallers(), Full: a.GetFull(), Anywhere: a.GetAnywhere(), AnywhereDown: a.GetAnywhereDown(),
 		People: each(a.GetPeople(), func(v *pb.Visitor) chat.Visitor {
 			return chat.Visitor{Person: chatPerson(v.GetPerson()), Came: ChatTime(v.GetCameUnixMs()), Online: v.GetOnline(), Waiting: v.GetWaiting()}
 		}),

@@ -379,7 +379,7 @@ func warning(w chat.Warning) *pb.Warning {
 		Kind: string(w.Kind), Room: w.Room, RoomId: w.RoomID, Members: w.Members, Bytes: w.Bytes, Index: w.Index, TimeMs: w.Time.Milliseconds(),
 		Enough: int64(w.Enough), Creator: w.Creator, Port: int64(w.Port), OwnPort: int64(w.OwnPort), File: w.File,
 		OnlyFiles: w.OnlyFiles, Admin: w.Admin, Member: w.Member, PeerId: w.PeerID,
-		DnsName: w.DNSName, Shortage: string(w.Shortage),
+		DnsName: w.DNSName, Shortage: string(w.Shortage), Cause: w.Cause, Detail: w.Detail, Hint: w.Hint,
 	}
 }
 
@@ -389,7 +389,7 @@ func chatWarning(w *pb.Warning) chat.Warning {
 		Index: w.GetIndex(), Time: time.Duration(w.GetTimeMs()) * time.Millisecond,
 		Enough: int(w.GetEnough()), Creator: w.GetCreator(), Port: int(w.GetPort()), OwnPort: int(w.GetOwnPort()), File: w.GetFile(),
 		OnlyFiles: w.GetOnlyFiles(), Admin: w.GetAdmin(), Member: w.GetMember(), PeerID: w.GetPeerId(),
-		DNSName: w.GetDnsName(), Shortage: chat.Shortage(w.GetShortage()),
+		DNSName: w.GetDnsName(), Shortage: chat.Shortage(w.GetShortage()), Cause: w.GetCause(), Detail: w.GetDetail(), Hint: w.GetHint(),
 	}
 }
 

@@ -62,6 +62,8 @@ func WarningWords(w chat.Warning) (message, hint string) {
 	case chat.WarnUnreachable:
 		return "Other networks cannot reach this node, though it is to help others to find each other.",
 			"Open its port in the firewall and the router, for TCP and UDP."
+	case chat.WarnCertificate:
+		return fmt.Sprintf("The node cannot get a certificate for --domain (cause: %s): %s", w.Cause, w.Detail), w.Hint
 	case chat.WarnOlder:
 		return fmt.Sprintf("An older Tertulia runs at %s.", people), "Update it there."
 	case chat.WarnName:

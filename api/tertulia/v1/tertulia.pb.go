@@ -9420,7 +9420,12 @@ type Warning struct {
 	DnsName string `protobuf:"bytes,30,opt,name=dns_name,json=dnsName,proto3" json:"dns_name,omitempty"`
 	// For kind `mailbox-full`, the limit that was reached: "disk", "quota" or "file-count". Empty if the
 	// mailbox did not report it.
-	Shortage      string `protobuf:"bytes,31,opt,name=shortage,proto3" json:"shortage,omitempty"`
+	Shortage string `protobuf:"bytes,31,opt,name=shortage,proto3" json:"shortage,omitempty"`
+	// For kind `certificate`: the cause ("DNS", "port", "rate limit", "authority" or "other"), the underlying
+	// error, and what to do, in English.
+	Cause         string `protobuf:"bytes,32,opt,name=cause,proto3" json:"cause,omitempty"`
+	Detail        string `protobuf:"bytes,33,opt,name=detail,proto3" json:"detail,omitempty"`
+	Hint          string `protobuf:"bytes,34,opt,name=hint,proto3" json:"hint,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -9577,6 +9582,27 @@ func (x *Warning) GetDnsName() string {
 func (x *Warning) GetShortage() string {
 	if x != nil {
 		return x.Shortage
+	}
+	return ""
+}
+
+func (x *Warning) GetCause() string {
+	if x != nil {
+		return x.Cause
+	}
+	return ""
+}
+
+func (x *Warning) GetDetail() string {
+	if x != nil {
+		return x.Detail
+	}
+	return ""
+}
+
+func (x *Warning) GetHint() string {
+	if x != nil {
+		return x.Hint
 	}
 	return ""
 }
@@ -11138,7 +11164,9 @@ type PhoneAddress struct {
 	// The address admits no new people. Those who already joined can still reconnect.
 	Full bool `protobuf:"varint,12,opt,name=full,proto3" json:"full,omitempty"`
 	// The equivalent URL at a mailbox of the room that has a web address. Empty if there is none.
-	Anywhere      string `protobuf:"bytes,13,opt,name=anywhere,proto3" json:"anywhere,omitempty"`
+	Anywhere string `protobuf:"bytes,13,opt,name=anywhere,proto3" json:"anywhere,omitempty"`
+	// The mailbox of `anywhere` does not forward to this node now.
+	AnywhereDown  bool `protobuf:"varint,14,opt,name=anywhere_down,json=anywhereDown,proto3" json:"anywhere_down,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11262,6 +11290,13 @@ func (x *PhoneAddress) GetAnywhere() string {
 		return x.Anywhere
 	}
 	return ""
+}
+
+func (x *PhoneAddress) GetAnywhereDown() bool {
+	if x != nil {
+		return x.AnywhereDown
+	}
+	return false
 }
 
 // Visitor is a person who joined through a PhoneAddress. If the address has `mine` set, each browser is a
@@ -14478,7 +14513,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vunconverted\x18  \x01(\x03R\vunconverted\x1a:\n" +
 	"\fRefusedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xbb\x03\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xfd\x03\n" +
 	"\aWarning\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -14499,7 +14534,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06member\x18\x0f \x01(\bR\x06member\x12\x17\n" +
 	"\apeer_id\x18\x10 \x01(\tR\x06peerId\x12\x19\n" +
 	"\bdns_name\x18\x1e \x01(\tR\adnsName\x12\x1a\n" +
-	"\bshortage\x18\x1f \x01(\tR\bshortage\"\r\n" +
+	"\bshortage\x18\x1f \x01(\tR\bshortage\x12\x14\n" +
+	"\x05cause\x18  \x01(\tR\x05cause\x12\x16\n" +
+	"\x06detail\x18! \x01(\tR\x06detail\x12\x12\n" +
+	"\x04hint\x18\" \x01(\tR\x04hint\"\r\n" +
 	"\vViewRequest\"\x98\x03\n" +
 	"\fViewResponse\x12\x17\n" +
 	"\anode_id\x18\x01 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -14600,7 +14638,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\rBackupRequest\x12\x19\n" +
 	"\bkey_file\x18\x01 \x01(\tR\akeyFile\"$\n" +
 	"\x0eBackupResponse\x12\x12\n" +
-	"\x04data\x18\x01 \x01(\fR\x04data\"\xe3\x02\n" +
+	"\x04data\x18\x01 \x01(\fR\x04data\"\x88\x03\n" +
 	"\fPhoneAddress\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x10\n" +
 	"\x03url\x18\x02 \x01(\tR\x03url\x12\x16\n" +
@@ -14617,7 +14655,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"installers\x12\x1c\n" +
 	"\tprojector\x18\v \x01(\bR\tprojector\x12\x12\n" +
 	"\x04full\x18\f \x01(\bR\x04full\x12\x1a\n" +
-	"\banywhere\x18\r \x01(\tR\banywhere\"\x8a\x01\n" +
+	"\banywhere\x18\r \x01(\tR\banywhere\x12#\n" +
+	"\ranywhere_down\x18\x0e \x01(\bR\fanywhereDown\"\x8a\x01\n" +
 	"\aVisitor\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12 \n" +
 	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +

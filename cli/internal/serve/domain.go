@@ -84,3 +84,12 @@ func (s *server) openDomain(ctx context.Context) {
 		s.node.KeepPageOpen(ctx)
 	}
 }
+
+// Status adds a warning if the last attempt to get the certificate of --domain has failed.
+func (s servedNode) Status(ctx context.Context) (chat.Status, error) {
+	status, err := s.Node.Status(ctx)
+	if f, failed := autotls.LastFailure(s.dir); failed && err == nil {
+		status.Warnings = append(status.Warnings, chat.Warning{Kind: chat.WarnCertificate, Cause: string(f.Cause), Detail: f.Detail, Hint: f.Hint})
+	}
+	return status, err
+}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -156,7 +157,10 @@ func TestAMemberRunsWhileTheAuthorityIsDown(t *testing.T) {
 	if _, err := c.Send(t.Context(), chat.Draft{Room: "lobby", Text: "hello"}); err != nil {
 		t.Error(err)
 	}
-	if f, _ := autotls.LastFailure(dir); f.Cause != autotls.Authority {
-		t.Errorf("the recorded failure is %+v", f)
+	status, err := c.Status(t.Context())
+	if err != nil || !slices.ContainsFunc(status.Warnings, func(w chat.Warning) bool {
+		return w.Kind == chat.WarnCertificate && w.Cause == string(autotls.Authority) && w.Detail != "" && w.Hint != ""
+	}) {
+		t.Errorf("the status warns of %+v, %v", status.Warnings, err)
 	}
 }

@@ -84,7 +84,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 	defer socket.remove()
 	g, ctx := errgroup.WithContext(ctx)
 	log := s.log.With("pkg", "api")
-	n := servedNode{s.node, s.page.server.Proxied}
+	n := servedNode{s.node, s.page.server.Proxied, s.dir}
 	service := api.NewHandler(n, log)
 	handler := http.NewServeMux()
 	handler.Handle("/", s.guard.wrap(service))
@@ -102,7 +102,7 @@ func (s *server) serve(ctx context.Context, stop context.CancelFunc, events <-ch
 			stop()
 			return errors.Join(err, g.Wait())
 		}
-		g.Go(func() error { return api.Serve(ctx, l, metricsHandler(s.node, s.env.Build, s.flags.metrics)) })
+		g.Go(func() error { return api.Serve(ctx, l, metricsHandler(n, s.env.Build, s.flags.metrics)) })
 	}
 	g.Go(func() error { return s.notifySystemd(ctx) })
 	switch {

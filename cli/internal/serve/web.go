@@ -96,10 +96,11 @@ func publicURL(text string, withCertificate bool) (string, error) {
 	return u.Scheme + "://" + strings.ToLower(u.Host), nil
 }
 
-// servedNode wraps the node that is exposed to clients, to override OpenPhones.
+// servedNode wraps the node that is exposed to clients, to add what the page's server knows.
 type servedNode struct {
 	*node.Node
-	proxied bool // as in web.Config
+	proxied bool   // as in web.Config
+	dir     string // the data directory
 }
 
 // OpenPhones refuses an address that would let nobody in: behind a proxy, no browser counts as local.

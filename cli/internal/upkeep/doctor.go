@@ -21,7 +21,6 @@ import (
 	"tertulia/cli/internal/reach"
 	"tertulia/client"
 	"tertulia/client/terminal"
-	"tertulia/internal/autotls"
 	"tertulia/internal/file/userfile"
 	"tertulia/storage"
 	"tertulia/storage/datakey"
@@ -249,9 +248,6 @@ func (x *examination) examineNode(ctx context.Context, dir string) {
 	rooms, _ := c.Rooms(ctx) // on error, stalled joins are not reported
 	x.examinePeers(&s, rooms, membersAmong(ctx, c, &s), ports)
 	x.examineWarnings(&s)
-	if f, failed := autotls.LastFailure(dir); failed {
-		x.problem("domain", fmt.Sprintf("The node cannot get a certificate (cause: %s): %s", f.Cause, f.Detail), f.Hint)
-	}
 }
 
 // adviceKinds are the warnings that are informational, not faults.
@@ -263,6 +259,10 @@ func (x *examination) examineWarnings(s *chat.Status) {
 			continue // already reported by examineNetwork
 		}
 		message, hint := terminal.WarningWords(w)
+		if w.Kind == chat.WarnCertificate {
+			x.problem("domain", message, hint)
+			continue
+		}
 		waits := w.Kind == chat.WarnMajority || w.Kind == chat.WarnMailboxAway
 		// Do not suggest recovery while there is no sign that the voters are lost for good.
 		if w.Kind == chat.WarnMajority && s.Uptime < lostAfter || waits && reach.NamesCause(s.Warnings) {

@@ -41,13 +41,9 @@ func TestTheDoctorAdvisesNoChmodOnAFileSystemWithoutPermissions(t *testing.T) {
 }
 
 func TestTheDoctorNamesTheCauseOfAMissingCertificate(t *testing.T) {
-	dir := t.TempDir()
-	err := errors.Join(
-		os.WriteFile(filepath.Join(dir, "api"), []byte(apitest.Serve(t, apitest.New()).Address()+"\n"), 0o600),
-		os.Mkdir(filepath.Join(dir, "certificates"), 0o700),
-		os.WriteFile(filepath.Join(dir, "certificates", "failure.json"), []byte(`{"cause":"DNS","hint":"Add a record.","detail":"NXDOMAIN"}`), 0o600),
-	)
-	if err != nil {
+	dir, n := t.TempDir(), apitest.New()
+	n.Answers.Status.Warnings = []chat.Warning{{Kind: chat.WarnCertificate, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}}
+	if err := os.WriteFile(filepath.Join(dir, "api"), []byte(apitest.Serve(t, n).Address()+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, out, _ := commands.Run(t, "doctor", "--data", dir); !strings.Contains(out, "WRONG  domain") || !strings.Contains(out, "(cause: DNS): NXDOMAIN") || !strings.Contains(out, "Add a record.") {
