@@ -236,6 +236,9 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	}
 	n.phones, err = phones.Load(ctx, h, p, rooms, phones.Config(n.cfg.Web), n.SetUsername)
 	n.history.Complete = n.phones.Complete
+	if err == nil {
+		n.phones.LinkOf = n.mailbox.LinkOf
+	}
 	return err
 }
 

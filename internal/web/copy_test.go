@@ -78,3 +78,42 @@ func TestAGuestGetsNoCopyOfAnotherRoom(t *testing.T) {
 		t.Errorf("the answer is %v", err)
 	}
 }
+
+func TestCopiesForGuestsAreRateLimitedButNotThoseForTheOwner(t *testing.T) {
+	h := newHost(t)
+	// Each of the phones stays within its own limit for calls, and together they exceed that of the node.
+	var phones []phone
+	for i := range 12 {
+		phones = append(phones, h.phone(fmt.Sprint("Guest ", i)))
+	}
+	own := h.mine()
+	const calls = 5
+	for _, p := range append(phones, own) {
+		var batch []any
+		for id := 1; id <= calls; id++ {
+			batch = append(batch, object{"id": id, "call": "copy", "room": h.room.ID})
+		}
+		h.ok(p.Say(batch...))
+	}
+	answers := func(p phone, count map[chat.Code]int) map[chat.Code]int {
+		for id := 1; id <= calls; id++ {
+			p.until("the copy is answered", func() bool { return p.Answer.ID == id })
+			if p.Answer.Error == nil {
+				count[""]++
+			} else {
+				count[codeOf(p.Answer.Error)]++
+			}
+		}
+		return count
+	}
+	guests := map[chat.Code]int{}
+	for _, p := range phones {
+		answers(p, guests)
+	}
+	if len(guests) != 2 || guests[""] == 0 || guests[chat.CodeBusy] == 0 {
+		t.Errorf("the guests get the answers %v", guests)
+	}
+	if got := answers(own, map[chat.Code]int{}); got[""] != calls {
+		t.Errorf("the owner gets the answers %v", got)
+	}
+}

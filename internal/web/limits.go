@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
+
+	"tertulia/internal/web/gateway"
 )
 
 // Limits across all pages of a node. A page uses one channel, plus one per file transfer. The per-host limits
@@ -14,7 +16,7 @@ import (
 const (
 	maxChannels        = 5000
 	maxHostChannels    = 1024
-	maxTunnelChannels  = 1024 // through one mailbox
+	maxTunnelChannels  = 2 * gateway.MaxRoomChannels // through one tunnel, including door channels
 	maxConnections     = 10_000
 	maxHostConnections = 2 * maxHostChannels
 )

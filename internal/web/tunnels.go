@@ -24,7 +24,7 @@ func (s *server) serveTunnels(ctx context.Context, g *gateway.Gateway) {
 			return
 		case t := <-s.node.PageTunnels():
 			if s.node.ForwardsPages() {
-				tunnels.Go(func() { g.Forward(ctx, t.Key, t.Conn) })
+				tunnels.Go(func() { g.Forward(ctx, gateway.Route{Key: t.Key, Room: t.Room, Link: t.Link}, t.Conn) })
 			} else {
 				tunnels.Go(func() { s.answerTunnel(ctx, t) })
 			}
@@ -41,7 +41,7 @@ func (s *server) answerTunnel(ctx context.Context, t chat.PageTunnel) {
 	channels.Handle(mux)
 	srv := &http.Server{
 		Handler: mux, Protocols: gateway.Protocols(), MaxHeaderBytes: maxHeaderBytes, ReadHeaderTimeout: headerWait,
-		HTTP2:       &http.HTTP2Config{MaxConcurrentStreams: gateway.MaxMemberRequests},
+		HTTP2:       gateway.HTTP2(),
 		BaseContext: func(net.Listener) context.Context { return ctx },
 		ErrorLog:    slog.NewLogLogger(s.Log.Handler(), slog.LevelDebug),
 	}

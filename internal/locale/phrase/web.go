@@ -14,4 +14,10 @@ const (
 	WebCodeCame    = "People who joined with this code: {{.Count}}."
 	WebManyFiles   = "Too many files are on their way."
 	WebMoreMembers = "There are {{.Count}} more. Type a name to find them."
+
+	WebFullAddress = "Too many phones on your network are in this conversation. Try mobile data or another Wi-Fi. The page keeps trying."
+	WebFullRoom    = "Too many phones are connected to this conversation through its mailbox. The page keeps trying."
+	WebFullLink    = "Too many phones are connected to the conversations that share this mailbox link. The page keeps trying."
+	WebFullMailbox = "Too many phones are connected to this mailbox. The page keeps trying."
+	WebRemembered  = "This browser still remembers you at {{.Address}}. Open the code there, and choose “Forget me” again."
 )

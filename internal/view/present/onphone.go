@@ -16,7 +16,7 @@ type OnPhone struct {
 }
 
 // OnPhones lists each person on a phone once. The Host of a person who wrote through several members is this node,
-// else one that is online.
+// else the member that serves the person now, else one that is online.
 func OnPhones(members []chat.Member) []OnPhone {
 	var list []OnPhone
 	at := map[string]int{}
@@ -24,14 +24,20 @@ func OnPhones(members []chat.Member) []OnPhone {
 		m := &members[i]
 		for _, p := range m.People {
 			j, known := at[p.ID]
-			switch {
-			case !p.Phone:
-			case !known:
+			if !p.Phone {
+				continue
+			}
+			if !known {
 				at[p.ID] = len(list)
 				list = append(list, OnPhone{p, m})
-			case m.Self, m.State == chat.PeerConnected && !list[j].Host.Self:
-				list[j].Host = m
+				continue
 			}
+			x := &list[j]
+			present := x.Here || x.Elsewhere
+			if m.Self || !x.Host.Self && (p.Elsewhere || !present && m.State == chat.PeerConnected) {
+				x.Host = m
+			}
+			x.Here, x.Elsewhere = x.Here || p.Here, x.Elsewhere || p.Elsewhere
 		}
 	}
 	return list

@@ -72,3 +72,12 @@ func TestLeavingWarnsOfThePhonesThatThisComputerServes(t *testing.T) {
 		}
 	}
 }
+
+func TestAPhoneIsShownWithTheMemberThatServesItNow(t *testing.T) {
+	at := func(title string, serves bool) chat.Member {
+		return chat.Member{Title: title, State: chat.PeerConnected, People: []chat.Person{{ID: "k", Phone: true, Elsewhere: serves}}}
+	}
+	if got := OnPhones([]chat.Member{at("Ana", false), at("Bea", true), at("Cid", false)}); len(got) != 1 || !got[0].Elsewhere || got[0].Host.Title != "Bea" {
+		t.Errorf("%+v", got)
+	}
+}

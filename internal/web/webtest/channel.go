@@ -31,6 +31,7 @@ type Channel struct {
 	client *http.Client
 	origin string
 	key    string
+	room   string
 	stream *bufio.Reader
 	in     *noise.CipherState
 
@@ -41,8 +42,13 @@ type Channel struct {
 
 // Dial opens a channel to the node at origin, and checks that the node's key has the fingerprint key (see
 // [KeyOf]).
-func Dial(ctx context.Context, client *http.Client, origin, key string) (_ *Channel, err error) {
-	c := &Channel{client: client, origin: origin, key: key}
+func Dial(ctx context.Context, client *http.Client, origin, key string) (*Channel, error) {
+	return DialRoom(ctx, client, origin, key, "")
+}
+
+// DialRoom is like Dial, but names a room, as a page does at a mailbox.
+func DialRoom(ctx context.Context, client *http.Client, origin, key, room string) (_ *Channel, err error) {
+	c := &Channel{client: client, origin: origin, key: key, room: room}
 	c.ctx, c.Close = context.WithCancel(ctx)
 	defer func() {
 		if err != nil {
@@ -88,7 +94,7 @@ func KeyOf(public []byte) string {
 func (c *Channel) ID() []byte { return c.id }
 
 func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
-	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route+"?to="+c.key, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(c.ctx, http.MethodPost, c.origin+"/tertulia/v1/"+route+"?to="+c.key+"&room="+c.room, bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
@@ -97,8 +103,9 @@ func (c *Channel) post(route string, body []byte) (io.ReadCloser, error) {
 		return nil, err
 	}
 	if resp.StatusCode/100 != 2 {
-		resp.Body.Close()
-		return nil, fmt.Errorf("webtest: %s: %s", route, resp.Status)
+		defer resp.Body.Close()
+		reason, _ := io.ReadAll(resp.Body)
+		return nil, fmt.Errorf("webtest: %s: %s: %s", route, resp.Status, reason)
 	}
 	return resp.Body, nil
 }

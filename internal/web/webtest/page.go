@@ -19,6 +19,7 @@ type Person struct {
 	Name, Key  string
 	Lang, Zone string
 	Read, At   string
+	Room       string       // the room to name at a mailbox, which otherwise closes the channel soon
 	Claim      bool         // asks to continue as the person called Name
 	Seed       []byte       // replaces the derived key
 	FastBeats  bool         // the caller sends heartbeats as often as a browser
@@ -82,7 +83,7 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 	origin, code, _ := strings.Cut(address, "/#")
 	p := &Page{key: code[:chat.PhoneCodeKey]}
 	var err error
-	if p.Channel, err = Dial(ctx, cmp.Or(who.Client, http.DefaultClient), origin, p.key); err != nil {
+	if p.Channel, err = DialRoom(ctx, cmp.Or(who.Client, http.DefaultClient), origin, p.key, who.Room); err != nil {
 		return nil, err
 	}
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
@@ -209,7 +210,7 @@ func (p *Page) Look() Object {
 // Transfer runs a download or upload on a new channel, and returns that channel's state when the transfer
 // ends.
 func (p *Page) Transfer(what Object, upload []byte) (*Page, error) {
-	c, err := Dial(p.ctx, p.client, p.origin, p.key)
+	c, err := DialRoom(p.ctx, p.client, p.origin, p.key, p.room)
 	if err != nil {
 		return nil, err
 	}

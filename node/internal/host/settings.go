@@ -57,5 +57,6 @@ const (
 	SettingInstallers = "phones/installers" // the folder whose installers the page offers
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON
 	SettingVisitor    = "phones/visitor/"   // + address id + "/" + person key in hex: a visitor who used that address, as JSON
+	SettingPageOrigin = "phones/origin/"    // + device in hex: the web address of that mailbox
 	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
 )

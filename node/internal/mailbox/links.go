@@ -14,6 +14,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/invite"
+	"tertulia/ordering"
 )
 
 const maxLinks = 1024
@@ -106,4 +107,14 @@ func (m *Mailbox) show(l link) chat.MailboxLink {
 		}
 	}
 	return shown
+}
+
+// LinkOf returns the id of the link that added a room, or "" for a trial room or an unknown one.
+func (m *Mailbox) LinkOf(id ordering.RoomID) string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if k := m.kept[id]; k != nil {
+		return k.Link
+	}
+	return ""
 }

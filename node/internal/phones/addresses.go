@@ -308,12 +308,14 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 			c.Others = append(c.Others, url)
 		}
 	}
-	if origins := s.originsOf(a.Room); len(origins) > 0 && !a.Projector {
-		c.Anywhere = origins[0] + "/#" + encodeKeyName(s.keyName) + a.Secret
+	if origins, reachable := s.originsOf(a.Room); len(origins) > 0 && !a.Projector {
+		c.Anywhere, c.AnywhereDown = origins[0]+"/#"+encodeKeyName(s.keyName)+a.Secret, reachable == 0
 	}
 	var v *roomview.View
+	var present presenceMap
 	if r := s.rooms.Room(a.Room); r != nil {
 		v = r.View()
+		present = s.presenceIn(v)
 		c.Room, c.RoomID = v.Meta.Name, v.Room.ID
 		c.Full = c.Full || !a.Projector && !v.Phones.HasCapacity(s.host.Device)
 	}
@@ -329,6 +331,7 @@ func (s *Service) shown(a *address, bases []string) chat.PhoneAddress {
 			one.Person = s.browser(p)
 		} else if phone := v.Phones.Find(p); phone != nil && !phone.Removed() {
 			one.Person = v.PersonOf(p, phone.Name)
+			one.Here, one.Elsewhere = present.of(p, s.host.Device)
 		} else if q := s.roomOf(a.Room).requests[p]; q != nil && q.waiting.Reason != chat.WaitDeclined {
 			one.Person = people.PersonOf(p, q.name)
 			one.Phone, one.Waiting = true, true

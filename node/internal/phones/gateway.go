@@ -14,7 +14,7 @@ import (
 
 // admitted is a member's tunnel at a mailbox.
 type admitted struct {
-	room ordering.RoomID // the room that authorized the tunnel
+	link string // the mailbox link whose limits apply
 	stop context.CancelFunc
 }
 
@@ -39,15 +39,16 @@ func (s *Service) AdmitTunnel(d ordering.DeviceKey, req wire.MailRequest) (reply
 	}
 	return wire.MailReply{}, func(conn net.Conn) {
 		ctx, stop := context.WithCancel(context.Background())
+		from, link := route{d, req.Room}, s.LinkOf(req.Room)
 		s.mu.Lock()
-		if old, found := s.admitted[d]; found { // each member has one tunnel
+		if old, found := s.admitted[from]; found { // a member has one tunnel for each room
 			old.stop()
 		}
-		s.admitted[d] = admitted{req.Room, stop}
+		s.admitted[from] = admitted{link, stop}
 		s.mu.Unlock()
 		s.host.Go(func(running context.Context) {
 			defer context.AfterFunc(running, stop)()
-			s.lend(ctx, chat.PageTunnel{Conn: conn, Key: key})
+			s.lend(ctx, chat.PageTunnel{Conn: conn, Key: key, Room: req.Room.String(), Link: link})
 		})
 	}
 }
@@ -69,12 +70,13 @@ func (s *Service) keepsFor(d ordering.DeviceKey, room ordering.RoomID) bool {
 	return r != nil && r.View().IsMailbox(s.host.Device) && r.View().Member[d]
 }
 
-// closeUnauthorized closes the tunnels whose member or mailbox has left the room. The caller must hold s.mu.
+// closeUnauthorized closes the tunnels whose member or mailbox has left the room. It also closes those of a trial
+// room that has got a link, so that the members open them again under that link's limits. The caller must hold s.mu.
 func (s *Service) closeUnauthorized() {
-	for d, t := range s.admitted {
-		if !s.keepsFor(d, t.room) {
+	for from, t := range s.admitted {
+		if !s.keepsFor(from.peer, from.room) || t.link != s.LinkOf(from.room) {
 			t.stop()
-			delete(s.admitted, d)
+			delete(s.admitted, from)
 		}
 	}
 }

@@ -82,6 +82,20 @@ func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) b
 	return false
 }
 
+// errNotServing is a temporary error, so the page keeps its person and tries other members.
+var errNotServing = chat.Errorf(chat.CodeUnreachable, "This computer no longer serves the conversation to phones.")
+
+// whyClosed returns the error for a secret that addressFor rejects. The secret has not expired if it is still valid
+// at another member. The caller must hold s.mu.
+func (s *Service) whyClosed(secret string, now time.Time) error {
+	for id, rm := range s.served {
+		if r := s.rooms.Room(id); r != nil && rm.opensElsewhere(r.View(), secret, now) {
+			return errNotServing
+		}
+	}
+	return errExpired
+}
+
 func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 	if !m.Verify(room) {
 		return nil, ordering.BadSignature
@@ -167,7 +181,7 @@ func (s *Service) loadNotices(ctx context.Context) error {
 }
 
 // saveNotices persists the changed notices of other members, so that their addresses still work if this node
-// restarts while they are offline.
+// restarts while they are offline. It also persists the changed web addresses of mailboxes.
 func (s *Service) saveNotices(ctx context.Context) {
 	s.mu.Lock()
 	if len(s.unsaved) == 0 {
@@ -295,7 +309,7 @@ func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServ
 		servers, _ = rm.servers(v, time.Now())
 		absent = rm.absentServers(v, time.Now())
 	}
-	origins := s.originsOf(r.ID)
+	origins, _ := s.originsOf(r.ID)
 	s.mu.Unlock()
 	for _, origin := range origins {
 		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(s.keyName), Host: v.TitleOf(s.host.Device), Mailbox: true})

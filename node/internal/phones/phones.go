@@ -38,6 +38,8 @@ type Service struct {
 	Key      *ecdh.PrivateKey // derived from the device key, so it survives restarts
 	Listener *Listener
 	Tunnels  chan chat.PageTunnel // passes tunnels to the web server
+	// LinkOf returns the id of the mailbox link that added a room to this mailbox. Set it before Run.
+	LinkOf func(ordering.RoomID) string
 
 	host     *host.Host
 	people   *people.People
@@ -55,12 +57,12 @@ type Service struct {
 	addresses []*address                 // oldest first
 	visits    map[string]map[*visit]bool // by address secret
 	served    map[ordering.RoomID]*room
-	unsaved   map[string][]byte // notices waiting to be persisted, by setting key
+	unsaved   map[string][]byte // notices and web addresses waiting to be persisted, by setting key
 	folder    string            // folder with the offered installers
 
-	tunnels  map[ordering.DeviceKey]tunnel   // at a member, by mailbox
-	origins  map[ordering.DeviceKey]string   // at a member: the web addresses of mailboxes
-	admitted map[ordering.DeviceKey]admitted // at a mailbox, by member
+	tunnels  map[route]*tunnel             // at a member
+	origins  map[ordering.DeviceKey]string // at a member: the web addresses of mailboxes
+	admitted map[route]admitted            // at a mailbox
 }
 
 // Load restores the Service from disk. setName is a callback that sets the name of the node's own person.
@@ -75,14 +77,14 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
 		wake: wake.New(), joining: make(chan struct{}, maxJoining),
 		visits: make(map[string]map[*visit]bool), unsaved: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
-		Tunnels: make(chan chat.PageTunnel), tunnels: make(map[ordering.DeviceKey]tunnel),
-		origins: make(map[ordering.DeviceKey]string), admitted: make(map[ordering.DeviceKey]admitted),
+		Tunnels: make(chan chat.PageTunnel), tunnels: make(map[route]*tunnel),
+		origins: make(map[ordering.DeviceKey]string), admitted: make(map[route]admitted),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
 	copy(s.keyName[:], sum[:])
 	folder, err := h.Store.Get(ctx, host.SettingInstallers)
 	s.folder = string(folder)
-	err = errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx))
+	err = errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx), s.loadOrigins(ctx))
 	s.endpoint.always = s.Forwards() // a mailbox serves the page without an address of its own
 	if h.Mailbox && cfg != (Config{}) && !s.Forwards() {
 		h.Log.Warn("the mailbox does not serve the page for phones: it needs --domain, or a port in --web and a name or address that phones can reach")

@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/p2p"
 )
 
 // reportEvery is the shortest time between two reports of who is present. Each report has the whole list, so the
@@ -34,49 +35,81 @@ func (rm *room) reportPresence(now time.Time) time.Time {
 	return time.Time{}
 }
 
-// MarkPresence sets Here, Elsewhere and Away for the people on phones among a room's members.
+// presenceMap lists the members at which each person's page is open.
+type presenceMap map[ordering.PersonPrefix][]ordering.DeviceKey
+
+// of reports whether a person's page is open at the device own, and whether it is open at another one.
+func (m presenceMap) of(p ordering.PersonKey, own ordering.DeviceKey) (here, elsewhere bool) {
+	at := m[prefixOf(p)]
+	return slices.Contains(at, own), slices.ContainsFunc(at, func(d ordering.DeviceKey) bool { return d != own })
+}
+
+// MarkPresence sets Here, Elsewhere and Away for the people on phones among a room's members. A person is listed
+// under every member through which they have written, but is marked as present only under those that serve them
+// now. If the person has not written through any of these yet, the first listing gets the mark.
 func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 	if len(v.Phones.List) == 0 {
 		return
 	}
-	here, elsewhere, reporting := s.presenceIn(v)
+	s.mu.Lock()
+	present, reporting := s.presenceIn(v), s.reportingIn(v)
+	s.mu.Unlock()
 	unreported := func(d ordering.DeviceKey) bool { return d != s.host.Device && !reporting[d] && v.IsOnline(d) }
-	byID := make(map[string]*roomview.Phone, len(v.Phones.List))
-	for _, phone := range v.Phones.List {
-		byID[hex.EncodeToString(phone.Person[:8])] = phone
+	type listing struct {
+		*chat.Person
+		under string // the member's peer id
 	}
+	listings := make(map[string][]listing, len(v.Phones.List))
 	for _, m := range members {
 		for i := range m.People {
-			p := &m.People[i]
-			if phone := byID[p.ID]; p.Phone && phone != nil {
-				p.Here, p.Elsewhere = here[prefixOf(phone.Person)], elsewhere[prefixOf(phone.Person)]
-				p.Away = !p.Here && !p.Elsewhere && !slices.ContainsFunc(phone.Devices, unreported)
+			if p := &m.People[i]; p.Phone {
+				listings[p.ID] = append(listings[p.ID], listing{p, m.PeerID})
+			}
+		}
+	}
+	peerIDs := make(map[ordering.DeviceKey]string) // a cache, because a hall of phones shares a few members
+	for _, phone := range v.Phones.List {
+		all, at := listings[hex.EncodeToString(phone.Person[:8])], present[prefixOf(phone.Person)]
+		for _, l := range all {
+			l.Away = len(at) == 0 && !slices.ContainsFunc(phone.Devices, unreported)
+		}
+		for _, d := range at {
+			if peerIDs[d] == "" {
+				peerIDs[d] = p2p.PeerIDOf(d)
+			}
+			if i := max(0, slices.IndexFunc(all, func(l listing) bool { return l.under == peerIDs[d] })); i < len(all) {
+				all[i].Here, all[i].Elsewhere = all[i].Here || d == s.host.Device, all[i].Elsewhere || d != s.host.Device
 			}
 		}
 	}
 }
 
-// presenceIn returns the people who are present at this node, those at other members that are online, and the
-// members whose notices report presence at all.
-func (s *Service) presenceIn(v *roomview.View) (here, elsewhere map[ordering.PersonPrefix]bool, reporting map[ordering.DeviceKey]bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+// presenceIn returns who is present at this node and at the other members that are online. The caller must hold s.mu.
+func (s *Service) presenceIn(v *roomview.View) presenceMap {
 	rm := s.served[v.Meta.ID]
 	if rm == nil {
-		return nil, nil, nil
+		return nil
 	}
-	here, elsewhere, reporting = map[ordering.PersonPrefix]bool{}, map[ordering.PersonPrefix]bool{}, map[ordering.DeviceKey]bool{}
+	present := make(presenceMap, len(rm.here))
 	for p := range rm.here {
-		here[prefixOf(p)] = true
-	}
-	for d, n := range rm.notices {
-		reporting[d] = n.HasPresent
+		present[prefixOf(p)] = []ordering.DeviceKey{s.host.Device}
 	}
 	servers, _ := rm.servers(v, time.Now())
 	for _, x := range servers {
 		for _, p := range rm.notices[x.device].Present {
-			elsewhere[p] = true
+			present[p] = append(present[p], x.device)
 		}
 	}
-	return here, elsewhere, reporting
+	return present
+}
+
+// reportingIn returns the members whose notices report presence at all. The caller must hold s.mu.
+func (s *Service) reportingIn(v *roomview.View) map[ordering.DeviceKey]bool {
+	reporting := make(map[ordering.DeviceKey]bool)
+	if rm := s.served[v.Meta.ID]; rm != nil {
+		for d, n := range rm.notices {
+			reporting[d] = n.HasPresent
+		}
+	}
+	return reporting
 }

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net"
-	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -18,8 +17,8 @@ import (
 )
 
 // While a room is open to phones, a member keeps a tunnel to each of the room's mailboxes that has a web address.
-// The mailbox forwards the pages' encrypted channels through it (docs/protocol.md#anywhere). This file is the
-// member's side, and gateway.go is the mailbox's.
+// The mailbox forwards the pages' encrypted channels through it (docs/protocol.md#anywhere). Rooms share no tunnel,
+// so each has its own limits and flow control. This file is the member's side, and gateway.go is the mailbox's.
 
 // Timing of tunnels.
 const (
@@ -68,72 +67,74 @@ func proofMAC(own *ecdh.PrivateKey, other []byte, member ordering.DeviceKey) ([]
 	return mac.Sum(nil), nil
 }
 
-// route says how a tunnel is opened. The tunnel is opened again whenever its route changes.
+// route identifies a tunnel by the device at its other end, and its room.
 type route struct {
-	room    ordering.RoomID // authorizes the tunnel
-	session uint64          // the connection to the mailbox
+	peer ordering.DeviceKey
+	room ordering.RoomID
 }
 
-// tunnel is the goroutine that keeps a tunnel to one mailbox open.
+// tunnel is the goroutine that keeps one tunnel open.
 type tunnel struct {
-	route
-	stop  context.CancelFunc
-	tried chan struct{} // closed after the first attempt
+	session uint64 // the connection to the mailbox; a new connection needs a new tunnel
+	stop    context.CancelFunc
+	tried   chan struct{} // closed after the first attempt
+	open    bool          // guarded by Service.mu
 }
 
 // reconcileTunnels starts and stops tunnels to match the addresses and the connected mailboxes. The caller must hold
 // s.mu.
 func (s *Service) reconcileTunnels() {
-	wanted := make(map[ordering.DeviceKey]route)
+	wanted := make(map[route]uint64) // the values are sessions
 	for _, a := range s.addresses {
 		r := s.rooms.Room(a.Room)
 		if r == nil || a.Projector || len(r.View().Mailboxes) == 0 {
 			continue
 		}
 		for d, peer := range s.host.Connections.Sharing(a.Room) {
-			now := route{a.Room, peer.Session}
-			if _, chosen := wanted[d]; r.View().IsMailbox(d) && (!chosen || s.tunnels[d].route == now) {
-				wanted[d] = now
+			if r.View().IsMailbox(d) {
+				wanted[route{d, a.Room}] = peer.Session
 			}
 		}
 	}
-	for d, t := range s.tunnels {
-		if wanted[d] != t.route {
-			// Like a port, the tunnel stays open briefly, so that pages learn that their address has ended.
-			if _, replaced := wanted[d]; replaced {
-				t.stop()
-			} else {
-				time.AfterFunc(closeGrace, t.stop)
-			}
-			delete(s.tunnels, d)
+	for to, t := range s.tunnels {
+		switch session, needed := wanted[to]; {
+		case !needed: // like a port, the tunnel stays open briefly, so that pages learn that their address has ended
+			time.AfterFunc(closeGrace, t.stop)
+		case session != t.session:
+			t.stop()
+		default:
+			continue
 		}
+		delete(s.tunnels, to)
+		s.host.Notify(chat.Changes{Node: true})
 	}
-	for d, to := range wanted {
-		if _, running := s.tunnels[d]; running {
+	for to, session := range wanted {
+		if s.tunnels[to] != nil {
 			continue
 		}
 		ctx, stop := context.WithCancel(context.Background())
-		t := tunnel{route: to, stop: stop, tried: make(chan struct{})}
-		s.tunnels[d] = t
+		t := &tunnel{session: session, stop: stop, tried: make(chan struct{})}
+		s.tunnels[to] = t
 		s.host.Go(func(running context.Context) {
 			defer context.AfterFunc(running, stop)()
-			s.keepTunnel(ctx, d, t)
+			s.keepTunnel(ctx, to, t)
 		})
 	}
 }
 
 // keepTunnel opens a tunnel, and opens it again whenever it breaks, until ctx is done.
-func (s *Service) keepTunnel(ctx context.Context, mailbox ordering.DeviceKey, t tunnel) {
+func (s *Service) keepTunnel(ctx context.Context, to route, t *tunnel) {
 	for first, pause := true, minTunnelRetry; ; first, pause = false, backoff.Double(pause, maxTunnelRetry) {
-		conn, origin, err := s.openTunnel(ctx, mailbox, t.room)
+		conn, origin, err := s.openTunnel(ctx, to.peer, to.room)
+		s.setOpen(t, err == nil)
 		if err == nil || errors.Is(err, errNoPage) {
-			s.setOrigin(mailbox, origin)
+			s.setOrigin(to.peer, origin)
 		}
 		if first {
 			close(t.tried)
 		}
 		switch {
-		case errors.Is(err, errNoPage): // a mailbox gets a web address only by a restart, which changes the route
+		case errors.Is(err, errNoPage): // a mailbox gets a web address only by a restart, which changes the session
 			return
 		case err != nil:
 			s.host.Log.Debug("could not open a tunnel for phones", "err", err)
@@ -142,12 +143,22 @@ func (s *Service) keepTunnel(ctx context.Context, mailbox ordering.DeviceKey, t 
 			if s.lend(ctx, chat.PageTunnel{Conn: conn, Origin: origin}); time.Since(opened) > pause {
 				pause = minTunnelRetry
 			}
+			s.setOpen(t, false)
 		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
 		}
+	}
+}
+
+func (s *Service) setOpen(t *tunnel, open bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if t.open != open {
+		t.open = open
+		s.host.Notify(chat.Changes{Node: true})
 	}
 }
 
@@ -202,31 +213,6 @@ type notifyingConn struct {
 func (c notifyingConn) Close() error {
 	c.closed()
 	return nil
-}
-
-// setOrigin records a mailbox's web address, or "" if it has none. The address is kept while the mailbox is out of
-// reach, so that a displayed code does not change with each interruption.
-func (s *Service) setOrigin(mailbox ordering.DeviceKey, origin string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.origins[mailbox] != origin {
-		s.origins[mailbox] = origin
-		s.host.Notify(chat.Changes{All: true})
-	}
-}
-
-// originsOf returns the web addresses of a room's mailboxes. The caller must hold s.mu.
-func (s *Service) originsOf(room ordering.RoomID) (origins []string) {
-	r := s.rooms.Room(room)
-	if r == nil {
-		return nil
-	}
-	for _, b := range r.View().Mailboxes {
-		if origin := s.origins[b.Device]; !b.Former && origin != "" && !slices.Contains(origins, origin) {
-			origins = append(origins, origin)
-		}
-	}
-	return origins
 }
 
 // awaitTunnels waits briefly until each tunnel was tried, so that a new address is returned with its Anywhere URL.

@@ -78,7 +78,10 @@ func (s *Service) Door(secret string, local bool) (chat.Door, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	a := s.addressFor(secret, time.Now())
-	if a == nil || a.Local && !local {
+	if a == nil {
+		return chat.Door{}, s.whyClosed(secret, time.Now())
+	}
+	if a.Local && !local {
 		return chat.Door{}, errExpired
 	}
 	return s.doorOf(a), nil
@@ -168,7 +171,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	now := time.Now()
 	a := s.addressFor(x.secret, now)
 	if a == nil || a.Projector || a.Local && !pass.Local {
-		return nil, "", errExpired
+		return nil, "", s.whyClosed(x.secret, now)
 	}
 	switch r = s.rooms.Room(a.Room); {
 	case r != nil:
@@ -346,8 +349,9 @@ func (s *Service) endVisits(now time.Time) {
 		if s.addressFor(secret, now) != nil {
 			continue
 		}
+		why := s.whyClosed(secret, now)
 		for x := range visits {
-			x.end(errExpired)
+			x.end(why)
 		}
 	}
 }

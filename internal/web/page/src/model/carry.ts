@@ -4,9 +4,35 @@ import { keyName, parseCode } from "../net/code";
 import type { Server } from "../protocol";
 import { chooseShelf, common, saved } from "./saved";
 
-/** Returns the URL for continuing at `server`. The identity is in the fragment, which browsers never send. */
-export function addressAt(server: Server, secret: string): string {
+const maxFormer = 4;
+
+/** Returns the servers between which the page has moved. Their origins have a copy of the identity. */
+export const formerServers = () => saved.get<Server[]>("former") ?? [];
+
+/** Adds to the former servers. The first one, at which the code was scanned, is always kept. */
+function addFormer(servers: Server[]) {
+  const all = [...formerServers(), ...servers].map(({ origin, key, mailbox }) => ({ origin, key, mailbox, host: "" }));
+  const distinct = [...new Map(all.map((server) => [server.origin + server.key, server])).values()];
+  distinct.splice(1, distinct.length - maxFormer);
+  saved.set("former", distinct);
+}
+
+/** Parses the former servers in a URL, and drops what is malformed. */
+function parseFormer(text: string | null): Server[] {
+  try {
+    return (JSON.parse(text ?? "") as Server[]).filter(({ origin, key }) =>
+      /^https?:\/\/[^/?#]+ [a-z2-7]{16}$/.test(`${origin} ${key}`),
+    );
+  } catch {
+    return [];
+  }
+}
+
+/** Records a move, and returns the URL for continuing at `server`. The identity is in the fragment, which browsers never send. */
+export function addressAt(server: Server, secret: string, from: Server): string {
+  addFormer([from, server]);
   const person = new URLSearchParams(["seed", "name", "read"].map((name) => [name, saved.get<string>(name) ?? ""]));
+  person.set("former", JSON.stringify(formerServers()));
   return `${server.origin}/#${server.key}${secret}?${person}`;
 }
 
@@ -32,6 +58,7 @@ export function choosePerson(secret: string, room: string): void {
     common.set(`shelf/${secret}`, apart);
     chooseShelf(apart ?? room);
     for (const name of ["seed", "name", "read"]) saved.set(name, carried.get(name) || undefined);
+    addFormer(parseFormer(carried.get("former")));
   } else chooseShelf(common.get(`shelf/${secret}`) ?? room);
   common.set(`carried/${secret}`);
 }

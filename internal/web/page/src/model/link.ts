@@ -2,11 +2,11 @@
 // the room.
 import { randomBytes } from "@noble/hashes/utils.js";
 import { answered, line, setLine } from "../net/calls";
-import { Channel, Full, MemberOff, nodeBeatMs, patientMs, sleep, WrongKey } from "../net/channel";
+import { Channel, Full, MemberOff, nodeBeatMs, patientMs, type Route, sleep, WrongKey } from "../net/channel";
 import { type Code, onLocalNetwork } from "../net/code";
 import type { Door, Entered, Frame, Refusal, Server } from "../protocol";
 import { lang, t } from "../words";
-import { addressAt, choosePerson } from "./carry";
+import { addressAt, choosePerson, formerServers } from "./carry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
@@ -28,7 +28,7 @@ const maxRetryMs = 4000;
 const maxOthers = 8;
 
 let secret: string;
-let own: Server;
+let own: Route;
 let last: Server;
 /** One controller per server, to abort its channel and its retries. */
 let running: AbortController[] = [];
@@ -39,6 +39,8 @@ let wanted: string | undefined;
 let answerName: ((refusal?: Refusal) => void) | undefined;
 /** Each fallback server's reply since the last sign-in, by `idOf`: why the access code expired, or "" if it is valid. */
 const verdicts = new Map<string, string>();
+/** The limit that each server has reported at the last attempt, by `idOf`. */
+const limits = new Map<string, string>();
 
 export function start(code: Code): void {
   secret = code.secret;
@@ -99,16 +101,21 @@ function continueAs({ seed, read }: NonNullable<Frame["continued"]>) {
   connect();
 }
 
-/** Erases the user's identity and asks for a new name. The server list is kept for the next user. */
+/**
+ * Erases the user's identity and asks for a new name. The server list is kept for the next user. A page cannot erase the
+ * storage of another origin, so it names the origins that have a copy of the identity.
+ */
 export function forget(): void {
   stop();
   dropAll();
   setHead({});
   const servers = saved.get("others");
+  const copies = new Set(formerServers().flatMap(({ origin }) => (origin === own.origin ? [] : origin.replace(/^\w+:../, ""))));
+  const notice = copies.size > 0 ? t("WebRemembered", { Address: [...copies].join(", ") }) : undefined;
   saved.clear();
   saved.set("others", servers);
   wanted = undefined;
-  update({ stage: "name", name: "", notice: undefined, expired: undefined, read: undefined, news: [] });
+  update({ stage: "name", name: "", notice, expired: undefined, read: undefined, news: [] });
 }
 
 function stop() {
@@ -133,7 +140,7 @@ export function anywhere(): Server | undefined {
 
 /** Navigates to another server as the same person, once the node has taken all that was written here. */
 export function moveTo(server: Server): void {
-  if (allTaken()) location.assign(addressAt(server, secret));
+  if (allTaken()) location.assign(addressAt(server, secret, own));
   else toast(t("PageOffline"));
 }
 
@@ -146,16 +153,20 @@ function keepOthers(servers: Server[]) {
   toast(anywhere() ? t("AnywhereHint") : t("AnywhereHome"));
 }
 
-function others(): Server[] {
+/** Returns the fallback servers. They include those that the page has moved from, which may be offline and so not listed. */
+function others(): Route[] {
   const usable = (server: Server) =>
     idOf(server) !== idOf(own) && (own.origin.startsWith("http:") || server.origin.startsWith("https:"));
-  return state.door ? (saved.get<Server[]>("others") ?? []).filter(usable).slice(0, maxOthers) : [];
+  const listed = state.door ? (saved.get<Server[]>("others") ?? []).filter(usable).slice(0, maxOthers) : [];
+  const former = state.door ? formerServers().filter((server) => usable(server) && !listed.map(idOf).includes(idOf(server))) : [];
+  return [...listed, ...former].map((server) => ({ ...server, room: server.mailbox ? state.door?.roomId : undefined }));
 }
 
 function connect(pauseMs = 0) {
   stop();
   if (state.stage === "ended") return;
   nextEnter = 0;
+  limits.clear();
   // Each node numbers its own claims, so a claim must stay at one node.
   running = (saved.get("claim") ? [own] : [own, ...others()]).map((server) => {
     const controller = new AbortController();
@@ -164,7 +175,7 @@ function connect(pauseMs = 0) {
   });
 }
 
-async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) {
+async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
   if (pauseMs) await sleep(pauseMs);
   const since = Date.now();
   for (let failures = 0; !signal.aborted; failures++) {
@@ -172,12 +183,14 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
     const began = Date.now();
     let notice: string;
     let silent = false;
+    let full = false;
     try {
       const refusal = await visit(channel, signal);
       if (refusal && refused(refusal, server)) return;
       notice = refusal ? reason(refusal) : "";
     } catch (error) {
-      silent = !(error instanceof Full);
+      full = error instanceof Full;
+      silent = !full;
       notice = explain(error);
     } finally {
       channel.close();
@@ -186,7 +199,10 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
         connect(Date.now() - began < nodeBeatMs ? nodeBeatMs / 2 : 0);
     }
     if (signal.aborted) return;
-    if (server === own && (Date.now() - since > quietMs || state.stage !== "in")) {
+    if (full) limits.set(idOf(server), notice);
+    else limits.delete(idOf(server));
+    if (silent) notice = [...limits.values()][0] ?? notice; // a server that answers with a limit explains more
+    if (server === own && (full || Date.now() - since > quietMs || state.stage !== "in")) {
       const expired = (silent && endedElsewhere()) || undefined;
       update({ notice: expired ?? notice, expired });
     }
@@ -196,7 +212,7 @@ async function keepTrying(server: Server, signal: AbortSignal, pauseMs: number) 
 
 /** Returns the text for a connection that has failed. */
 function explain(error: unknown): string {
-  if (error instanceof Full) return t("PageFull");
+  if (error instanceof Full) return error.message;
   if (error instanceof MemberOff) return t("AnywhereNobody");
   return error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
 }
@@ -253,6 +269,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
 }
 
 function useDoor(door: Door) {
+  if (!door.page) Object.assign(own, { mailbox: true, room: door.roomId }); // only a forwarded greeting has no page
   choosePerson(secret, door.projector ? "projector" : (door.roomId ?? own.key));
   loadOutbox();
   update({ door });
@@ -273,6 +290,7 @@ async function knock(channel: Channel, door: Door) {
     update({ stage: "name", notice: undefined });
     return stop();
   }
+  if (channel.room !== channel.server.room) return connect(); // a mailbox soon closes a channel that names no room
   const wait = nextEnter - Date.now();
   nextEnter = Date.now() + Math.max(wait, 0) + enterGapMs;
   if (wait > 0) await sleep(wait);
@@ -317,11 +335,11 @@ async function moveOver(channel: Channel) {
     if (line?.channel !== channel) return;
     if (!calm()) continue;
     if (await answers(own)) return;
-    if (line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret));
+    if (line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret, own));
   }
 }
 
-async function answers(server: Server): Promise<boolean> {
+async function answers(server: Route): Promise<boolean> {
   const probe = new Channel(server, new AbortController().signal, () => silentMs);
   try {
     await probe.open();

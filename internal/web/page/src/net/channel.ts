@@ -1,6 +1,7 @@
 // An encrypted channel to a node. It receives through one streamed HTTP response, and sends one POST at a time.
 import { concatBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Call, Enter, Frame, Hello, Server, Transfer } from "../protocol";
+import { t } from "../words";
 import { keyName } from "./code";
 import { type CipherState, initiate } from "./noise";
 
@@ -19,7 +20,17 @@ export const patientMs = 10_000;
 /** Frame types, stored in a frame's first byte. */
 const [lastPiece, morePieces, fileBytes] = [0, 1, 2];
 
-export class Full extends Error {}
+/** A server and, if it is a mailbox, the id of the room whose tunnel and limits apply. */
+export type Route = Server & { room?: string };
+
+/** The server has reached a limit. The message says which one, in the user's language. */
+export class Full extends Error {
+  /** `limit` is the body of the response. Only a mailbox names a limit there. */
+  constructor(limit: string) {
+    const texts = { address: t("WebFullAddress"), room: t("WebFullRoom"), link: t("WebFullLink"), mailbox: t("WebFullMailbox") };
+    super(new Map(Object.entries(texts)).get(limit) ?? t("PageFull"));
+  }
+}
 /** A mailbox has answered that the member is not connected to it. */
 export class MemberOff extends Error {}
 export class WrongKey extends Error {}
@@ -27,6 +38,8 @@ export class WrongKey extends Error {}
 export class Channel {
   /** When data was last received. */
   heard = Date.now();
+  /** The room that the route had at the start. All requests of a channel must name the same one. */
+  readonly room?: string;
   private said = Date.now();
   private readonly ended = new AbortController();
   private watchdog = 0;
@@ -40,10 +53,12 @@ export class Channel {
 
   /** The channel closes when `signal` aborts, or after `patience()` ms without incoming data. */
   constructor(
-    readonly server: Server,
+    readonly server: Route,
     private readonly signal: AbortSignal,
     private readonly patience = () => patientMs,
-  ) {}
+  ) {
+    this.room = server.room;
+  }
 
   /** Performs the Noise handshake. The caller must close the channel, even after a failure. */
   async open(): Promise<void> {
@@ -52,7 +67,7 @@ export class Channel {
     const { first, finish } = initiate();
     this.watch(this.patience());
     const response = await this.post("open", first);
-    if (response.status === 503) throw new Full();
+    if (response.status === 503) throw new Full(await response.text());
     if (response.status === 502) throw new MemberOff();
     if (!response.ok || !response.body) throw new Error(`status ${response.status}`);
     this.reader = response.body.getReader();
@@ -129,10 +144,13 @@ export class Channel {
     this.posting = undefined;
   }
 
-  /** Posts without custom headers, so that cross-origin requests need no CORS preflight. Only a mailbox reads `to`. */
+  /** Posts without custom headers, so that cross-origin requests need no CORS preflight. Only a mailbox reads the query. */
   private post(path: string, body: Uint8Array) {
     const request = { method: "POST", body: body as BodyInit, signal: this.ended.signal };
-    return fetch(`${this.server.origin}/tertulia/v1/${path}?to=${this.server.key}`, request);
+    return fetch(
+      `${this.server.origin}/tertulia/v1/${path}?to=${this.server.key}${this.room ? `&room=${this.room}` : ""}`,
+      request,
+    );
   }
 
   private async frame(): Promise<Uint8Array> {

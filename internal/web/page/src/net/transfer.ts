@@ -1,7 +1,7 @@
 // File uploads and downloads, each on a separate channel.
 import type { Draft, Frame, Refusal, Transfer } from "../protocol";
 import { offline, online } from "./calls";
-import { Channel, maxPiece } from "./channel";
+import { Channel, Full, maxPiece } from "./channel";
 
 /** Browsers allow six connections per host. The conversation needs two, and each transfer up to two. */
 const maxTransfers = 2;
@@ -34,8 +34,8 @@ async function transfer<T>(
     const result = await work(channel, line.entered.ticket);
     // A ticket expires when its connection closes, so treat that as a retryable error.
     return (result as Refusal | undefined)?.code === "expired" ? offline() : result;
-  } catch {
-    return offline();
+  } catch (error) {
+    return error instanceof Full ? { code: "busy", text: error.message } : offline();
   } finally {
     channel?.close();
     const next = queue.shift();
