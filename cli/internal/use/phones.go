@@ -134,7 +134,9 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	} else if !a.Mine {
 		env.Tell("Anybody who has the code can join and read the whole room, unless newcomers are approved. The node must keep running.", "")
 	}
-	if a.Anywhere != "" {
+	if a.AnywhereDown {
+		env.Tell("The room's mailbox cannot be reached, so its address does not work now: "+a.Anywhere, "See why: tertulia status")
+	} else if a.Anywhere != "" {
 		env.Tell("From anywhere, through the room's mailbox: "+a.Anywhere, "")
 	}
 	for _, other := range a.Others {
@@ -190,6 +192,7 @@ type addressLine struct {
 	URL        string        `json:"url"` // "": the computer has no network
 	ID         string        `json:"id"`
 	Anywhere   string        `json:"anywhere,omitempty"`
+	Down       bool          `json:"anywhere_down,omitempty"`
 	Others     []string      `json:"other_urls,omitempty"`
 	Room       string        `json:"room,omitempty"`
 	RoomID     string        `json:"room_id,omitempty"`
@@ -209,17 +212,19 @@ type visitorLine struct {
 	Came    string `json:"came"`
 	Online  bool   `json:"online"`
 	Waiting bool   `json:"waiting"`
+
+	Elsewhere bool `json:"elsewhere,omitempty"` // online through another address or member
 }
 
 func addressLines(all []chat.PhoneAddress) []addressLine {
 	lines := make([]addressLine, len(all))
 	for i, a := range all {
-		l := addressLine{URL: a.URL, ID: a.ID, Anywhere: a.Anywhere, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
+		l := addressLine{URL: a.URL, ID: a.ID, Anywhere: a.Anywhere, Down: a.AnywhereDown, Others: a.Others, Room: a.Room, RoomID: a.RoomID, Mine: a.Mine, Local: a.Local, Projector: a.Projector, Full: a.Full, Installers: a.Installers, People: []visitorLine{}}
 		if !a.Expires.IsZero() {
 			l.Expires = jsonline.Time(a.Expires)
 		}
 		for _, v := range a.People {
-			l.People = append(l.People, visitorLine{v.Name, v.ID, jsonline.Time(v.Came), v.Online, v.Waiting})
+			l.People = append(l.People, visitorLine{v.Name, v.ID, jsonline.Time(v.Came), v.Online, v.Waiting, !v.Online && (v.Here || v.Elsewhere)})
 		}
 		lines[i] = l
 	}
@@ -258,6 +263,10 @@ func addressWords(a chat.PhoneAddress) string {
 			state = "waits to be let in"
 		case v.Online:
 			state = "here"
+		case v.Here:
+			state = "here by another address"
+		case v.Elsewhere:
+			state = "here through another member"
 		}
 		fmt.Fprintf(&b, "\n  %s, %s", terminal.PersonWords(v.Person), state)
 	}

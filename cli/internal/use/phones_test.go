@@ -214,3 +214,20 @@ func TestAMemberThatServesPhonesIsWarnedBeforeLeaving(t *testing.T) {
 		}
 	}
 }
+
+func TestPhonesSaysThatTheMailboxIsDown(t *testing.T) {
+	const anywhere = "https://box.example.org/#abc"
+	n, _ := withPhones(t, chat.PhoneAddress{URL: pageURL, Anywhere: anywhere, AnywhereDown: true})
+	_, _, told := commands.Ask(t, n, "phones", "lobby")
+	_, json, _ := commands.Ask(t, n, "phones", "lobby", "--json")
+	if !strings.Contains(told, "does not work now: "+anywhere) || !strings.Contains(json, `"anywhere_down":true`) {
+		t.Errorf("tells %s and prints %s", told, json)
+	}
+}
+
+func TestAVisitorAtAnotherMemberIsNotCalledAway(t *testing.T) {
+	a := chat.PhoneAddress{People: []chat.Visitor{{Person: chat.Person{Name: "Kim", Elsewhere: true}}}}
+	if got := addressWords(a); !strings.HasSuffix(got, ", here through another member") || !addressLines([]chat.PhoneAddress{a})[0].People[0].Elsewhere {
+		t.Error(got)
+	}
+}

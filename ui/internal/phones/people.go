@@ -72,7 +72,7 @@ func (p *people) set(addresses []chat.PhoneAddress) (waiting int) {
 		case v.Waiting:
 			c.Below = knocking
 			waiting++
-		case v.Online:
+		case v.Online, v.Here, v.Elsewhere:
 			c.Below, c.Dot = here, kit.ColorOnline
 			online++
 		}

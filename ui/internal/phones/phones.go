@@ -258,7 +258,7 @@ func (v *view) draw() {
 		v.code.withhold(kit.Tr(phrase.PhonesFull), kit.Tr(phrase.PhonesNew))
 	case link == "":
 		v.code.withhold(kit.Tr(phrase.PhonesNoNetwork), "")
-	case link == a.Anywhere && !slices.ContainsFunc(room.Mailboxes, func(b chat.Mailbox) bool { return b.Online }):
+	case link == a.Anywhere && a.AnywhereDown:
 		v.code.show(link, kit.Tr(phrase.AnywhereDown))
 	default:
 		v.code.show(link, v.moved(a, link))

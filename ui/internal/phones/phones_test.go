@@ -256,7 +256,7 @@ func TestWhoAsksForOpenRoomsDuringAReadGetsTheNext(t *testing.T) {
 func TestTheCodeOfAMailboxComesFirstAndWarnsWhileThatIsOutOfReach(t *testing.T) {
 	s, v := openRoom(t)
 	const anywhere = "https://box.example.org/#k3vq7mzt2xw5hdna4rbe6yfu2cjs7pga"
-	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere = anywhere })
+	s.change(func(n *fakenode.Node) { n.Addresses[0].Anywhere, n.Addresses[0].AnywhereDown = anywhere, true })
 	s.says(phrase.AnywhereOpen)
 	s.says(phrase.AnywhereAdvice)
 	s.says(phrase.AnywhereDown)
@@ -268,4 +268,12 @@ func TestTheCodeOfAMailboxComesFirstAndWarnsWhileThatIsOutOfReach(t *testing.T) 
 	if s.Reads(phrase.AnywhereDown) || !s.Reads(phrase.AnywhereOpen) {
 		t.Error("the computer's own address needs no mailbox, but its secret still works from anywhere")
 	}
+}
+
+func TestAPersonWhoIsOnlineThroughAnotherMemberCountsAsOnline(t *testing.T) {
+	s, _ := openRoom(t)
+	s.change(func(n *fakenode.Node) {
+		n.Addresses[0].People = []chat.Visitor{{Person: chat.Person{Name: "Kim", ID: "k", Phone: true, Elsewhere: true}}}
+	})
+	s.Until("Kim is online", func() bool { return s.Reads(kit.Tr(phrase.Online, count(1))) })
 }
