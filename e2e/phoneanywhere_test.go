@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -15,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
 	"tertulia/internal/web/webtest"
 )
@@ -54,10 +56,27 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	p.sees(button("Use from anywhere"))
 	p.do("press", "Escape")
 
+	p.starts("Poll", "Question", "Lunch?")
+	p.do("fill", named("textbox", "Option 1"), "Soup")
+	p.do("fill", named("textbox", "Option 2"), "Salad")
+	p.taps(button("Create"))
+	p.sees(choice("radio", "Soup"))
+	votedOnce := func(at *member) {
+		t.Helper()
+		p.sees(row("Lunch?").with(wording("1 vote")))
+		p.do("holds", `document.querySelector('[aria-checked="true"]').textContent.includes("Soup")`)
+		eventually(t, "one vote at "+at.name, func() bool {
+			return strings.Contains(at.command("cards", "lobby", "--json"), `"counts":[1,0],"names":[["Bia"],[]],"voted":1`)
+		})
+	}
+
+	// The vote is cast while the phone changes its network.
 	phone.plug(false)
+	p.taps(choice("radio", "Soup"))
 	p.writes("On the way")
 	ana.hearsFrom("Bia", "On the way")
 	p.do("holds", `location.protocol === "https:"`)
+	votedOnce(host.member)
 	p.writes("At home")
 	bruno.hearsFrom("Bia", "At home")
 	content := []byte(strings.Repeat("a large secret file ", 100_000))
@@ -70,6 +89,7 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	host.kill()
 	p.writes("Through Bruno")
 	bruno.hearsFrom("Bia", "Through Bruno")
+	votedOnce(second)
 	p.stores(`"text":"Through Bruno","body"`)
 
 	// A newcomer of Bruno's learns the way to Ana although she is off.
@@ -93,7 +113,52 @@ func TestAPhoneGoesHomeAndContinuesThroughTheMailbox(t *testing.T) {
 	p.showsOnce(all...)
 	eventually(t, "Ana has all messages", func() bool { return strings.Contains(host.command("history", "lobby", "--tentative"), "Through Bruno") })
 	host.oneAuthor(all...)
-	box.knowsNoneOf(all...)
+	votedOnce(host.member)
+	box.knowsNoneOf(append(all, "Lunch?")...)
+
+	p.taps(button("Menu"), button("Forget me"), openDialog.with(button("Forget me")))
+	p.sees(wording("This browser still remembers you at 192.168.78.1:8080."))
+}
+
+// roomOfPhones returns the id of the lobby, which a page names to a mailbox.
+func (m *member) roomOfPhones() string {
+	m.t.Helper()
+	var address struct {
+		RoomID string `json:"room_id"`
+	}
+	must(m.t, json.Unmarshal([]byte(m.command("phones", "lobby", "--json")), &address))
+	return address.RoomID
+}
+
+func TestAPhoneIsToldWhichLimitOfTheMailboxKeepsItOut(t *testing.T) {
+	t.Parallel()
+	v := newVillage(t)
+	box, host := v.laptop(0), v.laptop(1)
+	chromium := v.laptop(2).browser("chromium")
+	host.up("--bootstrap")
+	host.uses(box.up("--mailbox", "--web", "192.168.78.1:8080").Mailbox, false)
+	ana := host.attach("Ana")
+	address := host.phoneAddress("lobby").Anywhere
+	_, code, _ := strings.Cut(address, "#")
+	p := chromium.joins(address, "Bia")
+	p.do("close")
+
+	// A program on the phone's computer opens channels until it is refused, and keeps them.
+	const crowd = `const open = () => fetch(process.argv[1], { method: "POST", body: new Uint8Array(32).fill(9) });
+		(async () => {
+			globalThis.kept = [];
+			do kept.push(await open()); while (kept.at(-1).ok);
+			console.log(JSON.stringify({ event: "full" }));
+		})()`
+	url := "http://192.168.78.1:8080/tertulia/v1/open?to=" + code[:chat.PhoneCodeKey] + "&room=" + host.roomOfPhones()
+	words := slices.Concat(chromium.laptop.within, []string{findTool(t, "node", "nodejs"), "-e", crowd, url})
+	others := start(t, nil, words[0], words[1:]...)
+	others.next("the refusal", event("full"))
+	p.do("open", address)
+	p.sees(saying("status", "Too many phones on your network are in this conversation."))
+	p.writes("Once there is room")
+	must(t, others.cmd.Process.Kill())
+	ana.hearsFrom("Bia", "Once there is room")
 }
 
 // TestMeasureForwarding prints the memory that a mailbox needs for each forwarded phone, and the time of a call
@@ -110,10 +175,11 @@ func TestMeasureForwarding(t *testing.T) {
 	host.uses(box.up("--mailbox", "--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)), "--web-cert", cert, "--web-key", key).Mailbox, false)
 	host.say("Ana", "here", 1)
 	address := host.phoneAddress("lobby")
+	room := host.roomOfPhones()
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	open := func(url, name string) *webtest.Page {
-		p, err := webtest.Open(ctx, url, webtest.Person{Name: name, Client: trustingClient(t, cert)})
+		p, err := webtest.Open(ctx, url, webtest.Person{Name: name, Room: room, Client: trustingClient(t, cert)})
 		must(t, err)
 		must(t, p.Until(func() bool { return p.Aim.Kind != "" }))
 		return p

@@ -66,6 +66,42 @@ func TestAPhoneMovesToAnotherMemberUntilItsCodeEnds(t *testing.T) {
 	dora.do("lacks", composer)
 }
 
+func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	bruno, other := second.attach("Bruno"), second.phoneAddress("lobby")
+	origin, _, _ := strings.Cut(other.URL, "/#")
+
+	// Bia's page moves to Bruno's address, and Dora's stays at Ana's.
+	pages := map[string]*webPage{"Bia": h.joins(h.address, "Bia"), "Dora": h.joins(h.address, "Dora")}
+	pages["Bia"].movesAfter(100 * time.Millisecond)
+	pages["Dora"].movesAfter(time.Hour)
+	for _, p := range pages {
+		p.mayAsk(other.URL)
+		p.do("holds", `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes("http"))`)
+	}
+	h.host.kill()
+	pages["Bia"].do("holds", fmt.Sprintf(`location.origin === %q && /^#\w{32}$/.test(location.hash)`, origin))
+	for name, p := range pages {
+		p.writes(name + " before")
+		bruno.hearsFrom(name, name+" before")
+	}
+	second.command("phones", "revoke", other.ID)
+	for name, p := range pages {
+		p.sees(noAnswer)
+		p.writes(name + " after")
+	}
+	h.host.up()
+	for name, p := range pages {
+		p.showsOnce(name+" before", name+" after")
+		h.host.has("lobby", name+" before")
+		h.host.oneAuthor(name+" before", name+" after")
+	}
+}
+
 func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

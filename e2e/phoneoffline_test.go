@@ -211,6 +211,51 @@ func TestAFullStorageLosesNeitherThePersonNorTheOutbox(t *testing.T) {
 	h.host.oneAuthor("With room to spare", "With a full storage")
 }
 
+// callsUnknownCopy makes the page's next "copy" call one that the node does not know. The node then refuses it as
+// "forbidden", as version 0.3.0 does, and the page reads that code as readAs.
+func (p *webPage) callsUnknownCopy(readAs string) {
+	p.t.Helper()
+	p.do("evaluate", fmt.Sprintf(`{
+		const { stringify, parse } = JSON;
+		JSON.stringify = (value) => {
+			if (value?.call !== "copy") return stringify(value);
+			JSON.stringify = stringify;
+			return stringify({ ...value, call: "unknown" });
+		};
+		JSON.parse = (text) => {
+			window.refused ||= text.includes('"code":"forbidden"');
+			return parse(text.replace('"code":"forbidden"', '"code":%q'));
+		};
+	}`, readAs))
+}
+
+func TestAtAnOlderNodeThePageKeepsOnlyTheRowsOnItsScreen(t *testing.T) {
+	t.Parallel()
+	h := newSecureHall(t)
+	h.counts(120)
+	p := h.joins(h.address, "Bia")
+	p.stores("Note 001")
+	h.host.stop()
+	p.callsUnknownCopy("forbidden")
+	h.start()
+	p.erases("Note 001") // the page could not learn that this message was deleted
+	p.stores("Note 120")
+	h.stop(p)
+	p.do("reload")
+	p.sees(row("Note 120"))
+}
+
+func TestThePageAsksForItsCopyAgainIfTheNodeWasBusy(t *testing.T) {
+	t.Parallel()
+	h := newSecureHall(t)
+	h.counts(120)
+	p := h.opens(h.address, device{})
+	p.callsUnknownCopy("busy")
+	p.givesName("Bia")
+	p.do("holds", "window.refused")
+	p.stores("Note 001")
+}
+
 func TestThePageStoresNoMessagesOverPlainHTTP(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")
