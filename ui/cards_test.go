@@ -381,6 +381,6 @@ func TestAPostedResultIsDrawnAsACard(t *testing.T) {
 func TestTheQuestionBeforeARemovalSaysThatABallotStillCounts(t *testing.T) {
 	s := newMeeting(t, cardOf(chat.CardPoll, "Lunch?", "soup", "salad"))
 	room, _ := s.win.shown.OpenedRoom()
-	s.win.dialogs.members.AskRemove(room, &chat.Member{Title: "Bruno", PeerID: "2"})
+	s.win.dialogs.Do(s.win.dialogs.Actions().Remove(&room, &chat.Member{Title: "Bruno", PeerID: "2"}))
 	s.Until("the note", func() bool { return s.Reads("still counts") })
 }

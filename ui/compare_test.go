@@ -71,7 +71,9 @@ func TestWhoWasComparedHasAMark(t *testing.T) {
 	s.Press(phrase.Close)
 	s.Until("and on his card", func() bool { return sheetstest.OnTop[*kit.Card](s)[0].Verified && s.Reads("it matched") })
 	s.Press(phrase.Compare)
+	s.Until("the code", func() bool { return s.Button(phrase.Unverify) != nil })
 	s.Press(phrase.Unverify)
+	s.Until("the question again", func() bool { return s.Button(phrase.Match) != nil })
 	s.Press(phrase.Close)
 	s.Until("no mark", func() bool { return len(marked()) == 0 && !sheetstest.OnTop[*kit.Card](s)[0].Verified })
 }

@@ -5,9 +5,9 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"tertulia/chat"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/rooms"
 )
 
 // shortcut is a key binding that works regardless of the focus, unless a menu or dialog is open.
@@ -19,14 +19,14 @@ type shortcut struct {
 
 func (w *Window) shortcuts() []shortcut {
 	// forChosen binds an action to the room highlighted by keyboard in the list, or else to the open room.
-	forChosen := func(action func(*chat.Room) rooms.Action) func() {
+	forChosen := func(offer func(action.Set, *chat.Room) action.Action) func() {
 		return func() {
 			room, ok := w.rooms.Marked()
 			if !ok {
 				room, ok = w.shown.OpenedRoom()
 			}
 			if ok {
-				action(&room).Do()
+				w.dialogs.Do(offer(w.dialogs.Actions(), &room))
 			}
 		}
 	}
@@ -64,10 +64,10 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyM, fyne.KeyModifierControl, inRoom(func() { w.room.ToMention() })}, // Command+M minimizes
 		{fyne.KeyG, kit.Ctrl, inRoom(func() { w.room.Cards.ShowOpen() })},
 		{fyne.KeyP, kit.Ctrl, func() { w.room.Pins.Next() }},
-		{fyne.KeyT, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Pin)},
-		{fyne.KeyA, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Archive)},
-		{fyne.KeyS, kit.Ctrl | kit.Shift, forChosen(w.dialogs.places.Mute)},
-		{fyne.KeyR, kit.Ctrl, forChosen(w.dialogs.places.Read)},
+		{fyne.KeyT, kit.Ctrl | kit.Shift, forChosen(action.Set.Pin)},
+		{fyne.KeyA, kit.Ctrl | kit.Shift, forChosen(action.Set.Archive)},
+		{fyne.KeyS, kit.Ctrl | kit.Shift, forChosen(action.Set.ToggleMute)},
+		{fyne.KeyR, kit.Ctrl, forChosen(action.Set.Read)},
 	}
 	for i, key := range []fyne.KeyName{fyne.Key1, fyne.Key2, fyne.Key3, fyne.Key4, fyne.Key5, fyne.Key6, fyne.Key7, fyne.Key8, fyne.Key9} {
 		all = append(all, shortcut{key, kit.Ctrl, func() {

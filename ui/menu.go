@@ -6,9 +6,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/members"
 	"tertulia/ui/internal/rooms"
 )
 
@@ -52,17 +52,21 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 			items = append(items, kit.Item(kit.Tr(label), icon, do))
 		}
 	}
-	place := func(offered bool, icon fyne.Resource, a rooms.Action) { add(offered, a.Label, icon, a.Do) }
-	places, sound := m.dialogs.places, theme.VolumeMuteIcon()
-	mute := rooms.Action{Label: phrase.Mute, Do: func() { m.askMute(&room) }}
-	if room.Settings.Notify == chat.NotifyNone {
-		sound, mute = theme.VolumeUpIcon(), places.Mute(&room)
+	actions := m.dialogs.Actions()
+	shared := func(a action.Action, icon fyne.Resource) {
+		if a.Offered() {
+			items = append(items, kit.Item(a.Label, icon, func() { m.take(a, icon) }))
+		}
 	}
-	if listed {
-		place(true, rooms.ArchiveIcon, places.Archive(&room))
-		place(true, kit.PinIcon, places.Pin(&room))
-		place(true, theme.ConfirmIcon(), places.Read(&room))
-		place(!archive, sound, mute)
+	sound := theme.VolumeMuteIcon()
+	if room.Settings.Notify == chat.NotifyNone {
+		sound = theme.VolumeUpIcon()
+	}
+	if room.Admin = rules; listed {
+		shared(actions.Archive(&room), rooms.ArchiveIcon)
+		shared(actions.Pin(&room), kit.PinIcon)
+		shared(actions.Read(&room), theme.ConfirmIcon())
+		shared(actions.Mute(&room), sound)
 		items = append(items, fyne.NewMenuItemSeparator())
 	}
 	add(true, phrase.About, theme.InfoIcon(), func() { m.dialogs.rooms.ShowRoom(room) })
@@ -71,22 +75,28 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(open, phrase.SharedPage, theme.FolderIcon(), m.pages.openShared)
 	desk := m.pages.room.Cards
 	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...) })
-	add(open && m.dialogs.phones != nil && present.MayInvite(&room), phrase.MeetWall, theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
+	add(open && actions.Projector(&room).Offered(), phrase.MeetWall, theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
 	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })
 	items = append(items, fyne.NewMenuItemSeparator())
-	place(!listed && !archive, sound, mute)
-	add(room.Kind == chat.Direct, members.BlockName(&room.With), theme.CancelIcon(), func() { m.dialogs.members.ToggleBlock(room.With) })
-	add(rules, phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
+	if open {
+		shared(actions.Mute(&room), sound)
+	}
+	shared(actions.BlockOther(&room), theme.CancelIcon())
+	add(actions.Rename(&room).Offered(), phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
 	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
 	return append(items, kit.DangerItem(present.LeaveLabel(kit.Lang(), &room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
 }
 
-// askMute replaces the room's menu with a menu of mute durations.
-func (m *roomMenus) askMute(room *chat.Room) {
+// take takes an action. If it only leads to a choice of more actions, they replace the menu.
+func (m *roomMenus) take(a action.Action, icon fyne.Resource) {
+	if a.Dialog == nil || a.Dialog.Submit.Offered() {
+		m.dialogs.Do(a)
+		return
+	}
 	var items []*fyne.MenuItem
-	for _, a := range m.dialogs.places.MuteTimes(room) {
-		items = append(items, kit.Item(kit.Tr(a.Label), theme.VolumeMuteIcon(), a.Do))
+	for _, next := range a.Dialog.Items {
+		items = append(items, kit.Item(next.Label, icon, func() { m.dialogs.Do(next) }))
 	}
 	kit.PopMenu(m.dialogs.Win.Canvas(), m.at, items...)
 }

@@ -19,7 +19,7 @@ func TestARemovalHidesTheRoomAndStopsItsCodeUnlessThatIsUnticked(t *testing.T) {
 		n.Mu.Unlock()
 		n.Signal()
 		s.Until("it is visible", func() bool { return s.room("a").Settings.Nearby })
-		s.win.dialogs.members.AskRemove(*s.room("a"), &bob)
+		s.win.dialogs.Do(s.win.dialogs.Actions().Remove(s.room("a"), &bob))
 		s.Until("both warnings", func() bool { return s.Reads("visible on this network") && s.Reads("by that code") })
 		s.picture("removal")
 		if !ticked {

@@ -109,6 +109,7 @@ func TestARoomIsRenamedLeftAndRidOfAMember(t *testing.T) {
 	s.Until("the members", s.SheetOpen)
 	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[2])
 	s.Press(phrase.RemoveMember)
+	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil })
 	if !strings.Contains(s.Words(), "n3 will no longer get messages") {
 		t.Fatalf("the sheet says %q", s.Words())
 	}
@@ -414,6 +415,7 @@ func TestEscapeClosesTheSheetOnTopWhereverTheCursorIs(t *testing.T) {
 	s.Until("the members", s.SheetOpen)
 	test.Tap(sheetstest.OnTop[*kit.CardButton](s)[1])
 	s.Press(phrase.RemoveMember)
+	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil })
 	s.escape()
 	if !s.SheetOpen() || len(sheetstest.OnTop[*kit.CardButton](s)) != 3 {
 		t.Fatal("Escape closed more than the sheet on top")

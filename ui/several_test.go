@@ -60,9 +60,7 @@ func TestMessagesAreSelectedCopiedAndForwardedByKeys(t *testing.T) {
 	test.Type(field, s.room("b").Name)
 	press(field, fyne.KeyReturn)
 	field.(*kit.PickerEntry).TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyReturn, Modifier: kit.Ctrl})
-	if said := s.win.notice.Text.String(); !strings.Contains(said, "Forwarded to "+s.room("b").Name) {
-		t.Errorf("the notice says %q", said)
-	}
+	s.Until("the notice", func() bool { return strings.Contains(s.win.notice.Text.String(), "Forwarded to "+s.room("b").Name) })
 	s.win.openRoom("b")
 	s.Until("both are there", func() bool {
 		return s.win.shown.Room == "b" && len(l.Rows) > 1 && l.Rows[len(l.Rows)-1].Body == "third"

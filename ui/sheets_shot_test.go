@@ -89,7 +89,7 @@ func TestPicturesOfRooms(t *testing.T) {
 				"r9-crowd":    func() { s.win.dialogs.members.ShowMembers(room) },
 				"ra-new":      s.win.dialogs.rooms.AskNewRoom,
 				"rb-menu":     func() { s.win.menu.showForOpen(fyne.NewPos(1060, 50)) },
-				"rc-remove":   func() { s.win.dialogs.members.AskRemove(room, &n.People[1]) },
+				"rc-remove":   func() { s.win.dialogs.Do(s.win.dialogs.Actions().Remove(&room, &n.People[1])) },
 				"rd-person":   func() { s.win.dialogs.members.ShowPerson(room, n.People, &n.People[2], "") },
 				"rj-verified": func() { s.win.dialogs.members.ShowPerson(room, n.People, &n.People[1], "") },
 				"re-info":     func() { s.win.dialogs.messages.ShowInfo(s.win.shown.Room, s.win.shown.Message("m/3")) },
@@ -103,7 +103,7 @@ func TestPicturesOfRooms(t *testing.T) {
 					s.Until("the open ones", func() bool { return s.Button(kit.Tr(phrase.Revoke)) != nil })
 				case "rd-person":
 					s.Press(kit.Tr(phrase.Compare))
-					s.Until("the code", func() bool { return !s.Button(kit.Tr(phrase.Match)).Disabled() })
+					s.Until("the code", func() bool { return s.Button(kit.Tr(phrase.Match)) != nil })
 				case "r8-join":
 					s.Until("rooms nearby", func() bool { return len(sheetstest.OnTop[*kit.Card](s)) == 4 })
 				case "r3-about", "ra-new":

@@ -9,10 +9,10 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/mailboxes"
 )
 
 // viewState holds the per-room view state that is saved across restarts.
@@ -143,7 +143,7 @@ func (m *viewState) advise(bar *kit.AdviceBar, room *chat.Room, warnings []chat.
 	case needy && !heard.mailbox && m.OnMailbox != nil:
 		heard.mailbox = true
 		a = kit.Advice{Text: kit.Tr(phrase.MailboxNeeded), Action: kit.Tr(phrase.MailboxAdd), Do: m.OnMailbox, Heard: note}
-		if !mailboxes.MayChange(room) {
+		if !action.MayChangeMailboxes(room) {
 			a.Text, a.Action, a.Do = a.Text+" "+kit.Tr(phrase.MailboxAskAdmin), kit.Tr(phrase.Members), m.OnMembers
 		}
 	case room.LoneAdmin && !heard.admin && (room.Total >= adviceAfter || room.Members >= chat.ManyMembers):

@@ -29,7 +29,6 @@ import (
 type dialogs struct {
 	*sheets.Host
 	rooms    *rooms.Dialogs
-	places   *rooms.ListActions
 	members  *members.Dialogs
 	invites  *invites.Dialogs
 	archive  *archive.Dialogs
@@ -46,6 +45,7 @@ func newDialogs(w *Window) *dialogs {
 	h := &sheets.Host{
 		OnEnter: w.entered, Rooms: func() []chat.Room { return w.shown.View.Rooms },
 		App: w.app, Win: w.win, Calls: l.Calls, Notice: w.notice,
+		Actor: node, Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead,
 	}
 	d := &dialogs{Host: h}
 	d.invites = &invites.Dialogs{Host: h, Node: node, NearbyEvery: func() time.Duration { return l.nearbyEvery }}
@@ -56,12 +56,11 @@ func newDialogs(w *Window) *dialogs {
 		Leave: l.Leave, OnLeave: w.panes.showRooms, OnJoin: func(invite string) { d.invites.AskJoin(invite) },
 	}
 	d.invites.OnPeople = d.rooms.AskPeople
-	d.places = &rooms.ListActions{Settings: &present.Settings{Calls: l.Calls, Node: node}, MarkRead: l.MarkRoomRead, Fail: w.notice.Fail}
 	if serving, ok := node.(chat.Phones); ok {
 		d.phones = &phones.Dialogs{Host: h, Node: serving, Elsewhere: w.isRemote(), Posters: &w.posters, LetIn: d.rooms.LetIn, OnWaiting: d.rooms.AskAbout, OnPerson: d.members.ShowAuthor}
 		d.invites.OnPhones, w.panes.OnLayout = d.phones.ShowRoom, d.phones.FollowWindow
 	}
-	if mailing, ok := node.(mailboxes.Node); ok {
+	if mailing, ok := node.(chat.Mailboxes); ok {
 		d.mailboxes = &mailboxes.Dialogs{
 			Host: h, Node: mailing, Warnings: func() []chat.Warning { return w.shown.View.Warnings }, OnLongOutage: l.LookAgain,
 			Later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { l.Post(do) }) },
@@ -137,5 +136,9 @@ func (w *Window) buildChat() {
 	}
 	c.Pins.Pages = &w.posters
 	c.Pins.All.OnTapped = func() { c.Pins.ShowAll(w.win, w.session.Now()) }
-	w.rooms.OnAgain = d.places.Unmark
+	w.rooms.OnAgain = func(r chat.Room) {
+		if r.Settings.MarkedUnread {
+			d.Settings.Change(r.ID, func(s *chat.RoomSettings) { s.MarkedUnread = false }, w.notice.Fail)
+		}
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
@@ -28,7 +29,7 @@ func (d *Dialogs) AskWhere(link, open string) *kit.Sheet {
 		return d.askMoved(room, b, link)
 	}
 	for i := range rooms {
-		if r := &rooms[i]; MayChange(r) && !r.Private() {
+		if r := &rooms[i]; action.MayChangeMailboxes(r) && !r.Private() {
 			ids = append(ids, r.ID)
 		}
 	}

@@ -8,7 +8,6 @@ package mailboxes
 import (
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -19,6 +18,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -27,7 +27,7 @@ import (
 // Dialogs opens the mailbox dialogs.
 type Dialogs struct {
 	*sheets.Host
-	Node Node
+	Node chat.Mailboxes
 	// Warnings returns the node's current warnings.
 	Warnings func() []chat.Warning
 	// Later runs a function on the toolkit's goroutine after a delay.
@@ -39,18 +39,9 @@ type Dialogs struct {
 	outages map[string]*outage // by room
 }
 
-// Node is the part of a node that the mailbox dialogs use.
-type Node interface {
-	chat.Mailboxes
-	RecoverRoom(ctx context.Context, room string) error
-}
-
-// MayChange reports whether the person can change the mailboxes of a room.
-func MayChange(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
-
 // Section returns the mailbox section of a room's dialog s, and keeps it up to date while s is open.
 func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
-	may, body := MayChange(&room), kit.Column(2)
+	may, body := action.MayChangeMailboxes(&room), kit.Column(2)
 	draw := func() {
 		body.Objects = append([]fyne.CanvasObject{kit.Small(kit.Tr(phrase.MailboxAbout))}, d.rows(room.ID, room.Mailboxes, may, func() {})...)
 		if len(room.Settlers) > 0 { // listed separately, since settlers can also be members
@@ -107,7 +98,7 @@ func (d *Dialogs) ShowMine() {
 // rows returns a row for each mailbox, with a menu if the person may change it. changed is called after a change.
 func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func()) (rows []fyne.CanvasObject) {
 	for _, b := range boxes {
-		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: stateOf(b, d.stopped(room, b))}
+		words := kit.CardWords{Icon: theme.IconNameStorage, Title: markup.VisibleLine(b.Name), Below: d.Actions().MailboxState(d.view(), room, b)}
 		if b.Online {
 			words.Dot = kit.ColorOnline
 		}
@@ -125,47 +116,22 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 	return rows
 }
 
-func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) []*fyne.MenuItem {
-	role := kit.Item(kit.Tr(phrase.Settle), theme.ListIcon(), func() { d.askSettle(room, b, kit.Tr(phrase.SettleCost)).OnHide = changed })
-	switch {
-	case !b.Online && b.Votes && !d.offline(): // an offline mailbox cannot hand back its votes, so offer only recovery
-		return []*fyne.MenuItem{kit.DangerItem(kit.Tr(phrase.SettleLostGo), theme.DeleteIcon(), func() { d.askRecover(room, b, changed) })}
-	case b.Settles:
-		role = kit.Item(kit.Tr(phrase.SettleStop), theme.CancelIcon(), func() { d.askUnsettle(room, b).OnHide = changed })
+// menu returns the shared actions of a mailbox. The window opens them in its own dialogs, which offer to retry with
+// force and to recover.
+func (d *Dialogs) menu(room string, b chat.Mailbox, changed func()) (items []*fyne.MenuItem) {
+	for _, a := range d.Actions().OfMailbox(d.view(), room, b) {
+		switch a.ID {
+		case action.IDSettle:
+			items = append(items, kit.Item(a.Label, theme.ListIcon(), func() { d.askSettle(room, b, "").OnHide = changed }))
+		case action.IDUnsettle:
+			items = append(items, kit.Item(a.Label, theme.CancelIcon(), func() { d.askRevoke(room, b, a.Dialog).OnHide = changed }))
+		case action.IDRecover:
+			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() { d.askRecover(room, b, changed) }))
+		default:
+			items = append(items, kit.DangerItem(a.Label, theme.DeleteIcon(), func() { d.askRevoke(room, b, a.Dialog).OnHide = changed }))
+		}
 	}
-	return []*fyne.MenuItem{role, kit.DangerItem(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { d.askRemove(room, b).OnHide = changed })}
+	return items
 }
 
-// stopped reports whether the node warns that b has stopped making messages final in room or, if room is "",
-// in any private room.
-func (d *Dialogs) stopped(room string, b chat.Mailbox) bool {
-	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool {
-		r, _ := present.FindRoom(d.Rooms(), w.RoomID)
-		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && (w.RoomID == room || room == "" && r.Private())
-	})
-}
-
-// stateOf returns a mailbox's status line: whether it is online, is full, and settles the order.
-func stateOf(b chat.Mailbox, stopped bool) string {
-	words := []string{kit.Tr(phrase.Away)}
-	if b.Online {
-		words[0] = kit.Tr(phrase.Present)
-	}
-	switch b.Full {
-	case chat.FullForFiles:
-		words = append(words, kit.Tr(phrase.MailboxNoFiles))
-	case chat.FullForAll:
-		words = append(words, kit.Tr(phrase.MailboxNoSpace))
-	}
-	switch {
-	case stopped:
-		words = append(words, kit.Tr(phrase.SettlesNothing))
-	case b.Settles && b.Votes:
-		words = append(words, kit.Tr(phrase.Settles))
-	case b.Settles:
-		words = append(words, kit.Tr(phrase.SettlesSoon))
-	case b.Votes:
-		words = append(words, kit.Tr(phrase.SettlesStill))
-	}
-	return strings.Join(words, " · ")
-}
+func (d *Dialogs) view() *chat.View { return &chat.View{Rooms: d.Rooms(), Warnings: d.Warnings()} }

@@ -1,7 +1,6 @@
 package mailboxes
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -9,9 +8,8 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -22,10 +20,7 @@ const shortOutage = 5 * time.Minute
 // outage is a period during which a room is waiting for an unreachable computer.
 type outage struct{ long bool }
 
-// offline reports whether this computer has no network, in which case it cannot tell whether a peer is down.
-func (d *Dialogs) offline() bool {
-	return slices.ContainsFunc(d.Warnings(), func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
-}
+func (d *Dialogs) offline() bool { return action.Offline(d.Warnings()) }
 
 // trackOutages starts a timer for each new outage and drops the outages that have ended.
 func (d *Dialogs) trackOutages() {
@@ -68,51 +63,16 @@ func (d *Dialogs) askRecover(room string, b chat.Mailbox, closed func()) {
 	d.askRecoverIn(d.Rooms(), room, b, closed)
 }
 
-// askRecoverIn asks whether to recover room, one of rooms, without b. If b is the user's personal mailbox,
-// all direct chats and notes that depend on it are recovered too. closed may be nil.
+// askRecoverIn asks whether to recover room, one of rooms, without b. closed may be nil.
 func (d *Dialogs) askRecoverIn(rooms []chat.Room, room string, b chat.Mailbox, closed func()) {
-	isLost := func(o chat.Mailbox) bool { return o.PeerID == b.PeerID }
-	open, _ := present.FindRoom(rooms, room)
-	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Mailbox, error) {
-		if room != "" && !open.Private() {
-			return nil, nil
+	present.Fetch(d.Calls, d.Actions().GoOnWithout(rooms, room, b).Load, func(form *action.Dialog, err error) {
+		if d.Notice.Fail(err); err != nil {
+			return
 		}
-		return d.Node.Mailboxes(ctx, "")
-	}, func(mine []chat.Mailbox, _ error) { // ignore the error: a guest has no mailboxes
-		listed := slices.ContainsFunc(mine, isLost)
-		own := room == "" || listed
-		isMailbox := own || slices.ContainsFunc(open.Mailboxes, isLost)
-		var freed, rest []string
-		for _, r := range rooms {
-			waits := slices.ContainsFunc(r.Mailboxes, func(o chat.Mailbox) bool { return isLost(o) && (o.Votes || o.Settles) })
-			switch {
-			case r.ID == room || waits && own && r.Private():
-				freed = append(freed, r.ID)
-			case waits && r.Kind == chat.Direct:
-				rest = append(rest, kit.Tr(phrase.SettleLostWith, locale.Args{"Name": markup.VisibleLine(r.Name)}))
-			case waits:
-				rest = append(rest, present.QuotedName(r.Name))
-			}
-		}
-		words := kit.Tr(phrase.SettleLostAbout, named(b))
-		if isMailbox {
-			words += " " + kit.Tr(phrase.SettleLostGone)
-		}
-		if own {
-			words += " " + kit.Tr(phrase.SettleLostMine)
-		}
-		if len(rest) > 0 {
-			words += " " + kit.Tr(phrase.SettleLostRest, locale.Args{"Names": kit.Lang().Names(rest)})
-		}
-		s := d.ask(kit.Tr(phrase.SettleLost, named(b)), words, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
-			d.work(s, kit.Tr(phrase.SettleLostBusy, named(b)), func(ctx context.Context) (first error) {
-				if listed {
-					first = d.Node.RemoveMailbox(ctx, "", b.PeerID)
-				}
-				for _, id := range freed {
-					first = cmp.Or(first, d.recoverWithout(ctx, id, b, isMailbox))
-				}
-				return first
+		s := d.ask(form.Title, form.Text, phrase.SettleLostWait, phrase.SettleLostGo, func(s *kit.Sheet) {
+			d.work(s, kit.Tr(phrase.SettleLostBusy, named(b)), func(ctx context.Context) error {
+				_, err := form.Submit.Run(ctx, nil)
+				return err
 			})
 		})
 		s.OnHide, s.Action.Importance = closed, widget.DangerImportance
@@ -130,21 +90,4 @@ func (d *Dialogs) work(s *kit.Sheet, doing string, call func(context.Context) er
 		}
 		s.Done(err)
 	})
-}
-
-// recoverWithout removes the mailbox b from a room, or ends the member b's settling role, and then recovers the room to
-// reclaim b's votes.
-func (d *Dialogs) recoverWithout(ctx context.Context, room string, b chat.Mailbox, isMailbox bool) (err error) {
-	if isMailbox {
-		err = d.Node.RemoveMailbox(ctx, room, b.PeerID)
-	} else {
-		err = d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: cmp.Or(b.PeerID, b.Name)})
-	}
-	if err != nil && chat.CodeOf(err) != chat.CodeNotFound { // CodeNotFound means that b was already removed
-		return err
-	}
-	if err := d.Node.RecoverRoom(ctx, room); chat.CodeOf(err) != chat.CodeInvalid { // CodeInvalid means that the room needs no recovery
-		return err
-	}
-	return nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -18,17 +19,18 @@ func (d *Dialogs) Offer(room *chat.Room) (string, func()) {
 	}
 	return kit.Tr(phrase.Repair), func() {
 		d.ask(kit.Tr(phrase.Repair), kit.Tr(phrase.RepairAbout, named(chat.Mailbox{Name: w.Members[0]})), phrase.Cancel, phrase.Repair, func(s *kit.Sheet) {
-			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error { return d.repair(ctx, w.RoomID, w.Members[0]) })
+			actions := d.Actions()
+			d.work(s, kit.Tr(phrase.Repairing), func(ctx context.Context) error { return d.repair(ctx, actions, w.RoomID, w.Members[0]) })
 		})
 	}
 }
 
 // repair recovers a room whose settling computer was restored from a backup, and then gives that computer the
 // settling role again. Anybody but the room's creator must end the role before recovering.
-func (d *Dialogs) repair(ctx context.Context, room, who string) error {
-	err := d.Node.RecoverRoom(ctx, room)
+func (d *Dialogs) repair(ctx context.Context, actions action.Set, room, who string) error {
+	err := d.Actor.RecoverRoom(ctx, room)
 	if chat.CodeOf(err) == chat.CodeForbidden {
-		err = d.recoverWithout(ctx, room, chat.Mailbox{Name: who}, false)
+		err = actions.RecoverWithout(ctx, room, chat.Mailbox{Name: who}, false)
 	} else if chat.CodeOf(err) == chat.CodeInvalid { // another member has already recovered the room
 		err = nil
 	}

@@ -9,6 +9,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -17,10 +18,10 @@ import (
 func (d *Dialogs) AskMember(room chat.Room, m *chat.Member) {
 	b := chat.Mailbox{Name: m.Title, PeerID: m.PeerID, Online: m.Self || m.State == chat.PeerConnected, Settles: present.Settles(&room, m)}
 	if b.Settles {
-		d.askUnsettle(room.ID, b)
+		d.askRevoke(room.ID, b, d.Actions().Unsettle(room.ID, b).Dialog)
 		return
 	}
-	d.askSettle(room.ID, b, kit.Tr(phrase.SettleAlwaysOn, named(b))+" "+kit.Tr(phrase.SettleCost))
+	d.askSettle(room.ID, b, kit.Tr(phrase.SettleAlwaysOn, named(b))+" ")
 }
 
 func named(b chat.Mailbox) locale.Args { return locale.Args{"Name": markup.VisibleLine(b.Name)} }
@@ -39,8 +40,10 @@ func (d *Dialogs) ask(title, words, dismiss, act string, do func(*kit.Sheet)) *k
 	return s
 }
 
-func (d *Dialogs) askSettle(room string, b chat.Mailbox, cost string) *kit.Sheet {
-	return d.ask(kit.Tr(phrase.SettleAsk, named(b)), cost, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
+// askSettle asks whether b shall settle the order. warning precedes the dialog's text.
+func (d *Dialogs) askSettle(room string, b chat.Mailbox, warning string) *kit.Sheet {
+	form := d.Actions().Settle(room, b).Dialog
+	return d.ask(form.Title, warning+form.Text, phrase.Cancel, phrase.Settle, func(s *kit.Sheet) {
 		d.callOrForce(s, true, func(ctx context.Context, force bool) error {
 			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: force})
 		}, func() {})
@@ -66,28 +69,12 @@ func (d *Dialogs) callOrForce(s *kit.Sheet, settles bool, call func(ctx context.
 	})
 }
 
-func (d *Dialogs) askUnsettle(room string, b chat.Mailbox) *kit.Sheet {
-	return d.ask(kit.Tr(phrase.SettleStopAsk, named(b)), kit.Tr(phrase.SettleStopSure, named(b)), phrase.Cancel, phrase.SettleStop, func(s *kit.Sheet) {
-		d.revokeRole(s, room, b, func(ctx context.Context) error {
-			return d.Node.Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
-		})
-	})
-}
-
-func (d *Dialogs) askRemove(room string, b chat.Mailbox) *kit.Sheet {
-	return d.Confirm(kit.Tr(phrase.MailboxRemove, named(b)), kit.Tr(phrase.MailboxRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
-		if s.Begin() {
-			d.revokeRole(s, room, b, func(ctx context.Context) error { return d.Node.RemoveMailbox(ctx, room, b.PeerID) })
-		}
-	})
-}
-
-// revokeRole runs a call that ends b's role. If b is offline and so cannot hand back its votes, revokeRole offers
+// askRevoke opens a dialog that ends b's role. If b is offline and so cannot hand back its votes, askRevoke then offers
 // to recover without it.
-func (d *Dialogs) revokeRole(s *kit.Sheet, room string, b chat.Mailbox, call func(context.Context) error) {
+func (d *Dialogs) askRevoke(room string, b chat.Mailbox, dialog *action.Dialog) *kit.Sheet {
 	rooms := d.Rooms() // capture the rooms now, while they still list the mailbox
-	d.Calls.Do(call, func(err error) {
-		if s.Done(err); err == nil && !b.Online && (b.Settles || b.Votes) && !d.offline() {
+	return d.ShowThen(dialog, func() {
+		if !b.Online && (b.Settles || b.Votes) && !d.offline() {
 			d.askRecoverIn(rooms, room, b, nil)
 		}
 	})

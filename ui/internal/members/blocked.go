@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/kit"
@@ -21,17 +20,7 @@ func BlockName(p *chat.Person) string {
 }
 
 // ToggleBlock blocks p after confirmation, or unblocks p immediately.
-func (d *Dialogs) ToggleBlock(p chat.Person) {
-	if p.Blocked {
-		d.setBlocked(p.ID, false, d.Notice.Fail)
-		return
-	}
-	d.Confirm(kit.Tr(phrase.BlockTitle, locale.Args{"Name": markup.VisibleLine(p.Called())}), kit.Tr(phrase.BlockAbout), kit.Tr(phrase.Block), func(s *kit.Sheet) {
-		if s.Begin() {
-			d.setBlocked(p.ID, true, s.Done)
-		}
-	})
-}
+func (d *Dialogs) ToggleBlock(p chat.Person) { d.Do(d.Actions().Block(&p)) }
 
 func (d *Dialogs) setBlocked(person string, blocked bool, done func(error)) {
 	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetBlocked(ctx, "", person, blocked) }, done)

@@ -61,6 +61,7 @@ func TestWhoWritesUnderAnotherNameIsShownAsTheOwnerOfTheComputer(t *testing.T) {
 		t.Errorf("the sheet of %s says %q", sheetstest.OnTop[*kit.Card](s)[0].Title, words)
 	}
 	s.Press(phrase.RemoveMember)
+	s.Until("the question", s.SheetOpen)
 	if !strings.Contains(s.Words(), "Remove Tim (also wrote as Helga)?") {
 		t.Errorf("the question is %q", s.Words())
 	}

@@ -6,7 +6,6 @@ import (
 	"context"
 	"slices"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
@@ -15,6 +14,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -135,20 +135,18 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	sure := kit.NewNavButton(theme.ComputerIcon(), kit.Tr(phrase.Fingerprint), kit.Tr(phrase.FingerprintWhy), func() { d.showFingerprint(m) })
-	if present.PersonOf(m) != nil && !m.Self {
-		sure = kit.NewNavButton(theme.AccountIcon(), kit.Tr(phrase.Compare), compareText(m), func() { d.showCode(room.ID, *present.PersonOf(m)) })
+	identify, icon := func() action.Action { return d.Actions().Identify(room.ID, m) }, theme.AccountIcon()
+	if identify().Icon == action.IconComputer {
+		icon = theme.ComputerIcon()
 	}
+	sure := kit.NewNavButton(icon, identify().Label, identify().Below, func() { d.Do(identify()) })
 	body.Add(sure)
 	d.offerContact(s, body, &room, m)
-	name := typeset.CutLine(markup.VisibleLine(m.Title), 5*kit.TextSizeBody, kit.TextSizeBody, true) // a button does not wrap
-	offer := func(label string, icon fyne.Resource, ask func(chat.Room, *chat.Member)) {
-		whole := members[slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID })] // m may describe only a guest on that device
-		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(label, locale.Args{"Name": name}), icon, func() {
-			s.Hide()
-			ask(room, &whole)
-		}))))
+	whole := *m // m may describe only a guest on that device
+	if i := slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID }); i >= 0 {
+		whole = members[i]
 	}
+	offer := func(b *kit.Button) { body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(b))) }
 	if d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room) && !room.Private() {
 		label := phrase.SettleMember
 		if present.Settles(&room, m) {
@@ -156,21 +154,20 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 		} else if m.Self {
 			label = phrase.SettleSelf
 		}
-		offer(label, nil, d.OnSettle)
+		name := typeset.CutLine(markup.VisibleLine(m.Title), 5*kit.TextSizeBody, kit.TextSizeBody, true) // a button does not wrap
+		offer(kit.NewButton(kit.Tr(label, locale.Args{"Name": name}), nil, func() {
+			s.Hide()
+			d.OnSettle(room, &whole)
+		}))
 	}
-	if present.MayDecide(members, m) && !m.Self && present.MayWrite(&room) {
-		if m.Admin > 0 {
-			offer(phrase.Demote, nil, d.askDemote)
-		} else {
-			offer(phrase.Promote, nil, d.askPromote)
-		}
-		offer(phrase.RemoveMember, theme.DeleteIcon(), d.AskRemove)
+	for _, a := range d.Actions().Manage(&room, members, &whole) {
+		offer(d.Button(s, a))
 	}
 	d.Follow(s, room.ID, func(members []chat.Member) {
 		if i := slices.IndexFunc(members, func(now chat.Member) bool { return now.PeerID == m.PeerID }); i >= 0 {
 			*m = asNow(*m, &members[i])
 			card.Set(memberWords(m))
-			if present.PersonOf(m) != nil && !m.Self && kit.SetParagraph(sure.About, compareText(m)) {
+			if kit.SetParagraph(sure.About, identify().Below) {
 				s.Fit()
 			}
 		}
@@ -189,47 +186,6 @@ func asNow(m chat.Member, now *chat.Member) chat.Member {
 	return m
 }
 
-// showFingerprint shows a device's fingerprint. It is used for the local device and for devices with no
-// person to verify.
-func (d *Dialogs) showFingerprint(m *chat.Member) {
-	head := kit.Column(0, kit.Mono(m.Fingerprint))
-	if !m.Self {
-		head.Add(kit.Small(kit.Tr(phrase.FingerprintAbout, locale.Args{"Name": markup.VisibleLine(m.Title)})))
-	}
-	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Fingerprint), kit.Tr(phrase.Close), kit.Tr(phrase.CopyFingerprint), head, func() {
-		d.App.Clipboard().SetContent(m.Fingerprint)
-		s.Action.SetText(kit.Tr(phrase.Copied))
-	})
-	s.Show()
-}
-
-// askPromote explains an admin's rights and asks for confirmation to promote m.
-func (d *Dialogs) askPromote(room chat.Room, m *chat.Member) {
-	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.Promote), kit.Tr(phrase.Cancel), kit.Tr(phrase.Promote),
-		kit.Paragraph(kit.Tr(phrase.PromoteAbout, locale.Args{"Name": markup.VisibleLine(m.Title)}), theme.SizeNameText, theme.ColorNameForeground, false), func() {
-			s.Action.Disable()
-			d.Calls.Do(func(ctx context.Context) error { return d.Node.PromoteMember(ctx, room.ID, m.PeerID) }, s.Done)
-		})
-	s.First = s.Dismiss
-	s.Show()
-}
-
-// askDemote asks for confirmation to demote an admin. If only admins may invite, it warns that this ends the
-// member's invites.
-func (d *Dialogs) askDemote(room chat.Room, m *chat.Member) {
-	about := locale.Args{"Name": markup.VisibleLine(m.Title)}
-	sure := kit.Tr(phrase.DemoteSure, about)
-	if slices.Contains(room.Rules, chat.RuleClass) {
-		sure = kit.Tr(phrase.DemoteInvites, about) + " " + sure
-	}
-	d.Confirm(kit.Tr(phrase.DemoteTitle, about), sure, kit.Tr(phrase.Demote), func(s *kit.Sheet) {
-		s.Action.Disable()
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.DemoteMember(ctx, room.ID, m.PeerID) }, s.Done)
-	})
-}
-
 // Dialogs opens the dialogs about a room's members and authors.
 type Dialogs struct {
 	*sheets.Host
@@ -245,12 +201,6 @@ type Dialogs struct {
 // Node is the part of a node that the member dialogs use.
 type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
-	Compare(ctx context.Context, room, username, person string) (chat.Comparison, error)
-	SetVerified(ctx context.Context, room, person string, verified bool) error
 	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	present.DirectNode
-	present.SettingsNode
-	PromoteMember(ctx context.Context, room, member string) error
-	DemoteMember(ctx context.Context, room, member string) error
 	RemoveMember(ctx context.Context, room, member string) error
 }

@@ -3,18 +3,17 @@ package messages
 import (
 	"context"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/rooms"
+	"tertulia/ui/internal/sheets"
 	"tertulia/ui/internal/typeset"
 )
 
@@ -28,24 +27,8 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 	to, comment := newRecipients(), kit.NewCaptionEntry("")
 	comment.PlaceHolder = kit.Tr(phrase.Comment)
 	comment.OnPaste = func(from fyne.Clipboard, field func(fyne.Shortcut)) { field(&fyne.ShortcutPaste{Clipboard: from}) }
-	send := func(ids []string, err error) {
-		kit.SetEnabled(s.Action, len(to.Ticked) > 0)
-		if s.Fail(err); err != nil || !s.Popup.Visible() {
-			return
-		}
-		var drafts []chat.Draft
-		for _, room := range ids {
-			if text := strings.TrimSpace(comment.Text); text != "" {
-				drafts = append(drafts, chat.Draft{Room: room, Username: username, Text: text})
-			}
-			for i := range messages {
-				drafts = append(drafts, chat.Draft{Room: room, Username: username, Forward: chat.Source{Room: from, ID: messages[i].ID}})
-			}
-		}
-		if len(drafts) > present.MaxDrafts {
-			s.Notice.Info(kit.Tr(phrase.ForwardFull, locale.Args{"Count": present.MaxDrafts}), "")
-			return
-		}
+	actions := d.Actions()
+	send := func(drafts []chat.Draft, names []string) {
 		s.Hide()
 		done()
 		for _, draft := range drafts {
@@ -54,18 +37,26 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 				return
 			}
 		}
-		d.Notice.InfoBriefly(to.forwarded(), "", d.Calls.Post)
+		d.Notice.InfoBriefly(actions.ForwardedText(names), "", d.Calls.Post)
 	}
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ForwardTo), kit.Tr(phrase.Cancel), kit.Tr(phrase.Send), to.Root, func() {
-		if s.Begin() {
-			to.prepare(d.Calls, d.Node, send)
+		if !s.Begin() {
+			return
 		}
+		keys, names := to.ticked()
+		f := action.Forwarding{From: from, Messages: messages, Username: username, Comment: comment.Text, To: keys}
+		present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Draft, error) { return actions.Drafts(ctx, f) }, func(drafts []chat.Draft, err error) {
+			kit.SetEnabled(s.Action, len(to.Ticked) > 0)
+			if sheets.Fail(s.Notice, err); err == nil && s.Popup.Visible() {
+				send(drafts, names)
+			}
+		})
 	})
 	to.OnShortcut = s.CtrlEnter
 	names := kit.SmallLine(to.names())
 	const low = 30 // window height, in text sizes, below which the compact layout is used
 	if s.Canvas.Size().Height >= low*kit.TextSizeBody {
-		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(forwardedText(messages))), comment))
+		s.Pin(kit.Column(0, kit.Column(-12, names, kit.SmallLine(actions.ForwardText(messages))), comment))
 	} else {
 		s.Title.Hide()
 		to.Entry.SetPlaceHolder(kit.Hint(kit.Tr(phrase.ForwardTo)))
@@ -81,34 +72,25 @@ func (d *Dialogs) AskForward(from, username string, messages []chat.Message, don
 		s.Canvas.Focus(to.Entry)
 	}
 	all := d.Rooms()
-	to.offer(all, nil)
+	to.offer(actions, all, nil)
 	s.Show()
 	to.FitInto(s)
 	rooms.WithContacts(d.Calls, d.Node, all, func(contacts []present.Contact, err error) {
 		s.Fail(err)
-		to.offer(all, contacts)
+		to.offer(actions, all, contacts)
 		to.FitInto(s)
 	})
-}
-
-// forwardedText returns a preview of the forwarded message, or the count if there are several.
-func forwardedText(messages []chat.Message) string {
-	if len(messages) > 1 {
-		return kit.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
-	}
-	who, text := present.Preview(kit.Lang(), &messages[0])
-	return kit.Tr(phrase.ForwardOne, locale.Args{"First": who + text})
 }
 
 // haveFiles reports whether all attachments of messages are stored locally. If not, it starts fetching the
 // first missing file and shows a notice.
 func (d *Dialogs) haveFiles(room string, messages []chat.Message) bool {
-	i := slices.IndexFunc(messages, func(m chat.Message) bool { return m.File != nil && m.File.State != chat.FileHere })
-	if i >= 0 {
-		d.Notice.Info(kit.Tr(phrase.ForwardLater, locale.Args{"Name": markup.VisibleLine(messages[i].File.Name)}), "")
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.FetchFile(ctx, room, messages[i].ID) }, d.Notice.Fail)
+	m, notice := d.Actions().MissingFile(messages)
+	if m != nil {
+		d.Notice.Info(notice, "")
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.FetchFile(ctx, room, m.ID) }, d.Notice.Fail)
 	}
-	return i < 0
+	return m == nil
 }
 
 // layForwarded reserves space for the "forwarded from" line and returns its width.

@@ -85,5 +85,4 @@ type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 	Hide(ctx context.Context, room string, ids []string) error
 	FetchFile(ctx context.Context, room, id string) error
-	OpenDirect(ctx context.Context, room, username, person string) (chat.Room, error)
 }

@@ -7,16 +7,14 @@ import (
 	_ "embed" // for the page
 	"fmt"
 	"html/template"
-	"slices"
 	"strings"
 	"time"
 
 	"rsc.io/qr"
 
 	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
-	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 )
 
 //go:embed poster.html
@@ -41,36 +39,15 @@ func Page(lang locale.Language, room, address string, anywhere bool, expires tim
 			}
 		}
 	}
-	expiry := lang.Tr(phrase.Always)
-	if t := zone.Local(expires); !expires.IsZero() { // use the full date, since a printout is read on later days
-		expiry = lang.Tr(phrase.Expires, locale.Args{"When": lang.Date(t, time.Time{}) + ", " + locale.Clock(t)})
-	}
-	steps, advice := []string{lang.Tr(phrase.PosterWiFi), lang.Tr(phrase.PosterScan), lang.Tr(phrase.PosterName)}, phrase.PosterAdvice
-	if anywhere {
-		steps, advice = steps[1:], phrase.AnywherePoster
+	if !expires.IsZero() {
+		expires = zone.Local(expires)
 	}
 	var page bytes.Buffer
 	err = template.Must(template.New("poster").Parse(source)).Execute(&page, map[string]any{
-		"Language": lang, "Room": markup.VisibleLine(room), "Side": code.Size + 2*quietZone, "Modules": modules.String(),
-		"Join": lang.Tr(phrase.PosterJoin), "Steps": steps,
-		"Advice": lang.Tr(advice), "Type": lang.Tr(phrase.PosterType), "Address": Typed(address), "Expiry": expiry,
+		"Language": lang, "Side": code.Size + 2*quietZone, "Modules": modules.String(), "Poster": action.Poster(lang, room, address, anywhere, expires),
 	})
 	return page.Bytes(), err
 }
 
-// Typed splits an address into lines for manual typing. The code after "#" is grouped in fours, with dashes
-// that the phone page ignores.
-func Typed(address string) []string {
-	const group, groupsInLine = 4, 4
-	front, code, _ := strings.Cut(address, "#")
-	var groups []string
-	for g := range slices.Chunk([]byte(code), group) {
-		groups = append(groups, string(g)+"-")
-	}
-	lines := []string{front + "#"}
-	for line := range slices.Chunk(groups, groupsInLine) {
-		lines = append(lines, strings.Join(line, ""))
-	}
-	lines[len(lines)-1] = strings.TrimSuffix(lines[len(lines)-1], "-")
-	return lines
-}
+// Typed splits an address into lines for manual typing.
+func Typed(address string) []string { return action.Typed(address) }

@@ -12,6 +12,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
@@ -104,8 +105,11 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	order := kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), kit.Paragraph(kit.Lang().OrderName(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
 		kit.Small(present.OrderAbout(kit.Lang(), room.Order)))
 	var rename fyne.CanvasObject
+	room.Admin = present.IsAdmin(members)
+	if a := d.Actions().Rename(&room); a.Offered() {
+		rename = container.NewCenter(kit.NewButton(a.Label, nil, next(d.AskRename)))
+	}
 	if rules {
-		rename = container.NewCenter(kit.NewButton(kit.Tr(phrase.Rename), nil, next(d.AskRename)))
 		order.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.Switch), nil, next(d.AskSwitch)))))
 	}
 	if stuck(&room) {
@@ -254,8 +258,11 @@ func (d *Dialogs) askRecover(room chat.Room) {
 
 // AskRename asks for a new name for the room.
 func (d *Dialogs) AskRename(room chat.Room) {
-	d.AskName(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint), room.Name, func(ctx context.Context, name string) error {
-		return d.Node.RenameRoom(ctx, room.ID, name)
+	form := d.Actions().RenameForm(&room)
+	field := form.Fields[0]
+	d.AskName(field.Label, kit.Tr(phrase.RoomNameHint), field.Value, func(ctx context.Context, name string) error {
+		_, err := form.Submit.Run(ctx, action.Values{field.ID: {name}})
+		return err
 	})
 }
 

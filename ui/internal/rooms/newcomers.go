@@ -12,7 +12,6 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -108,15 +107,16 @@ func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObje
 	for _, who := range room.Refused {
 		var in *kit.Button
 		var line *fyne.Container
-		in = kit.NewButton(kit.Tr(phrase.LetIn), nil, func() {
+		a := d.Actions().Readmit(room, who)
+		in = kit.NewButton(a.Label, nil, func() {
 			in.Disable()
-			d.Calls.Do(func(ctx context.Context) error { return d.Node.AcceptNewcomer(ctx, room.ID, who.PeerID) }, func(err error) {
+			d.Run(a, nil, func(err error) {
 				in.Enable()
 				kit.SetVisible(line, err != nil)
 				fail(err)
 			})
 		})
-		line = container.NewBorder(nil, nil, nil, container.NewCenter(in), kit.Small(kit.Tr(phrase.RefusedBy, locale.Args{"By": markup.VisibleLine(who.RefusedBy), "Name": present.QuotedName(who.Name)})))
+		line = container.NewBorder(nil, nil, nil, container.NewCenter(in), kit.Small(a.Below))
 		list.Add(line)
 	}
 	if len(room.Refused) > 0 {
@@ -127,14 +127,8 @@ func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObje
 
 // LetIn admits newcomers one by one, skipping any who are no longer waiting.
 func (d *Dialogs) LetIn(room string, who []chat.Newcomer, done func(error)) {
-	d.Calls.Do(func(ctx context.Context) error {
-		for i := range who {
-			if err := d.Node.AcceptNewcomer(ctx, room, who[i].PeerID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
-				return err
-			}
-		}
-		return nil
-	}, done)
+	actions := d.Actions()
+	d.Calls.Do(func(ctx context.Context) error { return actions.LetIn(ctx, room, who) }, done)
 }
 
 // Answer admits or refuses a newcomer.
@@ -151,17 +145,5 @@ func (d *Dialogs) Answer(room string, who chat.Newcomer, yes bool, done func()) 
 
 // AskAbout opens a dialog to admit or refuse a newcomer.
 func (d *Dialogs) AskAbout(room chat.Room, who chat.Newcomer) {
-	var s *kit.Sheet
-	answer := func(call func(ctx context.Context, room, id string) error) func() {
-		return func() {
-			if s.Begin() {
-				d.Calls.Do(func(ctx context.Context) error { return call(ctx, room.ID, who.PeerID) }, s.Done)
-			}
-		}
-	}
-	words := kit.Paragraph(present.NewcomerText(kit.Lang(), &who), theme.SizeNameText, theme.ColorNameForeground, false)
-	s = kit.NewSheet(d.Win, markup.VisibleLine(room.Name), kit.Tr(phrase.Close), kit.Tr(phrase.LetIn), words, answer(d.Node.AcceptNewcomer))
-	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.Refuse), nil, answer(d.Node.RefuseNewcomer))))
-	s.First = s.Dismiss
-	s.Show()
+	d.Show(d.Actions().Newcomer(&room, who))
 }

@@ -1,14 +1,12 @@
 package rooms
 
 import (
-	"context"
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -18,7 +16,7 @@ import (
 func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
 	case present.IsAdmin(members):
-		return kit.Column(2, d.ruleToggle(room, chat.RuleAsk, phrase.Approve, phrase.ApproveAbout, fail), d.refusedForm(room, fail), d.ruleToggle(room, chat.RuleClass, phrase.Class, phrase.ClassAbout, fail))
+		return kit.Column(2, d.ruleToggle(room, chat.RuleAsk, fail), d.refusedForm(room, fail), d.ruleToggle(room, chat.RuleClass, fail))
 	case room.MayInvite():
 		return kit.Column(0)
 	}
@@ -32,41 +30,42 @@ func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(err
 }
 
 // ruleToggle returns a checkbox that immediately turns a room rule on or off.
-func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, label, about string, fail func(error)) fyne.CanvasObject {
-	id, saved := room.ID, slices.Contains(room.Rules, rule)
-	t := kit.NewToggle(kit.Tr(label), saved)
-	save := func(on bool) {
+func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, fail func(error)) fyne.CanvasObject {
+	now := chat.Room{ID: room.ID, Rules: room.Rules} // Rules follows the checkbox, which may be ahead of the room list
+	first := d.Actions().Rule(&now, rule)
+	t := kit.NewToggle(first.Label, *first.On)
+	save := func(a action.Action, on bool) {
 		t.Disable()
-		d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRule(ctx, id, rule, on) }, func(err error) {
+		d.Run(a, nil, func(err error) {
 			t.Enable()
 			if err != nil {
-				t.SetChecked(saved)
+				t.SetChecked(!on)
 				fail(err)
-				return
+			} else if now.Rules = nil; on {
+				now.Rules = []chat.Rule{rule}
 			}
-			saved = on
 		})
 	}
 	t.OnChanged = func(on bool) {
-		waiting := d.newcomers(id)
-		switch {
-		case on == saved:
-		case rule == chat.RuleAsk && !on && len(waiting) > 0:
+		now.Newcomers = d.newcomers(now.ID)
+		switch a := d.Actions().Rule(&now, rule); {
+		case on == *a.On:
+		case a.Dialog != nil:
 			sure := false
-			d.Confirm(kit.Tr(label), kit.Tr(phrase.ApproveOff, locale.Args{"Names": kit.Lang().Names(present.QuotedNames(waiting))}), kit.Tr(phrase.LetIn), func(s *kit.Sheet) {
+			d.Confirm(a.Dialog.Title, a.Dialog.Text, a.Dialog.Submit.Label, func(s *kit.Sheet) {
 				sure = true
 				s.Hide()
-				save(on)
+				save(a.Dialog.Submit, on)
 			}).OnHide = func() {
 				if !sure {
-					t.SetChecked(saved)
+					t.SetChecked(!on)
 				}
 			}
 		default:
-			save(on)
+			save(a, on)
 		}
 	}
-	return kit.Column(2, t, kit.Padded(-8, 0, 28, 0, kit.Small(kit.Tr(about))))
+	return kit.Column(2, t, kit.Padded(-8, 0, 28, 0, kit.Small(first.Below)))
 }
 
 // newcomers returns the people currently waiting for approval to join a room.

@@ -11,12 +11,12 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/node/invite"
 	"tertulia/ui/internal/kit"
@@ -44,7 +44,8 @@ func (d *Dialogs) followDevices(s *kit.Sheet, use func([]chat.Device)) {
 // ShowDevices lists the person's devices, and offers to link and remove one.
 func (d *Dialogs) ShowDevices() {
 	list, about := kit.Column(4), kit.Small(kit.Tr(phrase.DevicesAbout))
-	s := kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), d.showLinkCode)
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.Devices), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceLink), kit.Column(6, about, list), func() { d.showLinkCode(s) })
 	s.Show()
 	d.followDevices(s, func(devices []chat.Device) {
 		if s.ShowAction(len(devices) > 0); len(devices) == 0 {
@@ -59,51 +60,29 @@ func (d *Dialogs) ShowDevices() {
 }
 
 func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
-	name := kit.Paragraph(markup.VisibleLine(device.Name), theme.SizeNameText, theme.ColorNameForeground, true)
-	if device.Self {
-		return kit.Column(-10, name, kit.Small(kit.Tr(phrase.DeviceThis)))
+	a := d.Actions().Device(device)
+	lines := kit.Column(-10, kit.Paragraph(a.Label, theme.SizeNameText, theme.ColorNameForeground, true), kit.Small(a.Below))
+	if a.Dialog == nil {
+		return lines
 	}
-	state := phrase.Away
-	if device.Online {
-		state = phrase.Present
-	}
-	since := kit.Tr(phrase.DeviceSince, locale.Args{"When": kit.Lang().Time(device.Linked, d.Calls.Now())})
-	remove := kit.NewButton(kit.Tr(phrase.Remove), nil, func() {
-		d.Confirm(kit.Tr(phrase.DeviceRemove, locale.Args{"Name": markup.VisibleLine(device.Name)}), kit.Tr(phrase.DeviceRemoveSure), kit.Tr(phrase.Remove), func(s *kit.Sheet) {
-			s.Action.Disable()
-			d.Calls.Do(func(ctx context.Context) error { return d.Node.RemoveDevice(ctx, device.PeerID) }, s.Done)
-		})
-	})
-	return container.NewBorder(nil, nil, nil, container.NewCenter(remove), kit.Column(-10, name, kit.Small(kit.Tr(state)+" · "+since)))
+	return container.NewBorder(nil, nil, nil, container.NewCenter(kit.NewButton(a.Dialog.Submit.Label, nil, func() { d.Do(a) })), lines)
 }
 
-// showLinkCode shows a code for linking a new device. The dialog closes once a device has been linked.
-func (d *Dialogs) showLinkCode() {
-	code := widget.NewLabel("")
-	code.Truncation = fyne.TextTruncateEllipsis
-	how := kit.Paragraph(kit.Tr(phrase.DeviceHow), theme.SizeNameText, theme.ColorNameForeground, false)
-	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.DeviceLink), kit.Tr(phrase.Close), kit.Tr(phrase.DeviceCopy), kit.Column(4,
-		how, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), code), kit.Small(kit.Tr(phrase.DeviceSecret))), func() {
-		d.App.Clipboard().SetContent(code.Text)
-		s.Action.SetText(kit.Tr(phrase.Copied))
-	})
-	s.Action.Disable()
-	s.Show()
-	present.Fetch(d.Calls, func(ctx context.Context) (string, error) { return d.Node.LinkCode(ctx, "") }, func(made string, err error) {
+// showLinkCode shows a code for linking a new device, above the list of devices. The dialog closes once a device has been linked.
+func (d *Dialogs) showLinkCode(list *kit.Sheet) {
+	link := d.Actions().LinkDevice()
+	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return link.Run(ctx, nil) }, func(made action.Result, err error) {
 		if err != nil {
-			s.Fail(err)
+			list.Fail(err)
 			return
 		}
-		code.SetText(made)
-		s.Action.Enable()
-	})
-	before := chat.MaxDevices
-	d.followDevices(s, func(devices []chat.Device) {
-		if len(devices) > before {
-			s.Hide()
-		}
-		before = len(devices)
+		s, before := d.Show(made.Dialog), chat.MaxDevices
+		d.followDevices(s, func(devices []chat.Device) {
+			if len(devices) > before {
+				s.Hide()
+			}
+			before = len(devices)
+		})
 	})
 }
 
@@ -169,9 +148,7 @@ type Dialogs struct {
 type Node interface {
 	SetPortrait(ctx context.Context, username string, jpeg []byte) error
 	Devices(ctx context.Context) ([]chat.Device, error)
-	LinkCode(ctx context.Context, username string) (string, error)
 	LinkDevice(ctx context.Context, code string) error
-	RemoveDevice(ctx context.Context, device string) error
 	Space(ctx context.Context) (chat.Space, error)
 	ClearFiles(ctx context.Context, what chat.Clearing) (chat.Cleared, error)
 	SetFileLimits(ctx context.Context, l chat.FileLimits) (chat.Cleared, error)

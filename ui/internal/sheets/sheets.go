@@ -59,6 +59,11 @@ type Host struct {
 	Calls  *present.Calls
 	Notice *kit.Notice // the window's notice
 
+	// Actor, Settings and MarkRead carry out the shared actions.
+	Actor    chat.Interactive
+	Settings *present.Settings
+	MarkRead func(room string)
+
 	followers []follower
 }
 

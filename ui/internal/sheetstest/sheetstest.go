@@ -145,6 +145,7 @@ func New(t *testing.T, lang locale.Language) *Stage {
 	s.Session = present.Open(s.Node, nil, lang, func(f func()) { s.Posts <- f })
 	s.Host = &sheets.Host{
 		App: app, Win: win, Calls: s.Session.Calls, Notice: kit.NewNotice(),
+		Actor: s.Node, Settings: &present.Settings{Calls: s.Session.Calls, Node: s.Node}, MarkRead: s.Session.MarkRoomRead,
 		OnEnter: func(room string) { s.entered = append(s.entered, room) },
 		Rooms:   func() []chat.Room { return s.Shown.View.Rooms },
 	}

@@ -1,0 +1,98 @@
+package action
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+)
+
+// whoJoins lists the rules for joining r, and the people who wait or were refused.
+func (s Set) whoJoins(r *chat.Room) Action {
+	if !mayGovern(r) {
+		return Action{}
+	}
+	d := &Dialog{Title: s.Lang.Tr(phrase.WhoJoins), Live: true, Items: offered(s.Rule(r, chat.RuleAsk), s.Rule(r, chat.RuleClass), s.admitAll(r))}
+	for _, who := range r.Newcomers {
+		text := present.NewcomerText(s.Lang, &who)
+		d.Items = append(d.Items, Action{ID: who.PeerID, Label: text, Icon: IconAdd, Dialog: s.Newcomer(r, who)})
+	}
+	for _, who := range r.Refused {
+		d.Items = append(d.Items, s.Readmit(r, who))
+	}
+	return Action{ID: "joins", Label: d.Title, Icon: IconPeople, Dialog: d}
+}
+
+// Rule is the switch that turns a rule of r on or off. It asks first if that would admit people who are waiting.
+func (s Set) Rule(r *chat.Room, rule chat.Rule) Action {
+	room, on := r.ID, slices.Contains(r.Rules, rule)
+	a := Action{ID: string(rule) + " on", Label: s.Lang.Tr(phrase.Class), Below: s.Lang.Tr(phrase.ClassAbout), On: &on}
+	if on {
+		a.ID = string(rule) + " off"
+	}
+	if rule == chat.RuleAsk {
+		a.Label, a.Below = s.Lang.Tr(phrase.Approve), s.Lang.Tr(phrase.ApproveAbout)
+	}
+	set := func(ctx context.Context) error { return s.Node.SetRule(ctx, room, rule, !on) }
+	if rule == chat.RuleAsk && on && len(r.Newcomers) > 0 {
+		a.Dialog = s.confirm(a.Label, s.Lang.Tr(phrase.ApproveOff, locale.Args{"Names": s.Lang.Names(present.QuotedNames(r.Newcomers))}), phrase.LetIn, set)
+	} else {
+		a.Run = effect(set)
+	}
+	return a
+}
+
+// Newcomer returns the dialog that admits or refuses a person who waits.
+func (s Set) Newcomer(r *chat.Room, who chat.Newcomer) *Dialog {
+	room := r.ID
+	return &Dialog{
+		Title: markup.VisibleLine(r.Name), Text: present.NewcomerText(s.Lang, &who),
+		Items: []Action{{ID: "refuse", Label: s.Lang.Tr(phrase.Refuse), Icon: IconBlock, Run: effect(func(ctx context.Context) error {
+			return s.Node.RefuseNewcomer(ctx, room, who.PeerID)
+		})}},
+		Submit: s.submit(phrase.LetIn, effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) })),
+	}
+}
+
+// Readmit lets in a person who was refused.
+func (s Set) Readmit(r *chat.Room, who chat.Newcomer) Action {
+	room := r.ID
+	return Action{
+		ID: "readmit " + who.PeerID, Label: s.Lang.Tr(phrase.LetIn), Icon: IconAdd,
+		Below: s.Lang.Tr(phrase.RefusedBy, locale.Args{"By": markup.VisibleLine(who.RefusedBy), "Name": present.QuotedName(who.Name)}),
+		Run:   effect(func(ctx context.Context) error { return s.Node.AcceptNewcomer(ctx, room, who.PeerID) }),
+	}
+}
+
+// admitAll lets in everybody who waits and gives no cause for a closer look.
+func (s Set) admitAll(r *chat.Room) Action {
+	room, who := r.ID, present.BulkAdmissible(r.Newcomers)
+	if len(who) < 2 {
+		return Action{}
+	}
+	// The ID is a digest of the people, so that nobody is admitted whom the reader has not seen.
+	digest := sha256.New()
+	for i := range who {
+		digest.Write([]byte(who[i].PeerID))
+	}
+	return Action{
+		ID: hex.EncodeToString(digest.Sum(nil)), Label: s.Lang.Tr(phrase.LetAllIn, locale.Args{"Count": s.Lang.Number(uint64(len(who)))}), Icon: IconTick,
+		Run: effect(func(ctx context.Context) error { return s.LetIn(ctx, room, who) }),
+	}
+}
+
+// LetIn admits newcomers one by one, and skips any who no longer wait.
+func (s Set) LetIn(ctx context.Context, room string, who []chat.Newcomer) error {
+	for i := range who {
+		if err := s.Node.AcceptNewcomer(ctx, room, who[i].PeerID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,175 @@
+package action
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+)
+
+// In this file, a room ID of "" stands for the reader's own mailboxes.
+
+// IDs of the actions of a mailbox.
+const (
+	IDSettle   = "settle"
+	IDUnsettle = "unsettle"
+	IDRecover  = "recover"
+)
+
+// MayChangeMailboxes reports whether the reader can change the mailboxes of r.
+func MayChangeMailboxes(r *chat.Room) bool { return present.MayWrite(r) && (r.Admin || r.Private()) }
+
+func (s Set) roomMailboxes(r *chat.Room) Action {
+	if !present.MayWrite(r) {
+		return Action{}
+	}
+	var notes []string
+	if len(r.Settlers) > 0 { // listed separately, since members can settle the order too
+		notes = append(notes, s.Lang.Tr(phrase.SettledBy, locale.Args{"Names": s.Lang.Names(r.Settlers)}))
+	}
+	if len(r.Mailboxes) == 0 && !MayChangeMailboxes(r) {
+		notes = append(notes, s.Lang.Tr(phrase.MailboxAskAdmin))
+	}
+	return s.mailboxes(phrase.Mailbox, r.ID, MayChangeMailboxes(r), notes)
+}
+
+func (s Set) ownMailboxes() Action {
+	return s.mailboxes(phrase.MailboxShow, "", true, []string{s.Lang.Tr(phrase.MailboxMine)})
+}
+
+// mailboxes lists the mailboxes of a room. If may is set, it offers to change them.
+func (s Set) mailboxes(label, room string, may bool, notes []string) Action {
+	node, ok := s.Node.(chat.Mailboxes)
+	if !ok {
+		return Action{}
+	}
+	return Action{ID: "mailboxes", Label: s.Lang.Tr(label), Icon: IconMailbox, Load: func(ctx context.Context) (*Dialog, error) {
+		v, err := s.Node.View(ctx)
+		if err != nil {
+			return nil, err
+		}
+		boxes, err := node.Mailboxes(ctx, room)
+		d := &Dialog{Title: s.Lang.Tr(phrase.Mailbox), Text: s.Lang.Tr(phrase.MailboxAbout), Notes: notes, Live: true}
+		for _, b := range boxes {
+			line := Action{ID: b.PeerID, Label: markup.VisibleLine(b.Name), Below: s.MailboxState(&v, room, b), Icon: IconMailbox}
+			if may {
+				line.Dialog = &Dialog{Title: line.Label, Text: line.Below, Items: s.OfMailbox(&v, room, b)}
+			}
+			d.Items = append(d.Items, line)
+		}
+		if may && len(boxes) < chat.MaxMailboxes {
+			d.Items = append(d.Items, Action{ID: "add", Label: s.Lang.Tr(phrase.MailboxAdd), Icon: IconAdd, Dialog: s.addMailbox(node, room)})
+		}
+		return d, err
+	}}
+}
+
+// MailboxState returns a mailbox's status line: whether it is online, is full, and settles the order.
+func (s Set) MailboxState(v *chat.View, room string, b chat.Mailbox) string {
+	words := []string{s.presence(b.Online)}
+	switch b.Full {
+	case chat.FullForFiles:
+		words = append(words, s.Lang.Tr(phrase.MailboxNoFiles))
+	case chat.FullForAll:
+		words = append(words, s.Lang.Tr(phrase.MailboxNoSpace))
+	}
+	stopped := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool {
+		r, _ := present.FindRoom(v.Rooms, w.RoomID)
+		return w.StopsSettling() && slices.Contains(w.Members, b.Name) && (w.RoomID == room || room == "" && r.Private())
+	})
+	switch {
+	case stopped:
+		words = append(words, s.Lang.Tr(phrase.SettlesNothing))
+	case b.Settles && b.Votes:
+		words = append(words, s.Lang.Tr(phrase.Settles))
+	case b.Settles:
+		words = append(words, s.Lang.Tr(phrase.SettlesSoon))
+	case b.Votes:
+		words = append(words, s.Lang.Tr(phrase.SettlesStill))
+	}
+	return strings.Join(words, " · ")
+}
+
+// Offline reports whether this computer has no network, in which case it cannot tell whether a peer is down.
+func Offline(warnings []chat.Warning) bool {
+	return slices.ContainsFunc(warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
+}
+
+// OfMailbox returns the actions for a mailbox that the reader may change.
+func (s Set) OfMailbox(v *chat.View, room string, b chat.Mailbox) []Action {
+	switch {
+	case !b.Online && b.Votes && !Offline(v.Warnings): // an offline mailbox cannot hand back its votes
+		return []Action{s.GoOnWithout(v.Rooms, room, b)}
+	case b.Settles:
+		return []Action{s.Unsettle(room, b), s.removeMailbox(room, b)}
+	}
+	return []Action{s.Settle(room, b), s.removeMailbox(room, b)}
+}
+
+func (s Set) addMailbox(node chat.Mailboxes, room string) *Dialog {
+	d := &Dialog{Title: s.Lang.Tr(phrase.MailboxAdd), Fields: []Field{
+		{ID: "link", Kind: Text, Label: s.Lang.Tr(phrase.MailboxLink), About: s.Lang.Tr(phrase.MailboxHint)},
+		{ID: "settle", Kind: Check, Label: s.Lang.Tr(phrase.Settle), About: s.Lang.Tr(phrase.SettleCost), Value: Checked},
+	}}
+	d.Submit = s.submit(phrase.MailboxAddNow, func(ctx context.Context, v Values) (Result, error) {
+		o := chat.MailboxOptions{Link: v.Get("link"), Room: room, Settle: v.Get("settle") == Checked, Force: v.Get("force") == Checked}
+		b, err := node.AddMailbox(ctx, o)
+		if o.Settle && !o.Force && chat.CodeOf(err) == chat.CodeConflict {
+			return s.offerForce(d, v, err), nil
+		}
+		return Result{Notice: s.Lang.Tr(phrase.YouAddedMailbox, named(b.Name))}, err
+	})
+	return d
+}
+
+// offerForce shows the form d again, with its values and a field that overrides the error: some members run a version
+// in which nobody can settle the order.
+func (s Set) offerForce(d *Dialog, v Values, err error) Result {
+	again := *d
+	again.Fields = slices.Clone(d.Fields)
+	for i := range again.Fields {
+		again.Fields[i].Value = v.Get(again.Fields[i].ID)
+	}
+	who, _ := s.Lang.Explain(err) // the hint applies to the command line
+	again.Title, again.Text = s.Lang.Tr(phrase.SettleOld), who
+	again.Fields = append(again.Fields, Field{ID: "force", Kind: Check, Label: s.Lang.Tr(phrase.SettleAnyway), About: s.Lang.Tr(phrase.SettleOldAbout)})
+	return Result{Dialog: &again}
+}
+
+// The following actions need a node that implements chat.Mailboxes.
+
+// Settle lets b, which may also describe a member, settle the order of a room.
+func (s Set) Settle(room string, b chat.Mailbox) Action {
+	d := &Dialog{Title: s.Lang.Tr(phrase.SettleAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleCost)}
+	d.Submit = s.submit(phrase.Settle, func(ctx context.Context, v Values) (Result, error) {
+		o := chat.SettleOptions{Room: room, Who: b.PeerID, On: true, Force: v.Get("force") == Checked}
+		err := s.Node.(chat.Mailboxes).Settle(ctx, o)
+		if !o.Force && chat.CodeOf(err) == chat.CodeConflict {
+			return s.offerForce(d, v, err), nil
+		}
+		return Result{}, err
+	})
+	return Action{ID: IDSettle, Label: s.Lang.Tr(phrase.Settle), Icon: IconTick, Dialog: d}
+}
+
+// Unsettle stops b, which may also describe a member, from settling the order of a room.
+func (s Set) Unsettle(room string, b chat.Mailbox) Action {
+	return Action{ID: IDUnsettle, Label: s.Lang.Tr(phrase.SettleStop), Icon: IconBlock, Dialog: &Dialog{
+		Title: s.Lang.Tr(phrase.SettleStopAsk, named(b.Name)), Text: s.Lang.Tr(phrase.SettleStopSure, named(b.Name)),
+		Submit: s.submit(phrase.SettleStop, effect(func(ctx context.Context) error {
+			return s.Node.(chat.Mailboxes).Settle(ctx, chat.SettleOptions{Room: room, Who: b.PeerID})
+		})),
+	}}
+}
+
+func (s Set) removeMailbox(room string, b chat.Mailbox) Action {
+	return Action{ID: "remove", Label: s.Lang.Tr(phrase.Remove), Icon: IconTrash, Danger: true, Dialog: s.confirm(
+		s.Lang.Tr(phrase.MailboxRemove, named(b.Name)), s.Lang.Tr(phrase.MailboxRemoveSure), phrase.Remove,
+		func(ctx context.Context) error { return s.Node.(chat.Mailboxes).RemoveMailbox(ctx, room, b.PeerID) },
+	)}
+}

@@ -1,0 +1,47 @@
+package action
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+)
+
+// OfPhone returns the actions for a person who joined by phone. Such a person has no direct conversation, no code to
+// compare and no rights of an administrator.
+func (s Set) OfPhone(r *chat.Room, members []chat.Member, p *present.OnPhone) []Action {
+	return offered(s.Block(&p.Person), s.removePhone(r, members, p))
+}
+
+// PhoneText says through whose computer p writes.
+func (s Set) PhoneText(p *present.OnPhone) string {
+	text := phrase.PhoneWrites
+	if p.Host.Self {
+		text = phrase.PhoneWritesHere
+	}
+	return s.Lang.Tr(text, locale.Args{"Name": markup.VisibleLine(p.Called()), "Owner": markup.VisibleLine(p.Host.Title)})
+}
+
+func (s Set) removePhone(r *chat.Room, members []chat.Member, p *present.OnPhone) Action {
+	if !p.MayRemove(members) || !present.MayWrite(r) {
+		return Action{}
+	}
+	room, id, advice := r.ID, p.ID, phrase.PhoneRemoveThere
+	switch {
+	case slices.Contains(r.Rules, chat.RuleAsk):
+		advice = phrase.PhoneRemoveAsks
+	case p.Host.Self:
+		advice = phrase.PhoneRemoveHere
+	}
+	about := locale.Args{"Name": markup.VisibleLine(p.Called()), "Owner": markup.VisibleLine(p.Host.Title), "Room": markup.VisibleLine(r.Name)}
+	return s.removal(func(ctx context.Context) (*Dialog, error) {
+		d := s.confirm(s.Lang.Tr(phrase.RemoveTitle, about), s.Lang.Tr(phrase.PhoneRemoveSure, about)+" "+s.Lang.Tr(advice, about), phrase.Remove,
+			func(ctx context.Context) error { return s.Node.RemoveMember(ctx, room, id) })
+		d.Notes = s.removalNotes(ctx, room)
+		return d, nil
+	})
+}

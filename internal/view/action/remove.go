@@ -1,0 +1,88 @@
+package action
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+	"tertulia/internal/view/present"
+)
+
+// Remove removes m from a room. Its dialog also offers to close the ways of rejoining through this computer:
+// visibility on the local network, and codes for phones.
+func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
+	room, peer := r.ID, m.PeerID
+	about := locale.Args{"Name": markup.VisibleLine(m.Title), "Room": markup.VisibleLine(r.Name)}
+	title := about
+	if also := present.AliasText(s.Lang, m); also != "" {
+		title = locale.Args{"Name": present.WithTag(markup.VisibleLine(m.Title), also)}
+	}
+	return s.removal(func(ctx context.Context) (*Dialog, error) {
+		now, err := s.Node.Room(ctx, room)
+		if err != nil {
+			return nil, err
+		}
+		d := &Dialog{Title: s.Lang.Tr(phrase.RemoveTitle, title), Text: s.Lang.Tr(phrase.RemoveSure, about), Notes: s.removalNotes(ctx, room)}
+		offer := func(id, label, why string) {
+			d.Fields = append(d.Fields, Field{ID: id, Kind: Check, Label: s.Lang.Tr(label), About: s.Lang.Tr(why, about), Value: Checked})
+		}
+		if now.Settings.Nearby {
+			offer("hide", phrase.RemoveHide, phrase.RemoveHideWhy)
+		}
+		if len(s.codesOf(ctx, room)) > 0 {
+			offer("stop", phrase.RemoveStop, phrase.RemoveStopWhy)
+		}
+		d.Submit = s.submit(phrase.Remove, func(ctx context.Context, v Values) (Result, error) {
+			// Close these first, so that a removal never looks complete while rejoining is possible.
+			if err := s.closeWaysBack(ctx, room, v); err != nil {
+				return Result{}, err
+			}
+			return Result{}, s.Node.RemoveMember(ctx, room, peer)
+		})
+		d.Submit.Danger = true
+		return d, nil
+	})
+}
+
+func (s Set) removal(load func(context.Context) (*Dialog, error)) Action {
+	return Action{ID: "remove", Label: s.Lang.Tr(phrase.RemoveMember), Icon: IconTrash, Danger: true, Load: load}
+}
+
+// removalNotes explains how a removal affects the open votes and speaker lists of a room.
+func (s Set) removalNotes(ctx context.Context, room string) []string {
+	if node, ok := s.Node.(cardview.Node); ok {
+		return cardview.RemovalNotes(ctx, node, room, s.Lang)
+	}
+	return nil
+}
+
+// codesOf returns a room's codes for phones and projectors.
+func (s Set) codesOf(ctx context.Context, room string) []chat.PhoneAddress {
+	phones, ok := s.Node.(chat.Phones)
+	if !ok {
+		return nil
+	}
+	all, _ := phones.PhoneAddresses(ctx) // a node that does not list its codes would not revoke them either
+	return slices.DeleteFunc(all, func(a chat.PhoneAddress) bool { return a.RoomID != room })
+}
+
+func (s Set) closeWaysBack(ctx context.Context, room string, ticked Values) error {
+	if ticked.Get("hide") == Checked {
+		if err := s.apply(ctx, &Change{room, func(s *chat.RoomSettings) { s.Nearby = false }}); err != nil {
+			return err
+		}
+	}
+	if ticked.Get("stop") != Checked {
+		return nil
+	}
+	for _, code := range s.codesOf(ctx, room) {
+		if err := s.Node.(chat.Phones).RevokePhones(ctx, code.ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
+			return err
+		}
+	}
+	return nil
+}

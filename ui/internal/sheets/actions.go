@@ -1,0 +1,191 @@
+package sheets
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+)
+
+// This file draws the actions and dialogs of package action.
+
+const sizeCodeQR float32 = 99 // 3 pixels a module
+
+// Actions returns the shared actions, in the window's language.
+func (d *Host) Actions() action.Set {
+	return action.Set{Node: d.Actor, Lang: kit.Lang(), Now: d.Calls.Now, MarkRead: d.MarkRead}
+}
+
+// Do opens the dialog of a, or runs a at once. It does nothing if a is not offered.
+func (d *Host) Do(a action.Action) {
+	switch {
+	case a.Dialog != nil:
+		d.Show(a.Dialog)
+	case a.Load != nil:
+		present.Fetch(d.Calls, a.Load, func(dialog *action.Dialog, err error) {
+			if Fail(d.Notice, err); err == nil {
+				d.Show(dialog)
+			}
+		})
+	case a.Change != nil:
+		d.Settings.Change(a.Change.Room, a.Change.Apply, d.Notice.Fail)
+	case a.Run != nil:
+		d.Run(a, nil, func(err error) { Fail(d.Notice, err) })
+	}
+}
+
+// Run runs a in the background, calls done, and then shows the result.
+func (d *Host) Run(a action.Action, values action.Values, done func(error)) {
+	present.Fetch(d.Calls, func(ctx context.Context) (action.Result, error) { return a.Run(ctx, values) }, func(r action.Result, err error) {
+		if done(err); err != nil {
+			return
+		}
+		if r.Notice != "" {
+			d.Notice.InfoBriefly(r.Notice, "", d.Calls.Post)
+		}
+		if r.Room != "" {
+			d.HideMembers()
+			d.OnEnter(r.Room)
+		}
+		if r.Dialog != nil {
+			d.Show(r.Dialog)
+		}
+	})
+}
+
+// Fail shows the error of an action, unless it is nil.
+func Fail(n *kit.Notice, err error) {
+	if r, ok := errors.AsType[*action.Refusal](err); ok {
+		n.Warn(r.Text, "")
+		return
+	}
+	n.Fail(err)
+}
+
+// Button returns a button that closes the dialog s and takes the action a.
+func (d *Host) Button(s *kit.Sheet, a action.Action) *kit.Button {
+	var icon fyne.Resource
+	if a.Icon == action.IconTrash {
+		icon = theme.DeleteIcon()
+	}
+	return kit.NewButton(a.Label, icon, func() {
+		s.Hide()
+		d.Do(a)
+	})
+}
+
+// Show opens a dialog. It draws the fields of the kinds Check and One; forms with other fields have their own widgets.
+func (d *Host) Show(dialog *action.Dialog) *kit.Sheet { return d.ShowThen(dialog, func() {}) }
+
+// ShowThen is like Show, and calls then after an action of the dialog has succeeded.
+func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
+	var s *kit.Sheet
+	values := action.Values{}
+	run := func(a action.Action) {
+		d.Run(a, maps.Clone(values), func(err error) {
+			if s.Action != nil {
+				s.Action.Enable()
+			}
+			if Fail(s.Notice, err); err == nil {
+				s.Hide()
+				then()
+			}
+		})
+	}
+	body := dialogBody(dialog, values)
+	for _, a := range dialog.Items {
+		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(a.Label, nil, func() {
+			if a.Run == nil {
+				d.Do(a)
+				return
+			}
+			run(a)
+		}))))
+	}
+	dismiss, act, do := phrase.Cancel, dialog.Submit.Label, func() {
+		if s.Begin() {
+			run(dialog.Submit)
+		}
+	}
+	if dialog.Code != nil || act == "" {
+		dismiss = phrase.Close
+	}
+	if code := dialog.Code; code != nil && act == "" {
+		act, do = code.Copy, func() {
+			d.App.Clipboard().SetContent(code.Text)
+			s.Action.SetText(kit.Tr(phrase.Copied))
+		}
+	}
+	s = kit.NewSheet(d.Win, dialog.Title, kit.Tr(dismiss), act, body, do)
+	if dialog.Submit.Offered() {
+		s.First = s.Dismiss // a stray Enter must not confirm
+	}
+	if dialog.Submit.Danger {
+		s.Action.Importance = widget.DangerImportance
+	}
+	s.Show()
+	return s
+}
+
+// dialogBody returns the texts and fields of a dialog. The fields write to values.
+func dialogBody(dialog *action.Dialog, values action.Values) *fyne.Container {
+	body, color := kit.Column(2), theme.ColorNameForeground
+	if dialog.Submit.Danger {
+		color = kit.ColorMuted
+	}
+	if dialog.Text != "" {
+		body.Add(kit.Paragraph(dialog.Text, theme.SizeNameText, color, false))
+	}
+	if dialog.Code != nil {
+		body.Add(codeView(dialog.Code))
+	}
+	for _, note := range dialog.Notes {
+		body.Add(kit.Small(note))
+	}
+	for _, f := range dialog.Fields {
+		set := func(value string) { values[f.ID] = []string{value} }
+		if f.Kind == action.One {
+			set(f.Options[0].Key)
+			label := func(o action.Option) string { return o.Label }
+			body.Add(kit.Labelled(f.Label, kit.Selection(f.Options, f.Options[0], label, func(o action.Option) { set(o.Key) })))
+			continue
+		}
+		set(f.Value)
+		tick := kit.NewToggle(f.Label, f.Value == action.Checked)
+		tick.OnChanged = func(on bool) {
+			if set(""); on {
+				set(action.Checked)
+			}
+		}
+		body.Add(kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(f.About))))
+	}
+	return body
+}
+
+func codeView(code *action.Code) fyne.CanvasObject {
+	if code.Lines == nil { // too long to read, so it can only be copied
+		line := widget.NewLabel(code.Text)
+		line.Truncation = fyne.TextTruncateEllipsis
+		return kit.Padded(2, 2, 0, 0, container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), line))
+	}
+	text := strings.Join(code.Lines, "\n")
+	if !code.QR {
+		return kit.Mono(text)
+	}
+	digits := kit.ParagraphNoWrap(text, theme.SizeNameSubHeadingText, theme.ColorNameForeground, false)
+	digits.Segments[0].(*widget.TextSegment).Style.TextStyle.Monospace = true
+	picture := kit.NewQRPicture()
+	picture.Raster.SetMinSize(fyne.NewSize(sizeCodeQR, sizeCodeQR))
+	picture.Set(code.Text)
+	return kit.Padded(4, 4, 0, 0, container.NewCenter(container.NewHBox(container.NewCenter(digits), container.NewCenter(picture.Raster))))
+}
