@@ -36,6 +36,10 @@ func (v *pageSession) serveCalls() error {
 		if err := v.quota.calls.WaitN(v.ctx, cost); err != nil {
 			return err
 		}
+		if c.Call == "act" && v.Mine {
+			v.startAction(&c)
+			continue
+		}
 		a := answer{ID: c.ID}
 		if err := v.serveCall(&c, &a); err != nil {
 			a = answer{ID: c.ID, Error: v.explain(v.screen.Lang, err)}

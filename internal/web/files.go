@@ -70,6 +70,9 @@ func (v *pageSession) download(ctx context.Context, c *sealed.Conn, d *download)
 		}
 		return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: jpeg})
 	}
+	if d.As == "backup" {
+		return v.sendBackup(ctx, c, d.ID)
+	}
 	if d.As == "blur" {
 		return v.sendBlur(ctx, c, d)
 	}

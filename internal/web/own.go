@@ -2,7 +2,9 @@ package web
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"io"
 	"time"
 
 	"rsc.io/qr"
@@ -18,6 +20,9 @@ import (
 type ownerNode interface {
 	chat.Node
 	chat.Phones
+	chat.Mailboxes
+
+	Backup(ctx context.Context, w io.Writer) error
 }
 
 // serveOwn handles the calls that only the node's owner may make.

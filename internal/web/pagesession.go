@@ -45,7 +45,8 @@ type pageSession struct {
 	posts   chan func()
 	shown   atomic.Pointer[present.Snapshot]
 
-	watching atomic.Bool // notify the page once when its member list may be stale
+	watching atomic.Bool // notify the page once when its member list or live dialog may be stale
+	backup   atomic.Pointer[offeredBackup]
 
 	read   string // last read mark sent to the page
 	looks  int    // Snapshot.Looks when others was last refreshed
@@ -71,7 +72,7 @@ func (v *pageSession) serve(e *enter, fastBeats bool) error {
 	ticket := rand.Text()
 	v.sessions.Store(ticket, v)
 	defer v.sessions.Delete(ticket)
-	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes}, Now: time.Now().UnixMilli()})
+	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes, Menu: v.accountMenu()}, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
 	group.Go(func() { v.session.Run(v.ctx) })

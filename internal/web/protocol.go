@@ -2,6 +2,7 @@ package web
 
 import (
 	"tertulia/chat"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/web/view"
 )
@@ -50,6 +51,10 @@ type call struct {
 	Keys                  []string
 	Before                uint64
 	Draft                 draft
+
+	Menu   string
+	Path   []string
+	Values action.Values
 }
 
 type frame struct {
@@ -102,6 +107,8 @@ type entered struct {
 	Ticket  string `json:"ticket"`
 	MaxFile int64  `json:"maxFile"`
 	MaxText int    `json:"maxText"`
+
+	Menu []view.Choice `json:"menu,omitempty"`
 }
 
 // refusal is an error in the reader's language.
@@ -142,6 +149,9 @@ type answer struct {
 	QR      []string       `json:"qr,omitempty"`
 	Card    *cardview.View `json:"card,omitempty"`
 	Voters  []view.Item    `json:"voters,omitempty"`
+	Dialog  *view.Dialog   `json:"dialog,omitempty"`
+	Path    []string       `json:"path,omitempty"`
+	Backup  string         `json:"backup,omitempty"`
 }
 
 type notification struct {
@@ -154,4 +164,6 @@ type file struct {
 	Name string `json:"name,omitempty"`
 	Type string `json:"type"`
 	Size int64  `json:"size"`
+
+	Streamed bool `json:"streamed,omitempty"`
 }

@@ -61,6 +61,7 @@ func joined(parts ...map[string]string) map[string]string {
 
 // commonWords are the labels that belong to no topic with a file of its own.
 var commonWords = map[string]string{
+	"About":             phrase.About,
 	"Accept":            phrase.Accept,
 	"AnywhereAbout":     phrase.AnywhereAbout,
 	"AnywhereHint":      phrase.AnywhereHint,
@@ -89,6 +90,7 @@ var commonWords = map[string]string{
 	"FileFetch":         phrase.FileFetch,
 	"FilesTooMany":      phrase.FilesTooMany,
 	"FirstRoom":         phrase.FirstRoom,
+	"Forward":           phrase.Forward,
 	"InfoSent":          phrase.InfoSent,
 	"Invite":            phrase.Invite,
 	"InviteAbout":       phrase.InviteAbout,
@@ -157,6 +159,7 @@ var commonWords = map[string]string{
 	"PhonesCopy":        phrase.PhonesCopy,
 	"PhonesEnded":       phrase.PhonesEnded,
 	"PhonesNew":         phrase.PhonesNew,
+	"PhonesPrint":       phrase.PhonesPrint,
 	"PhonesStop":        phrase.PhonesStop,
 	"PhonesStopSure":    phrase.PhonesStopSure,
 	"PhonesStopTitle":   phrase.PhonesStopTitle,
@@ -168,7 +171,6 @@ var commonWords = map[string]string{
 	"React":             phrase.React,
 	"Refuse":            phrase.Refuse,
 	"Remove":            phrase.Remove,
-	"RemoveTitle":       phrase.RemoveTitle,
 	"Reply":             phrase.Reply,
 	"ReplyTo":           phrase.ReplyTo,
 	"Reveal":            phrase.Reveal,
@@ -185,6 +187,7 @@ var commonWords = map[string]string{
 	"SharedPictures":    phrase.SharedPictures,
 	"Start":             phrase.Start,
 	"SwitchHint":        phrase.SwitchHint,
+	"TakesLong":         phrase.TakesLong,
 	"TooLong":           phrase.TooLong,
 	"TooLongHint":       phrase.TooLongHint,
 	"Unpin":             phrase.Unpin,

@@ -22,37 +22,38 @@ const ClientIDPrefix = "page/"
 
 // Row is a line of the message list.
 type Row struct {
-	Key       string         `json:"key"`
-	Kind      string         `json:"kind"`
-	Text      string         `json:"text,omitempty"`
-	Date      string         `json:"date,omitempty"`
-	Sum       string         `json:"sum,omitempty"`
-	Body      []Passage      `json:"body,omitempty"`
-	More      string         `json:"more,omitempty"`
-	Note      string         `json:"note,omitempty"`
-	Blocked   bool           `json:"blocked,omitempty"`
-	Name      string         `json:"name,omitempty"`
-	Tag       string         `json:"tag,omitempty"`
-	Face      *Face          `json:"face,omitempty"`
-	Clock     string         `json:"clock,omitempty"`
-	Tip       string         `json:"tip,omitempty"`
-	Mine      bool           `json:"mine,omitempty"`
-	ClientID  string         `json:"clientId,omitempty"`
-	First     bool           `json:"first,omitempty"`
-	Last      bool           `json:"last,omitempty"`
-	Tail      bool           `json:"tail,omitempty"`
-	Stand     int            `json:"stand,omitempty"`
-	Pinned    bool           `json:"pinned,omitempty"`
-	Forwarded string         `json:"forwarded,omitempty"`
-	Quote     *Quote         `json:"quote,omitempty"`
-	File      *File          `json:"file,omitempty"`
-	Album     *Album         `json:"album,omitempty"`
-	Card      *cardview.View `json:"card,omitempty"`
-	Summary   string         `json:"summary,omitempty"`
-	Reactions []Reaction     `json:"reactions,omitempty"`
-	MayReply  bool           `json:"mayReply,omitempty"`
-	MayEdit   bool           `json:"mayEdit,omitempty"`
-	MayDelete bool           `json:"mayDelete,omitempty"`
+	Key        string         `json:"key"`
+	Kind       string         `json:"kind"`
+	Text       string         `json:"text,omitempty"`
+	Date       string         `json:"date,omitempty"`
+	Sum        string         `json:"sum,omitempty"`
+	Body       []Passage      `json:"body,omitempty"`
+	More       string         `json:"more,omitempty"`
+	Note       string         `json:"note,omitempty"`
+	Blocked    bool           `json:"blocked,omitempty"`
+	Name       string         `json:"name,omitempty"`
+	Tag        string         `json:"tag,omitempty"`
+	Face       *Face          `json:"face,omitempty"`
+	Clock      string         `json:"clock,omitempty"`
+	Tip        string         `json:"tip,omitempty"`
+	Mine       bool           `json:"mine,omitempty"`
+	ClientID   string         `json:"clientId,omitempty"`
+	First      bool           `json:"first,omitempty"`
+	Last       bool           `json:"last,omitempty"`
+	Tail       bool           `json:"tail,omitempty"`
+	Stand      int            `json:"stand,omitempty"`
+	Pinned     bool           `json:"pinned,omitempty"`
+	Forwarded  string         `json:"forwarded,omitempty"`
+	Quote      *Quote         `json:"quote,omitempty"`
+	File       *File          `json:"file,omitempty"`
+	Album      *Album         `json:"album,omitempty"`
+	Card       *cardview.View `json:"card,omitempty"`
+	Summary    string         `json:"summary,omitempty"`
+	Reactions  []Reaction     `json:"reactions,omitempty"`
+	MayForward bool           `json:"mayForward,omitempty"`
+	MayReply   bool           `json:"mayReply,omitempty"`
+	MayEdit    bool           `json:"mayEdit,omitempty"`
+	MayDelete  bool           `json:"mayDelete,omitempty"`
 }
 
 // Quote is the excerpt of the original message that a reply shows.
@@ -178,6 +179,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	for reaction := range r.Reactions.All() {
 		row.Reactions = append(row.Reactions, Reaction{reaction.Emoji, reaction.Count, reaction.Names, reaction.Mine, r.ReactionTo(reaction.Emoji)})
 	}
+	row.MayForward = sc.Mine && present.HasContent(*m)
 	if room, _ := s.OpenedRoom(); present.CanRead(m) && present.MayWrite(&room) {
 		row.MayReply, row.MayEdit, row.MayDelete = true, present.MayEdit(m), present.Own(m) || room.Admin
 	}

@@ -1,6 +1,7 @@
 // The messages between a page and a node. ../../protocol.go mirrors them in Go, and docs/protocol.md describes the encrypted
 // channel. Fields may only be added, because a page can fail over to a node of another version. An omitted field means false,
 // zero or empty.
+import type { IconName } from "./views/icons";
 
 /** The first message on a channel for the conversation. The node answers with `door` or `ended`. */
 export interface Hello {
@@ -33,7 +34,11 @@ export interface Transfer {
   /** `Entered.ticket` of a channel that is still open at the same node. */
   ticket: string;
   /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. */
-  download?: { as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text"; room?: string; id: string };
+  download?: {
+    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "backup";
+    room?: string;
+    id: string;
+  };
   /** The node sends the message once it has `size` bytes, and answers with `done` or `ended`. */
   upload?: { name: string; size: number; draft: Draft };
 }
@@ -101,8 +106,57 @@ export type Call = { id?: number } & (
   | { call: "leave"; room: string }
   /** Accepts or refuses the join request `key`. Without a key, it answers the request for a direct conversation. */
   | { call: "admit"; room: string; key?: string; yes: boolean }
+  /** Removes a member. Only earlier versions of the page make this call. */
   | { call: "remove"; room: string; key: string }
+  /**
+   * Opens a menu, and takes the item with each id of `path` in turn. The node refuses an item that it does not offer now. The last
+   * item gets `values`, by field id. The answer may have a `dialog` with its `path`, a notice in `text`, a `room` that was opened,
+   * and a `backup`. It may overtake the answers to earlier calls. `stale` follows once, when a live dialog may have changed.
+   */
+  | ({ call: "act"; path: string[]; values?: Record<string, string[]> } & Subject)
 );
+
+/** A menu of the node's owner. `key` is a `Member.key`, and `keys` are the messages to forward. */
+export type Subject =
+  | { menu: "account" }
+  | { menu: "room"; room: string }
+  | { menu: "member"; room: string; key: string }
+  | { menu: "forward"; room: string; keys: string[] };
+
+/** A menu, a confirmation or a form. `Dialog` in internal/view/action documents the fields. */
+export interface Dialog {
+  title: string;
+  text?: string;
+  code?: { text: string; caption?: string; lines?: string[]; qr?: string[]; copy?: string; open?: string };
+  steps?: string[];
+  notes?: string[];
+  fields?: Field[];
+  items?: MenuItem[];
+  submit?: MenuItem;
+  live?: boolean;
+  print?: boolean;
+}
+
+export interface Field {
+  id: string;
+  /** A ticked checkbox has the value "on". "one" and "many" have the ids of the chosen `options` as values. */
+  kind: "text" | "password" | "checkbox" | "one" | "many";
+  label: string;
+  about?: string;
+  value?: string;
+  options?: MenuItem[];
+}
+
+export interface MenuItem {
+  /** Omitted if the line cannot be chosen. */
+  id?: string;
+  label: string;
+  below?: string;
+  icon?: IconName;
+  danger?: boolean;
+  /** The state of a switch. Unlike other fields, it is sent when it is false. */
+  on?: boolean;
+}
 
 /** A message from the node. One field is set, except that `declined`, `missed` and `now` accompany other fields. */
 export interface Frame {
@@ -125,7 +179,13 @@ export interface Frame {
   /** A notification of new messages, sent while `seen` is false. Without `text`, it removes the room's notification. */
   notify?: { room: string; title?: string; text?: string };
   /** Starts a download. `type` is the MIME type of a validated picture, or else "application/octet-stream". */
-  file?: { name?: string; type: string; size: number };
+  file?: {
+    name?: string;
+    type: string;
+    size: number;
+    /** The size is not known in advance, so `size` is only an upper limit. */
+    streamed?: boolean;
+  };
   done?: boolean;
   /** A vote that the node had accepted does not count, because it was ordered after the card closed. */
   refused?: Refusal;
@@ -160,6 +220,8 @@ export interface Entered {
   /** The maximum sizes of an upload and of a message text, in bytes. */
   maxFile: number;
   maxText: number;
+  /** With `Door.mine`: the items of the menu "account". */
+  menu?: MenuItem[];
 }
 
 export interface Refusal {
@@ -200,6 +262,10 @@ export interface Answer {
   qr?: string[];
   card?: Card;
   voters?: { key: string; text: string }[];
+  dialog?: Dialog;
+  path?: string[];
+  /** The id with which a backup can be downloaded once, as "backup". */
+  backup?: string;
 }
 
 /** What has changed since the last view on this channel. The first has all fields. */
@@ -343,6 +409,7 @@ export interface Row {
   reactions?: { emoji: string; count: string; names: string; mine?: boolean; on: string }[];
   /** `mayReply` also permits reacting, and pinning if `Head.mayPin` is set. */
   mayReply?: boolean;
+  mayForward?: boolean;
   mayEdit?: boolean;
   mayDelete?: boolean;
 }
@@ -410,8 +477,8 @@ export interface Member {
   note?: string;
   below?: string;
   online?: boolean;
+  /** For earlier versions of the page: whether to offer the call "remove", and the text of its confirmation. */
   mayRemove?: boolean;
-  /** The confirmation text for removing this member. Set if `mayRemove` is. */
   removeAbout?: string;
 }
 

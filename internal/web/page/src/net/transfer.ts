@@ -62,7 +62,7 @@ export function download(what: NonNullable<Transfer["download"]>, signal: AbortS
       } else if (got.ended) return got.ended;
       else if (got.file) file = got.file;
       else if (got.done) {
-        if (!file || size !== (file.size ?? 0)) return offline();
+        if (!file || (!file.streamed && size !== (file.size ?? 0))) return offline();
         const type = what.as !== "file" && pictureTypes.test(file.type) ? file.type : inert;
         return new File([...blobs, ...pieces], file.name ?? "", { type });
       }

@@ -1,4 +1,4 @@
-// Message actions: react, reply, copy, edit, pin and delete.
+// Message actions: react, reply, copy, forward, edit, pin and delete.
 import { useState } from "preact/hooks";
 import { setAbout } from "../model/compose";
 import { drop, type Item, post } from "../model/outbox";
@@ -7,9 +7,11 @@ import { act } from "../model/view";
 import type { Draft, Row } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
+import { openMenu } from "./dialog";
 import { composerField, summary } from "./draft";
 import { IconButton } from "./icons";
-import { SearchField, useAnswer } from "./search";
+import { useAnswer } from "./search";
+import { SearchField } from "./searchfield";
 import { Choice, closeSheet, confirm, openSheet, type Point, Sheet } from "./sheet";
 
 const usualEmoji = ["👍", "❤️", "😂", "🎉", "😮", "🙏"];
@@ -51,10 +53,8 @@ async function copyText(row: Row) {
 
 export function MessageMenu({ room, row, item, at }: { room: string; row: Row; item?: Item; at: Point }) {
   const about = row.card && row.card.type !== "minutes" ? `${t("DeleteAbout")} ${t("DeleteCard")}` : t("DeleteAbout");
-  const remove = () =>
-    confirm(t("DeleteTitle"), about, t("DeleteForAll"), () =>
-      (row.album?.tiles ?? [row]).map(({ key }) => change(room, key, "deleted")),
-    );
+  const keys = (row.album?.tiles ?? [row]).map(({ key }) => key);
+  const remove = () => confirm(t("DeleteTitle"), about, t("DeleteForAll"), () => keys.map((key) => change(room, key, "deleted")));
   const pin = () => change(room, row.key, row.pinned ? "unpinned" : "pinned");
   return (
     <Sheet title={t("Message")} at={at}>
@@ -70,6 +70,7 @@ export function MessageMenu({ room, row, item, at }: { room: string; row: Row; i
       )}
       {row.mayReply && <Choice icon="reply" label={t("Reply")} run={() => reply(row)} />}
       {row.text && <Choice icon="copy" label={t("Copy")} run={() => copyText(row)} />}
+      {row.mayForward && <Choice icon="forward" label={t("Forward")} run={() => openMenu({ menu: "forward", room, keys })} />}
       {row.mayEdit && <Choice icon="edit" label={t("Edit")} run={() => edit(row)} />}
       {row.mayReply && state.head.mayPin && <Choice icon="pin" label={row.pinned ? t("Unpin") : t("Pin")} run={pin} />}
       {row.mayDelete && <Choice icon="trash" label={t("Delete")} danger run={remove} />}

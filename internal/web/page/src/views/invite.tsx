@@ -6,6 +6,8 @@ import { ask, offline, temporary } from "../net/calls";
 import type { Answer } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
+import { openMenu } from "./dialog";
+import { QR } from "./qr";
 import { confirm, openSheet, Prompt, Sheet } from "./sheet";
 
 /** How often a displayed invite code is revalidated, and how long it stays visible if the node does not respond. */
@@ -89,6 +91,9 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
       )}
       {text && phones && (
         <div class="buttons">
+          <button type="button" class="button" onClick={() => openMenu({ menu: "room", room }, { path: ["print"] })}>
+            {t("PhonesPrint")}
+          </button>
           <button
             type="button"
             class="button"
@@ -99,16 +104,5 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
         </div>
       )}
     </Sheet>
-  );
-}
-
-export function QR({ lines }: { lines: string[] }) {
-  const quiet = 4;
-  const side = lines.length + 2 * quiet;
-  const path = lines.map((line, y) => line.replace(/./g, (bit, x) => (bit === "1" ? `M${x} ${y}h1v1h-1z` : ""))).join("");
-  return (
-    <svg class="qr" viewBox={`${-quiet} ${-quiet} ${side} ${side}`} role="img" aria-label={t("PageQR")}>
-      <path d={path} />
-    </svg>
   );
 }

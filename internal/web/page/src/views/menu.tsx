@@ -2,10 +2,12 @@
 import { anywhere, enterAs, forget, moveTo } from "../model/link";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
+import { line } from "../net/calls";
 import type { Server } from "../protocol";
 import { t } from "../words";
 import { OwnKey } from "./cardacts";
 import { confirmBrowser } from "./claim";
+import { Item, openMenu } from "./dialog";
 import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
@@ -54,6 +56,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   return (
     <Sheet title={t("PageMenu")} at={at}>
       {installers.length > 0 && <Choice icon="save" label={t("PageInstall")} run={offer} />}
+      {room && door?.mine && <Choice icon="info" label={t("About")} run={() => openMenu({ menu: "room", room })} />}
       {room && <Choice icon="people" label={t("Members")} run={() => openSheet(<Members room={room} />)} />}
       {room && door?.mine && head.mayInvite && (
         <>
@@ -61,6 +64,10 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
           <Choice icon="phone" label={t("PagePhones")} run={() => invite("phones", room)} />
         </>
       )}
+      {general &&
+        line?.entered.menu?.map((item) => (
+          <Item key={item.id} item={item} choose={(id) => openMenu({ menu: "account" }, { path: [id] })} />
+        ))}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
       {mailbox && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox(mailbox)} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}

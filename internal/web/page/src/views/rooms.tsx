@@ -5,11 +5,13 @@ import { go } from "../model/view";
 import type { Room } from "../protocol";
 import { t } from "../words";
 import { Banner } from "./chat";
+import { openMenu } from "./dialog";
 import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
 import { askToCreate, askToJoin } from "./invite";
 import { MainMenu } from "./menu";
-import { Hits, SearchField, useAnswer } from "./search";
+import { Hits, useAnswer } from "./search";
+import { SearchField } from "./searchfield";
 import { below, openSheet } from "./sheet";
 
 export function Rooms() {
@@ -60,7 +62,16 @@ export function Rooms() {
 
 const RoomView = ({ room }: { room: Room }) => (
   <li>
-    <button type="button" class="entry" aria-current={wide.matches && room.id === state.head.room} onClick={() => go(room.id)}>
+    <button
+      type="button"
+      class="entry"
+      aria-current={wide.matches && room.id === state.head.room}
+      onClick={() => go(room.id)}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        void openMenu({ menu: "room", room: room.id }, { at: { x: event.clientX, y: event.clientY, held: true } });
+      }}
+    >
       <Avatar face={room.face} room={room.id} />
       <span class="lines">
         <span class="split">
@@ -72,6 +83,7 @@ const RoomView = ({ room }: { room: Room }) => (
             {room.who && <bdi>{room.who.replace(/:?\s*$/, ": ")}</bdi>}
             <bdi>{room.preview}</bdi>
           </small>
+          {room.muted && <Icon name="muted" />}
           {room.pinned && <Icon name="pin" />}
           {(room.unread || room.marked || room.mentioned) && (
             <span class={room.muted ? "badge quiet" : "badge"}>

@@ -1,11 +1,12 @@
 // Message search, and the components that other searches reuse.
 import { useEffect, useState } from "preact/hooks";
-import { reason, state } from "../model/state";
+import { state } from "../model/state";
 import { act, go } from "../model/view";
 import { ask } from "../net/calls";
 import type { Answer, Call, Hit } from "../protocol";
 import { t } from "../words";
 import { Avatar } from "./face";
+import { SearchField } from "./searchfield";
 import { closeSheet, Sheet } from "./sheet";
 import { Spans } from "./text";
 
@@ -25,34 +26,6 @@ export function useAnswer(call?: Call, version?: number): Answer | undefined {
   }, [JSON.stringify(call), state.online, version]);
   return call && answer;
 }
-
-interface FieldProps {
-  label: string;
-  /** The placeholder text, if the label is too long to serve as one. */
-  hint?: string;
-  text: string;
-  setText: (text: string) => void;
-  answer?: Answer;
-  found: number;
-  focus?: boolean;
-}
-
-export const SearchField = ({ label, hint, text, setText, answer, found, focus }: FieldProps) => (
-  <div class="search">
-    <input
-      type="search"
-      dir="auto"
-      aria-label={label}
-      placeholder={hint ?? label}
-      data-focus={focus}
-      value={text}
-      onInput={(event) => setText(event.currentTarget.value)}
-    />
-    <p class="muted" role="status">
-      {answer?.error ? reason(answer.error) : answer && (answer.text || (found === 0 && t("Nothing")))}
-    </p>
-  </div>
-);
 
 /** Shows search results, with a button that loads older ones. */
 export function Hits({ call, answer }: { call?: Call & { call: "search" }; answer?: Answer }) {

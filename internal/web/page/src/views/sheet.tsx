@@ -45,11 +45,13 @@ interface Props {
   title: string;
   /** Makes the dialog a menu, which has no heading and opens at this point on wide screens. */
   at?: Point;
-  kind?: "tall" | "viewer";
+  kind?: "tall" | "viewer" | "paper";
+  /** Adds a button that returns to the previous dialog. */
+  back?: () => unknown;
   children: ComponentChildren;
 }
 
-export function Sheet({ title, at, kind, children }: Props) {
+export function Sheet({ title, at, kind, back, children }: Props) {
   const box = useRef<HTMLDivElement>(null);
   const pressed = useRef<EventTarget | null>(null);
   useLayoutEffect(() => {
@@ -89,6 +91,7 @@ export function Sheet({ title, at, kind, children }: Props) {
       <div class="sheet" role="dialog" aria-modal="true" aria-label={title} tabIndex={-1} ref={box}>
         {!at && (
           <div class="bar">
+            {back && <IconButton icon="back" label={t("Back")} onClick={back} />}
             <h2 dir="auto">{title}</h2>
             <IconButton icon="close" label={t("Close")} onClick={() => closeSheet()} />
           </div>

@@ -6,7 +6,7 @@ import type { Card, Wall } from "../protocol";
 import { t } from "../words";
 import { Closing, Heading, ItemLines, Mark, Outcome } from "./card";
 import { Icon } from "./icons";
-import { QR } from "./invite";
+import { QR } from "./qr";
 
 /** The range and step of a column's font size, in percent. */
 const [largest, smallest, step] = [150, 30, 5];
