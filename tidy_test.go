@@ -119,6 +119,7 @@ var closed = []struct {
 	{"ordering/...", []string{"ordering/..."}, nil},
 	{"election/...", []string{"ordering/...", "election/..."}, nil},
 	{"internal/autotls", nil, []string{"github.com/caddyserver/certmagic", "github.com/mholt/acmez", "go.uber.org/zap", "golang.org/x/net/idna"}},
+	{"internal/web/webpush/...", nil, nil},
 	{"e2e/judge", nil, nil}, // else it could share our mistakes
 }
 
