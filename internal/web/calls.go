@@ -62,6 +62,8 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 		return v.sendDraft(&c.Draft, "")
 	case "confirm":
 		return v.confirmClaim(c.Text, c.Key)
+	case "push":
+		return v.servePush(&c.Push, a)
 	case "typing":
 		v.session.Typing(c.Room)
 	case "look":

@@ -49,6 +49,7 @@ type call struct {
 	Seen, Following, Yes  bool
 	Watch                 bool
 	Keys                  []string
+	Push                  pushRequest
 	Before                uint64
 	Draft                 draft
 

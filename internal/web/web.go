@@ -29,6 +29,7 @@ import (
 type Node interface {
 	ownerNode
 	claimNode
+	pushNode
 	chat.Cards
 
 	PageListener() net.Listener
@@ -46,6 +47,8 @@ type Config struct {
 	TLS     *tls.Config // nil: plain HTTP
 	Proxied bool        // behind a proxy, so remote addresses do not identify clients
 	Log     *slog.Logger
+
+	pushTransport http.RoundTripper // test hook: replaces the connections to push services
 }
 
 // HTTP server limits.
@@ -64,6 +67,7 @@ type server struct {
 	quotas     quotaTable
 	claims     claimTable
 	pictures   *pictureCache
+	pusher     *pusher
 	sessions   sync.Map       // active page sessions, by ticket
 	channels   sync.WaitGroup // counts open connections, which outlive their channels
 }
@@ -71,6 +75,10 @@ type server struct {
 // Serve serves the page until ctx ends, and then returns nil.
 func Serve(ctx context.Context, n Node, cfg Config) error {
 	s := &server{Config: cfg, node: n, roomCaches: reader.RoomCaches{Node: n}, pictures: newPictureCache()}
+	var err error
+	if s.pusher, err = newPusher(ctx, n, cfg, &s.sessions); err != nil {
+		return err
+	}
 	channels := &sealed.Server{Key: n.PageKey(), Serve: s.serveChannel, Max: maxChannels, MaxHost: maxHostChannels}
 	connections := &connections{maxHost: maxHostConnections, open: &s.channels}
 	if cfg.Proxied {
@@ -83,8 +91,9 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 	} else {
 		channels.Handle(mux)
 	}
-	tunnelsCtx, stopTunnels := context.WithCancel(ctx)
-	s.channels.Go(func() { s.serveTunnels(tunnelsCtx, forwarding) })
+	tasksCtx, stopTasks := context.WithCancel(ctx)
+	s.channels.Go(func() { s.serveTunnels(tasksCtx, forwarding) })
+	s.channels.Go(func() { s.pusher.run(tasksCtx) })
 	mux.HandleFunc("GET /installers/{$}", s.listInstallers)
 	mux.HandleFunc("GET /installers/{name}", s.sendInstaller)
 	mux.Handle("GET /", page.Handler())
@@ -108,9 +117,9 @@ func Serve(ctx context.Context, n Node, cfg Config) error {
 		l = tls.NewListener(l, only)
 	}
 	defer context.AfterFunc(ctx, func() { srv.Close() })()
-	err := srv.Serve(l)
+	err = srv.Serve(l)
 	srv.Close()
-	stopTunnels()
+	stopTasks()
 	s.channels.Wait()
 	if ctx.Err() != nil || errors.Is(err, net.ErrClosed) {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -23,7 +24,11 @@ const (
 // room gets at most one notification per [notifyInterval], covering all messages of that interval.
 type notifier struct {
 	rooms map[string]*notifyState // by room id
+	votes atomic.Bool             // a new vote counts as a mention
 }
+
+// NotifyOfVotes makes the session notify the user of a new vote as it does of a mention.
+func (s *Session) NotifyOfVotes() { s.notifier.votes.Store(true) }
 
 // notifyState is the state of one room's notifications.
 type notifyState struct {
@@ -68,12 +73,18 @@ func (n *notifyState) due(lang locale.Language, r *chat.Room, now time.Time) (No
 	if n.count == 0 || now.Before(n.next) {
 		return Notification{}, false
 	}
-	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: notificationText(lang, n.newest), Open: lang.Tr(phrase.Open)}
-	if n.count > 1 {
-		note.Title += " (" + lang.NewMessages(n.count) + ")"
-	}
+	note := NotificationOf(lang, r, n.newest, n.count)
 	n.count, n.newest, n.shown, n.next = 0, nil, true, now.Add(notifyInterval)
 	return note, true
+}
+
+// NotificationOf returns the notification for count new messages in a room, the last of which is newest.
+func NotificationOf(lang locale.Language, r *chat.Room, newest *chat.Message, count int) Notification {
+	note := Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: notificationText(lang, newest), Open: lang.Tr(phrase.Open)}
+	if count > 1 {
+		note.Title += " (" + lang.NewMessages(count) + ")"
+	}
+	return note
 }
 
 // joinRequest returns a notification for a new join request. Each request is reported at most once.
@@ -178,7 +189,8 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		NameBook{}.With(members).All(yield)
 	}
 	n.collect(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
-		return alert == chat.NotifyAll || r.Kind == chat.Direct || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
+		vote := m.Card == chat.CardPoll && s.notifier.votes.Load()
+		return alert == chat.NotifyAll || r.Kind == chat.Direct || vote || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	})
 }
 

@@ -43,7 +43,8 @@ type Conn struct {
 	pieces  chan []byte // decrypted frames, excluding heartbeats
 	file    []byte      // unread remainder of the last PieceFile frame
 	silent  atomic.Int32
-	reading sync.Mutex // guards the field in, and keeps pieces in order
+	heardAt atomic.Int64 // when the last frame arrived, in Unix nanoseconds
+	reading sync.Mutex   // guards the field in, and keeps pieces in order
 	in      *noise.CipherState
 
 	writing sync.Mutex // guards the fields below
@@ -58,6 +59,9 @@ func newConn(ctx context.Context, w http.ResponseWriter, r *http.Request) *Conn 
 		pieces: make(chan []byte), heard: wake.New(), trailer: time.NewTimer(trailerDelay),
 	}
 }
+
+// Heard returns when the page has last sent a frame.
+func (c *Conn) Heard() time.Time { return time.Unix(0, c.heardAt.Load()) }
 
 // WatchSilence calls report with true when the page has sent no frame for the duration limit, and with false when
 // it sends one again. It returns when ctx ends. Only one goroutine may call it.
@@ -123,6 +127,7 @@ func (c *Conn) receive(body io.Reader) error {
 		return err
 	}
 	c.heard.Wake()
+	c.heardAt.Store(time.Now().UnixNano())
 	if c.silent.Store(0); len(piece) == 0 {
 		return nil
 	}

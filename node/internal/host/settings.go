@@ -59,4 +59,6 @@ const (
 	SettingVisitor    = "phones/visitor/"   // + address id + "/" + person key in hex: a visitor who used that address, as JSON
 	SettingPageOrigin = "phones/origin/"    // + device in hex: the web address of that mailbox
 	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
+
+	SettingPush = "phones/push/" // + its id: a Web Push subscription, in the format of the web server
 )

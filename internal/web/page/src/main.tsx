@@ -22,12 +22,15 @@ onUpdate(() => {
 // The manifest's start URL has no access code, so a launch from the home screen reuses the last code that worked.
 const lastCode = common.get<string>("code");
 if (!location.hash && lastCode && standalone) history.replaceState(null, "", lastCode);
+// The service worker appends the room of a tapped notification to the URL.
+const [fragment = "", tapped] = location.hash.split("?room=");
+if (tapped) history.replaceState(null, "", fragment);
 unpack();
 const code = parseCode(location.hash);
 if (code) {
   start(code);
   startCopies();
-  void install();
+  void install(tapped);
 } else update({ stage: "ended", notice: location.hash ? t("PageDamaged") : t("PageScan") });
 
 addEventListener("hashchange", () => location.reload());

@@ -1,6 +1,8 @@
 // The messages between a page and a node. ../../protocol.go mirrors them in Go, and docs/protocol.md describes the encrypted
 // channel. Fields may only be added, because a page can fail over to a node of another version. An omitted field means false,
 // zero or empty.
+
+import type { PushRequest } from "./model/push";
 import type { IconName } from "./views/icons";
 
 /** The first message on a channel for the conversation. The node answers with `door` or `ended`. */
@@ -64,6 +66,8 @@ export interface Draft {
 export type Call = { id?: number } & (
   | { call: "send"; draft: Draft }
   | { call: "typing"; room: string }
+  /** Manages the browser's Web Push subscription. */
+  | { call: "push"; push: PushRequest }
   /**
    * Reports the viewport; nothing counts as seen before the first report. `jump` is the last `Aim.jump` that the page has
    * scrolled to. `keys` identifies the visible messages, topmost first.

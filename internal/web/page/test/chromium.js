@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { chromium } from "playwright-core";
 import * as inside from "./inside.js";
+import { pushVerbs } from "./push.js";
 import { eventually, patienceMs } from "./shared.js";
 
 export async function launch(executablePath, flags) {
@@ -46,6 +47,7 @@ function verbs(page, tap) {
   const paint = () => page.evaluate(inside.settle);
 
   return {
+    ...pushVerbs(page),
     open: async (url) => void (await page.goto(url)),
     reload: async () => void (await page.reload()),
     close: () => page.goto("about:blank").then(() => {}),

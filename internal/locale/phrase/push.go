@@ -1,0 +1,18 @@
+package phrase
+
+// Texts about the page's notifications and the home screen, translated in ../translations/push.LANGUAGE.json.
+const (
+	PushImportant      = "Mentions, replies and votes"
+	PushImportantOwn   = "Mentions, direct messages and votes"
+	PushAbout          = "A notification is encrypted, and goes through the maker of your browser."
+	PushOnlyOpen       = "For now, notifications come only while this page is open."
+	PushNeedsHTTPS     = "Notifications need an https address, which this page does not have."
+	PushNeedsHome      = "On an iPhone or iPad, notifications need this page on the home screen."
+	PushStopped        = "Notifications have stopped. Open the page to renew them."
+	PushUnknownService = "This browser uses an unknown push service."
+	PushFull           = "This computer notifies too many browsers already."
+
+	HomeAdd      = "Add to home screen"
+	HomeSteps    = "Open your browser’s menu, and choose “Add to Home Screen”."
+	HomeStepsIOS = "Tap Share, then “Add to Home Screen”. If the new icon asks for your name, enter the same one and choose “That is me”."
+)

@@ -1,0 +1,87 @@
+package web
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/web/webpush"
+)
+
+// This file has the call with which a page manages its Web Push subscription.
+
+// Limits on the strings that a page stores with its subscription.
+const (
+	maxOriginBytes  = 300
+	maxBrowserBytes = 500
+)
+
+// pushRequest corresponds to PushRequest in page/src/model/push.ts, which documents the fields.
+type pushRequest struct {
+	Level                   string
+	Visible                 bool
+	Subscription            *webpush.Subscription
+	Secret, Origin, Browser string
+}
+
+// The values of pushRequest.Level. The empty level turns notifications off.
+const (
+	levelImportant = "important"
+	levelAll       = "all"
+)
+
+// servePush records whether the page is visible, and stores or deletes its subscription. It answers with the node's
+// VAPID key once the change is durable.
+func (v *pageSession) servePush(r *pushRequest, a *answer) error {
+	lang := v.screen.Lang
+	if r.Level != "" && r.Level != levelImportant && r.Level != levelAll || len(r.Origin) > maxOriginBytes || len(r.Browser) > maxBrowserBytes {
+		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
+	}
+	a.Key = v.pusher.sender.PublicKey()
+	v.pusher.pages.setVisible(v, r.Visible)
+	// Without a subscription, the page shows the notifications of its session, so those follow the level too.
+	v.session.NotifyOfVotes()
+	if r.Level == levelImportant {
+		v.session.SetAlert(chat.NotifyMentions)
+	} else {
+		v.session.SetAlert(chat.NotifyAll)
+	}
+	if r.Subscription == nil {
+		return nil
+	}
+	sum := sha256.Sum256([]byte(r.Subscription.Endpoint))
+	id := hex.EncodeToString(sum[:16])
+	if r.Level == "" {
+		return v.pusher.unsubscribe(v.ctx, id)
+	}
+	to, err := r.Subscription.Parse()
+	if errors.Is(err, webpush.ErrUnknownService) {
+		return &refusal{Code: chat.CodeForbidden, Text: lang.Tr(phrase.PushUnknownService)}
+	} else if err != nil {
+		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
+	}
+	local := v.isLocal(v.conn)
+	if d, err := v.node.Door(v.ctx, r.Secret, local); err != nil || d.Projector || d.Mine != v.Mine || d.RoomID != v.RoomID {
+		return v.codeEnded()
+	}
+	err = v.pusher.subscribe(v.ctx, id, to, pushRecord{
+		Subscription: *r.Subscription, Room: v.RoomID, Person: v.Person.ID, All: r.Level == levelAll, Lang: lang,
+		Secret: r.Secret, Local: local, Origin: r.Origin, Browser: r.Browser,
+	})
+	if errors.Is(err, errPushFull) {
+		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.PushFull)}
+	}
+	return err
+}
+
+// contactAt returns the contact for VAPID tokens. A node has no mail address, so the page's own address stands in for
+// one. A page on localhost has none either, and gets a placeholder, because Apple requires a contact.
+func contactAt(origin string) string {
+	if strings.HasPrefix(origin, "https://") {
+		return origin
+	}
+	return "mailto:nobody@example.org"
+}

@@ -1,0 +1,40 @@
+package web
+
+import (
+	"context"
+	"sync"
+	"time"
+)
+
+// openPages finds out whether a subscriber is looking at a page. It is safe for concurrent use.
+type openPages struct {
+	sessions *sync.Map // of the server
+	visible  sync.Map  // by *pageSession: what the page has last reported in a push call
+}
+
+func (p *openPages) setVisible(v *pageSession, visible bool) {
+	if _, known := p.visible.Swap(v, visible); !known {
+		context.AfterFunc(v.ctx, func() { p.visible.Delete(v) })
+	}
+}
+
+// subscriber identifies a phone user in a room or, with an empty room, one browser of the node's owner.
+type subscriber struct{ room, person string }
+
+// watching returns the people who have a visible page, with the time of that page's last frame. A phone that is locked
+// or loses its network may not report that, so a page counts only until it has been silent for awayAfter.
+func (p *openPages) watching(now time.Time) map[subscriber]time.Time {
+	heard := make(map[subscriber]time.Time)
+	for _, session := range p.sessions.Range {
+		v := session.(*pageSession)
+		visible, reported := p.visible.Load(v)
+		if !reported { // a browser of the same person in which notifications are off
+			visible = v.session.Seen()
+		}
+		who, last := subscriber{v.RoomID, v.Person.ID}, v.conn.Heard()
+		if visible.(bool) && now.Sub(last) < awayAfter && last.After(heard[who]) {
+			heard[who] = last
+		}
+	}
+	return heard
+}
