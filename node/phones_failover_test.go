@@ -61,9 +61,13 @@ func TestTheAddressOfAMailboxIsKeptAndMarkedWhileTheMailboxIsDown(t *testing.T) 
 	cfg := loopback(t, "box")
 	cfg.Mailbox, cfg.Web.Listen = true, free.Addr().String()
 	box, a := start(t, cfg), hosts(t, "Ana")[0]
-	a.uses(must(box.mailbox.NewLink(t.Context(), ""))(t).Link, false)
+	link := must(box.mailbox.NewLink(t.Context(), ""))(t)
+	a.uses(link.Link, false)
 	a.until("the mailbox forwards", func() bool { return a.openPhones().Anywhere != "" && !a.openPhones().AnywhereDown })
 	up := a.openPhones()
+	if tunnel := <-box.PageTunnels(); tunnel.Room != up.RoomID || tunnel.Link != link.ID {
+		t.Errorf("the tunnel counts for the room %q and the link %q", tunnel.Room, tunnel.Link)
+	}
 	box.stop()
 	a.until("the mailbox is down", func() bool { return a.openPhones().AnywhereDown })
 	a = a.restart()
