@@ -85,6 +85,7 @@ func (p *webPage) subscribes(service *pushtest.Service) *pushtest.Browser {
 	p.do("supply", b)
 	p.taps(part{{Role: "button", Begins: "(Menu|Settings)$"}}, button("Notifications"))
 	p.sees(wording("A notification is encrypted"))
+	p.isAccessible("the choice of notifications")
 	p.do("press", "Escape")
 	return b
 }
@@ -206,7 +207,7 @@ func TestTheMenuExplainsMissingNotificationsAndOffersTheHomeScreen(t *testing.T)
 	p.do("supply", nil)
 	p.sees(saying("status", "only while this page is open"))
 	h.ana.writes("Without push")
-	p.do("holds", `navigator.serviceWorker.ready.then((r) => r.getNotifications()).then(([n]) => n?.body === "Ana: Without push")`)
+	p.do("holds", `shown.includes("Ana: Without push")`)
 	p.do("hide", false)
 
 	p.taps(button("Menu"), button("Add to home screen"))

@@ -3,11 +3,15 @@ package web
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -345,5 +349,57 @@ func TestWithoutASubscriptionThePagesOwnNotificationsFollowTheLevel(t *testing.T
 	p.until("it is notified", func() bool { return p.Notify.Text != "" })
 	if p.Notify.Title != "Garden" || !strings.Contains(p.Notify.Text, "Lunch?") {
 		t.Errorf("got %+v", p.Notify)
+	}
+}
+
+func TestTheOwnerIsPushedARequestToJoin(t *testing.T) {
+	h := newPushHost(t)
+	h.ok(h.SetRule(h.ctx, h.room.ID, chat.RuleAsk, true))
+	h.until("approval is required", func(r chat.Room) bool { return len(r.Rules) > 0 })
+	address := must(h.OpenPhones(h.ctx, chat.PhoneOptions{Mine: true}))
+	own := h.browserOf(h.enter(address.URL, webtest.Person{Key: "own"}), address, "fcm.googleapis.com", levelImportant)
+	h.ok(own.tell())
+	must(webtest.Open(h.ctx, h.address.URL, webtest.Person{Name: "Bia"}))
+	own.gets("Garden", "“Bia” would like to join")
+}
+
+// countingNode counts how often new messages are read.
+type countingNode struct {
+	*node.Node
+	reads atomic.Int32
+}
+
+func (n *countingNode) Since(ctx context.Context, room string, arrival uint64, limit int) ([]chat.Message, error) {
+	n.reads.Add(1)
+	return n.Node.Since(ctx, room, arrival, limit)
+}
+
+func TestAllSubscriptionsOfAFullNodeShareOneReadAndLeaveNoTimer(t *testing.T) {
+	h := newPushHost(t)
+	h.subscribe("Bia", levelAll).Close()
+	records := must(h.PushSubscriptions(h.ctx))
+	record := slices.Collect(maps.Values(records))[0]
+	for i := len(records); i < maxSubscriptions; i++ {
+		records[fmt.Sprint(i)] = record
+	}
+	h.ok(h.SavePushSubscriptions(h.ctx, records))
+	n := &countingNode{Node: h.Node}
+	p := must(newPusher(h.ctx, n, Config{Log: slog.New(slog.DiscardHandler), pushTransport: h.service.Transport()}, new(sync.Map)))
+	if next := p.postDue(h.ctx, time.Now()); !next.IsZero() {
+		t.Errorf("an idle pusher wakes at %v", next)
+	}
+	h.say("To all")
+	n.reads.Store(0)
+	p.readNews(h.ctx, chat.Changes{All: true})
+	queued := 0
+	for _, s := range p.subscriptions {
+		queued += len(s.pending)
+	}
+	if queued != maxSubscriptions || n.reads.Load() != 1 {
+		t.Errorf("%d reads queue %d pushes", n.reads.Load(), queued)
+	}
+	go func() { (<-p.calls)() }()
+	if err := p.subscribe(h.ctx, "one more", nil, pushRecord{Room: h.room.ID, Person: "another"}); !errors.Is(err, errPushFull) {
+		t.Errorf("a subscription above the limit: %v", err)
 	}
 }

@@ -139,7 +139,7 @@ func (n *roomNews) addMessage(ctx context.Context, m *chat.Message) {
 		return present.NotificationOf(lang, room, &message, count)
 	}
 	for _, s := range n.audience.subscriptions {
-		if !n.owner && m.SenderID == s.Person {
+		if !n.owner && m.SenderID == n.users[s.Person].ID {
 			continue
 		}
 		important := m.Card == chat.CardPoll || room.Kind == chat.Direct || concerns(s.Person)
@@ -163,7 +163,8 @@ func (n *roomNews) concerns(ctx context.Context, m *chat.Message) func(person st
 		return func(string) bool { return concerned }
 	}
 	return func(person string) bool {
-		return answered.SenderID == person || markup.Mentioned(m.Text, n.users[person].Name, names)
+		user := n.users[person] // after a merge, the person that remains
+		return n.users[answered.SenderID].ID == user.ID || markup.Mentioned(m.Text, user.Name, names)
 	}
 }
 

@@ -71,7 +71,13 @@ self.addEventListener("fetch", (event) => {
   }
 });
 
-self.addEventListener("push", (event) => event.waitUntil(notify(event.data?.json())));
+// One push at a time, so that the later of two with the same tag stays.
+let lastPush = Promise.resolve();
+self.addEventListener("push", (event) => {
+  const next = () => notify(event.data?.json());
+  lastPush = lastPush.then(next, next);
+  event.waitUntil(lastPush);
+});
 self.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(notify()));
 
 self.addEventListener("notificationclick", (event) => {

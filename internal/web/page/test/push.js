@@ -25,6 +25,17 @@ function standIn() {
   Object.defineProperty(ServiceWorkerRegistration.prototype, "pushManager", manager);
 }
 
+/** Lists in `self.shown` the texts of the notifications that have been shown. */
+function recordNotifications() {
+  if (self.shown) return;
+  self.shown = [];
+  const show = ServiceWorkerRegistration.prototype.showNotification;
+  ServiceWorkerRegistration.prototype.showNotification = async function (title, options) {
+    await show.call(this, title, options);
+    self.shown.push(options.body);
+  };
+}
+
 export function pushVerbs(page) {
   const context = page.context();
   const registrations = new Map();
@@ -43,7 +54,9 @@ export function pushVerbs(page) {
     /** Must precede the loading of the page. */
     allowPush: async () => {
       await context.grantPermissions(["notifications"]);
-      await context.addInitScript(`if (isSecureContext && window.ServiceWorkerRegistration) (${standIn})()`);
+      await context.addInitScript(
+        `if (isSecureContext && window.ServiceWorkerRegistration) (${standIn})(), (${recordNotifications})()`,
+      );
       tools = await context.newCDPSession(page);
       tools.on("ServiceWorker.workerRegistrationUpdated", (update) => {
         for (const one of update.registrations) registrations.set(one.registrationId, one);
@@ -54,13 +67,11 @@ export function pushVerbs(page) {
     supply: (subscription) => page.evaluate((json) => void window.supply(json), subscription),
     deliver: async (data) => {
       const { registrationId, scopeURL } = await pushRegistration();
+      await inWorker(recordNotifications);
       await tools.send("ServiceWorker.deliverPushMessage", { origin: new URL(scopeURL).origin, registrationId, data });
     },
-    /** Waits until the worker shows a notification with this text, and returns its title. */
-    notification: (text) =>
-      eventually(() =>
-        inWorker(async (text) => (await registration.getNotifications()).find((n) => n.body === text)?.title, text),
-      ),
+    /** Waits until the worker has shown a text. Polling getNotifications can make Chromium forget one that it is about to show. */
+    notification: (text) => eventually(() => inWorker((text) => self.shown.includes(text), text)),
     /** Taps a notification, and returns the URL that the worker opens, if any. Only a real tap may open or focus a window. */
     tapNotification: (text) =>
       inWorker(async (text) => {
