@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -74,4 +75,23 @@ func (v *pageSession) act(ctx context.Context, c *call, a *answer) error {
 		a.Backup = v.offerBackup(out.Passphrase)
 	}
 	return nil
+}
+
+// listsDiffer reports whether the rooms have changed in a way that a live dialog shows.
+func listsDiffer(before, now []chat.Room) bool {
+	was := make(map[string]*chat.Room, len(before))
+	for i := range before {
+		was[before[i].ID] = &before[i]
+	}
+	for i := range now {
+		a, b := was[now[i].ID], &now[i]
+		if a == nil {
+			continue // a new room has no dialog yet
+		}
+		joining := slices.Equal(a.Rules, b.Rules) && slices.Equal(a.Newcomers, b.Newcomers) && slices.Equal(a.Refused, b.Refused)
+		if !joining || a.Admin != b.Admin || !slices.Equal(a.Mailboxes, b.Mailboxes) || !slices.Equal(a.Settlers, b.Settlers) {
+			return true
+		}
+	}
+	return false
 }

@@ -135,7 +135,8 @@ func (v *pageSession) send(f frame) {
 
 // draw sends the page the differences between s and the previous snapshot.
 func (v *pageSession) draw(s *present.Snapshot) {
-	if old := v.shown.Swap(s); old.Looks != s.Looks && v.watching.Swap(false) {
+	if old := v.shown.Swap(s); v.watching.Load() && (old.Looks != s.Looks || v.Mine && listsDiffer(old.View.Rooms, s.View.Rooms)) {
+		v.watching.Store(false)
 		v.send(frame{Stale: true})
 	}
 	u := v.screen.Update(s)

@@ -42,12 +42,6 @@ function show(way: Way, { dialog, path = [], room, text }: Answer) {
   else closeSheet();
 }
 
-async function saveBackup(id: string) {
-  const file = await download({ as: "backup", id }, new AbortController().signal);
-  if (!(file instanceof File)) return file;
-  saveFile(file, file.name);
-}
-
 function DialogView({ way, first }: { way: Way; first: Dialog }) {
   const [dialog, setDialog] = useState(first);
   const [status, setStatus] = useState<{ busy?: boolean; error?: string }>({});
@@ -65,8 +59,9 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
     const values = form && Object.fromEntries((fields ?? []).map((field) => [field.id, form.getAll(field.id) as string[]]));
     setStatus({ busy: true });
     const answer = await ask({ call: "act", ...of, path: [...path, id], values });
-    const error = answer.error ?? (answer.backup && (await saveBackup(answer.backup)));
-    setStatus({ error: error ? reason(error) : "" });
+    const backup = answer.backup ? await download({ as: "backup", id: answer.backup }, new AbortController().signal) : undefined;
+    const error = answer.error ?? (backup instanceof File ? undefined : backup);
+    setStatus({ error: error && reason(error) });
     const depth = answer.path?.length ?? 0;
     if (state.sheet !== sheet) {
       if (error || answer.text) toast(error ? reason(error) : (answer.text ?? ""));
@@ -74,6 +69,7 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
     else if (live && answer.dialog?.live && depth === path.length) setDialog(answer.dialog);
     else if (depth < path.length && answer.dialog) show({ of, path }, answer);
     else show({ of, path, back: depth > path.length || live ? () => openMenu(of, way) : back }, answer);
+    if (backup instanceof File) saveFile(backup, backup.name); // last, because its warning must replace the notice
   };
   const onSubmit = (event: Event) => {
     event.preventDefault();
@@ -82,7 +78,7 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
   return (
     <Sheet title={title} at={at} back={back} kind={dialog.print ? "paper" : undefined}>
       {text && <p dir="auto">{text}</p>}
-      {code?.qr && <QR lines={code.qr} />}
+      {code?.qr && <QR lines={code.qr} small />}
       {steps && (
         <ol>
           {steps.map((step) => (
@@ -117,7 +113,7 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
       {items?.map((item, i) => (
         <Item key={item.on === undefined ? (item.id ?? i) : item.label} item={item} choose={choose} />
       ))}
-      <form onSubmit={onSubmit} aria-busy={status.busy}>
+      <form onSubmit={onSubmit} onInput={() => status.error && setStatus({})} aria-busy={status.busy}>
         {fields?.map((field, i) => (
           <Input key={field.id} field={field} focus={i === 0} />
         ))}
