@@ -38,9 +38,7 @@ type Node interface {
 	present.MembersNode
 	present.InviteNode
 	CreateRoom(ctx context.Context, name string, order chat.Order) (chat.Room, error)
-	RenameRoom(ctx context.Context, room, name string) error
 	SetRoomSettings(ctx context.Context, room string, s chat.RoomSettings) error
-	SetRule(ctx context.Context, room string, rule chat.Rule, on bool) error
 	SwitchOrder(ctx context.Context, room string, order chat.Order) error
 	RecoverRoom(ctx context.Context, room string) error
 	DeleteRoom(ctx context.Context, room string, force bool) error

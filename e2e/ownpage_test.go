@@ -1,0 +1,344 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/client"
+)
+
+// study is a hall in which Ana uses her own page at 1280 × 800, and Bruno is a member on another laptop.
+type study struct {
+	*hall
+	*webPage
+	t     *testing.T
+	bruno *laptop
+	his   *process // his terminal
+}
+
+func newStudy(t *testing.T) *study {
+	t.Helper()
+	t.Parallel()
+	s := &study{hall: newHall(t, "chromium"), t: t}
+	s.bruno = s.village.laptop(2)
+	s.bruno.up("--join", strings.TrimSpace(s.host.command("invite", "lobby")))
+	s.bruno.joined()
+	s.his = s.bruno.attach("Bruno")
+	s.his.writes("Rehearsal is on Thursday")
+	s.webPage = s.hall.opens(s.host.phoneAddress("--mine").URL, device{Desktop: true})
+	s.do("resize", 1280, 800)
+	s.sees(row("Rehearsal is on Thursday"))
+	return s
+}
+
+// item is a line of the open dialog whose name begins with a text.
+func item(text string) part { return openDialog.with(part{{Role: "button", Begins: text}}) }
+
+// picks chooses lines of one dialog after the other.
+func (s *study) picks(texts ...string) {
+	s.t.Helper()
+	for _, text := range texts {
+		s.taps(item(text))
+	}
+}
+
+// inRoomMenu chooses lines, beginning in the menu of the open conversation.
+func (s *study) inRoomMenu(texts ...string) {
+	s.t.Helper()
+	s.taps(button("Menu"))
+	s.picks(append([]string{"Conversation info"}, texts...)...)
+}
+
+// confirms presses a button of the dialog with a title.
+func (s *study) confirms(title, label string) {
+	s.t.Helper()
+	s.taps(named("dialog", title).with(button(label)))
+}
+
+func (s *study) closes() {
+	s.t.Helper()
+	s.do("press", "Escape")
+	s.do("lacks", openDialog)
+}
+
+// looks checks the screen with axe. If E2E_SHOTS is set, it also saves pictures of it there.
+func (s *study) looks(screen string) {
+	s.t.Helper()
+	s.isAccessible(screen)
+	dir := os.Getenv("E2E_SHOTS")
+	if dir == "" {
+		return
+	}
+	for i, size := range [][2]int{{360, 640}, {1280, 800}} {
+		s.do("resize", size[0], size[1])
+		s.do("theme", themes[i])
+		s.do("shot", filepath.Join(dir, fmt.Sprintf("own-%d_%s.png", size[0], screen)))
+	}
+}
+
+func (m *member) client() *client.Client {
+	m.t.Helper()
+	node, err := client.Local(m.dir)
+	must(m.t, err)
+	m.t.Cleanup(func() { node.Close() })
+	return node
+}
+
+func TestTheOwnerManagesMembersFromThePage(t *testing.T) {
+	s := newStudy(t)
+	s.looks("conversation")
+	bruno := func(texts ...string) {
+		t.Helper()
+		s.taps(button("Menu"))
+		s.picks("Members")
+		s.taps(named("list", "Members").with(saying("button", "Bruno")))
+		s.sees(named("dialog", "Bruno"))
+		s.picks(texts...)
+	}
+	bruno()
+	s.looks("member")
+	s.picks("Make admin")
+	s.confirms("Make admin", "Make admin")
+	s.bruno.untilRoom("lobby", "Bruno is an admin", func(r chat.Room) bool { return r.Admin })
+	bruno("Take back admin rights")
+	s.confirms("Take back Bruno’s admin rights?", "Take back admin rights")
+	s.bruno.untilRoom("lobby", "Bruno is no admin", func(r chat.Room) bool { return !r.Admin })
+
+	s.ana.writes("It is really me")
+	s.bruno.has("lobby", "It is really me")
+	his := s.bruno.client()
+	said, err := his.Search(t.Context(), chat.SearchQuery{Text: "really"})
+	must(t, err)
+	theirs, err := his.Compare(t.Context(), "lobby", "Bruno", said[0].SenderID)
+	must(t, err)
+	bruno("Compare codes")
+	for pair := range slices.Chunk(strings.Fields(theirs.Code), 2) {
+		s.sees(openDialog.with(wording(strings.Join(pair, " "))))
+	}
+	s.looks("compare")
+	s.picks("They match")
+	s.sees(item("Mark as not verified"))
+	s.taps(button("Back"))
+	s.sees(named("dialog", "Bruno").with(wording("and it matched")))
+
+	s.picks("Send message")
+	s.sees(saying("heading", "Bruno"))
+	s.writes("Only for you")
+	s.bruno.untilRoom("Ana", "the direct message arrives", func(r chat.Room) bool {
+		return r.Kind == chat.Direct && r.Last != nil && r.Last.Text == "Only for you"
+	})
+
+	s.taps(named("navigation", "Conversations").with(saying("button", "lobby")))
+	s.sees(saying("heading", "lobby"))
+	bruno("Remove from conversation")
+	s.sees(openDialog.with(part{{Role: "checkbox", Begins: "Stop the code for phones"}}))
+	s.looks("remove")
+	s.confirms("Remove Bruno?", "Remove")
+	s.bruno.untilRoom("lobby", "Bruno is removed", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRemoved })
+	codes, err := s.host.client().PhoneAddresses(t.Context())
+	if err != nil || len(codes) != 1 || !codes[0].Mine {
+		t.Errorf("the valid codes are %+v, %v", codes, err)
+	}
+}
+
+func TestTheOwnerManagesAConversationFromThePage(t *testing.T) {
+	s := newStudy(t)
+	s.inRoomMenu()
+	s.sees(item("Rename"))
+	s.looks("room")
+	s.picks("Rename")
+	s.do("fill", named("textbox", "Conversation name"), "")
+	s.picks("Save")
+	s.sees(saying("alert", "Enter a name."))
+	s.do("fill", named("textbox", "Conversation name"), "Choir")
+	s.picks("Save")
+	s.bruno.untilRoom("Choir", "it has its new name", func(chat.Room) bool { return true })
+
+	settings := func(what string, so func(chat.RoomSettings) bool) {
+		t.Helper()
+		s.do("lacks", openDialog)
+		s.host.untilRoom("Choir", what, func(r chat.Room) bool { return so(r.Settings) })
+	}
+	s.inRoomMenu("Mute", "For 8 hours")
+	settings("it is muted", func(r chat.RoomSettings) bool { return r.Notify == chat.NotifyNone && r.MutedUntil > 0 })
+	s.inRoomMenu("Unmute")
+	settings("it is unmuted", func(r chat.RoomSettings) bool { return r.Notify != chat.NotifyNone })
+	s.taps(named("navigation", "Conversations").with(saying("button", "Choir")))
+	s.do("press", "ContextMenu")
+	s.picks("Pin to top")
+	settings("it is pinned", func(r chat.RoomSettings) bool { return r.Pinned })
+	s.inRoomMenu("Archive conversation")
+	settings("it is archived", func(r chat.RoomSettings) bool { return r.Archived && !r.Pinned })
+	s.sees(named("navigation", "Conversations").with(wording("Archived")))
+	s.inRoomMenu("Unarchive conversation")
+	settings("it is back", func(r chat.RoomSettings) bool { return !r.Archived })
+
+	s.inRoomMenu("Who can join")
+	s.taps(part{{Role: "switch", Begins: "Approve new members"}})
+	s.bruno.untilRoom("Choir", "approval is on", func(r chat.Room) bool { return slices.Contains(r.Rules, chat.RuleAsk) })
+	clara := s.village.laptop(3)
+	clara.up()
+	invite := strings.TrimSpace(s.host.command("invite", "Choir"))
+	clara.command("rooms", "join", invite, "--wait", "0s")
+	s.sees(openDialog.with(saying("button", clara.name))) // the open list follows the node
+	s.looks("newcomers")
+	s.taps(openDialog.with(saying("button", clara.name)))
+	s.picks("Refuse")
+	clara.expect("she is refused", 1, func(l line) bool { return l.Event == "room" && l.State == "failed" })
+	s.taps(named("dialog", "Who can join").with(saying("button", "did not let")))
+	s.do("lacks", openDialog.with(saying("button", "did not let")))
+	clara.command("rooms", "join", invite)
+	clara.untilRoom("Choir", "she is in", func(r chat.Room) bool { return r.State == chat.Joined })
+}
+
+func TestTheOwnerForwardsAMessageByKeyboard(t *testing.T) {
+	s := newStudy(t)
+	const mostPresses = 30
+	use := func(move string, target part, key string) {
+		t.Helper()
+		s.sees(target)
+		for n := 0; !ask[bool](s.webPage, "hasFocus", target); n++ {
+			if n == mostPresses {
+				t.Fatalf("%s does not lead to %v", move, target)
+			}
+			s.do("press", move)
+		}
+		s.do("press", key)
+	}
+	use("Tab", messageList, "ArrowUp")
+	use("ArrowUp", row("Rehearsal is on Thursday"), "Enter")
+	use("ArrowDown", button("Forward"), "Enter")
+	use("Tab", openDialog.with(button("Send")), "Enter")
+	s.sees(saying("alert", "Choose from the list first."))
+	use("Tab", part{{Role: "checkbox", Begins: "Bruno"}}, "Space")
+	use("Shift+Tab", named("checkbox", "Notes"), "Space")
+	s.looks("forward")
+	use("Tab", named("textbox", "Add a comment (optional)"), "x")
+	s.do("press", "Enter")
+	s.sees(saying("status", "Forwarded to Notes, Bruno"))
+	s.bruno.untilRoom("Ana", "the copy arrives after the comment", func(r chat.Room) bool {
+		return r.Last != nil && r.Last.Text == "Rehearsal is on Thursday" && r.Last.Forwarded != ""
+	})
+	s.bruno.has("Ana", "x")
+
+	use("Tab", button("Settings"), "Enter")
+	use("ArrowDown", item("Notes"), "Enter")
+	s.sees(saying("heading", "Notes"), row("Forwarded from Bruno"))
+}
+
+func TestTheOwnerPrintsTheCodeAndOpensAProjectorFromThePage(t *testing.T) {
+	s := newStudy(t)
+	typed := func() string {
+		t.Helper()
+		return strings.ReplaceAll(ask[string](s.webPage, "evaluate", `document.querySelector("[role=dialog] code").textContent`), "\n", "")
+	}
+	s.inRoomMenu("Print the code for phones")
+	s.sees(openDialog.with(named("img", "QR code")), openDialog.with(wording("Scan the code")))
+	s.looks("poster")
+	s.do("evaluate", `addEventListener("beforeprint", () => (window.printed = true))`)
+	s.confirms("lobby", "Print")
+	s.do("holds", "window.printed")
+	s.hall.joins(typed(), "Bia").writes("I typed the address")
+	s.his.hearsFrom("Bia", "I typed the address")
+	s.closes()
+
+	s.inRoomMenu("Show on a projector")
+	s.sees(openDialog.with(named("link", "Open")))
+	s.looks("projector")
+	wall := s.hall.opens(ask[string](s.webPage, "evaluate", `document.querySelector("[role=dialog] a").href`), device{Desktop: true})
+	wall.sees(saying("heading", "lobby"), named("img", "QR code"))
+	s.picks("Stop")
+	wall.sees(wording("This address is not valid any more."))
+}
+
+func TestTheOwnerAddsAndRemovesAMailboxFromThePage(t *testing.T) {
+	s := newStudy(t)
+	box := s.village.laptop(3)
+	link := box.up("--mailbox").Mailbox
+	add := func() {
+		t.Helper()
+		s.picks("Add a mailbox")
+		s.do("fill", named("textbox", "Mailbox link"), "not a link")
+		s.confirms("Add a mailbox", "Add")
+		s.sees(saying("alert", "link"))
+		s.looks("add-mailbox")
+		s.do("fill", named("textbox", "Mailbox link"), link)
+		s.confirms("Add a mailbox", "Add")
+		s.sees(named("dialog", "Mailbox").with(saying("button", box.name)))
+	}
+	s.inRoomMenu("Mailbox")
+	add()
+	s.bruno.untilRoom("lobby", "the mailbox settles the order", func(r chat.Room) bool { return len(r.Mailboxes) == 1 && r.Mailboxes[0].Votes })
+	s.sees(openDialog.with(saying("button", "online · settles the order")))
+	s.looks("mailboxes")
+	s.picks(box.name, "Remove")
+	s.confirms("Remove "+box.name+"?", "Remove")
+	s.bruno.untilRoom("lobby", "the mailbox is gone", func(r chat.Room) bool { return len(r.Mailboxes) == 0 })
+	s.sees(named("dialog", "Mailbox"))
+	s.closes()
+
+	s.taps(button("Settings"))
+	s.picks("Your mailboxes")
+	add()
+	if own, err := s.host.client().Mailboxes(t.Context(), ""); err != nil || len(own) != 1 {
+		t.Errorf("Ana's own mailboxes are %v, %v", own, err)
+	}
+}
+
+func TestTheOwnerLinksAndRemovesADeviceFromThePage(t *testing.T) {
+	s := newStudy(t)
+	s.taps(button("Settings"))
+	s.looks("settings")
+	s.picks("Your devices", "Link a new device")
+	code := ask[string](s.webPage, "value", named("textbox", "Link a new device"))
+	s.looks("link")
+	second := s.village.laptop(3)
+	second.up()
+	second.command("devices", "join", code)
+	second.untilRoom("lobby", "the device is in the room", func(r chat.Room) bool { return r.State == chat.Joined })
+	second.has("lobby", "Rehearsal is on Thursday")
+
+	s.taps(button("Back"))
+	s.sees(item(second.name))
+	s.looks("devices")
+	s.picks(second.name)
+	s.confirms("Remove the device “"+second.name+"”?", "Remove")
+	s.sees(named("dialog", "Devices"))
+	s.do("lacks", item(second.name))
+	second.untilRoom("lobby", "the device is removed", func(r chat.Room) bool { return r.Waiting.Reason == chat.WaitRemoved })
+}
+
+func TestABackupFromThePageRestoresTheMember(t *testing.T) {
+	s := newStudy(t)
+	const passphrase = "what nobody guesses"
+	s.taps(button("Settings"))
+	s.picks("Make a backup")
+	s.do("fill", named("textbox", "Passphrase"), passphrase)
+	s.picks("Save")
+	s.sees(saying("alert", "The two passphrases differ."))
+	s.looks("backup")
+	s.do("fill", named("textbox", "Repeat it"), passphrase)
+	file := filepath.Join(t.TempDir(), "backup")
+	if name := ask[string](s.webPage, "download", item("Save"), file); !strings.HasSuffix(name, ".age") {
+		t.Errorf("the backup is called %q", name)
+	}
+	s.do("close")
+	s.host.kill()
+
+	restored := s.village.laptop(3)
+	restored.name = s.host.name
+	if told, status := tertulia(t, "restore", file, "--data", restored.dir, "--passphrase-file", fileWith(t, "passphrase", []byte(passphrase))); status != 0 {
+		t.Fatalf("restore ended with %d: %s", status, told)
+	}
+	restored.up()
+	restored.has("lobby", "Rehearsal is on Thursday")
+	restored.attach("Ana").writes("Back from the backup")
+	s.his.hearsFrom("Ana", "Back from the backup")
+}
