@@ -36,7 +36,7 @@ type Node interface {
 	chat.Node
 }
 
-// NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Cards], [chat.Mailboxes] and
+// NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Claims], [chat.Cards], [chat.Mailboxes] and
 // [chat.MailboxAdmin] if n implements them. Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
@@ -53,6 +53,9 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux.Handle(path, transcodeJSON(calls))
 	mailboxes, _ := n.(chat.Mailboxes)
 	path, calls = tertuliav1connect.NewMailboxServiceHandler(mailboxService{mailboxes}, options)
+	mux.Handle(path, transcodeJSON(calls))
+	claims, _ := n.(chat.Claims)
+	path, calls = tertuliav1connect.NewClaimServiceHandler(claimService{claims}, options)
 	mux.Handle(path, transcodeJSON(calls))
 	admin, _ := n.(chat.MailboxAdmin)
 	path, calls = tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{admin}, options)

@@ -51,6 +51,7 @@ type Room struct {
 	UndeliveredFiles int
 
 	Rules     []Rule
+	Claims    []Claim    // new browsers that ask to continue as a phone user; set only for administrators
 	Newcomers []Newcomer // join requests awaiting approval; set only for administrators
 	Refused   []Newcomer // requests refused within the last day; they can still be accepted
 

@@ -154,6 +154,8 @@ const (
 	EventTwin   EventType = "twin" // another program runs with this node's data: see WarnTwin
 	// EventNewcomer says that somebody waits to be let in: see Room.Newcomers.
 	EventNewcomer EventType = "newcomer"
+	// EventClaim says that a new browser asks to continue as the phone user Title: see Room.Claims.
+	EventClaim EventType = "claim"
 	// EventRequest says that somebody asks for a direct conversation: see WaitRequest.
 	EventRequest EventType = "request"
 )

@@ -38,6 +38,7 @@ type Client struct {
 	// files is service without compression, because most files are already compressed.
 	files        tertuliav1connect.ChatServiceClient
 	phones       tertuliav1connect.PhoneServiceClient
+	claims       tertuliav1connect.ClaimServiceClient
 	cards        tertuliav1connect.CardServiceClient
 	mailboxes    tertuliav1connect.MailboxServiceClient
 	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
@@ -75,6 +76,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		service:      service(options...),
 		files:        service(uncompressed),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
+		claims:       tertuliav1connect.NewClaimServiceClient(calls, base, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
 		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),
 		mailboxAdmin: tertuliav1connect.NewMailboxAdminServiceClient(calls, base, limit),

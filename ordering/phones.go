@@ -90,6 +90,9 @@ type Serving struct {
 
 	HasPresent bool           // false in the notices of earlier versions, which do not report who is present
 	Present    []PersonPrefix // the people whose pages are connected to the device
+
+	Claims       []Claim
+	ClaimAnswers []ClaimAnswer
 }
 
 // PersonPrefix is the beginning of a PersonKey.
@@ -148,6 +151,9 @@ func (s *Serving) Encode() []byte {
 		for _, p := range s.Present {
 			e.Raw(p[:])
 		}
+		if len(s.Claims)+len(s.ClaimAnswers) > 0 {
+			s.encodeClaims(&e)
+		}
 	}
 	return e.B
 }
@@ -170,12 +176,13 @@ func DecodeServing(b []byte) (s Serving, err error) {
 	if d.Err != nil {
 		return s, d.Err
 	}
-	// The last list is optional. Earlier versions accept any bytes here, so an unreadable list counts as absent.
+	// The remaining lists are optional. Earlier versions accept any bytes here, so an unreadable list counts as absent.
 	for range d.Items(MaxPresent, len(PersonPrefix{})) {
 		var p PersonPrefix
 		d.Fill(p[:])
 		s.Present = append(s.Present, p)
 	}
 	s.HasPresent = d.Err == nil
+	s.decodeClaims(&d)
 	return s, nil
 }

@@ -162,6 +162,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		LoneAdmin:   r.LoneAdmin,
 		Rules:       each(r.Rules, func(r chat.Rule) string { return string(r) }),
 		Newcomers:   each(r.Newcomers, newcomer),
+		Claims:      each(r.Claims, claim),
 		Refused:     each(r.Refused, newcomer),
 		Forked:      r.Forked,
 		Kind:        string(r.Kind),
@@ -218,6 +219,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		LoneAdmin:   r.GetLoneAdmin(),
 		Rules:       each(r.GetRules(), func(r string) chat.Rule { return chat.Rule(r) }),
 		Newcomers:   each(r.GetNewcomers(), chatNewcomer),
+		Claims:      each(r.GetClaims(), chatClaim),
 		Refused:     each(r.GetRefused(), chatNewcomer),
 		Forked:      r.GetForked(),
 		Kind:        chat.RoomKind(r.GetKind()),
@@ -577,7 +579,7 @@ func ChatTime(ms int64) time.Time {
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
 	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson,
 		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		return k
 	}

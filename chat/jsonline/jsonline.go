@@ -240,6 +240,11 @@ func changed(m *chat.Message) string {
 		return who + " changed their profile picture"
 	case chat.KindRemoved:
 		return by + " removed " + c.Who
+	case chat.KindSamePerson:
+		if c.Old == "" {
+			return by + " confirmed that a new browser belongs to " + c.Who
+		}
+		return by + " confirmed that " + c.Old + " is the same person as " + c.Who
 	case chat.KindRenamed:
 		return c.Old + " is now " + who
 	case chat.KindOrdering:

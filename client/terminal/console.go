@@ -186,6 +186,9 @@ func (c *console) handleEvent(e chat.Event) {
 	if e.Type == chat.EventNewcomer {
 		c.tellNewcomer(e.Room, e.RoomID, e.Title, e.RemovedBy)
 	}
+	if e.Type == chat.EventClaim {
+		c.print.status(ClaimWords(e))
+	}
 	if e.Type == chat.EventRequest {
 		c.print.status(fmt.Sprintf("%s would like to write with you. /accept %.12s or /refuse %.12[2]s", quoted(e.Title), e.RoomID))
 	}

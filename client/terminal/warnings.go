@@ -124,6 +124,12 @@ func NewcomerWarning(e chat.Event) (message, hint string) {
 	return message + removedBefore(e.RemovedBy), hint
 }
 
+// ClaimWords describes an event of type chat.EventClaim, and says how to answer it.
+func ClaimWords(e chat.Event) string {
+	return fmt.Sprintf("A new browser asks to continue as %s in %s. Ask that person for the number that it shows, then: tertulia members confirm %.12s %s NUMBER",
+		quoted(e.Title), e.Room, e.RoomID, e.PersonID)
+}
+
 func newcomerWarning(room, people string) (message, hint string) {
 	return fmt.Sprintf("%s would like to join %s.", people, room),
 		"Who that is: tertulia members requests ROOM. Let them in: tertulia members accept ROOM NAME. Or refuse: tertulia members refuse ROOM NAME"

@@ -4,8 +4,6 @@ import (
 	"errors"
 	"slices"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/web/view"
@@ -47,7 +45,7 @@ func TestAConfirmedBrowserIsTheSamePersonWithOneVote(t *testing.T) {
 	waiting := h.claim("kim", "second")
 	waiting.Close()
 	h.ok(first.confirm(waiting.ClaimNumber))
-	back := h.claim("Kim", "second")
+	back := phone{must(webtest.Open(h.ctx, h.address.URL, webtest.Person{Name: "Kim", Key: "second", Claim: true})), t}
 	back.until("it has the key", func() bool { return back.Continued.Seed != nil })
 
 	second := h.enter(h.address.URL, webtest.Person{Name: "Kim", Seed: back.Continued.Seed})
@@ -107,26 +105,4 @@ func TestOnlyTheNameOfSomebodyOnAPhoneCanBeClaimed(t *testing.T) {
 			t.Errorf("a claim on %q: %+v", name, r)
 		}
 	}
-}
-
-func TestClaimsAreLimitedAndExpire(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var claims claimTable
-		var last *claim
-		for i := range maxClaims {
-			last = claims.open(claimID{browser: [32]byte{byte(i), byte(i >> 8)}, person: "kim"})
-		}
-		if claims.open(claimID{person: "lee"}) != nil {
-			t.Error("a claim beyond the limit was opened")
-		}
-		time.Sleep(claimTTL)
-		synctest.Wait()
-		<-last.done
-		if claims.confirm("", "kim", last.number, &continued{}) || last.result != nil {
-			t.Error("an expired claim was confirmed")
-		}
-		if claims.open(claimID{person: "lee"}) == nil {
-			t.Error("expired claims still count")
-		}
-	})
 }

@@ -83,8 +83,8 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err := may.messages.Wait(ctx); err != nil { // rate-limited, because each login can post a name to the room
 		return err
 	}
-	if e.Claim && !d.Mine {
-		return s.serveClaim(ctx, c, d.RoomID, &e, lang)
+	if !d.Mine && (e.Claim || s.node.IsMerged(ctx, d.RoomID, pass)) {
+		return s.serveClaim(ctx, c, d.RoomID, pass, lang)
 	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
 		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}

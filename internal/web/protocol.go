@@ -77,12 +77,14 @@ type frame struct {
 	Done     bool          `json:"done,omitempty"`
 
 	ClaimNumber string     `json:"claimNumber,omitempty"`
+	AwaitsKey   bool       `json:"awaitsKey,omitempty"`
 	Continued   *continued `json:"continued,omitempty"`
 }
 
 // continued is the identity that a browser receives when its claim is confirmed.
 type continued struct {
 	Seed []byte `json:"seed"`
+	Name string `json:"name"`
 	Read string `json:"read,omitempty"`
 }
 

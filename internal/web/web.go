@@ -65,7 +65,6 @@ type server struct {
 	node       Node
 	roomCaches reader.RoomCaches
 	quotas     quotaTable
-	claims     claimTable
 	pictures   *pictureCache
 	pusher     *pusher
 	sessions   sync.Map       // active page sessions, by ticket

@@ -181,7 +181,7 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// One of: text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked, rule,
-	// notice, mailbox-added, mailbox-removed, settles, unsettled, unknown. These further kinds modify the
+	// notice, mailbox-added, mailbox-removed, settles, unsettled, same-person, unknown. These further kinds modify the
 	// message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
@@ -2257,7 +2257,9 @@ type RoomInfo struct {
 	// The nodes that store the room's entries for offline members.
 	Mailboxes []*Mailbox `protobuf:"bytes,34,rep,name=mailboxes,proto3" json:"mailboxes,omitempty"`
 	// Display names of the designated voters; see MailboxService.Settle.
-	Settlers      []string `protobuf:"bytes,35,rep,name=settlers,proto3" json:"settlers,omitempty"`
+	Settlers []string `protobuf:"bytes,35,rep,name=settlers,proto3" json:"settlers,omitempty"`
+	// New browsers that ask to continue as a phone user. Set only for administrators; see ClaimService.
+	Claims        []*Claim `protobuf:"bytes,37,rep,name=claims,proto3" json:"claims,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -2540,6 +2542,13 @@ func (x *RoomInfo) GetMailboxes() []*Mailbox {
 func (x *RoomInfo) GetSettlers() []string {
 	if x != nil {
 		return x.Settlers
+	}
+	return nil
+}
+
+func (x *RoomInfo) GetClaims() []*Claim {
+	if x != nil {
+		return x.Claims
 	}
 	return nil
 }
@@ -10890,7 +10899,7 @@ func (*EventsRequest) Descriptor() ([]byte, []int) {
 
 type EventsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// peer, room, leader, epoch, twin, newcomer, request.
+	// peer, room, leader, epoch, twin, newcomer, request, claim.
 	Type     string   `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
 	NodeId   string   `protobuf:"bytes,2,opt,name=node_id,json=nodeId,proto3" json:"node_id,omitempty"`
 	State    string   `protobuf:"bytes,3,opt,name=state,proto3" json:"state,omitempty"`
@@ -10906,7 +10915,7 @@ type EventsResponse struct {
 	Title string `protobuf:"bytes,12,opt,name=title,proto3" json:"title,omitempty"`
 	// For type `newcomer`: see Newcomer.removed_by.
 	RemovedBy string `protobuf:"bytes,13,opt,name=removed_by,json=removedBy,proto3" json:"removed_by,omitempty"`
-	// For type `request`: the Person.id of the requester.
+	// For type `request`: the Person.id of the requester. For type `claim`: that of the phone user.
 	PersonId string `protobuf:"bytes,14,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
 	// For type `room`: `waiting` as an English sentence.
 	Reason        string `protobuf:"bytes,15,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -11658,6 +11667,351 @@ func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
+// Claim reports that a new browser asks to continue as a phone user.
+type Claim struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Name     string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	PersonId string                 `protobuf:"bytes,2,opt,name=person_id,json=personId,proto3" json:"person_id,omitempty"`
+	// The member to whose computer the browser is connected.
+	Through       string `protobuf:"bytes,3,opt,name=through,proto3" json:"through,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Claim) Reset() {
+	*x = Claim{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Claim) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Claim) ProtoMessage() {}
+
+func (x *Claim) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Claim.ProtoReflect.Descriptor instead.
+func (*Claim) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+}
+
+func (x *Claim) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *Claim) GetPersonId() string {
+	if x != nil {
+		return x.PersonId
+	}
+	return ""
+}
+
+func (x *Claim) GetThrough() string {
+	if x != nil {
+		return x.Through
+	}
+	return ""
+}
+
+type ConfirmClaimRequest struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Room   string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Person string                 `protobuf:"bytes,2,opt,name=person,proto3" json:"person,omitempty"`
+	// The eight digits that the browser shows. Spaces and hyphens are ignored.
+	Number        string `protobuf:"bytes,3,opt,name=number,proto3" json:"number,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmClaimRequest) Reset() {
+	*x = ConfirmClaimRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmClaimRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmClaimRequest) ProtoMessage() {}
+
+func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
+func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+}
+
+func (x *ConfirmClaimRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *ConfirmClaimRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+func (x *ConfirmClaimRequest) GetNumber() string {
+	if x != nil {
+		return x.Number
+	}
+	return ""
+}
+
+type ConfirmClaimResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ConfirmClaimResponse) Reset() {
+	*x = ConfirmClaimResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ConfirmClaimResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ConfirmClaimResponse) ProtoMessage() {}
+
+func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
+func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+}
+
+type RefuseClaimRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Person        string                 `protobuf:"bytes,2,opt,name=person,proto3" json:"person,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RefuseClaimRequest) Reset() {
+	*x = RefuseClaimRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RefuseClaimRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RefuseClaimRequest) ProtoMessage() {}
+
+func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
+func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+}
+
+func (x *RefuseClaimRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *RefuseClaimRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+type RefuseClaimResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RefuseClaimResponse) Reset() {
+	*x = RefuseClaimResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RefuseClaimResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RefuseClaimResponse) ProtoMessage() {}
+
+func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
+func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+}
+
+type MergePeopleRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	// The phone user to retire.
+	Person string `protobuf:"bytes,2,opt,name=person,proto3" json:"person,omitempty"`
+	// The entry that remains.
+	Into          string `protobuf:"bytes,3,opt,name=into,proto3" json:"into,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MergePeopleRequest) Reset() {
+	*x = MergePeopleRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MergePeopleRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MergePeopleRequest) ProtoMessage() {}
+
+func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
+func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+}
+
+func (x *MergePeopleRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *MergePeopleRequest) GetPerson() string {
+	if x != nil {
+		return x.Person
+	}
+	return ""
+}
+
+func (x *MergePeopleRequest) GetInto() string {
+	if x != nil {
+		return x.Into
+	}
+	return ""
+}
+
+type MergePeopleResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *MergePeopleResponse) Reset() {
+	*x = MergePeopleResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *MergePeopleResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*MergePeopleResponse) ProtoMessage() {}
+
+func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
+func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+}
+
 type OfferInstallersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// An absolute path; empty = stop offering installers.
@@ -11668,7 +12022,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11680,7 +12034,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11693,7 +12047,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -11713,7 +12067,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11725,7 +12079,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11738,7 +12092,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -11786,7 +12140,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11798,7 +12152,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11811,7 +12165,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *CardSpec) GetType() string {
@@ -11932,7 +12286,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11944,7 +12298,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11957,7 +12311,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 func (x *Move) GetDo() string {
@@ -12044,7 +12398,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12056,7 +12410,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12069,7 +12423,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *Card) GetId() string {
@@ -12261,7 +12615,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12273,7 +12627,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12286,7 +12640,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *CardItem) GetId() string {
@@ -12378,7 +12732,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12390,7 +12744,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12403,7 +12757,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -12457,7 +12811,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12469,7 +12823,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12482,7 +12836,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -12505,7 +12859,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12517,7 +12871,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12530,7 +12884,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -12563,7 +12917,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12575,7 +12929,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12588,7 +12942,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -12616,7 +12970,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12628,7 +12982,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12641,7 +12995,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *Mailbox) GetName() string {
@@ -12699,7 +13053,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12711,7 +13065,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12724,7 +13078,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -12764,7 +13118,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12776,7 +13130,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12789,7 +13143,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -12808,7 +13162,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12820,7 +13174,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12833,7 +13187,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -12852,7 +13206,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12864,7 +13218,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12877,7 +13231,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -12898,7 +13252,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12910,7 +13264,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12923,7 +13277,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -12948,7 +13302,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12960,7 +13314,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12973,7 +13327,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 type SettleRequest struct {
@@ -12991,7 +13345,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13003,7 +13357,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13016,7 +13370,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -13055,7 +13409,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13067,7 +13421,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13080,7 +13434,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -13099,7 +13453,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13111,7 +13465,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13124,7 +13478,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -13175,7 +13529,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13187,7 +13541,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13200,7 +13554,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -13229,7 +13583,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13241,7 +13595,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13254,7 +13608,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -13298,7 +13652,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13310,7 +13664,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13323,7 +13677,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -13426,7 +13780,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13438,7 +13792,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13451,7 +13805,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -13470,7 +13824,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13482,7 +13836,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13495,7 +13849,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -13513,7 +13867,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13525,7 +13879,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13538,7 +13892,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 type ListMailboxLinksResponse struct {
@@ -13550,7 +13904,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13562,7 +13916,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13575,7 +13929,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -13594,7 +13948,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13606,7 +13960,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13619,7 +13973,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -13637,7 +13991,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13649,7 +14003,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13662,7 +14016,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -13676,7 +14030,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13688,7 +14042,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13701,7 +14055,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -13726,7 +14080,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13738,7 +14092,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13751,7 +14105,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 type DropKeptRoomRequest struct {
@@ -13763,7 +14117,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13775,7 +14129,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13788,7 +14142,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -13806,7 +14160,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13818,7 +14172,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13831,7 +14185,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -14004,7 +14358,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\brestored\x18\a \x01(\bR\brestored\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xb2\t\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\xde\t\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -14045,7 +14399,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\bmentions\x18  \x03(\tR\bmentions\x12\x17\n" +
 	"\aseen_ms\x18! \x01(\x03R\x06seenMs\x122\n" +
 	"\tmailboxes\x18\" \x03(\v2\x14.tertulia.v1.MailboxR\tmailboxes\x12\x1a\n" +
-	"\bsettlers\x18# \x03(\tR\bsettlers\"\xdf\x01\n" +
+	"\bsettlers\x18# \x03(\tR\bsettlers\x12*\n" +
+	"\x06claims\x18% \x03(\v2\x12.tertulia.v1.ClaimR\x06claims\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -14677,7 +15032,25 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\taddresses\x18\x01 \x03(\v2\x19.tertulia.v1.PhoneAddressR\taddresses\"%\n" +
 	"\x13RevokePhonesRequest\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\"\x16\n" +
-	"\x14RevokePhonesResponse\"0\n" +
+	"\x14RevokePhonesResponse\"R\n" +
+	"\x05Claim\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
+	"\tperson_id\x18\x02 \x01(\tR\bpersonId\x12\x18\n" +
+	"\athrough\x18\x03 \x01(\tR\athrough\"Y\n" +
+	"\x13ConfirmClaimRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
+	"\x06person\x18\x02 \x01(\tR\x06person\x12\x16\n" +
+	"\x06number\x18\x03 \x01(\tR\x06number\"\x16\n" +
+	"\x14ConfirmClaimResponse\"@\n" +
+	"\x12RefuseClaimRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
+	"\x06person\x18\x02 \x01(\tR\x06person\"\x15\n" +
+	"\x13RefuseClaimResponse\"T\n" +
+	"\x12MergePeopleRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x16\n" +
+	"\x06person\x18\x02 \x01(\tR\x06person\x12\x12\n" +
+	"\x04into\x18\x03 \x01(\tR\x04into\"\x15\n" +
+	"\x13MergePeopleResponse\"0\n" +
 	"\x16OfferInstallersRequest\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
 	"\x17OfferInstallersResponse\x12\x14\n" +
@@ -14921,7 +15294,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"OpenPhones\x12\x1e.tertulia.v1.OpenPhonesRequest\x1a\x1f.tertulia.v1.OpenPhonesResponse\x12e\n" +
 	"\x12ListPhoneAddresses\x12&.tertulia.v1.ListPhoneAddressesRequest\x1a'.tertulia.v1.ListPhoneAddressesResponse\x12S\n" +
 	"\fRevokePhones\x12 .tertulia.v1.RevokePhonesRequest\x1a!.tertulia.v1.RevokePhonesResponse\x12\\\n" +
-	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponse2\x95\x01\n" +
+	"\x0fOfferInstallers\x12#.tertulia.v1.OfferInstallersRequest\x1a$.tertulia.v1.OfferInstallersResponse2\x87\x02\n" +
+	"\fClaimService\x12S\n" +
+	"\fConfirmClaim\x12 .tertulia.v1.ConfirmClaimRequest\x1a!.tertulia.v1.ConfirmClaimResponse\x12P\n" +
+	"\vRefuseClaim\x12\x1f.tertulia.v1.RefuseClaimRequest\x1a .tertulia.v1.RefuseClaimResponse\x12P\n" +
+	"\vMergePeople\x12\x1f.tertulia.v1.MergePeopleRequest\x1a .tertulia.v1.MergePeopleResponse2\x95\x01\n" +
 	"\vCardService\x12>\n" +
 	"\x05Cards\x12\x19.tertulia.v1.CardsRequest\x1a\x1a.tertulia.v1.CardsResponse\x12F\n" +
 	"\aMinutes\x12\x1b.tertulia.v1.MinutesRequest\x1a\x1c.tertulia.v1.MinutesResponse0\x012\xd2\x02\n" +
@@ -14950,7 +15327,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 219)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 226)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -15134,43 +15511,50 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*ListPhoneAddressesResponse)(nil), // 179: tertulia.v1.ListPhoneAddressesResponse
 	(*RevokePhonesRequest)(nil),        // 180: tertulia.v1.RevokePhonesRequest
 	(*RevokePhonesResponse)(nil),       // 181: tertulia.v1.RevokePhonesResponse
-	(*OfferInstallersRequest)(nil),     // 182: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 183: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 184: tertulia.v1.CardSpec
-	(*Move)(nil),                       // 185: tertulia.v1.Move
-	(*Card)(nil),                       // 186: tertulia.v1.Card
-	(*CardItem)(nil),                   // 187: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 188: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 189: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 190: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 191: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 192: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 193: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 194: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 195: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 196: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 197: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 198: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 199: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 200: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 201: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 202: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 203: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 204: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 205: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 206: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 207: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 208: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 209: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 210: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 211: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 212: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 213: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 214: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 215: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 216: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 217: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 218: tertulia.v1.ChangesResponse.RoomsEntry
+	(*Claim)(nil),                      // 182: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 183: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 184: tertulia.v1.ConfirmClaimResponse
+	(*RefuseClaimRequest)(nil),         // 185: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 186: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 187: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 188: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 189: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 190: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 191: tertulia.v1.CardSpec
+	(*Move)(nil),                       // 192: tertulia.v1.Move
+	(*Card)(nil),                       // 193: tertulia.v1.Card
+	(*CardItem)(nil),                   // 194: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 195: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 196: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 197: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 198: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 199: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 200: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 201: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 202: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 203: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 204: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 205: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 206: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 207: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 208: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 209: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 210: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 211: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 212: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 213: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 214: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 215: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 216: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 217: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 218: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 219: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 220: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 221: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 222: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 223: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 224: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 225: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -15180,7 +15564,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	24,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	3,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	31,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	186, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	193, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	14,  // 8: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	15,  // 9: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
 	16,  // 10: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
@@ -15198,258 +15582,265 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 22: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	30,  // 23: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	31,  // 24: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	192, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	31,  // 26: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
-	31,  // 27: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	215, // 28: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
-	40,  // 29: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
-	35,  // 30: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
-	36,  // 31: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	216, // 32: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	184, // 33: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	185, // 34: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
-	44,  // 35: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
-	48,  // 36: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
-	45,  // 37: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
-	0,   // 38: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
-	49,  // 39: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
-	51,  // 40: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
-	2,   // 41: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
-	52,  // 42: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
-	32,  // 43: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
-	2,   // 44: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 45: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
-	31,  // 46: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
-	61,  // 47: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
-	32,  // 48: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
-	2,   // 49: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 50: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
-	37,  // 51: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
-	65,  // 52: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
-	31,  // 53: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
-	25,  // 54: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
-	33,  // 55: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
-	78,  // 56: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
-	2,   // 57: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
-	31,  // 58: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
-	29,  // 59: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
-	37,  // 60: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
-	29,  // 61: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	29,  // 62: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 63: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	29,  // 64: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	123, // 65: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	128, // 66: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	137, // 67: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	137, // 68: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
-	38,  // 69: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
-	41,  // 70: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	217, // 71: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
-	39,  // 72: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	146, // 73: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	203, // 74: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
-	29,  // 75: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
-	38,  // 76: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	163, // 77: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
-	31,  // 78: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	146, // 79: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	218, // 80: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
-	2,   // 81: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 82: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
-	2,   // 83: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
-	29,  // 84: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
-	27,  // 85: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	175, // 86: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
-	31,  // 87: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	174, // 88: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	174, // 89: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	184, // 90: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	31,  // 91: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	187, // 92: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	31,  // 93: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	31,  // 94: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	31,  // 95: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	31,  // 96: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	186, // 97: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	192, // 98: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	192, // 99: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	202, // 100: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	204, // 101: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	202, // 102: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	201, // 103: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	201, // 104: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	202, // 105: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	42,  // 106: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 107: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 108: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 109: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 110: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 111: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 112: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 113: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 114: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 115: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 116: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 117: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 118: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 119: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 120: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 121: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 122: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 123: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 124: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 125: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 126: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 127: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 128: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 129: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 130: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 131: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 132: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 133: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 134: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 135: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 136: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 137: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 138: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 139: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 140: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 141: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 142: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 143: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 144: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 145: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 146: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 147: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 148: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 149: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 150: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 151: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 152: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 153: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 154: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 155: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 156: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 157: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 158: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 159: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 160: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 161: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 162: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 163: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 164: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 165: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 166: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 167: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 168: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 169: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 170: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 171: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 172: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 173: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 174: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 175: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 176: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	182, // 177: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	188, // 178: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	190, // 179: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	193, // 180: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	195, // 181: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	197, // 182: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	199, // 183: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	205, // 184: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	207, // 185: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	209, // 186: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	211, // 187: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	213, // 188: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	43,  // 189: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 190: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 191: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 192: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 193: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 194: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 195: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 196: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 197: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 198: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 199: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 200: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 201: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 202: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 203: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 204: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 205: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 206: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 207: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 208: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 209: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 210: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 211: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 212: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 213: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 214: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 215: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 216: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 217: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 218: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 219: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 220: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 221: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 222: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 223: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 224: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 225: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 226: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 227: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 228: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 229: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 230: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 231: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 232: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 233: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 234: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 235: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 236: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 237: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 238: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 239: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 240: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 241: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 242: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 243: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 244: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 245: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 246: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 247: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 248: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 249: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 250: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 251: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 252: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 253: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 254: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 255: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 256: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 257: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 258: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 259: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	183, // 260: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	189, // 261: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	191, // 262: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	194, // 263: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	196, // 264: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	198, // 265: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	200, // 266: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	206, // 267: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	208, // 268: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	210, // 269: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	212, // 270: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	214, // 271: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	189, // [189:272] is the sub-list for method output_type
-	106, // [106:189] is the sub-list for method input_type
-	106, // [106:106] is the sub-list for extension type_name
-	106, // [106:106] is the sub-list for extension extendee
-	0,   // [0:106] is the sub-list for field type_name
+	199, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	182, // 26: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	31,  // 27: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
+	31,  // 28: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
+	222, // 29: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	40,  // 30: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
+	35,  // 31: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
+	36,  // 32: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
+	223, // 33: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	191, // 34: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	192, // 35: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	44,  // 36: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
+	48,  // 37: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
+	45,  // 38: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
+	0,   // 39: tertulia.v1.Outcome.error:type_name -> tertulia.v1.Error
+	49,  // 40: tertulia.v1.MessagesRequest.resume:type_name -> tertulia.v1.Cursor
+	51,  // 41: tertulia.v1.MessagesResponse.attached:type_name -> tertulia.v1.Attached
+	2,   // 42: tertulia.v1.MessagesResponse.message:type_name -> tertulia.v1.Message
+	52,  // 43: tertulia.v1.MessagesResponse.caught_up:type_name -> tertulia.v1.CaughtUp
+	32,  // 44: tertulia.v1.MessagesResponse.reader:type_name -> tertulia.v1.Reader
+	2,   // 45: tertulia.v1.HistoryResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 46: tertulia.v1.Confirmation.message:type_name -> tertulia.v1.Message
+	31,  // 47: tertulia.v1.Confirmation.readers:type_name -> tertulia.v1.Person
+	61,  // 48: tertulia.v1.ConfirmationsResponse.confirmations:type_name -> tertulia.v1.Confirmation
+	32,  // 49: tertulia.v1.ReadersResponse.readers:type_name -> tertulia.v1.Reader
+	2,   // 50: tertulia.v1.PinsResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 51: tertulia.v1.InfoResponse.message:type_name -> tertulia.v1.Message
+	37,  // 52: tertulia.v1.InfoResponse.author:type_name -> tertulia.v1.Member
+	65,  // 53: tertulia.v1.InfoResponse.parents:type_name -> tertulia.v1.Parent
+	31,  // 54: tertulia.v1.InfoResponse.readers:type_name -> tertulia.v1.Person
+	25,  // 55: tertulia.v1.InfoResponse.earlier:type_name -> tertulia.v1.Version
+	33,  // 56: tertulia.v1.SetRoomSettingsRequest.settings:type_name -> tertulia.v1.RoomSettings
+	78,  // 57: tertulia.v1.NearbyResponse.rooms:type_name -> tertulia.v1.NearbyRoom
+	2,   // 58: tertulia.v1.SearchResponse.messages:type_name -> tertulia.v1.Message
+	31,  // 59: tertulia.v1.CompareResponse.person:type_name -> tertulia.v1.Person
+	29,  // 60: tertulia.v1.OpenDirectResponse.room:type_name -> tertulia.v1.RoomInfo
+	37,  // 61: tertulia.v1.MembersResponse.members:type_name -> tertulia.v1.Member
+	29,  // 62: tertulia.v1.RoomsResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	29,  // 63: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 64: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	29,  // 65: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
+	123, // 66: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	128, // 67: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	137, // 68: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	137, // 69: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	38,  // 70: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
+	41,  // 71: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
+	224, // 72: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	39,  // 73: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
+	146, // 74: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	210, // 75: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	29,  // 76: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
+	38,  // 77: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
+	163, // 78: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	31,  // 79: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
+	146, // 80: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	225, // 81: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	2,   // 82: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 83: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
+	2,   // 84: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
+	29,  // 85: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
+	27,  // 86: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
+	175, // 87: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	31,  // 88: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
+	174, // 89: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	174, // 90: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	191, // 91: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 92: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	194, // 93: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 94: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 95: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	31,  // 96: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 97: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	193, // 98: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	199, // 99: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	199, // 100: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	209, // 101: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	211, // 102: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	209, // 103: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	208, // 104: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	208, // 105: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	209, // 106: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	42,  // 107: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 108: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 109: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 110: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 111: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 112: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 113: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 114: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 115: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 116: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 117: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 118: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 119: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 120: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 121: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 122: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 123: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 124: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 125: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 126: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 127: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 128: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 129: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 130: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 131: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 132: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 133: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 134: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 135: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 136: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 137: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 138: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 139: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 140: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 141: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 142: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 143: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 144: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 145: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 146: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 147: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 148: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 149: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 150: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 151: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 152: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 153: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 154: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 155: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 156: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 157: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 158: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 159: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 160: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 161: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 162: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 163: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 164: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 165: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 166: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 167: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 168: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 169: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 170: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 171: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 172: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 173: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 174: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 175: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 176: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 177: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	189, // 178: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	183, // 179: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	185, // 180: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	187, // 181: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	195, // 182: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	197, // 183: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	200, // 184: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	202, // 185: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	204, // 186: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	206, // 187: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	212, // 188: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	214, // 189: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	216, // 190: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	218, // 191: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	220, // 192: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 193: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 194: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 195: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 196: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 197: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 198: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 199: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 200: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 201: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 202: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 203: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 204: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 205: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 206: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 207: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 208: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 209: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 210: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 211: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 212: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 213: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 214: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 215: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 216: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 217: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 218: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 219: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 220: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 221: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 222: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 223: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 224: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 225: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 226: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 227: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 228: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 229: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 230: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 231: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 232: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 233: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 234: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 235: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 236: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 237: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 238: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 239: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 240: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 241: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 242: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 243: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 244: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 245: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 246: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 247: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 248: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 249: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 250: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 251: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 252: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 253: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 254: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 255: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 256: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 257: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 258: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 259: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 260: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 261: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 262: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 263: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	190, // 264: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	184, // 265: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	186, // 266: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	188, // 267: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	196, // 268: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	198, // 269: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	201, // 270: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	203, // 271: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	205, // 272: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	207, // 273: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	213, // 274: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	215, // 275: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	217, // 276: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	219, // 277: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	221, // 278: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	193, // [193:279] is the sub-list for method output_type
+	107, // [107:193] is the sub-list for method input_type
+	107, // [107:107] is the sub-list for extension type_name
+	107, // [107:107] is the sub-list for extension extendee
+	0,   // [0:107] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -15471,9 +15862,9 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   219,
+			NumMessages:   226,
 			NumExtensions: 0,
-			NumServices:   5,
+			NumServices:   6,
 		},
 		GoTypes:           file_tertulia_v1_tertulia_proto_goTypes,
 		DependencyIndexes: file_tertulia_v1_tertulia_proto_depIdxs,

@@ -189,6 +189,14 @@ func eventLine(e chat.Event) any {
 			Name   string `json:"name"`
 			By     string `json:"removed_by,omitempty"`
 		}{"newcomer", e.Room, e.RoomID, e.NodeID, e.Title, e.RemovedBy}
+	case chat.EventClaim:
+		return struct {
+			Event    string `json:"event"`
+			Room     string `json:"room"`
+			RoomID   string `json:"room_id"`
+			Name     string `json:"name"`
+			PersonID string `json:"sender_id"`
+		}{"claim", e.Room, e.RoomID, e.Title, e.PersonID}
 	case chat.EventRequest:
 		return struct {
 			Event    string `json:"event"`
@@ -251,6 +259,8 @@ func eventWords(e chat.Event) string {
 	case chat.EventNewcomer:
 		message, hint := terminal.NewcomerWarning(e)
 		return message + " " + hint
+	case chat.EventClaim:
+		return terminal.ClaimWords(e)
 	case chat.EventRequest:
 		return terminal.RequestWords(e.RoomID, e.Title)
 	case chat.EventTwin:

@@ -50,6 +50,7 @@ func membersCommand(env command.Env) *cobra.Command {
 		answerCommand(env, "accept ROOM NAME", "Let somebody in who asks to join", "%s may come in.\n", (*client.Client).AcceptNewcomer),
 		answerCommand(env, "refuse ROOM NAME", "Refuse somebody who asks to join", "%s was refused.\n", (*client.Client).RefuseNewcomer),
 	)
+	cmd.AddCommand(claimCommands(env)...)
 	cmd.AddCommand(blockCommands(env)...)
 	return cmd
 }

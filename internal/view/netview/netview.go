@@ -423,7 +423,7 @@ func (n *State) TurnText(t *chat.LeaderChange) string {
 			text += " · " + n.lang.Names(n.titles(t.View))
 		}
 		return text
-	case chat.EventPeer, chat.EventRoom, chat.EventTwin, chat.EventNewcomer, chat.EventRequest:
+	case chat.EventPeer, chat.EventRoom, chat.EventTwin, chat.EventNewcomer, chat.EventClaim, chat.EventRequest:
 	}
 	return ""
 }

@@ -327,7 +327,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 			return foldBlocked(lang, &r)
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled:
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson:
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
@@ -375,6 +375,11 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return lang.Tr(phrase.PortraitLine, locale.Args{"Name": author})
 	case chat.KindRemoved:
 		return lang.Tr(phrase.RemovedLine, who)
+	case chat.KindSamePerson:
+		if who["Old"] = markup.VisibleLine(c.Old); c.Old == "" {
+			return lang.Tr(phrase.ClaimAdminLine, who)
+		}
+		return lang.Tr(phrase.MergedLine, who)
 	case chat.KindRenamed:
 		return lang.Tr(phrase.RenamedLine, locale.Args{"Old": markup.VisibleLine(c.Old), "New": author})
 	case chat.KindOrdering:

@@ -11,6 +11,7 @@ var claimWords = map[string]string{
 	"ClaimLost":      phrase.ClaimLost,
 	"ClaimNumber":    phrase.ClaimNumber,
 	"ClaimOffer":     phrase.ClaimOffer,
+	"ClaimStartOver": phrase.ClaimStartOver,
 	"ClaimSteps":     phrase.ClaimSteps,
 	"ClaimThatIsMe":  phrase.ClaimThatIsMe,
 }

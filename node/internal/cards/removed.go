@@ -39,8 +39,8 @@ func (u *SpeakerPruner) OnCommit(r *replica.Room, w *storage.Write) {
 	u.wake.Wake()
 }
 
-// Run waits for ready to be closed, then takes departed people off speaker lists until ctx is done. It first
-// checks all rooms, in case the node stopped between a removal and the corresponding move.
+// Run waits for ready to be closed, then takes departed people off speaker lists, and moves the votes of merged entries,
+// until ctx is done. It first checks all rooms, in case the node stopped between a removal and the corresponding move.
 func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send func(context.Context, chat.Draft) (chat.Sent, error)) error {
 	select {
 	case <-ready:
@@ -53,6 +53,9 @@ func (u *SpeakerPruner) Run(ctx context.Context, ready <-chan struct{}, send fun
 			}
 			if err := u.LowerHands(ctx, r, nil, send); err != nil && ctx.Err() == nil {
 				r.Log.Debug("could not take a removed person off a list of speakers", "err", err)
+			}
+			if err := u.manager.MoveMergedVotes(ctx, r); err != nil && ctx.Err() == nil {
+				r.Log.Debug("could not move the votes of a merged entry", "err", err)
 			}
 		}
 		select {

@@ -191,6 +191,18 @@ func DecisionIn(e *ordering.Entry) (d ordering.Decision, ok bool) {
 	return d, err == nil
 }
 
+// mergeSeparator separates the two names in the text of a merge's line. No name contains it.
+const mergeSeparator = "\n"
+
+// MergeLine returns the history line for the authorized merge m in e.
+func MergeLine(e *ordering.Entry, m ordering.Merge) *storage.Line {
+	retired := ""
+	if m.Name != "" {
+		retired = naming.Shown(m.Name, "?")
+	}
+	return &storage.Line{Readable: true, Sender: naming.Shown(m.By, e.Origin.Tag()), Text: retired + mergeSeparator + naming.Shown(m.IntoName, "?")}
+}
+
 // PlainLine returns the history line for an unencrypted entry. Its text names the subject, such as a person,
 // an ordering mode or the room.
 func PlainLine(e *ordering.Entry) *storage.Line {

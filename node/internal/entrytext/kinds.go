@@ -106,6 +106,9 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 		return chat.Change{Who: l.Sender, Old: l.Text, New: l.Sender}
 	case chat.KindRemoved, chat.KindPromoted, chat.KindDemoted:
 		return chat.Change{Who: l.Text}
+	case chat.KindSamePerson:
+		retired, who, _ := strings.Cut(l.Text, mergeSeparator)
+		return chat.Change{Who: who, Old: retired}
 	case chat.KindMailboxAdded, chat.KindSettles:
 		return chat.Change{Who: strings.TrimSuffix(l.Text, ruleOn)}
 	case chat.KindMailboxRemoved, chat.KindUnsettled:
@@ -129,8 +132,11 @@ func KindOf(k ordering.Kind, d ordering.AdminAction) chat.Kind {
 }
 
 // KindOfRow is like KindOf for a stored line. It uses the text to tell whether a mailbox setting was turned
-// on or off.
+// on or off, and whether a removal is a merge.
 func KindOfRow(row *storage.Row) chat.Kind {
+	if (row.Deed == ordering.Dismiss || row.Deed == ordering.Confirm) && strings.Contains(row.Line.Text, mergeSeparator) {
+		return chat.KindSamePerson
+	}
 	kind := KindOf(row.Kind, row.Deed)
 	if off, has := reverses[kind]; has && strings.HasSuffix(row.Line.Text, ruleOff) {
 		return off

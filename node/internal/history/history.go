@@ -181,7 +181,7 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded && strings.HasPrefix(row.ClientID, entrytext.ClientMoved)
-		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss
+		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson
 	case row.Changed:
 		h.applyChanges(ctx, r, &m, &row)
 	}

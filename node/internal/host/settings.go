@@ -58,6 +58,8 @@ const (
 	SettingAddress    = "phones/address/"   // + its id: an address of the page, as JSON
 	SettingVisitor    = "phones/visitor/"   // + address id + "/" + person key in hex: a visitor who used that address, as JSON
 	SettingPageOrigin = "phones/origin/"    // + device in hex: the web address of that mailbox
+	SettingPhoneKey   = "phones/key/"       // + room id + "/" + person key in hex: the seed of a phone user who has signed in here
+	SettingMerge      = "phones/merge/"     // + room id + "/" + person key in hex: the key of the person that it was merged into
 	SettingNotice     = "phones/notice/"    // + room id + "/" + device in hex: the addresses of another member, as an ordering.Notice
 
 	SettingPush = "phones/push/" // + its id: a Web Push subscription, in the format of the web server

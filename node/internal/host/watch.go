@@ -88,7 +88,7 @@ func (w *Watchers) Emit(e chat.Event) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for c, guest := range w.events {
-		if guest != nil && (w.hiddenFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && e.Type == chat.EventNewcomer) {
+		if guest != nil && (w.hiddenFrom(guest, e.RoomID) || guest.Kind == chat.GrantPhone && (e.Type == chat.EventNewcomer || e.Type == chat.EventClaim)) {
 			continue
 		}
 		for {

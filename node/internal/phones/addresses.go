@@ -48,9 +48,10 @@ type address struct {
 	tickets []time.Time
 }
 
-// visitor is a person who has opened an address. Only Came is persisted.
+// visitor is a person who has opened an address. Its exported fields are persisted.
 type visitor struct {
-	Came time.Time
+	Came      time.Time
+	KeyStored bool `json:",omitempty"` // false in the records of versions that did not store keys
 
 	kept   bool // the person was admitted, and this record is persisted
 	visits int  // sessions that are open or await admission

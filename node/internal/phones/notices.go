@@ -209,7 +209,10 @@ func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 // sign signs a new notice for this device if the content has changed. A device that never had an address or
 // answer has no notice. The caller must hold s.mu.
 func (s *Service) sign(rm *room, now time.Time) {
-	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported}
+	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported, Claims: rm.openClaims()}
+	for _, a := range rm.claimAnswers {
+		says.ClaimAnswers = append(says.ClaimAnswers, a.ClaimAnswer)
+	}
 	for _, a := range rm.answers {
 		says.Answers = append(says.Answers, a.Answer)
 	}
@@ -220,7 +223,7 @@ func (s *Service) sign(rm *room, now time.Time) {
 		}
 	}
 	old, data, version := rm.notices[s.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
-	if old == nil && len(says.Addresses)+len(says.Answers) == 0 || old != nil && bytes.Equal(old.Data, data) {
+	if old == nil && len(says.Addresses)+len(says.Answers)+len(says.ClaimAnswers) == 0 || old != nil && bytes.Equal(old.Data, data) {
 		return
 	}
 	if old != nil {

@@ -110,6 +110,7 @@ func (s *Service) Run(ctx context.Context) error {
 		s.changing.Lock()
 		next := s.refreshAddresses(ctx)
 		s.changing.Unlock()
+		s.sendKeys(ctx)
 		next = earlier(next, s.reconcile())
 		s.saveNotices(ctx)
 		if next.IsZero() {

@@ -27,19 +27,31 @@ func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, membe
 			return true, err
 		}
 	}
+	return true, s.decide(ctx, r, func(by string) []byte {
+		return ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}.Encode()
+	})
+}
+
+// decide writes a decision about phone users, signed by the caller. body receives the caller's name.
+func (s *Service) decide(ctx context.Context, r *replica.Room, body func(by string) []byte) error {
 	by, err := s.people.Person(ctx, "")
 	if err != nil {
-		return true, err
+		return err
 	}
 	key, err := s.people.ClientKey(ctx, by)
 	if err != nil {
-		return true, err
+		return err
 	}
-	shown := v.PersonOf(p.Person, p.Name)
-	entry := replica.PlainEntry(ordering.LineDecision, ordering.Dismissal{By: by, Person: p.Person, Name: naming.Shown(shown.Called(), p.Name)}.Encode(), nil)
+	entry := replica.PlainEntry(ordering.LineDecision, body(by), nil)
 	entry.Client = ordering.SignClient(key, r.ID, 0, s.host.Device, uuid.NewString(), entry.Body)
 	defer s.reconcile()
-	return true, writeAndPublish(ctx, r, entry)
+	return writeAndPublish(ctx, r, entry)
+}
+
+// nameInLine returns a person's name for the text of a decision, with its tag if the name is shared.
+func nameInLine(v *roomview.View, person ordering.PersonKey, name string) string {
+	shown := v.PersonOf(person, name)
+	return naming.Shown(shown.Called(), name)
 }
 
 // phoneCalled returns the phone user with the id or name who, or nil. Ids take precedence, so nobody can
@@ -78,12 +90,16 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 	return nil, nil //nolint:nilnil // nobody on a phone is meant
 }
 
-// endRemoved ends the sessions of people who were removed from the room. The caller must hold s.mu.
+// endRemoved ends the sessions of people who were removed or merged. The caller must hold s.mu.
 func (s *Service) endRemoved(v *roomview.View) {
 	for _, visits := range s.visits {
 		for x := range visits {
 			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
-				x.end(roomview.ErrDismissed)
+				why := roomview.ErrDismissed
+				if _, merged := v.MergedPeople.Into(x.person); merged {
+					why = errMerged
+				}
+				x.end(why)
 			}
 		}
 	}

@@ -30,14 +30,18 @@ type room struct {
 	requests      map[ordering.PersonKey]*request
 	answers       []answer // oldest first
 	newcomers     []newcomer
-	pendingEvents []chat.Event // newcomer events not yet emitted
+	pendingEvents []chat.Event // events about newcomers and claims that are not yet emitted
+
+	claims       map[ordering.Claim]*claim // of the browsers that this node serves
+	claimAnswers []claimAnswer             // oldest first
+	listedClaims []chat.Claim              // as last reported to an administrator
 }
 
 // roomOf returns a room's state, creating it if needed. The caller must hold s.mu.
 func (s *Service) roomOf(id ordering.RoomID) *room {
 	if s.served[id] == nil {
 		s.served[id] = &room{
-			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request),
+			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request), claims: make(map[ordering.Claim]*claim),
 			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
 		}
 	}
@@ -83,7 +87,8 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 	lapses, decided := rm.decide(v, verdicts, now)
 	newcomers := s.newcomersOf(rm, v, verdicts, now)
 	servers, expires := rm.servers(v, now)
-	if decided || !slices.Equal(newcomers, rm.newcomers) || !slices.Equal(servers, rm.shown) {
+	lapses = earlier(lapses, rm.settleClaims(v, now))
+	if rm.listClaims(v, now) || decided || !slices.Equal(newcomers, rm.newcomers) || !slices.Equal(servers, rm.shown) {
 		rm.newcomers, rm.shown = newcomers, servers
 		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{v.Room.ID: ""}})
 	}
@@ -96,7 +101,7 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 }
 
 // Complete adds the phone data that the room's view lacks to c: the number of users present and, for
-// administrators, the join requests.
+// administrators, the join requests and claims.
 func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -109,6 +114,7 @@ func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room
 	if !c.Admin || host.PhoneOf(ctx) != nil {
 		return
 	}
+	c.Claims = slices.Clone(rm.listedClaims)
 	c.Newcomers, c.Refused = slices.Clip(c.Newcomers), slices.Clip(c.Refused) // append must not write to the view's slices
 	for _, x := range rm.newcomers {
 		if x.RefusedBy == "" {

@@ -14,6 +14,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
@@ -121,7 +122,7 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		err = s.setName(ended, name)
 	}
 	if err == nil {
-		err = s.enter(ended, x)
+		err = s.enter(ended, x, key)
 	}
 	if err != nil {
 		// Prefer the address's error, because the room's error is worded for the host.
@@ -276,20 +277,26 @@ func writeAndPublish(ctx context.Context, r *replica.Room, entry *replica.Pendin
 	return cmp.Or(said, err)
 }
 
-// enter persists the visitor and marks the session as online.
-func (s *Service) enter(ended context.Context, x *visit) error {
+// enter persists the visitor and marks the session as online. It also stores a phone user's key, so that an administrator
+// can give the key to a new browser if the old one is lost.
+func (s *Service) enter(ended context.Context, x *visit, personKey ed25519.PrivateKey) error {
 	s.mu.Lock()
-	kept := x.visitor.kept
-	text, err := json.Marshal(x.visitor)
+	kept := x.visitor.kept && (x.visitor.KeyStored || x.address.Mine)
+	text, err := json.Marshal(visitor{Came: x.visitor.Came, KeyStored: !x.address.Mine})
 	s.mu.Unlock()
 	if key := x.address.visitorKey(x.person); !kept && err == nil {
-		err = s.host.Store.Put(context.WithoutCancel(ended), key, text) // s.mu is released, so concurrent visitors share a commit
+		put := map[string][]byte{key: text}
+		if !x.address.Mine {
+			put[host.PhoneKeySetting(x.address.Room, x.person)] = personKey.Seed()
+		}
+		err = s.host.Store.Commit(context.WithoutCancel(ended), &storage.Write{Put: put}) // s.mu is released, so concurrent visitors share a commit
 		s.mu.Lock()
 		gone := !slices.Contains(s.addresses, x.address)
 		if err == nil && x.address.visitors[x.person] == nil { // the page closed during the write
 			x.address.visitors[x.person] = x.visitor
 		}
 		x.visitor.kept = x.visitor.kept || err == nil
+		x.visitor.KeyStored = x.visitor.KeyStored || err == nil
 		s.mu.Unlock()
 		if gone {
 			err = cmp.Or(err, s.host.Store.Put(context.WithoutCancel(ended), key, nil))

@@ -35,13 +35,14 @@ type lines struct {
 	committed func(*storage.Write) // called after each successful commit
 	keys      *keys
 
-	Authors     roomview.Authors
-	Phones      roomview.Phones
-	joiners     joinerNames
-	changedFrom string // earliest position changed since readers were last notified
-	Wanted      map[ordering.KeyID]*KeyRetry
-	AskAt       time.Time // earliest time for the next key request
-	restored    bool      // rejoining after a backup restore, so history may be unread
+	Authors      roomview.Authors
+	Phones       roomview.Phones
+	MergedPeople roomview.MergedPeople
+	joiners      joinerNames
+	changedFrom  string // earliest position changed since readers were last notified
+	Wanted       map[ordering.KeyID]*KeyRetry
+	AskAt        time.Time // earliest time for the next key request
+	restored     bool      // rejoining after a backup restore, so history may be unread
 
 	portraitsDue        bool // the room may lack a local author's profile picture
 	shownMembersVersion int  // MembersVersion of the published view; -1 forces a rebuild
@@ -77,6 +78,9 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.joiners.load(ctx, ls.Host.Store, ls.ID); err != nil {
 		return err
 	}
+	if err := ls.loadMerges(ctx); err != nil {
+		return err
+	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
 	ls.Authors = make(roomview.Authors)
 	phones, _, others := roomview.Phones{}.With(known, nil, nil)
@@ -94,6 +98,7 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	others = ls.Authors.OnAllDevices(ls.Authors.Changed(others, ls.namesake))
 	phones, gone, _ := phones.With(ls.dismissed(w, &phones), nil, ls.namesake)
 	w.Authors = slices.Concat(others, news, gone)
+	merges := ls.merged(w)
 	if ls.joiners.save(w) {
 		ls.shownMembersVersion = -1
 	}
@@ -107,8 +112,8 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	}
 	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
 	ls.notePortraits(w)
-	if len(w.Authors) > 0 {
-		ls.Phones = phones
+	if len(w.Authors) > 0 || len(merges) > len(ls.MergedPeople) {
+		ls.Phones, ls.MergedPeople = phones, merges
 		ls.Authors.Update(others)
 		ls.People.Remember(ls.ID, ls.Host.Device, w.Authors)
 		ls.shownMembersVersion = -1
@@ -150,7 +155,7 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		return nil
 	}
 	if e.Kind == ordering.LineDecision && !ls.state.core.Graph().Decided(e.Ref()) {
-		return &storage.Line{} // unauthorized, or a phone user's removal that commit checks
+		return &storage.Line{} // unauthorized, or a phone user's removal or merge, which commit checks
 	}
 	if p == nil && e.Kind.Encrypted() {
 		var err error

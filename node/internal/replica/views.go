@@ -72,6 +72,7 @@ func (vs *views) publish() {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
+		v.MergedPeople = old.MergedPeople
 	} else {
 		vs.fillMembers(v)
 	}
@@ -146,7 +147,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	vs.lines.shownMembersVersion = g.MembersVersion()
 	v.Members = g.Known()
 	v.Names = naming.OfMembers(v.Members, g.Have())
-	v.Authors, v.Phones = maps.Clone(vs.lines.Authors), vs.lines.Phones
+	v.Authors, v.Phones, v.MergedPeople = maps.Clone(vs.lines.Authors), vs.lines.Phones, vs.lines.MergedPeople
 	v.NameOwners = v.AssignNames(vs.state.ctx, vs.People)
 	v.Pair = vs.pairingOf(v)
 	v.Titles = v.MakeTitles(vs.state.ctx, vs.People, g.Have(), func(d ordering.DeviceKey) string { return vs.lines.joiners.of(g, d) })

@@ -22,13 +22,16 @@ import (
 
 // View is a snapshot of a room's state. The room publishes a new one after each change.
 type View struct {
-	Room       chat.Room // summary for room lists, without fields read from disk
-	Meta       storage.Room
-	Members    []dag.Member
-	Names      map[ordering.DeviceKey]string // node ids
-	Titles     map[ordering.DeviceKey]string // display names
-	Authors    Authors
-	Phones     Phones // phone users, who are not in Authors
+	Room    chat.Room // summary for room lists, without fields read from disk
+	Meta    storage.Room
+	Members []dag.Member
+	Names   map[ordering.DeviceKey]string // node ids
+	Titles  map[ordering.DeviceKey]string // display names
+	Authors Authors
+	Phones  Phones // phone users, who are not in Authors
+
+	MergedPeople MergedPeople
+
 	NameOwners NameOwners
 	Pair       Pairing
 	Unknown    bool // from a linked device; may be private, as the genesis is missing

@@ -39,6 +39,8 @@ const (
 	ChatServiceName = "tertulia.v1.ChatService"
 	// PhoneServiceName is the fully-qualified name of the PhoneService service.
 	PhoneServiceName = "tertulia.v1.PhoneService"
+	// ClaimServiceName is the fully-qualified name of the ClaimService service.
+	ClaimServiceName = "tertulia.v1.ClaimService"
 	// CardServiceName is the fully-qualified name of the CardService service.
 	CardServiceName = "tertulia.v1.CardService"
 	// MailboxServiceName is the fully-qualified name of the MailboxService service.
@@ -214,6 +216,15 @@ const (
 	// PhoneServiceOfferInstallersProcedure is the fully-qualified name of the PhoneService's
 	// OfferInstallers RPC.
 	PhoneServiceOfferInstallersProcedure = "/tertulia.v1.PhoneService/OfferInstallers"
+	// ClaimServiceConfirmClaimProcedure is the fully-qualified name of the ClaimService's ConfirmClaim
+	// RPC.
+	ClaimServiceConfirmClaimProcedure = "/tertulia.v1.ClaimService/ConfirmClaim"
+	// ClaimServiceRefuseClaimProcedure is the fully-qualified name of the ClaimService's RefuseClaim
+	// RPC.
+	ClaimServiceRefuseClaimProcedure = "/tertulia.v1.ClaimService/RefuseClaim"
+	// ClaimServiceMergePeopleProcedure is the fully-qualified name of the ClaimService's MergePeople
+	// RPC.
+	ClaimServiceMergePeopleProcedure = "/tertulia.v1.ClaimService/MergePeople"
 	// CardServiceCardsProcedure is the fully-qualified name of the CardService's Cards RPC.
 	CardServiceCardsProcedure = "/tertulia.v1.CardService/Cards"
 	// CardServiceMinutesProcedure is the fully-qualified name of the CardService's Minutes RPC.
@@ -2394,6 +2405,136 @@ func (UnimplementedPhoneServiceHandler) RevokePhones(context.Context, *connect.R
 
 func (UnimplementedPhoneServiceHandler) OfferInstallers(context.Context, *connect.Request[v1.OfferInstallersRequest]) (*connect.Response[v1.OfferInstallersResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.PhoneService.OfferInstallers is not implemented"))
+}
+
+// ClaimServiceClient is a client for the tertulia.v1.ClaimService service.
+type ClaimServiceClient interface {
+	// ConfirmClaim lets the browser that shows a number continue as a phone user.
+	ConfirmClaim(context.Context, *connect.Request[v1.ConfirmClaimRequest]) (*connect.Response[v1.ConfirmClaimResponse], error)
+	// RefuseClaim refuses all browsers that currently ask to continue as a phone user.
+	RefuseClaim(context.Context, *connect.Request[v1.RefuseClaimRequest]) (*connect.Response[v1.RefuseClaimResponse], error)
+	// MergePeople retires a phone user in favour of their other entry. Closed results do not change. In
+	// open polls, the retired entry's vote is withdrawn, or moved to the other entry if that is possible.
+	MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error)
+}
+
+// NewClaimServiceClient constructs a client for the tertulia.v1.ClaimService service. By default,
+// it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses, and
+// sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the connect.WithGRPC()
+// or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewClaimServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) ClaimServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	claimServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("ClaimService").Methods()
+	return &claimServiceClient{
+		confirmClaim: connect.NewClient[v1.ConfirmClaimRequest, v1.ConfirmClaimResponse](
+			httpClient,
+			baseURL+ClaimServiceConfirmClaimProcedure,
+			connect.WithSchema(claimServiceMethods.ByName("ConfirmClaim")),
+			connect.WithClientOptions(opts...),
+		),
+		refuseClaim: connect.NewClient[v1.RefuseClaimRequest, v1.RefuseClaimResponse](
+			httpClient,
+			baseURL+ClaimServiceRefuseClaimProcedure,
+			connect.WithSchema(claimServiceMethods.ByName("RefuseClaim")),
+			connect.WithClientOptions(opts...),
+		),
+		mergePeople: connect.NewClient[v1.MergePeopleRequest, v1.MergePeopleResponse](
+			httpClient,
+			baseURL+ClaimServiceMergePeopleProcedure,
+			connect.WithSchema(claimServiceMethods.ByName("MergePeople")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// claimServiceClient implements ClaimServiceClient.
+type claimServiceClient struct {
+	confirmClaim *connect.Client[v1.ConfirmClaimRequest, v1.ConfirmClaimResponse]
+	refuseClaim  *connect.Client[v1.RefuseClaimRequest, v1.RefuseClaimResponse]
+	mergePeople  *connect.Client[v1.MergePeopleRequest, v1.MergePeopleResponse]
+}
+
+// ConfirmClaim calls tertulia.v1.ClaimService.ConfirmClaim.
+func (c *claimServiceClient) ConfirmClaim(ctx context.Context, req *connect.Request[v1.ConfirmClaimRequest]) (*connect.Response[v1.ConfirmClaimResponse], error) {
+	return c.confirmClaim.CallUnary(ctx, req)
+}
+
+// RefuseClaim calls tertulia.v1.ClaimService.RefuseClaim.
+func (c *claimServiceClient) RefuseClaim(ctx context.Context, req *connect.Request[v1.RefuseClaimRequest]) (*connect.Response[v1.RefuseClaimResponse], error) {
+	return c.refuseClaim.CallUnary(ctx, req)
+}
+
+// MergePeople calls tertulia.v1.ClaimService.MergePeople.
+func (c *claimServiceClient) MergePeople(ctx context.Context, req *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error) {
+	return c.mergePeople.CallUnary(ctx, req)
+}
+
+// ClaimServiceHandler is an implementation of the tertulia.v1.ClaimService service.
+type ClaimServiceHandler interface {
+	// ConfirmClaim lets the browser that shows a number continue as a phone user.
+	ConfirmClaim(context.Context, *connect.Request[v1.ConfirmClaimRequest]) (*connect.Response[v1.ConfirmClaimResponse], error)
+	// RefuseClaim refuses all browsers that currently ask to continue as a phone user.
+	RefuseClaim(context.Context, *connect.Request[v1.RefuseClaimRequest]) (*connect.Response[v1.RefuseClaimResponse], error)
+	// MergePeople retires a phone user in favour of their other entry. Closed results do not change. In
+	// open polls, the retired entry's vote is withdrawn, or moved to the other entry if that is possible.
+	MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error)
+}
+
+// NewClaimServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewClaimServiceHandler(svc ClaimServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	claimServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("ClaimService").Methods()
+	claimServiceConfirmClaimHandler := connect.NewUnaryHandler(
+		ClaimServiceConfirmClaimProcedure,
+		svc.ConfirmClaim,
+		connect.WithSchema(claimServiceMethods.ByName("ConfirmClaim")),
+		connect.WithHandlerOptions(opts...),
+	)
+	claimServiceRefuseClaimHandler := connect.NewUnaryHandler(
+		ClaimServiceRefuseClaimProcedure,
+		svc.RefuseClaim,
+		connect.WithSchema(claimServiceMethods.ByName("RefuseClaim")),
+		connect.WithHandlerOptions(opts...),
+	)
+	claimServiceMergePeopleHandler := connect.NewUnaryHandler(
+		ClaimServiceMergePeopleProcedure,
+		svc.MergePeople,
+		connect.WithSchema(claimServiceMethods.ByName("MergePeople")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.ClaimService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case ClaimServiceConfirmClaimProcedure:
+			claimServiceConfirmClaimHandler.ServeHTTP(w, r)
+		case ClaimServiceRefuseClaimProcedure:
+			claimServiceRefuseClaimHandler.ServeHTTP(w, r)
+		case ClaimServiceMergePeopleProcedure:
+			claimServiceMergePeopleHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedClaimServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedClaimServiceHandler struct{}
+
+func (UnimplementedClaimServiceHandler) ConfirmClaim(context.Context, *connect.Request[v1.ConfirmClaimRequest]) (*connect.Response[v1.ConfirmClaimResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.ConfirmClaim is not implemented"))
+}
+
+func (UnimplementedClaimServiceHandler) RefuseClaim(context.Context, *connect.Request[v1.RefuseClaimRequest]) (*connect.Response[v1.RefuseClaimResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.RefuseClaim is not implemented"))
+}
+
+func (UnimplementedClaimServiceHandler) MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.MergePeople is not implemented"))
 }
 
 // CardServiceClient is a client for the tertulia.v1.CardService service.

@@ -162,7 +162,7 @@ export interface MenuItem {
   on?: boolean;
 }
 
-/** A message from the node. One field is set, except that `declined`, `missed` and `now` accompany other fields. */
+/** A message from the node. One field is set, except that `declined`, `awaitsKey`, `missed` and `now` accompany other fields. */
 export interface Frame {
   door?: Door;
   /** Why the user is not admitted yet. `entered` or `ended` follows without another request. */
@@ -170,10 +170,12 @@ export interface Frame {
   /** With `waiting`: an administrator has refused the person. */
   declined?: boolean;
   entered?: Entered;
-  /** The number that the person must type into the browser that has their key. */
+  /** The number that the person must type into the browser that has their key, or tell an administrator. */
   claimNumber?: string;
-  /** The claim is confirmed. The node closes the channel, and the page signs in with this identity. */
-  continued?: { seed: string; read?: string };
+  /** With `waiting`: an administrator has confirmed or merged this browser, and no computer with the person's key is on. */
+  awaitsKey?: boolean;
+  /** The claim is confirmed, or an administrator has merged this browser into another person. The page signs in with this identity. */
+  continued?: { seed: string; name?: string; read?: string };
   /** Why the node is closing the channel. */
   ended?: Refusal;
   view?: View;

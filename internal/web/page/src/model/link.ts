@@ -92,12 +92,13 @@ export function cancelClaim(): void {
 }
 
 /** Takes over the identity that a confirmed claim has delivered, and signs in with it. */
-function continueAs({ seed, read }: NonNullable<Frame["continued"]>) {
+function continueAs({ seed, name, read }: NonNullable<Frame["continued"]>) {
   saved.set("seed", seed);
   saved.set("read", read);
-  saved.set("name", saved.get("claim"));
+  saved.set("name", name ?? saved.get("claim"));
+  wanted = undefined;
   saved.set("claim");
-  update({ stage: "opening", claimNumber: undefined });
+  update({ stage: "opening", notice: undefined, claimNumber: undefined, awaitsKey: undefined });
   connect();
 }
 
@@ -167,7 +168,7 @@ function connect(pauseMs = 0) {
   if (state.stage === "ended") return;
   nextEnter = 0;
   limits.clear();
-  // Each node numbers its own claims, so a claim must stay at one node.
+  // A claim stays at one node, because that node holds the confirmed key until the page returns.
   running = (saved.get("claim") ? [own] : [own, ...others()]).map((server) => {
     const controller = new AbortController();
     void keepTrying(server, controller.signal, pauseMs + (idOf(server) === idOf(last) ? 0 : headStartMs));
@@ -244,9 +245,10 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       host = frame.door.host ?? host;
       await knock(channel, frame.door);
     } else if (frame.waiting) {
+      const { declined, awaitsKey } = frame;
       keepName();
       if (channel.server === own || state.stage !== "in")
-        update({ stage: "waiting", notice: frame.waiting, declined: frame.declined, name: saved.get("name") ?? "" });
+        update({ stage: "waiting", notice: frame.waiting, declined, awaitsKey, name: saved.get("name") ?? "" });
     } else if (frame.entered) {
       for (const controller of running) if (controller.signal !== signal) controller.abort();
       changed = channel.server.key !== last.key;
@@ -256,7 +258,8 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
       if (changed) toast(t("PageThrough", { Name: state.head.host || host }));
       changed = false;
     } else if (frame.wall) update({ stage: "wall", wall: frame.wall, online: true });
-    else if (frame.claimNumber) update({ stage: "waiting", notice: undefined, claimNumber: frame.claimNumber });
+    else if (frame.claimNumber)
+      update({ stage: "waiting", notice: undefined, claimNumber: frame.claimNumber, awaitsKey: undefined });
     else if (frame.continued) continueAs(frame.continued);
     else if (frame.refused && frame.missed) miss(frame.missed.room, frame.missed.card, reason(frame.refused));
     else if (frame.refused) toast(reason(frame.refused));

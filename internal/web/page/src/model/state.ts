@@ -18,6 +18,8 @@ export interface State {
   holder?: string;
   /** The number with which the person can confirm this browser, while it claims to be them. */
   claimNumber?: string;
+  /** An administrator has confirmed this browser, and the person's key has not arrived yet. */
+  awaitsKey?: boolean;
   /** The user has just entered a name, so the composer should get the focus. */
   arrived?: boolean;
   /** Why sending is disabled: the original node is unreachable, and fallback servers report an expired access code. */

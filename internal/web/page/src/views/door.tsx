@@ -1,6 +1,6 @@
 // The entry screen, which asks for a name or explains why the user cannot enter.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { claim, enterAs } from "../model/link";
+import { claim, enterAs, forget } from "../model/link";
 import { saved } from "../model/saved";
 import { state, update } from "../model/state";
 import { onLocalNetwork } from "../net/code";
@@ -24,8 +24,15 @@ export function Door() {
         {stage === "name" && door?.host && !door.mine && <p class="muted">{reach()}</p>}
         {stage === "name" && <NameForm />}
         {stage !== "name" && (number ? <ClaimSteps number={number} /> : <p role="status">{notice || t("NodeSeeking")}</p>)}
-        {stage === "waiting" && !number && state.name && <p class="muted">{t("PageYouAre", { Name: state.name })}</p>}
+        {stage === "waiting" && !number && !state.awaitsKey && state.name && (
+          <p class="muted">{t("PageYouAre", { Name: state.name })}</p>
+        )}
         {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined && !number)) && <span class="spinner" />}
+        {stage === "waiting" && state.awaitsKey && (
+          <button type="button" class="button" onClick={forget}>
+            {t("ClaimStartOver")}
+          </button>
+        )}
         {installers.length > 0 && (
           <section>
             <h2>{t("PageInstall")}</h2>

@@ -1,0 +1,81 @@
+package use
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"tertulia/chat"
+	"tertulia/cli/internal/command"
+	"tertulia/client"
+	"tertulia/client/terminal"
+)
+
+// claimCommands returns the subcommands of `members` for people who use several browsers.
+func claimCommands(env command.Env) []*cobra.Command {
+	return []*cobra.Command{
+		claimsCommand(env),
+		claimCommand(env, "confirm ROOM NAME NUMBER", "Let a new browser continue as a person on a phone, by the number that it shows",
+			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
+				return "That browser continues as " + args[0] + ".", c.ConfirmClaim(ctx, room, args[0], args[1])
+			}),
+		claimCommand(env, "deny ROOM NAME", "Refuse the browsers that ask to continue as a person on a phone",
+			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
+				return "No new browser continues as " + args[0] + ".", c.RefuseClaim(ctx, room, args[0])
+			}),
+		claimCommand(env, "merge ROOM NAME INTO", "Merge a person on a phone into their other entry; this cannot be undone",
+			func(ctx context.Context, c *client.Client, room string, args []string) (string, error) {
+				return args[0] + " is merged into " + args[1] + ". Closed results do not change.", c.MergePeople(ctx, room, args[0], args[1])
+			}),
+	}
+}
+
+// claimCommand returns a command that runs decide, and prints its message if it succeeds.
+func claimCommand(env command.Env, use, short string, decide func(ctx context.Context, c *client.Client, room string, args []string) (done string, err error)) *cobra.Command {
+	cmd := &cobra.Command{Use: use, Short: short}
+	flags := addClientFlags(cmd)
+	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
+		done, err := decide(ctx, c, room, args)
+		if err == nil && !flags.json {
+			fmt.Fprintln(env.Out, terminal.Escape(done))
+		}
+		return err
+	})
+	return cmd
+}
+
+// claimLine is a chat.Claim as JSON.
+type claimLine struct {
+	Name     string `json:"name"`
+	PersonID string `json:"sender_id"`
+	Through  string `json:"through"`
+}
+
+func claimLines(claims []chat.Claim) (lines []claimLine) {
+	for _, c := range claims {
+		lines = append(lines, claimLine(c))
+	}
+	return lines
+}
+
+func claimsCommand(env command.Env) *cobra.Command {
+	var room string
+	cmd := &cobra.Command{Use: "claims", Short: "List the people as whom a new browser asks to continue; only administrators know"}
+	flags := addClientFlags(cmd)
+	roomArgument(cmd, &room)
+	cmd.RunE = inRoom(env, flags, &room, func(ctx context.Context, c *client.Client, id string, _ []string) error {
+		room, err := c.Room(ctx, id)
+		if err != nil {
+			return err
+		}
+		if !room.Admin {
+			return chat.Errorf(chat.CodeForbidden, "Only administrators of %s see these requests.", room.Name).
+				WithHint("Who they are: tertulia members %.12s", room.ID)
+		}
+		return printAll(env, flags.json, room.Claims, func(c chat.Claim) string {
+			return terminal.Escape(fmt.Sprintf("%-16s %s, through the computer of %s", c.Name, c.PersonID, c.Through))
+		}, claimLines)
+	})
+	return cmd
+}

@@ -1,0 +1,112 @@
+package cards
+
+import (
+	"context"
+	"crypto/ed25519"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/ordering"
+)
+
+// When an administrator merges two entries of one person, both may have voted in an open poll. The card rules cannot
+// be changed, so a node that stores the key of the retired entry withdraws that vote with an ordinary move. Older
+// versions and minutes therefore count the same votes, and closed polls stay as they are.
+
+// eachOpenPoll calls f with each poll that still takes votes.
+func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*board) error) error {
+	return k.withRoomCards(ctx, r, func(t *roomCards) error {
+		frames, err := t.listed(ctx)
+		for _, frame := range frames {
+			if frame.Opening().Type != chat.CardPoll || frame.Close() != nil || !frame.Until().IsZero() && !time.Now().Before(frame.Until()) {
+				continue
+			}
+			b, err := t.board(ctx, frame.message.ID.String())
+			if chat.CodeOf(err) == chat.CodeNotFound { // the poll was deleted
+				continue
+			} else if err != nil {
+				return err
+			}
+			if err := f(b); err != nil {
+				return err
+			}
+		}
+		return err
+	})
+}
+
+// ballotOf returns a person's choices in a poll, and whether the person may vote.
+func (b *board) ballotOf(person ordering.PersonKey) (choices []int, mayVote bool) {
+	c, _ := b.Show(card.Reader{Key: person})
+	for i, item := range c.Items {
+		if item.Chosen {
+			choices = append(choices, i+1)
+		}
+	}
+	return choices, !c.Barred
+}
+
+// CheckMerge returns an error if merging person into another entry would cost the person their place on the voter list
+// of an open decision.
+func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into ordering.PersonKey) error {
+	return k.eachOpenPoll(ctx, r, func(b *board) error {
+		_, listed := b.ballotOf(person)
+		if _, stays := b.ballotOf(into); listed && !stays {
+			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
+				WithHint("Merge them the other way round, or after the vote has closed.")
+		}
+		return nil
+	})
+}
+
+// MoveMergedVotes withdraws the votes of merged entries from open polls, as far as this node stores their keys. If the
+// remaining entry has not voted and its key is stored too, it takes over the vote.
+func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
+	if err := r.Refresh(ctx); err != nil || len(r.View().MergedPeople) == 0 { // the view may not have the merge yet
+		return err
+	}
+	return k.eachOpenPoll(ctx, r, func(b *board) error {
+		v := r.View()
+		var taken []ordering.PersonKey // those who have taken over a vote, which b does not show yet
+		for person := range v.MergedPeople {
+			into, _ := v.MergedPeople.Into(person)
+			choices, _ := b.ballotOf(person)
+			own, mayVote := b.ballotOf(into)
+			if len(choices) == 0 || !mayVote {
+				continue
+			}
+			oldKey, err := k.host.PhoneKey(ctx, r.ID, person)
+			if err != nil {
+				return err
+			} else if oldKey == nil {
+				continue
+			}
+			newKey, err := k.host.PhoneKey(ctx, r.ID, into)
+			if p := v.Phones.Find(into); newKey != nil && len(own) == 0 && p != nil && !p.Removed() && !slices.Contains(taken, into) {
+				taken = append(taken, into)
+				err = b.voteAs(ctx, r, newKey, choices, time.Time{}) // the lowest counter, so that the person's own vote wins
+			}
+			if err == nil {
+				err = b.voteAs(ctx, r, oldKey, nil, time.Now())
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// voteAs writes a vote of a phone user, dated at. It returns once the vote is durable.
+func (b *board) voteAs(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, choices []int, at time.Time) error {
+	person, m := people.PersonKey(key), card.Move{Do: chat.DoVote, Choices: choices}
+	m.Counter = b.Counter(person, &m, at)
+	author, _ := r.View().AuthorAt(r.View().Origin.Device, person)
+	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineMove, uuid.NewString(), ordering.Payload{Name: author.Name, ReplyTo: &b.message.ID, Text: m.Encode()}))
+}

@@ -1,0 +1,253 @@
+package phones
+
+import (
+	"context"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+)
+
+// A browser can claim to be a phone user who is already in the room. The node that serves the browser lists the claim
+// in its notice, and the browser shows a number. The person's other browser, or an administrator, confirms the claim
+// by typing that number. A node that stores the person's key then sends the key to the new browser, so every version
+// of the program keeps seeing one person with one vote (docs/protocol.md#claims).
+//
+// This file has the side of the claiming browser, and confirm.go has the side of those who answer.
+
+// claimTTL is the lifetime of a claim and of its answers. A claim outlives its page, because a phone disconnects one
+// browser while its user types the number into another.
+const claimTTL = 10 * time.Minute
+
+// Errors that end a claim or a session.
+var (
+	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number was not confirmed in time.").WithHint("Enter your name to try again.")
+	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has not confirmed that you are this person.").WithHint("Add your surname or an initial.")
+	// errMerged makes a page reconnect. It then receives the key of the person that it was merged into.
+	errMerged = chat.Errorf(chat.CodeBusy, "An administrator has merged this entry with another.")
+)
+
+// claim is the state of an ordering.Claim at the node that serves the browser.
+type claim struct {
+	ordering.Claim
+	key   ed25519.PrivateKey // the browser's own key, which decrypts the answer
+	until time.Time
+	pages int // open pages that wait for the answer
+
+	status   chat.ClaimStatus
+	identity chat.PhoneIdentity // set once the key has arrived
+	err      error              // set once the claim has failed
+	changed  chan struct{}      // closed when one of the three fields above changes
+}
+
+// numberOf returns the eight digits that identify a claim to people. The number is not a secret. Typing it shows that
+// the person who confirms has talked to the person who holds the browser.
+func numberOf(c ordering.Claim) string {
+	sum := sha256.Sum256(slices.Concat([]byte("tertulia claim v1\x00"), c.Browser[:], c.Person[:]))
+	return fmt.Sprintf("%08d", binary.BigEndian.Uint64(sum[:])%1e8)
+}
+
+// Called returns the phone user who holds name, or a name that looks like it, in a room. It reports false if the
+// name is free or belongs to a member with a computer.
+func (s *Service) Called(ctx context.Context, room, name string) (chat.Person, bool) {
+	r, err := s.rooms.Find(ctx, room)
+	if err != nil {
+		return chat.Person{}, false
+	}
+	v := r.View()
+	if p := holderOf(v, name); p != nil {
+		return v.PersonOf(p.Person, p.Name), true
+	}
+	return chat.Person{}, false
+}
+
+func holderOf(v *roomview.View, name string) *roomview.Phone {
+	name, err := naming.Clean("Your name", name)
+	if p := v.Phones.Find(v.NameOwners[naming.Outline(name)]); err == nil && p != nil && !p.Removed() {
+		return p
+	}
+	return nil
+}
+
+// IsMerged reports whether an administrator has merged the browser of pass into another person. Such a browser must
+// call Claim instead of Visit.
+func (s *Service) IsMerged(ctx context.Context, room string, pass chat.Pass) bool {
+	r, err := s.rooms.Find(ctx, room)
+	if err != nil || len(r.View().MergedPeople) == 0 {
+		return false
+	}
+	_, merged := r.View().MergedPeople.Into(people.PersonKey(ed25519.NewKeyFromSeed(pass.Seed[:])))
+	return merged
+}
+
+// Claim blocks until the browser of pass may continue as the phone user called pass.Name, or as the person that it was
+// merged into. It reports each new status to the callback waiting.
+func (s *Service) Claim(ctx context.Context, room string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error) {
+	r, err := s.rooms.Find(ctx, room)
+	if err != nil {
+		return chat.PhoneIdentity{}, err
+	}
+	c, err := s.openClaim(r.View(), ed25519.NewKeyFromSeed(pass.Seed[:]), pass.Name)
+	if err != nil {
+		return chat.PhoneIdentity{}, err
+	}
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		c.pages--
+	}()
+	for {
+		s.mu.Lock()
+		now := *c
+		s.mu.Unlock()
+		if now.identity.Seed != nil || now.err != nil {
+			return now.identity, now.err
+		}
+		if now.status.Name != "" {
+			waiting(now.status)
+		}
+		select {
+		case <-now.changed:
+		case <-ctx.Done():
+			return chat.PhoneIdentity{}, ctx.Err()
+		}
+	}
+}
+
+// claimed returns the phone user whose key a browser may ask for.
+func claimed(v *roomview.View, browser ordering.PersonKey, name string) (*roomview.Phone, error) {
+	into, merged := v.MergedPeople.Into(browser)
+	switch p := v.Phones.Find(into); {
+	case merged && p == nil:
+		return nil, chat.Errorf(chat.CodeForbidden, "An administrator has merged this entry with your entry on a computer.").
+			WithHint("To write from this phone, choose “Use on my phone” in the settings of that computer.")
+	case p != nil && p.Removed():
+		return nil, roomview.ErrDismissed
+	case merged:
+		return p, nil
+	case p != nil:
+		return nil, chat.Errorf(chat.CodeInvalid, "This browser is already %s here.", p.Name).WithHint("An administrator can merge two entries.")
+	}
+	if p := holderOf(v, name); p != nil {
+		return p, nil
+	}
+	return nil, chat.Errorf(chat.CodeInvalid, "Nobody on a phone has that name here.")
+}
+
+// openClaim creates or resumes a browser's claim, and counts one more waiting page.
+func (s *Service) openClaim(v *roomview.View, key ed25519.PrivateKey, name string) (*claim, error) {
+	browser := people.PersonKey(key)
+	p, err := claimed(v, browser, name)
+	if err != nil {
+		return nil, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm, wanted := s.roomOf(v.Meta.ID), ordering.Claim{Browser: browser, Person: p.Person}
+	c := rm.claims[wanted]
+	if c == nil {
+		maps.DeleteFunc(rm.claims, func(old ordering.Claim, c *claim) bool {
+			return c.pages == 0 && (old.Browser == browser || len(rm.claims) >= ordering.MaxClaims)
+		})
+		if len(rm.claims) >= ordering.MaxClaims {
+			return nil, chat.Errorf(chat.CodeBusy, "Too many browsers are waiting to be confirmed.").WithHint("Try again in a few minutes.")
+		}
+		c = &claim{Claim: wanted, key: key, until: time.Now().Add(claimTTL), changed: make(chan struct{})}
+		rm.claims[wanted] = c
+		s.Wake()
+	}
+	c.pages++
+	return c, nil
+}
+
+// openClaims returns the unanswered claims of this node's browsers, in a stable order.
+func (rm *room) openClaims() (list []ordering.Claim) {
+	for _, c := range rm.claims {
+		if c.identity.Seed == nil && c.err == nil {
+			list = append(list, c.Claim)
+		}
+	}
+	slices.SortFunc(list, func(a, b ordering.Claim) int {
+		return slices.Compare(slices.Concat(a.Browser[:], a.Person[:]), slices.Concat(b.Browser[:], b.Person[:]))
+	})
+	return list
+}
+
+// settleClaims applies the answers to this node's claims, wakes their pages, and drops expired claims and answers.
+// It returns the next expiry time.
+func (rm *room) settleClaims(v *roomview.View, now time.Time) (next time.Time) {
+	rm.claimAnswers = slices.DeleteFunc(rm.claimAnswers, func(a claimAnswer) bool { return !now.Before(a.until) })
+	if len(rm.claimAnswers) > 0 {
+		next = rm.claimAnswers[0].until
+	}
+	for _, c := range rm.claims {
+		was := *c
+		if c.identity.Seed == nil && c.err == nil {
+			rm.settle(v, c)
+		}
+		expired := !now.Before(c.until)
+		switch {
+		case expired && c.pages > 0 && c.status.Number == "": // a confirmed claim waits for the key without limit
+			c.until, expired = now.Add(claimTTL), false
+		case expired && c.identity.Seed == nil && c.err == nil:
+			c.err = errClaimExpired
+		}
+		if c.identity.Name != was.identity.Name || (c.err == nil) != (was.err == nil) || c.status.Name != was.status.Name ||
+			c.status.Number != was.status.Number || !slices.Equal(c.status.Holders, was.status.Holders) {
+			close(c.changed)
+			c.changed = make(chan struct{})
+		}
+		if expired {
+			delete(rm.claims, c.Claim)
+		} else {
+			next = earlier(next, c.until)
+		}
+	}
+	return next
+}
+
+// settle updates an unanswered claim from the room's view and from the answers of all members.
+func (rm *room) settle(v *roomview.View, c *claim) {
+	p := v.Phones.Find(c.Person)
+	into, confirmed := v.MergedPeople.Into(c.Browser)
+	switch {
+	case confirmed && into != c.Person: // the person was merged in turn
+		c.err = errMerged
+		return
+	case p == nil || p.Removed() || !confirmed && v.Phones.Find(c.Browser) != nil:
+		c.err = chat.Errorf(chat.CodeInvalid, "Nobody on a phone has that name here.")
+		return
+	case confirmed:
+		c.status = chat.ClaimStatus{Name: p.Name}
+		for _, d := range keyHolders(v, p) {
+			c.status.Holders = append(c.status.Holders, v.TitleOf(d))
+		}
+	default:
+		c.status = chat.ClaimStatus{Name: p.Name, Number: numberOf(c.Claim)}
+	}
+	for by, a := range rm.answersTo(v, c.Claim) {
+		text, err := roomkey.DecryptLetter(a.SealedKey, by, c.key)
+		if err == nil && len(text) >= ed25519.SeedSize && people.PersonKey(ed25519.NewKeyFromSeed(text[:ed25519.SeedSize])) == c.Person {
+			c.identity = chat.PhoneIdentity{Seed: text[:ed25519.SeedSize], Name: p.Name, Read: string(text[ed25519.SeedSize:])}
+			return
+		}
+	}
+	if !confirmed && rm.isRefused(v, c.Claim) {
+		c.err = errClaimRefused
+	}
+}
+
+// keyHolders returns the current members at whose computers a phone user has written.
+func keyHolders(v *roomview.View, p *roomview.Phone) []ordering.DeviceKey {
+	return slices.DeleteFunc(slices.Clone(p.Devices), func(d ordering.DeviceKey) bool { return !v.Member[d] })
+}

@@ -1,0 +1,296 @@
+package phones
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"tertulia/chat"
+	"tertulia/node/internal/entrytext"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomkey"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/ordering/dag"
+)
+
+// This file answers the claims that claims.go describes.
+
+// maxReadMark limits the read mark that accompanies a key, in bytes. A longer one is left out.
+const maxReadMark = 256
+
+// claimAnswer is this node's answer to a claim at any member.
+type claimAnswer struct {
+	ordering.ClaimAnswer
+	until time.Time
+}
+
+// allClaims yields the open claims at this node and at the online members that serve the room, each with its device.
+func (rm *room) allClaims(v *roomview.View, now time.Time) iter.Seq2[ordering.DeviceKey, ordering.Claim] {
+	return func(yield func(ordering.DeviceKey, ordering.Claim) bool) {
+		for _, m := range v.Members {
+			var claims []ordering.Claim
+			if n := rm.notices[m.Device]; m.Device == v.Origin.Device {
+				claims = rm.openClaims()
+			} else if n != nil && len(n.Claims) > 0 && n.serves(v, now) && v.IsOnline(m.Device) {
+				claims = n.Claims
+			}
+			for _, c := range claims {
+				if !yield(m.Device, c) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// answersTo returns the members' answers to a claim.
+func (rm *room) answersTo(v *roomview.View, c ordering.Claim) map[ordering.DeviceKey]ordering.ClaimAnswer {
+	found := make(map[ordering.DeviceKey]ordering.ClaimAnswer)
+	for d, n := range rm.notices {
+		if i := slices.IndexFunc(n.ClaimAnswers, func(a ordering.ClaimAnswer) bool { return a.Claim == c }); i >= 0 && d != v.Origin.Device {
+			found[d] = n.ClaimAnswers[i]
+		}
+	}
+	if i := slices.IndexFunc(rm.claimAnswers, func(a claimAnswer) bool { return a.Claim == c }); i >= 0 {
+		found[v.Origin.Device] = rm.claimAnswers[i].ClaimAnswer
+	}
+	return found
+}
+
+// isRefused reports whether an administrator has refused a claim.
+func (rm *room) isRefused(v *roomview.View, c ordering.Claim) bool {
+	for by, a := range rm.answersTo(v, c) {
+		if len(a.SealedKey) == 0 && slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Device == by && m.Admin != 0 }) {
+			return true
+		}
+	}
+	return false
+}
+
+// undecidedClaims yields the claims that nobody has confirmed or refused, each with the device that serves its browser.
+func (rm *room) undecidedClaims(v *roomview.View, now time.Time) iter.Seq2[ordering.DeviceKey, ordering.Claim] {
+	return func(yield func(ordering.DeviceKey, ordering.Claim) bool) {
+		for at, c := range rm.allClaims(v, now) {
+			_, merged := v.MergedPeople[c.Browser]
+			p, own := v.Phones.Find(c.Person), rm.answersTo(v, c)[v.Origin.Device]
+			if !merged && p != nil && !p.Removed() && v.Phones.Find(c.Browser) == nil && own.Claim != c && !rm.isRefused(v, c) && !yield(at, c) {
+				return
+			}
+		}
+	}
+}
+
+// listClaims updates the claims that a local administrator sees, and queues an event for each new one. It reports
+// whether the list has changed.
+func (rm *room) listClaims(v *roomview.View, now time.Time) bool {
+	var list []chat.Claim
+	for at, c := range rm.undecidedClaims(v, now) {
+		who := v.PersonOf(c.Person, v.Phones.Find(c.Person).Name)
+		same := func(c chat.Claim) bool { return c.PersonID == who.ID }
+		if !v.Room.Admin || len(list) == ordering.MaxClaims || slices.ContainsFunc(list, same) {
+			continue
+		}
+		list = append(list, chat.Claim{Name: who.Called(), PersonID: who.ID, Through: v.TitleOf(at)})
+		if !slices.ContainsFunc(rm.listedClaims, same) {
+			rm.pendingEvents = append(rm.pendingEvents, chat.Event{Type: chat.EventClaim, Room: v.Meta.Name, RoomID: v.Room.ID, Title: who.Called(), PersonID: who.ID})
+		}
+	}
+	changed := !slices.Equal(list, rm.listedClaims)
+	rm.listedClaims = list
+	return changed
+}
+
+// claimsOn returns the undecided claims on a person.
+func (s *Service) claimsOn(v *roomview.View, person ordering.PersonKey) (list []ordering.Claim) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, c := range s.roomOf(v.Meta.ID).undecidedClaims(v, time.Now()) {
+		if c.Person == person && !slices.Contains(list, c) {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// claimNumbered returns the undecided claim on a person that has the typed number. If two claims share the number,
+// one of them may be an imitation, so neither is returned.
+func (s *Service) claimNumbered(v *roomview.View, person ordering.PersonKey, typed string) (ordering.Claim, error) {
+	number := strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")
+	found := slices.DeleteFunc(s.claimsOn(v, person), func(c ordering.Claim) bool { return numberOf(c) != number })
+	if len(found) != 1 {
+		return ordering.Claim{}, chat.Errorf(chat.CodeNotFound, "No browser is waiting with this number.").
+			WithHint("Check the number. If it is right, choose “That is me” again in the new browser.")
+	}
+	return found[0], nil
+}
+
+// answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
+func (s *Service) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string) (err error) {
+	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, time.Now().Add(claimTTL)}
+	if len(read) > maxReadMark {
+		read = ""
+	}
+	if key != nil {
+		if a.SealedKey, err = roomkey.EncryptLetter(append(key.Seed(), read...), s.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
+			return err
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	rm := s.roomOf(room)
+	rm.claimAnswers = slices.DeleteFunc(rm.claimAnswers, func(old claimAnswer) bool { return old.Claim == c })
+	rm.claimAnswers = append(rm.claimAnswers[max(0, len(rm.claimAnswers)+1-ordering.MaxClaimAnswers):], a)
+	return nil
+}
+
+// ConfirmBrowser sends the calling phone user's key and read mark to the browser that shows number.
+func (s *Service) ConfirmBrowser(ctx context.Context, number, read string) error {
+	guest := host.PhoneOf(ctx)
+	if guest == nil || guest.Key == nil {
+		return chat.Errorf(chat.CodeForbidden, "Only a person on a phone can confirm another browser.")
+	}
+	r, err := s.rooms.Find(ctx, guest.Room)
+	if err != nil {
+		return err
+	}
+	p := r.View().Phones.Find(people.PersonKey(guest.Key))
+	if p == nil || p.Removed() {
+		return roomview.ErrDismissed
+	}
+	c, err := s.claimNumbered(r.View(), p.Person, number)
+	if err != nil {
+		return err
+	}
+	// The line is written first, so that a key is never passed on without the room's knowledge.
+	line := r.StampedEntry(guest.Key, ordering.LineJoined, entrytext.ClientBrowser+uuid.NewString(), ordering.Payload{Name: p.Name})
+	if err := writeAndPublish(ctx, r, line); err != nil {
+		return err
+	}
+	defer s.Wake()
+	return s.answerClaim(r.ID, c, guest.Key, read)
+}
+
+// administered returns a room that the caller administers, and the phone user in it with the id or name who.
+func (s *Service) administered(ctx context.Context, room, who string) (*replica.Room, *roomview.Phone, error) {
+	if !host.IsOwner(ctx) {
+		return nil, nil, errGuest
+	}
+	r, err := s.rooms.FindOpen(ctx, room)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := r.View().RequireAdmin("decide who is the same person"); err != nil {
+		return nil, nil, err
+	}
+	p, err := phoneCalled(r.View(), who, nil)
+	if p == nil {
+		return nil, nil, cmp.Or[error](err, chat.Errorf(chat.CodeNotFound, "Nobody on a phone is called %q here.", who))
+	}
+	return r, p, nil
+}
+
+// ConfirmClaim implements chat.Claims.
+func (s *Service) ConfirmClaim(ctx context.Context, room, person, number string) error {
+	r, p, err := s.administered(ctx, room, person)
+	if err != nil {
+		return err
+	}
+	v := r.View()
+	c, err := s.claimNumbered(v, p.Person, number)
+	if err != nil {
+		return err
+	}
+	key, err := s.host.PhoneKey(ctx, r.ID, p.Person)
+	if err != nil {
+		return err
+	}
+	if key == nil && !slices.ContainsFunc(keyHolders(v, p), func(d ordering.DeviceKey) bool { return d != s.host.Device }) {
+		return chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
+			WithHint("Remove that entry, so that the person does not count twice when they join again.")
+	}
+	return s.decide(ctx, r, func(by string) []byte {
+		return ordering.Merge{Dismissal: ordering.Dismissal{By: by, Person: c.Browser}, Into: p.Person, IntoName: nameInLine(v, p.Person, p.Name)}.Encode()
+	})
+}
+
+// RefuseClaim implements chat.Claims.
+func (s *Service) RefuseClaim(ctx context.Context, room, person string) error {
+	r, p, err := s.administered(ctx, room, person)
+	if err != nil {
+		return err
+	}
+	claims := s.claimsOn(r.View(), p.Person)
+	if len(claims) == 0 {
+		return chat.Errorf(chat.CodeNotFound, "No browser asks to continue as %s.", p.Name)
+	}
+	defer s.reconcile()
+	for _, c := range claims {
+		err = cmp.Or(err, s.answerClaim(r.ID, c, nil, ""))
+	}
+	return err
+}
+
+// Merge implements chat.Claims.MergePeople. check can forbid the merge of the two people.
+func (s *Service) Merge(ctx context.Context, room, person, into string, check func(r *replica.Room, person, into ordering.PersonKey) error) error {
+	r, p, err := s.administered(ctx, room, person)
+	if err != nil {
+		return err
+	}
+	v := r.View()
+	key, name, err := v.PersonCalled(into)
+	switch {
+	case err != nil:
+		return err
+	case key == p.Person:
+		return chat.Errorf(chat.CodeInvalid, "Name two different entries.")
+	case len(v.MergedPeople) >= roomview.MaxMerges:
+		return chat.Errorf(chat.CodeInvalid, "This room has as many merged entries as it can have.")
+	}
+	if err := check(r, p.Person, key); err != nil {
+		return err
+	}
+	return s.decide(ctx, r, func(by string) []byte {
+		retired := ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}
+		return ordering.Merge{Dismissal: retired, Into: key, IntoName: nameInLine(v, key, name)}.Encode()
+	})
+}
+
+// sendKeys answers the claims that an administrator has confirmed, if this node stores the person's key.
+func (s *Service) sendKeys(ctx context.Context) {
+	due := make(map[ordering.RoomID][]ordering.Claim)
+	s.mu.Lock()
+	for id, rm := range s.served {
+		r := s.rooms.Room(id)
+		if r == nil || len(r.View().MergedPeople) == 0 {
+			continue
+		}
+		v := r.View()
+		for _, c := range rm.allClaims(v, time.Now()) {
+			into, confirmed := v.MergedPeople.Into(c.Browser)
+			if p := v.Phones.Find(into); confirmed && into == c.Person && p != nil && !p.Removed() && rm.answersTo(v, c)[s.host.Device].SealedKey == nil {
+				due[id] = append(due[id], c)
+			}
+		}
+	}
+	s.mu.Unlock()
+	for id, claims := range due {
+		for _, c := range claims {
+			key, err := s.host.PhoneKey(ctx, id, c.Person)
+			if key != nil {
+				err = s.answerClaim(id, c, key, "")
+			}
+			if err != nil {
+				s.host.Log.Debug("could not send a key to a confirmed browser", "err", err)
+			}
+		}
+	}
+}
