@@ -2,7 +2,10 @@
 
 package e2e
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	t.Parallel()
@@ -34,4 +37,30 @@ func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	h.ana.hearsFrom("Dora", "From the second")
 	second.do("reload")
 	second.acts("From the first", "Edit")
+}
+
+func TestAnAdministratorConfirmsAPersonWhoseBrowserIsLostAndMergesTwoEntries(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	h.joins(h.address, "Dora").writes("From the lost phone")
+	twin := h.joins(h.address, "Dora 2")
+
+	browser := h.opens(h.address, device{})
+	browser.givesName("Dora")
+	browser.taps(button("That is me"))
+	browser.sees(wording("show this number to an admin"))
+	number := ask[string](browser, "evaluate", `document.querySelector(".number").textContent`)
+	if listed := h.host.command("members", "claims", "lobby"); !strings.HasPrefix(listed, "Dora ") || strings.Contains(listed, number[:4]+number[5:]) {
+		t.Errorf("the administrator sees %q", listed)
+	}
+	h.host.command("members", "confirm", "lobby", "Dora", number)
+	browser.sees(row("From the lost phone"), wording("confirmed that a new browser belongs to Dora"))
+	browser.writes("From the new phone")
+
+	h.host.command("members", "merge", "lobby", "Dora 2", "Dora")
+	browser.sees(wording("confirmed that Dora 2 is the same person as Dora"))
+	twin.sees(wording("confirmed that Dora 2 is the same person as Dora"))
+	twin.acts("From the new phone", "Edit")
+	twin.do("reload")
+	twin.acts("From the lost phone", "Edit")
 }

@@ -210,6 +210,33 @@ func TestTheNodeOfAReleaseHearsPeopleOnPhones(t *testing.T) {
 	})
 }
 
+func TestTheNodeOfAReleaseKeepsTheOrderWhenPeopleAreMerged(t *testing.T) {
+	forEachRelease(t, func(t *testing.T, release string) {
+		old, host := newMember(t, "old").with(release), newMember(t, "host")
+		old.up("--join", host.up("--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)), "--bootstrap").Invite)
+		host.say("Bea", "before", 1)
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		defer cancel()
+		opens := func(who webtest.Person) *webtest.Page {
+			p, err := webtest.Open(ctx, host.phoneAddress("lobby").URL, who)
+			must(t, err)
+			must(t, p.Until(func() bool { return p.Entered.Name != "" || p.ClaimNumber != "" }))
+			return p
+		}
+		opens(webtest.Person{Name: "Kim"})
+		opens(webtest.Person{Name: "Kim 2"})
+		browser := opens(webtest.Person{Name: "Kim", Key: "new", Claim: true})
+		host.command("members", "merge", "lobby", "Kim 2", "Kim")
+		host.command("members", "confirm", "lobby", "Kim", browser.ClaimNumber)
+		must(t, browser.Until(func() bool { return browser.Continued.Seed != nil }))
+		host.say("Bea", "after", 1)
+		if old.settles("lobby", "after 0").Hash != host.settles("lobby", "after 0").Hash {
+			t.Error("the orders differ")
+		}
+		old.refusedNothing()
+	})
+}
+
 func shareRoom(t *testing.T, ordering, first, second string) {
 	n1, n2, n3 := newMember(t, "n1").with(first), newMember(t, "n2").with(second), newMember(t, "n3").with(first)
 	members := []*member{n1, n2, n3}

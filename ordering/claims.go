@@ -49,6 +49,8 @@ const (
 	MaxClaims       = 64
 	MaxClaimAnswers = 128
 	MaxSealedKey    = 512 // bytes
+
+	maxClaimAnswer = 2*PersonSize + 4 + MaxSealedKey // bytes
 )
 
 // Claim is the request of a browser for the key of a phone user.
@@ -70,8 +72,10 @@ func (s *Serving) encodeClaims(e *Encoder) {
 		e.Raw(c.Browser[:])
 		e.Raw(c.Person[:])
 	}
-	e.U32(uint32(len(s.ClaimAnswers)))
-	for _, a := range s.ClaimAnswers {
+	// The answers come last, and the oldest are left out if the notice would be too long.
+	answers := s.ClaimAnswers[max(0, len(s.ClaimAnswers)-max(0, MaxNotice-len(e.B)-4)/maxClaimAnswer):]
+	e.U32(uint32(len(answers)))
+	for _, a := range answers {
 		e.Raw(a.Browser[:])
 		e.Raw(a.Person[:])
 		e.Bytes(a.SealedKey)
