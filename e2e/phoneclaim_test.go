@@ -64,3 +64,33 @@ func TestAnAdministratorConfirmsAPersonWhoseBrowserIsLostAndMergesTwoEntries(t *
 	twin.do("reload")
 	twin.acts("From the lost phone", "Edit")
 }
+
+func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	h.joins(h.address, "Dora").writes("From the lost phone")
+	h.joins(h.address, "Dora 2")
+	admin := h.opens(h.host.phoneAddress("--mine").URL, device{Desktop: true})
+	admin.do("resize", 1280, 800)
+	claims := func() *webPage {
+		p := h.opens(h.address, device{})
+		p.givesName("Dora")
+		p.taps(button("That is me"))
+		p.sees(button("Back"))
+		admin.sees(wording("A new browser asks to continue as Dora."))
+		return p
+	}
+	stranger := claims()
+	admin.taps(button("Refuse"))
+	stranger.sees(saying("alert", "has not confirmed"))
+
+	browser := claims()
+	admin.taps(button("Confirm…"))
+	admin.do("fill", named("textbox", "Number that the browser shows"), ask[string](browser, "evaluate", `document.querySelector(".number").textContent`))
+	admin.taps(openDialog.with(button("Confirm")))
+	browser.sees(row("From the lost phone"))
+
+	line := func(text string) part { return openDialog.with(part{{Role: "button", Begins: text}}) }
+	admin.taps(button("Menu"), line("Members"), line("Dora 2"), line("Same person as"), choice("radio", "Dora"), openDialog.with(button("Merge")))
+	browser.sees(wording("Ana confirmed that Dora 2 is the same person as Dora"))
+}

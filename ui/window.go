@@ -238,7 +238,8 @@ func (w *Window) show(s *present.Snapshot) {
 		trouble = kit.Tr(phrase.WaitDiffers)
 	}
 	offered := w.dialogs.mailboxes != nil && w.room.Waiting.SetAction(w.dialogs.mailboxes.Offer(&room))
-	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered {
+	claimed := w.room.Claims.Set(&room)
+	if resized := w.room.Waiting.Set(trouble); w.room.Door.Set(&room) || resized || offered || claimed {
 		kit.Relayout(w.room.Root)
 	}
 	if docked := w.room.Cards.Update(); w.room.Pins.Set(s.Pins, present.MayPin(&room)) || docked {

@@ -14,7 +14,8 @@ import (
 // OfPhone returns the actions for a person who joined by phone. Such a person has no direct conversation, no code to
 // compare and no rights of an administrator.
 func (s Set) OfPhone(r *chat.Room, members []chat.Member, p *present.OnPhone) []Action {
-	return offered(s.Block(&p.Person), s.removePhone(r, members, p))
+	confirm, refuse := s.AnswerClaim(r, p.ID)
+	return offered(confirm, refuse, s.merge(r, members, p), s.Block(&p.Person), s.removePhone(r, members, p))
 }
 
 // PhoneText says through whose computer p writes.

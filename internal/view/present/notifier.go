@@ -40,6 +40,7 @@ type notifyState struct {
 	newest  *chat.Message
 	shown   bool            // a notification was sent and not yet withdrawn
 	waiting []chat.Newcomer // the newcomers that were waiting at the last check
+	claims  []chat.Claim    // the claims already reported
 	next    time.Time       // the earliest time for the next notification
 }
 
@@ -87,14 +88,19 @@ func NotificationOf(lang locale.Language, r *chat.Room, newest *chat.Message, co
 	return note
 }
 
-// joinRequest returns a notification for a new join request. Each request is reported at most once.
+// joinRequest returns a notification for a new join request or claim. Each request is reported at most once.
 func (n *notifyState) joinRequest(lang locale.Language, r *chat.Room, quiet bool) (note Notification, ok bool) {
 	for i := range r.Newcomers {
 		if who := &r.Newcomers[i]; !slices.Contains(n.waiting, *who) && !quiet {
 			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: NewcomerText(lang, who), Open: lang.Tr(phrase.Open)}, true
 		}
 	}
-	n.waiting = r.Newcomers
+	for i := range r.Claims {
+		if c := &r.Claims[i]; !slices.Contains(n.claims, *c) && !quiet {
+			note, ok = Notification{Room: r.ID, Title: markup.VisibleLine(r.Name), Text: ClaimText(lang, c), Open: lang.Tr(phrase.Open)}, true
+		}
+	}
+	n.waiting, n.claims = r.Newcomers, r.Claims
 	n.shown = n.shown || ok
 	return note, ok
 }
@@ -150,7 +156,7 @@ func (s *Session) sendNotifications(ctx context.Context) {
 		if note, ok := n.joinRequest(s.language(), r, quiet); ok {
 			s.OnNotify(note)
 		}
-		if r.Unread == 0 && len(r.Newcomers) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
+		if r.Unread == 0 && len(r.Newcomers)+len(r.Claims) == 0 && r.Waiting.Reason != chat.WaitRequest || s.watched(r.ID) {
 			if n.forget() {
 				s.OnNotify(Notification{Room: r.ID})
 			}

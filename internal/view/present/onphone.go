@@ -67,6 +67,11 @@ func (p *OnPhone) card(lang locale.Language, below string) Card {
 // MayRemove reports whether this computer may remove the person: as an administrator, or because it serves the page.
 func (p *OnPhone) MayRemove(members []chat.Member) bool { return p.Host.Self || IsAdmin(members) }
 
+// ClaimText tells an administrator about a claim.
+func ClaimText(lang locale.Language, c *chat.Claim) string {
+	return lang.Tr(phrase.ClaimAsks, locale.Args{"Name": markup.VisibleLine(c.Name)})
+}
+
 func throughText(lang locale.Language, host *chat.Member) string {
 	if host.Title == "" {
 		return lang.Tr(phrase.OnPhone)

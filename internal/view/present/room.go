@@ -353,6 +353,8 @@ func RoomPreview(lang locale.Language, r *chat.Room) (who, text string, tone Ton
 		return "", RoomState(lang, r), ToneError
 	case len(r.Newcomers) > 0:
 		return "", NewcomerText(lang, &r.Newcomers[0]), ToneNews
+	case len(r.Claims) > 0:
+		return "", ClaimText(lang, &r.Claims[0]), ToneNews
 	case typing != "":
 		return "", typing, ToneNews
 	case r.Last == nil:

@@ -5,6 +5,7 @@ import "tertulia/internal/locale/phrase"
 // claimWords are the labels for continuing in another browser.
 var claimWords = map[string]string{
 	"ClaimAbout":     phrase.ClaimAbout,
+	"ClaimAnswer":    phrase.ClaimAnswer,
 	"ClaimButton":    phrase.ClaimButton,
 	"ClaimConfirm":   phrase.ClaimConfirm,
 	"ClaimConfirmed": phrase.ClaimConfirmed,

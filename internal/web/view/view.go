@@ -69,6 +69,7 @@ type Head struct {
 	LeaveAbout string `json:"leaveAbout,omitempty"`
 	Request    bool   `json:"request,omitempty"`
 	Newcomers  []Item `json:"newcomers,omitempty"`
+	Claim      *Item  `json:"claim,omitempty"`
 }
 
 // Item is a selectable list entry.
@@ -192,6 +193,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
 	h.LeaveAbout = present.LeaveText(sc.Lang, r, s.Members)
+	if len(r.Claims) > 0 {
+		h.Claim = &Item{r.Claims[0].PersonID, present.ClaimText(sc.Lang, &r.Claims[0])}
+	}
 	for i := range min(len(r.Newcomers), maxNewcomers) {
 		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, present.NewcomerText(sc.Lang, &r.Newcomers[i])})
 	}

@@ -52,6 +52,7 @@ type View struct {
 	Pins    *messages.PinBar
 	Waiting *kit.Strip
 	Door    *rooms.ApprovalBar
+	Claims  *rooms.ClaimBar
 	Advice  *kit.AdviceBar
 	List    *messages.List
 	hint    *widget.RichText   // placeholder text for an empty room
@@ -71,7 +72,7 @@ type View struct {
 func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *finder.Search, files *files.Downloads, d *messages.Dialogs, desk *cards.Controller, thumbnails pictures.PictureNode) *View {
 	c := &View{
 		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
-		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Advice: kit.NewAdviceBar(), List: messages.NewList(),
+		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Claims: rooms.NewClaimBar(d.Host), Advice: kit.NewAdviceBar(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(),
 	}
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
@@ -93,7 +94,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	top := kit.Column(0, c.head, c.Cards.Bar.Root, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Advice.Root, c.Search.InRoom.Root)
+	top := kit.Column(0, c.head, c.Cards.Bar.Root, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Claims.Root, c.Advice.Root, c.Search.InRoom.Root)
 	c.Root = container.New(kit.Frame{}, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
 	c.List.Covered = func() bool { return c.Win.Canvas().Overlays().Top() != nil }

@@ -202,5 +202,4 @@ type Dialogs struct {
 type Node interface {
 	Members(ctx context.Context, room string) ([]chat.Member, error)
 	SetBlocked(ctx context.Context, room, person string, blocked bool) error
-	RemoveMember(ctx context.Context, room, member string) error
 }

@@ -34,7 +34,9 @@ func TestOneOfManyPeopleOnPhonesIsFoundAndRemoved(t *testing.T) {
 			t.Errorf("a person on a phone has %q", lacked)
 		}
 	}
-	if s.Press(phrase.RemoveMember); !s.Reads("could come back under another name") || !s.Reads("ask n2 to end the code") {
+	s.Press(phrase.RemoveMember)
+	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil && s.Reads("another name") })
+	if !s.Reads("could come back under another name") || !s.Reads("ask n2 to end the code") {
 		t.Errorf("the question is %q", s.Words())
 	}
 	s.Press(phrase.Remove)
@@ -69,7 +71,9 @@ func TestApprovalIsNotRecommendedWhereItIsOn(t *testing.T) {
 	if got := strings.Count(s.Words(), "through the computer of"); got != 1 {
 		t.Errorf("the card names the computer %d times", got)
 	}
-	if s.Press(phrase.RemoveMember); !s.Reads(phrase.PhoneRemoveAsks) || s.Reads("To prevent that") {
+	s.Press(phrase.RemoveMember)
+	s.Until("the question", func() bool { return s.Button(phrase.Remove) != nil && s.Reads("another name") })
+	if !s.Reads(phrase.PhoneRemoveAsks) || s.Reads("To prevent that") {
 		t.Errorf("the question is %q", s.Words())
 	}
 }

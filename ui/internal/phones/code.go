@@ -13,8 +13,8 @@ import (
 
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/poster"
 	"tertulia/ui/internal/sheets"
 	"tertulia/ui/internal/typeset"
 )
@@ -73,7 +73,7 @@ func (c *code) set(link, reason, cover string) {
 		c.picture.SetExact(link)
 		c.fullscreen.set(link)
 		c.copier.SetIcon(theme.ContentCopyIcon())
-		kit.SetParagraph(c.typed, strings.Join(poster.Typed(link), "\n"))
+		kit.SetParagraph(c.typed, strings.Join(action.Typed(link), "\n"))
 	}
 	c.trouble.Set(reason, true)
 	c.cover.SetText(cover)
@@ -148,7 +148,7 @@ func (w *fullscreenCode) draw(size fyne.Size) []fyne.CanvasObject {
 	s.Add(canvas.NewRectangle(color.White), 0, 0, size.Width, size.Height)
 	s.Add(w.picture.Raster, 0, edge, size.Width, size.Height-2*edge)
 	line(typeset.FitLine(w.title, size.Width, letters, true), letters/2, fyne.TextStyle{Bold: true})
-	line(strings.Join(poster.Typed(w.link), ""), size.Height-edge, fyne.TextStyle{})
+	line(strings.Join(action.Typed(w.link), ""), size.Height-edge, fyne.TextStyle{})
 	letters *= 0.7
 	line(w.advice, edge-1.75*letters, fyne.TextStyle{})
 	foot := kit.Tr(phrase.PhonesWallLeave)

@@ -12,9 +12,9 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
-	"tertulia/ui/internal/poster"
 )
 
 // ShowProjector opens a room's projector view in the browser, and shows its URL for use on another computer.
@@ -54,7 +54,7 @@ func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
 		copier.SetIcon(theme.ConfirmIcon())
 	}
 	typed := kit.Mono("")
-	kit.SetParagraph(typed, strings.Join(poster.Typed(a.URL), "\n"))
+	kit.SetParagraph(typed, strings.Join(action.Typed(a.URL), "\n"))
 	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
 	body := kit.Column(4, kit.Small(kit.Tr(phrase.MeetWallAbout)), kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)

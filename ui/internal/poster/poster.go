@@ -48,6 +48,3 @@ func Page(lang locale.Language, room, address string, anywhere bool, expires tim
 	})
 	return page.Bytes(), err
 }
-
-// Typed splits an address into lines for manual typing.
-func Typed(address string) []string { return action.Typed(address) }

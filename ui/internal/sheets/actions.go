@@ -84,7 +84,7 @@ func (d *Host) Button(s *kit.Sheet, a action.Action) *kit.Button {
 	})
 }
 
-// Show opens a dialog. It draws the fields of the kinds Check and One; forms with other fields have their own widgets.
+// Show opens a dialog. It draws the fields of the kinds Text, Check and One; forms with other fields have their own widgets.
 func (d *Host) Show(dialog *action.Dialog) *kit.Sheet { return d.ShowThen(dialog, func() {}) }
 
 // ShowThen is like Show, and calls then after an action of the dialog has succeeded.
@@ -102,7 +102,7 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 			}
 		})
 	}
-	body := dialogBody(dialog, values)
+	body, entry := dialogBody(dialog, values)
 	for _, a := range dialog.Items {
 		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(a.Label, nil, func() {
 			if a.Run == nil {
@@ -130,6 +130,9 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	if dialog.Submit.Offered() {
 		s.First = s.Dismiss // a stray Enter must not confirm
 	}
+	if entry != nil {
+		s.First, entry.OnSubmitted = entry, func(string) { do() }
+	}
 	if dialog.Submit.Danger {
 		s.Action.Importance = widget.DangerImportance
 	}
@@ -137,8 +140,8 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	return s
 }
 
-// dialogBody returns the texts and fields of a dialog. The fields write to values.
-func dialogBody(dialog *action.Dialog, values action.Values) *fyne.Container {
+// dialogBody returns the texts and fields of a dialog, and its last text field, if any. The fields write to values.
+func dialogBody(dialog *action.Dialog, values action.Values) (body *fyne.Container, entry *kit.Entry) {
 	body, color := kit.Column(2), theme.ColorNameForeground
 	if dialog.Submit.Danger {
 		color = kit.ColorMuted
@@ -154,7 +157,17 @@ func dialogBody(dialog *action.Dialog, values action.Values) *fyne.Container {
 	}
 	for _, f := range dialog.Fields {
 		set := func(value string) { values[f.ID] = []string{value} }
+		if f.Kind == action.Text {
+			entry = kit.NewEntry("")
+			entry.OnChanged = set
+			entry.SetText(f.Value)
+			body.Add(kit.FormField(f.Label, entry, nil, kit.NewRemark()))
+			continue
+		}
 		if f.Kind == action.One {
+			if dialog.Submit.Danger { // nothing is chosen in advance
+				f.Options = append([]action.Option{{Label: "—"}}, f.Options...)
+			}
 			set(f.Options[0].Key)
 			label := func(o action.Option) string { return o.Label }
 			body.Add(kit.Labelled(f.Label, kit.Selection(f.Options, f.Options[0], label, func(o action.Option) { set(o.Key) })))
@@ -169,7 +182,7 @@ func dialogBody(dialog *action.Dialog, values action.Values) *fyne.Container {
 		}
 		body.Add(kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(f.About))))
 	}
-	return body
+	return body, entry
 }
 
 func codeView(code *action.Code) fyne.CanvasObject {

@@ -341,6 +341,8 @@ export interface Head {
   /** This direct conversation is a request that the user can accept or refuse. */
   request?: boolean;
   newcomers?: { key: string; text: string }[];
+  /** A new browser asks to continue as the phone user with this `Member.key`. Only an administrator's own page gets it. */
+  claim?: { key: string; text: string };
 }
 
 export interface Room {

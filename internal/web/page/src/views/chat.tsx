@@ -6,6 +6,7 @@ import type { Head } from "../protocol";
 import { t } from "../words";
 import { attach } from "./attach";
 import { Dock, Missed } from "./cardacts";
+import { ClaimBar } from "./claim";
 import { Composer } from "./composer";
 import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -69,6 +70,7 @@ export function Chat() {
       {head.newcomers?.slice(0, 1).map(({ key, text }) => (
         <Question key={key} room={room} who={key} text={text} yes={t("LetIn")} />
       ))}
+      {head.claim && <ClaimBar room={room} person={head.claim.key} text={head.claim.text} />}
       <List key={room} room={room} />
       {closed ? (
         <p class="closed" role="status">

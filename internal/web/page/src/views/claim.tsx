@@ -1,10 +1,12 @@
-// The screens with which a person continues in another browser: the new browser shows a number, and the old one confirms it.
+// The screens with which a person continues in another browser: the new browser shows a number, and the old one or an
+// administrator confirms it.
 import { cancelClaim } from "../model/link";
 import { saved } from "../model/saved";
 import { state, toast } from "../model/state";
 import { ask } from "../net/calls";
 import type { Refusal } from "../protocol";
 import { t } from "../words";
+import { openMenu } from "./dialog";
 import { openSheet, Prompt } from "./sheet";
 
 /** Shows the number of this browser's claim, and how to confirm it. */
@@ -41,5 +43,21 @@ export function confirmBrowser(): void {
       numeric
       submit={confirmNumber}
     />,
+  );
+}
+
+/** Tells an administrator that a new browser asks to continue as `person`. */
+export function ClaimBar({ room, person, text }: { room: string; person: string; text: string }) {
+  const take = (action: string) => () => openMenu({ menu: "member", room, key: person }, { path: [action] });
+  return (
+    <div class="banner buttons">
+      <span class="grows">{text}</span>
+      <button type="button" class="button primary" onClick={take("confirm-claim")}>
+        {t("ClaimAnswer")}
+      </button>
+      <button type="button" class="button" onClick={take("refuse-claim")}>
+        {t("Refuse")}
+      </button>
+    </div>
   );
 }
