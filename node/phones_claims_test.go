@@ -187,6 +187,9 @@ func TestMergedEntriesHaveOneVoteAndClosedResultsStay(t *testing.T) {
 	noError(t, a.MergePeople(t.Context(), lobby, "Kim 2", "Kim"))
 	twin.ends(chat.CodeBusy)
 	b.claims(again).becomes(first)
+	if users := must(b.PhoneUsers(t.Context(), lobby))(t); users[twin.Person.ID].ID != kim.Person.ID {
+		t.Errorf("the merged browser would not be notified as Kim: %+v", users)
+	}
 	for _, r := range nodes {
 		r.untilSamePerson(chat.Change{Who: "Kim", Old: "Kim 2", By: "Ana", Phone: true})
 		r.untilPhones(1)

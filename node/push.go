@@ -29,7 +29,8 @@ func (n *Node) SavePushSubscriptions(ctx context.Context, records map[string][]b
 	return n.store.Commit(ctx, w)
 }
 
-// PhoneUsers returns the phone users of a room who have not been removed, by Person.ID.
+// PhoneUsers returns the phone users of a room who have not been removed, by Person.ID. The id of a merged entry
+// leads to the remaining person.
 func (n *Node) PhoneUsers(ctx context.Context, roomID string) (map[string]chat.Person, error) {
 	r, err := n.rooms.Find(ctx, roomID)
 	if err != nil {
@@ -38,9 +39,9 @@ func (n *Node) PhoneUsers(ctx context.Context, roomID string) (map[string]chat.P
 	v := r.View()
 	users := make(map[string]chat.Person, len(v.Phones.List))
 	for _, p := range v.Phones.List {
-		if !p.Removed() {
-			person := v.PersonOf(p.Person, p.Name)
-			users[person.ID] = person
+		into, _ := v.MergedPeople.Into(p.Person)
+		if current := v.Phones.Find(into); current != nil && !current.Removed() {
+			users[v.PersonOf(p.Person, p.Name).ID] = v.PersonOf(current.Person, current.Name)
 		}
 	}
 	return users, nil

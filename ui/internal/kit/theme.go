@@ -118,6 +118,7 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 	theme.ColorNameScrollBarBackground: {rgba(0x1d2523, 0x00), rgba(0xe6ebe9, 0x00)},
 	theme.ColorNameShadow:              {rgba(0x1d2523, 0x2a), rgba(0x000000, 0x60)},
 	theme.ColorNameHyperlink:           {rgb(0x0b6a9c), rgb(0x6cb8e6)},
+	theme.ColorNameForegroundOnError:   {rgb(0xffffff), rgb(0x2b0703)},
 	theme.ColorNameError:               {rgb(0xb3372b), rgb(0xef7d70)},
 	theme.ColorNameHeaderBackground:    {rgb(0xffffff), rgb(0x181e20)},
 
