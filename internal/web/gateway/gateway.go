@@ -34,7 +34,9 @@ const (
 	maxStreams = 4 * MaxRoomChannels
 	// streamWindow is how much of one request or response is buffered while its reader is slow.
 	streamWindow = 64 << 10
-	copyBytes    = 4 << 10
+	// frameBytes is the least that HTTP/2 allows. net/http takes a buffer of one frame for each request that it sends.
+	frameBytes = 16 << 10
+	copyBytes  = 4 << 10
 )
 
 // Gateway is the set of tunnels at a mailbox. The zero value is ready to use.
@@ -62,7 +64,10 @@ type tunnel struct {
 // HTTP2 returns the settings for both ends of a tunnel. The flow-control window of the tunnel has room for the
 // windows of all its streams, so a request that is not being read never blocks another.
 func HTTP2() *http.HTTP2Config {
-	return &http.HTTP2Config{MaxConcurrentStreams: maxStreams, MaxReceiveBufferPerStream: streamWindow, MaxReceiveBufferPerConnection: maxStreams * streamWindow}
+	return &http.HTTP2Config{
+		MaxConcurrentStreams: maxStreams, MaxReadFrameSize: frameBytes,
+		MaxReceiveBufferPerStream: streamWindow, MaxReceiveBufferPerConnection: maxStreams * streamWindow,
+	}
 }
 
 // Protocols returns the protocols that both ends of a tunnel speak. The tunnel itself is encrypted already.
@@ -181,6 +186,7 @@ func (t *tunnel) forward(ctx context.Context, w http.ResponseWriter, r *http.Req
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
+	out.ContentLength = r.ContentLength // a known length needs only a buffer of that size
 	answer, err := t.conn.RoundTrip(out)
 	if err != nil {
 		w.WriteHeader(http.StatusBadGateway)
