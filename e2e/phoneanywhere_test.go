@@ -177,20 +177,37 @@ func TestMeasureForwarding(t *testing.T) {
 	address := host.phoneAddress("lobby")
 	room := host.roomOfPhones()
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
-	defer cancel()
 	open := func(url, name string) *webtest.Page {
 		p, err := webtest.Open(ctx, url, webtest.Person{Name: name, Room: room, Client: trustingClient(t, cert)})
 		must(t, err)
 		must(t, p.Until(func() bool { return p.Aim.Kind != "" }))
 		return p
 	}
-	direct, forwarded := open(address.URL, "Direct"), open(address.Anywhere, "Forwarded")
-	before := memory(t, box.cmd.Process.Pid)
 	var reading sync.WaitGroup
-	for i := range n {
-		p := open(address.Anywhere, fmt.Sprint("Phone ", i))
-		reading.Go(func() { _ = p.Until(func() bool { return false }) }) // ends with ctx
+	stay := func(p *webtest.Page) {
+		reading.Go(func() {
+			if err := p.Until(func() bool { return false }); ctx.Err() == nil {
+				t.Errorf("a phone was disconnected: %v", err)
+			}
+		})
+		reading.Go(func() { // a node closes a channel that is silent for a minute
+			for beats := time.Tick(20 * time.Second); ctx.Err() == nil; {
+				select {
+				case <-beats:
+					_ = p.Say(nil) // the reader reports a failure
+				case <-ctx.Done():
+				}
+			}
+		})
 	}
+	defer reading.Wait()
+	defer cancel()
+	stay(open(address.Anywhere, "First")) // what only the first phone costs is not counted
+	before := memory(t, box.cmd.Process.Pid)
+	for i := range n {
+		stay(open(address.Anywhere, fmt.Sprint("Phone ", i)))
+	}
+	direct, forwarded := open(address.URL, "Direct"), open(address.Anywhere, "Forwarded")
 	var took [2][]time.Duration
 	for range 100 {
 		for i, p := range []*webtest.Page{direct, forwarded} {
@@ -204,8 +221,6 @@ func TestMeasureForwarding(t *testing.T) {
 	median := func(all []time.Duration) time.Duration { return slices.Sorted(slices.Values(all))[len(all)/2] }
 	t.Logf("%d phones: %.3f MB each at the mailbox; a call takes %s directly and %s through the mailbox (medians)",
 		n, float64(memory(t, box.cmd.Process.Pid)-before)/float64(n), median(took[0]), median(took[1]))
-	cancel()
-	reading.Wait()
 }
 
 // trustingClient returns an HTTP client with connections of its own, which trusts the certificate in a file.
