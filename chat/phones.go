@@ -91,6 +91,7 @@ type Door struct {
 	Mine   bool
 	Name   string // with Mine: the name of the node's user, if set
 
+	Local     bool // with Mine: only a browser on the node's own computer can enter
 	Projector bool // if set, the Visit has no Person and its Guest has no key
 }
 

@@ -320,6 +320,14 @@ func TestABackupFromThePageRestoresTheMember(t *testing.T) {
 	const passphrase = "what nobody guesses"
 	s.taps(button("Settings"))
 	s.picks("Make a backup")
+	s.sees(wording("it can be made only there"))
+	s.do("close")
+
+	local, err := s.host.client().OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}) // as `tertulia open` does
+	must(t, err)
+	s.webPage = s.host.browser("chromium").opens(local.URL, device{Desktop: true})
+	s.taps(button("Settings"))
+	s.picks("Make a backup")
 	s.do("fill", named("textbox", "Passphrase"), passphrase)
 	s.picks("Save")
 	s.sees(saying("alert", "The two passphrases differ."))

@@ -20,7 +20,7 @@ const (
 )
 
 func (v *pageSession) actions() action.Set {
-	return action.Set{Node: v.node, Lang: v.screen.Lang, Now: v.screen.Now, MarkRead: v.session.MarkRoomRead}
+	return action.Set{Node: v.node, Lang: v.screen.Lang, Now: v.screen.Now, Remote: !v.Local, MarkRead: v.session.MarkRoomRead}
 }
 
 // accountMenu returns the owner's actions that concern no room, or nil for a guest.

@@ -92,7 +92,7 @@ func TestGuestsAndProjectorsCanOpenNoMenuAndTakeNoAction(t *testing.T) {
 		{accountMenu, nil, nil},
 		{accountMenu, nil, []string{"devices", "link"}},
 		{accountMenu, nil, []string{"mailboxes"}},
-		{accountMenu, passphrases, []string{"backup", "submit"}},
+		{accountMenu, nil, []string{"backup"}},
 		{h.roomMenu(), nil, nil},
 		{h.roomMenu(), nil, []string{"pin"}},
 		{h.roomMenu(), nil, []string{"print"}},
@@ -159,7 +159,10 @@ func TestAListStaysOpenAndShowsTheEffectOfItsAction(t *testing.T) {
 
 func TestABackupIsEncryptedAndCanBeDownloadedOnceByThePageThatAskedForIt(t *testing.T) {
 	h := newHost(t)
-	own, guest := h.mine(), h.phone("Bia")
+	own, guest := h.enter(must(h.OpenPhones(h.ctx, chat.PhoneOptions{Mine: true, Local: true})).URL, webtest.Person{Key: "local"}), h.phone("Bia")
+	if a := h.mine().act(accountMenu, passphrases, "backup", "submit"); a.code() != chat.CodeForbidden || a.Backup != "" {
+		t.Errorf("the owner's page on another device gets %+v", a)
+	}
 	for _, wrong := range []object{nil, {"passphrase": []string{"one"}, "again": []string{"another"}}} {
 		if a := own.act(accountMenu, wrong, "backup", "submit"); a.code() != chat.CodeInvalid {
 			t.Errorf("%v gives %+v", wrong, a)

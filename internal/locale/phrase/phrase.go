@@ -727,7 +727,7 @@ const (
 	PhoneWrites      = "{{.Name}} writes on a phone, through the computer of {{.Owner}}. That computer could also write under this name."
 	PhoneWritesHere  = "{{.Name}} writes on a phone, through this computer."
 	PhoneRemoveSure  = "{{.Name}} will no longer read or write in “{{.Room}}”, but could come back under another name while the code for phones is valid."
-	PhoneRemoveHere  = "To prevent that, stop the code: click the phone at the top of the conversation, then Stop. An admin can also have newcomers approved, under Conversation info."
+	PhoneRemoveHere  = "To prevent that, open the code for phones and choose Stop. An admin can also have newcomers approved, under Conversation info."
 	PhoneRemoveAsks  = "Newcomers need approval, so an admin would be asked first."
 	PhoneRemoveThere = "To prevent that, have newcomers approved, under Conversation info, or ask {{.Owner}} to end the code."
 	LetAllIn         = "Let all in ({{.Count}})"

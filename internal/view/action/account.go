@@ -63,6 +63,9 @@ func (s Set) LinkDevice() Action {
 
 // backup asks for the passphrase of a backup. Saving the file is up to the front end.
 func (s Set) backup() Action {
+	if s.Remote {
+		return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupOnlyThere)}}
+	}
 	return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{
 		Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupAbout),
 		Fields: []Field{{ID: "passphrase", Kind: Secret, Label: s.Lang.Tr(phrase.Passphrase)}, {ID: "again", Kind: Secret, Label: s.Lang.Tr(phrase.PassphraseAgain)}},

@@ -23,6 +23,8 @@ type Set struct {
 	Lang locale.Language
 	Now  func() time.Time // in the reader's time zone
 
+	// Remote is set if the reader is not at the node's computer. A backup holds all of the node's keys, so it is not offered then.
+	Remote bool
 	// MarkRead marks a room as read. It must be safe for concurrent use.
 	MarkRead func(room string)
 }

@@ -94,7 +94,7 @@ func (s *Service) doorOf(a *address) chat.Door {
 		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device), Projector: a.Projector}
 	}
 	name := cmp.Or(s.people.Chosen(), s.people.Only())
-	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Name: name}
+	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Local: a.Local, Name: name}
 }
 
 // Visit starts a page's session. It returns once the person has joined the room. If an administrator must
