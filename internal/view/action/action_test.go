@@ -90,11 +90,12 @@ func TestTheActionsOfAMemberDependOnWhoOutranksWhom(t *testing.T) {
 	bob, bia := r.MemberMenu("a", "peer-n2"), r.MemberMenu("a", "bia")
 	r.offers(r.MemberMenu("a", "peer-n1"), "fingerprint")
 	r.offers(bob, "write block compare promote remove")
-	r.offers(bia, "block remove")
+	r.offers(bia, "merge block remove")
 	r.follow(bob, nil, "promote", "submit")
 	r.offers(bob, "write block compare demote remove")
 
 	r.node.People[0].Admin, r.node.People[0].Creator = 0, false
+	r.node.ChangeRoom("a", func(room *chat.Room) { room.Admin = false })
 	r.offers(bob, "write block compare")
 	r.offers(bia, "block")
 	r.refuses(bob, nil, "demote", "submit")
