@@ -173,7 +173,7 @@ func TestASubscriptionSurvivesARestartAndNothingIsRepeated(t *testing.T) {
 	bia.gets("Garden", "Ana: Before")
 	h.stop()
 	h.start()
-	h.address = must(h.PhoneAddresses(h.ctx))[0]
+	h.address = must(h.OpenPhones(h.ctx, chat.PhoneOptions{Room: h.room.ID})) // the same address, once the node listens
 	h.phone("Caio") // shows that the server is running
 	h.say("After")
 	bia.gets("Garden", "Ana: After")

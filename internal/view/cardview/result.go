@@ -25,7 +25,7 @@ func TextOf(m *chat.Message, lang locale.Language) string {
 }
 
 // senderNote explains the sender of an unofficial decision's result if that is not the decision's author, and returns ""
-// otherwise. A node does not store the keys of phones, so it posts their results as its owner, who may be an administrator.
+// otherwise. A node writes no messages for phone users, so it posts their results as its owner, who may be an administrator.
 func senderNote(m *chat.Message, lang locale.Language) string {
 	if c := m.Result; !c.Unofficial || c.Verdict == "" || c.Author.ID == m.SenderID {
 		return ""
