@@ -68,6 +68,21 @@ type CardSpec struct {
 	// First and Last are the ids of the messages with which minutes begin and end. Without them, minutes begin with
 	// the first message of today, and end with the newest final one.
 	First, Last string
+
+	// The following fields are those of a formal meeting. The Options of an agenda are its first items, and those of an
+	// election are its candidates. A decision without Voters becomes a motion if the room has a roll.
+
+	Entries    []RollEntry // the first entries of a roll; not set in a returned Card
+	QuorumRule string      // as for DoQuorum; a vote has the quorum of the roll unless this or Quorum is set
+	Text       string      // the wording of a motion
+	Draft      string      // the id of a motion or amendment on the agenda, which supplies Title and Text
+	Seats      int         // of an election
+	// Tellers makes a motion or an election a paper ballot, and names those who confirm its count. It is not set in a
+	// returned Card.
+	Tellers []string
+
+	Place, ChairName, Secretary string // for minutes
+	Conversation                bool   // the minutes include the messages
 }
 
 // Majority is the threshold that a decision needs to pass. Abstentions count neither for nor against.
@@ -130,14 +145,21 @@ type Move struct {
 	Item    string // a CardItem.ID
 	Text    string
 	Seconds int
+
+	For     string      // with DoVote: the entry of the roll whose proxy the voter holds
+	Abstain bool        // with DoVote, instead of Choices: abstain in a motion or an election
+	Roll    []RollEntry // with DoEnrol
+	Totals  []Weight    // of a paper ballot: the votes for each option, with the abstentions last
+	Cast    Weight      // of a paper ballot: all ballots; needed only if there are several seats
 }
 
-// CardQuery selects the cards that match any of IDs, Open and Newest.
+// CardQuery selects the cards that match any of IDs, Open, Roll and Newest.
 type CardQuery struct {
 	Room     string
 	Username string   // the viewer; "" means the node's own user
 	IDs      []string // message IDs; messages that are not cards are skipped
-	Open     bool     // select the open cards
+	Open     bool     // select the open cards, except rolls
+	Roll     bool     // select the roll that the room uses
 	Newest   int      // select this many of the newest cards, open or closed
 	Names    bool     // list all people by name, ignoring MaxNamed
 }
@@ -158,6 +180,8 @@ type Card struct {
 	//   - speakers: the current speaker, then those waiting, then those who have spoken
 	//   - questions: the most upvoted first, answered ones last
 	//   - minutes: the signatures
+	//   - agenda: each item, followed by its motions, each followed by its amendments
+	//   - motion, election: the options, with the abstention last
 	Items []CardItem
 	Voted int  // number of people whose vote counts
 	Quiz  bool // the poll has a correct Answer
@@ -184,6 +208,11 @@ type Card struct {
 	Verdict Verdict  // set when a decision is closed
 
 	Seconds int // time limit per speaker; 0 means none
+
+	Topic string // the agenda item that the card belongs to, with its number
+	Roll  *Roll  // of a roll, a motion or an election
+	Tally *Tally // of a motion or an election
+	Shown string // of an agenda: what the chair has put on the projector; see DoShow
 }
 
 // CardItem is an option, a speaker, a question or a signature.
@@ -198,6 +227,15 @@ type CardItem struct {
 	Own    bool      // By is the viewer
 	Now    bool      // By is speaking
 	Done   bool      // By has spoken, or the question is answered
+
+	Weight Weight // of the votes for an option of a motion or an election
+
+	// The following fields are those of an agenda, where Now marks the current item, and Done the earlier ones.
+
+	Number  int     // of an item, counting from 1
+	Parent  string  // the id of a motion's item, or of an amendment's motion
+	Card    string  // the id of the newest vote on a motion or an amendment
+	Verdict Verdict // of that vote, once it is closed
 }
 
 // MinutesForm is an output format for minutes.

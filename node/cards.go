@@ -18,3 +18,17 @@ func (n *Node) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
 func (n *Node) Minutes(ctx context.Context, room, id string, form chat.MinutesForm, w io.Writer) error {
 	return n.cards.Minutes(ctx, room, id, form, w)
 }
+
+// onlinePeople returns the ids of the people who are connected to a room, on a computer or on a phone.
+func (n *Node) onlinePeople(ctx context.Context, room string) map[string]bool {
+	online := map[string]bool{}
+	members, _ := n.Members(ctx, room) // on error, nobody counts as online
+	for _, m := range members {
+		for _, p := range m.People {
+			if p.Phone && (p.Here || p.Elsewhere) || !p.Phone && (m.Self || m.State == chat.PeerConnected) {
+				online[p.ID] = true
+			}
+		}
+	}
+	return online
+}

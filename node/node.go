@@ -208,6 +208,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.desk = mailbox.NewRequestQueue(h, rooms)
 	n.cards = cards.New(h, p, rooms, n.history)
 	n.history.Count, n.usher = n.cards.Count, cards.NewSpeakerPruner(n.cards)
+	n.cards.Online = n.onlinePeople
 	n.sender = compose.New(h, p, rooms, n.history, n.cache, n.cards, n.directs.Successor)
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{

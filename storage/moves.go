@@ -50,3 +50,10 @@ func (s *Store) ErasedFramingMoves(ctx context.Context, room ordering.RoomID, af
 		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND text = '' AND num > ?3 ORDER BY num LIMIT ?2`,
 		args{room[:], clampLimit(limit), query.Number(after)}, (*Row).columns)
 }
+
+// MovesBeginning is like FramingMoves for the moves whose text begins with prefix.
+func (s *Store) MovesBeginning(ctx context.Context, room ordering.RoomID, prefix string, limit int) ([]Row, error) {
+	return query.All(ctx, s.stmts, "moves beginning", `SELECT `+rowColumns+` FROM entries e INDEXED BY lines_framing
+		WHERE room = `+roomNum+` AND move = -1 AND hidden = 0 AND substr(text, 1, length(?3)) = ?3 ORDER BY place DESC LIMIT ?2`,
+		args{room[:], clampLimit(limit), prefix}, (*Row).columns)
+}

@@ -142,7 +142,7 @@ func (n *roomNews) addMessage(ctx context.Context, m *chat.Message) {
 		if !n.owner && m.SenderID == n.users[s.Person].ID {
 			continue
 		}
-		important := m.Card == chat.CardPoll || room.Kind == chat.Direct || concerns(s.Person)
+		important := m.Card.IsVote() || room.Kind == chat.Direct || concerns(s.Person)
 		if important || s.All && (!n.owner || room.Settings.Notify != chat.NotifyMentions) {
 			s.add(pushTopic{room.ID, important}, text, now)
 		}

@@ -12105,7 +12105,7 @@ func (x *OfferInstallersResponse) GetNames() []string {
 // CardSpec holds the settings of a card, which cannot change after it is opened.
 type CardSpec struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// poll (also a quiz and a decision), speakers, questions or minutes.
+	// poll (also a quiz and a decision), speakers, questions, minutes, roll, agenda, motion or election.
 	Type  string `protobuf:"bytes,1,opt,name=type,proto3" json:"type,omitempty"`
 	Title string `protobuf:"bytes,2,opt,name=title,proto3" json:"title,omitempty"`
 	// When the card closes automatically; 0 = never.
@@ -12132,8 +12132,28 @@ type CardSpec struct {
 	Quorum int64 `protobuf:"varint,12,opt,name=quorum,proto3" json:"quorum,omitempty"`
 	// The ids of the first and last message that minutes cover. They default to today's first message and
 	// the newest final message.
-	First         string `protobuf:"bytes,13,opt,name=first,proto3" json:"first,omitempty"`
-	Last          string `protobuf:"bytes,14,opt,name=last,proto3" json:"last,omitempty"`
+	First string `protobuf:"bytes,13,opt,name=first,proto3" json:"first,omitempty"`
+	Last  string `protobuf:"bytes,14,opt,name=last,proto3" json:"last,omitempty"`
+	// The first entries of a roll. Not returned in Card.spec.
+	Entries []*RollEntry `protobuf:"bytes,15,rep,name=entries,proto3" json:"entries,omitempty"`
+	// The quorum as a weight or a share, such as `7`, `2/3`, `50%` or `>50%`. A vote has the roll's quorum
+	// unless this or `quorum` is set.
+	QuorumRule string `protobuf:"bytes,16,opt,name=quorum_rule,json=quorumRule,proto3" json:"quorum_rule,omitempty"`
+	// The wording of a motion.
+	Text string `protobuf:"bytes,17,opt,name=text,proto3" json:"text,omitempty"`
+	// The id of a motion or amendment on the agenda, which supplies the title and the text.
+	Draft string `protobuf:"bytes,18,opt,name=draft,proto3" json:"draft,omitempty"`
+	// The seats of an election, whose candidates are in `options`.
+	Seats int64 `protobuf:"varint,19,opt,name=seats,proto3" json:"seats,omitempty"`
+	// Makes a motion or an election a paper ballot, and names those who confirm its count. Not returned in
+	// Card.spec.
+	Tellers []string `protobuf:"bytes,20,rep,name=tellers,proto3" json:"tellers,omitempty"`
+	// For minutes: where the meeting was held, who chaired it, and who took the minutes.
+	Place     string `protobuf:"bytes,21,opt,name=place,proto3" json:"place,omitempty"`
+	ChairName string `protobuf:"bytes,22,opt,name=chair_name,json=chairName,proto3" json:"chair_name,omitempty"`
+	Secretary string `protobuf:"bytes,23,opt,name=secretary,proto3" json:"secretary,omitempty"`
+	// The minutes include the messages.
+	Conversation  bool `protobuf:"varint,24,opt,name=conversation,proto3" json:"conversation,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12266,11 +12286,509 @@ func (x *CardSpec) GetLast() string {
 	return ""
 }
 
+func (x *CardSpec) GetEntries() []*RollEntry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *CardSpec) GetQuorumRule() string {
+	if x != nil {
+		return x.QuorumRule
+	}
+	return ""
+}
+
+func (x *CardSpec) GetText() string {
+	if x != nil {
+		return x.Text
+	}
+	return ""
+}
+
+func (x *CardSpec) GetDraft() string {
+	if x != nil {
+		return x.Draft
+	}
+	return ""
+}
+
+func (x *CardSpec) GetSeats() int64 {
+	if x != nil {
+		return x.Seats
+	}
+	return 0
+}
+
+func (x *CardSpec) GetTellers() []string {
+	if x != nil {
+		return x.Tellers
+	}
+	return nil
+}
+
+func (x *CardSpec) GetPlace() string {
+	if x != nil {
+		return x.Place
+	}
+	return ""
+}
+
+func (x *CardSpec) GetChairName() string {
+	if x != nil {
+		return x.ChairName
+	}
+	return ""
+}
+
+func (x *CardSpec) GetSecretary() string {
+	if x != nil {
+		return x.Secretary
+	}
+	return ""
+}
+
+func (x *CardSpec) GetConversation() bool {
+	if x != nil {
+		return x.Conversation
+	}
+	return false
+}
+
+// RollEntry is somebody on a voter roll. All weights are in millionths of a vote.
+type RollEntry struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Name  string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	// In a request, 0 means one vote for a new entry, and no change for an existing one.
+	Weight int64 `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
+	// Who votes as this entry; unset if the entry has no device.
+	Person  *Person `protobuf:"bytes,3,opt,name=person,proto3" json:"person,omitempty"`
+	Present bool    `protobuf:"varint,4,opt,name=present,proto3" json:"present,omitempty"`
+	// The name of the entry that votes instead.
+	Proxy         string `protobuf:"bytes,5,opt,name=proxy,proto3" json:"proxy,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *RollEntry) Reset() {
+	*x = RollEntry{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *RollEntry) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*RollEntry) ProtoMessage() {}
+
+func (x *RollEntry) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
+func (*RollEntry) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+}
+
+func (x *RollEntry) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *RollEntry) GetWeight() int64 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *RollEntry) GetPerson() *Person {
+	if x != nil {
+		return x.Person
+	}
+	return nil
+}
+
+func (x *RollEntry) GetPresent() bool {
+	if x != nil {
+		return x.Present
+	}
+	return false
+}
+
+func (x *RollEntry) GetProxy() string {
+	if x != nil {
+		return x.Proxy
+	}
+	return ""
+}
+
+// Roll is the state of a voter roll, or its state when a vote was opened.
+type Roll struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// For a vote, set only with CardsRequest.names.
+	Entries []*RollEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
+	Total   int64        `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"`
+	// The weight of the entries that are present, or whose proxy is.
+	Attending int64 `protobuf:"varint,3,opt,name=attending,proto3" json:"attending,omitempty"`
+	// The least weight that must take part; 0 = none.
+	Quorum     int64  `protobuf:"varint,4,opt,name=quorum,proto3" json:"quorum,omitempty"`
+	QuorumRule string `protobuf:"bytes,5,opt,name=quorum_rule,json=quorumRule,proto3" json:"quorum_rule,omitempty"`
+	// An entry has another weight than one vote.
+	Weighted      bool `protobuf:"varint,6,opt,name=weighted,proto3" json:"weighted,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Roll) Reset() {
+	*x = Roll{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Roll) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Roll) ProtoMessage() {}
+
+func (x *Roll) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Roll.ProtoReflect.Descriptor instead.
+func (*Roll) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+}
+
+func (x *Roll) GetEntries() []*RollEntry {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
+func (x *Roll) GetTotal() int64 {
+	if x != nil {
+		return x.Total
+	}
+	return 0
+}
+
+func (x *Roll) GetAttending() int64 {
+	if x != nil {
+		return x.Attending
+	}
+	return 0
+}
+
+func (x *Roll) GetQuorum() int64 {
+	if x != nil {
+		return x.Quorum
+	}
+	return 0
+}
+
+func (x *Roll) GetQuorumRule() string {
+	if x != nil {
+		return x.QuorumRule
+	}
+	return ""
+}
+
+func (x *Roll) GetWeighted() bool {
+	if x != nil {
+		return x.Weighted
+	}
+	return false
+}
+
+// Tally is the state of a motion or an election beyond that of a poll.
+type Tally struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The weight of all ballots, including abstentions.
+	Cast int64 `protobuf:"varint,1,opt,name=cast,proto3" json:"cast,omitempty"`
+	// The ballots that the reader casts: their own first, and then their proxies.
+	Ballots []*Ballot `protobuf:"bytes,2,rep,name=ballots,proto3" json:"ballots,omitempty"`
+	// For an amendment, the title of its motion.
+	Amends string `protobuf:"bytes,3,opt,name=amends,proto3" json:"amends,omitempty"`
+	// The titles of the amendments that were carried before this motion was opened.
+	Amended []string `protobuf:"bytes,4,rep,name=amended,proto3" json:"amended,omitempty"`
+	// Once an election is closed: the elected candidates, and those who tie for the remaining seats, numbered from 1.
+	Elected []int64 `protobuf:"varint,5,rep,packed,name=elected,proto3" json:"elected,omitempty"`
+	Tied    []int64 `protobuf:"varint,6,rep,packed,name=tied,proto3" json:"tied,omitempty"`
+	// Set for a paper ballot.
+	Tellers []*Teller `protobuf:"bytes,7,rep,name=tellers,proto3" json:"tellers,omitempty"`
+	// The totals of a paper ballot have been entered.
+	Entered       bool    `protobuf:"varint,8,opt,name=entered,proto3" json:"entered,omitempty"`
+	VoidReason    string  `protobuf:"bytes,9,opt,name=void_reason,json=voidReason,proto3" json:"void_reason,omitempty"`
+	VoidedBy      *Person `protobuf:"bytes,10,opt,name=voided_by,json=voidedBy,proto3" json:"voided_by,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Tally) Reset() {
+	*x = Tally{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Tally) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Tally) ProtoMessage() {}
+
+func (x *Tally) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Tally.ProtoReflect.Descriptor instead.
+func (*Tally) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+}
+
+func (x *Tally) GetCast() int64 {
+	if x != nil {
+		return x.Cast
+	}
+	return 0
+}
+
+func (x *Tally) GetBallots() []*Ballot {
+	if x != nil {
+		return x.Ballots
+	}
+	return nil
+}
+
+func (x *Tally) GetAmends() string {
+	if x != nil {
+		return x.Amends
+	}
+	return ""
+}
+
+func (x *Tally) GetAmended() []string {
+	if x != nil {
+		return x.Amended
+	}
+	return nil
+}
+
+func (x *Tally) GetElected() []int64 {
+	if x != nil {
+		return x.Elected
+	}
+	return nil
+}
+
+func (x *Tally) GetTied() []int64 {
+	if x != nil {
+		return x.Tied
+	}
+	return nil
+}
+
+func (x *Tally) GetTellers() []*Teller {
+	if x != nil {
+		return x.Tellers
+	}
+	return nil
+}
+
+func (x *Tally) GetEntered() bool {
+	if x != nil {
+		return x.Entered
+	}
+	return false
+}
+
+func (x *Tally) GetVoidReason() string {
+	if x != nil {
+		return x.VoidReason
+	}
+	return ""
+}
+
+func (x *Tally) GetVoidedBy() *Person {
+	if x != nil {
+		return x.VoidedBy
+	}
+	return nil
+}
+
+// Ballot is a vote that the reader may cast.
+type Ballot struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The entry that gave the proxy; empty for the reader's own ballot.
+	ProxyFor      string  `protobuf:"bytes,1,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
+	Weight        int64   `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
+	Choices       []int64 `protobuf:"varint,3,rep,packed,name=choices,proto3" json:"choices,omitempty"`
+	Abstained     bool    `protobuf:"varint,4,opt,name=abstained,proto3" json:"abstained,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Ballot) Reset() {
+	*x = Ballot{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Ballot) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Ballot) ProtoMessage() {}
+
+func (x *Ballot) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
+func (*Ballot) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+}
+
+func (x *Ballot) GetProxyFor() string {
+	if x != nil {
+		return x.ProxyFor
+	}
+	return ""
+}
+
+func (x *Ballot) GetWeight() int64 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *Ballot) GetChoices() []int64 {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Ballot) GetAbstained() bool {
+	if x != nil {
+		return x.Abstained
+	}
+	return false
+}
+
+// Teller is a person who counts a paper ballot.
+type Teller struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Person *Person                `protobuf:"bytes,1,opt,name=person,proto3" json:"person,omitempty"`
+	// The person has confirmed the current totals.
+	Confirmed bool `protobuf:"varint,2,opt,name=confirmed,proto3" json:"confirmed,omitempty"`
+	// The person is the reader.
+	Own           bool `protobuf:"varint,3,opt,name=own,proto3" json:"own,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Teller) Reset() {
+	*x = Teller{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Teller) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Teller) ProtoMessage() {}
+
+func (x *Teller) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Teller.ProtoReflect.Descriptor instead.
+func (*Teller) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+}
+
+func (x *Teller) GetPerson() *Person {
+	if x != nil {
+		return x.Person
+	}
+	return nil
+}
+
+func (x *Teller) GetConfirmed() bool {
+	if x != nil {
+		return x.Confirmed
+	}
+	return false
+}
+
+func (x *Teller) GetOwn() bool {
+	if x != nil {
+		return x.Own
+	}
+	return false
+}
+
 // Move is a person's action on a card, such as a vote.
 type Move struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The action. To close a card: close. Polls: vote. Speaker lists: hand, lower, next, up, time.
 	// Questions: ask, upvote, unvote, answer, reopen, remove. Minutes: sign.
+	// Rolls: enrol, strike, present, absent, proxy, quorum. Agendas: add, revise, drop, raise, begin, show.
+	// Motions and elections: vote, void, tally, attest.
 	Do string `protobuf:"bytes,1,opt,name=do,proto3" json:"do,omitempty"`
 	// For `vote`: the chosen options, numbered from 1. An empty list retracts the vote.
 	Choices []int64 `protobuf:"varint,2,rep,packed,name=choices,proto3" json:"choices,omitempty"`
@@ -12279,14 +12797,24 @@ type Move struct {
 	// For `ask`: the question.
 	Text string `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"`
 	// For `time`: the time limit per speaker; 0 = no limit.
-	Seconds       int64 `protobuf:"varint,5,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	Seconds int64 `protobuf:"varint,5,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	// For `vote`: the entry of the roll whose proxy the voter holds.
+	ProxyFor string `protobuf:"bytes,6,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
+	// For `vote`, instead of `choices`: abstain in a motion or an election.
+	Abstain bool `protobuf:"varint,7,opt,name=abstain,proto3" json:"abstain,omitempty"`
+	// For `enrol`.
+	Roll []*RollEntry `protobuf:"bytes,8,rep,name=roll,proto3" json:"roll,omitempty"`
+	// For `tally` and `attest`: the votes for each option, with the abstentions last, in millionths.
+	Totals []int64 `protobuf:"varint,9,rep,packed,name=totals,proto3" json:"totals,omitempty"`
+	// With `totals`: all ballots. It is needed only if there are several seats.
+	Cast          int64 `protobuf:"varint,10,opt,name=cast,proto3" json:"cast,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12298,7 +12826,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12311,7 +12839,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *Move) GetDo() string {
@@ -12345,6 +12873,41 @@ func (x *Move) GetText() string {
 func (x *Move) GetSeconds() int64 {
 	if x != nil {
 		return x.Seconds
+	}
+	return 0
+}
+
+func (x *Move) GetProxyFor() string {
+	if x != nil {
+		return x.ProxyFor
+	}
+	return ""
+}
+
+func (x *Move) GetAbstain() bool {
+	if x != nil {
+		return x.Abstain
+	}
+	return false
+}
+
+func (x *Move) GetRoll() []*RollEntry {
+	if x != nil {
+		return x.Roll
+	}
+	return nil
+}
+
+func (x *Move) GetTotals() []int64 {
+	if x != nil {
+		return x.Totals
+	}
+	return nil
+}
+
+func (x *Move) GetCast() int64 {
+	if x != nil {
+		return x.Cast
 	}
 	return 0
 }
@@ -12388,17 +12951,25 @@ type Card struct {
 	// The number of eligible voters in a decision (listed), and those who have not voted (missing).
 	Listed  int64     `protobuf:"varint,16,opt,name=listed,proto3" json:"listed,omitempty"`
 	Missing []*Person `protobuf:"bytes,17,rep,name=missing,proto3" json:"missing,omitempty"`
-	// The result of a closed decision: carried, not-carried or no-quorum.
+	// The result of a closed decision: carried, not-carried, no-quorum or void.
 	Verdict string `protobuf:"bytes,18,opt,name=verdict,proto3" json:"verdict,omitempty"`
 	// The time limit per speaker; 0 = no limit.
-	Seconds       int64 `protobuf:"varint,19,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	Seconds int64 `protobuf:"varint,19,opt,name=seconds,proto3" json:"seconds,omitempty"`
+	// The agenda item that the card belongs to, with its number.
+	Topic string `protobuf:"bytes,22,opt,name=topic,proto3" json:"topic,omitempty"`
+	// Set for a roll, a motion and an election.
+	Roll *Roll `protobuf:"bytes,23,opt,name=roll,proto3" json:"roll,omitempty"`
+	// Set for a motion and an election.
+	Tally *Tally `protobuf:"bytes,24,opt,name=tally,proto3" json:"tally,omitempty"`
+	// For an agenda: the id of the card or point that the chair has put on the projector.
+	Shown         string `protobuf:"bytes,25,opt,name=shown,proto3" json:"shown,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12410,7 +12981,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12423,7 +12994,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *Card) GetId() string {
@@ -12587,6 +13158,34 @@ func (x *Card) GetSeconds() int64 {
 	return 0
 }
 
+func (x *Card) GetTopic() string {
+	if x != nil {
+		return x.Topic
+	}
+	return ""
+}
+
+func (x *Card) GetRoll() *Roll {
+	if x != nil {
+		return x.Roll
+	}
+	return nil
+}
+
+func (x *Card) GetTally() *Tally {
+	if x != nil {
+		return x.Tally
+	}
+	return nil
+}
+
+func (x *Card) GetShown() string {
+	if x != nil {
+		return x.Shown
+	}
+	return ""
+}
+
 type CardItem struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The id to use in Move.item. For a poll option, this is its number.
@@ -12608,14 +13207,23 @@ type CardItem struct {
 	// This speaker has the floor.
 	Now bool `protobuf:"varint,9,opt,name=now,proto3" json:"now,omitempty"`
 	// The speaker has finished, or the question is answered.
-	Done          bool `protobuf:"varint,10,opt,name=done,proto3" json:"done,omitempty"`
+	Done bool `protobuf:"varint,10,opt,name=done,proto3" json:"done,omitempty"`
+	// The weight of the votes for an option of a motion or an election, in millionths.
+	Weight int64 `protobuf:"varint,11,opt,name=weight,proto3" json:"weight,omitempty"`
+	// The number of an agenda item.
+	Number int64 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`
+	// On an agenda: the id of a motion's item, or of an amendment's motion.
+	Parent string `protobuf:"bytes,13,opt,name=parent,proto3" json:"parent,omitempty"`
+	// On an agenda: the id of the newest vote on a motion or an amendment, and its verdict once it is closed.
+	Card          string `protobuf:"bytes,14,opt,name=card,proto3" json:"card,omitempty"`
+	Verdict       string `protobuf:"bytes,15,opt,name=verdict,proto3" json:"verdict,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12627,7 +13235,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12640,7 +13248,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *CardItem) GetId() string {
@@ -12713,6 +13321,41 @@ func (x *CardItem) GetDone() bool {
 	return false
 }
 
+func (x *CardItem) GetWeight() int64 {
+	if x != nil {
+		return x.Weight
+	}
+	return 0
+}
+
+func (x *CardItem) GetNumber() int64 {
+	if x != nil {
+		return x.Number
+	}
+	return 0
+}
+
+func (x *CardItem) GetParent() string {
+	if x != nil {
+		return x.Parent
+	}
+	return ""
+}
+
+func (x *CardItem) GetCard() string {
+	if x != nil {
+		return x.Card
+	}
+	return ""
+}
+
+func (x *CardItem) GetVerdict() string {
+	if x != nil {
+		return x.Verdict
+	}
+	return ""
+}
+
 type CardsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -12720,19 +13363,21 @@ type CardsRequest struct {
 	Username string `protobuf:"bytes,2,opt,name=username,proto3" json:"username,omitempty"`
 	// Selects cards by message id, at most 100. Messages that are not cards are skipped.
 	Ids []string `protobuf:"bytes,3,rep,name=ids,proto3" json:"ids,omitempty"`
-	// Selects the cards that are not closed.
+	// Selects the cards that are not closed, except rolls.
 	Open bool `protobuf:"varint,4,opt,name=open,proto3" json:"open,omitempty"`
 	// Selects this many of the newest cards, open or closed; at most 100.
 	Newest int64 `protobuf:"varint,5,opt,name=newest,proto3" json:"newest,omitempty"`
 	// Return complete lists of people, even those longer than 50.
-	Names         bool `protobuf:"varint,6,opt,name=names,proto3" json:"names,omitempty"`
+	Names bool `protobuf:"varint,6,opt,name=names,proto3" json:"names,omitempty"`
+	// Selects the roll that the room uses.
+	Roll          bool `protobuf:"varint,7,opt,name=roll,proto3" json:"roll,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12744,7 +13389,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12757,7 +13402,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -12802,6 +13447,13 @@ func (x *CardsRequest) GetNames() bool {
 	return false
 }
 
+func (x *CardsRequest) GetRoll() bool {
+	if x != nil {
+		return x.Roll
+	}
+	return false
+}
+
 type CardsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Cards         []*Card                `protobuf:"bytes,1,rep,name=cards,proto3" json:"cards,omitempty"`
@@ -12811,7 +13463,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12823,7 +13475,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12836,7 +13488,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -12859,7 +13511,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12871,7 +13523,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12884,7 +13536,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -12917,7 +13569,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12929,7 +13581,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12942,7 +13594,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -12970,7 +13622,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12982,7 +13634,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12995,7 +13647,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *Mailbox) GetName() string {
@@ -13053,7 +13705,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13065,7 +13717,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13078,7 +13730,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -13118,7 +13770,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13130,7 +13782,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13143,7 +13795,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -13162,7 +13814,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13174,7 +13826,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13187,7 +13839,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -13206,7 +13858,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13218,7 +13870,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13231,7 +13883,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -13252,7 +13904,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13264,7 +13916,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13277,7 +13929,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -13302,7 +13954,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13314,7 +13966,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13327,7 +13979,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 type SettleRequest struct {
@@ -13345,7 +13997,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13357,7 +14009,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13370,7 +14022,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -13409,7 +14061,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13421,7 +14073,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13434,7 +14086,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -13453,7 +14105,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13465,7 +14117,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13478,7 +14130,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -13529,7 +14181,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13541,7 +14193,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13554,7 +14206,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -13583,7 +14235,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13595,7 +14247,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13608,7 +14260,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -13652,7 +14304,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13664,7 +14316,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13677,7 +14329,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -13780,7 +14432,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13792,7 +14444,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13805,7 +14457,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -13824,7 +14476,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13836,7 +14488,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13849,7 +14501,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -13867,7 +14519,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13879,7 +14531,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13892,7 +14544,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 type ListMailboxLinksResponse struct {
@@ -13904,7 +14556,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13916,7 +14568,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13929,7 +14581,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -13948,7 +14600,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13960,7 +14612,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13973,7 +14625,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -13991,7 +14643,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14003,7 +14655,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14016,7 +14668,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -14030,7 +14682,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14042,7 +14694,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14055,7 +14707,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -14080,7 +14732,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14092,7 +14744,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14105,7 +14757,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 type DropKeptRoomRequest struct {
@@ -14117,7 +14769,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14129,7 +14781,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14142,7 +14794,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -14160,7 +14812,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14172,7 +14824,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14185,7 +14837,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -15054,7 +15706,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x16OfferInstallersRequest\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
 	"\x17OfferInstallersResponse\x12\x14\n" +
-	"\x05names\x18\x01 \x03(\tR\x05names\"\xf6\x02\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\x9a\x05\n" +
 	"\bCardSpec\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\"\n" +
@@ -15072,13 +15724,67 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06voters\x18\v \x03(\tR\x06voters\x12\x16\n" +
 	"\x06quorum\x18\f \x01(\x03R\x06quorum\x12\x14\n" +
 	"\x05first\x18\r \x01(\tR\x05first\x12\x12\n" +
-	"\x04last\x18\x0e \x01(\tR\x04last\"r\n" +
+	"\x04last\x18\x0e \x01(\tR\x04last\x120\n" +
+	"\aentries\x18\x0f \x03(\v2\x16.tertulia.v1.RollEntryR\aentries\x12\x1f\n" +
+	"\vquorum_rule\x18\x10 \x01(\tR\n" +
+	"quorumRule\x12\x12\n" +
+	"\x04text\x18\x11 \x01(\tR\x04text\x12\x14\n" +
+	"\x05draft\x18\x12 \x01(\tR\x05draft\x12\x14\n" +
+	"\x05seats\x18\x13 \x01(\x03R\x05seats\x12\x18\n" +
+	"\atellers\x18\x14 \x03(\tR\atellers\x12\x14\n" +
+	"\x05place\x18\x15 \x01(\tR\x05place\x12\x1d\n" +
+	"\n" +
+	"chair_name\x18\x16 \x01(\tR\tchairName\x12\x1c\n" +
+	"\tsecretary\x18\x17 \x01(\tR\tsecretary\x12\"\n" +
+	"\fconversation\x18\x18 \x01(\bR\fconversation\"\x94\x01\n" +
+	"\tRollEntry\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
+	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12+\n" +
+	"\x06person\x18\x03 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x18\n" +
+	"\apresent\x18\x04 \x01(\bR\apresent\x12\x14\n" +
+	"\x05proxy\x18\x05 \x01(\tR\x05proxy\"\xc1\x01\n" +
+	"\x04Roll\x120\n" +
+	"\aentries\x18\x01 \x03(\v2\x16.tertulia.v1.RollEntryR\aentries\x12\x14\n" +
+	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x1c\n" +
+	"\tattending\x18\x03 \x01(\x03R\tattending\x12\x16\n" +
+	"\x06quorum\x18\x04 \x01(\x03R\x06quorum\x12\x1f\n" +
+	"\vquorum_rule\x18\x05 \x01(\tR\n" +
+	"quorumRule\x12\x1a\n" +
+	"\bweighted\x18\x06 \x01(\bR\bweighted\"\xc6\x02\n" +
+	"\x05Tally\x12\x12\n" +
+	"\x04cast\x18\x01 \x01(\x03R\x04cast\x12-\n" +
+	"\aballots\x18\x02 \x03(\v2\x13.tertulia.v1.BallotR\aballots\x12\x16\n" +
+	"\x06amends\x18\x03 \x01(\tR\x06amends\x12\x18\n" +
+	"\aamended\x18\x04 \x03(\tR\aamended\x12\x18\n" +
+	"\aelected\x18\x05 \x03(\x03R\aelected\x12\x12\n" +
+	"\x04tied\x18\x06 \x03(\x03R\x04tied\x12-\n" +
+	"\atellers\x18\a \x03(\v2\x13.tertulia.v1.TellerR\atellers\x12\x18\n" +
+	"\aentered\x18\b \x01(\bR\aentered\x12\x1f\n" +
+	"\vvoid_reason\x18\t \x01(\tR\n" +
+	"voidReason\x120\n" +
+	"\tvoided_by\x18\n" +
+	" \x01(\v2\x13.tertulia.v1.PersonR\bvoidedBy\"u\n" +
+	"\x06Ballot\x12\x1b\n" +
+	"\tproxy_for\x18\x01 \x01(\tR\bproxyFor\x12\x16\n" +
+	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12\x18\n" +
+	"\achoices\x18\x03 \x03(\x03R\achoices\x12\x1c\n" +
+	"\tabstained\x18\x04 \x01(\bR\tabstained\"e\n" +
+	"\x06Teller\x12+\n" +
+	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x1c\n" +
+	"\tconfirmed\x18\x02 \x01(\bR\tconfirmed\x12\x10\n" +
+	"\x03own\x18\x03 \x01(\bR\x03own\"\x81\x02\n" +
 	"\x04Move\x12\x0e\n" +
 	"\x02do\x18\x01 \x01(\tR\x02do\x12\x18\n" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
 	"\x04item\x18\x03 \x01(\tR\x04item\x12\x12\n" +
 	"\x04text\x18\x04 \x01(\tR\x04text\x12\x18\n" +
-	"\aseconds\x18\x05 \x01(\x03R\aseconds\"\xb8\x05\n" +
+	"\aseconds\x18\x05 \x01(\x03R\aseconds\x12\x1b\n" +
+	"\tproxy_for\x18\x06 \x01(\tR\bproxyFor\x12\x18\n" +
+	"\aabstain\x18\a \x01(\bR\aabstain\x12*\n" +
+	"\x04roll\x18\b \x03(\v2\x16.tertulia.v1.RollEntryR\x04roll\x12\x16\n" +
+	"\x06totals\x18\t \x03(\x03R\x06totals\x12\x12\n" +
+	"\x04cast\x18\n" +
+	" \x01(\x03R\x04cast\"\xb5\x06\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -15106,7 +15812,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06listed\x18\x10 \x01(\x03R\x06listed\x12-\n" +
 	"\amissing\x18\x11 \x03(\v2\x13.tertulia.v1.PersonR\amissing\x12\x18\n" +
 	"\averdict\x18\x12 \x01(\tR\averdict\x12\x18\n" +
-	"\aseconds\x18\x13 \x01(\x03R\aseconds\"\x88\x02\n" +
+	"\aseconds\x18\x13 \x01(\x03R\aseconds\x12\x14\n" +
+	"\x05topic\x18\x16 \x01(\tR\x05topic\x12%\n" +
+	"\x04roll\x18\x17 \x01(\v2\x11.tertulia.v1.RollR\x04roll\x12(\n" +
+	"\x05tally\x18\x18 \x01(\v2\x12.tertulia.v1.TallyR\x05tally\x12\x14\n" +
+	"\x05shown\x18\x19 \x01(\tR\x05shown\"\xfe\x02\n" +
 	"\bCardItem\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
@@ -15119,14 +15829,20 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x03own\x18\b \x01(\bR\x03own\x12\x10\n" +
 	"\x03now\x18\t \x01(\bR\x03now\x12\x12\n" +
 	"\x04done\x18\n" +
-	" \x01(\bR\x04done\"\x92\x01\n" +
+	" \x01(\bR\x04done\x12\x16\n" +
+	"\x06weight\x18\v \x01(\x03R\x06weight\x12\x16\n" +
+	"\x06number\x18\f \x01(\x03R\x06number\x12\x16\n" +
+	"\x06parent\x18\r \x01(\tR\x06parent\x12\x12\n" +
+	"\x04card\x18\x0e \x01(\tR\x04card\x12\x18\n" +
+	"\averdict\x18\x0f \x01(\tR\averdict\"\xa6\x01\n" +
 	"\fCardsRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +
 	"\x03ids\x18\x03 \x03(\tR\x03ids\x12\x12\n" +
 	"\x04open\x18\x04 \x01(\bR\x04open\x12\x16\n" +
 	"\x06newest\x18\x05 \x01(\x03R\x06newest\x12\x14\n" +
-	"\x05names\x18\x06 \x01(\bR\x05names\"8\n" +
+	"\x05names\x18\x06 \x01(\bR\x05names\x12\x12\n" +
+	"\x04roll\x18\a \x01(\bR\x04roll\"8\n" +
 	"\rCardsResponse\x12'\n" +
 	"\x05cards\x18\x01 \x03(\v2\x11.tertulia.v1.CardR\x05cards\"H\n" +
 	"\x0eMinutesRequest\x12\x12\n" +
@@ -15327,7 +16043,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 226)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 231)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -15521,40 +16237,45 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*OfferInstallersRequest)(nil),     // 189: tertulia.v1.OfferInstallersRequest
 	(*OfferInstallersResponse)(nil),    // 190: tertulia.v1.OfferInstallersResponse
 	(*CardSpec)(nil),                   // 191: tertulia.v1.CardSpec
-	(*Move)(nil),                       // 192: tertulia.v1.Move
-	(*Card)(nil),                       // 193: tertulia.v1.Card
-	(*CardItem)(nil),                   // 194: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 195: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 196: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 197: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 198: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 199: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 200: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 201: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 202: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 203: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 204: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 205: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 206: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 207: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 208: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 209: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 210: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 211: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 212: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 213: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 214: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 215: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 216: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 217: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 218: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 219: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 220: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 221: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 222: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 223: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 224: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 225: tertulia.v1.ChangesResponse.RoomsEntry
+	(*RollEntry)(nil),                  // 192: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 193: tertulia.v1.Roll
+	(*Tally)(nil),                      // 194: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 195: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 196: tertulia.v1.Teller
+	(*Move)(nil),                       // 197: tertulia.v1.Move
+	(*Card)(nil),                       // 198: tertulia.v1.Card
+	(*CardItem)(nil),                   // 199: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 200: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 201: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 202: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 203: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 204: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 205: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 206: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 207: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 208: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 209: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 210: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 211: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 212: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 213: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 214: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 215: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 216: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 217: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 218: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 219: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 220: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 221: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 222: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 223: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 224: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 225: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 226: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 227: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 228: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 229: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 230: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -15564,7 +16285,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	24,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	3,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	31,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	193, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	198, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	14,  // 8: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	15,  // 9: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
 	16,  // 10: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
@@ -15582,17 +16303,17 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 22: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	30,  // 23: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	31,  // 24: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	199, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	204, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
 	182, // 26: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 27: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	31,  // 28: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	222, // 29: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	227, // 29: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	40,  // 30: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	35,  // 31: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	36,  // 32: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	223, // 33: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	228, // 33: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
 	191, // 34: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	192, // 35: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	197, // 35: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
 	44,  // 36: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	48,  // 37: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
 	45,  // 38: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
@@ -15629,16 +16350,16 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	137, // 69: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
 	38,  // 70: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
 	41,  // 71: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	224, // 72: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	229, // 72: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
 	39,  // 73: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
 	146, // 74: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	210, // 75: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	215, // 75: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
 	29,  // 76: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
 	38,  // 77: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
 	163, // 78: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
 	31,  // 79: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
 	146, // 80: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	225, // 81: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	230, // 81: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
 	2,   // 82: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 83: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 84: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
@@ -15648,199 +16369,209 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	31,  // 88: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
 	174, // 89: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
 	174, // 90: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	191, // 91: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	31,  // 92: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	194, // 93: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	31,  // 94: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	31,  // 95: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	31,  // 96: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	31,  // 97: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	193, // 98: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	199, // 99: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	199, // 100: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	209, // 101: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	211, // 102: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	209, // 103: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	208, // 104: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	208, // 105: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	209, // 106: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	42,  // 107: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 108: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 109: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 110: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 111: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 112: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 113: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 114: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 115: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 116: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 117: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 118: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 119: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 120: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 121: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 122: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 123: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 124: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 125: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 126: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 127: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 128: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 129: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 130: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 131: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 132: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 133: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 134: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 135: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 136: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 137: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 138: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 139: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 140: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 141: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 142: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 143: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 144: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 145: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 146: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 147: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 148: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 149: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 150: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 151: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 152: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 153: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 154: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 155: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 156: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 157: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 158: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 159: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 160: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 161: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 162: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 163: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 164: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 165: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 166: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 167: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 168: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 169: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 170: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 171: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 172: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 173: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 174: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 175: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 176: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 177: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	189, // 178: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	183, // 179: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	185, // 180: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	187, // 181: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	195, // 182: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	197, // 183: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	200, // 184: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	202, // 185: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	204, // 186: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	206, // 187: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	212, // 188: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	214, // 189: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	216, // 190: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	218, // 191: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	220, // 192: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	43,  // 193: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 194: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 195: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 196: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 197: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 198: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 199: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 200: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 201: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 202: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 203: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 204: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 205: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 206: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 207: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 208: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 209: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 210: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 211: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 212: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 213: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 214: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 215: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 216: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 217: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 218: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 219: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 220: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 221: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 222: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 223: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 224: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 225: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 226: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 227: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 228: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 229: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 230: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 231: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 232: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 233: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 234: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 235: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 236: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 237: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 238: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 239: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 240: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 241: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 242: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 243: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 244: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 245: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 246: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 247: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 248: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 249: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 250: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 251: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 252: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 253: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 254: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 255: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 256: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 257: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 258: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 259: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 260: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 261: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 262: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 263: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	190, // 264: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	184, // 265: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	186, // 266: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	188, // 267: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	196, // 268: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	198, // 269: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	201, // 270: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	203, // 271: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	205, // 272: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	207, // 273: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	213, // 274: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	215, // 275: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	217, // 276: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	219, // 277: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	221, // 278: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	193, // [193:279] is the sub-list for method output_type
-	107, // [107:193] is the sub-list for method input_type
-	107, // [107:107] is the sub-list for extension type_name
-	107, // [107:107] is the sub-list for extension extendee
-	0,   // [0:107] is the sub-list for field type_name
+	192, // 91: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	31,  // 92: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
+	192, // 93: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	195, // 94: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	196, // 95: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	31,  // 96: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
+	31,  // 97: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	192, // 98: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	191, // 99: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 100: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	199, // 101: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 102: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 103: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	193, // 104: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	194, // 105: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	31,  // 106: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 107: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	198, // 108: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	204, // 109: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	204, // 110: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	214, // 111: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	216, // 112: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	214, // 113: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	213, // 114: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	213, // 115: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	214, // 116: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	42,  // 117: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 118: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 119: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 120: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 121: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 122: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 123: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 124: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 125: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 126: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 127: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 128: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 129: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 130: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 131: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 132: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 133: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 134: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 135: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 136: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 137: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 138: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 139: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 140: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 141: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 142: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 143: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 144: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 145: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 146: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 147: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 148: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 149: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 150: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 151: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 152: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 153: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 154: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 155: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 156: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 157: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 158: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 159: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 160: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 161: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 162: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 163: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 164: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 165: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 166: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 167: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 168: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 169: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 170: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 171: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 172: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 173: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 174: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 175: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 176: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 177: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 178: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 179: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 180: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 181: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 182: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 183: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 184: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 185: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 186: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 187: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	189, // 188: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	183, // 189: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	185, // 190: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	187, // 191: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	200, // 192: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	202, // 193: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	205, // 194: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	207, // 195: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	209, // 196: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	211, // 197: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	217, // 198: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	219, // 199: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	221, // 200: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	223, // 201: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	225, // 202: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 203: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 204: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 205: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 206: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 207: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 208: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 209: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 210: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 211: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 212: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 213: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 214: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 215: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 216: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 217: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 218: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 219: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 220: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 221: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 222: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 223: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 224: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 225: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 226: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 227: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 228: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 229: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 230: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 231: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 232: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 233: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 234: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 235: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 236: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 237: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 238: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 239: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 240: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 241: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 242: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 243: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 244: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 245: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 246: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 247: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 248: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 249: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 250: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 251: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 252: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 253: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 254: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 255: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 256: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 257: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 258: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 259: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 260: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 261: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 262: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 263: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 264: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 265: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 266: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 267: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 268: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 269: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 270: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 271: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 272: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 273: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	190, // 274: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	184, // 275: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	186, // 276: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	188, // 277: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	201, // 278: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	203, // 279: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	206, // 280: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	208, // 281: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	210, // 282: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	212, // 283: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	218, // 284: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	220, // 285: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	222, // 286: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	224, // 287: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	226, // 288: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	203, // [203:289] is the sub-list for method output_type
+	117, // [117:203] is the sub-list for method input_type
+	117, // [117:117] is the sub-list for extension type_name
+	117, // [117:117] is the sub-list for extension extendee
+	0,   // [0:117] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
@@ -15862,7 +16593,7 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   226,
+			NumMessages:   231,
 			NumExtensions: 0,
 			NumServices:   6,
 		},

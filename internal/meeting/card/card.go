@@ -1,5 +1,5 @@
-// Package card implements the rules of cards: polls, lists of speakers or questions, and minutes
-// (docs/protocol.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
+// Package card implements the rules of cards: polls, lists of speakers or questions, minutes, and the roll,
+// agenda, motions and elections of a formal meeting (docs/protocol.md#cards). A [Move] is an action on a card, such as a vote, and a card's state is a pure
 // function of its moves in room order. A [Board] applies the moves, and can roll back those that are not
 // final. The package uses no disk, network or clock.
 package card
@@ -23,7 +23,7 @@ type rules interface {
 // Type describes a type of card. Once a type is released, its rules and its wording in minutes must never
 // change.
 type Type struct {
-	Moves   map[chat.Action]Fields // all actions except chat.DoClose; unique across types
+	Moves   map[chat.Action]Fields // all actions except chat.DoClose; an action has the same Fields in every type
 	Unnamed bool                   // the type supports Opening.HideNames
 	// Since is the first version of the minutes format that includes this type, or 0 if none does. Types must
 	// not be added to an existing version.
@@ -34,11 +34,14 @@ type Type struct {
 	emoji string                                        // emoji at the start of the card's messages
 	open  func(*Opening, *undoLog) (rules, error)       // validates the opening and creates the state
 	table func(c *chat.Card, say Translator) [][]string // returns the CSV rows, including the header
+
+	meeting bool                  // the type takes its settings from Opening.Terms, and its arguments from Move.Details
+	text    func(*Opening) string // for such a type, returns what follows the title in the card's message
 }
 
 // Fields describes the arguments of an action, by their JSON names.
 type Fields struct {
-	Needs, Takes string // the required field, and the optional field
+	Needs, Takes string // the required and the optional fields, separated by spaces
 
 	counted bool // see Move.Counter
 	anybody bool // the chair has no special rights for it; implied by counted
@@ -83,6 +86,7 @@ type Board struct {
 	journal undoLog
 
 	opened, closed *Played
+	voided         *Played // the move that voided a motion or an election
 	rules          rules
 	counters       map[topic]int64
 	late           map[ordering.PersonKey]bool
@@ -120,12 +124,16 @@ func (b *Board) Rewind() { b.journal.undoTo(0) }
 
 func (b *Board) play(m *Played) error {
 	m.chair = m.Admin || m.By.Key == b.author
-	about, counted := topic{m.By.Key, m.Item}, m.counted()
+	about, counted := b.topicOf(m.By.Key, &m.Move), m.counted()
 	switch {
 	case m.Do == doOpen:
 		return b.open(m)
 	case b.opened == nil:
 		return ErrNoCard
+	case m.Details.malformed && Types[b.Opening().Type].meeting:
+		return errNoSuchMove
+	case b.isBallot() && (m.Do == chat.DoVoid || m.Do == chat.DoClose && m.Details.Void):
+		return b.void(m)
 	case counted && m.Counter < b.counters[about]:
 		return chat.Errorf(chat.CodeInvalid, "A later move has replaced this one.")
 	case b.closed != nil && m.Do == chat.DoVote:
@@ -137,6 +145,9 @@ func (b *Board) play(m *Played) error {
 		if !m.chair && (!m.Home || b.Until().IsZero()) {
 			return errNotChair
 		}
+		if box, ok := b.rules.(ballotRules); ok && box.mayClose() != nil {
+			return box.mayClose()
+		}
 		set(&b.journal, &b.closed, m)
 		return nil
 	}
@@ -146,6 +157,43 @@ func (b *Board) play(m *Played) error {
 	if counted {
 		put(&b.journal, b.counters, about, m.Counter)
 	}
+	return nil
+}
+
+// ballotRules are the rules of a motion or an election.
+type ballotRules interface {
+	topicOf(m *Move) string // the ballot that a vote replaces
+	mayClose() error
+}
+
+func (b *Board) isBallot() bool {
+	_, ok := b.rules.(ballotRules)
+	return ok
+}
+
+func (b *Board) topicOf(by ordering.PersonKey, m *Move) topic {
+	if box, ok := b.rules.(ballotRules); ok {
+		return topic{by, box.topicOf(m)}
+	}
+	return topic{by, m.Item}
+}
+
+// void voids a motion or an election (C14). An open vote is voided by a closing move, so that its opening and closing
+// moves still tell whether it is open.
+func (b *Board) void(m *Played) error {
+	switch {
+	case !m.chair && mutant != anybodyVoids:
+		return errNotChair
+	case b.voided != nil:
+		return chat.Errorf(chat.CodeExpired, "This vote is void already.")
+	case b.closed == nil && m.Do != chat.DoClose:
+		return errNoSuchMove
+	case checkText(m.Text, chat.MaxCardText) != nil:
+		return chat.Errorf(chat.CodeInvalid, "Voiding a vote needs a reason of at most %d bytes.", chat.MaxCardText)
+	case b.closed == nil:
+		set(&b.journal, &b.closed, m)
+	}
+	set(&b.journal, &b.voided, m)
 	return nil
 }
 
@@ -166,7 +214,7 @@ func (b *Board) Counter(by ordering.PersonKey, m *Move, at time.Time) int64 {
 	if !m.counted() {
 		return 0
 	}
-	return max(at.UnixMilli(), b.counters[topic{by, m.Item}]+1)
+	return max(at.UnixMilli(), b.counters[b.topicOf(by, m)]+1)
 }
 
 // Opening returns the card's fixed parameters, or nil if no move has opened the card.
@@ -199,6 +247,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 	}
 	c := chat.Card{
 		ID: b.id, CardSpec: chat.CardSpec{Type: o.Type, Title: o.Title, Until: b.Until(), Language: o.Language, HideNames: o.HideNames},
+		Topic:  o.Topic(),
 		Author: to.Person(b.opened.By), Time: b.opened.Time, State: chat.Tentative, Chair: to.Admin || to.Key == b.author, Late: b.late[to.Key],
 	}
 	if end := b.closed; end != nil {
@@ -208,6 +257,9 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		}
 	}
 	b.rules.show(&c, &to)
+	if v := b.voided; v != nil {
+		c.Verdict, c.Tally.VoidReason, c.Tally.VoidedBy, c.Tally.Elected, c.Tally.Tied = chat.Voided, v.Text, to.Person(v.By), nil, nil
+	}
 	if !c.Closed && to.Key != b.author {
 		c.Answer = nil
 	}
@@ -223,5 +275,8 @@ var (
 	errNotChair   = chat.Errorf(chat.CodeForbidden, "Only its author or an administrator can do this.")
 	errNoSuchMove = chat.Errorf(chat.CodeInvalid, "That cannot be done with this message.")
 	errNoSuchItem = chat.Errorf(chat.CodeNotFound, "That is not on the list.")
+	errNotListed  = chat.Errorf(chat.CodeForbidden, "You are not on the list of those who may vote.").WithHint("The list was fixed when the vote began.")
+	errOnlyOne    = chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
+	errNoOptions  = chat.Errorf(chat.CodeInvalid, "In a decision, people vote for, vote against or abstain.").WithHint("For other options, open a poll.")
 	errFull       = chat.Errorf(chat.CodeInvalid, "The list is full.").WithHint("Ask for a new one.")
 )

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -30,6 +31,7 @@ type Move struct {
 	Card    *Opening `json:"card,omitempty"`
 	Digest  string   `json:"digest,omitempty"` // for signing minutes; see [MinutesRange]
 	Order   string   `json:"order,omitempty"`
+	Details Details  `json:"details,omitzero"`
 }
 
 // Opening is the stored form of a [chat.CardSpec].
@@ -47,6 +49,7 @@ type Opening struct {
 	Voters     []Voter       `json:"voters,omitempty"`
 	Quorum     int           `json:"quorum,omitempty"`
 	Stretch    *MinutesRange `json:"stretch,omitempty"`
+	Terms      Terms         `json:"terms,omitzero"`
 }
 
 // Voter is a person who has made a move or is eligible to vote.
@@ -62,16 +65,17 @@ const (
 	maxLanguage = 35 // bytes
 )
 
-// MoveOf converts a [chat.Move] to its stored form, leaving Counter unset.
+// MoveOf converts a [chat.Move] to its stored form, leaving Counter and the entries of a roll unset.
 func MoveOf(m *chat.Move) Move {
 	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
+	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast}
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		move.Item = ""
 	}
 	return move
 }
 
-// OpeningOf converts s to its stored form, leaving Voters unset.
+// OpeningOf converts s to its stored form, leaving all lists of people unset.
 func OpeningOf(s *chat.CardSpec) *Opening {
 	o := &Opening{
 		Type: s.Type, Title: strings.TrimSpace(s.Title), Language: s.Language, HideNames: s.HideNames,
@@ -79,6 +83,13 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 	}
 	for _, option := range s.Options {
 		o.Options = append(o.Options, strings.TrimSpace(option))
+	}
+	if Types[s.Type].meeting {
+		o.Terms = Terms{Quorum: s.QuorumRule, Items: o.Options, Majority: s.Majority, Text: strings.TrimSpace(s.Text), Seats: s.Seats, HideCounts: s.HideCounts}
+		if s.Quorum != 0 {
+			o.Terms.Quorum = strconv.Itoa(s.Quorum)
+		}
+		o.Options, o.Majority, o.HideCounts, o.Quorum = nil, "", false, 0
 	}
 	if !s.Until.IsZero() {
 		o.UntilMS = s.Until.UnixMilli()
@@ -111,8 +122,18 @@ func (o *Opening) rules(j *undoLog) (rules, error) {
 	if err := checkText(o.Title, chat.MaxCardText); err != nil {
 		return nil, err
 	}
+	if t.meeting && o.UntilMS > 0 && (!o.Type.IsVote() || len(o.Terms.Tellers) > 0) {
+		return nil, chat.Errorf(chat.CodeInvalid, "A roll, an agenda or a paper ballot has no closing time.")
+	}
 	return t.open(o, j)
 }
+
+// maxTopic limits the name of an agenda item with its number, in bytes.
+const maxTopic = chat.MaxOptionText + len("200. ")
+
+// Topic returns the agenda item that the card belongs to, or "". A topic that is too long counts as none, because the first
+// card types must stay valid whatever their terms are.
+func (o *Opening) Topic() string { return pick(len(o.Terms.Topic) <= maxTopic, o.Terms.Topic, "") }
 
 func checkText(s string, limit int) error {
 	switch {
@@ -158,9 +179,22 @@ func (m *Move) Opens() chat.CardType {
 	return m.Card.Type
 }
 
-// OpensOrCloses reports whether m is an open or close action. Those moves are enough to determine which cards are
-// open.
-func (m *Move) OpensOrCloses() bool { return m.Do == doOpen || m.Do == chat.DoClose }
+// OpensIn is like Opens for minutes of a format version. The versions before 3 do not know the cards of a meeting.
+func (m *Move) OpensIn(version int) chat.CardType {
+	if t := m.Opens(); version >= 3 || !Types[t].meeting {
+		return t
+	}
+	return ""
+}
+
+// OpeningPrefix returns the beginning of the text of the moves with which a node opens cards of a type.
+func OpeningPrefix(t chat.CardType) string { return `{"do":"open","card":{"type":"` + string(t) + `"` }
+
+// OpensOrCloses reports whether m is one of the moves that determine which cards are open. They include the count of a
+// paper ballot, which cannot close before its tellers have confirmed it.
+func (m *Move) OpensOrCloses() bool {
+	return m.Do == doOpen || m.Do == chat.DoClose || m.Do == chat.DoTally || m.Do == chat.DoAttest
+}
 
 // DependsOnAdmin reports whether the effect of the move may depend on Played.Admin.
 func (m *Move) DependsOnAdmin() bool {

@@ -11,9 +11,11 @@ import (
 func init() {
 	Types[chat.CardPoll] = Type{
 		emoji: "📊", open: newPoll, table: pollTable, Unnamed: true, Since: 1,
-		Moves: map[chat.Action]Fields{chat.DoVote: {Needs: "choices", counted: true}},
+		Moves: map[chat.Action]Fields{chat.DoVote: voteFields},
 	}
 }
+
+var voteFields = Fields{Needs: "choices", Takes: "for", counted: true}
 
 // poll is the state of a poll card. Only each person's latest vote counts.
 type poll struct {
@@ -44,15 +46,29 @@ func newPoll(o *Opening, j *undoLog) (rules, error) {
 	case len(o.Options) < 2 || len(o.Options) > chat.MaxOptions:
 		return nil, chat.Errorf(chat.CodeInvalid, "A poll has 2 to %d options.", chat.MaxOptions)
 	}
-	for i, option := range o.Options {
-		if err := checkText(option, chat.MaxOptionText); err != nil {
-			return nil, err
-		}
-		if slices.Contains(o.Options[:i], option) {
-			return nil, chat.Errorf(chat.CodeInvalid, "The option %q is there twice.", option)
-		}
+	if err := checkOptions(o.Options); err != nil {
+		return nil, err
 	}
 	return p, p.checkChoices(o.Answer)
+}
+
+func checkOptions(options []string) error {
+	for i, option := range options {
+		if err := checkText(option, chat.MaxOptionText); err != nil {
+			return err
+		}
+		if slices.Contains(options[:i], option) {
+			return chat.Errorf(chat.CodeInvalid, "The option %q is there twice.", option)
+		}
+	}
+	return nil
+}
+
+func checkMajority(m chat.Majority) error {
+	if !slices.Contains([]chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}, m) {
+		return chat.Errorf(chat.CodeInvalid, "There is no majority %q.", m).WithHint("It is simple, two-thirds, absolute or unanimous.")
+	}
+	return nil
 }
 
 // initDecision validates and initializes p as a decision, which is a for/against vote with a fixed list of voters.
@@ -61,11 +77,12 @@ func (p *poll) initDecision() error {
 	for _, v := range p.Voters {
 		p.listed[v.Key] = true
 	}
+	if err := checkMajority(p.Majority); err != nil {
+		return err
+	}
 	switch {
-	case !slices.Contains([]chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}, p.Majority):
-		return chat.Errorf(chat.CodeInvalid, "There is no majority %q.", p.Majority).WithHint("It is simple, two-thirds, absolute or unanimous.")
 	case len(p.Options)+len(p.Answer) > 0 || p.Several:
-		return chat.Errorf(chat.CodeInvalid, "In a decision, people vote for, vote against or abstain.").WithHint("For other options, open a poll.")
+		return errNoOptions
 	case len(p.Voters) == 0 || len(p.Voters) > chat.MaxVoters || len(p.listed) < len(p.Voters):
 		return chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
 	case p.Quorum < 0 || p.Quorum > len(p.Voters):
@@ -76,11 +93,16 @@ func (p *poll) initDecision() error {
 
 func (p *poll) checkChoices(choices []int) error {
 	if len(choices) > 1 && !p.Several {
-		return chat.Errorf(chat.CodeInvalid, "Only one option can be chosen.")
+		return errOnlyOne
 	}
+	return checkNumbers(choices, len(p.counts))
+}
+
+// checkNumbers checks that choices are distinct numbers of options.
+func checkNumbers(choices []int, options int) error {
 	for i, c := range choices {
-		if c < 1 || c > len(p.counts) || slices.Contains(choices[:i], c) {
-			return chat.Errorf(chat.CodeInvalid, "The options have the numbers 1 to %d, and each is chosen once.", len(p.counts))
+		if c < 1 || c > options || slices.Contains(choices[:i], c) {
+			return chat.Errorf(chat.CodeInvalid, "The options have the numbers 1 to %d, and each is chosen once.", options)
 		}
 	}
 	return nil
@@ -92,7 +114,7 @@ func (p *poll) play(m *Played) error {
 	case m.Do != chat.DoVote:
 		return errNoSuchMove
 	case p.listed != nil && !p.listed[m.By.Key]:
-		return chat.Errorf(chat.CodeForbidden, "You are not on the list of those who may vote.").WithHint("The list was fixed when the vote began.")
+		return errNotListed
 	case !known && len(p.voters) >= chat.MaxBallots:
 		return errFull
 	}
@@ -162,15 +184,19 @@ func (p *poll) verdict() chat.Verdict {
 	if p.voted < p.Quorum {
 		return chat.NoQuorum
 	}
-	yes, no := p.counts[chat.VoteFor-1], p.counts[chat.VoteAgainst-1]
+	return verdictOf(p.Majority, int64(p.counts[chat.VoteFor-1]), int64(p.counts[chat.VoteAgainst-1]), int64(len(p.Voters)))
+}
+
+// verdictOf applies a majority rule to the votes for and against, out of all that could have been cast.
+func verdictOf(majority chat.Majority, yes, no, all int64) chat.Verdict {
 	var enough bool
-	switch p.Majority {
+	switch majority {
 	case chat.MajoritySimple:
 		enough = yes > no
 	case chat.MajorityTwoThirds:
 		enough = yes >= 2*no
 	case chat.MajorityAbsolute:
-		enough = 2*yes > len(p.Voters)
+		enough = 2*yes > all
 	case chat.MajorityUnanimous:
 		enough = no == 0
 	}

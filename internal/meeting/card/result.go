@@ -32,7 +32,7 @@ func Report(c *chat.Card, language string) string {
 	case c.State != chat.Final:
 		head += say("Provisional result", "Resultado provisório")
 	default:
-		head += pick(c.Type == chat.CardPoll, w.result, w.closed)
+		head += pick(c.Type.IsVote(), w.result, w.closed)
 	}
 	translated := *c
 	translated.Language, translated.Items = language, itemsIn(c, language)
@@ -40,7 +40,7 @@ func Report(c *chat.Card, language string) string {
 		translated.Items[i].Text = oneLine(translated.Items[i].Text) // so that an option cannot fake a verdict line
 	}
 	lines := strings.Split(Result(&translated), "\n")
-	if c.Verdict != "" && c.Unofficial {
+	if (c.Verdict != "" || c.Tally != nil) && c.Unofficial {
 		head += say(" (unofficial)", " (não oficial)") // quotes and previews cut off the last line
 		lines = append(lines, fmt.Sprintf(say("Opened by %s, not by an administrator.", "Aberta por %s, não por um administrador."), c.Author.Called()))
 	}
@@ -51,6 +51,9 @@ func Report(c *chat.Card, language string) string {
 // itemsIn returns a copy of a card's items, in which the choices of a decision are in the given language.
 func itemsIn(c *chat.Card, language string) []chat.CardItem {
 	items := slices.Clone(c.Items)
+	if c.Type == chat.CardElection && len(items) > 0 {
+		items[len(items)-1].Text = wordsOf(language).choices[chat.VoteAbstain-1]
+	}
 	if c.Majority != "" {
 		for i := range min(len(items), chat.VoteAbstain) {
 			items[i].Text = wordsOf(language).choices[i]

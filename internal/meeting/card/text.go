@@ -22,11 +22,11 @@ type words struct {
 var (
 	english = words{
 		"Result", "Closed", [...]string{"For", "Against", "Abstain"},
-		map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted"},
+		map[chat.Verdict]string{chat.Carried: "Carried", chat.NotCarried: "Not carried", chat.NoQuorum: "Not carried: too few voted", chat.Voided: "Void"},
 	}
 	portuguese = words{
 		"Resultado", "Encerrado", [...]string{"A favor", "Contra", "Abstenção"},
-		map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum"},
+		map[chat.Verdict]string{chat.Carried: "Aprovada", chat.NotCarried: "Rejeitada", chat.NoQuorum: "Não aprovada: faltou quórum", chat.Voided: "Anulada"},
 	}
 )
 
@@ -47,6 +47,9 @@ func In(language string) Translator {
 
 // Text returns the plain-text form of the card.
 func (o *Opening) Text() string {
+	if t := Types[o.Type]; t.meeting {
+		return t.emoji + " " + o.Title + t.text(o)
+	}
 	options := o.Options
 	if o.Majority != "" {
 		options = wordsOf(o.Language).choices[:]
@@ -77,6 +80,9 @@ func TranslateChoices(text, language string) string {
 // Result returns the plain-text result of a closed card, with at most chat.MaxOptions items. It omits the
 // title, because it is posted as a reply that quotes the card.
 func Result(c *chat.Card) string {
+	if c.Tally != nil {
+		return tallyResult(c)
+	}
 	w := wordsOf(c.Language)
 	head := w.closed
 	if c.Type == chat.CardPoll {

@@ -195,7 +195,7 @@ func (s *Session) checkNewMessages(ctx context.Context, r *chat.Room, n *notifyS
 		NameBook{}.With(members).All(yield)
 	}
 	n.collect(newest, quiet || alert == chat.NotifyNone || DirectClosed(r) || s.watched(r.ID), func(m *chat.Message) bool {
-		vote := m.Card == chat.CardPoll && s.notifier.votes.Load()
+		vote := m.Card.IsVote() && s.notifier.votes.Load()
 		return alert == chat.NotifyAll || r.Kind == chat.Direct || vote || markup.Mentioned(m.Text, s.view.Username, people) || answersMine(ctx, s.node, r.ID, m)
 	})
 }

@@ -24,6 +24,9 @@ import (
 
 // Manager answers queries about cards, caches the recently used ones, and closes cards whose time is up.
 type Manager struct {
+	// Online returns the ids of the people who are connected to a room. The node sets it before the first call.
+	Online func(ctx context.Context, room string) map[string]bool
+
 	host    *host.Host
 	people  *people.People
 	rooms   *registry.Registry
@@ -74,6 +77,11 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
 		for _, b := range boards {
 			c := b.show(r, reader)
+			if c.Type == chat.CardAgenda {
+				if err := t.addVotes(ctx, &c); err != nil {
+					return err
+				}
+			}
 			c.Abandoned = b.isAbandoned(r.View())
 			c.Overdue = !c.Closed && !c.Until.IsZero() && !time.Now().Before(c.Until)
 			if o := t.overdue[c.ID]; o != nil && c.Overdue {

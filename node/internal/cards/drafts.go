@@ -3,6 +3,7 @@ package cards
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"slices"
 	"strings"
 	"time"
@@ -19,26 +20,17 @@ import (
 // Opening validates spec and returns the move that opens the card. The author, by, need not have written in
 // the room before.
 func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, spec *chat.CardSpec) (card.Move, error) {
-	o := card.OpeningOf(spec)
 	switch {
 	case !spec.Until.IsZero() && spec.Until.Before(time.Now()):
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "The closing time has passed.")
 	case len(spec.Voters) > chat.MaxVoters:
 		return card.Move{}, chat.Errorf(chat.CodeInvalid, "A decision has 1 to %d voters, each named once.", chat.MaxVoters)
+	case spec.Draft != "" && (!r.View().Room.Admin || !host.IsOwner(ctx)):
+		return card.Move{}, chat.Errorf(chat.CodeForbidden, "Only an administrator can put a motion of the agenda to the vote.")
 	}
-	v := r.View()
-	for _, ref := range spec.Voters {
-		key, name, err := v.PersonCalled(ref)
-		if chat.CodeOf(err) == chat.CodeNotFound && ref == by.Name {
-			key, name, err = by.Key, by.Name, nil
-		}
-		if err != nil {
-			return card.Move{}, err
-		}
-		o.Voters = append(o.Voters, card.Voter{Key: key, Name: name})
-	}
-	if spec.Majority != "" && len(spec.Voters) == 0 {
-		o.Voters = everybody(v, by)
+	o, err := k.openingOf(ctx, r, by, *spec)
+	if err != nil {
+		return card.Move{}, err
 	}
 	if spec.Type == chat.CardMinutes {
 		if err := k.minutesBuilder(r).DrawUp(ctx, by.Key, o, spec.First, spec.Last); err != nil {
@@ -51,13 +43,47 @@ func (k *Manager) Opening(ctx context.Context, r *replica.Room, by card.Voter, s
 	return o.Move()
 }
 
+// openingOf returns the stored form of spec, with the people that it names and what it takes from the room's roll and agenda.
+func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter, spec chat.CardSpec) (o *card.Opening, err error) {
+	var m meeting
+	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
+		m, err = t.meeting(ctx)
+		return err
+	})
+	if spec.Type = m.typeOf(&spec); err != nil || checkFields(&spec) != nil {
+		return nil, cmp.Or(err, checkFields(&spec))
+	}
+	v, o := r.View(), card.OpeningOf(&spec)
+	voters, err := peopleCalled(v, by, spec.Voters)
+	if err != nil {
+		return nil, err
+	}
+	switch o.Type {
+	case chat.CardRoll:
+		editor := newRollEditor(v, by, nil)
+		err = editor.enrol(spec.Entries)
+		o.Terms.Roll = editor.entries
+	case chat.CardAgenda:
+	case chat.CardMinutes:
+		err = m.completeMinutes(o, &spec)
+	case chat.CardMotion, chat.CardElection:
+		o.Terms.Topic = m.topic("")
+		err = m.completeVote(o, &spec, v, by, voters)
+	case chat.CardPoll, chat.CardSpeakers, chat.CardQuestions:
+		if o.Terms.Topic, o.Voters = m.topic(""), voters; spec.Majority != "" && len(voters) == 0 {
+			o.Voters = everybody(v, by)
+		}
+	}
+	return o, err
+}
+
 // hidesNothingUpTo returns an error if a poll up to an index is open and hides its counts or its answer. Minutes carry both.
 // An abandoned poll is exempt, because it would prevent minutes forever.
 func (t *roomCards) hidesNothingUpTo(ctx context.Context, index uint64) error {
 	list, err := t.listed(ctx)
 	for _, b := range list {
 		o, at := b.Opening(), b.message.Index
-		if b.Close() == nil && (o.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) && !b.isAbandoned(t.room.View()) {
+		if b.Close() == nil && (o.HideCounts || o.Terms.HideCounts || len(o.Answer) > 0) && at > 0 && at <= index && !t.isGone(ctx, &b.message) && !b.isAbandoned(t.room.View()) {
 			return chat.Errorf(chat.CodeInvalid, "The poll %q is still open, and minutes would show what it hides.", o.Title).WithHint("Close the poll first.")
 		}
 	}
@@ -73,6 +99,10 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 			return m, err
 		}
 	}
+	var online map[string]bool
+	if m.Do == chat.DoPresent && m.Item == "" {
+		online = k.Online(ctx, r.ID.String())
+	}
 	made := time.Now()
 	if !d.Written.IsZero() && d.Written.Before(made) {
 		made = d.Written
@@ -80,6 +110,9 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 	err = k.withRoomCards(ctx, r, func(t *roomCards) error {
 		b, err := t.board(ctx, d.ReplyTo)
 		if err != nil {
+			return err
+		}
+		if m, err = b.complete(r.View(), by, d, m, online); err != nil {
 			return err
 		}
 		m.Counter = b.Counter(by.Key, &m, made)
@@ -98,6 +131,35 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 	})
 	return m, err
 }
+
+// IsCompletedByNode reports whether the node supplies part of the moves with an action, so that a resent draft can give
+// another move than the first time.
+func IsCompletedByNode(do chat.Action) bool {
+	return slices.Contains([]chat.Action{chat.DoSign, chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy, chat.DoAdd, chat.DoVoid}, do)
+}
+
+// complete returns m, the stored form of the move in d, with what depends on the card's current state.
+func (b *board) complete(v *roomview.View, by card.Voter, d *chat.Draft, m card.Move, online map[string]bool) (card.Move, error) {
+	switch of := b.Opening().Type; {
+	case of == chat.CardRoll && IsCompletedByNode(m.Do) && m.Do != chat.DoAdd && m.Do != chat.DoVoid:
+		entries, _ := b.Roll()
+		editor := newRollEditor(v, by, entries)
+		err := editor.apply(d.Move, online)
+		return editor.move(), err
+	case of == chat.CardAgenda && m.Do == chat.DoAdd:
+		m.Details.ID = strings.ToLower(rand.Text()[:pointIDLength])
+	case of == chat.CardPoll && m.Do == chat.DoVoid:
+		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election can be voided.").WithHint("Close this vote, and open another.")
+	case of == chat.CardPoll && (m.Details.For != "" || m.Details.Abstain):
+		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election has proxies and blank ballots.")
+	case m.Do == chat.DoVoid && b.Close() == nil && of.IsVote():
+		m.Do, m.Details.Void = chat.DoClose, true
+	}
+	return m, nil
+}
+
+// pointIDLength is the length of the random id of a new item, motion or amendment.
+const pointIDLength = 6
 
 // everybody returns the people in a room, including author and excluding bots, sorted by name.
 func everybody(v *roomview.View, author card.Voter) (all []card.Voter) {

@@ -24,7 +24,7 @@ func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*boa
 	return k.withRoomCards(ctx, r, func(t *roomCards) error {
 		frames, err := t.listed(ctx)
 		for _, frame := range frames {
-			if frame.Opening().Type != chat.CardPoll || frame.Close() != nil || !frame.Until().IsZero() && !time.Now().Before(frame.Until()) {
+			if !frame.Opening().Type.IsVote() || frame.Close() != nil || !frame.Until().IsZero() && !time.Now().Before(frame.Until()) {
 				continue
 			}
 			b, err := t.board(ctx, frame.message.ID.String())
@@ -41,23 +41,37 @@ func (k *Manager) eachOpenPoll(ctx context.Context, r *replica.Room, f func(*boa
 	})
 }
 
-// ballotOf returns a person's choices in a poll, and whether the person may vote.
-func (b *board) ballotOf(person ordering.PersonKey) (choices []int, mayVote bool) {
+// participation describes how a person takes part in a vote.
+type participation struct {
+	vote    card.Move // repeats the person's own ballot
+	voted   bool
+	mayVote bool // the person has a ballot of their own
+	proxies bool // the person holds proxies
+}
+
+func (b *board) ballotOf(person ordering.PersonKey) participation {
 	c, _ := b.Show(card.Reader{Key: person})
+	s := participation{vote: card.Move{Do: chat.DoVote}, mayVote: !c.Barred}
 	for i, item := range c.Items {
 		if item.Chosen {
-			choices = append(choices, i+1)
+			s.vote.Choices, s.voted = append(s.vote.Choices, i+1), true
 		}
 	}
-	return choices, !c.Barred
+	if c.Tally != nil && !c.Barred {
+		first := c.Tally.Ballots[0]
+		s.mayVote, s.proxies = first.For == "", c.Tally.Ballots[len(c.Tally.Ballots)-1].For != ""
+		if s.mayVote && first.Abstained {
+			s.vote.Choices, s.vote.Details.Abstain = nil, true
+		}
+	}
+	return s
 }
 
 // CheckMerge returns an error if merging person into another entry would cost the person their place on the voter list
 // of an open decision.
 func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into ordering.PersonKey) error {
 	return k.eachOpenPoll(ctx, r, func(b *board) error {
-		_, listed := b.ballotOf(person)
-		if _, stays := b.ballotOf(into); listed && !stays {
+		if retired := b.ballotOf(person); retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote {
 			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
 				WithHint("Merge them the other way round, or after the vote has closed.")
 		}
@@ -76,9 +90,8 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 		var taken []ordering.PersonKey // those who have taken over a vote, which b does not show yet
 		for person := range v.MergedPeople {
 			into, _ := v.MergedPeople.Into(person)
-			choices, _ := b.ballotOf(person)
-			own, mayVote := b.ballotOf(into)
-			if len(choices) == 0 || !mayVote {
+			retired, remaining := b.ballotOf(person), b.ballotOf(into)
+			if !retired.voted || !remaining.mayVote {
 				continue
 			}
 			oldKey, err := k.host.PhoneKey(ctx, r.ID, person)
@@ -88,12 +101,12 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 				continue
 			}
 			newKey, err := k.host.PhoneKey(ctx, r.ID, into)
-			if p := v.Phones.Find(into); newKey != nil && len(own) == 0 && p != nil && !p.Removed() && !slices.Contains(taken, into) {
+			if p := v.Phones.Find(into); newKey != nil && !remaining.voted && p != nil && !p.Removed() && !slices.Contains(taken, into) {
 				taken = append(taken, into)
-				err = b.voteAs(ctx, r, newKey, choices, time.Time{}) // the lowest counter, so that the person's own vote wins
+				err = b.voteAs(ctx, r, newKey, retired.vote, time.Time{}) // the lowest counter, so that the person's own vote wins
 			}
 			if err == nil {
-				err = b.voteAs(ctx, r, oldKey, nil, time.Now())
+				err = b.voteAs(ctx, r, oldKey, card.Move{Do: chat.DoVote}, time.Now())
 			}
 			if err != nil {
 				return err
@@ -104,8 +117,8 @@ func (k *Manager) MoveMergedVotes(ctx context.Context, r *replica.Room) error {
 }
 
 // voteAs writes a vote of a phone user, dated at. It returns once the vote is durable.
-func (b *board) voteAs(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, choices []int, at time.Time) error {
-	person, m := people.PersonKey(key), card.Move{Do: chat.DoVote, Choices: choices}
+func (b *board) voteAs(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, m card.Move, at time.Time) error {
+	person := people.PersonKey(key)
 	m.Counter = b.Counter(person, &m, at)
 	author, _ := r.View().AuthorAt(r.View().Origin.Device, person)
 	return r.WriteAndWait(ctx, r.StampedEntry(key, ordering.LineMove, uuid.NewString(), ordering.Payload{Name: author.Name, ReplyTo: &b.message.ID, Text: m.Encode()}))

@@ -35,9 +35,11 @@ func (b *board) loadByAdmin(ctx context.Context, r *replica.Room) (err error) {
 	return err
 }
 
+func (b *board) isOfficial(r *replica.Room) bool { return b.byAdmin && isAtHome(r, &b.message) }
+
 // show returns the card as a reader sees it in a room.
 func (b *board) show(r *replica.Room, to card.Reader) chat.Card {
 	c, _ := b.Show(to)
-	c.RoomID, c.Unofficial = r.ID.String(), !b.byAdmin || !isAtHome(r, &b.message)
+	c.RoomID, c.Unofficial = r.ID.String(), !b.isOfficial(r)
 	return c
 }

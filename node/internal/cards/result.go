@@ -24,7 +24,9 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 	})
 	c.Barred = false
 	// Keep one extra item, so that card.Result can show that the list is truncated.
-	c.Items = c.Items[:min(len(c.Items), chat.MaxOptions+1)]
+	if c.Tally == nil {
+		c.Items = c.Items[:min(len(c.Items), chat.MaxOptions+1)]
+	}
 	return c, err
 }
 

@@ -195,13 +195,21 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 // named returns the ids of the cards that a query asks for.
 func (t *roomCards) named(ctx context.Context, q chat.CardQuery) ([]string, error) {
 	ids := slices.Clone(q.IDs)
+	if q.Roll {
+		roll, err := t.standing(ctx, chat.CardRoll)
+		if err != nil {
+			return nil, err
+		} else if roll != nil {
+			ids = append(ids, roll.message.ID.String())
+		}
+	}
 	if !q.Open && q.Newest == 0 {
 		return ids, nil
 	}
 	list, err := t.listed(ctx)
 	open := 0
 	for i, b := range slices.Backward(list) {
-		isOpen := q.Open && b.Close() == nil && open < chat.MaxCards
+		isOpen := q.Open && b.Close() == nil && b.Opening().Type != chat.CardRoll && open < chat.MaxCards
 		if isOpen {
 			open++
 		}

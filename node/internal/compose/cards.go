@@ -13,6 +13,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
+	"tertulia/node/internal/cards"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
@@ -98,7 +99,7 @@ func (s *Sender) move(ctx context.Context, r *replica.Room, by player, d chat.Dr
 		return chat.Sent{ID: earlier.ID.String(), ClientID: d.ClientID, Duplicate: true, Index: earlier.Index}, nil
 	case repeat:
 		was := card.Decode(earlier.Line.Text)
-		if m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name); m.Do == chat.DoSign {
+		if m.Counter, by.Name = was.Counter, cmp.Or(earlier.Line.Sender, by.Name); cards.IsCompletedByNode(m.Do) {
 			m = was // the node, not the draft, supplied the move's content
 		}
 	default:

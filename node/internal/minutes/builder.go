@@ -166,7 +166,7 @@ func (c *Builder) include(ctx context.Context, s *card.MinutesRange, move *stora
 		return err
 	}
 	return c.Look(ctx, message.ID.String(), func(b *card.Board) error {
-		if b.Opening().Type == chat.CardPoll && b.Close() != nil && b.Close().Index == move.Index {
+		if b.Opening().Type.IsVote() && b.Close() != nil && b.Close().Index == move.Index {
 			s.First = message.Index
 		}
 		return nil

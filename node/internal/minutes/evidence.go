@@ -134,7 +134,7 @@ func (f *evidenceCollector) addPlace(ctx context.Context, row *storage.Row) erro
 		of.moves, of.closed = append(of.moves, len(f.places)), of.closed || move.Do == chat.DoClose && row.Index < of.goneAt
 		if move.DependsOnAdmin() && row.ClientKey != of.row.ClientKey {
 			x.Admin, err = f.Admin(ctx, row)
-		} else if f.stretch.Version >= 2 && move.Opens() != "" {
+		} else if f.stretch.Version >= 2 && move.OpensIn(f.stretch.Version) != "" {
 			x.Admin, err = f.Official(ctx, of.row)
 		}
 	case x.IsMove(), x.Is(ordering.LineJoined):

@@ -1,0 +1,101 @@
+package chat
+
+// This file has the cards of a formal meeting: the voter roll, the agenda, motions and elections.
+
+// The card types of a formal meeting.
+const (
+	CardRoll     CardType = "roll"     // who may vote; a room uses its newest open, official roll
+	CardAgenda   CardType = "agenda"   // items, with the drafts of their motions
+	CardMotion   CardType = "motion"   // a decision by the roll: for, against or abstain
+	CardElection CardType = "election" // a choice of candidates for a number of seats
+)
+
+// IsVote reports whether people vote on cards of type t.
+func (t CardType) IsVote() bool { return t == CardPoll || t == CardMotion || t == CardElection }
+
+// Limits of the cards of a meeting.
+const (
+	MaxRoll        = 600  // entries of a roll
+	MaxProxies     = 20   // proxies that one entry holds
+	MaxAgendaItems = 200  // items, motions and amendments together
+	MaxMotionText  = 8000 // bytes
+	MaxCandidates  = 50
+	MaxTellers     = 5
+)
+
+// The actions of a meeting. Only the chair may use them, except for DoAttest.
+const (
+	DoEnrol   Action = "enrol"   // add the entries Move.Roll to a roll, or update the weights of those with the same names
+	DoStrike  Action = "strike"  // take the entry Item off a roll
+	DoPresent Action = "present" // mark Item as present, as the person Text if that is set; without Item, all who are in the room
+	DoAbsent  Action = "absent"  // mark Item as absent; without Item, mark all as absent and end all proxies
+	DoProxy   Action = "proxy"   // let the entry Text vote for the entry Item; without Text, end that proxy
+	DoQuorum  Action = "quorum"  // set the quorum of a roll to Text: a weight or share such as "7", "2/3", "50%" or ">50%"
+
+	DoAdd    Action = "add"    // add Text as an agenda item, as a motion of the item Item, or as an amendment of the motion Item
+	DoRevise Action = "revise" // replace the text of Item with Text
+	DoDrop   Action = "drop"   // take Item off the agenda, with its motions and amendments
+	DoRaise  Action = "raise"  // move Item up one position among its siblings
+	DoBegin  Action = "begin"  // make Item the current item, or else the next one
+	DoShow   Action = "show"   // put Item on the projector: a card's id, or an id on the agenda; without Item, the projector chooses
+
+	DoVoid   Action = "void"   // void a motion or an election for the reason Text, and close it if it is open
+	DoTally  Action = "tally"  // enter the Totals of a paper ballot
+	DoAttest Action = "attest" // a teller confirms the Totals of a paper ballot
+)
+
+// Voided is the verdict of a vote that the chair has voided. Its counts remain.
+const Voided Verdict = "void"
+
+// RollEntry is somebody on a voter roll.
+type RollEntry struct {
+	Name    string // unique on the roll
+	Weight  Weight // 0 in a request means OneVote for a new entry, and no change for an existing one
+	Person  Person // who votes as this entry; zero if the entry has no device
+	Present bool
+	Proxy   string // the name of the entry that votes instead
+}
+
+// Roll is the state of a voter roll, or its state when a vote was opened or minutes were drawn up.
+type Roll struct {
+	Entries    []RollEntry // for a vote, set only with CardQuery.Names
+	Total      Weight      // of all entries
+	Attending  Weight      // of the entries that are present, or whose proxy is
+	Quorum     Weight      // the least weight that must take part; 0 means none
+	QuorumRule string      // as set by DoQuorum
+	Weighted   bool        // an entry has another weight than OneVote
+}
+
+// Tally is the state of a motion or an election beyond that of a poll. The card's Items are its options. Those of an
+// election are the candidates, followed by an item for abstentions.
+type Tally struct {
+	Cast    Weight   // of all ballots, including abstentions
+	Ballots []Ballot // the ballots that the viewer casts: their own first, and then their proxies
+	Amends  string   // for an amendment, the title of its motion
+	Amended []string // the titles of the amendments that were carried before this motion was opened
+
+	// Elected and Tied hold the numbers of candidates, counting from 1, once an election is closed. The tied candidates
+	// compete for the seats that the elected ones leave.
+	Elected, Tied []int
+
+	Tellers []Teller // of a paper ballot
+	Entered bool     // the totals of a paper ballot have been entered
+
+	VoidReason string
+	VoidedBy   Person
+}
+
+// Ballot is a vote that the viewer may cast.
+type Ballot struct {
+	For       string // for Move.For: the name of the entry that gave the proxy, or "" for the viewer's own ballot
+	Weight    Weight
+	Choices   []int // as for Move.Choices
+	Abstained bool  // in an election
+}
+
+// Teller is a person who counts a paper ballot.
+type Teller struct {
+	Person    Person
+	Confirmed bool // the person has confirmed the current totals
+	Own       bool // the person is the viewer
+}

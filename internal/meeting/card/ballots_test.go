@@ -1,0 +1,214 @@
+package card
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	"tertulia/chat"
+)
+
+// referee recounts a motion or an election from the text of the rules, without the code of a Board.
+type referee struct {
+	terms     Terms
+	ballots   map[string][]int // by the entry's name; the last option abstains
+	counters  map[string]int64
+	totals    []chat.Weight // of a paper ballot
+	confirmed map[int]bool
+	closed    bool
+	void      bool
+}
+
+const people = 7 // person 0 is the chair, and the last person is a guest
+
+func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
+	t, of := Terms{Quorum: []string{"", "2", ">50%"}[r.IntN(3)]}, chat.CardMotion
+	for i := range people - 1 {
+		e := entry(i, chat.Weight(1+r.IntN(3)))
+		if i > 2 && r.IntN(2) == 0 {
+			e.Proxy = person(r.IntN(2)).Name
+		}
+		t.Roll = append(t.Roll, e)
+	}
+	if r.IntN(2) == 0 {
+		of, t.Items, t.Seats = chat.CardElection, []string{"a", "b", "c", "d"}, 1+r.IntN(2)
+	} else {
+		t.Majority = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}[r.IntN(4)]
+	}
+	if r.IntN(4) == 0 && t.Seats < 2 {
+		t.Tellers = []Voter{person(1), person(2)}
+	}
+	return of, t
+}
+
+func (ref *referee) options() int { return cmp.Or(len(ref.terms.Items), 2) + 1 }
+
+func (ref *referee) anyMove(r *rand.Rand) (by int, m Move) {
+	switch by, n := r.IntN(people), r.IntN(40); {
+	case n == 0:
+		return by, Move{Do: chat.DoClose, Text: "why", Details: Details{Void: r.IntN(2) == 0}}
+	case n == 1:
+		return by, Move{Do: chat.DoVoid, Text: "why"}
+	case n < 5 && len(ref.terms.Tellers) > 0:
+		return 0, Move{Do: chat.DoClose}
+	case len(ref.terms.Tellers) > 0:
+		m = Move{Do: []chat.Action{chat.DoTally, chat.DoAttest, chat.DoAttest}[r.IntN(3)], Details: Details{Totals: make([]chat.Weight, ref.options())}}
+		m.Details.Totals[r.IntN(2)] = 4 * chat.OneVote
+		return r.IntN(3), m
+	default:
+		m = Move{Do: chat.DoVote, Counter: r.Int64N(20), Details: Details{Abstain: r.IntN(10) == 0}}
+		for _, c := range r.Perm(ref.options() + 1)[:r.IntN(4)] {
+			m.Choices = append(m.Choices, c+1)
+		}
+		if r.IntN(3) == 0 {
+			by, m.Details.For = r.IntN(3), person(r.IntN(people)).Name
+		}
+		return by, m
+	}
+}
+
+func (ref *referee) play(by int, m Move) {
+	switch {
+	case m.Do == chat.DoVoid:
+		ref.void = ref.void || by == 0 && ref.closed
+	case m.Do == chat.DoClose && m.Details.Void:
+		ref.void, ref.closed = ref.void || by == 0, ref.closed || by == 0
+	case ref.closed:
+	case m.Do == chat.DoClose:
+		ref.closed = by == 0 && len(ref.confirmed) == len(ref.terms.Tellers)
+	case m.Do == chat.DoTally && by == 0:
+		ref.totals, ref.confirmed = m.Details.Totals, map[int]bool{}
+	case m.Do == chat.DoAttest && by > 0 && slices.Equal(m.Details.Totals, ref.totals):
+		ref.confirmed[by] = true
+	case m.Do == chat.DoVote:
+		ref.vote(by, m)
+	}
+}
+
+func (ref *referee) vote(by int, m Move) {
+	name, holder := person(by).Name, ""
+	if m.Details.For != "" {
+		name, holder = m.Details.For, name
+	}
+	entitled := slices.ContainsFunc(ref.terms.Roll, func(e Entry) bool { return e.Name == name && e.Proxy == holder })
+	inRange := !slices.ContainsFunc(m.Choices, func(c int) bool { return c > cmp.Or(len(ref.terms.Items), 3) })
+	if !entitled || !inRange || len(m.Choices) > max(ref.terms.Seats, 1) || m.Details.Abstain && len(m.Choices) > 0 || m.Counter < ref.counters[name] {
+		return
+	}
+	if ref.ballots[name], ref.counters[name] = m.Choices, m.Counter; m.Details.Abstain {
+		ref.ballots[name] = []int{ref.options()}
+	}
+}
+
+// outcome is what every replica must agree on.
+type outcome struct {
+	Weights       []chat.Weight
+	Closed        bool
+	Verdict       chat.Verdict
+	Elected, Tied []int
+}
+
+func (ref *referee) outcome() outcome {
+	o := outcome{Weights: make([]chat.Weight, ref.options()), Closed: ref.closed}
+	var cast, total chat.Weight
+	for _, e := range ref.terms.Roll {
+		for i, c := range ref.ballots[e.Name] {
+			if o.Weights[c-1] += e.Weight; i == 0 {
+				cast += e.Weight
+			}
+		}
+		total += e.Weight
+	}
+	if ref.totals != nil {
+		o.Weights, cast = ref.totals, 4*chat.OneVote
+	}
+	yes, no := o.Weights[0], o.Weights[1]
+	switch {
+	case ref.void:
+		o.Verdict = chat.Voided
+	case !ref.closed:
+	case ref.terms.Quorum == "2" && cast < 2*chat.OneVote, ref.terms.Quorum == ">50%" && 2*cast <= total:
+		o.Verdict = chat.NoQuorum
+	case ref.terms.Majority == "":
+		o.Elected, o.Tied = seat(o.Weights[:len(ref.terms.Items)], ref.terms.Seats)
+	case yes > 0 && map[chat.Majority]bool{
+		chat.MajoritySimple: yes > no, chat.MajorityTwoThirds: 3*yes >= 2*(yes+no), chat.MajorityAbsolute: 2*yes > total, chat.MajorityUnanimous: no == 0,
+	}[ref.terms.Majority]:
+		o.Verdict = chat.Carried
+	default:
+		o.Verdict = chat.NotCarried
+	}
+	return o
+}
+
+// seat elects by sorting: the best loser's votes are the threshold.
+func seat(votes []chat.Weight, seats int) (elected, tied []int) {
+	sorted := slices.Sorted(slices.Values(votes))
+	slices.Reverse(sorted)
+	for i, v := range votes {
+		if v > sorted[seats] {
+			elected = append(elected, i+1)
+		} else if v > 0 && v == sorted[seats-1] {
+			tied = append(tied, i+1)
+		}
+	}
+	return elected, tied
+}
+
+func outcomeOn(b *Board) outcome {
+	c := b.shownTo(1)
+	o := outcome{Closed: c.Closed, Verdict: c.Verdict, Elected: c.Tally.Elected, Tied: c.Tally.Tied}
+	for _, item := range c.Items {
+		o.Weights = append(o.Weights, item.Weight)
+	}
+	return o
+}
+
+// recount plays a random vote. Before each final move, the board sees other moves tentatively and rolls them back, as a
+// replica in a partition does. It returns the first difference from the referee, or "".
+func recount(t *testing.T, seed uint64) string {
+	r := rand.New(rand.NewPCG(seed, 47))
+	of, terms := anyTerms(r)
+	b, ref := board(t, of, terms), &referee{terms: terms, ballots: map[string][]int{}, counters: map[string]int64{}}
+	for index := range uint64(60) {
+		for range r.IntN(3) {
+			by, m := ref.anyMove(r)
+			_ = b.by(by, m)
+		}
+		b.Rewind()
+		by, m := ref.anyMove(r)
+		_ = b.Play(Played{Move: Decode(m.Encode()), By: person(by), Index: index + 2})
+		if ref.play(by, m); !reflect.DeepEqual(outcomeOn(b), ref.outcome()) {
+			return fmt.Sprintf("seed %d, after %s by P%d: the card has %+v, and the referee %+v", seed, m.Encode(), by, outcomeOn(b), ref.outcome())
+		}
+	}
+	return ""
+}
+
+const recounts = 400
+
+func TestEveryBallotOfTheRollCountsOnceWhateverWasSeenTentatively(t *testing.T) {
+	for seed := range uint64(recounts) {
+		if difference := recount(t, seed); difference != "" {
+			t.Fatal(difference)
+		}
+	}
+}
+
+func TestTheRecountDetectsEachMutant(t *testing.T) {
+	defer func() { mutant = "" }()
+	for _, mutant = range []string{
+		giverVotesToo, oneCounterForProxies, keepsReplacedBallot, ignoresWeights, tooManyTicks, electsAllTied, keepsAttestations, anybodyVoids,
+	} {
+		seed := uint64(0)
+		for seed < recounts && recount(t, seed) == "" {
+			seed++
+		}
+		if seed == recounts {
+			t.Errorf("not detected: %s", mutant)
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package card
+
+import (
+	"fmt"
+	"slices"
+
+	"tertulia/chat"
+)
+
+func init() {
+	Types[chat.CardMotion] = Type{
+		emoji: "🗳️", open: newMotion, table: motionTable, Unnamed: true, Since: 3, meeting: true, text: motionText, Moves: ballotMoves,
+	}
+}
+
+// ballotMoves are the actions of motions and elections.
+var ballotMoves = map[chat.Action]Fields{
+	chat.DoVote: voteFields, chat.DoVoid: {Needs: "text"}, chat.DoTally: {Needs: "totals", Takes: "cast"}, chat.DoAttest: {Needs: "totals", Takes: "cast"},
+}
+
+// motion is the state of a decision by the roll (C11).
+type motion struct{ *ballotBox }
+
+func newMotion(o *Opening, j *undoLog) (rules, error) {
+	t := &o.Terms
+	if err := checkMajority(t.Majority); err != nil {
+		return nil, err
+	}
+	if len(t.Text) > chat.MaxMotionText {
+		return nil, checkText(t.Text, chat.MaxMotionText)
+	}
+	if len(t.Items)+t.Seats != 0 || len(t.Amended) > chat.MaxAgendaItems {
+		return nil, errNoOptions
+	}
+	box, err := newBallotBox(t, j, chat.VoteAbstain, 1)
+	return motion{box}, err
+}
+
+func (m motion) show(c *chat.Card, to *Reader) {
+	c.Options, c.Majority, c.Text, c.Draft = slices.Clone(wordsOf(c.Language).choices[:]), m.Majority, m.Text, m.Draft
+	m.showOptions(c, to, c.Options)
+	switch {
+	case !c.Closed:
+	case !m.hasQuorum():
+		c.Verdict = chat.NoQuorum
+	case mutant == ignoresWeights:
+		c.Verdict = verdictOf(m.Majority, int64(m.counts[0]), int64(m.counts[1]), int64(len(m.Roll)))
+	default:
+		c.Verdict = verdictOf(m.Majority, int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1]), int64(m.summary.Total))
+	}
+}
+
+func motionText(o *Opening) (text string) {
+	if o.Terms.Amends != "" {
+		text = "\n" + fmt.Sprintf(In(o.Language)("Amendment to: %s", "Emenda a: %s"), oneLine(o.Terms.Amends))
+	}
+	if o.Terms.Text != "" {
+		text += "\n" + o.Terms.Text
+	}
+	return text + numberedLines(wordsOf(o.Language).choices[:])
+}
+
+func motionTable(c *chat.Card, say Translator) [][]string {
+	return ballotTable(c, say, func(int) string { return wordsOf(c.Language).verdicts[c.Verdict] })
+}

@@ -1,0 +1,60 @@
+package card
+
+import (
+	"fmt"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// outcomeOf returns the sentences that state the outcome of a closed motion or election, in the card's language. There
+// is at least one.
+func outcomeOf(c *chat.Card) (lines []string) {
+	say, t := In(c.Language), c.Tally
+	names := func(numbers []int) string {
+		var all []string
+		for _, n := range numbers {
+			all = append(all, oneLine(c.Options[n-1]))
+		}
+		return strings.Join(all, ", ")
+	}
+	switch open := c.Seats - len(t.Elected); {
+	case c.Verdict == chat.Voided:
+		return []string{wordsOf(c.Language).verdicts[chat.Voided] + ": " + oneLine(t.VoidReason)}
+	case c.Type == chat.CardMotion:
+		lines = []string{wordsOf(c.Language).verdicts[c.Verdict]}
+	case c.Verdict == chat.NoQuorum:
+		lines = []string{say("Nobody is elected: too few voted", "Ninguém foi eleito: faltou quórum")}
+	default:
+		if len(t.Elected) > 0 {
+			lines = append(lines, say("Elected: ", "Eleitos: ")+names(t.Elected))
+		}
+		if len(t.Tied) > 0 {
+			seats := pick(open == 1, say("the last seat", "a última vaga"), fmt.Sprintf(say("the last %d seats", "as últimas %d vagas"), open))
+			lines = append(lines, fmt.Sprintf(say("Tie for %s: %s", "Empate para %s: %s"), seats, names(t.Tied)))
+		} else if open > 0 {
+			lines = append(lines, fmt.Sprintf(say("Seats not filled: %d", "Vagas não preenchidas: %d"), open))
+		}
+	}
+	if len(t.Tellers) > 0 {
+		lines = append(lines, say("Counted on paper", "Apurada em papel"))
+	}
+	return lines
+}
+
+// Outcome returns the sentences that state the outcome of a closed motion or election, in a language. Minutes print them,
+// so their wording must not change.
+func Outcome(c *chat.Card, language string) []string {
+	translated := *c
+	translated.Language = language
+	return outcomeOf(&translated)
+}
+
+// tallyResult is [Result] for a motion or an election.
+func tallyResult(c *chat.Card) string {
+	lines := []string{Types[c.Type].emoji + " " + wordsOf(c.Language).result}
+	for _, item := range c.Items {
+		lines = append(lines, oneLine(item.Text)+": "+WeightIn(item.Weight, c.Language))
+	}
+	return strings.Join(append(lines, outcomeOf(c)...), "\n")
+}

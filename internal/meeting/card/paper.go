@@ -1,0 +1,122 @@
+package card
+
+import (
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// paperCount is the state of a vote that is counted on paper (C13). The totals themselves are in the ballotBox.
+type paperCount struct {
+	entered   bool
+	confirmed []ordering.PersonKey // the tellers who have confirmed the current totals
+}
+
+func checkTellers(tellers []Voter) error {
+	for i, t := range tellers {
+		if i >= chat.MaxTellers || slices.ContainsFunc(tellers[:i], func(other Voter) bool { return other.Key == t.Key }) {
+			return chat.Errorf(chat.CodeInvalid, "A paper ballot has 1 to %d tellers, each named once.", chat.MaxTellers)
+		}
+	}
+	return nil
+}
+
+func (b *ballotBox) playPaper(m *Played) error {
+	//exhaustive:ignore
+	switch m.Do {
+	case chat.DoTally:
+		return b.tally(m)
+	case chat.DoAttest:
+		return b.attest(m)
+	case chat.DoVote:
+		return chat.Errorf(chat.CodeInvalid, "This vote is on paper.").WithHint("Hand your ballot to a teller.")
+	}
+	return errNoSuchMove
+}
+
+// castOf validates the totals of a move, and returns the weight of all ballots. A ballot with one tick counts for one
+// option, so only an election with several seats needs Details.Cast.
+func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
+	if len(d.Totals) != len(b.weights) {
+		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each option, with the abstentions last.", len(b.weights))
+	}
+	limit := b.summary.Total
+	if len(b.Roll) == 0 {
+		limit = chat.MaxWeight
+	}
+	if slices.Max(d.Totals) > limit || d.Cast > limit {
+		return 0, errOverRoll
+	}
+	abstained, ticks := d.Totals[len(d.Totals)-1], d.Totals[:len(d.Totals)-1]
+	// The ticks need this many ballots if each ballot has as many as it may. The sum is divided piecewise, so that it cannot overflow.
+	var whole, rest chat.Weight
+	for _, t := range ticks {
+		whole, rest = whole+t/chat.Weight(b.seats), rest+t%chat.Weight(b.seats)
+		if whole > limit {
+			return 0, errOverRoll
+		}
+	}
+	least := abstained + max(slices.Max(ticks), whole+(rest+chat.Weight(b.seats)-1)/chat.Weight(b.seats))
+	switch {
+	case d.Cast == 0 && b.seats > 1 && least > 0:
+		return 0, chat.Errorf(chat.CodeInvalid, "With several seats, a count must also say how many ballots were cast.")
+	case least > limit:
+		return 0, errOverRoll
+	case d.Cast != 0 && d.Cast < least:
+		return 0, chat.Errorf(chat.CodeInvalid, "These totals need at least %s ballots, not %s.", least, d.Cast)
+	}
+	return max(d.Cast, least), nil
+}
+
+var errOverRoll = chat.Errorf(chat.CodeInvalid, "The count has more votes than the roll.")
+
+// tally replaces the totals. The tellers must confirm them again.
+func (b *ballotBox) tally(m *Played) error {
+	if !m.chair {
+		return errNotChair
+	}
+	cast, err := b.castOf(&m.Details)
+	if err != nil {
+		return err
+	}
+	set(b.journal, &b.weights, m.Details.Totals)
+	set(b.journal, &b.cast, cast)
+	next := paperCount{entered: true}
+	if mutant == keepsAttestations {
+		next.confirmed = b.paper.confirmed
+	}
+	set(b.journal, &b.paper, next)
+	return nil
+}
+
+// attest records that a teller has signed the current totals.
+func (b *ballotBox) attest(m *Played) error {
+	cast, err := b.castOf(&m.Details)
+	switch {
+	case !slices.ContainsFunc(b.Tellers, func(t Voter) bool { return t.Key == m.By.Key }):
+		return chat.Errorf(chat.CodeForbidden, "Only a teller can confirm the count.")
+	case !b.paper.entered:
+		return chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
+	case err != nil || cast != b.cast || !slices.Equal(m.Details.Totals, b.weights):
+		return chat.Errorf(chat.CodeInvalid, "These are not the totals that the chair has entered.").WithHint("Look at the count again.")
+	case !slices.Contains(b.paper.confirmed, m.By.Key):
+		set(b.journal, &b.paper.confirmed, append(slices.Clip(b.paper.confirmed), m.By.Key))
+	}
+	return nil
+}
+
+// mayClose keeps a paper ballot open until all its tellers have confirmed the count.
+func (b *ballotBox) mayClose() error {
+	if len(b.paper.confirmed) < len(b.Tellers) {
+		return chat.Errorf(chat.CodeInvalid, "Not all tellers have confirmed the count.").WithHint("Wait for them, or void the vote.")
+	}
+	return nil
+}
+
+func (b *ballotBox) showPaper(c *chat.Card, to *Reader) {
+	c.Tally.Entered, c.HideCounts = b.paper.entered, false
+	for _, t := range b.Tellers {
+		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{Person: to.Person(t), Confirmed: slices.Contains(b.paper.confirmed, t.Key), Own: t.Key == to.Key})
+	}
+}

@@ -1,0 +1,182 @@
+package card
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+func init() {
+	Types[chat.CardRoll] = Type{
+		emoji: "👥", open: newRoll, table: rollTable, meeting: true,
+		text: func(o *Opening) string { return numberedLines(namesOf(o.Terms.Roll)) },
+		// A node turns present, absent and proxy into enrol, which replaces whole entries.
+		Moves: map[chat.Action]Fields{
+			chat.DoEnrol: {Needs: "voters"}, chat.DoStrike: {Needs: "item"}, chat.DoQuorum: {Takes: "text"},
+			chat.DoPresent: {Takes: "item text"}, chat.DoAbsent: {Takes: "item"}, chat.DoProxy: {Needs: "item", Takes: "text"},
+		},
+	}
+}
+
+// roll is the state of a voter roll (C8). Its slice of entries is replaced, never modified.
+type roll struct {
+	journal *undoLog
+	entries []Entry
+	quorum  string
+}
+
+func newRoll(o *Opening, j *undoLog) (rules, error) {
+	r := &roll{journal: j, entries: o.Terms.Roll, quorum: o.Terms.Quorum}
+	_, err := SummaryOf(r.entries, r.quorum)
+	return r, err
+}
+
+func (r *roll) play(m *Played) error {
+	if !m.chair {
+		return errNotChair
+	}
+	entries, quorum := r.entries, r.quorum
+	//exhaustive:ignore
+	switch m.Do {
+	case chat.DoEnrol:
+		if len(m.Details.Roll) == 0 {
+			return chat.Errorf(chat.CodeInvalid, "No entry of the roll would change.")
+		}
+		entries = withEntries(entries, m.Details.Roll)
+	case chat.DoStrike:
+		if entries = withoutEntry(entries, m.Item); len(entries) == len(r.entries) {
+			return errNoSuchItem
+		}
+	case chat.DoQuorum:
+		quorum = m.Text
+	default:
+		return errNoSuchMove
+	}
+	if _, err := SummaryOf(entries, quorum); err != nil {
+		return err
+	}
+	set(r.journal, &r.entries, entries)
+	set(r.journal, &r.quorum, quorum)
+	return nil
+}
+
+// withEntries returns a copy of entries in which changed replaces those with the same names, and follows the others.
+func withEntries(entries, changed []Entry) []Entry {
+	entries, at := slices.Clone(entries), indexByName(entries)
+	for _, e := range changed {
+		if i, known := at[e.Name]; known {
+			entries[i] = e
+		} else {
+			entries = append(entries, e)
+		}
+	}
+	return entries
+}
+
+// withoutEntry returns a copy of entries without the named entry, and without the proxies that it held.
+func withoutEntry(entries []Entry, name string) (rest []Entry) {
+	for _, e := range entries {
+		if e.Proxy == name {
+			e.Proxy = ""
+		}
+		if e.Name != name {
+			rest = append(rest, e)
+		}
+	}
+	return rest
+}
+
+func indexByName(entries []Entry) map[string]int {
+	at := make(map[string]int, len(entries))
+	for i, e := range entries {
+		at[e.Name] = i
+	}
+	return at
+}
+
+func namesOf(entries []Entry) (names []string) {
+	for _, e := range entries {
+		names = append(names, e.Name)
+	}
+	return names
+}
+
+// SummaryOf validates a roll and its quorum rule, and returns their totals. The result has no entries.
+func SummaryOf(entries []Entry, quorum string) (sum chat.Roll, err error) {
+	if len(entries) > chat.MaxRoll {
+		return sum, chat.Errorf(chat.CodeInvalid, "A roll has at most %d entries.", chat.MaxRoll)
+	}
+	at, keys, held, whole := indexByName(entries), map[Key]bool{}, map[string]int{}, true
+	for i, e := range entries {
+		holder, isOnRoll := at[e.Proxy]
+		held[e.Proxy]++
+		switch {
+		case checkText(e.Name, ordering.MaxName) != nil || strings.ContainsAny(e.Name, "\r\n"):
+			return sum, chat.Errorf(chat.CodeInvalid, "A name on the roll is empty, too long, or has several lines.")
+		case at[e.Name] != i:
+			return sum, chat.Errorf(chat.CodeInvalid, "%q is on the roll twice.", e.Name)
+		case e.Weight <= 0 || e.Weight > chat.MaxWeight:
+			return sum, chat.Errorf(chat.CodeInvalid, "The weight of %q must be above 0, and at most %s.", e.Name, chat.MaxWeight)
+		case keys[e.Key] && e.Key != Key{}:
+			return sum, chat.Errorf(chat.CodeInvalid, "The person who votes as %q already has another entry.", e.Name).WithHint("Give that entry a weight or a proxy instead.")
+		case e.Proxy != "" && !isOnRoll:
+			return sum, chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", e.Proxy)
+		case e.Proxy != "" && entries[holder].Proxy != "":
+			return sum, chat.Errorf(chat.CodeInvalid, "%q cannot both give and hold a proxy.", e.Proxy)
+		case e.Proxy != "" && held[e.Proxy] > chat.MaxProxies:
+			return sum, chat.Errorf(chat.CodeInvalid, "Nobody can hold more than %d proxies.", chat.MaxProxies)
+		}
+		keys[e.Key], sum.Total = true, sum.Total+e.Weight
+		sum.Weighted, whole = sum.Weighted || e.Weight != chat.OneVote, whole && e.Weight%chat.OneVote == 0
+		if e.Proxy == "" && e.Present || e.Proxy != "" && entries[holder].Present {
+			sum.Attending += e.Weight
+		}
+	}
+	sum.QuorumRule = quorum
+	sum.Quorum, err = ParseQuorum(quorum, sum.Total, whole)
+	return sum, err
+}
+
+// Shown returns the entries of a roll as a reader sees them.
+func (to *Reader) Shown(entries []Entry) (list []chat.RollEntry) {
+	for _, e := range entries {
+		shown := chat.RollEntry{Name: e.Name, Weight: e.Weight, Present: e.Present, Proxy: e.Proxy}
+		if e.Key != (Key{}) {
+			shown.Person = to.Person(Voter{ordering.PersonKey(e.Key), e.Name})
+		}
+		list = append(list, shown)
+	}
+	return list
+}
+
+func (r *roll) show(c *chat.Card, to *Reader) {
+	sum, _ := SummaryOf(r.entries, r.quorum) // every move has checked the roll
+	sum.Entries = to.Shown(r.entries)
+	c.Roll, c.Listed = &sum, len(r.entries)
+	c.Barred = !slices.ContainsFunc(r.entries, func(e Entry) bool { return e.Key != Key{} && e.Key == Key(to.Key) })
+}
+
+// Roll returns the entries and the quorum rule of a roll, or nothing if b is another card. The caller must not modify
+// the entries.
+func (b *Board) Roll() (entries []Entry, quorum string) {
+	if r, ok := b.rules.(*roll); ok {
+		return r.entries, r.quorum
+	}
+	return nil, ""
+}
+
+func rollTable(c *chat.Card, say Translator) [][]string {
+	rows := [][]string{{say("Name", "Nome"), say("Votes", "Votos"), say("Present", "Presente"), say("Represented by", "Representado por")}}
+	for _, e := range c.Roll.Entries {
+		rows = append(rows, []string{e.Name, WeightIn(e.Weight, c.Language), pick(e.Present, "✓", ""), e.Proxy})
+	}
+	return rows
+}
+
+// WeightIn formats a weight with the decimal mark of a language.
+func WeightIn(w chat.Weight, language string) string {
+	return strings.Replace(fmt.Sprint(w), ".", In(language)(".", ","), 1)
+}

@@ -1,0 +1,101 @@
+package card
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+// The fields that the cards of a meeting need are nested in one field of an opening and one of a move. Both are decoded
+// leniently, because the earlier card types ignore unknown fields: a malformed value must not invalidate a poll.
+
+// Terms holds the settings of an Opening that the first card types lack.
+type Terms struct {
+	// Topic is the agenda item that was current at the opening. Any type of card may have it.
+	Topic string `json:"topic,omitempty"`
+
+	Roll   []Entry  `json:"roll,omitempty"`   // the first entries of a roll, or a copy of the roll for a vote or minutes
+	Quorum string   `json:"quorum,omitempty"` // see [ParseQuorum]
+	Items  []string `json:"items,omitempty"`  // the first items of an agenda, or the candidates of an election
+
+	Majority   chat.Majority `json:"majority,omitempty"`
+	Text       string        `json:"text,omitempty"`  // the wording of a motion, after its title
+	Draft      string        `json:"draft,omitempty"` // the motion's id on the agenda
+	Amends     string        `json:"amends,omitempty"`
+	Amended    []string      `json:"amended,omitempty"`
+	Seats      int           `json:"seats,omitempty"`
+	HideCounts bool          `json:"hide_counts,omitempty"`
+	Tellers    []Voter       `json:"tellers,omitempty"` // if set, the vote is counted on paper
+
+	// The following fields are those of minutes.
+	Place        string       `json:"place,omitempty"`
+	Chair        string       `json:"chair,omitempty"`
+	Secretary    string       `json:"secretary,omitempty"`
+	Conversation bool         `json:"conversation,omitempty"`
+	Agenda       []AgendaItem `json:"agenda,omitempty"`
+}
+
+// AgendaItem is an item of the agenda as minutes record it.
+type AgendaItem struct {
+	Topic   string `json:"topic"`           // as in Terms.Topic
+	BeganMS int64  `json:"began,omitempty"` // 0 if the meeting never reached the item
+}
+
+// UnmarshalJSON implements json.Unmarshaler. Malformed terms are empty, which no vote accepts.
+func (t *Terms) UnmarshalJSON(text []byte) error {
+	type plain Terms
+	if json.Unmarshal(text, (*plain)(t)) != nil {
+		*t = Terms{}
+	}
+	return nil
+}
+
+// Details holds the arguments of a Move that the first card types lack.
+type Details struct {
+	For     string        `json:"for,omitempty"` // the entry for which a proxy votes
+	Abstain bool          `json:"abstain,omitempty"`
+	ID      string        `json:"id,omitempty"` // of a new item, motion or amendment
+	Roll    []Entry       `json:"roll,omitempty"`
+	Totals  []chat.Weight `json:"totals,omitempty"`
+	Cast    chat.Weight   `json:"cast,omitempty"`
+	Void    bool          `json:"void,omitempty"` // a closing move also voids the vote, for the reason Move.Text
+
+	malformed bool
+}
+
+// UnmarshalJSON implements json.Unmarshaler. A move with malformed details has no effect on the cards of a meeting.
+func (d *Details) UnmarshalJSON(text []byte) error {
+	type plain Details
+	if json.Unmarshal(text, (*plain)(d)) != nil {
+		*d = Details{malformed: true}
+	}
+	return nil
+}
+
+// Entry is the stored form of a chat.RollEntry. Its field names are short, so that a whole roll fits into one move.
+type Entry struct {
+	Name    string      `json:"n"`
+	Weight  chat.Weight `json:"w"`
+	Key     Key         `json:"k,omitzero"` // zero if the entry has no device
+	Present bool        `json:"p,omitempty"`
+	Proxy   string      `json:"x,omitempty"`
+}
+
+// Key is a person's key that is stored in base64.
+type Key ordering.PersonKey
+
+// MarshalText implements encoding.TextMarshaler.
+func (k Key) MarshalText() ([]byte, error) { return base64.RawURLEncoding.AppendEncode(nil, k[:]), nil }
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (k *Key) UnmarshalText(text []byte) error {
+	key, err := base64.RawURLEncoding.AppendDecode(nil, text)
+	if err != nil || len(key) != len(k) {
+		return errors.New("card: malformed key")
+	}
+	*k = Key(key)
+	return nil
+}

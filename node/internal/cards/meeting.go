@@ -1,0 +1,215 @@
+package cards
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+	"tertulia/node/internal/roomview"
+)
+
+// The rules of a card see only its own moves. This file connects the cards of a meeting: the node that opens a card copies
+// what it needs from the room's roll and agenda into the opening.
+
+// maxStandingLookup limits the rolls or agendas that are examined to find the newest official one.
+const maxStandingLookup = 50
+
+// standing returns the roll or the agenda that the room uses: the newest official one. It returns nil if there is none, or
+// if that one is closed.
+func (t *roomCards) standing(ctx context.Context, of chat.CardType) (*board, error) {
+	rows, err := t.store.MovesBeginning(ctx, t.room.ID, card.OpeningPrefix(of), maxStandingLookup)
+	for _, row := range rows {
+		if row.Line.ReplyTo == nil {
+			continue
+		}
+		b, err := t.board(ctx, row.Line.ReplyTo.String())
+		switch {
+		case chat.CodeOf(err) == chat.CodeNotFound:
+		case err != nil:
+			return nil, err
+		case b.Opening().Type != of || !b.isOfficial(t.room):
+		case b.Close() != nil:
+			return nil, nil //nolint:nilnil // the room has ended its roll or agenda
+		default:
+			return b, nil
+		}
+	}
+	return nil, err
+}
+
+// addVotes sets the newest official vote, and its verdict, on each motion and amendment of an agenda.
+func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
+	frames, err := t.listed(ctx)
+	for _, frame := range frames {
+		o := frame.Opening()
+		i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool { return item.Parent != "" && item.ID == o.Terms.Draft })
+		if i < 0 || o.Type != chat.CardMotion {
+			continue
+		}
+		b, err := t.board(ctx, frame.message.ID.String())
+		if chat.CodeOf(err) == chat.CodeNotFound { // the vote was deleted
+			continue
+		} else if err != nil {
+			return err
+		}
+		if c := b.show(t.room, card.Reader{}); !c.Unofficial {
+			agenda.Items[i].Card, agenda.Items[i].Verdict = c.ID, c.Verdict
+		}
+	}
+	return err
+}
+
+// meeting is what a new card takes from the room's roll and agenda.
+type meeting struct {
+	hasRoll bool
+	entries []card.Entry
+	quorum  string
+	agenda  chat.Card // without items if the room has none
+}
+
+func (t *roomCards) meeting(ctx context.Context) (m meeting, err error) {
+	roll, err := t.standing(ctx, chat.CardRoll)
+	if err != nil {
+		return m, err
+	}
+	if roll != nil {
+		m.entries, m.quorum = roll.Roll()
+		m.hasRoll, m.entries = true, withCurrentKeys(t.room.View(), m.entries)
+	}
+	agenda, err := t.standing(ctx, chat.CardAgenda)
+	if agenda == nil {
+		return m, err
+	}
+	m.agenda, _ = agenda.Show(card.Reader{})
+	return m, t.addVotes(ctx, &m.agenda)
+}
+
+// topic returns the name of the agenda item that has the given point, or of the current item if point is "".
+func (m *meeting) topic(point string) (topic string) {
+	for i := range m.agenda.Items {
+		item := &m.agenda.Items[i]
+		if item.Parent == "" {
+			topic = card.TopicOf(item)
+		}
+		if item.ID == point || point == "" && item.Now {
+			return topic
+		}
+	}
+	return ""
+}
+
+// takeDraft fills in a motion from its draft on the agenda. It refuses a draft that has been decided, and a motion whose
+// amendments have not.
+func (m *meeting) takeDraft(o *card.Opening, id string) error {
+	find := func(id string) int {
+		return slices.IndexFunc(m.agenda.Items, func(item chat.CardItem) bool { return item.ID == id && item.Parent != "" })
+	}
+	decided := func(item *chat.CardItem) bool { return item.Verdict == chat.Carried || item.Verdict == chat.NotCarried }
+	title := func(item *chat.CardItem) string {
+		title, _ := card.SplitMotion(item.Text)
+		return title
+	}
+	i := find(id)
+	if i < 0 {
+		return chat.Errorf(chat.CodeNotFound, "The agenda has no such motion.")
+	}
+	draft := &m.agenda.Items[i]
+	if decided(draft) || draft.Card != "" && draft.Verdict == "" {
+		return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", title(draft)).WithHint("To vote again, void that vote first.")
+	}
+	o.Title, o.Terms.Text = card.SplitMotion(draft.Text)
+	o.Terms.Draft, o.Terms.Topic = id, m.topic(id)
+	if parent := find(draft.Parent); parent >= 0 {
+		if motion := &m.agenda.Items[parent]; decided(motion) || motion.Card != "" && motion.Verdict == "" {
+			return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", title(motion)).WithHint("To vote again, void that vote first.")
+		}
+		o.Terms.Amends = title(&m.agenda.Items[parent])
+	}
+	for j := range m.agenda.Items {
+		switch amendment := &m.agenda.Items[j]; {
+		case amendment.Parent != id:
+		case !decided(amendment):
+			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", title(amendment)).WithHint("Put it to the vote, or take it off the agenda.")
+		case amendment.Verdict == chat.Carried:
+			o.Terms.Amended = append(o.Terms.Amended, title(amendment))
+		}
+	}
+	return nil
+}
+
+// typeOf returns the type of card that spec opens. A decision becomes a motion if it needs what only a motion has.
+func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
+	formal := m.hasRoll && len(spec.Voters) == 0 || len(spec.Tellers) > 0 || spec.Text != "" || spec.QuorumRule != ""
+	if spec.Type == chat.CardPoll && spec.Majority != "" && formal {
+		return chat.CardMotion
+	}
+	return spec.Type
+}
+
+// completeVote fills in the roll, the tellers and the draft of a motion or an election. voters are those whom spec names.
+func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview.View, by card.Voter, voters []card.Voter) (err error) {
+	t := &o.Terms
+	if t.Tellers, err = peopleCalled(v, by, spec.Tellers); err != nil {
+		return err
+	}
+	switch {
+	case len(voters) > 0:
+		t.Roll = entriesOf(voters)
+	case m.hasRoll:
+		t.Roll, t.Quorum = m.entries, cmp.Or(t.Quorum, m.quorum)
+	case len(t.Tellers) == 0: // people who vote on paper need not be in the room
+		t.Roll = entriesOf(everybody(v, by))
+	}
+	if o.Type == chat.CardElection {
+		t.Seats = cmp.Or(t.Seats, 1)
+	} else {
+		t.Majority = cmp.Or(t.Majority, chat.MajoritySimple)
+	}
+	if sum, err := card.SummaryOf(t.Roll, t.Quorum); err == nil && len(t.Roll) > 0 && sum.Quorum > sum.Total {
+		return chat.Errorf(chat.CodeInvalid, "The quorum is %s, but the roll has only %s votes.", sum.Quorum, sum.Total)
+	}
+	if spec.Draft != "" {
+		return m.takeDraft(o, spec.Draft)
+	}
+	return nil
+}
+
+// completeMinutes records the attendance and the agenda in the opening of minutes, because both may have been set before
+// the range that the minutes cover.
+func (m *meeting) completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
+	t := &o.Terms
+	t.Place, t.Chair, t.Secretary, t.Conversation = strings.TrimSpace(spec.Place), strings.TrimSpace(spec.ChairName), strings.TrimSpace(spec.Secretary), spec.Conversation
+	if size := max(len(t.Place), len(t.Chair), len(t.Secretary)); size > chat.MaxOptionText {
+		return chat.Errorf(chat.CodeInvalid, "A text has %d bytes; at most %d are allowed here.", size, chat.MaxOptionText).WithHint("Make it shorter.")
+	}
+	t.Roll, t.Quorum = slices.Clone(m.entries), m.quorum
+	for i := range t.Roll {
+		t.Roll[i].Key = card.Key{} // attendance needs no keys
+	}
+	for i := range m.agenda.Items {
+		if item := &m.agenda.Items[i]; item.Parent == "" {
+			recorded := card.AgendaItem{Topic: card.TopicOf(item)}
+			if !item.Time.IsZero() {
+				recorded.BeganMS = item.Time.UnixMilli()
+			}
+			t.Agenda = append(t.Agenda, recorded)
+		}
+	}
+	return nil
+}
+
+// checkFields refuses the settings of a meeting that a type of card would ignore.
+func checkFields(spec *chat.CardSpec) error {
+	motion, election := spec.Type == chat.CardMotion, spec.Type == chat.CardElection
+	votes := motion || election
+	if len(spec.Entries) > 0 && spec.Type != chat.CardRoll || spec.QuorumRule != "" && !votes && spec.Type != chat.CardRoll ||
+		spec.Text+spec.Draft != "" && !motion || spec.Seats != 0 && !election || len(spec.Tellers) > 0 && !votes ||
+		(spec.Place+spec.ChairName+spec.Secretary != "" || spec.Conversation) && spec.Type != chat.CardMinutes ||
+		len(spec.Options) > 0 && spec.Type == chat.CardRoll || len(spec.Voters) > 0 && !spec.Type.IsVote() {
+		return chat.Errorf(chat.CodeInvalid, "A setting does not go with a card of the type %q.", spec.Type)
+	}
+	return nil
+}
