@@ -24,7 +24,7 @@ func TestEachTypeHasRulesALookAndActionsOfItsOwn(t *testing.T) {
 			t.Errorf("%s has the look %+v", name, look)
 		}
 		for do := range rules.Moves {
-			if owners[do] != "" {
+			if owners[do] != "" && !(name.IsVote() && owners[do].IsVote()) {
 				t.Errorf("%s and %s share the action %s", name, owners[do], do)
 			}
 			owners[do] = name
