@@ -92,9 +92,7 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 	case "names":
 		return v.names(c, a)
 	case "voters":
-		members, err := v.reader.Members(v.ctx, c.Room)
-		a.Voters = view.Voters(members)
-		return err
+		return v.voters(c, a)
 	case "mention":
 		a.Words = view.Mentions(shown, c.Text, maxMentions)
 	case "emoji":

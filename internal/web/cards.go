@@ -16,12 +16,30 @@ import (
 func (d *draft) size() int {
 	n := len(d.Text)
 	if d.Move != nil {
-		n += len(d.Move.Text)
+		n += len(d.Move.Text) + entriesSize(d.Move.Roll)
 	}
 	if c := d.Card; c != nil {
 		n += len(c.Title) + len(strings.Join(c.Options, "")) + len(strings.Join(c.Voters, ""))
+		n += len(c.Text) + len(c.Place) + len(c.ChairName) + len(c.Secretary) + entriesSize(c.Entries)
 	}
 	return n
+}
+
+func entriesSize(entries []chat.RollEntry) (n int) {
+	for i := range entries {
+		n += len(entries[i].Name) + len(entries[i].Proxy)
+	}
+	return n
+}
+
+// voters answers with the people who can be chosen for a decision, or with a note if the room's roll decides that.
+func (v *pageSession) voters(c *call, a *answer) error {
+	if a.Text = cardview.RollNote(v.ctx, v.marks, c.Room, v.screen.Lang); a.Text != "" {
+		return nil
+	}
+	members, err := v.reader.Members(v.ctx, c.Room)
+	a.Voters = view.Voters(members)
+	return err
 }
 
 // wholeCard fetches a card, including the names of all participants.

@@ -134,6 +134,8 @@ const (
 // Keys of texts with plural forms.
 const (
 	PluralVotes      = "votes cast"
+	PluralSeats      = "seats to fill"
+	PluralBallots    = "ballots left"
 	PluralHands      = "hands up"
 	PluralQuestions  = "questions open"
 	PluralSignatures = "signatures given"

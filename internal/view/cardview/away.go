@@ -4,6 +4,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -17,7 +18,7 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	views := s.shown.ByID
 	for i := range s.cards {
 		c, v := &s.cards[i], views[s.cards[i].ID]
-		if v == nil || c.Type != chat.CardPoll {
+		if v == nil || !c.Type.IsVote() || onPaper(c) {
 			continue
 		}
 		closing := slices.IndexFunc(v.Actions, func(a Action) bool { return a.Do == chat.DoClose })
@@ -64,7 +65,9 @@ func awayPhones(members []chat.Member) (away []chat.Person) {
 // mayStillVote returns false if the card shows that p has already voted or is not an eligible voter of the
 // decision.
 func mayStillVote(c *chat.Card, p chat.Person) bool {
-	same := func(other chat.Person) bool { return other.ID == p.ID }
+	same := func(other chat.Person) bool {
+		return other.ID == p.ID || c.Tally != nil && strings.EqualFold(other.Name, p.Name) // entries of a roll have no id
+	}
 	if c.Listed > 0 && len(c.Missing) == c.Listed-c.Voted {
 		return slices.ContainsFunc(c.Missing, same)
 	}

@@ -1,14 +1,234 @@
 package cardview
 
-import "tertulia/chat"
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/text/markup"
+)
+
+// This file draws the votes that use a roll: motions and elections.
 
 func init() {
 	TypeSpecs[chat.CardMotion] = TypeSpec{
-		draw: drawPoll, Noun: "motion", How: "/vote NUMBER votes; /close ends it", Numbered: true,
+		draw: drawMotion, Noun: "motion", How: "/vote for, /vote against or /vote abstain", Numbered: true,
 		Icon: "M9 16.2 4.8 12l-1.4 1.4L9 19 21 7l-1.4-1.4z",
 	}
 	TypeSpecs[chat.CardElection] = TypeSpec{
-		draw: drawPoll, Noun: "ballot", How: "/vote NUMBERS votes; /close ends it", Numbered: true,
+		draw: drawElection, Noun: "election", How: "/vote 1,3 or /vote abstain", Numbered: true,
 		Icon: "M7 3h10v10H7z M3 13h2v2h14v-2h2v8H3z",
+	}
+}
+
+// Ballot is one of the ballots of a reader who holds proxies. A front end shows one ballot at a time, and sends its
+// For with each vote.
+type Ballot struct {
+	For    string   `json:"for,omitempty"` // for chat.Move.For
+	Label  string   `json:"label"`
+	Chosen []string `json:"chosen,omitempty"` // the ids of the chosen items; empty until the ballot is cast
+}
+
+// WithBallot returns v with the choices of v.Ballots[i], or v itself if there is no such ballot.
+func (v *View) WithBallot(i int) *View {
+	if i >= len(v.Ballots) {
+		return v
+	}
+	with := *v
+	with.Items = slices.Clone(v.Items)
+	for j := range with.Items {
+		with.Items[j].Chosen = slices.Contains(v.Ballots[i].Chosen, with.Items[j].ID)
+	}
+	return &with
+}
+
+// maxExcerpt limits the wording in a view, in bytes, because the view is sent to every phone after each vote.
+const maxExcerpt = 900
+
+// Excerpt returns text, shortened at the end of a word if it is long.
+func Excerpt(text string) string {
+	if len(text) <= maxExcerpt {
+		return text
+	}
+	text = strings.ToValidUTF8(text[:maxExcerpt], "")
+	if end := strings.LastIndexAny(text, " \n"); end > maxExcerpt/2 {
+		text = text[:end]
+	}
+	return strings.TrimSpace(text) + "…"
+}
+
+func drawMotion(v *View, c *chat.Card, r Reader, open bool) {
+	v.Kind, v.Text = r.tr(phrase.CardMotion), markup.Visible(c.Text)
+	if short := Excerpt(v.Text); short != v.Text && !r.allNames {
+		v.Text, v.Read = short, &Action{Label: r.tr(phrase.MotionRead), Needs: NeedsNames}
+	}
+	if c.Tally.Amends != "" {
+		v.Kind = r.tr(phrase.MotionAmends, locale.Args{"Title": markup.VisibleLine(c.Tally.Amends)})
+	}
+	if len(c.Tally.Amended) > 0 {
+		titles := Excerpt(markup.VisibleLine(strings.Join(c.Tally.Amended, "; ")))
+		v.Text = strings.TrimSpace(v.Text + "\n\n" + r.tr(phrase.MotionAmended, locale.Args{"Titles": titles}))
+	}
+	v.Notes = []string{r.tr(phrase.PollNeeds, locale.Args{"Majority": r.tr(Majorities[c.Majority])})}
+	drawTally(v, c, r, open)
+}
+
+func drawElection(v *View, c *chat.Card, r Reader, open bool) {
+	v.Kind, v.Seats = join(r.tr(phrase.CardElection), r.count(phrase.PluralSeats, c.Seats)), c.Seats
+	drawTally(v, c, r, open)
+	if !c.Closed || c.Verdict != "" {
+		return
+	}
+	for _, n := range c.Tally.Elected {
+		v.Items[n-1].Text, v.Items[n-1].Strong = join(v.Items[n-1].Text, r.tr(phrase.ElectionElected)), true
+	}
+	for _, n := range c.Tally.Tied {
+		v.Items[n-1].Text = join(v.Items[n-1].Text, r.tr(phrase.ElectionTied))
+	}
+	weights := map[string]chat.Weight{}
+	for _, item := range c.Items {
+		weights[item.ID] = item.Weight
+	}
+	slices.SortStableFunc(v.Items[:len(v.Items)-1], func(a, b Item) int { return cmp.Compare(weights[b.ID], weights[a.ID]) })
+	if len(c.Tally.Tied) > 0 && r.chairs(c) {
+		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.ElectionRunoff), Needs: NeedsDialog, Path: []string{"runoff"}, Primary: true})
+	}
+}
+
+// drawTally fills in what motions and elections share.
+func drawTally(v *View, c *chat.Card, r Reader, open bool) {
+	t, paper := c.Tally, onPaper(c)
+	votes := open && !c.Barred
+	for i := range c.Items {
+		v.Items = append(v.Items, weightedOption(c, i, r, votes))
+	}
+	if totals := totalsNote(c, r); totals != "" {
+		v.Notes = append(v.Notes, totals)
+	}
+	if paper {
+		drawPaper(v, c, r, open)
+	} else {
+		drawVoters(v, c, r)
+		drawBallots(v, c, r, votes)
+	}
+	drawUnofficial(v, c, r)
+	drawProgress(v, c, r, open, slices.ContainsFunc(t.Ballots, isCast))
+	if c.Closed {
+		var lines []string
+		for _, line := range card.Outcome(c, string(r.Lang)) {
+			lines = append(lines, markup.VisibleLine(line))
+		}
+		v.Verdict, v.Carried = strings.Join(lines, "\n"), c.Verdict == chat.Carried || c.Verdict == "" && len(t.Elected) > 0
+	}
+	if r.chairs(c) && c.Verdict != chat.Voided {
+		v.More = append(v.More, Action{Label: r.tr(phrase.BallotVoid), Needs: NeedsDialog, Path: []string{"void"}})
+	}
+}
+
+func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
+	o, paper := &c.Items[i], onPaper(c)
+	item := Item{ID: o.ID, Chosen: o.Chosen, Text: markup.VisibleLine(o.Text), Mark: MarkRadio, Faint: c.Verdict == chat.Voided}
+	vote := &Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Choices: []int{i + 1}}
+	switch {
+	case c.Type == chat.CardMotion:
+		item.Text = r.tr(choices[i])
+	case i == len(c.Items)-1:
+		item.Text, vote.Choices, vote.Abstain = r.tr(phrase.PollAbstain), nil, true
+	case c.Several:
+		item.Mark, vote = MarkCheck, nil
+	}
+	if votes {
+		item.Tap = vote
+	}
+	if item.Bar = c.Closed || !c.HideCounts; paper {
+		item.Mark, item.Bar = "", c.Tally.Entered
+	}
+	if item.Bar {
+		item.Count = r.weight(o.Weight)
+	}
+	if item.Bar && !item.Faint && c.Tally.Cast > 0 {
+		item.Percent = int(100*float64(o.Weight)/float64(c.Tally.Cast) + 0.5)
+	}
+	// The voters of each candidate would make a long ballot much longer, so they are shown only on request.
+	if len(o.People) > 0 && (c.Type == chat.CardMotion || r.allNames) {
+		item.Detail = r.names(o.People, o.Count)
+	}
+	return item
+}
+
+// totalsNote states the votes cast where the number of voters does not, and the quorum.
+func totalsNote(c *chat.Card, r Reader) string {
+	var cast, quorum string
+	paper := onPaper(c)
+	counted := !paper || c.Tally.Entered
+	if counted && (paper || c.Roll.Weighted) {
+		cast = r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(c.Tally.Cast)})
+		if c.Roll.Total > 0 {
+			cast = r.tr(phrase.BallotCastOf, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Total)})
+		}
+	}
+	if counted {
+		quorum = r.quorum(c.Roll, c.Tally.Cast)
+	}
+	return join(cast, quorum)
+}
+
+// quorum says whether the given weight reaches the quorum of a roll. It returns "" if the roll has no quorum.
+func (r Reader) quorum(roll *chat.Roll, weight chat.Weight) string {
+	switch needed := (locale.Args{"Count": r.weight(roll.Quorum)}); {
+	case roll.Quorum == 0:
+		return ""
+	case weight < roll.Quorum:
+		return r.tr(phrase.QuorumMissed, needed)
+	default:
+		return r.tr(phrase.QuorumMet, needed)
+	}
+}
+
+func (r Reader) weight(w chat.Weight) string { return card.WeightIn(w, string(r.Lang)) }
+
+func isCast(b chat.Ballot) bool { return b.Abstained || len(b.Choices) > 0 }
+
+// drawBallots shows the reader's ballots, and reminds the holder of proxies of those that are missing.
+func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
+	own := c.Tally.Ballots
+	if c.Barred && r.Plays && !c.Closed {
+		v.Warning = r.tr(phrase.BallotGuest)
+	}
+	v.Due = votes && slices.ContainsFunc(own, func(b chat.Ballot) bool { return !isCast(b) })
+	if len(own) == 1 && own[0].For == "" {
+		if c.Roll.Weighted {
+			v.Notes = append(v.Notes, r.tr(phrase.BallotWeight, locale.Args{"Count": r.weight(own[0].Weight)}))
+		}
+		return
+	}
+	var missing []string
+	for _, b := range own {
+		shown := Ballot{For: b.For, Label: r.tr(phrase.BallotOwn)}
+		if b.For != "" {
+			shown.Label = r.tr(phrase.BallotProxy, locale.Args{"Name": markup.VisibleLine(b.For)})
+		}
+		if !isCast(b) {
+			missing = append(missing, shown.Label)
+		}
+		if c.Roll.Weighted {
+			shown.Label += " (" + r.weight(b.Weight) + ")"
+		}
+		for _, n := range b.Choices {
+			shown.Chosen = append(shown.Chosen, strconv.Itoa(n))
+		}
+		if b.Abstained {
+			shown.Chosen = []string{c.Items[len(c.Items)-1].ID}
+		}
+		v.Ballots = append(v.Ballots, shown)
+	}
+	if v.Due {
+		v.Status = join(r.count(phrase.PluralBallots, len(missing)), v.Status)
+		v.Warning = r.tr(phrase.BallotMissing, locale.Args{"Names": join(missing...)})
 	}
 }

@@ -61,6 +61,9 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		if v == nil {
 			return
 		}
+		if v.Type == chat.CardAgenda && v.Docked { // a room uses only its newest agenda
+			v.Docked = !slices.ContainsFunc(next.Docked, func(newer *View) bool { return newer.Type == v.Type })
+		}
 		if was := s.shown.ByID[v.ID]; reflect.DeepEqual(was, v) {
 			v = was
 		}
@@ -97,7 +100,7 @@ func (s *Cache) fetch(ctx context.Context, node Node, held []string) (late []str
 	}
 	for i := range cards {
 		switch c := &cards[i]; {
-		case c.Type == chat.CardPoll && c.State != chat.Final:
+		case c.Type.IsVote() && c.State != chat.Final:
 			awaited[c.ID] = s.room
 		case c.Late && s.awaited[c.ID] == s.room:
 			late = append(late, c.ID)

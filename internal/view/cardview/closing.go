@@ -10,10 +10,12 @@ import (
 // with warnings about a missed quorum and outstanding votes.
 func closeQuestion(c *chat.Card, r Reader) string {
 	question := r.tr(phrase.CardEndSure)
-	if c.Voted < c.Listed {
+	if c.Voted < c.Listed && !onPaper(c) {
 		question = r.tr(phrase.MeetNotVoted, locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}) + " " + question
 	}
-	if c.Voted < c.Quorum {
+	if c.Tally != nil && c.Tally.Cast < c.Roll.Quorum {
+		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Quorum)}) + " " + question
+	} else if c.Voted < c.Quorum {
 		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Quorum)}) + " " + question
 	}
 	return question

@@ -21,7 +21,7 @@ var Majorities = map[chat.Majority]string{
 }
 
 var (
-	verdicts = map[chat.Verdict]string{chat.Carried: phrase.Carried, chat.NotCarried: phrase.NotCarried, chat.NoQuorum: phrase.NoQuorum}
+	verdicts = map[chat.Verdict]string{chat.Carried: phrase.Carried, chat.NotCarried: phrase.NotCarried, chat.NoQuorum: phrase.NoQuorum, chat.Voided: phrase.Voided}
 	choices  = []string{phrase.PollFor, phrase.PollAgainst, phrase.PollAbstain}
 )
 
@@ -44,7 +44,13 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 	if c.Several {
 		v.Kind = join(v.Kind, r.tr(phrase.CardSeveral))
 	}
-	if c.HideNames {
+	drawProgress(v, c, r, open, voted)
+}
+
+// drawProgress adds what all votes share: the notes on secrecy and finality, and the actions.
+func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
+	votes, counted := open && !c.Barred, c.Closed || !c.HideCounts
+	if c.HideNames && !onPaper(c) {
 		v.Kind, v.Notes = join(v.Kind, r.tr(phrase.CardUnnamed)), append(v.Notes, r.tr(phrase.PollNotSecret))
 	}
 	switch {
@@ -61,13 +67,13 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
 	}
-	if open && c.Chair {
+	if open && c.Chair && !awaitsTellers(c) {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: closeQuestion(c, r)})
 	}
 	if votes && voted {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollRetract), Do: chat.DoVote})
 	}
-	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames {
+	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames && !onPaper(c) {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollNames), Needs: NeedsNames})
 	}
 	if counted {
@@ -113,7 +119,7 @@ func option(c *chat.Card, i int, r Reader, votes, counted bool) Item {
 }
 
 func drawDecision(v *View, c *chat.Card, r Reader) {
-	v.Kind, v.Status = r.tr(phrase.CardDecision), r.tr(phrase.PollVotedOf, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Listed)})
+	v.Kind = r.tr(phrase.CardDecision)
 	for i := range min(len(choices), len(v.Items)) {
 		v.Items[i].Text = r.tr(choices[i])
 	}
@@ -122,13 +128,8 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 		needs = join(needs, r.tr(phrase.PollQuorum, locale.Args{"Count": r.number(c.Quorum)}))
 	}
 	v.Notes = append(v.Notes, needs)
-	if c.Unofficial {
-		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
-		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
-	}
-	if len(c.Missing) > 0 {
-		v.Notes = append(v.Notes, r.tr(phrase.PollMissing, locale.Args{"Names": r.names(c.Missing, c.Listed-c.Voted)}))
-	}
+	drawUnofficial(v, c, r)
+	drawVoters(v, c, r)
 	if c.Barred && r.Plays && !c.Closed {
 		v.Warning = r.tr(phrase.PollBarred, locale.Args{"Count": r.number(c.Listed)})
 		if c.Listed == 1 {
@@ -137,5 +138,21 @@ func drawDecision(v *View, c *chat.Card, r Reader) {
 	}
 	if c.Verdict != "" {
 		v.Verdict, v.Carried = r.tr(verdicts[c.Verdict]), c.Verdict == chat.Carried
+	}
+}
+
+// drawVoters says how many of the eligible people have voted, and who has not.
+func drawVoters(v *View, c *chat.Card, r Reader) {
+	v.Status = r.tr(phrase.PollVotedOf, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Listed)})
+	if len(c.Missing) > 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.PollMissing, locale.Args{"Names": r.names(c.Missing, c.Listed-c.Voted)}))
+	}
+}
+
+// drawUnofficial marks a card that no administrator opened.
+func drawUnofficial(v *View, c *chat.Card, r Reader) {
+	if c.Unofficial {
+		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
+		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
 }

@@ -18,7 +18,7 @@ func TextOf(m *chat.Message, lang locale.Language) string {
 			text += "\n" + note
 		}
 		return text
-	case m.Card == chat.CardPoll:
+	case m.Card == chat.CardPoll, m.Card == chat.CardMotion:
 		return card.TranslateChoices(m.Text, string(lang))
 	}
 	return m.Text
@@ -27,7 +27,7 @@ func TextOf(m *chat.Message, lang locale.Language) string {
 // senderNote explains the sender of an unofficial decision's result if that is not the decision's author, and returns ""
 // otherwise. A node writes no messages for phone users, so it posts their results as its owner, who may be an administrator.
 func senderNote(m *chat.Message, lang locale.Language) string {
-	if c := m.Result; !c.Unofficial || c.Verdict == "" || c.Author.ID == m.SenderID {
+	if c := m.Result; !c.Unofficial || c.Verdict == "" && c.Tally == nil || c.Author.ID == m.SenderID {
 		return ""
 	}
 	return lang.Tr(phrase.CardPostedBy, locale.Args{"Name": markup.VisibleLine(m.Author())})
@@ -36,18 +36,18 @@ func senderNote(m *chat.Message, lang locale.Language) string {
 // resultOf returns the view of a message that posts the result of a closed poll, or nil for any other message. The view
 // has the id of that message. It has neither controls nor names, which are on the poll itself.
 func resultOf(m *chat.Message, r Reader) *View {
-	if m.Result == nil || m.Result.Type != chat.CardPoll || !m.Result.Closed {
+	if m.Result == nil || !m.Result.Type.IsVote() || !m.Result.Closed {
 		return nil
 	}
 	c := *m.Result
-	c.Missing, r.Plays = nil, false
+	c.Missing, c.Text, r.Plays = nil, "", false
 	v := Of(&c, r)
-	v.ID, v.Kind, v.More, v.Docked = m.ID, join(r.tr(phrase.MeetResult), v.Kind), nil, false
+	v.ID, v.Kind, v.More, v.Ballots, v.Docked = m.ID, join(r.tr(phrase.MeetResult), v.Kind), nil, nil, false
 	if note := senderNote(m, r.Lang); note != "" {
 		v.Notes = append(v.Notes, note)
 	}
 	for i := range v.Items {
-		v.Items[i].Mark, v.Items[i].Grade, v.Items[i].Detail = "", "", ""
+		v.Items[i].Mark, v.Items[i].Grade, v.Items[i].Detail, v.Items[i].Chosen = "", "", "", v.Items[i].Chosen && c.Tally == nil
 	}
 	return v
 }

@@ -53,6 +53,9 @@ func drawSpeakers(v *View, c *chat.Card, r Reader, open bool) {
 			}
 			if s.Own {
 				own, speaks, v.Due = Action{Label: r.tr(phrase.SpeakDone), Do: chat.DoLower}, r.tr(phrase.SpeakYourTurn), true
+				if open {
+					v.Alert = speaks
+				}
 			}
 			item.More = []Action{next}
 		default:

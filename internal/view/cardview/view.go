@@ -1,4 +1,4 @@
-// Package cardview turns a card (a poll, a list of speakers or questions, or minutes) into a [View] for one
+// Package cardview turns a card (such as a vote, a list of speakers or an agenda) into a [View] for one
 // reader, in that reader's language. The desktop window and the web page can draw a View without knowing the
 // card's type. All strings in a View are plain text and safe to display.
 package cardview
@@ -17,10 +17,14 @@ import (
 type View struct {
 	ID      string        `json:"id"`
 	Type    chat.CardType `json:"type"`
-	Kind    string        `json:"kind"` // small label above the title that names the card's type
+	Kind    string        `json:"kind"`            // small label above the title that names the card's type
+	Topic   string        `json:"topic,omitempty"` // the agenda item that the card belongs to
 	Title   string        `json:"title"`
+	Text    string        `json:"text,omitempty"`    // wording, with its line breaks
+	Read    *Action       `json:"read,omitempty"`    // button that shows what the view leaves out
+	Ballots []Ballot      `json:"ballots,omitempty"` // set only if the reader holds a proxy
 	Items   []Item        `json:"items,omitempty"`
-	Verdict string        `json:"verdict,omitempty"` // outcome of a decision
+	Verdict string        `json:"verdict,omitempty"` // outcome of a vote; may have several lines
 	Carried bool          `json:"carried,omitempty"`
 	Status  string        `json:"status"` // progress summary, also shown in the docked bar
 	Warning string        `json:"warning,omitempty"`
@@ -33,6 +37,13 @@ type View struct {
 	Docked bool `json:"docked,omitempty"` // pinned in a bar above the conversation
 	Due    bool `json:"due,omitempty"`    // the reader is expected to act
 	Late   bool `json:"late,omitempty"`   // the reader's last vote definitely came too late; see Warning
+
+	// Seats is the most items that one ballot of an election may tick. Such ticks are sent only with the button, so that
+	// an unfinished ballot never counts.
+	Seats int `json:"seats,omitempty"`
+	// Current and Alert stay in sight while the card is docked, whichever card the bar shows.
+	Current string `json:"current,omitempty"` // the current item of an agenda
+	Alert   string `json:"alert,omitempty"`   // a call that the reader must not miss
 
 	ClosesMS int64 `json:"closes,omitempty"` // automatic closing time, in Unix milliseconds
 }
@@ -64,6 +75,7 @@ const (
 type Item struct {
 	ID      string   `json:"id"`
 	Heading string   `json:"heading,omitempty"` // section heading above the item
+	Indent  int      `json:"indent,omitempty"`  // nesting depth
 	Mark    Mark     `json:"mark,omitempty"`
 	Chosen  bool     `json:"chosen,omitempty"`
 	Grade   Grade    `json:"grade,omitempty"`
@@ -83,7 +95,7 @@ type Item struct {
 // Needs is the extra step that a front end performs for an action, such as prompting for input.
 type Needs string
 
-// The extra steps. Actions with one of the last three send no move.
+// The extra steps. Actions with one of the last four send no move.
 const (
 	NeedsChoices Needs = "choices" // collect the ticked items, numbered from 1
 	NeedsText    Needs = "text"    // prompt for text
@@ -92,23 +104,29 @@ const (
 	NeedsNames   Needs = "names"   // show the view that [WithAllNames] returns
 	NeedsCSV     Needs = "csv"     // save the result as CSV
 	NeedsPage    Needs = "page"    // save the minutes as a web page
+	NeedsDialog  Needs = "dialog"  // open Action.Path of the card's menu in package action
 )
 
-// Action is a button or menu entry of a card. Do, Choices and Item describe the [chat.Move] that it sends.
+// Action is a button or menu entry of a card. The fields from Do to Cast describe the [chat.Move] that it sends.
 type Action struct {
-	Label   string      `json:"label"`
-	Do      chat.Action `json:"do,omitempty"`
-	Choices []int       `json:"choices,omitempty"`
-	Item    string      `json:"item,omitempty"`
-	Needs   Needs       `json:"needs,omitempty"`
-	Submit  string      `json:"submit,omitempty"` // with NeedsReading, label of the button that sends the move
-	Sure    string      `json:"sure,omitempty"`   // confirmation question to ask first, if any
-	Primary bool        `json:"primary,omitempty"`
+	Label   string        `json:"label"`
+	Do      chat.Action   `json:"do,omitempty"`
+	Choices []int         `json:"choices,omitempty"`
+	Item    string        `json:"item,omitempty"`
+	Abstain bool          `json:"abstain,omitempty"`
+	Totals  []chat.Weight `json:"totals,omitempty"`
+	Cast    chat.Weight   `json:"cast,omitempty"`
+	Path    []string      `json:"path,omitempty"` // with NeedsDialog; empty for the menu itself
+	Needs   Needs         `json:"needs,omitempty"`
+	Submit  string        `json:"submit,omitempty"` // with NeedsReading, label of the button that sends the move
+	Sure    string        `json:"sure,omitempty"`   // confirmation question to ask first, if any
+	Primary bool          `json:"primary,omitempty"`
 }
 
 // Draft returns the draft of the action's move.
 func (a *Action) Draft(room, card string) chat.Draft {
-	return chat.Draft{Room: room, Kind: chat.KindMove, ReplyTo: card, Move: &chat.Move{Do: a.Do, Choices: a.Choices, Item: a.Item}}
+	move := &chat.Move{Do: a.Do, Choices: a.Choices, Item: a.Item, Abstain: a.Abstain, Totals: a.Totals, Cast: a.Cast}
+	return chat.Draft{Room: room, Kind: chat.KindMove, ReplyTo: card, Move: move}
 }
 
 // Reader describes the person for whom a view is built.
@@ -116,8 +134,12 @@ type Reader struct {
 	Lang     locale.Language
 	Now      time.Time
 	Plays    bool // the reader may write in the room
+	Owner    bool // the reader is the node's owner, whose front end has the dialogs of package action
 	allNames bool
 }
+
+// chairs reports whether the reader is offered the chair's dialogs for c.
+func (r Reader) chairs(c *chat.Card) bool { return r.Owner && r.Plays && c.Chair }
 
 // Of returns the view of c for r, or nil if this version does not support the card's type.
 func Of(c *chat.Card, r Reader) *View {
@@ -126,6 +148,9 @@ func Of(c *chat.Card, r Reader) *View {
 		return nil
 	}
 	v := &View{ID: c.ID, Type: c.Type, Title: markup.VisibleLine(c.Title), Closed: c.Closed, Final: c.State == chat.Final, Docked: c.State != chat.Final}
+	if c.Topic != "" && c.Type != chat.CardMinutes && c.Type != chat.CardRoll && c.Type != chat.CardAgenda { // those span the meeting
+		v.Topic = markup.VisibleLine(c.Topic)
+	}
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
 	switch {
@@ -133,13 +158,13 @@ func Of(c *chat.Card, r Reader) *View {
 		drawAbandoned(v, c, r)
 	case c.Overdue:
 		drawOverdue(v, c, r)
-	case c.Closed && c.Type != chat.CardPoll:
+	case c.Closed && !c.Type.IsVote():
 		v.Status = r.tr(phrase.CardClosed)
 	case !c.Closed && !c.Until.IsZero():
 		v.Status = join(v.Status, r.tr(phrase.CardCloses, locale.Args{"When": r.Lang.Time(c.Until, r.Now)}))
 		v.ClosesMS = c.Until.UnixMilli()
 	}
-	if open && c.Chair && c.Type != chat.CardPoll {
+	if open && c.Chair && !c.Type.IsVote() {
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
 	}
 	return v
@@ -151,7 +176,7 @@ func WithAllNames(c *chat.Card, r Reader) *View {
 	r.allNames, r.Plays = true, false
 	v := Of(c, r)
 	if v != nil {
-		v.Actions, v.More = nil, nil
+		v.Actions, v.More, v.Ballots = nil, nil, nil
 	}
 	return v
 }

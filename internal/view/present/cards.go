@@ -15,7 +15,8 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	if !ok || room.ID == "" {
 		return cardview.Shown{}
 	}
-	reader := cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room)}
+	guest := chat.GuestOf(ctx)
+	reader := cardview.Reader{Lang: s.language(), Now: s.Now(), Plays: MayWrite(room), Owner: guest == nil || guest.Owner && guest.Kind != chat.GrantPhone}
 	shown, late, err := s.cards.Read(ctx, node, room.ID, s.feed.Messages, reader)
 	if code := chat.CodeOf(err); code != chat.CodeLater && code != chat.CodeUnreachable { // older nodes do not support cards
 		s.report(ctx, err)
@@ -41,12 +42,14 @@ func (s *Session) readCards(ctx context.Context, room *chat.Room) cardview.Shown
 	return shown
 }
 
-// urgency ranks docked cards: polls highest, then speaker lists that are not empty, then the rest. Within
+// urgency ranks docked cards: votes highest, then speaker lists that are not empty, then the rest. Within
 // each group, cards that need the reader's action rank higher.
 func urgency(v *cardview.View) (rank int) {
 	switch {
 	case v.Closed:
-	case v.Type == chat.CardPoll:
+	case v.Type == chat.CardAgenda: // its current item has a line of its own
+		rank = -1
+	case v.Type.IsVote():
 		rank = 4
 	case len(v.Items) > 0 && v.Items[0].Mark == "": // a list of speakers
 		rank = 2

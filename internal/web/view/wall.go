@@ -7,21 +7,25 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
 
 const (
-	wallLines  = 4           // items of a list shown on the projector
-	resultTime = time.Minute // how long a new result takes precedence over open polls
+	wallLines   = 4                      // items of a list shown on the projector
+	chosenLines = 12                     // items of a list that the chair has put on the projector
+	mainLines   = chat.MaxCandidates + 1 // items of any other card
+	resultTime  = time.Minute            // how long a new result takes precedence over open polls
 )
 
 // Wall is the content of the projector screen.
 type Wall struct {
 	Room    string           `json:"room"`
+	Topic   string           `json:"topic,omitempty"` // the current item of the agenda
 	Address string           `json:"address,omitempty"`
 	QR      []string         `json:"qr,omitempty"`
-	Poll    *cardview.View   `json:"poll,omitempty"`
+	Poll    *cardview.View   `json:"poll,omitempty"` // the main card: usually a vote
 	Lists   []*cardview.View `json:"lists,omitempty"`
 }
 
@@ -43,7 +47,7 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 	guarded := now.Before(rs.Until) && slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == rs.id && !c.Unofficial })
 	for i := range cards {
 		c := &cards[i]
-		if c.Type != chat.CardPoll {
+		if !c.Type.IsVote() {
 			continue
 		}
 		rs.closed[c.ID] = c.Closed
@@ -65,15 +69,20 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 
 // SetCards selects what to project from cards, which are sorted oldest first. It picks the newest open card
 // of each type, or the last closed poll if no poll is open. A fresh result takes precedence over an open
-// poll. Decisions that no administrator opened appear only in a summary list.
+// poll. Decisions that no administrator opened appear only in a summary list. The choice of the agenda's chair
+// takes precedence over all that.
 func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) {
 	others := othersOf(cards, r)
 	cards = slices.DeleteFunc(slices.Clone(cards), func(c chat.Card) bool { return isOther(&c) })
 	chosen := map[chat.CardType]*chat.Card{}
 	for i := range cards {
 		c := &cards[i]
-		if was := chosen[c.Type]; !c.Closed && !yields(c, was) || c.Type == chat.CardPoll && c.Closed && (was == nil || was.Abandoned || closedLater(c, was)) {
-			chosen[c.Type] = c
+		slot := c.Type
+		if slot.IsVote() {
+			slot = chat.CardPoll
+		}
+		if was := chosen[slot]; !c.Closed && !yields(c, was) || c.Type.IsVote() && c.Closed && (was == nil || was.Abandoned || closedLater(c, was)) {
+			chosen[slot] = c
 		}
 	}
 	if result := results.fresh(cards, r.Now); result != nil {
@@ -81,7 +90,7 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 			chosen[chat.CardPoll] = result
 		}
 	}
-	w.Poll, w.Lists = onWall(chosen[chat.CardPoll], r, chat.MaxOptions), nil
+	w.Poll, w.Lists = onWall(chosen[chat.CardPoll], r, mainLines), nil
 	lists := cardview.Lists()
 	slices.SortStableFunc(lists, func(a, b *cardview.List) int { return a.Wall - b.Wall })
 	for _, l := range lists {
@@ -89,8 +98,70 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 			w.Lists = append(w.Lists, v)
 		}
 	}
+	w.Topic = ""
+	if agenda := agendaOf(cards); agenda != nil {
+		w.follow(agenda, cards, results.id, r)
+	}
 	if others != nil {
 		w.Lists = append(w.Lists, others)
+	}
+}
+
+// agendaOf returns the agenda that the room uses, or nil.
+func agendaOf(cards []chat.Card) *chat.Card {
+	for i := len(cards) - 1; i >= 0; i-- {
+		if c := &cards[i]; c.Type == chat.CardAgenda && !c.Unofficial && !c.Closed {
+			return c
+		}
+	}
+	return nil
+}
+
+// chairsChoice returns the id of what the chair has put on the projector, and whether that is a point of the agenda. A draft
+// gives way to its vote, unless the vote was voided or missed the quorum.
+func chairsChoice(agenda *chat.Card) (id string, isPoint bool) {
+	for i := range agenda.Items {
+		switch point := &agenda.Items[i]; {
+		case point.ID != agenda.Shown:
+		case point.Card != "" && point.Verdict != chat.Voided && point.Verdict != chat.NoQuorum:
+			return point.Card, false
+		default:
+			return point.ID, true
+		}
+	}
+	return agenda.Shown, false
+}
+
+// MissingCard returns the id of the card that the chair has put on the projector if cards lack it, and "" otherwise.
+func MissingCard(cards []chat.Card) string {
+	if agenda := agendaOf(cards); agenda != nil {
+		if id, isPoint := chairsChoice(agenda); !isPoint && !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
+			return id
+		}
+	}
+	return ""
+}
+
+// follow adds the current item of the agenda, and shows what its chair has chosen. Without such a choice, the result of an
+// earlier item is removed unless its id is fresh, and the agenda fills an empty screen.
+func (w *Wall) follow(agenda *chat.Card, cards []chat.Card, fresh string, r cardview.Reader) {
+	outline := onWall(agenda, r, mainLines)
+	w.Topic = outline.Current
+	id, isPoint := chairsChoice(agenda)
+	at := slices.IndexFunc(cards, func(c chat.Card) bool { return c.ID == id })
+	switch {
+	case isPoint:
+		w.Poll = cardview.OfPoint(agenda, id, r)
+	case at >= 0 && cardview.TypeSpecs[cards[at].Type].List != nil:
+		rest := slices.DeleteFunc(w.Lists, func(v *cardview.View) bool { return v.Type == cards[at].Type })
+		w.Poll, w.Lists = nil, slices.Insert(rest, 0, onWall(&cards[at], r, chosenLines))
+	case at >= 0:
+		w.Poll = onWall(&cards[at], r, mainLines)
+	case w.Poll != nil && w.Poll.Closed && w.Poll.Topic != w.Topic && w.Topic != "" && w.Poll.ID != fresh:
+		w.Poll = nil
+	}
+	if w.Poll == nil && len(w.Lists) == 0 {
+		w.Poll = outline
 	}
 }
 
@@ -100,8 +171,8 @@ func yields(c, other *chat.Card) bool {
 	return c.Unofficial && other != nil && !other.Unofficial && !other.Closed && !other.Abandoned
 }
 
-// isOther reports whether c is a decision that no administrator opened.
-func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
+// isOther reports whether c is a decision or an election that no administrator opened.
+func isOther(c *chat.Card) bool { return (c.Majority != "" || c.Tally != nil) && c.Unofficial }
 
 // othersOf lists the newest decisions that no administrator opened, by author and title, or returns nil if there are
 // none. The list has no verdicts, because the author also chose who may vote.
@@ -130,17 +201,25 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 		return nil
 	}
 	bare := *c
-	bare.Missing, bare.Items = nil, slices.Clone(c.Items)
+	bare.Missing, bare.Items, bare.Text = nil, slices.Clone(c.Items), cardview.Excerpt(c.Text)
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
+		if bare.Items[i].Parent != "" {
+			bare.Items[i].Text, _ = card.SplitMotion(bare.Items[i].Text)
+		}
 	}
 	v := cardview.WithAllNames(&bare, r)
-	v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
+	if v == nil {
+		return nil
+	}
+	if cardview.TypeSpecs[c.Type].List != nil {
+		v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
+	}
 	if more := len(v.Items) - lines; more > 0 {
 		rest := r.Lang.Tr(phrase.ProjectorMore, locale.Args{"Count": r.Lang.Number(uint64(more))})
 		v.Items = append(v.Items[:lines], cardview.Item{ID: "more", Text: rest, Faint: true})
 	}
-	if c.Type != chat.CardPoll {
+	if !c.Type.IsVote() {
 		v.Notes = nil
 	}
 	if c.Unofficial {

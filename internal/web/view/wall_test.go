@@ -74,3 +74,33 @@ func TestOnlyAnAdministratorsDecisionIsTheWalls(t *testing.T) {
 		t.Errorf("Eve's poll is headed %q", w.Poll.Kind)
 	}
 }
+
+func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
+	cards := []chat.Card{
+		{ID: "agenda", CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{
+			{ID: "1", Number: 1, Text: "Roof", Now: true}, {ID: "draft", Parent: "1", Text: "Mend it\nWith slate."}, {ID: "2", Number: 2, Text: "Other"},
+		}},
+		{ID: "roll", CardSpec: chat.CardSpec{Type: chat.CardRoll}, Roll: &chat.Roll{}},
+	}
+	shows := func(chosen, topic, want string) {
+		t.Helper()
+		var w Wall
+		cards[0].Shown = chosen
+		if w.SetCards(cards, &Results{}, cardview.Reader{Lang: locale.English}); w.Topic != topic || w.Poll.ID != want {
+			t.Errorf("with %q chosen, the wall shows %s under %q, want %s", chosen, w.Poll.ID, w.Topic, want)
+		}
+	}
+	shows("", "1. Roof", "agenda")
+	shows("roll", "1. Roof", "roll")
+	shows("draft", "1. Roof", "draft")
+	shows("old", "1. Roof", "agenda")
+	if id := MissingCard(cards); id != "old" {
+		t.Errorf("the missing card is %q", id)
+	}
+	cards[0].Items[1].Card = "vote"
+	cards = append(cards, chat.Card{ID: "vote", CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Closed: true, Verdict: chat.Carried, Roll: &chat.Roll{}, Tally: &chat.Tally{}})
+	shows("draft", "1. Roof", "vote")
+	shows("", "1. Roof", "vote")
+	cards[0].Items[0].Now, cards[0].Items[2].Now = false, true
+	shows("", "2. Other", "agenda")
+}

@@ -1,6 +1,7 @@
 package cards
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -37,6 +38,42 @@ type Bar struct {
 	floor     string // name of the current speaker on another card
 	floorTime string
 	floorDial timerText
+
+	current, alert *strip // see cardview.View
+}
+
+// strip is a line of text across the bar that is hidden while it is empty.
+type strip struct {
+	kit.Paint
+	text string
+}
+
+func newStrip(ground fyne.ThemeColorName, ink func() kit.Ink, pad float32) *strip {
+	l := &strip{}
+	l.Min.Height = ink().Height() + 2*pad
+	l.Place = func(size fyne.Size) []fyne.CanvasObject {
+		s := &kit.Sketch{}
+		s.Add(canvas.NewRectangle(theme.Color(ground)), 0, 0, size.Width, size.Height)
+		s.Label(l.text, ink(), kit.PadEdge, pad, size.Width-2*kit.PadEdge)
+		return s.Objects
+	}
+	l.ExtendBaseWidget(l)
+	l.Hide()
+	return l
+}
+
+// set reports whether the strip has appeared or disappeared.
+func (l *strip) set(text string) bool {
+	was := l.text
+	if l.text = text; text != was {
+		kit.SetVisible(l, text != "")
+		l.Refresh()
+	}
+	return (was == "") != (text == "")
+}
+
+func alertInk() kit.Ink {
+	return kit.Ink{Size: 1.6 * kit.TextSizeBody, Color: theme.ColorNameForegroundOnPrimary, Bold: true}
 }
 
 func newBar(d *Controller) *Bar {
@@ -44,7 +81,8 @@ func newBar(d *Controller) *Bar {
 	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: d.ShowOpen}
 	b.Line.ExtendBaseWidget(b.Line)
 	line := container.NewBorder(nil, nil, nil, container.NewCenter(container.NewHBox(b.Action, b.All)), b.Line)
-	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(0, 0, kit.PadEdge, 8, line), widget.NewSeparator()))
+	b.current, b.alert = newStrip(theme.ColorNameHover, headingInk, gap/2), newStrip(theme.ColorNamePrimary, alertInk, 2*gap)
+	b.Root = container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, b.current, kit.Padded(0, 0, kit.PadEdge, 8, line), b.alert, widget.NewSeparator()))
 	b.Root.Hide()
 	return b
 }
@@ -55,7 +93,7 @@ func (b *Bar) MakeWay(away bool) {
 	b.controller.Update()
 }
 
-// set updates the bar from the open cards and reports whether its visibility changed.
+// set updates the bar from the open cards and reports whether its visibility or height changed.
 func (b *Bar) set(docked []*cardview.View) bool {
 	was := b.Root.Visible()
 	if len(docked) == 0 || b.away {
@@ -65,6 +103,14 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	}
 	at := slices.IndexFunc(docked, func(v *cardview.View) bool { return v.Due || firstAction(v) != nil })
 	v := docked[max(at, 0)]
+	var current, alert string
+	for _, o := range docked {
+		if alert = cmp.Or(alert, o.Alert); o != v {
+			current = cmp.Or(current, o.Current)
+		}
+	}
+	resized := b.current.set(current)
+	resized = b.alert.set(alert) || resized
 	clock := b.controller.LocalState(v).clock
 	floor, floorTime := "", ""
 	if i := slices.IndexFunc(docked, func(o *cardview.View) bool { return o != v && speaker(o) != nil }); i >= 0 {
@@ -72,7 +118,7 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	}
 	sameRoom := floor == b.floor && (clock == "") == (b.clock == "") && (floorTime == "") == (b.floorTime == "")
 	b.clock, b.floor, b.floorTime = clock, floor, floorTime
-	if v == b.view && len(docked) == b.count {
+	if v == b.view && len(docked) == b.count && !resized {
 		b.dial.set(clock)
 		b.floorDial.set(floorTime)
 		if !sameRoom {
@@ -83,7 +129,7 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	b.view, b.count = v, len(docked)
 	a := firstAction(v)
 	label, primary := kit.Tr(phrase.PollVote), true // by default, open the card so that the user can pick an option
-	b.Action.OnTapped = func() { b.controller.Show(v.ID) }
+	b.Action.OnTapped = func() { b.controller.showDue(v) }
 	if a != nil {
 		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {
 			b.controller.do(v, a)
@@ -97,14 +143,14 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	kit.SetVisible(b.Action, a != nil || v.Due)
 	b.Root.Show()
 	b.Root.Refresh()
-	return !was
+	return !was || resized
 }
 
 // firstAction returns the first action of v that makes a move and needs neither selected options nor a
-// confirmation, or nil.
+// confirmation, or nil. The primary action of a card that is due may need a confirmation.
 func firstAction(v *cardview.View) *cardview.Action {
 	for i := range v.Actions {
-		if a := &v.Actions[i]; a.Do != "" && a.Sure == "" && a.Needs != cardview.NeedsChoices {
+		if a := &v.Actions[i]; a.Do != "" && (a.Sure == "" || a.Primary && v.Due) && a.Needs != cardview.NeedsChoices {
 			return a
 		}
 	}

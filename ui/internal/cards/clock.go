@@ -50,7 +50,7 @@ func (d *Controller) scheduleRedraw(at time.Time) {
 // speaker returns the item of the current speaker, or nil.
 func speaker(v *cardview.View) *cardview.Item {
 	for i := range v.Items {
-		if s := &v.Items[i]; s.EndsMS != 0 || s.Strong && s.Mark == "" && !v.Closed {
+		if s := &v.Items[i]; s.EndsMS != 0 || s.Strong && s.Mark == "" && !v.Closed && v.Current == "" {
 			return s
 		}
 	}
@@ -91,7 +91,7 @@ func (c *timerText) set(clock string) {
 // Tick updates the countdown in place from look. It reports false if anything else has changed, in which case
 // the card must be redrawn.
 func (d *Drawing) Tick(look LocalState) bool {
-	if d == nil || look.ticks != d.look.ticks {
+	if d == nil || look.ticks != d.look.ticks || look.ballot != d.look.ballot {
 		return false
 	}
 	d.dial.set(look.clock)

@@ -8,6 +8,8 @@ package cards
 import (
 	"context"
 	"maps"
+	"math/bits"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -41,18 +43,19 @@ type Controller struct {
 	shown *present.Snapshot     // the currently displayed snapshot
 	send  func(chat.Draft) bool // queues a move; false if the queue is full
 
-	ticks map[string]uint32 // by card ID: bitmask of options checked but not yet submitted
-	panel *panel            // the cards dialog; nil unless open
-	asked *question         // the most recent confirmation dialog, or nil
-	wakes map[int64]bool    // Unix times with a scheduled redraw
-	later func(time.Duration, func())
+	ticks   map[string]uint64 // by card ID: bitmask of options checked but not yet submitted
+	ballots map[string]int    // by card ID: index of the ballot on screen
+	panel   *panel            // the cards dialog; nil unless open
+	asked   *question         // the most recent confirmation dialog, or nil
+	wakes   map[int64]bool    // Unix times with a scheduled redraw
+	later   func(time.Duration, func())
 }
 
 // New returns a [Controller] for the room that is open in shown.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Controller {
 	d := &Controller{
 		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
-		node: node, shown: shown, send: say, ticks: map[string]uint32{}, wakes: map[int64]bool{},
+		node: node, shown: shown, send: say, ticks: map[string]uint64{}, ballots: map[string]int{}, wakes: map[int64]bool{},
 		later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
 	d.cards, _ = node.(chat.Cards)
@@ -63,10 +66,11 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 // Update updates the bar and any open dialogs from the snapshot. It reports whether the bar's visibility
 // changed.
 func (d *Controller) Update() bool {
-	maps.DeleteFunc(d.ticks, func(id string, ticks uint32) bool {
+	maps.DeleteFunc(d.ticks, func(id string, ticks uint64) bool {
 		v := d.shown.Cards.ByID[id]
-		return v == nil || chosen(v) == ticks
+		return v == nil || chosen(v.WithBallot(d.ballots[id])) == ticks
 	})
+	maps.DeleteFunc(d.ballots, func(id string, _ int) bool { return d.shown.Cards.ByID[id] == nil })
 	if d.panel != nil {
 		d.panel.update()
 	}
@@ -90,9 +94,9 @@ func (d *Controller) LocalState(v *cardview.View) LocalState {
 	}
 	ticks, ok := d.ticks[v.ID]
 	if !ok {
-		ticks = chosen(v)
+		ticks = chosen(v.WithBallot(d.ballots[v.ID]))
 	}
-	return LocalState{ticks: ticks, clock: d.clock(v)}
+	return LocalState{ticks: ticks, ballot: d.ballots[v.ID], clock: d.clock(v)}
 }
 
 // Press performs the action of the clickable region s of v. If that opens a menu, at is the menu's position
@@ -102,8 +106,12 @@ func (d *Controller) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	case s.action != nil:
 		d.do(v, s.action)
 	case s.tick != 0:
-		d.ticks[v.ID] = d.LocalState(v).ticks ^ s.tick
-		d.Redraw()
+		if ticks := d.LocalState(v).ticks ^ s.tick; v.Seats == 0 || bits.OnesCount64(ticks) <= v.Seats {
+			d.ticks[v.ID] = ticks
+			d.Redraw()
+		}
+	case s.ballot != 0:
+		d.showBallot(v, s.ballot-1)
 	case s.all:
 		d.Show(v.ID)
 	default:
@@ -120,9 +128,32 @@ func (d *Controller) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	}
 }
 
+// showBallot shows another of the user's ballots, and discards the ticks that were not sent.
+func (d *Controller) showBallot(v *cardview.View, i int) {
+	if d.ballots[v.ID] != i {
+		d.ballots[v.ID] = i
+		delete(d.ticks, v.ID)
+		d.Redraw()
+	}
+}
+
+// showDue opens v in a dialog, at the first ballot that the user has not cast.
+func (d *Controller) showDue(v *cardview.View) {
+	d.showBallot(v, max(slices.IndexFunc(v.Ballots, func(b cardview.Ballot) bool { return len(b.Chosen) == 0 }), 0))
+	d.Show(v.ID)
+}
+
 func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 	move := a.Draft(d.shown.Room, v.ID)
 	move.Username = d.shown.View.Username
+	at := d.ballots[v.ID]
+	if a.Do == chat.DoVote && at < len(v.Ballots) {
+		move.Move.For = v.Ballots[at].For
+	}
+	if a.Do == chat.DoVote && a.Needs == "" { // abstaining or retracting replaces the ticks
+		delete(d.ticks, v.ID)
+		defer d.Redraw()
+	}
 	switch a.Needs {
 	case cardview.NeedsChoices:
 		ticks := d.LocalState(v).ticks
@@ -131,7 +162,7 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 				move.Move.Choices = append(move.Move.Choices, i+1)
 			}
 		}
-		if ticks != chosen(v) {
+		if ticks != chosen(v.WithBallot(at)) {
 			d.sendMove(move)
 		}
 	case cardview.NeedsText:
@@ -146,6 +177,8 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 		d.saveCSV(v, a)
 	case cardview.NeedsPage:
 		d.savePage(v, a)
+	case cardview.NeedsDialog:
+		// CHAIR
 	default:
 		if a.Sure == "" {
 			d.sendMove(move)

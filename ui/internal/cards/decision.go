@@ -18,24 +18,40 @@ import (
 var majorities = []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous}
 
 func (d *Controller) askDecision() {
-	room := d.shown.Room
-	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) { return d.node.Members(ctx, room) }, func(members []chat.Member, err error) {
+	room, lang := d.shown.Room, kit.Lang()
+	var rollNote string
+	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Member, error) {
+		rollNote = cardview.RollNote(ctx, d.cards, room, lang)
+		return d.node.Members(ctx, room)
+	}, func(members []chat.Member, err error) {
 		if err != nil {
 			d.Refused(err)
 		} else if d.shown.Room == room {
-			d.showDecision(members)
+			d.showDecision(members, rollNote)
 		}
 	})
 }
 
-func (d *Controller) showDecision(members []chat.Member) {
+// showDecision opens the form for a decision. If the room has a roll, rollNote takes the place of the voters and the quorum.
+func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 	f := d.newForm(chat.CardPoll, phrase.MeetNewDecision, phrase.MeetProposal, "")
 	f.spec.Majority = chat.MajoritySimple
 	people, silent := votersOf(members, d.shown.View.Username)
 	quorum, wrong := kit.NewEntry(kit.Tr(phrase.MeetQuorumHint)), kit.NewRemark()
 	quorum.OnChanged, quorum.OnSubmitted, wrong.OnSize = func(string) { wrong.Set("", false) }, func(string) { f.Action.OnTapped() }, f.fit
 	majority := kit.Selection(majorities, f.spec.Majority, func(m chat.Majority) string { return kit.Tr(cardview.Majorities[m]) }, func(m chat.Majority) { f.spec.Majority = m })
-	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority), kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum))), wrong.Text)
+	f.add(kit.Labelled(kit.Tr(phrase.MeetMajority), majority))
+	if rollNote != "" {
+		f.add(kit.Small(rollNote))
+		_, start := f.voting(d.Calls.Now)
+		f.fill = func() bool {
+			start()
+			return true
+		}
+		f.show()
+		return
+	}
+	f.add(kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum))), wrong.Text)
 	_, start := f.voting(d.Calls.Now)
 	f.add(kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))))
 	if len(silent) > 0 {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"image/color"
+	"math/bits"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -40,9 +41,10 @@ func Width() float32 { return 24 * kit.TextSizeBody }
 // LocalState is the window-local state of a card, which is not part of its cardview.View. The checked options and
 // the countdown do not affect the card's size.
 type LocalState struct {
-	ticks uint32 // bitmask of checked items
-	clock string
-	whole bool // expanded to show all items
+	ticks  uint64 // bitmask of checked items
+	ballot int    // index of the ballot on screen, for the holder of proxies
+	clock  string
+	whole  bool // expanded to show all items
 }
 
 // Drawing is a card laid out at a given width.
@@ -55,7 +57,7 @@ type Drawing struct {
 	dial timerText
 }
 
-// Spot is a clickable region of a Drawing. One of its last four fields is set.
+// Spot is a clickable region of a Drawing. One of its last five fields is set.
 type Spot struct {
 	At    fyne.Position
 	Size  fyne.Size
@@ -64,7 +66,8 @@ type Spot struct {
 
 	action *cardview.Action
 	menu   []cardview.Action
-	tick   uint32 // the bit of the item to toggle
+	tick   uint64 // the bit of the item to toggle
+	ballot int    // the number of the ballot to show, counting from 1
 	all    bool
 }
 
@@ -85,14 +88,26 @@ func bold(c fyne.ThemeColorName) kit.Ink {
 
 // Draw draws a view. Y of the result is its height.
 func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
+	v = v.WithBallot(look.ballot)
 	d := &Drawing{Sketch: kit.Sketch{Width: width}, view: v, look: look}
 	head := width
 	if len(v.More) > 0 {
 		head -= sizeMenu
 	}
+	if v.Topic != "" {
+		d.Prose(v.Topic, headingInk(), 0, head)
+	}
 	d.Prose(v.Kind, small(kit.ColorClock), 0, head)
 	d.Prose(v.Title, bold(kit.ColorText), 0, head)
 	d.Y += gap / 2
+	if v.Text != "" {
+		d.Prose(v.Text, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, 0, width)
+		d.Y += gap / 2
+	}
+	if v.Read != nil {
+		d.link(v.Read.Label, Spot{key: "read", action: v.Read})
+	}
+	d.ballots()
 	d.items()
 	d.Y += gap / 2
 	if v.Verdict != "" {
@@ -124,24 +139,63 @@ func (d *Drawing) items() {
 	if len(items) > 0 && (items[0].Bar || items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
 		most = maxChoices
 	}
-	if !d.look.whole && len(items) > most+1 { // the "show all" link takes as much space as one item
+	if !d.look.whole && d.view.Seats == 0 && len(items) > most+1 { // the "show all" link takes as much space as one item, and must hide no candidate
 		items = items[:most]
 	}
 	for i := range items {
 		d.item(&items[i], 1<<i)
 	}
 	if all := len(d.view.Items); len(items) < all {
-		ink := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}
-		d.Label(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), ink, 0, d.Y+gap/2, d.Width)
-		d.spot(Spot{key: "all", all: true}, 0, d.Y, d.Width, ink.Height()+gap)
-		d.Y += ink.Height() + gap
+		d.link(kit.Tr(phrase.MeetShowAll, locale.Args{"Count": kit.Lang().Number(uint64(all))}), Spot{key: "all", all: true})
+	}
+	if d.view.Seats > 0 && takesChoices(d.view) {
+		count := kit.Tr(phrase.ElectionChosen, locale.Args{"Some": bits.OnesCount64(d.look.ticks), "All": d.view.Seats})
+		if d.look.ballot < len(d.view.Ballots) {
+			count = d.view.Ballots[d.look.ballot].Label + " · " + count
+		}
+		d.Label(count, headingInk(), 0, d.Y, d.Width)
+		d.Y += headingInk().Height()
 	}
 }
 
-func (d *Drawing) item(item *cardview.Item, bit uint32) {
+func headingInk() kit.Ink {
+	return kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}
+}
+
+// link draws a line of clickable text.
+func (d *Drawing) link(text string, s Spot) {
+	ink := kit.Ink{Size: kit.TextSizeBody, Color: theme.ColorNameHyperlink}
+	d.Label(text, ink, 0, d.Y+gap/2, d.Width)
+	d.spot(s, 0, d.Y, d.Width, ink.Height()+gap)
+	d.Y += ink.Height() + gap
+}
+
+// ballots draws a tab for each ballot of the holder of proxies, two to a line.
+func (d *Drawing) ballots() {
+	wide, high := (d.Width-gap)/2, kit.TextHeight(kit.TextSizeSmall)+12
+	for i, b := range d.view.Ballots {
+		if i%2 == 0 {
+			d.Y += high + gap
+		}
+		ground, ink := theme.ColorNamePressed, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText, Bold: true}
+		if i == d.look.ballot {
+			ground, ink.Color = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
+		}
+		x, y, tick := float32(i%2)*(wide+gap), d.Y-high-gap/2, float32(0)
+		d.patch(ground, radius, x, y, wide, high)
+		if len(b.Chosen) > 0 {
+			tick = high / 2
+			d.icon(theme.ConfirmIcon(), ink.Color, x+gap/2, y+high/4, tick)
+		}
+		d.Centred(b.Label, ink, x+(wide+tick)/2, y+6, wide-tick-gap)
+		d.spot(Spot{key: "ballot " + b.For, ballot: i + 1}, x, y, wide, high)
+	}
+}
+
+func (d *Drawing) item(item *cardview.Item, bit uint64) {
 	if item.Heading != "" {
 		d.Y += gap / 2
-		d.Prose(item.Heading, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, 0, d.Width)
+		d.Prose(item.Heading, headingInk(), 0, d.Width)
 	}
 	top := d.Y
 	d.Y += gap * 2 / 3
@@ -153,6 +207,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 		ink.Color = theme.ColorNameHyperlink
 	}
 	left, least := d.mark(item, bit, ink.Height())
+	left += float32(item.Indent) * 3 * gap
 	right := d.Width
 	if len(item.More) > 0 {
 		right -= sizeMenu + gap
@@ -167,7 +222,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 		d.Y += 7
 	}
 	detail := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}
-	if item.Bar && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // reserve exactly one line for the voters' names
+	if item.Bar && item.Mark != "" && d.view.Seats == 0 && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // reserve exactly one line for the voters' names
 		d.Label(item.Detail, detail, left, d.Y, right-left)
 		d.Y += detail.Height()
 	} else if item.Detail != "" {
@@ -185,7 +240,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint32) {
 
 // mark draws the control in front of an item. It returns the x where the item's text begins, and the y that
 // the item must extend to (0 if none).
-func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bottom float32) {
+func (d *Drawing) mark(item *cardview.Item, bit uint64, line float32) (left, bottom float32) {
 	y := d.Y + (line-sizeMark)/2
 	switch {
 	case item.Grade == cardview.Right:
@@ -197,7 +252,7 @@ func (d *Drawing) mark(item *cardview.Item, bit uint32, line float32) (left, bot
 		}
 	case item.Mark == cardview.MarkRadio:
 		if item.Chosen || item.Tap != nil {
-			d.Check(fyne.NewPos(0, y), item.Chosen)
+			d.Check(fyne.NewPos(0, y), item.Chosen && d.look.ticks == 0) // ticks replace an abstention
 		}
 	case item.Mark == cardview.MarkCheck:
 		open := takesChoices(d.view)
@@ -242,7 +297,7 @@ func (d *Drawing) figure(item *cardview.Item, ink kit.Ink, right float32) float3
 	case item.Mark == cardview.MarkUpvote || item.Count == "":
 		return 0
 	}
-	wide := d.RightAligned(item.Count, bold(kit.ColorText), right, d.Y) + gap
+	wide := d.RightAligned(item.Count, bold(ink.Color), right, d.Y) + gap
 	if item.Share != "" {
 		share := small(kit.ColorClock)
 		wide += d.RightAligned(item.Share, share, right-wide, d.Y+ink.Height()-share.Height()-1) + gap
@@ -331,11 +386,11 @@ func takesChoices(v *cardview.View) bool {
 }
 
 // chosen returns a bitmask of the items that the user has voted for.
-func chosen(v *cardview.View) (bits uint32) {
+func chosen(v *cardview.View) (ticks uint64) {
 	for i := range v.Items {
 		if v.Items[i].Mark == cardview.MarkCheck && v.Items[i].Chosen {
-			bits |= 1 << i
+			ticks |= 1 << i
 		}
 	}
-	return bits
+	return ticks
 }

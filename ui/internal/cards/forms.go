@@ -169,6 +169,15 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 			f.spec.Last, covers = selected[n-1].ID, kit.Tr(phrase.MeetFromTo, ends)
 		}
 	}
+	for _, line := range []struct {
+		label string
+		value *string
+	}{{phrase.MeetPlace, &f.spec.Place}, {phrase.MeetChair, &f.spec.ChairName}, {phrase.MeetSecretary, &f.spec.Secretary}} {
+		entry := kit.NewEntry("")
+		entry.OnChanged, entry.OnSubmitted = func(text string) { *line.value = text }, func(string) { f.Action.OnTapped() }
+		f.add(kit.Setting(kit.Tr(line.label), kit.WheelPast(entry)))
+	}
+	f.toggle(phrase.MeetConversation, "", &f.spec.Conversation)
 	f.add(kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(how+kit.Tr(phrase.MeetEvidence)))
 	f.show()
 }

@@ -22,11 +22,13 @@ export async function submit(draft: Omit<Draft, "written">): Promise<Refusal | u
   return error;
 }
 
-/** Returns the ids of the items that the user has chosen, with pending moves applied optimistically. */
-export function chosenIn(card: Card): string[] {
-  let chosen = (card.items ?? []).filter((item) => item.chosen).map((item) => item.id);
-  for (const { do: does, choices = [], item = "" } of card.closed ? [] : movesOn(card.id)) {
-    if (does === "vote") chosen = choices.map(String);
+/** Returns the ids of the items that the user has chosen on a ballot, with pending moves applied optimistically. */
+export function chosenIn(card: Card, at: number): string[] {
+  const { items = [] } = card;
+  const ballot = card.ballots?.[at];
+  let chosen = ballot ? (ballot.chosen ?? []) : items.filter((item) => item.chosen).map((item) => item.id);
+  for (const { do: does, choices = [], item = "", abstain, for: giver } of card.closed ? [] : movesOn(card.id)) {
+    if (does === "vote" && giver === ballot?.for) chosen = (abstain ? [items.length] : choices).map(String);
     else if (does === "upvote") chosen = [...chosen, item];
     else if (does === "unvote") chosen = chosen.filter((id) => id !== item);
   }

@@ -96,10 +96,11 @@ export async function post(
   if (file) await putBlob(draft.clientId, file);
   store(item);
   items.push(item);
-  // A vote replaces unsent votes on the same card, so that they do not delay it.
+  // A vote replaces unsent votes on the same ballot, so that they do not delay it.
   if (draft.move?.do === "vote")
     items
       .filter((old) => old !== item && !old.taken && old.draft.move?.do === "vote" && old.draft.replyTo === draft.replyTo)
+      .filter((old) => old.draft.move?.for === draft.move?.for)
       .forEach(drop);
   if (!line && draft.kind !== "text") toast(t("PageLater"));
   update();

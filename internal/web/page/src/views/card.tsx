@@ -28,32 +28,44 @@ export interface CardProps {
 }
 
 interface Handlers {
-  onAction: (action: Action) => void;
+  /** `giver` names the person whose proxy the ballot on screen is. */
+  onAction: (action: Action, giver?: string) => void;
   onShowAll: () => void;
 }
 
 export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handlers) {
   useUpdates();
   const [menu, setMenu] = useState<string>();
-  const { items = [], more = [] } = card;
+  const { items = [], more = [], ballots, seats } = card;
+  // The ballot on screen is at first the next one to cast. It never changes by itself, so a double tap cannot cast another.
+  const [at, setAt] = useState(Math.max(ballots?.findIndex((ballot) => !ballot.chosen) ?? 0, 0));
+  /** The ticks of an election that have not been sent. */
+  const [ticks, setTicks] = useState<string[]>();
   const tabIndex = inRow ? -1 : undefined;
-  // Toggling a checkbox votes immediately, so the action that submits the choices needs no button.
+  // In a poll, toggling a checkbox votes immediately, so the action that submits the choices needs no button.
   const vote = card.actions?.find((action) => action.needs === "choices");
   const actions = card.actions?.filter((action) => action !== vote) ?? [];
-  const chosen = chosenIn(card);
+  const sent = chosenIn(card, at);
+  const chosen = (vote && ticks) || sent;
+  const ticked = items.filter((item) => item.mark === "check" && chosen.includes(item.id)).map((item) => item.id);
   const options = items.some(({ mark, bar }) => bar || mark === "radio" || mark === "check");
   const waits = waitsOn(card.id);
   const shown = inRow && !options ? items.slice(0, rowItems) : items;
   const run = (action: Action) => {
-    onAction(action);
+    onAction(action, action.do === "vote" ? ballots?.[at]?.for : undefined);
+    if (action.do === "vote") setTicks(undefined);
     setMenu(undefined);
   };
   // Read the current choices again, because a second tap may arrive before the first is rendered.
   const toggled = (id: string) => {
-    const now = chosenIn(card);
+    const now = chosenIn(card, at);
     return items.flatMap((item, i) => (now.includes(item.id) !== (item.id === id) ? i + 1 : []));
   };
   const tapOf = ({ id, mark, tap }: CardItem) => {
+    if (mark === "check" && vote && seats) {
+      if (ticked.includes(id)) return () => setTicks(ticked.filter((other) => other !== id));
+      return ticked.length < seats ? () => setTicks([...ticked, id]) : undefined;
+    }
     if (mark === "check" && vote) return () => run({ ...vote, choices: toggled(id) });
     return tap && (() => run(mark === "upvote" ? { ...tap, do: chosen.includes(id) ? "unvote" : "upvote" } : tap));
   };
@@ -85,13 +97,35 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
         {more.length > 0 && opener("", card.title || card.kind)}
       </div>
       {menu === "" && <div class="buttons">{buttons(more)}</div>}
+      <Wording card={card} />
+      {card.read && buttons([card.read])}
+      {ballots && (
+        <div class="buttons ballots">
+          {ballots.map(({ label }, i) => (
+            <button
+              key={label}
+              type="button"
+              class={i === at ? "button primary" : "button"}
+              aria-pressed={i === at}
+              tabIndex={tabIndex}
+              onClick={() => {
+                setAt(i);
+                setTicks(undefined);
+              }}
+            >
+              {chosenIn(card, i).length > 0 && "✓ "}
+              {label}
+            </button>
+          ))}
+        </div>
+      )}
       {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label */}
       <div role={items[0]?.mark === "radio" ? "radiogroup" : "group"} aria-label={card.title || card.kind}>
         {shown.map((item) => (
           <div key={item.id}>
             {item.heading && <small class="heading">{item.heading}</small>}
             <div class="listed">
-              <Item item={item} chosen={chosen.includes(item.id)} tap={tapOf(item)} tabIndex={tabIndex} />
+              <Item item={item} stable={!seats} chosen={chosen.includes(item.id)} tap={tapOf(item)} tabIndex={tabIndex} />
               {item.more && opener(item.id, item.text)}
             </div>
             {menu === item.id && item.more && <div class="buttons">{buttons(item.more)}</div>}
@@ -103,9 +137,25 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
           {t("MeetShowAll", { Count: items.length })}
         </button>
       )}
+      {vote && seats && (
+        <div class="listed casting">
+          <p class="grows" aria-live="polite">
+            <b>{ballots?.[at]?.label}</b> {t("ElectionChosen", { Some: ticked.length, All: seats })}
+          </p>
+          <button
+            type="button"
+            class="button primary"
+            tabIndex={tabIndex}
+            disabled={!ticks?.length}
+            onClick={() => run({ ...vote, choices: ticked.map(Number) })}
+          >
+            {!ticks && sent.length > 0 && !waits ? t("PollYouVoted") : vote.label}
+          </button>
+        </div>
+      )}
       {options && !card.closed && (
         <p class={waits ? "own muted" : "own accent"} aria-live="polite">
-          {waits ? t("PageWaits") : chosen.length > 0 && !card.warning && t("PollYouVoted")}
+          {waits ? t("PageWaits") : sent.length > 0 && !card.warning && !(vote && seats) && t("PollYouVoted")}
         </p>
       )}
       <Outcome card={card} />
@@ -119,12 +169,20 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
 
 export const Heading = ({ card }: { card: Card }) => (
   <div class="grows">
+    {card.topic && <small class="heading">{card.topic}</small>}
     <small>{card.kind}</small>
     <p class="title" dir="auto">
       {card.title}
     </p>
   </div>
 );
+
+export const Wording = ({ card }: { card: Card }) =>
+  card.text ? (
+    <p class="wording" dir="auto">
+      {card.text}
+    </p>
+  ) : null;
 
 export const Outcome = ({ card }: { card: Card }) => (
   <div class="outcome">
@@ -138,7 +196,16 @@ export const Outcome = ({ card }: { card: Card }) => (
   </div>
 );
 
-function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean; tap?: () => void; tabIndex?: number }) {
+interface ItemProps {
+  item: CardItem;
+  chosen: boolean;
+  /** Reserve a line for voters' names, so that checking an option does not shift the next one. */
+  stable: boolean;
+  tap?: () => void;
+  tabIndex?: number;
+}
+
+function Item({ item, chosen, stable, tap, tabIndex }: ItemProps) {
   const control = { tabIndex, onClick: tap, "aria-disabled": !tap };
   if (!item.mark) return <ItemLines item={item} />;
   if (item.mark === "upvote") {
@@ -158,8 +225,7 @@ function Item({ item, chosen, tap, tabIndex }: { item: CardItem; chosen: boolean
       </>
     );
   }
-  // Reserve a line for voters' names, so that checking an option does not shift the next one.
-  const keepsRoom = item.mark === "check" && item.bar && tap;
+  const keepsRoom = stable && item.mark === "check" && item.bar && tap;
   // Use buttons, because with native radio inputs the arrow keys would cast a vote for each option they pass.
   const marked = { role: item.mark === "radio" ? "radio" : "checkbox", "aria-checked": chosen } as const;
   return (
@@ -177,7 +243,10 @@ export function Mark({ item: { grade }, chosen }: { item: CardItem; chosen?: boo
 }
 
 export const ItemLines = ({ item }: { item: CardItem }) => (
-  <span class={`says ${item.strong ? "strong" : ""} ${item.faint ? "muted" : ""} ${item.grade ?? ""}`}>
+  <span
+    class={`says ${item.strong ? "strong" : ""} ${item.faint ? "muted" : ""} ${item.grade ?? ""}`}
+    style={{ marginInlineStart: `${item.indent ?? 0}em` }}
+  >
     <span class="top">
       <bdi class="grows">{item.text}</bdi> {item.count && <b>{item.count}</b>} {item.share && <small>{item.share}</small>}
       {item.ends && <Countdown ends={item.ends} />}

@@ -9,27 +9,29 @@ import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
 import { t } from "../words";
 import { CardBody, type CardProps, Closing, Countdown, useUpdates } from "./card";
+import { openMenu } from "./dialog";
 import { IconButton } from "./icons";
 import { saveFile } from "./save";
 import { useAnswer } from "./search";
 import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
 
 const speakingSeconds = [30, 60, 120, 180, 300, 600];
+const vibrationMs = [300, 150, 300];
 
 /** Shows a card and performs the actions that the person chooses on it. */
 export const CardView = ({ room, card, inRow }: CardProps & { room: string }) => (
   <CardBody
     card={card}
     inRow={inRow}
-    onAction={(action) => perform(room, card, action)}
+    onAction={(action, giver) => perform(room, card, action, giver)}
     onShowAll={() => openCards(room, [card.id])}
   />
 );
 
-function perform(room: string, card: Card, action: Action): void {
-  const { label, choices, item, sure } = action;
+function perform(room: string, card: Card, action: Action, giver?: string): void {
+  const { label, choices, item, sure, abstain, totals, cast, path = [] } = action;
   const { id } = card;
-  const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, ...more });
+  const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, abstain, totals, cast, for: giver, ...more });
   const move = (more?: Partial<Move>) => void play(room, id, moveWith(more));
   const needs = {
     choices: () => (sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move) : move()),
@@ -48,6 +50,7 @@ function perform(room: string, card: Card, action: Action): void {
       ),
     reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} />),
     names: () => openSheet(<Names room={room} id={id} title={label} />),
+    dialog: () => openMenu({ menu: "card", room, key: id } as never, { path }),
     csv: () => save("csv", room, id),
     page: () => save("html", room, id),
   };
@@ -160,7 +163,18 @@ export const Missed = ({ room }: { room: string }) => (
 /** Reports whether an action is a move that needs neither selected options nor a confirmation. */
 const direct = (action: Action) => action.do && !action.sure && action.needs !== "choices";
 
-const speakerOf = (card: Card) => card.items?.find((item) => item.ends || (item.strong && !item.mark && !card.closed));
+const speakerOf = (card: Card) =>
+  card.items?.find((item) => item.ends || (item.strong && !item.mark && !card.closed && !card.current));
+
+/** Shows a call that must not be missed, and vibrates when it appears. */
+function Alert({ text }: { text: string }) {
+  useEffect(() => void navigator.vibrate?.(vibrationMs), []);
+  return (
+    <p class="turn" role="alert">
+      {text}
+    </p>
+  );
+}
 
 /** Shows the most urgent card that needs or allows an action by the user. A tap opens all docked cards. */
 export function Dock({ room }: { room: string }) {
@@ -179,30 +193,40 @@ export function Dock({ room }: { room: string }) {
   const floorEnds = floor && speakerOf(floor)?.ends;
   // Keep the dock's height the same for every card, so that voting does not shift the layout under the finger.
   const tall = docked.length > 1 && docked.some(speakerOf);
+  const current = docked.find((other) => other !== card && other.current)?.current;
+  const alert = docked.find((other) => other.alert)?.alert;
   return (
-    <section class={tall ? "dock with-floor" : "dock"} aria-label={t("Meeting")}>
-      <button type="button" class="entry" onClick={open}>
-        <span class="lines marked">
-          <b dir="auto">{card.title || card.kind}</b>
-          <bdi>{card.status}</bdi>
-          {floor && (
-            <small class={floor.due ? "split floor accent" : "split floor"}>
-              <bdi>{floor.status}</bdi> {floorEnds && <Countdown ends={floorEnds} />}
-            </small>
-          )}
-        </span>
-        {ends ? <Countdown ends={ends} /> : card.closes && <Closing at={card.closes} />}
-        {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
-      </button>
-      {label && (
-        <button
-          type="button"
-          class="button primary"
-          onClick={primary && primary.needs !== "choices" ? () => perform(room, card, primary) : open}
-        >
-          <span>{label}</span>
-        </button>
+    <>
+      {current && (
+        <p class="current accent" dir="auto">
+          {current}
+        </p>
       )}
-    </section>
+      <section class={tall ? "dock with-floor" : "dock"} aria-label={t("Meeting")}>
+        <button type="button" class="entry" onClick={open}>
+          <span class="lines marked">
+            <b dir="auto">{card.title || card.kind}</b>
+            <bdi>{card.status}</bdi>
+            {floor && (
+              <small class={floor.due ? "split floor accent" : "split floor"}>
+                <bdi>{floor.status}</bdi> {floorEnds && <Countdown ends={floorEnds} />}
+              </small>
+            )}
+          </span>
+          {ends ? <Countdown ends={ends} /> : card.closes && <Closing at={card.closes} />}
+          {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
+        </button>
+        {label && (
+          <button
+            type="button"
+            class="button primary"
+            onClick={primary && primary.needs !== "choices" ? () => perform(room, card, primary) : open}
+          >
+            <span>{label}</span>
+          </button>
+        )}
+      </section>
+      {alert && <Alert text={alert} />}
+    </>
   );
 }

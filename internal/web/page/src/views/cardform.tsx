@@ -168,9 +168,13 @@ function Poll() {
 function Decision() {
   const [spec, change] = useSpec({ type: "poll", majority: "simple" });
   const { voters } = spec;
-  const people = useAnswer(voters && { call: "voters", room: state.head.room ?? "" });
+  const people = useAnswer({ call: "voters", room: state.head.room ?? "" });
   return (
-    <Form name={t("CardDecision")} spec={spec} lacking={voters?.length === 0}>
+    <Form
+      name={t("CardDecision")}
+      spec={people?.text ? { ...spec, voters: undefined, quorum: 0 } : spec}
+      lacking={!people?.text && voters?.length === 0}
+    >
       <label>
         {t("MeetMajority")}
         <select onChange={(event) => change({ majority: event.currentTarget.value })}>
@@ -180,26 +184,32 @@ function Decision() {
           <option value="unanimous">{t("MajorityUnanimous")}</option>
         </select>
       </label>
-      <label>
-        {t("MeetQuorum")}
-        <input
-          type="number"
-          placeholder={t("MeetQuorumHint")}
-          min={0}
-          max={9999}
-          onInput={(event) => change({ quorum: Number(event.currentTarget.value) })}
-        />
-      </label>
-      <Tick
-        label={`${t("MeetVoters")}: ${t("MeetEverybody")}`}
-        on={!voters}
-        set={(all) => change({ voters: all ? undefined : [] })}
-      />
-      <small>{people?.error ? reason(people.error) : t("MeetVotersWhy")}</small>
-      {voters &&
-        people?.voters?.map(({ key, text }) => (
-          <Tick key={key} label={text} on={voters.includes(key)} set={(on) => change({ voters: toggled(voters, key, on) })} />
-        ))}
+      {people?.text ? (
+        <small>{people.text}</small>
+      ) : (
+        <>
+          <label>
+            {t("MeetQuorum")}
+            <input
+              type="number"
+              placeholder={t("MeetQuorumHint")}
+              min={0}
+              max={9999}
+              onInput={(event) => change({ quorum: Number(event.currentTarget.value) })}
+            />
+          </label>
+          <Tick
+            label={`${t("MeetVoters")}: ${t("MeetEverybody")}`}
+            on={!voters}
+            set={(all) => change({ voters: all ? undefined : [] })}
+          />
+          <small>{people?.error ? reason(people.error) : t("MeetVotersWhy")}</small>
+          {voters &&
+            people?.voters?.map(({ key, text }) => (
+              <Tick key={key} label={text} on={voters.includes(key)} set={(on) => change({ voters: toggled(voters, key, on) })} />
+            ))}
+        </>
+      )}
       <Hiding spec={spec} change={change} />
     </Form>
   );
@@ -215,9 +225,22 @@ function Titled({ type, name, unnamed }: List) {
   );
 }
 
-const Minutes = () => (
-  <Form name={t("CardMinutes")} spec={{ type: "minutes" }}>
-    <small>{t("MeetToday")}</small>
-    <small>{t("MeetEvidence")}</small>
-  </Form>
-);
+function Minutes() {
+  const [spec, change] = useSpec({ type: "minutes" });
+  const field = (label: string, name: keyof CardSpec) => (
+    <label>
+      {label}
+      <input dir="auto" onInput={(event) => change({ [name]: event.currentTarget.value })} />
+    </label>
+  );
+  return (
+    <Form name={t("CardMinutes")} spec={spec}>
+      {field(t("MeetPlace"), "place")}
+      {field(t("MeetChair"), "chairName")}
+      {field(t("MeetSecretary"), "secretary")}
+      <Tick label={t("MeetConversation")} on={spec.conversation} set={(conversation) => change({ conversation })} />
+      <small>{t("MeetToday")}</small>
+      <small>{t("MeetEvidence")}</small>
+    </Form>
+  );
+}

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { state } from "../model/state";
 import type { Card, Wall } from "../protocol";
 import { t } from "../words";
-import { Closing, Heading, ItemLines, Mark, Outcome } from "./card";
+import { Closing, Heading, ItemLines, Mark, Outcome, Wording } from "./card";
 import { Icon } from "./icons";
 import { QR } from "./qr";
 
@@ -21,6 +21,11 @@ export function WallView({ wall }: { wall: Wall }) {
     <main class={main.length > 0 ? "wall" : "wall idle"}>
       <header>
         <h1 dir="auto">{wall.room}</h1>
+        {wall.topic && (
+          <h2 class="accent" dir="auto">
+            {wall.topic}
+          </h2>
+        )}
         <p class="error" role="status">
           {!state.online && t("ProjectorLost")}
         </p>
@@ -68,8 +73,13 @@ function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; 
     <div class={narrow ? "column narrow" : "column"} ref={box}>
       {children}
       {cards.map((card) => (
-        <section key={card.id} class={`card ${card.type}`} aria-label={card.title || card.kind}>
-          <Heading card={card} />
+        <section
+          key={card.id}
+          class={card === state.wall?.poll ? `card poll ${card.type}` : "card"}
+          aria-label={card.title || card.kind}
+        >
+          <Heading card={{ ...card, topic: card.topic === state.wall?.topic ? "" : card.topic }} />
+          <Wording card={card} />
           <div class={(card.items?.length ?? 0) > 8 ? "many" : ""}>
             {card.items?.map((item) => (
               <div key={item.id}>
@@ -82,7 +92,7 @@ function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; 
               </div>
             ))}
           </div>
-          {card.type === "poll" || !card.items ? <Outcome card={card} /> : card.closes && <Closing at={card.closes} />}
+          {card === state.wall?.poll || !card.items ? <Outcome card={card} /> : card.closes && <Closing at={card.closes} />}
         </section>
       ))}
     </div>

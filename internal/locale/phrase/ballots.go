@@ -1,0 +1,68 @@
+package phrase
+
+// Cards of a formal meeting.
+const (
+	CardMotion    = "Motion"
+	CardAmendment = "Amendment"
+	CardElection  = "Election"
+	CardRoll      = "Voter roll"
+	CardAgenda    = "Agenda"
+)
+
+// Motions and elections.
+const (
+	MotionAmends    = "Amendment to “{{.Title}}”"
+	MotionAmended   = "With the carried amendments: {{.Titles}}"
+	MotionRead      = "Read the whole text"
+	ElectionElected = "elected"
+	ElectionTied    = "tied"
+	ElectionRunoff  = "Hold a run-off"
+	ElectionChosen  = "{{.Some}} of {{.All}} chosen"
+	BallotOwn       = "Your ballot"
+	BallotProxy     = "Proxy for {{.Name}}"
+	BallotMissing   = "Still to cast: {{.Names}}"
+	BallotWeight    = "Weight of your vote: {{.Count}}"
+	BallotGuest     = "You are not on the voter roll. You can talk, but not vote."
+	BallotCast      = "Votes cast: {{.Count}}"
+	BallotCastOf    = "Votes cast: {{.Some}} of {{.All}}"
+	BallotVoid      = "Void this vote…"
+	Voided          = "Void"
+	QuorumMet       = "The quorum of {{.Count}} is met"
+	QuorumMissed    = "The quorum of {{.Count}} is not met"
+)
+
+// Paper ballots.
+const (
+	PaperKind      = "on paper"
+	PaperHandIn    = "Vote on paper, and hand your ballot to a teller"
+	PaperTellers   = "Tellers: {{.Names}}"
+	PaperConfirmed = "Tellers who have confirmed: {{.Some}} of {{.All}}"
+	PaperConfirm   = "Confirm the count"
+	PaperSure      = "Are these the totals that you counted? {{.Totals}}"
+	PaperEnter     = "Enter the count…"
+)
+
+// The roll and the agenda.
+const (
+	RollAttending      = "Present or represented: {{.Some}} of {{.All}}"
+	RollAttendingVotes = "Votes present or represented: {{.Some}} of {{.All}}"
+	RollHere           = "present"
+	RollNotHere        = "absent"
+	RollRepresented    = "represented by {{.Name}}"
+	RollDecides        = "The voter roll “{{.Title}}” decides who may vote, with its weights, proxies and quorum."
+	AgendaNotBegun     = "No item has begun"
+	AgendaNow          = "Now: {{.Title}}"
+	AgendaVoting       = "the vote is open"
+	AgendaRead         = "Read the motions"
+	AgendaNext         = "Next item"
+	AgendaNextSure     = "Begin “{{.Title}}”?"
+)
+
+// The form for minutes, and the way to the chair's dialogs.
+const (
+	MeetPlace        = "Place"
+	MeetChair        = "Chair"
+	MeetSecretary    = "Secretary"
+	MeetConversation = "Include the conversation"
+	MeetFormal       = "Chair a meeting…"
+)

@@ -1,0 +1,56 @@
+package cardview
+
+import (
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+)
+
+// drawPaper adds the state of a vote that is counted on paper, and the steps of its chair and its tellers. v must have
+// its items.
+func drawPaper(v *View, c *chat.Card, r Reader, open bool) {
+	t := c.Tally
+	var tellers []string
+	confirmed := 0
+	for i := range t.Tellers {
+		name := nameOf(&t.Tellers[i].Person)
+		if t.Tellers[i].Confirmed {
+			name, confirmed = name+" ✓", confirmed+1
+		}
+		tellers = append(tellers, name)
+	}
+	v.Kind = join(v.Kind, r.tr(phrase.PaperKind))
+	v.Notes = append(v.Notes, r.tr(phrase.PaperTellers, locale.Args{"Names": strings.Join(tellers, ", ")}))
+	if t.Entered {
+		v.Status = r.tr(phrase.PaperConfirmed, locale.Args{"Some": r.number(confirmed), "All": r.number(len(tellers))})
+	} else if !c.Closed {
+		v.Status = r.tr(phrase.PaperHandIn)
+	}
+	if open && t.Entered && slices.ContainsFunc(t.Tellers, func(p chat.Teller) bool { return p.Own && !p.Confirmed }) {
+		attest := Action{Label: r.tr(phrase.PaperConfirm), Do: chat.DoAttest, Cast: t.Cast, Primary: true}
+		var totals []string
+		for i := range c.Items {
+			attest.Totals, totals = append(attest.Totals, c.Items[i].Weight), append(totals, v.Items[i].Text+": "+v.Items[i].Count)
+		}
+		totals = append(totals, r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(t.Cast)}))
+		attest.Sure = r.tr(phrase.PaperSure, locale.Args{"Totals": join(totals...)})
+		v.Actions, v.Due = append(v.Actions, attest), true
+	}
+	switch tally := (Action{Label: r.tr(phrase.PaperEnter), Needs: NeedsDialog, Path: []string{"tally"}}); {
+	case !open || !r.chairs(c):
+	case t.Entered:
+		v.More = append(v.More, tally)
+	default:
+		v.Actions = append(v.Actions, tally)
+	}
+}
+
+// awaitsTellers reports whether c is a paper ballot that cannot be closed yet.
+func awaitsTellers(c *chat.Card) bool {
+	return c.Tally != nil && slices.ContainsFunc(c.Tally.Tellers, func(t chat.Teller) bool { return !t.Confirmed })
+}
+
+func onPaper(c *chat.Card) bool { return c.Tally != nil && len(c.Tally.Tellers) > 0 }

@@ -1,0 +1,12 @@
+package page
+
+import "tertulia/internal/locale/phrase"
+
+// cardWords are the labels for the cards of a formal meeting.
+var cardWords = map[string]string{
+	"ElectionChosen":   phrase.ElectionChosen,
+	"MeetChair":        phrase.MeetChair,
+	"MeetConversation": phrase.MeetConversation,
+	"MeetPlace":        phrase.MeetPlace,
+	"MeetSecretary":    phrase.MeetSecretary,
+}
