@@ -194,3 +194,74 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	h.host.command("rooms", "rename", "Garden club", "Pond club")
 	wall.sees(named("heading", "Pond club"))
 }
+
+func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	wall := h.projector()
+	wall.do("resize", 1920, 1080)
+	bia, caio, guest := h.joins(h.address, "Bia"), h.joins(h.address, "Caio"), h.joins(h.address, "Gil")
+	bia.do("resize", 360, 640)
+	order := func(format string, args ...any) { fmt.Fprintf(h.ana.stdin, format+"\n", args...) }
+	opens := func(title, format string, args ...any) string {
+		order(format, args...)
+		return h.ana.expect(title, 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, title) }).ID
+	}
+	roll := opens("Members", `{"roll":"Members","voters":["Bia","Caio","Dora"],"quorum":2}`)
+	order(`{"present":%q}`, roll)
+	order(`{"proxy":%q,"item":"Dora","holder":"Bia"}`, roll)
+	bia.sees(row("represented by Bia").with(wording("The quorum of 2 is met")))
+	bia.picture("roll")
+	agenda := opens("Annual meeting", `{"agenda":"Annual meeting","items":["The board","The roof"]}`)
+	order(`{"begin":%q}`, agenda)
+	wall.sees(named("heading", "1. The board"), wording("2. The roof"))
+	wall.picture("wall-agenda")
+
+	var candidates []string
+	for i := range 20 {
+		candidates = append(candidates, fmt.Sprintf(`"Candidate %c"`, 'A'+i))
+	}
+	election := opens("Our board", `{"election":"Our board","candidates":[%s],"seats":2}`, strings.Join(candidates, ","))
+	guest.sees(wording("You can talk, but not vote"))
+	ballot := named("dialog", "Meeting")
+	tick := func(letter string) part { return ballot.with(choice("checkbox", "Candidate "+letter)) }
+	bia.taps(dock.with(button("Vote")), tick("A"), tick("B"))
+	bia.sees(ballot.with(wording("2 of 2 chosen")))
+	bia.do("holds", `document.querySelectorAll('.sheet [role="checkbox"][aria-disabled="true"]').length === 18`)
+	bia.isAccessible("an election")
+	bia.picture("election")
+	bia.taps(ballot.with(button("Vote")))
+	bia.sees(ballot.with(saying("status", "Still to cast: Proxy for Dora")))
+	wall.sees(wording("1 of 3 have voted"))
+	bia.taps(ballot.with(button("Proxy for Dora")), tick("A"), tick("T"), ballot.with(button("Vote")))
+	wall.sees(wording("2 of 3 have voted"))
+	bia.taps(button("Close"))
+	caio.taps(choice("radio", "Abstain"))
+	wall.sees(wording("3 of 3 have voted"))
+	order(`{"close":%q}`, election)
+	for _, p := range []*webPage{wall, bia} {
+		p.sees(wording("Tie for the last seat: Candidate B, Candidate T"), wording("Candidate A · elected"), wording("Final result"))
+	}
+	bia.picture("elected")
+	wall.picture("wall-elected")
+	wall.do("holds", `[...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)
+
+	order(`{"begin":%q}`, agenda)
+	long := strings.Repeat(`The roof of the hall is mended before the winter, and the board asks three firms for an offer.\n\n`, 12)
+	motion := opens("Mend the roof", `{"motion":"Mend the roof","wording":"%sThe end.","tellers":["Bia"]}`, long)
+	bia.taps(button("Read the whole text"))
+	bia.sees(wording("The end."))
+	bia.picture("wording")
+	bia.taps(button("Close"))
+	order(`{"tally":%q,"totals":[2,1,0]}`, motion)
+	bia.taps(dock.with(button("Confirm the count")))
+	bia.picture("teller")
+	bia.taps(openDialog.with(button("Confirm the count")))
+	wall.sees(wording("Tellers who have confirmed: 1 of 1"))
+	order(`{"void":%q,"reason":"A ballot was lost"}`, motion)
+	wall.sees(wording("Void: A ballot was lost"))
+	wall.picture("wall-void")
+	order(`{"show":%q,"item":%q}`, agenda, roll)
+	wall.sees(wording("represented by Bia"))
+	wall.picture("wall-roll")
+}
