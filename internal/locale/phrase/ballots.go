@@ -58,11 +58,10 @@ const (
 	AgendaNextSure     = "Begin “{{.Title}}”?"
 )
 
-// The form for minutes, and the way to the chair's dialogs.
+// The form for minutes.
 const (
 	MeetPlace        = "Place"
 	MeetChair        = "Chair"
 	MeetSecretary    = "Secretary"
 	MeetConversation = "Include the conversation"
-	MeetFormal       = "Chair a meeting…"
 )
