@@ -58,12 +58,13 @@ type RollEntry struct {
 
 // Roll is the state of a voter roll, or its state when a vote was opened or minutes were drawn up.
 type Roll struct {
-	Entries    []RollEntry // for a vote, set only with CardQuery.Names
+	Entries    []RollEntry // set only with CardQuery.Names, or for a roll of at most MaxNamed entries
 	Total      Weight      // of all entries
 	Attending  Weight      // of the entries that are present, or whose proxy is
 	Quorum     Weight      // the least weight that must take part; 0 means none
 	QuorumRule string      // as set by DoQuorum
 	Weighted   bool        // an entry has another weight than OneVote
+	Holder     string      // the entry that votes for the viewer, if the viewer has given a proxy
 }
 
 // Tally is the state of a motion or an election beyond that of a poll. The card's Items are its options. Those of an

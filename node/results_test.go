@@ -79,7 +79,7 @@ func TestAResultIsTheReadersOwnCountWhateverItsTextSays(t *testing.T) {
 	if all := bytes.Join(lines, nil); checked(t, lines...).Err != nil || bytes.Contains(all, []byte("Rejected")) || !bytes.Contains(all, []byte("For: 1")) {
 		t.Errorf("the export is %s", all)
 	}
-	page := bob.minutesAs(bob.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: id}), chat.MinutesPage)
+	page := bob.minutesAs(bob.openCard(chat.CardSpec{Type: chat.CardMinutes, Conversation: true, Title: "Assembly", First: id}), chat.MinutesPage)
 	if strings.Contains(string(page)+payloadsIn(t, page), "Rejected") {
 		t.Errorf("the minutes are %s", page)
 	}

@@ -18,7 +18,7 @@ func roll(r *chat.Roll) *pb.Roll {
 		return nil
 	}
 	return &pb.Roll{
-		Entries: each(r.Entries, rollEntry), Total: int64(r.Total), Attending: int64(r.Attending), Quorum: int64(r.Quorum), QuorumRule: r.QuorumRule, Weighted: r.Weighted,
+		Entries: each(r.Entries, rollEntry), Total: int64(r.Total), Attending: int64(r.Attending), Quorum: int64(r.Quorum), QuorumRule: r.QuorumRule, Weighted: r.Weighted, Holder: r.Holder,
 	}
 }
 
@@ -28,7 +28,7 @@ func chatRoll(r *pb.Roll) *chat.Roll {
 	}
 	return &chat.Roll{
 		Entries: each(r.GetEntries(), chatRollEntry), Total: chat.Weight(r.GetTotal()), Attending: chat.Weight(r.GetAttending()),
-		Quorum: chat.Weight(r.GetQuorum()), QuorumRule: r.GetQuorumRule(), Weighted: r.GetWeighted(),
+		Quorum: chat.Weight(r.GetQuorum()), QuorumRule: r.GetQuorumRule(), Weighted: r.GetWeighted(), Holder: r.GetHolder(),
 	}
 }
 

@@ -12439,7 +12439,7 @@ func (x *RollEntry) GetProxy() string {
 // Roll is the state of a voter roll, or its state when a vote was opened.
 type Roll struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// For a vote, set only with CardsRequest.names.
+	// Set only with CardsRequest.names, or for a roll of at most 50 entries.
 	Entries []*RollEntry `protobuf:"bytes,1,rep,name=entries,proto3" json:"entries,omitempty"`
 	Total   int64        `protobuf:"varint,2,opt,name=total,proto3" json:"total,omitempty"`
 	// The weight of the entries that are present, or whose proxy is.
@@ -12448,7 +12448,9 @@ type Roll struct {
 	Quorum     int64  `protobuf:"varint,4,opt,name=quorum,proto3" json:"quorum,omitempty"`
 	QuorumRule string `protobuf:"bytes,5,opt,name=quorum_rule,json=quorumRule,proto3" json:"quorum_rule,omitempty"`
 	// An entry has another weight than one vote.
-	Weighted      bool `protobuf:"varint,6,opt,name=weighted,proto3" json:"weighted,omitempty"`
+	Weighted bool `protobuf:"varint,6,opt,name=weighted,proto3" json:"weighted,omitempty"`
+	// The entry that votes for the reader, if the reader has given a proxy.
+	Holder        string `protobuf:"bytes,7,opt,name=holder,proto3" json:"holder,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12523,6 +12525,13 @@ func (x *Roll) GetWeighted() bool {
 		return x.Weighted
 	}
 	return false
+}
+
+func (x *Roll) GetHolder() string {
+	if x != nil {
+		return x.Holder
+	}
+	return ""
 }
 
 // Tally is the state of a motion or an election beyond that of a poll.
@@ -15742,7 +15751,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12+\n" +
 	"\x06person\x18\x03 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x18\n" +
 	"\apresent\x18\x04 \x01(\bR\apresent\x12\x14\n" +
-	"\x05proxy\x18\x05 \x01(\tR\x05proxy\"\xc1\x01\n" +
+	"\x05proxy\x18\x05 \x01(\tR\x05proxy\"\xd9\x01\n" +
 	"\x04Roll\x120\n" +
 	"\aentries\x18\x01 \x03(\v2\x16.tertulia.v1.RollEntryR\aentries\x12\x14\n" +
 	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x1c\n" +
@@ -15750,7 +15759,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06quorum\x18\x04 \x01(\x03R\x06quorum\x12\x1f\n" +
 	"\vquorum_rule\x18\x05 \x01(\tR\n" +
 	"quorumRule\x12\x1a\n" +
-	"\bweighted\x18\x06 \x01(\bR\bweighted\"\xc6\x02\n" +
+	"\bweighted\x18\x06 \x01(\bR\bweighted\x12\x16\n" +
+	"\x06holder\x18\a \x01(\tR\x06holder\"\xc6\x02\n" +
 	"\x05Tally\x12\x12\n" +
 	"\x04cast\x18\x01 \x01(\x03R\x04cast\x12-\n" +
 	"\aballots\x18\x02 \x03(\v2\x13.tertulia.v1.BallotR\aballots\x12\x16\n" +

@@ -138,7 +138,7 @@ func (b *ballotBox) hasQuorum() bool { return b.cast >= b.summary.Quorum }
 // showOptions fills in the state of the vote. options are the texts of all options, including the abstention.
 func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 	summary, own := b.summary, b.casts[Key(to.Key)]
-	if to.Names {
+	if summary.Holder = to.holder(b.Roll); to.Names {
 		summary.Entries = to.Shown(b.Roll)
 	}
 	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended}

@@ -152,9 +152,21 @@ func (to *Reader) Shown(entries []Entry) (list []chat.RollEntry) {
 	return list
 }
 
+// holder returns the name of the entry to which the reader has given a proxy, or "".
+func (to *Reader) holder(entries []Entry) string {
+	for i := range entries {
+		if e := &entries[i]; e.Proxy != "" && e.Key != (Key{}) && e.Key == Key(to.Key) {
+			return e.Proxy
+		}
+	}
+	return ""
+}
+
 func (r *roll) show(c *chat.Card, to *Reader) {
 	sum, _ := SummaryOf(r.entries, r.quorum) // every move has checked the roll
-	sum.Entries = to.Shown(r.entries)
+	if sum.Holder = to.holder(r.entries); to.Names || len(r.entries) <= chat.MaxNamed {
+		sum.Entries = to.Shown(r.entries)
+	}
 	c.Roll, c.Listed = &sum, len(r.entries)
 	c.Barred = !slices.ContainsFunc(r.entries, func(e Entry) bool { return e.Key != Key{} && e.Key == Key(to.Key) })
 }

@@ -36,6 +36,7 @@ type Terms struct {
 	Secretary    string       `json:"secretary,omitempty"`
 	Conversation bool         `json:"conversation,omitempty"`
 	Agenda       []AgendaItem `json:"agenda,omitempty"`
+	Writers      []Voter      `json:"writers,omitempty"` // those who only wrote messages, if the minutes leave the conversation out
 }
 
 // AgendaItem is an item of the agenda as minutes record it.
