@@ -91,6 +91,14 @@ func (m *member) client() *client.Client {
 	return node
 }
 
+// localAddress returns an address like the one that the command open prints.
+func (m *member) localAddress() string {
+	m.t.Helper()
+	local, err := m.client().OpenPhones(m.t.Context(), chat.PhoneOptions{Mine: true, Local: true})
+	must(m.t, err)
+	return local.URL
+}
+
 func TestTheOwnerManagesMembersFromThePage(t *testing.T) {
 	s := newStudy(t)
 	s.looks("conversation")
@@ -323,14 +331,12 @@ func TestABackupFromThePageRestoresTheMember(t *testing.T) {
 	s.sees(wording("it can be made only there"))
 	s.do("close")
 
-	local, err := s.host.client().OpenPhones(t.Context(), chat.PhoneOptions{Mine: true, Local: true}) // as `tertulia open` does
-	must(t, err)
-	s.webPage = s.host.browser("chromium").opens(local.URL, device{Desktop: true})
+	s.webPage = s.host.browser("chromium").opens(s.host.localAddress(), device{Desktop: true})
 	s.taps(button("Settings"))
 	s.picks("Make a backup")
 	s.do("fill", named("textbox", "Passphrase"), passphrase)
 	s.picks("Save")
-	s.sees(saying("alert", "The two passphrases differ."))
+	s.sees(saying("alert", "The two passphrases differ."), wording("tertulia restore FILE"))
 	s.looks("backup")
 	s.do("fill", named("textbox", "Repeat it"), passphrase)
 	file := filepath.Join(t.TempDir(), "backup")
@@ -349,4 +355,114 @@ func TestABackupFromThePageRestoresTheMember(t *testing.T) {
 	restored.has("lobby", "Rehearsal is on Thursday")
 	restored.attach("Ana").writes("Back from the backup")
 	s.his.hearsFrom("Ana", "Back from the backup")
+}
+
+func TestANewComputerIsLinkedOnItsWelcomeScreen(t *testing.T) {
+	s := newStudy(t)
+	second := s.village.laptop(3)
+	second.up()
+	address, browser := second.localAddress(), second.browser("chromium")
+	s.webPage = browser.opens(address, device{Desktop: true})
+	s.taps(button("I already use Tertulia"))
+	s.sees(wording("tertulia restore FILE"))
+	s.looks("returning")
+	link := func(code string) {
+		t.Helper()
+		s.do("fill", named("textbox", "Link code"), code)
+		s.taps(button("Link this device"))
+	}
+	link("Ana")
+	s.sees(saying("alert", "This is not a link code."))
+	code, err := s.host.client().LinkCode(t.Context(), "")
+	must(t, err)
+	link(code[:len(code)-9])
+	s.do("holds", `/^(?!This is not a link code).+/.test(document.querySelector(".error").textContent)`)
+	link(code)
+	s.sees(named("navigation", "Conversations").with(saying("button", "lobby")))
+	s.do("holds", "document.activeElement !== document.body")
+	second.has("lobby", "Rehearsal is on Thursday")
+
+	browser.opens(address, device{Desktop: true}).sees(saying("status", "command “open” again"))
+}
+
+func TestTheLocalPageShowsAndStopsTheCodeForTheOwnersPhone(t *testing.T) {
+	s := newStudy(t)
+	phone := s.webPage
+	s.webPage = s.host.browser("chromium").opens(s.host.localAddress(), device{Desktop: true})
+	s.taps(button("Settings"))
+	s.picks("Your devices")
+	s.sees(wording("A code for your phone is active. Browsers that have used it: 1."))
+	s.closes()
+	s.taps(button("Settings"))
+	s.picks("Use on my phone", "Show code")
+	s.sees(openDialog.with(named("img", "QR code")))
+	s.looks("my-phone")
+	s.picks("Stop")
+	s.confirms("Stop this code?", "Stop")
+	phone.sees(wording("This address is not valid any more."))
+
+	s.host.kill()
+	s.sees(saying("heading", "Connecting"))
+	s.taps(button("Settings"))
+	s.sees(wording("The other settings need a connection"))
+}
+
+func TestTheOwnerInvitesAdmitsAndRevokesFromThePage(t *testing.T) {
+	s := newStudy(t)
+	node := s.host.client()
+	must(t, node.SetRule(t.Context(), "lobby", chat.RuleAsk, true))
+	s.taps(button("Menu"))
+	s.taps(openDialog.with(button("Invite")))
+	s.sees(saying("status", "can ask to join. An admin then lets them in. New members can read the earlier messages. Expires"))
+	invite := ask[string](s.webPage, "value", named("textbox", "Invite link"))
+	s.closes()
+	for _, n := range []int{3, 4} {
+		newcomer := s.village.laptop(n)
+		newcomer.up()
+		newcomer.command("rooms", "join", invite, "--wait", "0s")
+	}
+	s.sees(wording("(1 of 2)"))
+	s.taps(button("Let in"))
+	s.do("lacks", wording("(1 of 2)"))
+	s.do("holds", "document.activeElement !== document.body")
+
+	before, err := node.Invites(t.Context(), "lobby")
+	must(t, err)
+	s.inRoomMenu("Active invites")
+	s.sees(openDialog.with(wording("Joined: 2")))
+	s.looks("invites")
+	s.do("evaluate", `document.querySelector("[role=dialog] .choice").click()`)
+	s.confirms("Invite link", "Revoke")
+	s.sees(named("dialog", "Active invites"))
+	if after, err := node.Invites(t.Context(), "lobby"); err != nil || len(after) != len(before)-1 {
+		t.Errorf("the invites were %v, and are %v, %v", before, after, err)
+	}
+}
+
+func TestTheOwnerMovesBetweenConversationsByKeyboard(t *testing.T) {
+	s := newStudy(t)
+	_, err := s.host.client().CreateRoom(t.Context(), "Choir", chat.Lamport)
+	must(t, err)
+	rooms, composer := named("navigation", "Conversations"), named("textbox", "Write a message…")
+	s.sees(rooms.with(saying("button", "Choir")))
+	s.do("fill", composer, "Bring :pizza")
+	s.sees(named("option", "🍕"))
+	s.do("press", "Enter")
+
+	s.do("press", "Control+k")
+	s.do("press", "c")
+	s.do("press", "h")
+	s.do("press", "Enter")
+	s.sees(saying("heading", "Choir"), rooms.with(saying("button", "Draft: Bring 🍕")))
+	s.his.writes("Anybody there?")
+	s.do("holds", `document.title === "(1) Choir"`)
+
+	s.do("press", "Control+k")
+	s.do("press", "ArrowDown")
+	s.do("holds", `document.activeElement.matches(".rooms .entry")`)
+	s.do("holds", `document.querySelector(".rooms .entry").textContent.includes("lobby")`)
+	s.do("press", "Alt+ArrowUp")
+	s.sees(saying("heading", "lobby"))
+	s.do("press", "Alt+ArrowDown")
+	s.sees(saying("heading", "Choir"))
 }

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"net/netip"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -16,6 +17,7 @@ import (
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/page"
 	"tertulia/internal/web/sealed"
+	"tertulia/node/invite"
 )
 
 // Limits on messages from a page.
@@ -24,6 +26,9 @@ const (
 	maxHelloBytes = 3 * chat.MaxTextBytes // before authentication; must fit an upload's caption
 	helloWait     = 20 * time.Second
 )
+
+// linkCodePrefix begins a code that links a device. The owner's page may send such a code instead of a name.
+const linkCodePrefix = "tertulia-device:"
 
 // serveChannel serves a new channel, which carries either a page's session or one file transfer. If it fails,
 // the error is sent to the page.
@@ -86,6 +91,14 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if !d.Mine && (e.Claim || s.node.IsMerged(ctx, d.RoomID, pass)) {
 		return s.serveClaim(ctx, c, d.RoomID, pass, lang)
 	}
+	linking := d.Mine && strings.HasPrefix(e.Name, linkCodePrefix)
+	if linking {
+		code, err := invite.ParseDevice(e.Name)
+		if err != nil {
+			return s.refuseLink(lang, err)
+		}
+		pass.Name = code.Username
+	}
 	in, err := s.node.Visit(ctx, pass, func(w chat.Waiting) {
 		f := frame{Waiting: present.ClosedText(lang, &chat.Room{Waiting: w})}
 		if f.Declined = w.Reason == chat.WaitDeclined; f.Declined {
@@ -96,7 +109,19 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 	if err != nil {
 		return s.offerClaim(ctx, d.RoomID, e.Name, lang, err)
 	}
+	if linking { // only after Visit, which has checked that this browser may act as the owner
+		if err := s.node.LinkDevice(ctx, e.Name); err != nil {
+			return s.refuseLink(lang, err)
+		}
+	}
 	return s.newPageSession(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
+}
+
+// refuseLink explains why this device was not linked. The code is always "invalid", for which the page asks again.
+func (s *server) refuseLink(lang locale.Language, err error) error {
+	r := s.explain(lang, err)
+	r.Code = chat.CodeInvalid
+	return r
 }
 
 func (s *server) isLocal(c *sealed.Conn) bool {

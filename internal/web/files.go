@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/sealed"
+	"tertulia/storage/files"
 )
 
 // transfer serves a channel that uploads or downloads one file. It is cancelled when the page's session ends.
@@ -47,11 +48,23 @@ func (v *pageSession) tooLarge(limit int64) error {
 	return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebTooLarge, locale.Args{"Size": v.screen.Lang.FileSize(limit)})}
 }
 
-func (v *pageSession) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
-	if u.Size < 0 || u.Size > maxUpload {
-		return v.tooLarge(maxUpload)
+// uploadLimit returns the size in bytes of the largest file that the page may send.
+func (v *pageSession) uploadLimit() int64 {
+	if v.Local {
+		return files.MaxSize
 	}
-	if err := v.spend(int(u.Size) + u.Draft.size()); err != nil {
+	return maxUpload
+}
+
+func (v *pageSession) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
+	if u.Size < 0 || u.Size > v.uploadLimit() {
+		return v.tooLarge(v.uploadLimit())
+	}
+	cost := u.Draft.size()
+	if !v.Local { // the hourly quota protects the owner's disk from others
+		cost += int(u.Size)
+	}
+	if err := v.spend(cost); err != nil {
 		return err
 	}
 	file, err := v.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})

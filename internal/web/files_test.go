@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/web/webtest"
 )
 
 func (p phone) upload(name string, file []byte) object {
@@ -82,5 +83,16 @@ func TestOnlyTheInstallersOfAFolderAreOffered(t *testing.T) {
 			t.Errorf("%q gives %q, want %q", path, got, want)
 		}
 		resp.Body.Close()
+	}
+}
+
+func TestTheLocalPageSendsAFileBeyondTheLimitOfPhones(t *testing.T) {
+	h := newHost(t)
+	local := h.enter(must(h.OpenPhones(h.ctx, chat.PhoneOptions{Mine: true, Local: true})).URL, webtest.Person{Key: "own"})
+	local.call(object{"call": "go", "room": h.room.ID})
+	local.until("the room is open", func() bool { return local.Head.Room == h.room.ID })
+	local.upload("film.bin", make([]byte, maxUpload+1))
+	if last := h.now().Last; last.File == nil || last.File.Size != maxUpload+1 {
+		t.Errorf("the last message is %+v", last)
 	}
 }

@@ -38,8 +38,7 @@ func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	case "join":
 		opened, err = v.node.JoinRoom(v.ctx, c.Text)
 	case "invite":
-		a.Text, err = v.inviteLink(c.Room, c.Key)
-		a.Key = a.Text
+		err = v.invite(c, a)
 	case "phones":
 		err = v.openPhones(c, a)
 	case "stop":
@@ -56,6 +55,20 @@ func (v *pageSession) serveOwn(c *call, a *answer) (err error) {
 	if a.Room, a.QR = opened.ID, qrRows(a.Text); a.Room != "" {
 		v.session.OpenRoom(a.Room, present.Place{})
 	}
+	return err
+}
+
+// invite answers with a link to a room, and says what the link allows and when it expires.
+func (v *pageSession) invite(c *call, a *answer) error {
+	room, err := v.node.Room(v.ctx, c.Room)
+	if err != nil {
+		return err
+	}
+	if a.Text, err = v.inviteLink(room.ID, c.Key); err != nil {
+		return err
+	}
+	link, err := invite.Parse(a.Text, time.Time{})
+	a.Key, a.About = a.Text, present.InviteAccess(v.screen.Lang, &room)+" "+v.screen.Lang.Expiry(link.Expires.In(v.zone), v.screen.Now())
 	return err
 }
 

@@ -72,7 +72,7 @@ func (v *pageSession) serve(e *enter, fastBeats bool) error {
 	ticket := rand.Text()
 	v.sessions.Store(ticket, v)
 	defer v.sessions.Delete(ticket)
-	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: maxUpload, MaxText: chat.MaxTextBytes, Menu: v.accountMenu()}, Now: time.Now().UnixMilli()})
+	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: v.uploadLimit(), MaxText: chat.MaxTextBytes, Menu: v.accountMenu()}, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
 	group.Go(func() { v.session.Run(v.ctx) })

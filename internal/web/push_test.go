@@ -174,7 +174,7 @@ func TestASubscriptionSurvivesARestartAndNothingIsRepeated(t *testing.T) {
 	h.stop()
 	h.start()
 	h.address = must(h.OpenPhones(h.ctx, chat.PhoneOptions{Room: h.room.ID})) // the same address, once the node listens
-	h.phone("Caio") // shows that the server is running
+	h.phone("Caio")                                                           // shows that the server is running
 	h.say("After")
 	bia.gets("Garden", "Ana: After")
 }

@@ -7,7 +7,7 @@ const (
 	PageDamaged       = "This address is incomplete or has a typing error. Scan the code again."
 	PageWrongKey      = "The computer that answers is not the one that made this code. Ask for a new code."
 	PageNoAnswer      = "The computer does not answer. It may be closed, or Tertulia was quit there. If not, stay on its Wi-Fi and turn mobile data off."
-	PageNotRunning    = "Tertulia is not running on this computer. Run “tertulia open” again."
+	PageNotRunning    = "Tertulia is not running on this computer. Run its command “open” again."
 	PageInviteNeeds   = "This link and its code need Tertulia on a computer."
 	PageFull          = "Too many people are connected to this computer. The page keeps trying."
 	PageOffline       = "There is no connection. Try again in a moment."
@@ -45,4 +45,7 @@ const (
 	PageInstall       = "Get Tertulia for a computer"
 	PageInstallAbout  = "These files come from the computer that serves this page. Install them only if you trust its owner and this network."
 	PageKeepDownload  = "The browser may hold a download back, because this page has no HTTPS. To get the file, choose “Keep” in the browser’s downloads."
+	PageOpenAgain     = "This address is not valid any more. Each address lets one browser in. Run Tertulia’s command “open” again for a new one."
+	PageSettingsOff   = "The other settings need a connection to Tertulia."
+	PageNoLinkCode    = "This is not a link code. A link code begins with “tertulia-device:”."
 )

@@ -2,6 +2,7 @@ package action
 
 import (
 	"context"
+	"unicode/utf8"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -12,7 +13,7 @@ import (
 // AccountMenu opens the actions that concern no room.
 func (s Set) AccountMenu() Action {
 	devices := Action{ID: "devices", Label: s.Lang.Tr(phrase.DevicesShow), Icon: IconComputer, Load: s.devices}
-	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: offered(s.Write(""), devices, s.ownMailboxes(), s.backup())}}
+	return Action{ID: "account", Dialog: &Dialog{Title: s.Lang.Tr(phrase.Settings), Items: offered(s.Write(""), devices, s.myPhone(), s.ownMailboxes(), s.backup())}}
 }
 
 func (s Set) devices(ctx context.Context) (*Dialog, error) {
@@ -20,12 +21,15 @@ func (s Set) devices(ctx context.Context) (*Dialog, error) {
 	if err != nil && chat.CodeOf(err) != chat.CodeForbidden {
 		return nil, err
 	}
-	d := &Dialog{Title: s.Lang.Tr(phrase.Devices), Text: s.Lang.Tr(phrase.DeviceGone), Live: true}
+	d := &Dialog{Title: s.Lang.Tr(phrase.Devices), Text: s.Lang.Tr(phrase.DeviceGone), Notes: s.myPhoneNotes(ctx), Live: true}
 	for _, device := range devices {
 		d.Items = append(d.Items, s.Device(device))
 	}
 	if len(devices) > 0 {
 		d.Text, d.Items = s.Lang.Tr(phrase.DevicesAbout), append(d.Items, s.LinkDevice())
+	}
+	if view, err := s.Node.View(ctx); err == nil && len(devices) == 1 && len(view.Rooms) == 0 {
+		d.Items = append(d.Items, s.joinDevices())
 	}
 	return d, nil
 }
@@ -61,22 +65,49 @@ func (s Set) LinkDevice() Action {
 	}}
 }
 
+// joinDevices asks for a code from another device, and makes this node one of that person's devices.
+func (s Set) joinDevices() Action {
+	return Action{ID: "join", Label: s.Lang.Tr(phrase.DeviceJoin), Below: s.Lang.Tr(phrase.DeviceJoinAbout), Icon: IconLink, Dialog: &Dialog{
+		Title: s.Lang.Tr(phrase.DeviceJoin), Text: s.Lang.Tr(phrase.DeviceWhere),
+		Fields: []Field{{ID: "code", Kind: Text, Label: s.Lang.Tr(phrase.DeviceCode), About: s.Lang.Tr(phrase.DeviceCodeHint)}},
+		Submit: s.submit(phrase.DeviceJoin, func(ctx context.Context, v Values) (Result, error) {
+			return Result{}, s.Node.LinkDevice(ctx, v.Get("code"))
+		}),
+	}}
+}
+
 // backup asks for the passphrase of a backup. Saving the file is up to the front end.
 func (s Set) backup() Action {
 	if s.Remote {
 		return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupOnlyThere)}}
 	}
 	return Action{ID: "backup", Label: s.Lang.Tr(phrase.BackupMake), Icon: IconSave, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.Backup), Text: s.Lang.Tr(phrase.BackupAbout),
+		Title: s.Lang.Tr(phrase.Backup), Text: BackupAbout(s.Lang), Notes: []string{s.Lang.Tr(phrase.BackupRestoreHow)},
 		Fields: []Field{{ID: "passphrase", Kind: Secret, Label: s.Lang.Tr(phrase.Passphrase)}, {ID: "again", Kind: Secret, Label: s.Lang.Tr(phrase.PassphraseAgain)}},
 		Submit: s.submit(phrase.Save, func(_ context.Context, v Values) (Result, error) {
 			switch passphrase := v.Get("passphrase"); passphrase {
 			case "":
 				return Result{}, s.invalid(phrase.PassphraseNeeded)
 			case v.Get("again"):
-				return Result{Passphrase: passphrase, Notice: s.Lang.Tr(phrase.BackupKeep)}, nil
+				return Result{Passphrase: passphrase, Notice: BackupNotice(s.Lang, passphrase)}, nil
 			}
 			return Result{}, s.invalid(phrase.PassphraseDiffers)
 		}),
 	}}
+}
+
+// shortPassphrase is the length in characters below which a backup's passphrase gets a warning.
+const shortPassphrase = 12
+
+// BackupAbout introduces the form that makes a backup.
+func BackupAbout(lang locale.Language) string {
+	return lang.Tr(phrase.BackupAbout) + " " + lang.Tr(phrase.BackupAdvice)
+}
+
+// BackupNotice returns the advice or the warning that follows a backup with this passphrase.
+func BackupNotice(lang locale.Language, passphrase string) string {
+	if utf8.RuneCountInString(passphrase) < shortPassphrase {
+		return lang.Tr(phrase.BackupWeak)
+	}
+	return lang.Tr(phrase.BackupKeep)
 }

@@ -71,6 +71,8 @@ const (
 	IconForward  Icon = "forward"
 	IconMailbox  Icon = "mailbox"
 	IconPeople   Icon = "people"
+	IconPhone    Icon = "phone"
+	IconLink     Icon = "link"
 	IconPin      Icon = "pin"
 	IconPrint    Icon = "file"
 	IconSave     Icon = "save"

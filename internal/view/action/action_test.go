@@ -70,11 +70,11 @@ func (r *rig) called(prefix string, want ...string) {
 
 func TestTheActionsOfARoomDependOnItsKindAndTheReadersRights(t *testing.T) {
 	for want, change := range map[string]func(*chat.Room){
-		"archive pin unread mute rename joins projector print mailboxes": func(*chat.Room) {},
-		"archive pin unread mute projector print mailboxes":              func(r *chat.Room) { r.Admin = false },
-		"archive pin unread mute mailboxes":                              func(r *chat.Room) { r.Admin, r.Rules = false, []chat.Rule{chat.RuleClass} },
-		"archive pin unread mute block mailboxes":                        func(r *chat.Room) { r.Kind = chat.Direct },
-		"archive pin unread":                                             func(r *chat.Room) { r.State = chat.Archived },
+		"archive pin unread mute rename joins invites projector print mailboxes": func(*chat.Room) {},
+		"archive pin unread mute invites projector print mailboxes":              func(r *chat.Room) { r.Admin = false },
+		"archive pin unread mute mailboxes":                                      func(r *chat.Room) { r.Admin, r.Rules = false, []chat.Rule{chat.RuleClass} },
+		"archive pin unread mute block mailboxes":                                func(r *chat.Room) { r.Kind = chat.Direct },
+		"archive pin unread":                                                     func(r *chat.Room) { r.State = chat.Archived },
 		"unarchive unpin read unmute": func(r *chat.Room) {
 			r.Waiting.Reason, r.Settings = chat.WaitRemoved, chat.RoomSettings{Archived: true, Pinned: true, MarkedUnread: true, Notify: chat.NotifyNone}
 		},
@@ -178,4 +178,39 @@ func TestAChoiceOfOneTakesExactlyOneOfItsOptions(t *testing.T) {
 	if r.follow(form, Values{"who": {"y"}}, "submit"); got != "y" {
 		t.Errorf("the action got %q", got)
 	}
+}
+
+func TestARemovalStopsTheCodeForPhonesInAdvanceOnlyWithoutApproval(t *testing.T) {
+	r := newRig(t)
+	bia, caio := chat.Visitor{Person: chat.Person{ID: "bia"}}, chat.Visitor{Person: chat.Person{ID: "caio"}}
+	r.node.Addresses = []chat.PhoneAddress{{ID: "1", RoomID: "a", People: []chat.Visitor{bia, caio}}, {ID: "2", RoomID: "a", People: []chat.Visitor{bia}}}
+	for want, rules := range map[string][]chat.Rule{Checked: nil, "": {chat.RuleAsk}} {
+		r.room().Rules = rules
+		if f := r.follow(r.Remove(r.room(), &r.node.People[1]), nil).Dialog.Fields[0]; f.Value != want || !strings.HasSuffix(f.About, ": 2.") {
+			t.Errorf("with the rules %v, the field is %+v", rules, f)
+		}
+	}
+}
+
+func TestAShortPassphraseOfABackupGetsAWarning(t *testing.T) {
+	r := newRig(t)
+	for passphrase, warns := range map[string]bool{"a": true, "what nobody guesses": false} {
+		out := r.follow(r.AccountMenu(), Values{"passphrase": {passphrase}, "again": {passphrase}}, "backup", "submit")
+		if strings.Contains(out.Notice, "could guess it") != warns || out.Passphrase != passphrase {
+			t.Errorf("%q gives %+v", passphrase, out)
+		}
+	}
+}
+
+func TestOnlyAReaderAtTheComputerCanShowTheCodeForTheirPhone(t *testing.T) {
+	r := newRig(t)
+	r.node.Addresses = []chat.PhoneAddress{{ID: "local", Mine: true, Local: true}}
+	r.offers(r.AccountMenu(), "show", "phone")
+	r.node.Addresses = append(r.node.Addresses, chat.PhoneAddress{ID: "phone", Mine: true})
+	r.follow(r.AccountMenu(), nil, "phone", "stop", "submit")
+	if left := r.node.Addresses; len(left) != 1 || !left[0].Local {
+		t.Errorf("the codes that are left are %+v", left)
+	}
+	r.Remote = true
+	r.refuses(r.AccountMenu(), nil, "phone", "show")
 }

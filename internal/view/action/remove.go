@@ -27,14 +27,11 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 			return nil, err
 		}
 		d := &Dialog{Title: s.Lang.Tr(phrase.RemoveTitle, title), Text: s.Lang.Tr(phrase.RemoveSure, about), Notes: s.removalNotes(ctx, room)}
-		offer := func(id, label, why string) {
-			d.Fields = append(d.Fields, Field{ID: id, Kind: Check, Label: s.Lang.Tr(label), About: s.Lang.Tr(why, about), Value: Checked})
-		}
 		if now.Settings.Nearby {
-			offer("hide", phrase.RemoveHide, phrase.RemoveHideWhy)
+			d.Fields = append(d.Fields, Field{ID: "hide", Kind: Check, Label: s.Lang.Tr(phrase.RemoveHide), About: s.Lang.Tr(phrase.RemoveHideWhy, about), Value: Checked})
 		}
-		if len(s.codesOf(ctx, room)) > 0 {
-			offer("stop", phrase.RemoveStop, phrase.RemoveStopWhy)
+		if codes := s.codesOf(ctx, room); len(codes) > 0 {
+			d.Fields = append(d.Fields, s.stopField(&now, codes, about))
 		}
 		d.Submit = s.submit(phrase.Remove, func(ctx context.Context, v Values) (Result, error) {
 			// Close these first, so that a removal never looks complete while rejoining is possible.
@@ -46,6 +43,27 @@ func (s Set) Remove(r *chat.Room, m *chat.Member) Action {
 		d.Submit.Danger = true
 		return d, nil
 	})
+}
+
+// stopField offers to stop the codes of r. It is ticked only if the removed person could use them without approval.
+func (s Set) stopField(r *chat.Room, codes []chat.PhoneAddress, about locale.Args) Field {
+	f := Field{ID: "stop", Kind: Check, Label: s.Lang.Tr(phrase.RemoveStop), About: s.Lang.Tr(phrase.RemoveStopWhy, about), Value: Checked}
+	if slices.Contains(r.Rules, chat.RuleAsk) {
+		f.About, f.Value = s.Lang.Tr(phrase.RemoveStopAsk, about), ""
+	}
+	f.About += " " + s.Lang.Tr(phrase.WebCodeCame, s.countVisitors(codes))
+	return f
+}
+
+// countVisitors returns the number of different people who have used the codes, as the argument Count.
+func (s Set) countVisitors(codes []chat.PhoneAddress) locale.Args {
+	people := map[string]bool{}
+	for i := range codes {
+		for _, p := range codes[i].People {
+			people[p.ID] = true
+		}
+	}
+	return locale.Args{"Count": s.Lang.Number(uint64(len(people)))}
 }
 
 func (s Set) removal(load func(context.Context) (*Dialog, error)) Action {
@@ -60,7 +78,7 @@ func (s Set) removalNotes(ctx context.Context, room string) []string {
 	return nil
 }
 
-// codesOf returns a room's codes for phones and projectors.
+// codesOf returns a room's codes for phones and projectors, or the reader's own codes if room is "".
 func (s Set) codesOf(ctx context.Context, room string) []chat.PhoneAddress {
 	phones, ok := s.Node.(chat.Phones)
 	if !ok {
@@ -79,7 +97,11 @@ func (s Set) closeWaysBack(ctx context.Context, room string, ticked Values) erro
 	if ticked.Get("stop") != Checked {
 		return nil
 	}
-	for _, code := range s.codesOf(ctx, room) {
+	return s.stopCodes(ctx, s.codesOf(ctx, room))
+}
+
+func (s Set) stopCodes(ctx context.Context, codes []chat.PhoneAddress) error {
+	for _, code := range codes {
 		if err := s.Node.(chat.Phones).RevokePhones(ctx, code.ID); err != nil && chat.CodeOf(err) != chat.CodeNotFound {
 			return err
 		}

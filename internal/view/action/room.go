@@ -18,9 +18,9 @@ func (s Set) RoomMenu(room string) Action {
 		if err != nil {
 			return nil, err
 		}
-		d := &Dialog{Title: markup.VisibleLine(r.Name), Items: offered(
+		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: present.RoomState(s.Lang, &r), Items: offered(
 			s.Archive(&r), s.Pin(&r), s.Read(&r), s.Mute(&r), s.BlockOther(&r), s.Rename(&r),
-			s.whoJoins(&r), s.Projector(&r), s.print(&r), s.roomMailboxes(&r),
+			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.roomMailboxes(&r),
 		)}
 		if r.Kind == chat.Notes {
 			d.Title = s.Lang.Tr(phrase.Notes)

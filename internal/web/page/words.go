@@ -49,7 +49,7 @@ func withWords(page []byte) []byte {
 }
 
 // words maps the keys of the function t in src/words.ts to phrases.
-var words = joined(commonWords, claimWords, limitWords, notifyWords)
+var words = joined(commonWords, ownWords, claimWords, limitWords, notifyWords)
 
 func joined(parts ...map[string]string) map[string]string {
 	all := map[string]string{}
@@ -93,7 +93,6 @@ var commonWords = map[string]string{
 	"Forward":           phrase.Forward,
 	"InfoSent":          phrase.InfoSent,
 	"Invite":            phrase.Invite,
-	"InviteAbout":       phrase.InviteAbout,
 	"InviteLink":        phrase.InviteLink,
 	"InviteTo":          phrase.InviteTo,
 	"JoinLocal":         phrase.JoinLocal,

@@ -12,6 +12,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/monogram"
 	"tertulia/internal/view/present"
@@ -59,6 +60,7 @@ type Head struct {
 	Older      bool   `json:"older,omitempty"`
 	Newer      bool   `json:"newer,omitempty"`
 	Unread     string `json:"unread,omitempty"`
+	AllUnread  string `json:"allUnread,omitempty"`
 	Mentioned  bool   `json:"mentioned,omitempty"`
 	Mention    string `json:"mention,omitempty"`
 	Skipped    bool   `json:"skipped,omitempty"`
@@ -128,7 +130,11 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 	var u Update
 	was := sc.shown
 	room, _ := s.OpenedRoom()
-	if head := sc.headOf(s, &room); was == nil || !reflect.DeepEqual(head, sc.head) {
+	head := sc.headOf(s, &room)
+	if n := present.UnreadIn(s.View.Rooms); sc.Mine && n > 0 {
+		head.AllUnread = sc.Lang.Unread(n)
+	}
+	if was == nil || !reflect.DeepEqual(head, sc.head) {
 		anew := head.Room != sc.head.Room || head.Closed != sc.head.Closed // resend all rows, because they include permissions
 		if sc.head, u.Head = head, &head; anew {
 			was = nil
@@ -197,7 +203,11 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Claim = &Item{r.Claims[0].PersonID, present.ClaimText(sc.Lang, &r.Claims[0])}
 	}
 	for i := range min(len(r.Newcomers), maxNewcomers) {
-		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, present.NewcomerText(sc.Lang, &r.Newcomers[i])})
+		text := present.NewcomerText(sc.Lang, &r.Newcomers[i])
+		if all := len(r.Newcomers); all > 1 {
+			text += " (" + sc.Lang.Tr(phrase.SomeOfAll, locale.Args{"Some": i + 1, "All": sc.Lang.Number(uint64(all))}) + ")"
+		}
+		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, text})
 	}
 	return h
 }

@@ -64,7 +64,7 @@ func (r *Room) handleRollback() {
 		r.markBroken(err)
 		return
 	}
-	r.Log.Warn("the room is fetched anew: its order was recovered elsewhere, or this data directory is an older copy",
+	r.Log.Info("downloading the room again from its members, as is normal after a backup is restored or a room is recovered",
 		"was", r.self.Tag(), "is", ordering.Origin{Device: r.self.Device, Instance: instance}.Tag())
 	r.meta, r.joining.StallAt, r.keys.RekeyAt, r.lines.changedFrom = m, time.Time{}, time.Time{}, chat.BeforeAll
 	r.separation.Forget()
@@ -223,7 +223,7 @@ func (l *orphans) repostAll(ctx context.Context) (done bool, err error) {
 		if err := l.Host.Store.Drop(ctx, a.ID); err != nil {
 			return false, err
 		}
-		l.Log.Info("what only the old copy of this room had was said again")
+		l.Log.Debug("resent the messages that only the old copy of the room had")
 	}
 	return done, nil
 }

@@ -13,7 +13,6 @@ import (
 	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
@@ -86,13 +85,9 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 			}
 		})
 	}
-	about := phrase.InviteAbout
-	if slices.Contains(room.Rules, chat.RuleAsk) {
-		about = phrase.InviteAsk
-	}
 	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
 	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
-		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), kit.Small(kit.Tr(about)+" "+kit.Tr(phrase.PhonesOwnCode)),
+		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), kit.Small(present.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
 		limits, square.Root, open.fold.Root), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
@@ -145,7 +140,7 @@ func (l *inviteList) load() {
 		}
 		l.list.RemoveAll()
 		for _, i := range slices.Backward(open) {
-			words := kit.Column(-10, kit.Paragraph(markup.VisibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(inviteLimits(&i, l.dialogs.Calls.Now())))
+			words := kit.Column(-10, kit.Paragraph(markup.VisibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now())))
 			var revoke fyne.CanvasObject
 			if i.Revocable {
 				revoke = container.NewCenter(kit.NewButton(kit.Tr(phrase.Revoke), nil, func() { l.revoke(i) }))
@@ -165,15 +160,6 @@ func (l *inviteList) revoke(i chat.Invite) {
 		l.load()
 		l.OnRevoke(i)
 	})
-}
-
-// inviteLimits describes when an invite expires and how many people have used it.
-func inviteLimits(i *chat.Invite, now time.Time) string {
-	joined := kit.Lang().Number(uint64(i.Used))
-	if i.Uses > 0 {
-		joined = kit.Tr(phrase.SomeOfAll, locale.Args{"Some": joined, "All": kit.Lang().Number(uint64(i.Uses))})
-	}
-	return kit.Lang().Expiry(i.Expires, now) + " · " + kit.Tr(phrase.InviteJoined, locale.Args{"Count": joined})
 }
 
 // Dialogs opens the dialogs for inviting and joining.

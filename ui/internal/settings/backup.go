@@ -5,6 +5,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
 	"tertulia/ui/internal/kit"
 )
 
@@ -33,7 +34,7 @@ func (d *Dialogs) AskBackup() {
 					s.Done(err)
 				}
 				if err == nil {
-					d.ShowSaved(kit.Tr(phrase.BackupMade), path, kit.Tr(phrase.BackupKeep))
+					d.ShowSaved(kit.Tr(phrase.BackupMade), path, action.BackupNotice(kit.Lang(), passphrase))
 				}
 			})
 		}
@@ -42,7 +43,7 @@ func (d *Dialogs) AskBackup() {
 	next = kit.NewSecretField(kit.Tr(phrase.Passphrase), again.Focus)
 	file = kit.NewFileField(d.Win, kit.FreeName(kit.Tr(phrase.AppName), d.Calls.Now(), ".age"), next.Focus)
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.Backup), kit.Tr(phrase.Cancel), kit.Tr(phrase.Save),
-		kit.Column(6, kit.Small(kit.Tr(phrase.BackupAbout)), file.Root, next.Root, again.Root), submit)
+		kit.Column(6, kit.Small(action.BackupAbout(kit.Lang())), file.Root, next.Root, again.Root), submit)
 	for _, r := range []*kit.Remark{file.Remark, next.Remark, again.Remark} {
 		r.OnSize = s.Fit
 	}

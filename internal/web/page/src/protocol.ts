@@ -21,6 +21,7 @@ export interface Hello {
 export interface Enter {
   /** 32 bytes in base64: the person's key. */
   seed: string;
+  /** With `Door.mine`, a link code instead of a name makes the node a device of the person who made the code. */
   name: string;
   /** The last `View.read` that was rendered. */
   read?: string;
@@ -101,7 +102,7 @@ export type Call = { id?: number } & (
   /** Creates a room named `text`, or joins with the invite `text`. Opens the room and returns it as `room`. */
   | { call: "create" | "join"; text: string }
   /**
-   * Returns an invite or an address for phones in `key`, `text` and `qr`; an address also has `about`. Given the `key` of an
+   * Returns an invite or an address for phones in `key`, `text` and `qr`, with `about`. Given the `key` of an
    * earlier answer, it returns the current form of that code, or the error "expired".
    */
   | { call: "invite" | "phones"; room: string; key?: string }
@@ -323,8 +324,10 @@ export interface Head {
   closed?: string;
   older?: boolean;
   newer?: boolean;
-  /** The formatted unread count, for the scroll-down button and the document title. */
+  /** The formatted unread count, for the scroll-down button and a guest's document title. */
   unread?: string;
+  /** With `Door.mine`: the formatted unread count of all rooms that are neither muted nor archived. */
+  allUnread?: string;
   mentioned?: boolean;
   /** The key of the first unseen message that mentions or replies to the user. */
   mention?: string;

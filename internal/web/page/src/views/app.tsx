@@ -12,9 +12,10 @@ import { WallView } from "./wall";
 export function App() {
   const { stage, door, head, sheet } = state;
   const title = head.title ?? door?.room ?? t("AppName");
+  const unread = door?.mine ? head.allUnread : head.unread;
   useLayoutEffect(() => {
-    document.title = head.unread ? `(${head.unread}) ${title}` : title;
-  }, [title, head.unread]);
+    document.title = unread ? `(${unread}) ${title}` : title;
+  }, [title, unread]);
   useLayoutEffect(() => {
     if (!sheet) restoreFocus();
   }, [sheet]);

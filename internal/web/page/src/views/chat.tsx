@@ -24,10 +24,10 @@ export function Chat() {
   const main = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     if (door?.mine && shown && document.activeElement === document.body) main.current?.focus();
-  }, [shown]);
+  }, [shown, head.request, head.newcomers?.[0]?.key, head.claim?.key]); // an answered question takes the focused button with it
   if (!room) {
     return (
-      <main class={shown ? "chat empty" : "chat behind"}>
+      <main ref={main} tabIndex={-1} class={shown ? "chat empty" : "chat behind"}>
         <p class="pill">{!state.online ? t("NodeSeeking") : state.rooms.length > 0 ? t("PageChoose") : t("FirstRoom")}</p>
       </main>
     );

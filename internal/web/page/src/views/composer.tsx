@@ -35,11 +35,18 @@ export function Composer({ room }: { room: string }) {
   const { text, about } = state;
   const field = useRef<HTMLTextAreaElement>(null);
   const typed = useRef(0);
-  /** The caret position after the last input. Setting it to 0 closes the mention suggestions. */
+  /** The caret position after the last input. Setting it to 0 closes the suggestions. */
   const [caret, setCaret] = useState(0);
   const [chosen, setChosen] = useState(0);
   const begun = /(?:^|\s)@([^\s@]{0,64})$/.exec(text.slice(0, caret))?.[1];
-  const names = useAnswer(begun === undefined ? undefined : { call: "mention", text: begun })?.words?.slice(0, maxNames) ?? [];
+  // A phone's keyboard has its own emoji. Lower case only, so that Enter after ":DD" sends the message.
+  const emoji = touch ? undefined : /(?:^|\s):(\p{Ll}{3,32})$/u.exec(text.slice(0, caret))?.[1];
+  const sought = emoji ?? begun;
+  const names =
+    useAnswer(sought === undefined ? undefined : { call: emoji ? "emoji" : "mention", text: sought })?.words?.slice(
+      0,
+      maxNames,
+    ) ?? [];
   const active = chosen % names.length;
 
   useLayoutEffect(() => {
@@ -49,7 +56,7 @@ export function Composer({ room }: { room: string }) {
 
   const complete = (name = "") => {
     const input = field.current;
-    input?.setRangeText(`${name.replace(/^@/, "")} `, caret - (begun?.length ?? 0), caret, "end");
+    input?.setRangeText(`${name.replace(/^@/, "")} `, caret - (sought?.length ?? 0) - (emoji ? 1 : 0), caret, "end");
     setText(input?.value ?? "");
     setCaret(0);
   };
@@ -83,7 +90,7 @@ export function Composer({ room }: { room: string }) {
   return (
     <form class="composer" onSubmit={submit}>
       {names.length > 0 && (
-        <div id="names" class="names" role="listbox" aria-label={t("KeyMention")}>
+        <div id="names" class="names" role="listbox" aria-label={emoji ? t("Emoji") : t("KeyMention")}>
           {names.map((name, i) => (
             <button
               key={name}

@@ -3,16 +3,27 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { claim, enterAs, forget } from "../model/link";
 import { saved } from "../model/saved";
 import { state, update } from "../model/state";
-import { onLocalNetwork } from "../net/code";
+import { onLocalNetwork, parseCode } from "../net/code";
 import { t } from "../words";
 import { ClaimSteps } from "./claim";
 import { Installers, useInstallers } from "./installers";
+import { Returning } from "./returning";
 
 /** Says from where the code works. */
 const reach = () => (onLocalNetwork ? t("JoinLocal") : t("JoinPublic", { Address: location.hostname }));
 
+/** Reports whether the page has an address of the command `open`, which nobody else can replace. */
+const openedHere = () =>
+  /^(localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname) && (state.door ? state.door.mine : parseCode(location.hash));
+
 export function Door() {
-  const { stage, door, notice } = state;
+  const { stage, door } = state;
+  const [returning, setReturning] = useState(false);
+  const notice = stage === "ended" && !state.declined && openedHere() ? t("PageOpenAgain") : state.notice;
+  const toggle = () => {
+    update({ notice: undefined });
+    setReturning(!returning);
+  };
   const number = stage === "waiting" && !notice ? state.claimNumber : undefined;
   const installers = useInstallers(stage === "name" ? !door?.mine : stage === "ended" && !state.declined);
   return (
@@ -22,7 +33,12 @@ export function Door() {
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
         {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: door.host })}</p>}
         {stage === "name" && door?.host && !door.mine && <p class="muted">{reach()}</p>}
-        {stage === "name" && <NameForm />}
+        {stage === "name" && (returning ? <Returning /> : <NameForm />)}
+        {stage === "name" && door?.mine && (
+          <button type="button" class="button" onClick={toggle}>
+            {returning ? t("Back") : t("DeviceHave")}
+          </button>
+        )}
         {stage !== "name" && (number ? <ClaimSteps number={number} /> : <p role="status">{notice || t("NodeSeeking")}</p>)}
         {stage === "waiting" && !number && !state.awaitsKey && state.name && (
           <p class="muted">{t("PageYouAre", { Name: state.name })}</p>
@@ -46,7 +62,7 @@ export function Door() {
 
 function NameForm() {
   const field = useRef<HTMLInputElement>(null);
-  const [name, setName] = useState(saved.get<string>("name") ?? "");
+  const [name, setName] = useState((!state.door?.mine && saved.get<string>("name")) || "");
   const [tried, setTried] = useState(false);
   const { holder } = state;
   useLayoutEffect(() => field.current?.focus(), []);

@@ -59,7 +59,7 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   return (
     <Sheet title={t("InviteTo", { Room: state.head.title })}>
       {qr && <QR lines={qr} />}
-      <p role="status">{error ? reason(error) : phones ? about : t("InviteAbout")}</p>
+      <p role="status">{error ? reason(error) : about}</p>
       {error?.code === "expired" && (
         <div class="buttons">
           <button type="button" class="button primary" onClick={() => setRound(round + 1)}>

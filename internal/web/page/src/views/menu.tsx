@@ -68,6 +68,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         line?.entered.menu?.map((item) => (
           <Item key={item.id} item={item} choose={(id) => openMenu({ menu: "account" }, { path: [id] })} />
         ))}
+      {general && !line && <p class="facts">{t("PageSettingsOff")}</p>}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
       {mailbox && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox(mailbox)} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
@@ -80,7 +81,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         <p>
           {t("PageYouAre", { Name: state.name })} {!door?.mine && host && t("PageThrough", { Name: host })}
         </p>
-        <OwnKey />
+        {!general && <OwnKey />}
       </div>
     </Sheet>
   );

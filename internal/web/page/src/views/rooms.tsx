@@ -1,5 +1,6 @@
 // The list of the person's own conversations, with the search in all of them.
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { savedText } from "../model/compose";
 import { state, wide } from "../model/state";
 import { go } from "../model/view";
 import type { Room } from "../protocol";
@@ -10,9 +11,12 @@ import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
 import { askToCreate, askToJoin } from "./invite";
 import { MainMenu } from "./menu";
+import { onRoomKey } from "./roomkeys";
 import { Hits, useAnswer } from "./search";
 import { SearchField } from "./searchfield";
 import { below, openSheet } from "./sheet";
+
+const maxDraftChars = 100;
 
 export function Rooms() {
   const [text, setText] = useState("");
@@ -22,9 +26,16 @@ export function Rooms() {
   const hits = answer?.hits ?? [];
   const rooms = state.rooms.filter((room) => room.title.toLowerCase().includes(wanted));
   const archived = wanted ? [] : rooms.filter((room) => room.archived);
-  const viewOf = (room: Room) => <RoomView key={room.id} room={room} />;
+  const viewOf = (room: Room) => <RoomView key={room.id} room={room} onOpen={() => setText("")} />;
+  const nav = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    if (!wide.matches && document.activeElement === document.body) nav.current?.focus();
+    const onKey = (event: KeyboardEvent) => nav.current && onRoomKey(nav.current, event);
+    addEventListener("keydown", onKey, true);
+    return () => removeEventListener("keydown", onKey, true);
+  }, []);
   return (
-    <nav class="rooms" aria-label={t("Rooms")}>
+    <nav ref={nav} tabIndex={-1} class="rooms" aria-label={t("Rooms")}>
       <div class="bar">
         <h1 class="grows">{state.online ? t("Rooms") : t("NodeSeeking")}</h1>
         <IconButton icon="plus" label={t("NewRoom")} onClick={askToCreate} />
@@ -60,13 +71,16 @@ export function Rooms() {
   );
 }
 
-const RoomView = ({ room }: { room: Room }) => (
+const RoomView = ({ room, onOpen }: { room: Room; onOpen: () => void }) => (
   <li>
     <button
       type="button"
       class="entry"
       aria-current={wide.matches && room.id === state.head.room}
-      onClick={() => go(room.id)}
+      onClick={() => {
+        onOpen();
+        go(room.id);
+      }}
       onContextMenu={(event) => {
         event.preventDefault();
         void openMenu({ menu: "room", room: room.id }, { at: { x: event.clientX, y: event.clientY, held: true } });
@@ -79,10 +93,7 @@ const RoomView = ({ room }: { room: Room }) => (
           <small>{room.clock}</small>
         </span>
         <span class="split">
-          <small class="grows">
-            {room.who && <bdi>{room.who.replace(/:?\s*$/, ": ")}</bdi>}
-            <bdi>{room.preview}</bdi>
-          </small>
+          <Preview room={room} />
           {room.muted && <Icon name="muted" />}
           {room.pinned && <Icon name="pin" />}
           {(room.unread || room.marked || room.mentioned) && (
@@ -97,3 +108,14 @@ const RoomView = ({ room }: { room: Room }) => (
     </button>
   </li>
 );
+
+/** Shows the last message of a room, or its draft unless the room is on screen. */
+function Preview({ room }: { room: Room }) {
+  const draft = wide.matches && room.id === state.head.room ? "" : savedText(room.id).trim().slice(0, maxDraftChars);
+  return (
+    <small class="grows">
+      {draft ? <b>{t("Draft")} </b> : room.who && <bdi>{room.who.replace(/:?\s*$/, ": ")}</bdi>}
+      <bdi>{draft || room.preview}</bdi>
+    </small>
+  );
+}
