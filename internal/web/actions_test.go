@@ -206,3 +206,12 @@ func TestAListIsStaleWhenANewcomerArrivesButNotWhenAMessageDoes(t *testing.T) {
 		t.Error("a newcomer leaves the list as it is")
 	}
 }
+
+func TestTheOwnerChangesTheirNameFromThePage(t *testing.T) {
+	h := newHost(t)
+	h.ok(h.SetUsername(h.ctx, "Ana"))
+	h.enter(must(h.OpenPhones(h.ctx, chat.PhoneOptions{Mine: true})).URL, webtest.Person{Key: "own", Name: "Ana Maria"})
+	if name := must(h.View(h.ctx)).Username; name != "Ana Maria" {
+		t.Errorf("the owner is called %q", name)
+	}
+}

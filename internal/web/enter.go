@@ -113,6 +113,11 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		if err := s.node.LinkDevice(ctx, e.Name); err != nil {
 			return s.refuseLink(lang, err)
 		}
+	} else if d.Mine && d.Name != "" && e.Name != "" { // Visit sets the owner's name only if there is none
+		if err := s.node.SetUsername(ctx, e.Name); err != nil {
+			return err
+		}
+		in.Person.Name = e.Name
 	}
 	return s.newPageSession(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
 }

@@ -7,7 +7,7 @@ const (
 	ActionPrint       = "Print the code for phones"
 	ActionBackupLarge = "The backup is larger than {{.Size}}, which is too much for a browser. Make it in a terminal, with Tertulia’s command “backup FILE”."
 	BackupOnlyThere   = "A backup contains all keys of your computer, so it can be made only there: in the window, or on the page that Tertulia’s command “open” shows."
-	BackupRestoreHow  = "To restore a backup, quit Tertulia, run “tertulia restore FILE --data FOLDER” with a new folder, and from then on start it with “tertulia open --data FOLDER”. On macOS and Windows, type “tertulia-headless” for “tertulia”."
+	BackupRestoreHow  = "To restore a backup, quit Tertulia and run these commands with a new FOLDER:\ntertulia restore FILE --data FOLDER\ntertulia open --data FOLDER\nFrom then on, start it with the second one. On macOS and Windows, type “tertulia-headless” for “tertulia”."
 	BackupAdvice      = "Choose a passphrase of several words."
 	BackupWeak        = "This passphrase is short, so anybody who gets the file could guess it. Make a new backup with a longer one, and delete this file."
 	RemoveStopAsk     = "With that code, {{.Name}} can only ask to join again. Stopping it disconnects everybody who uses it."

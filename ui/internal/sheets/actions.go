@@ -102,7 +102,11 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 			}
 		})
 	}
-	body, entry := dialogBody(dialog, values)
+	body, entry := dialogBody(dialog, func(id, value string) {
+		if values[id] = []string{value}; s != nil {
+			s.Notice.Hide() // it was about the earlier input
+		}
+	})
 	for _, a := range dialog.Items {
 		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(a.Label, nil, func() {
 			if a.Run == nil {
@@ -140,8 +144,9 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	return s
 }
 
-// dialogBody returns the texts and fields of a dialog, and its last text field, if any. The fields write to values.
-func dialogBody(dialog *action.Dialog, values action.Values) (body *fyne.Container, entry *kit.Entry) {
+// dialogBody returns the texts and fields of a dialog, and its last text field, if any. Each field reports its initial
+// value and its changes to changed.
+func dialogBody(dialog *action.Dialog, changed func(id, value string)) (body *fyne.Container, entry *kit.Entry) {
 	body, color := kit.Column(2), theme.ColorNameForeground
 	if dialog.Submit.Danger {
 		color = kit.ColorMuted
@@ -156,7 +161,7 @@ func dialogBody(dialog *action.Dialog, values action.Values) (body *fyne.Contain
 		body.Add(kit.Small(note))
 	}
 	for _, f := range dialog.Fields {
-		set := func(value string) { values[f.ID] = []string{value} }
+		set := func(value string) { changed(f.ID, value) }
 		if f.Kind == action.Text {
 			entry = kit.NewEntry("")
 			entry.OnChanged = set

@@ -3,6 +3,7 @@ package sheets_test
 import (
 	"testing"
 
+	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/ui/internal/kit"
@@ -33,5 +34,15 @@ func TestOnlyOpenSheetsHearOfMembers(t *testing.T) {
 	s.Press(phrase.Cancel)
 	if s.Host.MembersChanged(); looks != 1 {
 		t.Errorf("the sheet looked %d times, want once", looks)
+	}
+}
+
+func TestAnErrorDisappearsWhenAFieldChanges(t *testing.T) {
+	s := sheetstest.New(t, locale.English)
+	s.Host.Show(s.Host.Actions().RenameForm(&chat.Room{}))
+	s.Press(phrase.Save)
+	s.Until("the name is refused", func() bool { return s.Reads(phrase.NameNeeded) })
+	if sheetstest.OnTop[*kit.Entry](s)[0].SetText("Choir"); s.Reads(phrase.NameNeeded) {
+		t.Errorf("the sheet still says %q", s.Words())
 	}
 }

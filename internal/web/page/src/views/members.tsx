@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { onEachUpdate, state } from "../model/state";
 import type { Member } from "../protocol";
 import { t } from "../words";
+import { OwnKey } from "./cardacts";
 import { openMenu } from "./dialog";
 import { Avatar } from "./face";
 import { useAnswer } from "./search";
@@ -35,6 +36,9 @@ export function Members({ room }: { room: string }) {
           </li>
         ))}
       </ul>
+      <div class="facts">
+        <OwnKey />
+      </div>
     </Sheet>
   );
 }

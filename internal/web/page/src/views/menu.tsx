@@ -5,7 +5,6 @@ import { act } from "../model/view";
 import { line } from "../net/calls";
 import type { Server } from "../protocol";
 import { t } from "../words";
-import { OwnKey } from "./cardacts";
 import { confirmBrowser } from "./claim";
 import { Item, openMenu } from "./dialog";
 import { Installers, useInstallers } from "./installers";
@@ -81,7 +80,6 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         <p>
           {t("PageYouAre", { Name: state.name })} {!door?.mine && host && t("PageThrough", { Name: host })}
         </p>
-        {!general && <OwnKey />}
       </div>
     </Sheet>
   );
