@@ -14,7 +14,7 @@ func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	first.writes("From the first")
 
 	second := h.opens(h.address, device{})
-	second.sees(wording("This code works only on this Wi-Fi"))
+	second.sees(wording("You can join with this code only on this Wi-Fi"))
 	second.givesName("dora")
 	second.taps(button("That is me"), button("Back"))
 	second.givesName("dora")
@@ -32,7 +32,7 @@ func TestAPersonContinuesInAnotherBrowser(t *testing.T) {
 	first.do("fill", field, number)
 	first.taps(button("Confirm"))
 
-	second.sees(row("From the first"), wording("Dora confirmed another browser as their own"))
+	second.sees(row("From the first"), wording("You confirmed another browser as your own"))
 	second.writes("From the second")
 	h.ana.hearsFrom("Dora", "From the second")
 	second.do("reload")
@@ -82,7 +82,7 @@ func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
 	}
 	stranger := claims()
 	admin.taps(button("Refuse"))
-	stranger.sees(saying("alert", "has not confirmed"))
+	stranger.sees(saying("alert", "has refused this request"))
 
 	browser := claims()
 	admin.taps(button("Confirm…"))

@@ -57,9 +57,7 @@ func TestTheNodeListensOnlyWhileAnAddressIsValid(t *testing.T) {
 	address = a.openPhones()
 	noError(t, a.LeaveRoom(t.Context(), lobby))
 	a.until("the address has ended with the room", func() bool { return !listens(address) })
-	if kept := must(a.host.Store.Settings(t.Context(), "phones/"))(t); len(kept) != 1 {
-		t.Errorf("more than the port is kept: %q", kept)
-	}
+	a.until("only the port is kept", func() bool { return len(must(a.host.Store.Settings(t.Context(), "phones/"))(t)) == 1 })
 	noError(t, a.PageListener().Close())
 	if _, err := a.PageListener().Accept(); err == nil {
 		t.Error("a closed listener accepts")

@@ -216,6 +216,10 @@ func TestAPhoneMergedIntoAComputerLosesItsVoteAndGetsNoKey(t *testing.T) {
 	wantCode(t, a.MergePeople(t.Context(), lobby, p.Person.ID, "Ana"), chat.CodeInvalid) // the person would lose their place
 	noError(t, a.move(alone, chat.Move{Do: chat.DoClose}))
 
+	absolute := a.openCard(chat.CardSpec{Type: chat.CardPoll, Title: "Van", Majority: chat.MajorityAbsolute})
+	wantCode(t, a.MergePeople(t.Context(), lobby, p.Person.ID, "Ana"), chat.CodeInvalid) // the empty place would count against
+	must(a.Send(t.Context(), chat.Draft{Room: lobby, Kind: chat.KindDeleted, ReplyTo: absolute}))(t)
+
 	poll := a.openCard(lunch())
 	a.vote(poll, 1)
 	a.phoneVotes(p, poll, 1)

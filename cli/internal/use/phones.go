@@ -146,7 +146,9 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 	if left > time.Hour/2 {
 		left = left.Round(time.Minute)
 	}
-	printExpiry(env, "address", a.Expires, left)
+	if printExpiry(env, "address", a.Expires, left); !a.Expires.IsZero() && !a.Mine && !a.Projector {
+		env.Tell("Everybody who uses it then needs a new one. For an address that does not end, add --expires 0.", "")
+	}
 	return nil
 }
 

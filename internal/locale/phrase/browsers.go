@@ -3,7 +3,6 @@ package phrase
 // Texts about joining from a browser and continuing in another, translated in
 // ../translations/browsers.LANGUAGE.json.
 const (
-	JoinLocal  = "This code works only on this Wi-Fi, while that computer is on."
 	JoinPublic = "This code works wherever {{.Address}} can be reached, while that computer is on."
 
 	AnywhereOpen    = "Anyone who has the code can join from anywhere, and read the whole conversation."
@@ -46,7 +45,13 @@ const (
 	MergeAction       = "Same person as…"
 	MergeTitle        = "Merge {{.Name}} with another entry?"
 	MergeAbout        = "{{.Name}} leaves the member list, and only the entry that you choose remains. If that entry is on a phone, both browsers then write and vote as it. This cannot be undone."
-	MergeVotes        = "Closed results do not change. In open polls, {{.Name}} stops counting, so check that the remaining entry has voted."
 	MergeInto         = "Entry that remains"
 	MergeButton       = "Merge"
+	JoinLocal         = "You can join with this code only on this Wi-Fi, while that computer is on."
+	AnywhereHostOff   = "The computer of {{.Name}} is off, or has stopped the code. This page keeps trying. Another member’s code may work."
+	AnywhereAway      = "No member’s computer can be reached, on the Wi-Fi or through the mailbox. This page keeps trying."
+	ClaimAdminOld     = "The old browser stays signed in. If a stranger may have it, refuse this request and remove {{.Name}}, who can then join anew."
+	ClaimOwnLine      = "You confirmed another browser as your own"
+	MergeVotes        = "Closed results do not change. In open polls, the vote of {{.Name}} stops counting, so check that the remaining entry has voted. A fixed list of voters still shows {{.Name}}, as not having voted."
+	PhonesEndForAll   = "People who have joined with the code then need a new one, and stay the same person."
 )

@@ -12,7 +12,9 @@ const (
 	PushUnknownService = "This browser uses an unknown push service."
 	PushFull           = "This computer notifies too many browsers already."
 
-	HomeAdd      = "Add to home screen"
-	HomeSteps    = "Open your browser’s menu, and choose “Add to Home Screen”."
-	HomeStepsIOS = "Tap Share, then “Add to Home Screen”. If the new icon asks for your name, enter the same one and choose “That is me”."
+	HomeAdd       = "Add to home screen"
+	HomeSteps     = "Open your browser’s menu, and choose “Add to Home Screen”."
+	HomeStepsIOS  = "Tap Share, then “Add to Home Screen”. If the new icon asks for your name, enter the same one and choose “That is me”."
+	PushOn        = "Notifications are on."
+	HomeMoveFirst = "First move to the address that also works from home, and add that page."
 )

@@ -30,7 +30,7 @@ func (s Set) AnswerClaim(r *chat.Room, person string) (confirm, refuse Action) {
 	}
 	name := named(r.Claims[i].Name)
 	confirm = Action{ID: "confirm-claim", Label: s.Lang.Tr(phrase.ClaimAdminConfirm), Icon: IconTick, Dialog: &Dialog{
-		Title: s.Lang.Tr(phrase.ClaimAdminTitle, name), Text: s.Lang.Tr(phrase.ClaimAdminAbout, name),
+		Title: s.Lang.Tr(phrase.ClaimAdminTitle, name), Text: s.Lang.Tr(phrase.ClaimAdminAbout, name), Notes: []string{s.Lang.Tr(phrase.ClaimAdminOld, name)},
 		Fields: []Field{{ID: "number", Kind: Text, Label: s.Lang.Tr(phrase.ClaimAdminNumber)}},
 		Submit: s.submit(phrase.ClaimButton, func(ctx context.Context, v Values) (Result, error) {
 			return Result{}, node.ConfirmClaim(ctx, room, person, v.Get("number"))

@@ -2,11 +2,21 @@ package present
 
 import (
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 )
+
+// PhoneExpiry says when an address for phones ends, and what that means for the people who have joined with it.
+func PhoneExpiry(lang locale.Language, a *chat.PhoneAddress, now time.Time) string {
+	text := lang.Expiry(a.Expires.In(now.Location()), now)
+	if !a.Expires.IsZero() && !a.Mine && len(a.People) > 0 {
+		text += ". " + lang.Tr(phrase.PhonesEndForAll)
+	}
+	return text
+}
 
 // PhoneAccess says who can join a room with an address for phones. If the room's mailbox has a web address, every
 // form of the code works through it.

@@ -355,6 +355,9 @@ func changeText(lang locale.Language, m *chat.Message) string {
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))
 	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // older versions do not name the admin
 	if m.Kind == chat.KindJoined && c.OwnDevice && c.Phone {
+		if m.Mine {
+			return lang.Tr(phrase.ClaimOwnLine)
+		}
 		return lang.Tr(phrase.ClaimLine, locale.Args{"Name": author})
 	}
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {

@@ -6,6 +6,10 @@ import "tertulia/internal/locale/phrase"
 var notifyWords = map[string]string{
 	"AllMessages":      phrase.AllMessages,
 	"AnywhereHome":     phrase.AnywhereHome,
+	"AnywhereAway":     phrase.AnywhereAway,
+	"AnywhereHostOff":  phrase.AnywhereHostOff,
+	"HomeMoveFirst":    phrase.HomeMoveFirst,
+	"PushOn":           phrase.PushOn,
 	"HomeAdd":          phrase.HomeAdd,
 	"HomeSteps":        phrase.HomeSteps,
 	"HomeStepsIOS":     phrase.HomeStepsIOS,

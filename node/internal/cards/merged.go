@@ -53,13 +53,17 @@ func (b *board) ballotOf(person ordering.PersonKey) (choices []int, mayVote bool
 }
 
 // CheckMerge returns an error if merging person into another entry would cost the person their place on the voter list
-// of an open decision.
+// of an open decision, or would leave an empty place on a list from which an absolute majority is measured.
 func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into ordering.PersonKey) error {
 	return k.eachOpenPoll(ctx, r, func(b *board) error {
 		_, listed := b.ballotOf(person)
-		if _, stays := b.ballotOf(into); listed && !stays {
+		switch _, stays := b.ballotOf(into); {
+		case listed && !stays:
 			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
 				WithHint("Merge them the other way round, or after the vote has closed.")
+		case listed && b.Opening().Majority == chat.MajorityAbsolute:
+			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.", b.Opening().Title).
+				WithHint("Delete that decision, merge the entries, and open it again.")
 		}
 		return nil
 	})

@@ -32,7 +32,7 @@ const claimTTL = 10 * time.Minute
 // Errors that end a claim or a session.
 var (
 	errClaimExpired = chat.Errorf(chat.CodeInvalid, "The number was not confirmed in time.").WithHint("Enter your name to try again.")
-	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has not confirmed that you are this person.").WithHint("Add your surname or an initial.")
+	errClaimRefused = chat.Errorf(chat.CodeInvalid, "An administrator has refused this request.").WithHint("If you are that person, talk to them, and try again in ten minutes.")
 	// errMerged makes a page reconnect. It then receives the key of the person that it was merged into.
 	errMerged = chat.Errorf(chat.CodeBusy, "An administrator has merged this entry with another.")
 )

@@ -97,6 +97,7 @@ func (s *Service) Run(ctx context.Context) error {
 	defer s.saveNotices(ctx)
 	defer s.Listener.stop()
 	changes := s.host.Changes(ctx)
+	erased := make(map[ordering.RoomID]bool)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
@@ -111,6 +112,7 @@ func (s *Service) Run(ctx context.Context) error {
 		next := s.refreshAddresses(ctx)
 		s.changing.Unlock()
 		s.sendKeys(ctx)
+		s.eraseKeys(ctx, erased)
 		next = earlier(next, s.reconcile())
 		s.saveNotices(ctx)
 		if next.IsZero() {

@@ -8,10 +8,12 @@ import (
 	"github.com/google/uuid"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/storage"
 )
 
 // Remove removes the phone user identified by who, and reports whether who refers to a phone user. members
@@ -101,6 +103,31 @@ func (s *Service) endRemoved(v *roomview.View) {
 				}
 				x.end(why)
 			}
+		}
+	}
+}
+
+// eraseKeys erases the stored keys of phone users in the rooms of which this node is no longer a member. erased records the rooms that
+// have none.
+func (s *Service) eraseKeys(ctx context.Context, erased map[ordering.RoomID]bool) {
+	for _, r := range s.rooms.All() {
+		if v := r.View(); v == nil || v.Self || v.Meta.State != string(chat.Joined) {
+			delete(erased, r.ID)
+			continue
+		}
+		for !erased[r.ID] {
+			keys, err := s.host.Store.Settings(ctx, host.SettingPhoneKey+r.ID.String()+"/")
+			for name := range keys {
+				keys[name] = nil
+			}
+			if len(keys) > 0 {
+				err = s.host.Store.Commit(ctx, &storage.Write{Put: keys})
+			}
+			if err != nil {
+				s.host.Log.Debug("could not erase the keys of phone users", "err", err)
+				return
+			}
+			erased[r.ID] = len(keys) == 0
 		}
 	}
 }

@@ -234,6 +234,9 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	outline := naming.Outline(name)
 	// Simultaneous joins can pass this check; their names then get a tag.
 	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) {
+		if holder := v.Phones.Find(owner); taken && holder != nil {
+			name = holder.Name // as its holder spells it
+		}
 		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
 	}
 	return name, nil

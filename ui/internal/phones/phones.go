@@ -266,7 +266,7 @@ func (v *view) draw() {
 	if !v.mine {
 		v.access.Set(present.PhoneAccess(kit.Lang(), &room, a), false)
 	}
-	kit.SetParagraph(v.expiry, kit.Lang().Expiry(a.Expires, v.dialogs.Calls.Now()))
+	kit.SetParagraph(v.expiry, present.PhoneExpiry(kit.Lang(), a, v.dialogs.Calls.Now()))
 	kit.SetVisible(v.limit, a.ID != "")
 	kit.SetEnabled(v.stop, a.ID != "")
 	if v.Action != nil {

@@ -1,8 +1,10 @@
-// Carries the user's identity to another server in the URL, because browser storage is separate for each origin.
+// Carries the user's identity and unsent draft to another server in the URL, because browser storage is separate for each origin.
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { keyName, parseCode } from "../net/code";
 import type { Server } from "../protocol";
+import { savedText } from "./compose";
 import { chooseShelf, common, saved } from "./saved";
+import { state } from "./state";
 
 const maxFormer = 4;
 
@@ -32,6 +34,7 @@ function parseFormer(text: string | null): Server[] {
 export function addressAt(server: Server, secret: string, from: Server): string {
   addFormer([from, server]);
   const person = new URLSearchParams(["seed", "name", "read"].map((name) => [name, saved.get<string>(name) ?? ""]));
+  person.set("draft", savedText(state.head.room));
   person.set("former", JSON.stringify(formerServers()));
   return `${server.origin}/#${server.key}${secret}?${person}`;
 }
@@ -58,6 +61,7 @@ export function choosePerson(secret: string, room: string): void {
     common.set(`shelf/${secret}`, apart);
     chooseShelf(apart ?? room);
     for (const name of ["seed", "name", "read"]) saved.set(name, carried.get(name) || undefined);
+    if (carried.get("draft")) saved.set(`text/${room}`, carried.get("draft"));
     addFormer(parseFormer(carried.get("former")));
   } else chooseShelf(common.get(`shelf/${secret}`) ?? room);
   common.set(`carried/${secret}`);

@@ -192,7 +192,7 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
     } catch (error) {
       full = error instanceof Full;
       silent = !full;
-      notice = explain(error);
+      notice = await explain(error);
     } finally {
       channel.close();
       // Pause before reconnecting if the connection failed right after it opened.
@@ -212,10 +212,28 @@ async function keepTrying(server: Route, signal: AbortSignal, pauseMs: number) {
 }
 
 /** Returns the text for a connection that has failed. */
-function explain(error: unknown): string {
+async function explain(error: unknown): Promise<string> {
   if (error instanceof Full) return error.message;
-  if (error instanceof MemberOff) return t("AnywhereNobody");
-  return error instanceof WrongKey ? t("PageWrongKey") : noAnswer();
+  if (error instanceof WrongKey) return t("PageWrongKey");
+  // A mailbox takes a while to notice that a member is gone, and forwards to nobody meanwhile.
+  if (error instanceof MemberOff || (await ownMailboxAnswers())) return memberOff();
+  return last.mailbox && last.origin !== own.origin ? t("AnywhereAway") : noAnswer();
+}
+
+function memberOff(): string {
+  const host = state.door?.host;
+  return host ? t("AnywhereHostOff", { Name: host }) : t("AnywhereNobody");
+}
+
+/** Reports whether the page's own address is a mailbox that can be reached. */
+async function ownMailboxAnswers(): Promise<boolean> {
+  if (!state.door || state.door.page) return false;
+  const abort = new AbortController();
+  setTimeout(() => abort.abort(), quietMs);
+  return fetch("icon.png", { method: "HEAD", cache: "no-store", signal: abort.signal }).then(
+    (response) => response.ok,
+    () => false,
+  );
 }
 
 /** Returns the error text for an unreachable node. Advice about the Wi-Fi helps only on a local network. */
@@ -332,8 +350,10 @@ function enter(channel: Channel, entered: Entered, host: string) {
 
 /** Navigates to the fallback server's URL if the original node stays unreachable, so that reloading works. */
 async function moveOver(channel: Channel) {
-  const calm = () => state.online && allTaken() && !(state.text || state.about || state.sheet || state.at || wanted);
+  let text = state.text; // a draft moves too, once it has stopped changing
+  const calm = () => state.online && allTaken() && state.text === text && !(state.about || state.sheet || state.at || wanted);
   for (;;) {
+    text = state.text;
     await sleep(moveMs());
     if (line?.channel !== channel) return;
     if (!calm()) continue;

@@ -1,7 +1,9 @@
-// The menu items for notifications and the home screen.
+// The menu items for notifications, the home screen, and the move to a mailbox, which both may need.
+import { anywhere, moveTo } from "../model/link";
 import { choose, chosen, hasHomeDialog, mayNotify, notifying, onIOS, showHomeDialog } from "../model/notify";
 import type { Level } from "../model/push";
-import { standalone, state, touch } from "../model/state";
+import { standalone, state, toast, touch } from "../model/state";
+import { onLocalNetwork } from "../net/code";
 import { t } from "../words";
 import { Icon } from "./icons";
 import { Choice, closeSheet, openSheet, Sheet } from "./sheet";
@@ -11,11 +13,11 @@ function Levels() {
     const checked = chosen() === level;
     const pick = () => {
       closeSheet();
-      void choose(level);
+      void choose(level).then(() => chosen() && !state.toast && toast(t("PushOn")));
     };
     return (
       <button type="button" class="choice" role="radio" aria-checked={checked} onClick={pick}>
-        <Icon name={checked ? "tick" : "M0 0"} />
+        <Icon name={checked ? "tick" : "M12 4a8 8 0 1 0 0 16 8 8 0 0 0 0-16"} />
         {label}
       </button>
     );
@@ -40,13 +42,33 @@ function explain(title: string, text: string) {
   );
 }
 
+/** Offers the move to the mailbox, if the page has one, and reports whether it has. `why` says what the move is needed for. */
+export function offerMailbox(why?: string): boolean {
+  const server = anywhere();
+  if (!server) return false;
+  openSheet(
+    <Sheet title={t("AnywhereMove")}>
+      {why && <p>{why}</p>}
+      <p>{t("AnywhereAbout", { Address: new URL(server.origin).host })}</p>
+      <div class="buttons">
+        <button type="button" class="button primary" onClick={() => moveTo(server)}>
+          {t("Continue")}
+        </button>
+      </div>
+    </Sheet>,
+  );
+  return true;
+}
+
 function offerNotifications() {
   if (mayNotify()) openSheet(<Levels />);
+  else if (!isSecureContext && offerMailbox(t("PushNeedsHTTPS"))) return;
   else if (!isSecureContext) explain(t("Notify"), t("PushNeedsHTTPS"));
   else explain(t("Notify"), onIOS && !standalone ? `${t("PushNeedsHome")} ${t("HomeStepsIOS")}` : t("PageNotifyDenied"));
 }
 
 function offerHome() {
+  if (onLocalNetwork && offerMailbox(t("HomeMoveFirst"))) return;
   if (hasHomeDialog()) showHomeDialog();
   else explain(t("HomeAdd"), onIOS ? t("HomeStepsIOS") : t("HomeSteps"));
 }
