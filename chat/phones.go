@@ -105,6 +105,8 @@ type Visit struct {
 	Ended context.Context
 	// Presence receives updates on whether the page is reachable. It is nil for a projector.
 	Presence Presence
+	// Expires is when the code that the page has used ends. It is zero if the code does not end, or is another member's.
+	Expires time.Time
 }
 
 // Presence records whether the page of a [Visit] can be reached.

@@ -3,7 +3,9 @@ package web
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/web/view"
@@ -104,5 +106,13 @@ func TestOnlyTheNameOfSomebodyOnAPhoneCanBeClaimed(t *testing.T) {
 		if r := h.refusalOf(webtest.Person{Name: name, Key: "new", Claim: true}); r.Code != string(chat.CodeInvalid) {
 			t.Errorf("a claim on %q: %+v", name, r)
 		}
+	}
+}
+
+func TestAPhoneIsWarnedOnlyIfItsCodeEndsSoon(t *testing.T) {
+	h := newHost(t)
+	brief := must(h.OpenPhones(h.ctx, chat.PhoneOptions{Room: h.room.ID, Expires: time.Hour}))
+	if soon, later := h.enter(brief.URL, webtest.Person{Name: "Eva"}).Entered.Notice, h.phone("Kim").Entered.Notice; !strings.Contains(soon, "ask Ana") || later != "" {
+		t.Errorf("the notices are %q and %q", soon, later)
 	}
 }

@@ -131,7 +131,7 @@ func (v *pageSession) openPhones(c *call, a *answer) error {
 	if len(address.People) > 0 {
 		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
 	}
-	a.About += " " + lang.Expiry(address.Expires.In(v.zone), v.screen.Now())
+	a.About += " " + present.PhoneExpiry(lang, &address, v.screen.Now())
 	return nil
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
@@ -72,7 +73,8 @@ func (v *pageSession) serve(e *enter, fastBeats bool) error {
 	ticket := rand.Text()
 	v.sessions.Store(ticket, v)
 	defer v.sessions.Delete(ticket)
-	v.send(frame{Entered: &entered{Name: v.Person.Name, Ticket: ticket, MaxFile: v.uploadLimit(), MaxText: chat.MaxTextBytes, Menu: v.accountMenu()}, Now: time.Now().UnixMilli()})
+	in := entered{Name: v.Person.Name, Ticket: ticket, MaxFile: v.uploadLimit(), MaxText: chat.MaxTextBytes, Menu: v.accountMenu(), Notice: v.expiryNotice()}
+	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
 	group.Go(func() { v.session.Run(v.ctx) })
@@ -88,6 +90,18 @@ func (v *pageSession) serve(e *enter, fastBeats bool) error {
 			return context.Cause(v.ctx)
 		}
 	}
+}
+
+// expiryWarning is how long before the end of its code a phone user is warned.
+const expiryWarning = 48 * time.Hour
+
+// expiryNotice warns a phone user whose code ends soon, and otherwise returns "".
+func (v *pageSession) expiryNotice() string {
+	if v.Mine || v.Expires.IsZero() || time.Until(v.Expires) > expiryWarning {
+		return ""
+	}
+	lang := v.screen.Lang
+	return lang.Tr(phrase.PageCodeEnds, locale.Args{"When": lang.Time(v.Expires.In(v.zone), v.screen.Now()), "Name": markup.VisibleLine(v.Host)})
 }
 
 func (v *pageSession) openSession(e *enter) {

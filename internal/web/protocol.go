@@ -111,7 +111,8 @@ type entered struct {
 	MaxFile int64  `json:"maxFile"`
 	MaxText int    `json:"maxText"`
 
-	Menu []view.Choice `json:"menu,omitempty"`
+	Menu   []view.Choice `json:"menu,omitempty"`
+	Notice string        `json:"notice,omitempty"`
 }
 
 // refusal is an error in the reader's language.

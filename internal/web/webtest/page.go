@@ -52,7 +52,7 @@ type Page struct {
 		Room, RoomID, Host, Name, Page string
 		Mine, Projector                bool
 	}
-	Entered struct{ Name, Ticket string }
+	Entered struct{ Name, Ticket, Notice string }
 	Waiting string
 	Others  struct{ Servers []chat.PageServer }
 	Notify  struct{ Title, Text string }

@@ -227,6 +227,8 @@ export interface Entered {
   /** The maximum sizes of an upload and of a message text, in bytes. */
   maxFile: number;
   maxText: number;
+  /** A warning that the code ends soon. The page shows it once each time that it is loaded. */
+  notice?: string;
   /** With `Door.mine`: the items of the menu "account". */
   menu?: MenuItem[];
 }

@@ -33,6 +33,7 @@ let last: Server;
 /** One controller per server, to abort its channel and its retries. */
 let running: AbortController[] = [];
 let nextEnter = 0;
+let warned = false;
 /** The name that the user asked for, until a node accepts it. */
 let wanted: string | undefined;
 /** Reports to the rename dialog whether the wanted name was accepted. */
@@ -342,6 +343,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
   common.set("code", location.hash);
   last = channel.server;
   setLine({ channel, entered });
+  if (entered.notice && !warned) toast(entered.notice);
+  warned ||= !!entered.notice;
   const { name, maxFile, maxText } = entered;
   if (state.stage === "name" && !state.door?.mine) update({ arrived: true });
   update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });

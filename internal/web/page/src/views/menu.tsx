@@ -1,16 +1,15 @@
 // The header menu of a conversation and of the conversation list.
-import { anywhere, enterAs, forget, moveTo } from "../model/link";
+import { anywhere, enterAs, forget } from "../model/link";
 import { state, update } from "../model/state";
 import { act } from "../model/view";
 import { line } from "../net/calls";
-import type { Server } from "../protocol";
 import { t } from "../words";
 import { confirmBrowser } from "./claim";
 import { Item, openMenu } from "./dialog";
 import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
-import { NotifyChoices } from "./notify";
+import { NotifyChoices, offerMailbox } from "./notify";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
 function rename() {
@@ -19,25 +18,11 @@ function rename() {
 
 const askToForget = () => confirm(t("PageForget"), t("PageForgetSure", { Name: state.name }), t("PageForget"), forget);
 
-function offerMailbox(server: Server) {
-  openSheet(
-    <Sheet title={t("AnywhereMove")}>
-      <p>{t("AnywhereAbout", { Address: new URL(server.origin).host })}</p>
-      <div class="buttons">
-        <button type="button" class="button primary" onClick={() => moveTo(server)}>
-          {t("Continue")}
-        </button>
-      </div>
-    </Sheet>,
-  );
-}
-
 /** The header menu. If `general` is set, it omits the items for the open room. */
 export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;
   const host = head.host || state.host;
-  const mailbox = anywhere();
   const installers = useInstallers(true);
   const offer = () =>
     openSheet(
@@ -69,7 +54,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
         ))}
       {general && !line && <p class="facts">{t("PageSettingsOff")}</p>}
       <Choice icon="edit" label={t("PageRename")} run={rename} />
-      {mailbox && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox(mailbox)} />}
+      {anywhere() && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox()} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
       <NotifyChoices />
       {room && door?.mine && head.leave && (
