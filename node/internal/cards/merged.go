@@ -68,12 +68,16 @@ func (b *board) ballotOf(person ordering.PersonKey) participation {
 }
 
 // CheckMerge returns an error if merging person into another entry would cost the person their place on the voter list
-// of an open decision.
+// of an open decision, or would leave an empty place on a list from which an absolute majority is measured.
 func (k *Manager) CheckMerge(ctx context.Context, r *replica.Room, person, into ordering.PersonKey) error {
 	return k.eachOpenPoll(ctx, r, func(b *board) error {
-		if retired := b.ballotOf(person); retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote {
+		switch retired, o := b.ballotOf(person), b.Opening(); {
+		case retired.proxies || retired.mayVote && !b.ballotOf(into).mayVote:
 			return chat.Errorf(chat.CodeInvalid, "Of these two entries, only the first may vote on %q.", b.Opening().Title).
 				WithHint("Merge them the other way round, or after the vote has closed.")
+		case retired.mayVote && (o.Majority == chat.MajorityAbsolute || o.Terms.Majority == chat.MajorityAbsolute):
+			return chat.Errorf(chat.CodeInvalid, "%q needs more than half of a list that has this person twice.", b.Opening().Title).
+				WithHint("Delete that decision, merge the entries, and open it again.")
 		}
 		return nil
 	})

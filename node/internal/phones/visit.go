@@ -134,6 +134,9 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		return chat.Visit{}, context.Cause(ended)
 	}
 	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended, Presence: presence{s, x}}
+	if x.address.Secret == pass.Secret {
+		in.Expires = x.address.Expires
+	}
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
 		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
@@ -234,6 +237,9 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 	outline := naming.Outline(name)
 	// Simultaneous joins can pass this check; their names then get a tag.
 	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) {
+		if holder := v.Phones.Find(owner); taken && holder != nil {
+			name = holder.Name // as its holder spells it
+		}
 		return "", chat.Errorf(chat.CodeInvalid, "Somebody here is called %s already.", name).WithHint("Add your surname or an initial.")
 	}
 	return name, nil
