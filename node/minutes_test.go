@@ -2,8 +2,11 @@ package node
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -77,7 +80,7 @@ func TestMinutesAreTheSameForEverybodyAndOutliveDeletions(t *testing.T) {
 	must(0, bob.SetBlocked(t.Context(), lobby, bob.person("Cid").ID, true))(t)
 	must(0, cid.Hide(t.Context(), lobby, []string{typo}))(t)
 
-	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first})
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first, Conversation: true, Place: "Hall"})
 	if text := string(ana.minutesAs(id, chat.MinutesText)); !strings.Contains(text, "Nobody has signed") {
 		t.Errorf("before anybody signs:\n%s", text)
 	}
@@ -129,7 +132,7 @@ func BenchmarkMinutes(b *testing.B) {
 	r := party(b, "n1")[0]
 	first := r.says(chat.Draft{Text: "Welcome."})
 	r.SendAll(b.Context(), slices.Repeat([]chat.Draft{{Room: lobby, Text: "A sentence of the kind that people say in a meeting."}}, chat.MaxMinutes-2))
-	spec := chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first, Last: r.says(chat.Draft{Text: "Good night."})}
+	spec := chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", Conversation: true, First: first, Last: r.says(chat.Draft{Text: "Good night."})}
 	id := r.openCard(spec)
 	page := r.minutesAs(id, chat.MinutesPage)
 	for name, step := range map[string]func(){
@@ -190,6 +193,40 @@ func TestAPollThatNobodyCanCloseSaysSoAndAllowsMinutes(t *testing.T) {
 	bob.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Without Ana", First: hers})
 }
 
+// openAsIs posts a card by Ana with an opening that the node has not checked.
+func (r *rig) openAsIs(opening card.Move) string {
+	t, room := r.t, r.inner()
+	id, key := r.says(chat.Draft{Text: opening.Card.Text()}), must(r.people.ClientKey(t.Context(), "Ana"))(t)
+	row := must(r.Node.history.Row(t.Context(), room, id))(t)
+	saying := room.StampedEntry(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
+	must(0, room.Send(t.Context(), time.Now(), []replica.Message{{PendingEntry: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
+	return id
+}
+
+func TestVersion2MinutesOfAnEarlierReleaseCanBeSignedOverTheCardsOfAMeeting(t *testing.T) {
+	t.Parallel()
+	ana, bob, _ := meeting(t)
+	first := ana.openCard(rollOf("Ana", "Bob"))
+	motion := ana.openCard(chat.CardSpec{Type: chat.CardMotion, Title: "Roof"})
+	ana.vote(motion, chat.VoteFor)
+	ana.moves(motion, chat.Move{Do: chat.DoClose})
+	spec := chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first, Last: ana.says(chat.Draft{Text: "Bye."}), Conversation: true}
+	page := ana.minutesAs(ana.openCard(spec), chat.MinutesPage)
+	current := must(minutes.Verify(page))(t)
+
+	// An earlier release knows none of these cards, so its digest has no card, and no official opening.
+	s, digest := *current.Opening.Stretch, sha256.New()
+	fmt.Fprintf(digest, "tertulia minutes v2\n%x %x\n%x %x %x\n%d %d %s %s %d\n", current.Room[:], current.Author.Key[:], s.Room, spec.Title, "", s.First, s.Last, s.Before, s.Order, s.Zone)
+	fmt.Fprint(digest, strings.Repeat("false false false 0\n", int(s.Last-s.First+1)))
+	s.Version, s.Digest = 2, hex.EncodeToString(digest.Sum(nil))
+	id := ana.openAsIs(must((&card.Opening{Type: chat.CardMinutes, Title: spec.Title, Stretch: &s}).Move())(t))
+	caughtUp(ana, bob)
+	bob.moves(id, chat.Move{Do: chat.DoSign})
+	if m := must(minutes.Verify(bob.minutesAs(id, chat.MinutesPage)))(t); len(m.Signers) != 1 || len(m.Cards) != 0 || len(current.Cards) != 1 {
+		t.Errorf("the minutes say:\n%s", m.Text())
+	}
+}
+
 func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	t.Parallel()
 	ana, bob, _ := meeting(t)
@@ -197,10 +234,7 @@ func TestNobodySignsMinutesThatDifferFromTheirHistory(t *testing.T) {
 	r, key := ana.inner(), must(ana.people.ClientKey(t.Context(), "Ana"))(t)
 	opening := must(ana.cards.Opening(t.Context(), r, card.Voter{Key: people.PersonKey(key), Name: "Ana"}, &chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly"}))(t)
 	opening.Card.Stretch.Digest = strings.Repeat("0", 64)
-	id := ana.says(chat.Draft{Text: opening.Card.Text()})
-	row := must(ana.Node.history.Row(t.Context(), r, id))(t)
-	saying := r.StampedEntry(key, ordering.LineMove, "opening", ordering.Payload{Name: "Ana", ReplyTo: &row.ID, Text: opening.Encode()})
-	must(0, r.Send(t.Context(), time.Now(), []replica.Message{{PendingEntry: saying, Name: "Ana", Key: key, Outcome: new(chat.Outcome)}}))(t)
+	id := ana.openAsIs(opening)
 	caughtUp(ana, bob)
 	for _, err := range []error{bob.move(id, chat.Move{Do: chat.DoSign}), bob.Minutes(t.Context(), lobby, id, chat.MinutesText, new(bytes.Buffer))} {
 		if err == nil || !strings.Contains(err.Error(), "do not agree") {

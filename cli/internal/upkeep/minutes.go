@@ -112,6 +112,38 @@ type minutesLine struct {
 	Signers   []keyLine    `json:"signers"`
 	Later     int          `json:"deleted_later"`
 	Unshown   int          `json:"left_out"`
+
+	Conversation bool      `json:"conversation"`
+	Place        string    `json:"place,omitempty"`
+	Chair        string    `json:"chair,omitempty"`
+	Secretary    string    `json:"secretary,omitempty"`
+	Agenda       []string  `json:"agenda,omitempty"`
+	Attendance   *rollLine `json:"attendance,omitempty"`
+}
+
+type rollLine struct {
+	Entries   []entryLine `json:"entries"`
+	Total     chat.Weight `json:"total"`
+	Attending chat.Weight `json:"attending"`
+	Quorum    chat.Weight `json:"quorum"`
+}
+
+type entryLine struct {
+	Name    string      `json:"name"`
+	Weight  chat.Weight `json:"weight"`
+	Present bool        `json:"present"`
+	Proxy   string      `json:"proxy,omitempty"`
+}
+
+func lineOfRoll(r *chat.Roll) *rollLine {
+	if r == nil || len(r.Entries) == 0 {
+		return nil
+	}
+	l := &rollLine{Total: r.Total, Attending: r.Attending, Quorum: r.Quorum}
+	for _, e := range r.Entries {
+		l.Entries = append(l.Entries, entryLine{e.Name, e.Weight, e.Present, e.Proxy})
+	}
+	return l
 }
 
 type keyLine struct {
@@ -135,6 +167,35 @@ type resultLine struct {
 
 	Author     keyLine `json:"author"`
 	Unofficial bool    `json:"unofficial,omitempty"` // not created by an administrator, so there is no verdict
+
+	Topic string `json:"topic,omitempty"`
+
+	// The following fields are those of a motion or an election. Its Counts are ballots, and its Weights are votes.
+	Text       string        `json:"text,omitempty"`
+	Amends     string        `json:"amends,omitempty"`
+	Weights    []chat.Weight `json:"weights,omitempty"`
+	Cast       chat.Weight   `json:"cast,omitempty"`
+	Seats      int           `json:"seats,omitempty"`
+	Elected    []int         `json:"elected,omitempty"`
+	Tied       []int         `json:"tied,omitempty"`
+	Tellers    []keyLine     `json:"tellers,omitempty"`
+	VoidReason string        `json:"void_reason,omitempty"`
+	Roll       *rollLine     `json:"roll,omitempty"`
+}
+
+// addTally adds what a motion or an election has beyond a poll.
+func (r *resultLine) addTally(c *chat.Card) {
+	t := c.Tally
+	r.Text, r.Amends, r.Cast, r.Seats, r.VoidReason, r.Roll = c.Text, t.Amends, t.Cast, c.Seats, t.VoidReason, lineOfRoll(c.Roll)
+	if !c.Unofficial {
+		r.Elected, r.Tied = t.Elected, t.Tied
+	}
+	for i := range r.Counts {
+		r.Weights = append(r.Weights, c.Items[i].Weight)
+	}
+	for _, teller := range t.Tellers {
+		r.Counts, r.Tellers = nil, append(r.Tellers, keyLine{Name: teller.Person.Name, Key: teller.Person.ID}) // paper has only totals
+	}
 }
 
 func lineOfMinutes(m *minutes.Minutes) minutesLine {
@@ -143,6 +204,13 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 		Sound: true, Version: s.Version, Title: m.Opening.Title, Room: s.Room, RoomID: m.Room.String(), First: s.First, Last: s.Last, OrderHash: s.Order, Digest: m.Digest,
 		Author:  keyLine{Name: m.Author.Name, Key: hex.EncodeToString(m.Author.Key[:])},
 		Present: []keyLine{}, Results: []resultLine{}, Signers: []keyLine{}, Later: m.Later, Unshown: m.Unshown,
+		Conversation: minutes.HasConversation(m.Opening), Attendance: lineOfRoll(m.Roll),
+	}
+	if t := &m.Opening.Terms; s.Version >= 3 { // the digest of earlier versions does not cover terms
+		l.Place, l.Chair, l.Secretary = t.Place, t.Chair, t.Secretary
+		for _, item := range t.Agenda {
+			l.Agenda = append(l.Agenda, item.Topic)
+		}
 	}
 	for _, v := range m.Present {
 		l.Present = append(l.Present, keyLine{Name: v.Name, Key: hex.EncodeToString(v.Key[:])})
@@ -151,7 +219,10 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 		l.Signers = append(l.Signers, keyLine{v.Name, hex.EncodeToString(v.Key[:]), v.Time.UTC()})
 	}
 	for _, c := range m.Cards {
-		r := resultLine{c.ID, c.Type, c.Title, c.Closed, []string{}, nil, c.Voted, c.Listed, c.Quorum, c.Majority, c.Verdict, keyLine{Name: c.Author.Name, Key: c.Author.ID}, c.Unofficial}
+		r := resultLine{
+			ID: c.ID, Type: c.Type, Title: c.Title, Closed: c.Closed, Items: []string{}, Voted: c.Voted, Listed: c.Listed, Quorum: c.Quorum, Majority: c.Majority,
+			Verdict: c.Verdict, Author: keyLine{Name: c.Author.Name, Key: c.Author.ID}, Unofficial: c.Unofficial, Topic: c.Topic,
+		}
 		if c.Unofficial {
 			r.Verdict = ""
 		}
@@ -162,6 +233,9 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 				r.Counts = append(r.Counts, item.Count)
 			}
 			r.Items = append(r.Items, item.Text)
+		}
+		if c.Tally != nil {
+			r.addTally(&c)
 		}
 		l.Results = append(l.Results, r)
 	}

@@ -12,6 +12,7 @@ import (
 
 func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 	const signed, unsigned = "../../../internal/meeting/minutes/testdata/v1.en.html", "../../../internal/meeting/minutes/testdata/v1.pt-BR.html"
+	const meeting = "../../../internal/meeting/minutes/testdata/v3.en.html"
 	page, err := os.ReadFile(signed)
 	changed := filepath.Join(t.TempDir(), "changed.html")
 	if err != nil || os.WriteFile(changed, bytes.Replace(page, []byte("costs 900"), []byte("costs 100"), 1), 0o600) != nil {
@@ -36,6 +37,9 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
 		{[]string{"../../../internal/meeting/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
+		{[]string{meeting}, 0, "Counted on paper. Tellers: Bob, Fátima Rocha.\nElected: Helen Okafor"},
+		{[]string{meeting, "--json"}, 0, `"weights":[4,9.5,4,2,1],"cast":12.5,"seats":2,"elected":[2],"tied":[1,3]`},
+		{[]string{meeting, "--json"}, 0, `{"name":"Júlia Prado","weight":1,"present":false,"proxy":"Bob Hale"}`},
 		{[]string{huge}, command.ExitFailed, "is larger than"},
 		{[]string{printed}, command.ExitFailed, "Ask for the .html file"},
 		{[]string{signed, changed}, command.ExitUsage, "checked by themselves"},

@@ -83,6 +83,10 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 	cmd.Flags().StringVar(&spec.First, "first", "", "the `ID` of the message with which they begin; empty = the first one of today")
 	cmd.Flags().StringVar(&spec.Last, "last", "", "the `ID` of the message with which they end; empty = the newest final one")
 	cmd.Flags().StringVar(&spec.Language, "language", "en", "their `LANGUAGE`: en or pt-BR")
+	cmd.Flags().StringVar(&spec.Place, "place", "", "the `PLACE` of the meeting")
+	cmd.Flags().StringVar(&spec.ChairName, "chair", "", "the `NAME` of the person who chaired it")
+	cmd.Flags().StringVar(&spec.Secretary, "secretary", "", "the `NAME` of its secretary")
+	cmd.Flags().BoolVar(&spec.Conversation, "conversation", false, "include the messages")
 	cmd.Flags().StringVar(&username, "username", "", "the `NAME` under which you write; needed only if several people write on this node")
 	cmd.RunE = withRoom(env, flags, func(ctx context.Context, c *client.Client, room string, args []string) error {
 		if err := checkLanguage(spec.Language); err != nil {
@@ -111,11 +115,11 @@ func minutesNewCommand(env command.Env) *cobra.Command {
 	return cmd
 }
 
-// openVoteHint says what can be done about the newest open poll, which is the one that the warning names.
+// openVoteHint says what can be done about the newest open vote, which is the one that the warning names.
 func openVoteHint(open []chat.Card) string {
 	for _, c := range slices.Backward(open) {
 		switch {
-		case c.Type != chat.CardPoll || c.Closed:
+		case !c.Type.IsVote() || c.Closed:
 		case c.Abandoned:
 			return "Nobody here can close it: its author has left, and there is no administrator."
 		default:

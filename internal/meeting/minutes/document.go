@@ -29,6 +29,9 @@ const (
 	person    shape = "person"  // label is a name, and text a key
 	count     shape = "count"   // label is an option, text its votes, and note the voters
 	message   shape = "message" // lead holds the message's index and time
+	group     shape = "group"   // label names a group of people, and text lists them
+	wording   shape = "wording" // the text of a motion, with its line breaks
+	remark    shape = "remark"  // a paragraph that must not be overlooked
 )
 
 // block is the unit of the document: one line of the HTML source, or one paragraph of the plain text.
@@ -45,51 +48,76 @@ type part struct {
 	blocks []block
 }
 
+// minute is the layout of a date with its time.
+const minute = "2006-01-02 15:04"
+
 func (m *Minutes) document() []part {
-	w, s := m.words(), m.Opening.Stretch
-	const minute = "2006-01-02 15:04"
+	w := m.words()
+	if m.version() >= 3 {
+		return append(m.meetingParts(w), m.closingParts(w)...)
+	}
+	return append(m.firstParts(w), m.closingParts(w)...)
+}
+
+// firstParts returns the parts that precede the signatures in versions 1 and 2.
+func (m *Minutes) firstParts(w *words) []part {
 	end := m.To.Format(minute)
 	end = strings.TrimPrefix(end, m.From.Format("2006-01-02 "))
 	head := []block{
 		{shape: title, label: w.minutes, text: m.Opening.Title},
-		{shape: fact, label: w.room, text: s.Room},
+		{shape: fact, label: w.room, text: m.Opening.Stretch.Room},
 		{shape: fact, label: w.when, text: m.From.Format(minute) + " – " + end + m.From.Format(" (UTC-07:00)")},
 		{shape: fact, label: w.author, text: m.Author.Name, note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}
 	head = append(head, m.warnings()...)
-	keys, names := []block{{shape: section, text: w.keys}}, []string{}
-	for _, v := range m.Present {
-		keys, names = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)}), append(names, m.displayName(v))
-	}
+	names := m.participants(nil)
 	present := []block{{shape: section, text: fmt.Sprintf("%s (%d)", w.present, len(names))}, {shape: roll, text: cmp.Or(strings.Join(names, ", "), w.nobody)}}
-	signed := []block{{shape: section, text: w.signatures}}
-	for _, v := range m.Signers {
-		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present, w.absent))})
-	}
-	if len(m.Signers) == 0 {
-		signed = append(signed, block{shape: verdict, text: w.unsigned})
-	}
-	proof := []block{{shape: section, text: w.proof}}
-	for _, text := range w.proves {
-		proof = append(proof, block{shape: paragraph, text: text})
-	}
-	if m.version() >= 2 {
-		proof = append(proof, block{shape: paragraph, text: m.addedWords().administrators})
-	}
-	proof = append(proof, m.authorsKey(),
-		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
-		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
 	return []part{
 		{"heading", head}, {"present", present},
 		{"decisions", m.results(w, func(c *chat.Card) bool { return c.Majority != "" && !c.Unofficial }, block{shape: section, text: w.decisions})},
 		{"others", m.results(w, isOther, block{shape: section, text: m.addedWords().others}, block{shape: paragraph, text: m.addedWords().othersAre})},
 		{"results", m.results(w, func(c *chat.Card) bool { return c.Majority == "" }, block{shape: section, text: w.results})},
-		{"conversation", m.conversation(w)}, {"signatures", signed}, {"keys", keys}, {"proof", proof},
+		{"conversation", m.conversation(w)},
 	}
 }
 
-// isOther reports whether c is a decision that no administrator opened.
-func isOther(c *chat.Card) bool { return c.Majority != "" && c.Unofficial }
+// closingParts returns the signatures, the keys, and the explanation of the evidence.
+func (m *Minutes) closingParts(w *words) []part {
+	s, keys := m.Opening.Stretch, []block{{shape: section, text: w.keys}}
+	for _, v := range m.Present {
+		keys = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)})
+	}
+	signed := []block{{shape: section, text: w.signatures}}
+	for _, v := range m.Signers {
+		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present && m.Roll == nil, w.absent))})
+	}
+	if len(m.Signers) == 0 {
+		signed = append(signed, block{shape: verdict, text: w.unsigned})
+	}
+	proof := []block{{shape: section, text: w.proof}}
+	for _, text := range m.proves(w) {
+		proof = append(proof, block{shape: paragraph, text: text})
+	}
+	proof = append(proof, m.authorsKey(),
+		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
+		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
+	return []part{{"signatures", signed}, {"keys", keys}, {"proof", proof}}
+}
+
+// proves returns the paragraphs that explain what the page proves.
+func (m *Minutes) proves(w *words) []string {
+	switch m.version() {
+	case 1:
+		return w.proves
+	case 2:
+		return append(slices.Clip(w.proves), m.addedWords().administrators)
+	}
+	x := m.meetingWords()
+	return append(slices.Clip(x.proves), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages))
+}
+
+// isOther reports whether c is a decision, a motion or an election that no administrator opened.
+func isOther(c *chat.Card) bool { return (c.Majority != "" || c.Tally != nil) && c.Unofficial }
 
 // warnings returns the warnings about polls and votes that have no result in these minutes. Version 1 has
 // none.
@@ -98,7 +126,7 @@ func (m *Minutes) warnings() (list []block) {
 		return nil
 	}
 	for _, c := range m.Cards {
-		if c.Type == chat.CardPoll && !c.Closed {
+		if c.Type.IsVote() && !c.Closed {
 			list = append(list, block{shape: warning, text: fmt.Sprintf(m.addedWords().stillOpen, c.Title)})
 		}
 	}
@@ -177,10 +205,16 @@ func (m *Minutes) results(w *words, match func(*chat.Card) bool, heading ...bloc
 		if list == nil {
 			list = heading
 		}
-		for _, b := range m.result(w, s) {
-			b.index = s.Index
-			list = append(list, b)
-		}
+		list = append(list, m.record(w, s, &m.Cards[s.card])...)
+	}
+	return list
+}
+
+// record returns the blocks for the card c in the message s.
+func (m *Minutes) record(w *words, s *recordedMessage, c *chat.Card) []block {
+	list := m.result(w, s, c)
+	for i := range list {
+		list[i].index = s.Index
 	}
 	return list
 }
@@ -209,8 +243,8 @@ func lateOn(s *recordedMessage) (late latecomers) {
 	return late
 }
 
-func (m *Minutes) result(w *words, s *recordedMessage) []block {
-	c, state := &m.Cards[s.card], w.open
+func (m *Minutes) result(w *words, s *recordedMessage, c *chat.Card) []block {
+	state := w.open
 	switch {
 	case !c.Closed:
 	case !c.Until.IsZero() && !s.closed.Before(c.Until):
@@ -220,6 +254,9 @@ func (m *Minutes) result(w *words, s *recordedMessage) []block {
 	}
 	if m.version() >= 2 {
 		state = fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author)) + " " + state
+	}
+	if c.Tally != nil {
+		return m.ballot(w, s, c, state)
 	}
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state, lateOn(s))

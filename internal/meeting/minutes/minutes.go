@@ -19,12 +19,13 @@ import (
 	"tertulia/ordering"
 )
 
-// Version is the format version of newly created minutes. All earlier versions can still be read and
-// verified.
+// Version is the newest format version. All earlier versions can still be read and verified.
 //
 // Version 2 lists decisions that no administrator opened separately, warns about open votes, renders the
 // formatting of messages, and omits posted results.
-const Version = 2
+//
+// Version 3 adds motions, elections, the attendance and the agenda, and can leave out the conversation.
+const Version = 3
 
 // Role is the purpose of an [Exhibit] in the evidence.
 type Role string
@@ -91,6 +92,8 @@ type Minutes struct {
 	// Present lists everyone who joined, wrote or made a move, sorted by name. A person's name is empty if
 	// all their entries were deleted.
 	Present []card.Voter
+	// Roll is the attendance that the author recorded. It is nil if there is none, and before version 3.
+	Roll *chat.Roll
 	// Cards holds the state of each card at the end of the range. Person IDs in it are full keys.
 	Cards   []chat.Card
 	Signers []Signer
@@ -133,6 +136,11 @@ func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []E
 		Room: room, Opening: o, Author: author, evidence: evidence,
 		names: map[ordering.PersonKey]string{}, nameOwners: map[string]ordering.PersonKey{},
 	}
+	if m.version() >= 3 {
+		if err := m.checkTerms(); err != nil {
+			return nil, err
+		}
+	}
 	r := reading{Minutes: m, deleted: map[uint64]bool{}, byID: map[ordering.EntryID]*recordedMessage{}, present: map[ordering.PersonKey]bool{}}
 	for _, x := range evidence {
 		if x.Role == Deletion {
@@ -143,6 +151,9 @@ func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []E
 		if err := r.take(&evidence[i]); err != nil {
 			return nil, err
 		}
+	}
+	if !HasConversation(o) {
+		m.nameWriters()
 	}
 	for i := range m.Present {
 		m.Present[i].Name = m.names[m.Present[i].Key]
@@ -176,13 +187,15 @@ func (r *reading) take(x *Exhibit) error {
 	}
 	message := x.IsMessage() && !x.IsPostedResult(r.version())
 	edit, acts := x.Is(ordering.LineEdited), x.IsMove() || x.Is(ordering.LineJoined)
-	shown := message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About]
+	// The signed head of an entry tells a move from a message, so leaving out the conversation cannot hide a move.
+	wanted := acts || HasConversation(r.Opening)
+	shown := wanted && (message && !x.Unread && !r.deleted[x.Index] || acts && !x.Unread || edit && x.About > 0 && !r.deleted[x.About])
 	switch {
 	case shown && err != nil, x.Gone && !r.deleted[x.Index]:
 		return x.fault("Its text is missing, and nothing shows that it was deleted.")
 	case !shown && len(x.Payload) > 0:
 		return x.fault("It has a text that does not belong in the minutes.")
-	case x.Unread, edit && x.About == 0:
+	case wanted && (x.Unread || edit && x.About == 0):
 		r.Unshown++
 	}
 	if !message && !edit && !acts {
@@ -235,7 +248,7 @@ func (r *reading) play(of *recordedMessage, x *Exhibit, by card.Voter, text stri
 	switch {
 	case err == nil && move.Do == chat.DoClose:
 		of.closer, of.closed = x.Entry.Origin.Device, r.timeOf(x)
-	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote && len(move.Choices) > 0:
+	case errors.Is(err, card.ErrLate) && move.Do == chat.DoVote && (len(move.Choices) > 0 || move.Details.Abstain && of.board.Opening().Type != chat.CardPoll):
 		of.late = append(of.late, by)
 	}
 }
@@ -286,6 +299,9 @@ func (m *Minutes) digest() string {
 		for _, item := range c.Items {
 			fmt.Fprintf(h, "%s %d %t\n", item.ID, item.Count, item.Done)
 		}
+	}
+	if s.Version >= 3 {
+		m.digestTerms(h)
 	}
 	return hex.EncodeToString(h.Sum(nil))
 }

@@ -43,7 +43,8 @@ type room struct {
 	genesis Exhibit
 	places  []Exhibit
 
-	version  int    // of the minutes that drawUp returns
+	version  int // of the minutes that drawUp returns
+	terms    card.Terms
 	clientID string // of the next entry; "" for a unique one
 }
 
@@ -97,14 +98,20 @@ func (r *room) drawUp(t *testing.T, title, language string, signers ...member) [
 		order = ordering.NextOrderHash(order, x.Entry.Hash())
 	}
 	s.Order = order.String()
-	o := &card.Opening{Type: chat.CardMinutes, Title: title, Language: language, Stretch: s}
-	m, err := Read(r.id, ana.voter(), o, r.places)
+	o := &card.Opening{Type: chat.CardMinutes, Title: title, Language: language, Stretch: s, Terms: r.terms}
+	places := slices.Clone(r.places)
+	for i := range places {
+		if !HasConversation(o) && places[i].IsMessage() {
+			places[i].Payload = nil
+		}
+	}
+	m, err := Read(r.id, ana.voter(), o, places)
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.Digest = m.Digest
 	id, opening, signature := &ordering.EntryID{Seq: 1}, card.Move{Do: "open", Card: o}, s.Signature()
-	evidence := append([]Exhibit{r.line(Opening, ana, ordering.LineMove, id, opening.Encode())}, r.places...)
+	evidence := append([]Exhibit{r.line(Opening, ana, ordering.LineMove, id, opening.Encode())}, places...)
 	for _, by := range signers {
 		evidence = append(evidence, r.line(Signature, by, ordering.LineMove, id, signature.Encode()))
 	}
@@ -315,7 +322,13 @@ func TestHostileTextsStayText(t *testing.T) {
 		"\x1b[2J\x00\u202e\u0085\u2028", "%s %!d &lt; \uFEFF", "x\nCarried\n12 · 10:00 Bob: I agree",
 	} {
 		r, who := newRoom(), newMember(text, "x")
-		r.version = Version
+		name := strings.NewReplacer("\n", " ", "\r", " ").Replace(text)
+		roll := []card.Entry{{Name: name, Weight: chat.OneVote, Present: true, Key: card.Key(who.voter().Key)}}
+		r.version, r.terms = Version, card.Terms{Conversation: true, Place: text, Chair: text, Roll: roll}
+		r.begin(text)
+		motion := r.official(card.Opening{Type: chat.CardMotion, Title: text, Terms: card.Terms{Majority: chat.MajoritySimple, Roll: roll, Text: text, Amends: text, Amended: []string{text}}})
+		r.move(who, motion, vote(1))
+		r.move(ana, motion, card.Move{Do: chat.DoClose, Text: text, Details: card.Details{Void: true}})
 		r.say(who, ordering.LineMessage, nil, text)
 		r.move(who, r.open(who, card.Opening{Type: chat.CardPoll, Title: text, Options: []string{text, "b"}}), vote(1))
 		page := pageOf(r.drawUp(t, text, text[:5], who))

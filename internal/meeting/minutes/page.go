@@ -62,6 +62,31 @@ const addedStyle = `.warning { margin: .7em 0 0; padding: .3em .7em; border-left
 code { font-family: ui-monospace, monospace; font-size: .92em }
 `
 
+// meetingStyle is the part of the style sheet that version 3 adds.
+const meetingStyle = `@page { @bottom-right { content: counter(page) " / " counter(pages); font: 8pt system-ui, sans-serif; color: #555 } }
+h2 { display: flex; justify-content: space-between; align-items: baseline; gap: 1em; margin-top: 1.5em; border-bottom-width: 1px }
+h2 small { flex: none; font-size: .75em; font-weight: 400 }
+h2:not(:has(+ h3, + p)) { break-after: auto }
+.fact, .group { display: grid; grid-template-columns: 11em auto 1fr; column-gap: 1em; align-items: baseline }
+.heading .fact { margin: .15em 0 }
+.heading small { white-space: nowrap }
+.heading .fact span:last-child, .group span { grid-column: 2 / 4 }
+.group b { font-weight: 400; color: #555 }
+.wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap }
+h3 + .text, .others h2 + .text { break-after: avoid }
+.count { grid-template-columns: 30% minmax(3em, max-content) 1fr; padding: .15em 0 }
+.count:has(span:empty) { grid-template-columns: 3fr 0 2fr }
+.count + .text { margin-top: .5em; font-size: .88em; color: #444 }
+.remark { font-weight: 700; break-before: avoid }
+.signatures { break-inside: avoid }
+.keys { columns: 2 22em; column-gap: 2em }
+.keys h2 { column-span: all }
+.keys h2, .proof h2 { font-size: 1em }
+.keys .person { grid-template-columns: 1fr auto; margin: 0 }
+.keys p, .proof p { font-size: .8em }
+@media (max-width: 30em) { .fact, .group { grid-template-columns: 7em auto 1fr } .person { grid-template-columns: 1fr auto } }
+`
+
 // line is a line of the HTML source, with the message or section to report if it fails verification.
 type line struct {
 	text    string
@@ -80,7 +105,7 @@ func (m *Minutes) Page() []byte {
 
 func (m *Minutes) pageLines() (lines []line) {
 	w := m.words()
-	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle))
+	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle)+when(m.version() >= 3, meetingStyle))
 	for text := range strings.SplitSeq(head, "\n") {
 		lines = append(lines, line{text: text, part: "head"})
 	}
@@ -122,16 +147,16 @@ func (b *block) html() string {
 		if b.formatted && b.text != "" {
 			text = `<span dir="auto">` + formattedHTML(b.shown()) + "</span>"
 		}
-	case paragraph, roll, verdict, warning, fact, person:
+	case paragraph, roll, verdict, warning, fact, person, group, wording, remark:
 	}
 	label := when(b.label != "", "<b>"+escaped(oneLine(b.label))+"</b>")
 	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
 	return fmt.Sprintf(`<%s class="%s">%s%s%s%s</%[1]s>`, tag, b.shape, element("time", b.lead), label, text, note)
 }
 
-// shown returns the block's sanitized text. Only messages keep their line breaks.
+// shown returns the block's sanitized text. Only messages and the wording of motions keep their line breaks.
 func (b *block) shown() string {
-	if b.shape == message {
+	if b.shape == message || b.shape == wording {
 		return printable(b.text)
 	}
 	return oneLine(b.text)
@@ -147,7 +172,7 @@ func (m *Minutes) Text() string {
 	return text.String()
 }
 
-// Summary returns the heading, the results and the signatures of Text.
+// Summary returns the heading, the attendance, the results and the signatures of Text.
 func (m *Minutes) Summary() string {
 	var text strings.Builder
 	text.WriteString(m.caution())
@@ -156,7 +181,7 @@ func (m *Minutes) Summary() string {
 		case "heading":
 			p.blocks = append(p.blocks, m.authorsKey())
 			text.WriteString(p.text())
-		case "decisions", "others", "results", "signatures":
+		case "attendance", "agenda", "decisions", "others", "results", "signatures":
 			text.WriteString(p.text())
 		}
 	}
@@ -188,16 +213,18 @@ func (p *part) text() string {
 		case warning:
 			text.WriteString("! " + body)
 		case section:
-			text.WriteString("\n" + strings.ToUpper(body))
+			text.WriteString("\n" + strings.ToUpper(body) + note)
 		case subject:
 			text.WriteString("\n" + when(label != "", label+": ") + body)
 		case title, fact:
 			text.WriteString(label + ": " + body + note)
-		case paragraph, verdict:
+		case paragraph, verdict, remark:
 			text.WriteString(body)
 		case roll:
 			text.WriteString("  " + body)
-		case person, count:
+		case wording: // marked, so that it cannot fake a count or a verdict
+			text.WriteString("  > " + strings.ReplaceAll(body, "\n", "\n  > "))
+		case person, count, group:
 			text.WriteString("  " + label + when(body != "", ": "+body) + note)
 		case message: // indent continuation lines, so that they cannot fake a message
 			text.WriteString(b.lead + " " + label + ":" + when(body != "", " "+strings.ReplaceAll(body, "\n", "\n    ")) + note)

@@ -56,7 +56,7 @@ func TestPagesOfVersion2StayAsTheyAre(t *testing.T) {
 }
 
 func TestOnlyAnAdministratorsDecisionsAreTheRooms(t *testing.T) {
-	text := secondAssembly(Version).text(t)
+	text := secondAssembly(2).text(t)
 	_, rest, _ := strings.Cut(text, "\nDECISIONS\n")
 	decisions, others, _ := strings.Cut(rest, "\nVOTES THAT NO ADMINISTRATOR OPENED\n")
 	if !strings.Contains(decisions, "Mend the roof?") || !strings.Contains(decisions, "\nNot carried\n") || strings.Contains(decisions, "Pay Eve?") ||
@@ -66,7 +66,7 @@ func TestOnlyAnAdministratorsDecisionsAreTheRooms(t *testing.T) {
 }
 
 func TestEvidenceThatMakesADecisionOfficialIsRefused(t *testing.T) {
-	evidence := secondAssembly(Version).drawUp(t, "Assembly", "en", ana)
+	evidence := secondAssembly(2).drawUp(t, "Assembly", "en", ana)
 	for i := range evidence {
 		if _, m, _ := moveIn(&evidence[i]); m.Card != nil && m.Card.Title == "Pay Eve?" {
 			evidence[i].Admin = true
@@ -82,7 +82,7 @@ func TestTheTextOfVersion1NamesWhoOpenedEachDecision(t *testing.T) {
 }
 
 func TestMinutesBeginWithTheVotesThatHaveNoResult(t *testing.T) {
-	heading, _, _ := strings.Cut(secondAssembly(Version).text(t), "PRESENT")
+	heading, _, _ := strings.Cut(secondAssembly(2).text(t), "PRESENT")
 	if !strings.Contains(heading, "“Paint the door?” was still open") || !strings.Contains(heading, "not counted here: 1.") || strings.Contains(heading, "roof") {
 		t.Errorf("the heading is:\n%s", heading)
 	}

@@ -41,12 +41,12 @@ func drawMinutes(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
-// OpenVoteWarning returns a warning that names the polls in earlier that are still open, or "" if there are
+// OpenVoteWarning returns a warning that names the votes in earlier that are still open, or "" if there are
 // none. earlier holds the cards that precede a minutes card.
 func OpenVoteWarning(earlier []chat.Card, lang locale.Language) string {
 	var titles []string
 	for _, c := range earlier {
-		if c.Type == chat.CardPoll && !c.Closed {
+		if c.Type.IsVote() && !c.Closed {
 			titles = append(titles, "“"+markup.VisibleLine(c.Title)+"”")
 		}
 	}

@@ -5,6 +5,7 @@ package minutes
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -41,7 +42,7 @@ var (
 	errDiffer   = chat.Errorf(chat.CodeInvalid, "These minutes do not agree with the history on this computer.").WithHint("Ask for new minutes.")
 )
 
-// DrawUp fills in the range and digest of a new minutes card. first and last are message IDs; see
+// DrawUp fills in the range, version and digest of a new minutes card. first and last are message IDs; see
 // chat.CardSpec.First.
 func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Opening, first, last string) (err error) {
 	if c.Room.IsArchive() {
@@ -60,12 +61,19 @@ func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Ope
 	if err := c.extendToPolls(ctx, s); err != nil {
 		return err
 	}
+	o.Stretch = s
+	if err := c.settleTerms(ctx, o); err != nil {
+		return err
+	}
 	f, err := c.gather(ctx, s)
 	if err != nil {
 		return err
 	}
+	if !minutes.HasConversation(o) {
+		o.Terms.Writers = f.omitConversation()
+	}
 	_, s.Zone = zone.Local(entrytext.WrittenAt(f.rows[0].WallMS)).Zone()
-	s.Before, s.Order, o.Stretch = f.before.String(), f.rows[len(f.rows)-1].OrderHash.String(), s
+	s.Before, s.Order = f.before.String(), f.rows[len(f.rows)-1].OrderHash.String()
 	m, err := minutes.Read(c.Room.ID, card.Voter{Key: by}, o, slices.Concat(f.places, f.deletions))
 	if err != nil {
 		return fmt.Errorf("node: draw up minutes: %w", err)
@@ -115,9 +123,7 @@ func (c *Builder) end(ctx context.Context, id string) (uint64, error) {
 	return last, err
 }
 
-func isClose(row *storage.Row) bool {
-	return row.Kind.IsMove(row.ClientID) && row.Line.ReplyTo != nil && card.Decode(row.Line.Text).Do == chat.DoClose
-}
+func isClose(row *storage.Row) bool { return moveOf(row).Do == chat.DoClose }
 
 func (c *Builder) beginning(ctx context.Context, id string) (uint64, error) {
 	if id != "" {
@@ -240,6 +246,12 @@ func (c *Builder) read(ctx context.Context, id string, offices bool) (*minutes.M
 	if err != nil {
 		return nil, err
 	}
+	if !minutes.HasConversation(o) {
+		if !f.confirmsWriters(o.Terms.Writers) {
+			return nil, errDiffer
+		}
+		f.omitConversation()
+	}
 	author, err := f.addMoves(ctx, &shown, o.Stretch)
 	if err == nil && offices {
 		err = f.addAppointments(ctx)
@@ -248,7 +260,9 @@ func (c *Builder) read(ctx context.Context, id string, offices bool) (*minutes.M
 		return nil, err
 	}
 	m, err := minutes.Read(c.Room.ID, author, o, f.evidence())
-	if err != nil {
+	if fault, ok := errors.AsType[*minutes.Fault](err); ok && fault.Message == 0 { // the author has written malformed terms
+		return nil, errDiffer
+	} else if err != nil {
 		return nil, fmt.Errorf("node: read minutes: %w", err)
 	}
 	if s := o.Stretch; m.Digest != s.Digest || f.before.String() != s.Before || f.rows[len(f.rows)-1].OrderHash.String() != s.Order {

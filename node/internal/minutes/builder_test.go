@@ -75,7 +75,7 @@ func TestMinutesRefuseAStretchThatCannotBe(t *testing.T) {
 		WantCode(t, err, code)
 	}
 	WantCode(t, ana.move(ana.openCard(lunch()), chat.Move{Do: chat.DoSign}), chat.CodeInvalid)
-	today := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Today"})
+	today := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Today", Conversation: true})
 	WantCode(t, ana.Minutes(t.Context(), lobby, today, "pdf", new(bytes.Buffer)), chat.CodeInvalid)
 	if m := Must(minutes.Verify(ana.minutesAs(today, chat.MinutesPage)))(t); !strings.Contains(m.Text(), "Ana: one") || !strings.Contains(m.Text(), "Ana: two") {
 		t.Errorf("today's minutes say:\n%s", m.Text())
@@ -89,7 +89,7 @@ func TestMinutesReachBackToAPollThatClosesInThem(t *testing.T) {
 	poll := ana.openCard(lunch())
 	first := ana.says(chat.Draft{Text: "Welcome."})
 	Check(t, ana.move(poll, chat.Move{Do: chat.DoClose}))
-	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first})
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: first, Conversation: true})
 	if m := Must(minutes.Verify(ana.minutesAs(id, chat.MinutesPage)))(t); len(m.Cards) != 1 || strings.Contains(m.Text(), "Small talk.") {
 		t.Errorf("the minutes say:\n%s", m.Text())
 	}
@@ -99,7 +99,7 @@ func TestALaterDeletionRemovesTheTextAndKeepsTheDigest(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
 	secret := ana.says(chat.Draft{Text: "My PIN is 1234"})
-	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: secret})
+	id := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly", First: secret, Conversation: true})
 	before := Must(minutes.Verify(ana.minutesAs(id, chat.MinutesPage)))(t)
 	ana.says(chat.Draft{Kind: chat.KindDeleted, ReplyTo: secret})
 	after := Must(minutes.Verify(ana.minutesAs(id, chat.MinutesPage)))(t)

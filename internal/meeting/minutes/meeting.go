@@ -1,0 +1,303 @@
+package minutes
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+)
+
+// This file lays out version 3: the heading, the attendance, and the cards under their agenda items.
+
+// meetingParts returns the parts that precede the signatures.
+func (m *Minutes) meetingParts(w *words) []part {
+	x, added := m.meetingWords(), m.addedWords()
+	items, rest := m.agenda(w)
+	if len(rest) > 0 {
+		rest = slices.Insert(rest, 0, block{shape: section, text: cmp.Or(when(len(items) > 0, x.outside), x.business)})
+	}
+	parts := []part{
+		{"heading", m.meetingHeading(w, x)}, {"attendance", m.attendance(w, x)}, {"agenda", items}, {"results", rest},
+		{"others", m.results(w, isOther, block{shape: section, text: added.others}, block{shape: paragraph, text: added.othersAre})},
+	}
+	if HasConversation(m.Opening) {
+		parts = append(parts, part{"conversation", m.conversation(w)})
+	}
+	return parts
+}
+
+func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
+	t, end := &m.Opening.Terms, m.To.Format("15:04")
+	if x.date(m.To) != x.date(m.From) {
+		end = x.date(m.To) + ", " + end
+	}
+	head := slices.DeleteFunc([]block{
+		{shape: title, label: w.minutes, text: m.Opening.Title},
+		{shape: fact, label: x.day, text: x.date(m.From) + m.From.Format(", 15:04 – ") + end, note: m.From.Format("UTC-07:00")},
+		{shape: fact, label: x.place, text: t.Place},
+		{shape: fact, label: x.chair, text: t.Chair},
+		{shape: fact, label: x.secretary, text: t.Secretary},
+		{shape: fact, label: w.room, text: m.Opening.Stretch.Room},
+		{shape: fact, label: w.author, text: cmp.Or(m.Author.Name, "?"), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
+	}, func(b block) bool { return b.text == "" })
+	head = append(head, m.warnings()...)
+	if !HasConversation(m.Opening) && m.Unshown > 0 {
+		head = append(head, block{shape: warning, text: fmt.Sprintf(x.unshown, m.Unshown)})
+	}
+	return head
+}
+
+// attendance lists the entries of the roll by whether they attended, and then the other people who took part.
+func (m *Minutes) attendance(w *words, x *meetingWords) []block {
+	list := []block{{shape: section, text: x.attendance}}
+	add := func(label string, names []string) {
+		if len(names) > 0 {
+			list = append(list, block{shape: group, label: fmt.Sprintf("%s (%d)", label, len(names)), text: joined(names)})
+		}
+	}
+	r := m.Roll
+	if r == nil || r.Attending == 0 {
+		add(w.present, m.participants(nil))
+		if r != nil {
+			list = append(list, block{shape: paragraph, text: x.unrecorded})
+		}
+		return list
+	}
+	here := map[string]bool{}
+	for _, e := range r.Entries {
+		here[e.Name] = e.Present
+	}
+	var present, represented, absent []string
+	for _, e := range r.Entries {
+		weight := when(e.Weight != chat.OneVote, fmt.Sprintf(x.votes, m.weight(e.Weight)))
+		switch {
+		case e.Proxy == "" && e.Present:
+			present = append(present, annotated(e.Name, weight))
+		case here[e.Proxy]:
+			represented = append(represented, annotated(e.Name, weight, fmt.Sprintf(x.by, e.Proxy)))
+		default:
+			absent = append(absent, annotated(e.Name, weight))
+		}
+	}
+	add(w.present, present)
+	add(x.represented, represented)
+	add(x.absent, absent)
+	add(x.guests, m.participants(r.Entries))
+	text := fmt.Sprintf(x.attending, m.weight(r.Attending), m.weight(r.Total))
+	if r.Quorum > 0 {
+		text += " " + fmt.Sprintf(cmp.Or(when(r.Attending >= r.Quorum, x.quorate), x.inquorate), m.quorum(r))
+	}
+	return append(list, block{shape: paragraph, text: text})
+}
+
+// participants returns the names of those who took part and are not among the entries. The entries have no keys, so a
+// person is recognized by name, or by their key in an official vote.
+func (m *Minutes) participants(entries []chat.RollEntry) (names []string) {
+	onRoll, keys := map[string]bool{}, map[string]bool{}
+	for _, e := range entries {
+		onRoll[folded(e.Name)] = true
+	}
+	for _, c := range m.Cards {
+		if c.Roll != nil && !c.Unofficial {
+			for _, e := range c.Roll.Entries {
+				keys[e.Person.ID] = keys[e.Person.ID] || onRoll[folded(e.Name)]
+			}
+		}
+	}
+	for _, v := range m.Present {
+		if !keys[personOf(v).ID] && (!onRoll[folded(v.Name)] || m.isShared(v)) {
+			names = append(names, m.displayName(v))
+		}
+	}
+	return names
+}
+
+// agenda returns the agenda items with their speakers and cards, and the cards that belong to no item. Cards are in the
+// order of their opening, so an amendment precedes its motion.
+func (m *Minutes) agenda(w *words) (items, rest []block) {
+	x, agenda := m.meetingWords(), m.Opening.Terms.Agenda
+	turns, cards := map[int][]chat.CardItem{}, map[int][]block{} // by the index of the item, or -1
+	var turnsLabel string
+	for _, s := range m.messages {
+		if s.board == nil || isOther(&m.Cards[s.card]) {
+			continue
+		}
+		c := m.Cards[s.card]
+		if _, hasTurns := card.Types[c.Type].Moves[chat.DoNext]; hasTurns && !c.Unofficial {
+			c.Items = nil
+			turnsLabel, _ = card.Types[c.Type].Record(&c, card.In(w.language), m.displayNames)
+			for _, turn := range m.Cards[s.card].Items {
+				if i := m.itemAt(turn.Time); i >= 0 && (turn.Done || turn.Now) {
+					turns[i] = append(turns[i], turn)
+				} else {
+					c.Items = append(c.Items, turn)
+				}
+			}
+			if c.Topic = ""; len(c.Items) == 0 { // a list may serve many items, so its remainder belongs to none
+				continue
+			}
+		}
+		i := m.itemOf(&c)
+		cards[i] = append(cards[i], m.record(w, s, &c)...)
+	}
+	for i, item := range agenda {
+		heading, began := block{shape: section, text: item.Topic}, m.local(item.BeganMS)
+		if item.BeganMS > 0 {
+			heading.note = when(x.date(began) != x.date(m.From), x.date(began)+", ") + began.Format("15:04")
+		} else if len(cards[i]) == 0 {
+			heading.note = x.notReached
+		}
+		items = append(items, heading)
+		slices.SortStableFunc(turns[i], func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) })
+		var names []string
+		for _, turn := range turns[i] {
+			names = append(names, m.displayNames(turn.By))
+		}
+		if len(names) > 0 {
+			items = append(items, block{shape: group, label: turnsLabel, text: joined(names)})
+		}
+		items = append(items, cards[i]...)
+	}
+	return items, cards[-1]
+}
+
+// itemAt returns the index of the agenda item that began last at or before a time, or -1.
+func (m *Minutes) itemAt(at time.Time) int {
+	found, latest := -1, int64(1)
+	for i, item := range m.Opening.Terms.Agenda {
+		if item.BeganMS >= latest && item.BeganMS <= at.UnixMilli() {
+			found, latest = i, item.BeganMS
+		}
+	}
+	return found
+}
+
+// itemOf returns the index of a card's agenda item, or -1. The item may have been renumbered or reworded since the card
+// was opened. In the latter case, the time of the opening decides.
+func (m *Minutes) itemOf(c *chat.Card) int {
+	if c.Topic == "" {
+		return -1
+	}
+	for _, key := range []func(string) string{
+		func(topic string) string { return topic },
+		func(topic string) string { return strings.TrimLeft(topic, "0123456789") },
+	} {
+		if i := slices.IndexFunc(m.Opening.Terms.Agenda, func(item card.AgendaItem) bool { return key(item.Topic) == key(c.Topic) }); i >= 0 {
+			return i
+		}
+	}
+	return m.itemAt(c.Time)
+}
+
+// ballot returns the record of a motion or an election. state says who opened and closed it.
+func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state string) []block {
+	x, t := m.meetingWords(), c.Tally
+	label := cmp.Or(when(c.Unofficial, m.addedWords().vote), when(c.Type == chat.CardElection, x.election), when(t.Amends != "", x.amendment), x.motion)
+	var amended []string
+	for _, amendment := range t.Amended {
+		amended = append(amended, "“"+amendment+"”")
+	}
+	list := slices.DeleteFunc([]block{
+		{shape: subject, label: label + when(c.Verdict == chat.Voided, " · "+x.void), text: c.Title},
+		{shape: paragraph, text: when(t.Amends != "", fmt.Sprintf(x.amends, t.Amends))},
+		{shape: wording, text: c.Text},
+		{shape: paragraph, text: when(len(amended) > 0, fmt.Sprintf(x.amended, strings.Join(amended, ", ")))},
+	}, func(b block) bool { return b.text == "" })
+	list = append(list, m.ballotCounts(w, c)...)
+
+	late := lateOn(s)
+	latecomers := slices.Concat(late.uncounted, late.changed)
+	list = append(list, block{shape: paragraph, text: sentences(
+		when(c.Seats > 0, fmt.Sprintf(x.seats, c.Seats)),
+		fmt.Sprintf(x.cast, m.weight(t.Cast)+when(c.Listed > 0, fmt.Sprintf(x.of, m.weight(c.Roll.Total)))),
+		when(c.Roll.Quorum > 0, fmt.Sprintf(x.quorum, m.quorum(c.Roll))),
+		when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority])),
+		state,
+		when(c.HideCounts && !c.Closed, w.hidden),
+		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(!c.HideNames, m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
+		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.displayNames(t.VoidedBy))),
+	)})
+	if len(t.Tellers) > 0 {
+		var tellers []string
+		for _, teller := range t.Tellers {
+			tellers = append(tellers, annotated(m.displayNames(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
+		}
+		list = append(list, block{shape: remark, text: fmt.Sprintf(x.paper, joined(tellers))})
+	}
+	if !c.Closed || c.Unofficial && c.Verdict != chat.Voided {
+		return list
+	}
+	outcome := card.Outcome(c, w.language)
+	if len(t.Tellers) > 0 && c.Verdict != chat.Voided {
+		outcome = outcome[:len(outcome)-1] // the remark has said that it was counted on paper
+	}
+	for _, line := range outcome {
+		list = append(list, block{shape: verdict, text: line})
+	}
+	return list
+}
+
+// ballotCounts returns a row for each option of a motion or an election. Candidates are sorted by their votes.
+func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
+	x, onPaper := m.meetingWords(), len(c.Tally.Tellers) > 0
+	proxies := map[string]string{}
+	for _, e := range c.Roll.Entries {
+		proxies[e.Name] = when(e.Proxy != "", fmt.Sprintf(x.by, e.Proxy))
+	}
+	voters := func(people []chat.Person) string {
+		var names []string
+		for _, p := range people {
+			names = append(names, annotated(p.Name, proxies[p.Name]))
+		}
+		return joined(names)
+	}
+	items := slices.Clone(c.Items)
+	if c.Type == chat.CardElection {
+		slices.SortStableFunc(items[:len(items)-1], func(a, b chat.CardItem) int { return cmp.Compare(b.Weight, a.Weight) })
+		items[len(items)-1].Text = w.choices[chat.VoteAbstain-1]
+	}
+	counted := (c.Closed || !c.HideCounts) && (!onPaper || c.Tally.Entered)
+	for i, item := range items {
+		if c.Type == chat.CardMotion {
+			item.Text = w.choices[i]
+		}
+		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: voters(item.People)})
+	}
+	if len(c.Missing) > 0 {
+		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Total - c.Tally.Cast), note: voters(c.Missing)})
+	}
+	return rows
+}
+
+func (m *Minutes) weight(w chat.Weight) string { return card.WeightIn(w, m.Opening.Language) }
+
+// quorum returns the quorum of a roll. With fractional weights, a rule such as ">50%" gives a number such as 6.750001, which
+// reads better as "more than 6.75".
+func (m *Minutes) quorum(r *chat.Roll) string {
+	if strings.HasPrefix(r.QuorumRule, ">") && r.Quorum%chat.OneVote != 0 {
+		return fmt.Sprintf(m.meetingWords().moreThan, m.weight(r.Quorum-1))
+	}
+	return m.weight(r.Quorum)
+}
+
+// annotated returns a name, followed by the non-empty details in brackets.
+func annotated(name string, details ...string) string {
+	text := notes(details...)
+	return name + when(text != "", " ("+text+")")
+}
+
+// joined separates names by commas, or by semicolons if a name such as "Silva, Ana" contains a comma.
+func joined(names []string) string {
+	if slices.ContainsFunc(names, func(name string) bool { return strings.Contains(name, ", ") }) {
+		return strings.Join(names, "; ")
+	}
+	return strings.Join(names, ", ")
+}
+
+func sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}

@@ -1,0 +1,83 @@
+package minutes
+
+import (
+	"fmt"
+	"time"
+)
+
+// meetingWords holds the strings added in version 3, apart from those of card.Outcome. Changing any of them breaks the
+// verification of saved version 3 pages.
+type meetingWords struct {
+	day, place, chair, secretary, dateForm string
+	months                                 [12]string
+
+	attendance, represented, absent, guests, by        string
+	attending, quorate, inquorate, votes, unrecorded   string
+	outside, business, notReached, unshown             string
+	motion, amendment, election, void, amends, amended string
+	seats, cast, of, quorum, moreThan, late, voidedBy  string
+	paper, unconfirmed                                 string
+
+	proves                        []string
+	withMessages, withoutMessages string
+}
+
+func (x *meetingWords) date(t time.Time) string {
+	return fmt.Sprintf(x.dateForm, t.Day(), x.months[t.Month()-1], t.Year())
+}
+
+var meetingEnglish = meetingWords{
+	day: "Date", place: "Place", chair: "Chair", secretary: "Secretary", dateForm: "%d %s %d",
+	months: [...]string{"January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"},
+
+	attendance: "Attendance", represented: "By proxy", absent: "Absent", guests: "Also took part", by: "by %s",
+	attending: "Votes present or represented: %s of %s.", quorate: "The quorum of %s was met.", inquorate: "The quorum of %s was not met.",
+	votes: "%s votes", unrecorded: "No attendance was recorded on the roll.",
+	outside: "Outside the agenda", business: "Votes and lists", notReached: "not taken up",
+	unshown: "Entries left out: %d. They cannot be read, or belong to a vote or list that was deleted while open.",
+	motion:  "Motion", amendment: "Amendment", election: "Election", void: "void", amends: "Amends the motion “%s”.", amended: "Put to the vote as amended by %s.",
+	seats: "Seats: %d.", cast: "Votes cast: %s.", of: " of %s", quorum: "Quorum: %s.", moreThan: "more than %s", late: "Ballots that came after the close do not count: %s.", voidedBy: "Voided by %s.",
+	paper: "Counted on paper. Tellers: %s.", unconfirmed: "has not confirmed the count",
+
+	proves: []string{
+		"This file carries the signed votes. It comes from the chat program Tertulia, whose command “tertulia verify FILE” needs no account or network. The command counts the votes again and finds any change. A printout proves nothing.",
+		"Those who signed confirm the results, who was an administrator, and what the author recorded: the place, the chair, the secretary, the agenda, and the attendance as it stood when the minutes were drawn up. Each motion and election is counted with the roll as it stood when that vote opened.",
+		"Anybody can make a key under any name, and one person can have several. Ask the signers for the digits of their keys, and compare them. A key is listed if its owner joined, wrote, voted or took part in a list during this time.",
+		"Only a paper ballot is secret, and the file proves only the totals that its tellers confirmed. The file has every other vote and each question with its author, also where the page names nobody.",
+		"The page cannot show that nothing was left out before or after this time, or that it has all signatures. Times come from the authors’ clocks.",
+	},
+	withMessages:    "Each message was signed with its author’s key, and the file has the earlier wordings of edited messages. Votes have numbers too, so those of the messages have gaps.",
+	withoutMessages: "The conversation is left out, also from the file. The file shows only who wrote a message, and when.",
+}
+
+//nolint:misspell // it is not English
+var meetingPortuguese = meetingWords{
+	day: "Data", place: "Local", chair: "Presidência", secretary: "Secretaria", dateForm: "%d de %s de %d",
+	months: [...]string{"janeiro", "fevereiro", "março", "abril", "maio", "junho", "julho", "agosto", "setembro", "outubro", "novembro", "dezembro"},
+
+	attendance: "Presença", represented: "Por procuração", absent: "Ausentes", guests: "Demais presentes", by: "por %s",
+	attending: "Votos presentes ou representados: %s de %s.", quorate: "O quórum de %s foi atingido.", inquorate: "O quórum de %s não foi atingido.",
+	votes: "%s votos", unrecorded: "Nenhuma presença foi registrada na lista de votantes.",
+	outside: "Fora da pauta", business: "Votações e listas", notReached: "não tratado",
+	unshown: "Registros omitidos: %d. Eles não podem ser lidos ou pertencem a uma votação ou lista apagada enquanto estava aberta.",
+	motion:  "Proposta", amendment: "Emenda", election: "Eleição", void: "anulada", amends: "Emenda à proposta “%s”.", amended: "Votada com as alterações de %s.",
+	seats: "Vagas: %d.", cast: "Votos dados: %s.", of: " de %s", quorum: "Quórum: %s.", moreThan: "mais de %s", late: "Votos que chegaram após o encerramento não contam: %s.", voidedBy: "Anulada por %s.",
+	paper: "Apurada em papel. Escrutinadores: %s.", unconfirmed: "não confirmou a contagem",
+
+	proves: []string{
+		"Este arquivo contém os votos assinados. Ele vem do programa de conversas Tertulia, cujo comando “tertulia verify ARQUIVO” não precisa de conta nem de rede. O comando reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
+		"Quem assinou confirma os resultados, quem era administrador e o que foi registrado por quem lavrou a ata: o local, a presidência, a secretaria, a pauta e a presença no momento da lavratura. Cada proposta e cada eleição é apurada com a lista de votantes do momento em que a votação foi aberta.",
+		"Qualquer pessoa pode criar uma chave com qualquer nome, e pode ter várias. Peça a quem assinou os dígitos de sua chave e compare-os. Constam as chaves de quem entrou, escreveu, votou ou participou de uma lista neste período.",
+		"Só a votação em papel é secreta, e dela o arquivo prova apenas os totais que os escrutinadores confirmaram. O arquivo contém todos os outros votos e cada pergunta com seu autor, mesmo onde a página não mostra nomes.",
+		"A página não mostra se algo ficou de fora antes ou depois deste período, nem se ela tem todas as assinaturas. Os horários vêm dos relógios dos autores.",
+	},
+	withMessages:    "Cada mensagem foi assinada com a chave de seu autor, e o arquivo contém as versões anteriores das mensagens editadas. Os votos também são numerados, por isso há lacunas nos números das mensagens.",
+	withoutMessages: "A conversa foi omitida, também do arquivo. O arquivo mostra apenas quem escreveu uma mensagem, e quando.",
+}
+
+func (m *Minutes) meetingWords() *meetingWords {
+	if m.words() == &portuguese {
+		return &meetingPortuguese
+	}
+	return &meetingEnglish
+}
