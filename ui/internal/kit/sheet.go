@@ -172,6 +172,8 @@ func (s *Sheet) Fit() {
 	s.scroll.SetMinSize(fyne.NewSize(s.width, min(high, max(s.Canvas.Size().Height-air-rest, least))))
 	size := s.Popup.MinSize()
 	s.Popup.Resize(size)
+	parts := s.Content.Objects[0].(*fyne.Container)
+	parts.Layout.Layout(parts.Objects, parts.Size()) // a dialog at its greatest height keeps its size when the notice appears
 	s.body.Resize(fyne.NewSize(s.width+barWidth, high))
 	s.scroll.ScrollToOffset(at)
 	if s.Popup.Visible() { // a hidden dialog is centred when it is shown
