@@ -75,6 +75,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	add(open, phrase.SharedPage, theme.FolderIcon(), m.pages.openShared)
 	desk := m.pages.room.Cards
 	add(open && desk.Offered(&room), phrase.MeetMenu, kit.PollIcon, func() { kit.PopMenu(m.dialogs.Win.Canvas(), m.at, desk.NewItems()...) })
+	add(open && actions.MayChair(&room), phrase.ChairPanel, theme.ListIcon(), m.dialogs.OnChair)
 	add(open && actions.Projector(&room).Offered(), phrase.MeetWall, theme.ComputerIcon(), func() { m.dialogs.phones.ShowProjector(room) })
 	add(!archive && !room.Private(), phrase.Members, theme.AccountIcon(), func() { m.dialogs.members.ShowMembers(room) })
 	add(present.MayInvite(&room), phrase.Invite, rooms.InviteIcon, func() { m.dialogs.invites.ShowInvite(room) })

@@ -22,6 +22,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
+	"tertulia/ui/internal/chair"
 	"tertulia/ui/internal/composer"
 	"tertulia/ui/internal/conversation"
 	"tertulia/ui/internal/files"
@@ -49,6 +50,7 @@ type Window struct {
 
 	viewState  *viewState
 	room       *conversation.View
+	chair      *chair.Panel
 	uploads    *files.Uploads
 	pages      *pages
 	menu       *roomMenus
@@ -183,7 +185,9 @@ func (w *Window) buildMain() {
 	w.rooms.OnNew, w.rooms.OnJoin = w.dialogs.rooms.AskNewRoom, func() { w.dialogs.invites.AskJoin("") }
 	w.rooms.OnMenu, w.rooms.OnSettings = w.menu.show, w.showSettings
 
-	room := container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root)
+	w.chair = chair.New(w.dialogs.Host, &w.shown, container.NewStack(w.room.Root, w.pages.network, w.pages.shared.Root))
+	w.dialogs.OnChair = w.chair.Show
+	room := w.chair.Root
 	w.panes.side, w.panes.room, w.panes.back = w.rooms.Root, room, w.room.Back
 	w.panes.edge = kit.NewEdge(w.panes.drag, w.saveState)
 	w.main = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.New(w.panes, w.rooms.Root, room, w.panes.edge))
@@ -209,6 +213,10 @@ func (w *Window) show(s *present.Snapshot) {
 	if s.Revisions != before.Revisions {
 		w.dialogs.messages.Revised()
 	}
+	if s.RoomChanges != before.RoomChanges {
+		w.dialogs.RoomChanged()
+	}
+	w.chair.Update(s.RoomChanges != before.RoomChanges || s.Looks != before.Looks)
 	w.retitle()
 	if w.connecting.Set(s) {
 		w.relayout()

@@ -55,11 +55,15 @@ func (v *pageSession) act(ctx context.Context, c *call, a *answer) error {
 	set := v.actions()
 	root, known := map[string]action.Action{
 		"account": set.AccountMenu(), "room": set.RoomMenu(c.Room), "member": set.MemberMenu(c.Room, c.Key), "forward": set.ForwardMenu(c.Room, c.Keys),
+		"meeting": set.MeetingMenu(c.Room), "card": set.CardMenu(c.Room, c.Key),
 	}[c.Menu]
 	if !known || len(c.Path) > maxActionPath {
 		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
 	}
 	v.watching.Store(true) // before reading, so that no change of a live dialog is missed
+	if c.Menu == "meeting" || c.Menu == "card" {
+		v.chairing.Store(true)
+	}
 	out, err := set.Follow(ctx, root, c.Path, c.Values)
 	if err != nil {
 		return err

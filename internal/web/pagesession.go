@@ -46,6 +46,7 @@ type pageSession struct {
 	posts   chan func()
 	shown   atomic.Pointer[present.Snapshot]
 
+	chairing atomic.Bool // notify the page once when the open room's cards may have changed
 	watching atomic.Bool // notify the page once when its member list or live dialog may be stale
 	backup   atomic.Pointer[offeredBackup]
 
@@ -149,7 +150,10 @@ func (v *pageSession) send(f frame) {
 
 // draw sends the page the differences between s and the previous snapshot.
 func (v *pageSession) draw(s *present.Snapshot) {
-	if old := v.shown.Swap(s); v.watching.Load() && (old.Looks != s.Looks || v.Mine && listsDiffer(old.View.Rooms, s.View.Rooms)) {
+	old := v.shown.Swap(s)
+	moved := v.chairing.Load() && (old.RoomChanges != s.RoomChanges || old.Room != s.Room)
+	if moved || v.watching.Load() && (old.Looks != s.Looks || v.Mine && listsDiffer(old.View.Rooms, s.View.Rooms)) {
+		v.chairing.Store(false)
 		v.watching.Store(false)
 		v.send(frame{Stale: true})
 	}

@@ -40,6 +40,10 @@ type Action struct {
 	Danger bool
 	On     *bool // the state of an action that is drawn as a switch
 
+	Heading string  // begins a section of the list with this action
+	Primary bool    // drawn as the main button of the list
+	More    *Action // a small button at the end of the line
+
 	Dialog *Dialog
 	// Load returns a dialog that needs data from the node. It is called again for each action in that dialog, so it
 	// must be idempotent.
@@ -66,7 +70,9 @@ const (
 	IconArchive  Icon = "archive"
 	IconBell     Icon = "bell"
 	IconBlock    Icon = "block"
+	IconClock    Icon = "clock"
 	IconComputer Icon = "computer"
+	IconDown     Icon = "down"
 	IconEdit     Icon = "edit"
 	IconForward  Icon = "forward"
 	IconMailbox  Icon = "mailbox"
@@ -79,6 +85,8 @@ const (
 	IconShield   Icon = "shield"
 	IconTick     Icon = "tick"
 	IconTrash    Icon = "trash"
+	IconUp       Icon = "up"
+	IconVote     Icon = "poll"
 	IconWrite    Icon = "send"
 )
 
@@ -98,6 +106,12 @@ type Dialog struct {
 	Print bool
 }
 
+// fewItems is the most items that a list has without a search field.
+const fewItems = 12
+
+// Searchable reports whether d is a long list. A list that begins with a heading is an overview, and is always drawn whole.
+func (d *Dialog) Searchable() bool { return len(d.Items) > fewItems && d.Items[0].Heading == "" }
+
 // Code is a text that people copy, scan or compare.
 type Code struct {
 	Text    string
@@ -116,6 +130,8 @@ type Field struct {
 	About   string
 	Value   string // the initial text; for Check, Checked or ""
 	Options []Option
+	// Needs is the ID of the Check field directly before this one, if this field applies only while that is ticked.
+	Needs string
 }
 
 // FieldKind is the type of a field.
@@ -124,6 +140,8 @@ type FieldKind string
 // The kinds of field.
 const (
 	Text   FieldKind = "text"
+	Lines  FieldKind = "lines"  // a text of several lines
+	Hidden FieldKind = "hidden" // not drawn; its value is submitted unchanged
 	Secret FieldKind = "password"
 	Check  FieldKind = "checkbox"
 	One    FieldKind = "one"  // exactly one of the options
@@ -134,7 +152,10 @@ const (
 const Checked = "on"
 
 // Option is a choice in a field of kind One or Many.
-type Option struct{ Key, Label, Below string }
+type Option struct {
+	Key, Label, Below string
+	Chosen            bool // chosen in advance
+}
 
 // Values holds the input of a form, by field ID.
 type Values map[string][]string

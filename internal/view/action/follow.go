@@ -2,7 +2,6 @@ package action
 
 import (
 	"context"
-	"slices"
 
 	"tertulia/internal/locale/phrase"
 )
@@ -60,8 +59,12 @@ func (a Action) open(ctx context.Context) (*Dialog, error) {
 }
 
 func (d *Dialog) find(id string) Action {
-	if i := slices.IndexFunc(d.Items, func(a Action) bool { return a.ID == id }); i >= 0 {
-		return d.Items[i]
+	for _, a := range d.Items {
+		if a.ID == id {
+			return a
+		} else if a.More != nil && a.More.ID == id {
+			return *a.More
+		}
 	}
 	if d.Submit.ID == id {
 		return d.Submit
@@ -75,6 +78,9 @@ func (s Set) run(ctx context.Context, d *Dialog, a Action, values Values) (Resul
 		return Result{}, s.apply(ctx, a.Change)
 	}
 	for i := range d.Fields {
+		if needs := d.Fields[i].Needs; needs != "" && values.Get(needs) != Checked {
+			continue
+		}
 		if err := s.checkChoice(&d.Fields[i], values[d.Fields[i].ID]); err != nil {
 			return Result{}, err
 		}

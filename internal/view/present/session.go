@@ -77,6 +77,7 @@ type Session struct {
 	feed        Feed
 	view        chat.View
 	due         chat.Changes // changes that have not been loaded yet
+	roomChanges int          // see Snapshot.RoomChanges
 	viewReloads int          // number of full reloads of view
 	read        readState
 	mentions    mentionTracker
@@ -339,6 +340,9 @@ func (s *Session) refresh(ctx context.Context, c chat.Changes) error {
 	if s.due.All {
 		from = chat.BeforeAll
 	}
+	if from != "" {
+		s.roomChanges++
+	}
 	if err == nil && from != "" && s.feed.room == open {
 		err = s.feed.Reload(ctx, from, s.follows(), s.viewed())
 		s.goToEnd()
@@ -572,7 +576,7 @@ func (s *Session) publish(ctx context.Context) {
 		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, cards: cards.ByID,
 	}
 	s.deliver(&Snapshot{
-		Pins: f.pinned(ctx), Revisions: f.revisions, Cards: cards,
+		Pins: f.pinned(ctx), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
 		View: s.mentions.addTo(s.view), Skipped: s.read.skipped, Passed: s.mentions.passed(), Looks: s.viewReloads, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
 		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(&room), Names: book, Members: f.members,
 	})

@@ -45,6 +45,7 @@ type Snapshot struct {
 	Pins         []chat.Message
 	Cards        cardview.Shown
 	Revisions    int // incremented when any message may have changed
+	RoomChanges  int // incremented when the open room has new or changed messages or moves
 	Older, Newer bool
 	// Skipped is true after a jump past unread messages. Nothing is marked as read until the first unread
 	// message has been visible.
@@ -61,6 +62,16 @@ type Snapshot struct {
 
 // OpenedRoom returns the open room from s.View.
 func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
+
+// Agenda returns the id of an open agenda of the open room, or "".
+func (s *Snapshot) Agenda() (id string) {
+	for _, v := range s.Cards.ByID {
+		if v.Type == chat.CardAgenda && !v.Closed {
+			id = max(id, v.ID)
+		}
+	}
+	return id
+}
 
 // Message returns a message of the open room, or nil if it is not loaded.
 func (s *Snapshot) Message(id string) *chat.Message {

@@ -14,6 +14,7 @@ type Dialog struct {
 	Submit *Choice  `json:"submit,omitempty"`
 	Live   bool     `json:"live,omitempty"`
 	Print  bool     `json:"print,omitempty"`
+	Search bool     `json:"search,omitempty"`
 }
 
 // Code is an [action.Code]. The caller of [DialogOf] fills in QR.
@@ -33,6 +34,7 @@ type Field struct {
 	Label   string           `json:"label"`
 	About   string           `json:"about,omitempty"`
 	Value   string           `json:"value,omitempty"`
+	Needs   string           `json:"needs,omitempty"`
 	Options []Choice         `json:"options,omitempty"`
 }
 
@@ -44,6 +46,10 @@ type Choice struct {
 	Icon   action.Icon `json:"icon,omitempty"`
 	Danger bool        `json:"danger,omitempty"`
 	On     *bool       `json:"on,omitempty"`
+
+	Heading string `json:"heading,omitempty"`
+	Primary bool   `json:"primary,omitempty"`
+	More    string `json:"more,omitempty"` // the ID of action.Action.More
 }
 
 // DialogOf converts d for the page. It returns nil if d is nil.
@@ -51,14 +57,18 @@ func DialogOf(d *action.Dialog) *Dialog {
 	if d == nil {
 		return nil
 	}
-	out := &Dialog{Title: d.Title, Text: d.Text, Steps: d.Steps, Notes: d.Notes, Live: d.Live, Print: d.Print}
+	out := &Dialog{Title: d.Title, Text: d.Text, Steps: d.Steps, Notes: d.Notes, Live: d.Live, Print: d.Print, Search: d.Searchable()}
 	if c := d.Code; c != nil {
 		out.Code = &Code{Text: c.Text, Caption: c.Caption, Lines: c.Lines, Copy: c.Copy, Open: c.Open}
 	}
 	for _, f := range d.Fields {
-		field := Field{ID: f.ID, Kind: f.Kind, Label: f.Label, About: f.About, Value: f.Value}
+		field := Field{ID: f.ID, Kind: f.Kind, Label: f.Label, About: f.About, Value: f.Value, Needs: f.Needs}
 		for _, o := range f.Options {
-			field.Options = append(field.Options, Choice{ID: o.Key, Label: o.Label, Below: o.Below})
+			option := Choice{ID: o.Key, Label: o.Label, Below: o.Below}
+			if o.Chosen {
+				option.On = new(true)
+			}
+			field.Options = append(field.Options, option)
 		}
 		out.Fields = append(out.Fields, field)
 	}
@@ -72,7 +82,10 @@ func DialogOf(d *action.Dialog) *Dialog {
 }
 
 func choiceOf(a action.Action) Choice {
-	c := Choice{Label: a.Label, Below: a.Below, Icon: a.Icon, Danger: a.Danger, On: a.On}
+	c := Choice{Label: a.Label, Below: a.Below, Icon: a.Icon, Danger: a.Danger, On: a.On, Heading: a.Heading, Primary: a.Primary}
+	if a.More != nil {
+		c.More = a.More.ID
+	}
 	if a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil {
 		c.ID = a.ID
 	}

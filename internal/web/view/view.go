@@ -72,6 +72,8 @@ type Head struct {
 	Request    bool   `json:"request,omitempty"`
 	Newcomers  []Item `json:"newcomers,omitempty"`
 	Claim      *Item  `json:"claim,omitempty"`
+	Chair      bool   `json:"chair,omitempty"`  // the chair's panel is offered
+	Agenda     string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
 }
 
 // Item is a selectable list entry.
@@ -198,6 +200,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		return h
 	}
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
+	if h.Chair = r.Admin && present.MayWrite(r) && !r.Private(); h.Chair {
+		h.Agenda = s.Agenda()
+	}
 	h.LeaveAbout = present.LeaveText(sc.Lang, r, s.Members)
 	if len(r.Claims) > 0 {
 		h.Claim = &Item{r.Claims[0].PersonID, present.ClaimText(sc.Lang, &r.Claims[0])}

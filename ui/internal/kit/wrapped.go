@@ -50,8 +50,11 @@ func (e *WrappedEntry) FocusGained() {
 
 // Scrolled implements fyne.Scrollable. If all the text is visible, the wheel scrolls the enclosing dialog
 // instead.
-func (e *WrappedEntry) Scrolled(ev *fyne.ScrollEvent) {
-	if s := sheetOf(e); s != nil && len(e.lines().Lines) <= e.Rows {
+func (e *WrappedEntry) Scrolled(ev *fyne.ScrollEvent) { e.scrolled(e, ev) }
+
+// scrolled implements Scrolled for the widget self, which is e or embeds it.
+func (e *WrappedEntry) scrolled(self fyne.CanvasObject, ev *fyne.ScrollEvent) {
+	if s := sheetOf(self); s != nil && len(e.lines().Lines) <= e.Rows {
 		s.scroll.Scrolled(ev)
 		return
 	}

@@ -30,11 +30,11 @@ func (d *Host) Actions() action.Set {
 func (d *Host) Do(a action.Action) {
 	switch {
 	case a.Dialog != nil:
-		d.Show(a.Dialog)
+		d.open(a, a.Dialog)
 	case a.Load != nil:
 		present.Fetch(d.Calls, a.Load, func(dialog *action.Dialog, err error) {
 			if Fail(d.Notice, err); err == nil {
-				d.Show(dialog)
+				d.open(a, dialog)
 			}
 		})
 	case a.Change != nil:
@@ -84,15 +84,15 @@ func (d *Host) Button(s *kit.Sheet, a action.Action) *kit.Button {
 	})
 }
 
-// Show opens a dialog. It draws the fields of the kinds Text, Check and One; forms with other fields have their own widgets.
+// Show opens a form, a confirmation or a code.
 func (d *Host) Show(dialog *action.Dialog) *kit.Sheet { return d.ShowThen(dialog, func() {}) }
 
 // ShowThen is like Show, and calls then after an action of the dialog has succeeded.
 func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	var s *kit.Sheet
-	values := action.Values{}
+	fields := &form{values: action.Values{}, fit: func() {}, changed: func() {}}
 	run := func(a action.Action) {
-		d.Run(a, maps.Clone(values), func(err error) {
+		d.Run(a, maps.Clone(fields.values), func(err error) {
 			if s.Action != nil {
 				s.Action.Enable()
 			}
@@ -102,11 +102,8 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 			}
 		})
 	}
-	body, entry := dialogBody(dialog, func(id, value string) {
-		if values[id] = []string{value}; s != nil {
-			s.Notice.Hide() // it was about the earlier input
-		}
-	})
+	body := dialogBody(dialog)
+	fields.add(body, dialog)
 	for _, a := range dialog.Items {
 		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(a.Label, nil, func() {
 			if a.Run == nil {
@@ -134,8 +131,14 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	if dialog.Submit.Offered() {
 		s.First = s.Dismiss // a stray Enter must not confirm
 	}
-	if entry != nil {
-		s.First, entry.OnSubmitted = entry, func(string) { do() }
+	if fields.first != nil {
+		s.First = fields.first
+	}
+	fields.changed = s.Notice.Hide // the notice was about the earlier input
+	fields.submit, fields.fit = do, func() {
+		s.Fit()
+		kit.Relayout(body)
+		s.Fit()
 	}
 	if dialog.Submit.Danger {
 		s.Action.Importance = widget.DangerImportance
@@ -144,9 +147,8 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	return s
 }
 
-// dialogBody returns the texts and fields of a dialog, and its last text field, if any. Each field reports its initial
-// value and its changes to changed.
-func dialogBody(dialog *action.Dialog, changed func(id, value string)) (body *fyne.Container, entry *kit.Entry) {
+// dialogBody returns the texts of a dialog.
+func dialogBody(dialog *action.Dialog) *fyne.Container {
 	body, color := kit.Column(2), theme.ColorNameForeground
 	if dialog.Submit.Danger {
 		color = kit.ColorMuted
@@ -160,34 +162,7 @@ func dialogBody(dialog *action.Dialog, changed func(id, value string)) (body *fy
 	for _, note := range dialog.Notes {
 		body.Add(kit.Small(note))
 	}
-	for _, f := range dialog.Fields {
-		set := func(value string) { changed(f.ID, value) }
-		if f.Kind == action.Text {
-			entry = kit.NewEntry("")
-			entry.OnChanged = set
-			entry.SetText(f.Value)
-			body.Add(kit.FormField(f.Label, entry, nil, kit.NewRemark()))
-			continue
-		}
-		if f.Kind == action.One {
-			if dialog.Submit.Danger { // nothing is chosen in advance
-				f.Options = append([]action.Option{{Label: "—"}}, f.Options...)
-			}
-			set(f.Options[0].Key)
-			label := func(o action.Option) string { return o.Label }
-			body.Add(kit.Labelled(f.Label, kit.Selection(f.Options, f.Options[0], label, func(o action.Option) { set(o.Key) })))
-			continue
-		}
-		set(f.Value)
-		tick := kit.NewToggle(f.Label, f.Value == action.Checked)
-		tick.OnChanged = func(on bool) {
-			if set(""); on {
-				set(action.Checked)
-			}
-		}
-		body.Add(kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(f.About))))
-	}
-	return body, entry
+	return body
 }
 
 func codeView(code *action.Code) fyne.CanvasObject {

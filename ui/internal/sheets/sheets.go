@@ -51,6 +51,8 @@ func (d *Host) Confirm(title, words, act string, do func(*kit.Sheet), more ...fy
 type Host struct {
 	// OnEnter is called with the ID of a room that was made or joined.
 	OnEnter func(room string)
+	// OnChair shows the chair's panel of the open room.
+	OnChair func()
 	// Rooms returns the rooms in the list.
 	Rooms func() []chat.Room
 
@@ -65,6 +67,7 @@ type Host struct {
 	MarkRead func(room string)
 
 	followers []follower
+	lists     []follower // the live lists of package action
 }
 
 // WatchMembers calls look whenever members may have changed, until the dialog s is closed.
@@ -126,11 +129,15 @@ type follower struct {
 }
 
 // MembersChanged refreshes the open dialogs that show members.
-func (d *Host) MembersChanged() {
-	d.followers = slices.DeleteFunc(d.followers, func(f follower) bool { return !f.sheet.Popup.Visible() })
-	for _, f := range d.followers {
+func (d *Host) MembersChanged() { d.followers = reload(d.followers) }
+
+// reload reloads the followers whose dialogs are open, and returns them.
+func reload(all []follower) []follower {
+	all = slices.DeleteFunc(all, func(f follower) bool { return !f.sheet.Popup.Visible() })
+	for _, f := range all {
 		f.reload()
 	}
+	return all
 }
 
 // AskOnlyCopy asks for confirmation to delete what may be the only copy of some data.

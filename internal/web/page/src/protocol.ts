@@ -121,11 +121,11 @@ export type Call = { id?: number } & (
   | ({ call: "act"; path: string[]; values?: Record<string, string[]> } & Subject)
 );
 
-/** A menu of the node's owner. `key` is a `Member.key`, and `keys` are the messages to forward. */
+/** A menu of the node's owner. `key` is a `Member.key` or a card's id, and `keys` are the messages to forward. */
 export type Subject =
   | { menu: "account" }
-  | { menu: "room"; room: string }
-  | { menu: "member"; room: string; key: string }
+  | { menu: "room" | "meeting"; room: string }
+  | { menu: "member" | "card"; room: string; key: string }
   | { menu: "forward"; room: string; keys: string[] };
 
 /** A menu, a confirmation or a form. `Dialog` in internal/view/action documents the fields. */
@@ -140,15 +140,20 @@ export interface Dialog {
   submit?: MenuItem;
   live?: boolean;
   print?: boolean;
+  /** The items get a search field. */
+  search?: boolean;
 }
 
 export interface Field {
   id: string;
   /** A ticked checkbox has the value "on". "one" and "many" have the ids of the chosen `options` as values. */
-  kind: "text" | "password" | "checkbox" | "one" | "many";
+  kind: "text" | "lines" | "hidden" | "password" | "checkbox" | "one" | "many";
   label: string;
   about?: string;
   value?: string;
+  /** The id of the checkbox directly before this field, if the field applies only while that is ticked. */
+  needs?: string;
+  /** Those that are `on` are chosen in advance. */
   options?: MenuItem[];
 }
 
@@ -161,6 +166,11 @@ export interface MenuItem {
   danger?: boolean;
   /** The state of a switch. Unlike other fields, it is sent when it is false. */
   on?: boolean;
+  /** Begins a section of the list. */
+  heading?: string;
+  primary?: boolean;
+  /** The id of a second action, which has a small button at the end of the line. */
+  more?: string;
 }
 
 /** A message from the node. One field is set, except that `declined`, `awaitsKey`, `missed` and `now` accompany other fields. */
@@ -310,6 +320,9 @@ export interface Aim {
 }
 
 export interface Head {
+  /** The chair's panel is offered. `agenda` is then the id of the open agenda, if there is one. */
+  chair?: boolean;
+  agenda?: string;
   /** The first digits of the user's key, as printed in meeting minutes. */
   digits?: string;
   /** The open room; left out if there is none. */

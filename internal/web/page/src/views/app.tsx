@@ -1,9 +1,11 @@
 // The root component: the current screen, with dialogs and toasts on top.
 import { useLayoutEffect } from "preact/hooks";
+import { panelShown } from "../model/panel";
 import { chatShown, state, wide } from "../model/state";
 import { t } from "../words";
 import { Chat } from "./chat";
 import { Door } from "./door";
+import { Panel } from "./panel";
 import { Rooms } from "./rooms";
 import { signature } from "./row";
 import { restoreFocus } from "./sheet";
@@ -24,6 +26,7 @@ export function App() {
       <div class="screens" inert={!!sheet} aria-hidden={!!sheet || undefined}>
         {stage === "in" && door?.mine && (wide.matches || !chatShown()) && <Rooms />}
         {stage === "in" ? <Chat /> : stage === "wall" && state.wall ? <WallView wall={state.wall} /> : <Door />}
+        {stage === "in" && head.room && panelShown() && <Panel key={head.room} room={head.room} />}
       </div>
       {sheet}
       <div class="toast" role="status">

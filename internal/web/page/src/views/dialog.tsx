@@ -1,5 +1,6 @@
 // The owner's menus and dialogs. The node describes them, and this file draws them and sends back what was chosen.
 import { useEffect, useState } from "preact/hooks";
+import { panelShown } from "../model/panel";
 import { onEachUpdate, reason, state, toast } from "../model/state";
 import { reveal } from "../model/view";
 import { ask } from "../net/calls";
@@ -7,7 +8,7 @@ import { download } from "../net/transfer";
 import type { Answer, Dialog, Field, MenuItem, Subject } from "../protocol";
 import { t } from "../words";
 import { copy } from "./copy";
-import { Icon } from "./icons";
+import { Icon, IconButton } from "./icons";
 import { QR } from "./qr";
 import { saveFile } from "./save";
 import { SearchField } from "./searchfield";
@@ -17,6 +18,8 @@ import { closeSheet, openSheet, type Point, Sheet } from "./sheet";
 const fewOptions = 8;
 /** The number of options that are drawn, apart from the chosen ones. The search field finds the rest. */
 const maxOptions = 100;
+/** How long a live list waits before it reloads, in ms, so that a burst of votes causes few calls. */
+const reloadPause = 200;
 
 /** How a dialog was reached. `back` shows the dialog before it, and `at` makes it a menu at that point. */
 interface Way {
@@ -35,23 +38,33 @@ export async function openMenu(of: Subject, more?: Partial<Way>): Promise<void> 
   else if (!state.sheet || state.sheet === sheet) show(way, answer);
 }
 
-function show(way: Way, { dialog, path = [], room, text }: Answer) {
+/** Shows the answer to an action. The chair's panel needs no dialog while it is beside the conversation. */
+export function show(way: Way, { dialog, path = [], room, text }: Answer) {
+  if (way.of.menu === "meeting" && dialog?.live && !path.length && panelShown()) dialog = undefined;
   if (room) reveal(room);
   if (text) toast(text);
   if (dialog) openSheet(<DialogView way={{ ...way, path }} first={dialog} />);
   else closeSheet();
 }
 
+/** Loads a live list now, and again whenever the node reports that it may be stale. */
+export function useLive({ of, path }: Way, live: boolean | undefined, use: (dialog: Dialog) => void) {
+  const [first] = useState(state.membersVersion);
+  const [version, setVersion] = useState(first);
+  useEffect(() => onEachUpdate(() => setVersion(state.membersVersion)), []);
+  useEffect(() => {
+    const load = () => live && ask({ call: "act", ...of, path }).then((got) => got.dialog && use(got.dialog));
+    const timer = setTimeout(load, version === first ? 0 : reloadPause);
+    return () => clearTimeout(timer);
+  }, [version, state.online]);
+}
+
 function DialogView({ way, first }: { way: Way; first: Dialog }) {
   const [dialog, setDialog] = useState(first);
   const [status, setStatus] = useState<{ busy?: boolean; error?: string }>({});
-  const [version, setVersion] = useState(state.membersVersion);
-  const { title, text, code, steps, notes, fields, items, submit, live } = dialog;
+  const { title, text, code, steps, notes, fields, submit, live } = dialog;
   const { of, path, back, at } = way;
-  useEffect(() => onEachUpdate(() => setVersion(state.membersVersion)), []);
-  useEffect(() => {
-    if (live) void ask({ call: "act", ...of, path }).then((got) => got.dialog && setDialog(got.dialog));
-  }, [version, state.online]);
+  useLive(way, live, setDialog);
 
   const choose = async (id: string, form?: FormData) => {
     if (status.busy) return;
@@ -67,7 +80,8 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
       if (error || answer.text) toast(error ? reason(error) : (answer.text ?? ""));
     } else if (error) return;
     else if (live && answer.dialog?.live && depth === path.length) setDialog(answer.dialog);
-    else if (depth < path.length && answer.dialog) show({ of, path }, answer);
+    else if (depth < path.length && answer.dialog)
+      show({ of, path, back: depth && of.menu === "meeting" ? () => openMenu(of) : undefined }, answer);
     else show({ of, path, back: depth > path.length || live ? () => openMenu(of, way) : back }, answer);
     if (backup instanceof File) saveFile(backup, backup.name); // last, because its warning must replace the notice
   };
@@ -110,9 +124,7 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
           {note}
         </p>
       ))}
-      {items?.map((item, i) => (
-        <Item key={item.on === undefined ? (item.id ?? i) : item.label} item={item} choose={choose} />
-      ))}
+      <Items dialog={dialog} choose={choose} />
       <form onSubmit={onSubmit} onInput={() => status.error && setStatus({})} aria-busy={status.busy}>
         {fields?.map((field, i) => (
           <Input key={field.id} field={field} focus={i === 0} />
@@ -140,6 +152,30 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
   );
 }
 
+const matches = ({ label }: MenuItem, text: string) => label.toLowerCase().includes(text.trim().toLowerCase());
+
+/** The items of a dialog, with their headings. They have no keys, so the focus stays on a button whose action changes. */
+export function Items({ dialog: { items = [], search }, choose }: { dialog: Dialog; choose: (id: string) => unknown }) {
+  const [text, setText] = useState("");
+  const found = items.filter((item) => matches(item, text));
+  return (
+    <>
+      {(search || text) && <SearchField label={t("Search")} text={text} setText={setText} found={found.length} />}
+      {found.map((item) => (
+        <>
+          {item.heading && <h3 class="section">{item.heading}</h3>}
+          <div class="menuline">
+            <Item item={item} choose={choose} />
+            {item.more && (
+              <IconButton icon="more" label={`${t("PageMenu")}: ${item.label}`} onClick={() => choose(item.more ?? "")} />
+            )}
+          </div>
+        </>
+      ))}
+    </>
+  );
+}
+
 /** A line of a menu: a button, a switch, or only text if it has no id. */
 export function Item({ item, choose }: { item: MenuItem; choose: (id: string) => unknown }) {
   const { id, icon, label, below, danger, on } = item;
@@ -155,7 +191,7 @@ export function Item({ item, choose }: { item: MenuItem; choose: (id: string) =>
     // biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked is set only together with the role
     <button
       type="button"
-      class={danger ? "choice danger" : "choice"}
+      class={danger ? "choice danger" : item.primary ? "choice primary" : "choice"}
       role={on === undefined ? undefined : "switch"}
       aria-checked={on}
       onClick={() => choose(id)}
@@ -175,11 +211,20 @@ const Lines = ({ label, below }: Pick<MenuItem, "label" | "below">) => (
 function Input({ field, focus }: { field: Field; focus: boolean }) {
   const { id, kind, label, about, value } = field;
   if (kind === "one" || kind === "many") return <Options field={field} />;
+  if (kind === "hidden") return <input hidden name={id} value={value} />;
   if (kind === "checkbox") {
     return (
       <label class="pick">
         <input type="checkbox" name={id} defaultChecked={!!value} />
         <Lines label={label} below={about} />
+      </label>
+    );
+  }
+  if (kind === "lines") {
+    return (
+      <label>
+        {label}
+        <textarea name={id} dir="auto" data-focus={focus || undefined} defaultValue={value} />
       </label>
     );
   }
@@ -200,14 +245,14 @@ function Input({ field, focus }: { field: Field; focus: boolean }) {
   );
 }
 
-function Options({ field: { id, kind, label, options = [] } }: { field: Field }) {
+function Options({ field: { id, kind, label, needs, options = [] } }: { field: Field }) {
   const [text, setText] = useState("");
-  const [chosen, setChosen] = useState<MenuItem[]>([]);
-  const found = options.filter((option) => option.label.toLowerCase().includes(text.trim().toLowerCase())).slice(0, maxOptions);
+  const [chosen, setChosen] = useState(options.filter((option) => option.on));
+  const found = options.filter((option) => matches(option, text)).slice(0, maxOptions);
   const toggle = (option: MenuItem) =>
     setChosen(chosen.includes(option) ? chosen.filter((o) => o !== option) : kind === "one" ? [option] : [...chosen, option]);
   return (
-    <fieldset class="picks">
+    <fieldset class={needs ? "picks dependent" : "picks"}>
       <legend>{label}</legend>
       {options.length > fewOptions && <SearchField label={t("Search")} text={text} setText={setText} found={found.length} />}
       <div class="scrolls">

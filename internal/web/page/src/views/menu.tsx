@@ -10,6 +10,7 @@ import { Installers, useInstallers } from "./installers";
 import { invite } from "./invite";
 import { Members } from "./members";
 import { NotifyChoices, offerMailbox } from "./notify";
+import { openPanel } from "./panel";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
 function rename() {
@@ -41,6 +42,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
     <Sheet title={t("PageMenu")} at={at}>
       {installers.length > 0 && <Choice icon="save" label={t("PageInstall")} run={offer} />}
       {room && door?.mine && <Choice icon="info" label={t("About")} run={() => openMenu({ menu: "room", room })} />}
+      {room && head.chair && <Choice icon="poll" label={t("ChairPanel")} run={() => openPanel(room)} />}
       {room && <Choice icon="people" label={t("Members")} run={() => openSheet(<Members room={room} />)} />}
       {room && door?.mine && head.mayInvite && (
         <>

@@ -29,7 +29,7 @@ export function restoreFocus(): void {
 
 /** Moves the focus by `step` among `elements`, wrapping around at the ends. */
 export function stepFocus(elements: Iterable<Element>, step: number): void {
-  const all = [...elements] as HTMLElement[];
+  const all = ([...elements] as HTMLElement[]).filter((element) => element.getClientRects().length > 0);
   const at = all.indexOf(document.activeElement as HTMLElement);
   all[at < 0 && step < 0 ? all.length - 1 : (at + step + all.length) % all.length]?.focus();
 }
@@ -66,7 +66,8 @@ export function Sheet({ title, at, kind, back, children }: Props) {
       const arrow = at && { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
       const step = event.key === "Tab" ? (event.shiftKey ? -1 : 1) : arrow;
       if (event.key === "Escape" && !event.isComposing) closeSheet();
-      else if (step) stepFocus(sheet.querySelectorAll("a, button:enabled, input:not([hidden]), select, [tabindex='0']"), step);
+      else if (step)
+        stepFocus(sheet.querySelectorAll("a, button:enabled, input:not([hidden]), textarea, select, [tabindex='0']"), step);
       else return;
       event.preventDefault();
     };

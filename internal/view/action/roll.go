@@ -1,0 +1,255 @@
+package action
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/rolltext"
+	"tertulia/internal/text/markup"
+)
+
+// This file has the chair's actions for a voter roll.
+
+// maxPreviewed is how many entries the form for new names repeats.
+const maxPreviewed = 30
+
+// attendance returns the panel's lines about the roll.
+func (m *meeting) attendance() []Action {
+	if m.roll == nil {
+		return []Action{m.enrol(nil)}
+	}
+	label, below := m.quorum(m.roll.Roll)
+	list := m.CardMenu(m.room.ID, m.roll.ID)
+	list.ID, list.Label, list.Below, list.Icon = "roll", label, below, IconPeople
+	return []Action{list, m.markOnline(m.roll)}
+}
+
+// quorum describes the attendance of r, and whether it is enough.
+func (m *meeting) quorum(r *chat.Roll) (attendance, quorum string) {
+	attendance, quorum = phrase.RollAttending, phrase.QuorumMet
+	if r.Weighted {
+		attendance = phrase.RollAttendingVotes
+	}
+	if r.Quorum == 0 {
+		quorum = ""
+	} else if r.Attending < r.Quorum {
+		quorum = phrase.QuorumMissed
+	}
+	args := locale.Args{"Some": m.weight(r.Attending), "All": m.weight(r.Total), "Count": m.weight(r.Quorum)}
+	if r.Quorum%chat.OneVote != 0 && strings.HasPrefix(r.QuorumRule, ">") {
+		args["Count"] = r.QuorumRule // the number would end in a millionth
+	}
+	return m.tr(attendance, args), m.tr(quorum, args)
+}
+
+func (m *meeting) markOnline(c *chat.Card) Action {
+	return m.move("online", phrase.ChairMarkOnline, IconTick, c, chat.Move{Do: chat.DoPresent})
+}
+
+// rollList lists the entries of the roll c. One click marks an entry as present or absent.
+func (m *meeting) rollList(c *chat.Card) *Dialog {
+	rule := []Field{m.quorumField(c.Roll.QuorumRule)}
+	d := &Dialog{Title: m.tr(phrase.CardRoll), Text: joined(m.quorum(c.Roll)), Live: true, Items: []Action{
+		m.markOnline(c), m.enrol(c),
+		m.form("quorum", phrase.MeetQuorum, IconEdit, phrase.Save, rule, func(ctx context.Context, v Values) error {
+			return m.play(ctx, v, c, chat.Move{Do: chat.DoQuorum, Text: m.quorumRule(v)})
+		}),
+		m.askMove("reset", phrase.ChairReset, m.tr(phrase.ChairResetSure), c, chat.Move{Do: chat.DoAbsent}),
+	}}
+	var entries []Action
+	for i := range c.Roll.Entries {
+		e, do := &c.Roll.Entries[i], chat.DoPresent
+		if e.Present {
+			do = chat.DoAbsent
+		}
+		entries = append(entries, Action{
+			ID: string(do) + " " + e.Name, Label: markup.VisibleLine(e.Name), Below: m.about(e, c.Roll), On: &e.Present, Run: m.plays(c, chat.Move{Do: do, Item: e.Name}),
+			More: &Action{ID: "entry " + e.Name, Load: func(context.Context) (*Dialog, error) { return m.entryMenu(c, e), nil }},
+		})
+	}
+	d.Items = append(d.Items, m.section(phrase.ChairWhoIsHere, entries...)...)
+	return d
+}
+
+// about returns what distinguishes the entry e of r from an ordinary one.
+func (m *meeting) about(e *chat.RollEntry, r *chat.Roll) (text string) {
+	if e.Proxy != "" {
+		text = m.tr(phrase.RollRepresented, named(e.Proxy))
+	} else if e.Person.ID == "" {
+		text = m.tr(phrase.ChairUnlinked)
+	}
+	if r.Weighted {
+		text = joined(m.tr(phrase.ChairVotes, locale.Args{"Count": m.weight(e.Weight)}), text)
+	}
+	return text
+}
+
+func (m *meeting) entryMenu(c *chat.Card, e *chat.RollEntry) *Dialog {
+	name, weight := named(e.Name), []Field{m.field("weight", Text, phrase.ChairWeight, m.weight(e.Weight))}
+	change := func(to chat.RollEntry) chat.Move {
+		to.Name = e.Name
+		return chat.Move{Do: chat.DoEnrol, Roll: []chat.RollEntry{to}}
+	}
+	person := Action{ID: "person", Label: m.tr(phrase.ChairPerson), Icon: IconPeople, Load: func(ctx context.Context) (*Dialog, error) {
+		d := &Dialog{Title: m.tr(phrase.ChairPerson), Text: m.tr(phrase.ChairPersonAbout, name)}
+		people, err := m.people(ctx)
+		for _, p := range people {
+			if own := p.ID == e.Person.ID; own || !isLinked(c.Roll.Entries, p) {
+				d.Items = append(d.Items, Action{ID: p.ID, Label: markup.VisibleLine(p.Called()), On: &own, Run: m.plays(c, change(chat.RollEntry{Person: p}))})
+			}
+		}
+		return d, err
+	}}
+	holders := &Dialog{Title: m.tr(phrase.ChairProxy), Text: m.tr(phrase.ChairProxyAbout, name)}
+	proxy := Action{ID: "proxy", Label: holders.Title, Icon: IconForward, Dialog: holders}
+	if e.Proxy != "" {
+		proxy = m.move("unproxy", phrase.ChairEndProxy, IconForward, c, chat.Move{Do: chat.DoProxy, Item: e.Name})
+	}
+	for i := range c.Roll.Entries {
+		if h := &c.Roll.Entries[i]; h != e && h.Proxy == "" {
+			holders.Items = append(holders.Items, Action{
+				ID: "to " + h.Name, Label: markup.VisibleLine(h.Name), Below: m.about(h, c.Roll), Run: m.plays(c, chat.Move{Do: chat.DoProxy, Item: e.Name, Text: h.Name}),
+			})
+		}
+	}
+	return &Dialog{Title: markup.VisibleLine(e.Name), Text: m.about(e, c.Roll), Items: []Action{
+		proxy, person,
+		m.form("weight", phrase.ChairWeight, IconEdit, phrase.Save, weight, func(ctx context.Context, v Values) error {
+			w, err := m.parseWeight(v.Get("weight"))
+			if err != nil || w == 0 {
+				return cmp.Or(err, m.invalid(phrase.ChairNeedsWeight))
+			} else if w == e.Weight {
+				return nil
+			}
+			return m.play(ctx, v, c, change(chat.RollEntry{Weight: w}))
+		}),
+		m.askMove("strike", phrase.ChairStrike, m.tr(phrase.ChairStrikeSure, name), c, chat.Move{Do: chat.DoStrike, Item: e.Name}),
+	}}
+}
+
+func isLinked(entries []chat.RollEntry, p chat.Person) bool {
+	return slices.ContainsFunc(entries, func(e chat.RollEntry) bool { return e.Person.ID == p.ID })
+}
+
+// people returns the people in the room by name, without bots. If the reader has not written there, their name is their ID.
+func (m *meeting) people(ctx context.Context) (list []chat.Person, err error) {
+	view, err := m.Node.View(ctx)
+	if err != nil {
+		return nil, err
+	}
+	members, err := m.Node.Members(ctx, m.room.ID)
+	seen := map[string]bool{}
+	for _, member := range chat.ByPerson(members) {
+		if member.Self && !slices.ContainsFunc(member.People, func(p chat.Person) bool { return !p.Phone && p.Name == view.Username }) {
+			list = append(list, chat.Person{ID: view.Username, Name: view.Username})
+		}
+		for _, p := range member.People {
+			if !p.Bot && !seen[p.ID] {
+				list, seen[p.ID] = append(list, p), true
+			}
+		}
+	}
+	slices.SortStableFunc(list, func(a, b chat.Person) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
+	return list, err
+}
+
+func (m *meeting) quorumField(rule string) Field {
+	f := m.field("quorum", Text, phrase.MeetQuorum, rule)
+	f.About = m.tr(phrase.ChairQuorumHint)
+	return f
+}
+
+func (m *meeting) quorumRule(v Values) string {
+	rule := strings.ReplaceAll(v.Get("quorum"), " ", "")
+	if m.Lang == locale.Portuguese {
+		return strings.ReplaceAll(rule, ",", ".")
+	}
+	return rule
+}
+
+// enrol asks for names to add to the roll c, or for a new roll if c is nil. Its button first shows the form again with what was
+// understood, and saves only entries that have been shown in this way.
+func (m *meeting) enrol(c *chat.Card) Action {
+	title, fields := phrase.ChairAddNames, []Field{m.field("names", Lines, phrase.ChairNames, ""), m.field("everybody", Check, phrase.ChairEverybody, "")}
+	var listed []chat.RollEntry
+	if c == nil {
+		title, fields = phrase.ChairNewRoll, append(fields, m.quorumField(""))
+	} else {
+		listed = c.Roll.Entries
+	}
+	a := m.form("enrol", title, IconAdd, phrase.Continue, fields, nil)
+	a.Dialog.Text = m.tr(phrase.ChairNamesAbout)
+	a.Dialog.Submit.Run = func(ctx context.Context, v Values) (Result, error) {
+		entries, err := m.entriesOf(ctx, v, listed)
+		if err != nil {
+			return Result{}, err
+		}
+		switch text, lines, digest := m.preview(entries); {
+		case v.Get("shown") != digest:
+			again := *a.Dialog
+			again.Text, again.Notes, again.Submit.Label, again.Fields = text, []string{lines}, m.tr(phrase.Save), nil
+			for _, f := range a.Dialog.Fields {
+				f.Value = v.Get(f.ID)
+				again.Fields = append(again.Fields, f)
+			}
+			again.Fields = append(again.Fields, Field{ID: "shown", Kind: Hidden, Value: digest})
+			return Result{Dialog: &again}, nil
+		case c == nil:
+			return Result{}, m.open(ctx, v, chat.CardSpec{Type: chat.CardRoll, Title: m.tr(phrase.CardRoll), Entries: entries, QuorumRule: m.quorumRule(v)})
+		}
+		return Result{}, m.play(ctx, v, c, chat.Move{Do: chat.DoEnrol, Roll: entries})
+	}
+	return a
+}
+
+// entriesOf returns the entries that the form of enrol asks for. "Everybody" omits the people who are already listed.
+func (m *meeting) entriesOf(ctx context.Context, v Values, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
+	if text := v.Get("names"); strings.TrimSpace(text) != "" {
+		if entries, err = rolltext.Parse(text); err != nil {
+			return nil, err
+		}
+	}
+	if v.Get("everybody") == Checked {
+		people, err := m.people(ctx)
+		if err != nil {
+			return nil, err
+		}
+		listed = slices.Concat(listed, entries)
+		for _, p := range people {
+			if !isLinked(listed, p) && !slices.ContainsFunc(listed, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, p.Called()) }) {
+				entries = append(entries, chat.RollEntry{Name: p.Called(), Person: p})
+			}
+		}
+	}
+	if len(entries) == 0 {
+		return nil, m.invalid(phrase.ChairNeedsNames)
+	}
+	return entries, nil
+}
+
+// preview returns the totals of entries, a list of the first ones, and a digest of all.
+func (m *meeting) preview(entries []chat.RollEntry) (totals, list, digest string) {
+	var (
+		total chat.Weight
+		lines []string
+	)
+	for _, e := range entries {
+		line := markup.VisibleLine(e.Name)
+		if total += cmp.Or(e.Weight, chat.OneVote); e.Weight != 0 {
+			line += " (" + m.weight(e.Weight) + ")"
+		}
+		lines = append(lines, line)
+	}
+	digest = fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(lines, "\n"))))
+	if more := len(lines) - maxPreviewed; more > 0 {
+		lines = append(lines[:maxPreviewed], m.tr(phrase.MeetMore, locale.Args{"Count": more}))
+	}
+	return m.tr(phrase.ChairUnderstood, locale.Args{"Count": len(entries), "All": m.weight(total)}), joined(lines...), digest
+}

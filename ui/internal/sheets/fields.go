@@ -1,0 +1,113 @@
+package sheets
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
+	"tertulia/ui/internal/kit"
+)
+
+// shownOptions is how many options of a field of the kind Many are visible at once.
+const shownOptions = 4
+
+// form draws the fields of a dialog, and collects their values.
+type form struct {
+	values  action.Values
+	first   fyne.Focusable // the first field for text, or nil
+	submit  func()
+	changed func() // called after any input
+	fit     func() // called when the height of a field changes
+
+	dependents map[string][]fyne.CanvasObject // by action.Field.Needs
+}
+
+// add appends the fields of a dialog to body.
+func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
+	m.dependents = map[string][]fyne.CanvasObject{}
+	for _, f := range dialog.Fields {
+		m.values[f.ID] = []string{f.Value}
+		o := m.field(f, dialog.Submit.Danger)
+		if o == nil {
+			continue
+		}
+		if body.Add(o); f.Needs != "" {
+			m.dependents[f.Needs] = append(m.dependents[f.Needs], o)
+			kit.SetVisible(o, m.values.Get(f.Needs) == action.Checked)
+		}
+	}
+}
+
+// field returns the widget of f, or nil if it has none. In a dangerous form, no option is chosen in advance.
+func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
+	set := func(value string) {
+		m.values[f.ID] = []string{value}
+		m.changed()
+	}
+	typed := func(e fyne.Focusable, o fyne.CanvasObject) fyne.CanvasObject {
+		if m.first == nil {
+			m.first = e
+		}
+		return kit.FormField(f.Label, o, nil, kit.NewRemark())
+	}
+	switch f.Kind {
+	case action.Text, action.Secret:
+		e := kit.NewEntry(f.About)
+		e.Password, e.OnChanged, e.OnSubmitted = f.Kind == action.Secret, set, func(string) { m.submit() }
+		e.SetText(f.Value)
+		return typed(e, kit.WheelPast(e))
+	case action.Lines:
+		e := kit.NewLinesEntry(f.Value)
+		e.OnChanged, e.OnGrow = func() { set(e.Text) }, func() { m.fit() }
+		return typed(e, e)
+	case action.One:
+		if dangerous {
+			f.Options = append([]action.Option{{Label: "—"}}, f.Options...)
+		}
+		now := f.Options[max(slices.IndexFunc(f.Options, func(o action.Option) bool { return o.Chosen }), 0)]
+		set(now.Key)
+		return kit.Labelled(f.Label, kit.Selection(f.Options, now, func(o action.Option) string { return o.Label }, func(o action.Option) { set(o.Key) }))
+	case action.Many:
+		return kit.Labelled(f.Label, m.picker(f))
+	case action.Check:
+		tick := kit.NewToggle(f.Label, f.Value == action.Checked)
+		tick.OnChanged = func(on bool) {
+			if set(""); on {
+				set(action.Checked)
+			}
+			for _, o := range m.dependents[f.ID] {
+				kit.SetVisible(o, on)
+				m.fit()
+			}
+		}
+		if f.About == "" {
+			return tick
+		}
+		return kit.Column(2, tick, kit.Padded(-8, 0, 28, 0, kit.Small(f.About)))
+	case action.Hidden:
+	}
+	return nil
+}
+
+func (m *form) picker(f action.Field) fyne.CanvasObject {
+	p := kit.NewMultiPicker(kit.Tr(phrase.Search), shownOptions)
+	var items []kit.PickItem
+	for _, o := range f.Options {
+		if items = append(items, kit.PickItem{Key: o.Key, Title: o.Label, Text: o.Below, Who: o.Key, Face: true}); o.Chosen {
+			p.Ticked = append(p.Ticked, items[len(items)-1])
+		}
+	}
+	p.OnClose = func() { kit.ForwardKey(p.Entry, &fyne.KeyEvent{Name: fyne.KeyEscape}) }
+	p.OnTick = func() {
+		m.values[f.ID] = nil
+		for _, item := range p.Ticked {
+			m.values[f.ID] = append(m.values[f.ID], item.Key)
+		}
+		m.changed()
+	}
+	p.SetItems(items)
+	p.OnTick()
+	return p.Root
+}

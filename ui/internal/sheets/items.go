@@ -1,0 +1,150 @@
+package sheets
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/action"
+	"tertulia/ui/internal/kit"
+)
+
+var icons = map[action.Icon]fyne.ThemeIconName{
+	action.IconAdd: theme.IconNameContentAdd, action.IconBlock: theme.IconNameCancel, action.IconComputer: theme.IconNameComputer,
+	action.IconClock: theme.IconNameHistory, action.IconDown: theme.IconNameMoveDown, action.IconEdit: theme.IconNameDocumentCreate, action.IconForward: theme.IconNameNavigateNext,
+	action.IconPeople: theme.IconNameAccount, action.IconPrint: theme.IconNameDocument,
+	action.IconTick: theme.IconNameConfirm, action.IconTrash: theme.IconNameDelete, action.IconUp: theme.IconNameMoveUp, action.IconVote: theme.IconNameList,
+}
+
+// Items draws the text and the items of a dialog as a column. It reuses its widgets, so an update keeps the focus. A long list is
+// truncated and gets a search field.
+type Items struct {
+	OnChoose func(action.Action)
+	OnSize   func() // called when the height may have changed
+
+	Root   *fyne.Container
+	Find   *kit.Entry
+	text   *widget.RichText
+	search fyne.CanvasObject // contains Find
+	column *fyne.Container
+	more   *kit.Button
+	lines  []*line
+	all    []action.Action
+	limit  int // the most lines that are drawn
+}
+
+// NewItems returns an empty list.
+func NewItems() *Items {
+	l := &Items{Find: kit.NewEntry(kit.Tr(phrase.Search)), text: kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), column: kit.Column(2), limit: kit.CardsAtOnce}
+	show := func(limit int) {
+		l.limit = limit
+		l.fill()
+	}
+	l.Find.OnChanged, l.search = func(string) { show(kit.CardsAtOnce) }, kit.WheelPast(l.Find)
+	l.more = kit.NewButton("", nil, func() { show(l.limit + kit.CardsAtOnce) })
+	l.Root = kit.Column(4, l.text, l.search, l.column, l.more)
+	return l
+}
+
+// Set shows d.
+func (l *Items) Set(d *action.Dialog) {
+	kit.SetParagraph(l.text, d.Text)
+	kit.SetVisible(l.text, d.Text != "")
+	kit.SetVisible(l.search, d.Searchable() || l.Find.Text != "")
+	l.all = d.Items
+	if !l.search.Visible() {
+		l.limit = max(l.limit, len(l.all))
+	}
+	l.fill()
+}
+
+func (l *Items) fill() {
+	found := 0
+	l.column.Objects = nil
+	for i := range l.all {
+		if !kit.Matches(l.all[i].Label, l.Find.Text) {
+			continue
+		}
+		if found++; found > l.limit {
+			continue
+		}
+		if found > len(l.lines) {
+			l.lines = append(l.lines, newLine(l))
+		}
+		l.lines[found-1].set(l.all[i])
+		l.column.Objects = append(l.column.Objects, l.lines[found-1].root)
+	}
+	l.more.SetText(kit.Tr(phrase.ShowMore, locale.Args{"Count": max(found-l.limit, 0)}))
+	kit.SetVisible(l.more, found > l.limit)
+	l.OnSize()
+	for range 2 { // the height of wrapped text depends on its width
+		for _, x := range l.lines[:len(l.column.Objects)] {
+			x.root.Resize(fyne.NewSize(l.Root.Size().Width, x.root.MinSize().Height))
+		}
+	}
+	kit.Relayout(l.column)
+	l.OnSize()
+}
+
+// line is an action in a list: its texts over a button, below an optional heading.
+type line struct {
+	action                action.Action
+	face                  face
+	root                  *fyne.Container
+	button, more          *kit.Button
+	icon                  *widget.Icon
+	heading, label, below *widget.RichText
+}
+
+// face is what a line shows.
+type face struct {
+	heading, label, below         string
+	icon                          fyne.ThemeIconName
+	primary, danger, enabled, has bool // has: the action has More
+}
+
+func newLine(l *Items) *line {
+	x := &line{
+		icon: widget.NewIcon(nil), heading: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, true),
+		label: kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), below: kit.Small(""),
+	}
+	x.button = kit.NewButton("", nil, func() { l.OnChoose(x.action) })
+	x.more = kit.NewIconButton(kit.Tr(phrase.More), theme.MoreVerticalIcon(), func() { l.OnChoose(*x.action.More) })
+	words := container.NewBorder(nil, nil, kit.Padded(0, 0, 8, 0, x.icon), nil, kit.Column(-2*theme.InnerPadding(), x.label, x.below))
+	x.root = kit.Column(-4, x.heading, container.NewBorder(nil, nil, nil, x.more, container.NewStack(x.button, words)))
+	return x
+}
+
+func (x *line) set(a action.Action) {
+	f := face{a.Heading, a.Label, a.Below, icons[a.Icon], a.Primary, a.Danger, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
+	if a.On != nil {
+		f.icon = map[bool]fyne.ThemeIconName{false: theme.IconNameCheckButton, true: theme.IconNameCheckButtonChecked}[*a.On]
+	}
+	if x.action = a; f == x.face {
+		return
+	}
+	x.face, x.button.Importance = f, widget.LowImportance
+	strong, weak := kit.ColorText, kit.ColorMuted
+	if f.primary {
+		x.button.Importance, strong, weak = widget.HighImportance, theme.ColorNameForegroundOnPrimary, theme.ColorNameForegroundOnPrimary
+	} else if f.danger {
+		strong = theme.ColorNameError
+	}
+	write := func(t *widget.RichText, text string, color fyne.ThemeColorName) {
+		t.Segments[0].(*widget.TextSegment).Style.ColorName = color
+		kit.SetParagraph(t, text)
+		kit.SetVisible(t, text != "")
+	}
+	write(x.heading, f.heading, kit.ColorMuted)
+	write(x.label, f.label, strong)
+	write(x.below, f.below, weak)
+	if x.icon.Resource = nil; f.icon != "" {
+		x.icon.Resource = theme.NewColoredResource(theme.Icon(f.icon), weak)
+	}
+	kit.SetVisible(x.button, f.enabled)
+	kit.SetVisible(x.more, f.has)
+	x.root.Refresh()
+}
