@@ -65,23 +65,35 @@ func clientOf(t *testing.T, h http.HandlerFunc) *client.Client {
 
 func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 	kim := chat.Person{Name: "Kim", ID: "00ff"}
+	entries := []chat.RollEntry{{Name: "Kim", Weight: 2_500_000, Person: kim, Present: true, Proxy: "Bo"}}
 	spec := chat.CardSpec{
 		Type: chat.CardPoll, Title: "Lunch?", Until: apitest.Start, Language: "pt-BR", HideNames: true, Options: []string{"a", "b"}, Several: true,
 		HideCounts: true, Answer: []int{2}, Majority: chat.MajoritySimple, Voters: []string{"Kim"}, Quorum: 3, First: "f", Last: "l",
+		Entries: entries, QuorumRule: "2/3", Text: "x", Draft: "d", Seats: 2, Tellers: []string{"Kim"}, Place: "Hall", ChairName: "Ana", Secretary: "Bo", Conversation: true,
 	}
 	n := &cardNode{Node: apitest.New(), card: chat.Card{
 		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Unofficial: true, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
 		Chair: true, Barred: true, Late: true, Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60,
-		Items: []chat.CardItem{{ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true}},
+		Items: []chat.CardItem{{
+			ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true,
+			Weight: 7, Number: 2, Parent: "p", Card: "v", Verdict: chat.Voided,
+		}},
+		Topic: "1. Roof", Shown: "s", Roll: &chat.Roll{Entries: entries, Total: 9, Attending: 8, Quorum: 6, QuorumRule: "2/3", Weighted: true},
+		Tally: &chat.Tally{
+			Cast: 5, Ballots: []chat.Ballot{{For: "Bo", Weight: 4, Choices: []int{1}, Abstained: true}}, Amends: "m", Amended: []string{"n"}, Elected: []int{1}, Tied: []int{2, 3},
+			Tellers: []chat.Teller{{Person: kim, Confirmed: true, Own: true}}, Entered: true, VoidReason: "early", VoidedBy: kim,
+		},
 	}}
 	c := clientOf(t, api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP)
-	q := chat.CardQuery{Room: "club", Username: "Kim", IDs: []string{"c"}, Open: true, Newest: 2, Names: true}
+	q := chat.CardQuery{Room: "club", Username: "Kim", IDs: []string{"c"}, Open: true, Newest: 2, Names: true, Roll: true}
 	if got, err := c.Cards(t.Context(), q); err != nil || !reflect.DeepEqual(got, []chat.Card{n.card}) || !reflect.DeepEqual(n.query, q) {
 		t.Errorf("%+v gives %+v, %v", n.query, got, err)
 	}
 	drafts := []chat.Draft{
 		{Room: "club", Card: &spec},
-		{Room: "club", Kind: chat.KindMove, ReplyTo: "c", Move: &chat.Move{Do: chat.DoVote, Choices: []int{1, 2}, Item: "i", Text: "t", Seconds: 5}},
+		{Room: "club", Kind: chat.KindMove, ReplyTo: "c", Move: &chat.Move{
+			Do: chat.DoVote, Choices: []int{1, 2}, Item: "i", Text: "t", Seconds: 5, For: "Bo", Abstain: true, Roll: entries, Totals: []chat.Weight{3, 0}, Cast: 4,
+		}},
 	}
 	if o := c.SendAll(t.Context(), drafts); !reflect.DeepEqual(n.drafts, drafts) {
 		t.Errorf("the node got %+v: %v", n.drafts, o)
@@ -157,6 +169,12 @@ func TestThePlainFormOpensCardsAndMakesMoves(t *testing.T) {
 	}
 	if status := post(`{"poll":"Lunch?","options":["a","b"],"until":"2030-01-01T00:00:00Z"}`); status != http.StatusOK || got.Card == nil || got.Card.Until.Year() != 2030 || got.Text != "" {
 		t.Errorf("%d: %+v", status, got)
+	}
+	if post(`{"election":"Board","candidates":["Ana","Bo","Cy"],"seats":2}`); got.Card == nil || got.Card.Type != chat.CardElection || got.Card.Seats != 2 {
+		t.Errorf("the election is %+v", got)
+	}
+	if post(`{"text":"Tonight","show":"Hamlet"}`); got.Text != "Tonight" || got.Move != nil {
+		t.Errorf("the message is %+v", got)
 	}
 	if post(`{"ask":"c","text":"Why?","until":"final"}`); got.Move == nil || got.Move.Text != "Why?" || got.Text != "" || got.ReplyTo != "c" || got.Username != "Ana" || !got.UntilFinal {
 		t.Errorf("the question is %+v", got)

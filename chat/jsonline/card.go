@@ -9,7 +9,7 @@ import (
 // Card is the JSON form of a chat.Card. It deliberately has no "index" field, which consumers would take for
 // a position in the final order.
 type Card struct {
-	Event      string `json:"event,omitempty"` // its chat.CardType
+	Event      string `json:"event,omitempty"` // see eventOf
 	ID         string `json:"id"`
 	Room       string `json:"room"`
 	RoomID     string `json:"room_id"`
@@ -36,6 +36,8 @@ type Card struct {
 	Listed   int           `json:"listed,omitempty"`
 	Missing  []string      `json:"missing,omitzero"`
 	Verdict  chat.Verdict  `json:"verdict,omitempty"`
+
+	meeting
 
 	Items   []cardItem `json:"items,omitzero"` // not set for polls
 	Seconds int        `json:"seconds,omitempty"`
@@ -66,24 +68,37 @@ type cardItem struct {
 	Own    bool   `json:"own,omitempty"`
 	Now    bool   `json:"now,omitempty"`
 	Done   bool   `json:"done,omitempty"`
+
+	point
 }
 
 // CardOf converts c to its JSON form. room is the name of its room.
 func CardOf(c *chat.Card, room string) Card {
 	l := Card{
-		Event: string(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
+		Event: eventOf(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
 		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
 		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
 	}
-	if c.Type == chat.CardPoll {
+	l.Topic, l.Shown = c.Topic, c.Shown
+	l.Place, l.ChairName, l.Secretary, l.Conversation = c.Place, c.ChairName, c.Secretary, c.Conversation
+	switch {
+	case c.Type == chat.CardPoll:
 		l.poll(c)
+		return l
+	case c.Roll != nil && c.Tally != nil:
+		l.tally(c)
+		return l
+	case c.Type == chat.CardRoll && c.Roll != nil:
+		l.roll(c)
 		return l
 	}
 	l.Items = make([]cardItem, len(c.Items))
 	for i, it := range c.Items {
 		l.Items[i] = cardItem{ID: it.ID, Text: it.Text, By: it.By.Name, ByID: it.By.ID, Time: timeOrNone(it.Time), Chosen: it.Chosen, Own: it.Own, Now: it.Now, Done: it.Done}
-		if it.Text != "" {
+		if c.Type == chat.CardAgenda {
+			l.Items[i].Text, l.Items[i].point = "", pointOf(&it)
+		} else if it.Text != "" {
 			l.Items[i].Count = new(it.Count)
 		}
 	}

@@ -153,7 +153,7 @@ func MessageOf(m chat.Message) Message {
 		Pinned:     m.Pinned,
 		Forwarded:  m.Forwarded,
 		Hidden:     m.Hidden,
-		Card:       string(m.Card),
+		Card:       eventOf(m.Card),
 	}
 	if m.Result != nil {
 		l.Result = new(CardOf(m.Result, m.Room))

@@ -16,21 +16,36 @@ import (
 // value, or makes a move, with the card's ID as its value.
 type verb struct {
 	opens chat.CardType // type of card created; "" for a move, named by its chat.Action
-	needs string        // required companion field
+	needs string        // required companion fields, space-separated
 	takes string        // optional companion fields, space-separated
 }
 
 const (
 	anyLine = "client_id clientId username until" // fields of the plain API, allowed on any line
 	anyCard = "closes_in language reply_to replyTo"
+	anyVote = "voters quorum hide_counts hide_names tellers"
 )
+
+// firstVerbs are the verbs that count even beside a message field. The list must not grow, because programs may send
+// any other name as a field of their own.
+var firstVerbs = strings.Fields("poll decision speakers questions minutes close vote hand lower next up time ask upvote unvote answer reopen remove sign")
+
+// textFields names the field that holds chat.Move.Text for the later actions. It cannot be "text", which makes a line
+// a message.
+var textFields = map[chat.Action]string{
+	chat.DoQuorum: "rule", chat.DoPresent: "person", chat.DoProxy: "holder", chat.DoAdd: "title", chat.DoRevise: "title", chat.DoVoid: "reason",
+}
 
 // verbs maps the name of each card type and action to its verb.
 var verbs = func() map[string]verb {
 	all := map[string]verb{
 		"poll":     {chat.CardPoll, "options", "several hide_counts hide_names answer"},
-		"decision": {chat.CardPoll, "", "voters quorum majority hide_counts hide_names"},
-		"minutes":  {opens: chat.CardMinutes, takes: "first last"},
+		"decision": {chat.CardPoll, "", anyVote + " majority wording"},
+		"motion":   {chat.CardMotion, "", anyVote + " majority wording draft"},
+		"election": {chat.CardElection, "candidates", anyVote + " seats"},
+		"roll":     {chat.CardRoll, "", "voters quorum"},
+		"agenda":   {chat.CardAgenda, "", "items"},
+		"minutes":  {opens: chat.CardMinutes, takes: "first last place chair secretary conversation"},
 		"close":    {},
 	}
 	for name, t := range card.Types {
@@ -40,7 +55,14 @@ var verbs = func() map[string]verb {
 		}
 		all[string(name)] = cmp.Or(all[string(name)], opening)
 		for do, f := range t.Moves {
-			all[string(do)] = verb{needs: f.Needs, takes: f.Takes}
+			text := strings.NewReplacer("text", cmp.Or(textFields[do], "text"))
+			v := verb{needs: text.Replace(f.Needs), takes: text.Replace(f.Takes)}
+			if do == chat.DoVote {
+				v.takes += " abstain"
+			} else if textFields[do] == "title" {
+				v.takes += " wording"
+			}
+			all[string(do)] = v
 		}
 	}
 	return all
@@ -67,15 +89,49 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 		return nil, err
 	}
 	if v.opens == "" {
-		m := &chat.Move{Do: chat.Action(name)}
-		d := &chat.Draft{Kind: chat.KindMove, Move: m}
-		return d, o.read(map[string]any{name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, "text": &m.Text, "seconds": &m.Seconds})
+		return o.move(name)
 	}
-	s := &chat.CardSpec{Type: v.opens}
-	err := o.read(map[string]any{
+	return o.opening(name, v.opens, now)
+}
+
+func (o object) move(name string) (*chat.Draft, *chat.Error) {
+	m, wording := &chat.Move{Do: chat.Action(name)}, ""
+	d := &chat.Draft{Kind: chat.KindMove, Move: m}
+	into := map[string]any{
+		name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, cmp.Or(textFields[m.Do], "text"): &m.Text, "seconds": &m.Seconds,
+		"for": &m.For, "abstain": &m.Abstain, "voters": (*entries)(&m.Roll), "totals": &m.Totals, "cast": &m.Cast, "wording": &wording,
+	}
+	if m.Do == chat.DoQuorum {
+		into["rule"] = (*quorumRule)(&m.Text)
+	}
+	err := o.read(into)
+	if wording != "" {
+		m.Text += "\n" + wording
+	}
+	if err == nil && o["item"] != nil && m.Item == "" && (m.Do == chat.DoPresent || m.Do == chat.DoAbsent) { // it would mean everybody
+		err = wrongValue("item", `"Ana"`)
+	}
+	if err == nil && o["person"] != nil && o["item"] == nil {
+		err = chat.Errorf(chat.CodeInvalid, "%q needs the field %q.", "person", "item")
+	}
+	return d, err
+}
+
+func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Draft, *chat.Error) {
+	s := &chat.CardSpec{Type: of}
+	into := map[string]any{
 		name: &s.Title, "language": &s.Language, "hide_names": &s.HideNames, "options": &s.Options, "several": &s.Several, "hide_counts": &s.HideCounts,
-		"answer": &s.Answer, "majority": (*string)(&s.Majority), "voters": &s.Voters, "quorum": &s.Quorum, "first": &s.First, "last": &s.Last,
-	})
+		"answer": &s.Answer, "majority": (*string)(&s.Majority), "voters": &s.Voters, "quorum": (*quorumRule)(&s.QuorumRule), "first": &s.First, "last": &s.Last,
+		"candidates": &s.Options, "items": &s.Options, "seats": &s.Seats, "wording": &s.Text, "draft": &s.Draft, "tellers": &s.Tellers,
+		"place": &s.Place, "chair": &s.ChairName, "secretary": &s.Secretary, "conversation": &s.Conversation,
+	}
+	if of == chat.CardRoll {
+		into["voters"] = (*entries)(&s.Entries)
+	}
+	if name == "decision" && json.Unmarshal(o["quorum"], &s.Quorum) == nil { // a rule would make the decision a motion
+		delete(into, "quorum")
+	}
+	err := o.read(into)
 	if name == "decision" {
 		s.Majority = cmp.Or(s.Majority, chat.MajoritySimple)
 	}
@@ -87,15 +143,27 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 
 // verbs returns the card commands in o. Programs may add their own fields, such as "time", to ordinary
 // messages. So if o also has a message field such as "text", only non-empty strings count as commands, and
-// "time" counts only together with "seconds".
+// "time" counts only together with "seconds". A verb that is not among firstVerbs counts only if o has neither a
+// message field nor one of those.
 func (o object) verbs() (names []string) {
+	var later []string
 	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file get hide cancel"), func(name string) bool { return o[name] != nil })
 	for _, name := range slices.Sorted(maps.Keys(o)) {
 		_, known := verbs[name]
 		foreign := says && (o[name][0] != '"' || string(o[name]) == `""` || name == "time" && o["seconds"] == nil)
-		if known && !foreign && (name != "answer" || o["poll"] == nil && o["decision"] == nil) {
+		switch {
+		case !known || foreign || name == "answer" && (o["poll"] != nil || o["decision"] != nil):
+		case slices.Contains(firstVerbs, name):
 			names = append(names, name)
+		case !says:
+			later = append(later, name)
 		}
+	}
+	if len(later) > 1 { // "quorum" is also a setting of new cards
+		later = slices.DeleteFunc(later, func(name string) bool { return name == "quorum" })
+	}
+	if names == nil {
+		return later
 	}
 	return names
 }
@@ -115,8 +183,10 @@ func (o object) check(name string, v verb) *chat.Error {
 	if v.opens == "" && o.hasEnd() {
 		return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "until", name)
 	}
-	if v.needs != "" && o[v.needs] == nil {
-		return chat.Errorf(chat.CodeInvalid, "%q needs the field %q.", name, v.needs)
+	for field := range strings.FieldsSeq(v.needs) {
+		if o[field] == nil && string(o["abstain"]) != "true" {
+			return chat.Errorf(chat.CodeInvalid, "%q needs the field %q.", name, field)
+		}
 	}
 	return nil
 }
@@ -131,10 +201,14 @@ func (o object) read(into map[string]any) *chat.Error {
 		switch into[name].(type) {
 		case *bool:
 			like = "true"
-		case *int:
+		case *int, *chat.Weight:
 			like = "60"
-		case *[]int:
+		case *[]int, *[]chat.Weight:
 			like = "[2]"
+		case *quorumRule:
+			like = `"2/3"`
+		case *entries:
+			like = `["Ana",{"name":"Bo","weight":2.5}]`
 		case *[]string:
 			like = `["…","…"]`
 		}

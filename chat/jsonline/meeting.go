@@ -1,0 +1,216 @@
+package jsonline
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+)
+
+// This file has the JSON forms of rolls, agendas, motions and elections.
+
+// eventOf returns the name under which programs see a type of card. A motion appears as the poll of a decision, because
+// a program that opens a decision gets a motion once the room has a roll.
+func eventOf(t chat.CardType) string {
+	if t == chat.CardMotion {
+		t = chat.CardPoll
+	}
+	return string(t)
+}
+
+// meeting holds the fields of a [Card] that belong to a formal meeting.
+type meeting struct {
+	Topic string `json:"topic,omitempty"`
+	Shown string `json:"shown,omitempty"`
+
+	Voters     []entry  `json:"voters,omitzero"`
+	QuorumRule string   `json:"quorum_rule,omitempty"`
+	HasQuorum  *bool    `json:"has_quorum,omitempty"`
+	Weighted   bool     `json:"weighted,omitempty"`
+	Weights    *weights `json:"weights,omitempty"`
+
+	Motion  bool     `json:"motion,omitempty"`
+	Wording string   `json:"wording,omitempty"`
+	Draft   string   `json:"draft,omitempty"`
+	Amends  string   `json:"amends,omitempty"`
+	Amended []string `json:"amended,omitempty"`
+
+	Candidates []string `json:"candidates,omitempty"`
+	Seats      int      `json:"seats,omitempty"`
+	Abstained  *int     `json:"abstained,omitempty"`
+	Elected    []int    `json:"elected,omitzero"` // not nil once an election is closed
+	Tied       []int    `json:"tied,omitzero"`
+
+	Ballots    []ballot `json:"ballots,omitempty"`
+	Tellers    []teller `json:"tellers,omitempty"`
+	VoidReason string   `json:"void_reason,omitempty"`
+	VoidedBy   string   `json:"voided_by,omitempty"`
+
+	Place        string `json:"place,omitempty"`
+	ChairName    string `json:"chair_name,omitempty"`
+	Secretary    string `json:"secretary,omitempty"`
+	Conversation bool   `json:"conversation,omitempty"`
+}
+
+// weights holds the weighted totals. Each field has the name of the field that counts ballots.
+type weights struct {
+	Counts    []chat.Weight `json:"counts,omitempty"`
+	Abstained *chat.Weight  `json:"abstained,omitempty"`
+	Voted     *chat.Weight  `json:"voted,omitempty"`
+	Attending *chat.Weight  `json:"attending,omitempty"`
+	Listed    chat.Weight   `json:"listed"`
+	Quorum    chat.Weight   `json:"quorum"`
+}
+
+type entry struct {
+	Name    string      `json:"name"`
+	Weight  chat.Weight `json:"weight"`
+	Person  string      `json:"person,omitempty"` // an id; a request may also give a name
+	Present bool        `json:"present,omitempty"`
+	Proxy   string      `json:"proxy,omitempty"`
+}
+
+type ballot struct {
+	For     string      `json:"for,omitempty"`
+	Weight  chat.Weight `json:"weight"`
+	Choices []int       `json:"choices,omitempty"`
+	Abstain bool        `json:"abstain,omitempty"`
+}
+
+type teller struct {
+	Name      string `json:"name"`
+	ID        string `json:"id"`
+	Confirmed bool   `json:"confirmed"`
+	Own       bool   `json:"own,omitempty"`
+}
+
+// point holds the fields of an agenda's item, motion or amendment.
+type point struct {
+	Title   string       `json:"title,omitempty"`
+	Wording string       `json:"wording,omitempty"`
+	Number  int          `json:"number,omitempty"`
+	Parent  string       `json:"parent,omitempty"`
+	Card    string       `json:"card,omitempty"`
+	Verdict chat.Verdict `json:"verdict,omitempty"`
+}
+
+func pointOf(item *chat.CardItem) point {
+	title, wording := card.SplitMotion(item.Text)
+	return point{title, wording, item.Number, item.Parent, item.Card, item.Verdict}
+}
+
+// summary sets the fields that a roll shares with the votes that use it.
+func (l *Card) summary(c *chat.Card, takingPart chat.Weight) {
+	r := c.Roll
+	l.Listed, l.QuorumRule, l.HasQuorum, l.Weighted = c.Listed, r.QuorumRule, new(takingPart >= r.Quorum), r.Weighted
+	l.Weights = &weights{Listed: r.Total, Quorum: r.Quorum}
+	if !r.Weighted {
+		l.Quorum = int(r.Quorum / chat.OneVote)
+	}
+	for _, e := range r.Entries {
+		l.Voters = append(l.Voters, entry{e.Name, e.Weight, e.Person.ID, e.Present, e.Proxy})
+	}
+}
+
+func (l *Card) roll(c *chat.Card) {
+	l.Voters = []entry{}
+	l.summary(c, c.Roll.Attending)
+	l.Weights.Attending = new(c.Roll.Attending)
+}
+
+func (l *Card) tally(c *chat.Card) {
+	t := c.Tally
+	l.poll(c)
+	l.summary(c, t.Cast)
+	l.Missing, l.Verdict, l.VoidReason, l.VoidedBy = namesOf(c.Missing), c.Verdict, t.VoidReason, t.VoidedBy.Name
+	l.Motion, l.Wording, l.Draft, l.Amends, l.Amended = c.Type == chat.CardMotion, c.Text, c.Draft, t.Amends, t.Amended
+	for _, b := range t.Ballots {
+		l.Ballots = append(l.Ballots, ballot{b.For, b.Weight, b.Choices, b.Abstained})
+	}
+	for _, x := range t.Tellers {
+		l.Tellers = append(l.Tellers, teller{x.Person.Name, x.Person.ID, x.Confirmed, x.Own})
+	}
+	if l.Weights.Voted = new(t.Cast); l.Counts != nil && (t.Entered || len(t.Tellers) == 0) {
+		for _, item := range c.Items {
+			l.Weights.Counts = append(l.Weights.Counts, item.Weight)
+		}
+	}
+	if len(t.Tellers) > 0 {
+		l.paper()
+	}
+	if c.Type == chat.CardElection && len(c.Items) > 0 {
+		l.election(c)
+	}
+}
+
+// paper derives the numbers of ballots from the totals of a paper ballot, which is possible only without weights.
+func (l *Card) paper() {
+	w := l.Weights
+	if l.Counts, l.Voted = nil, nil; l.Weighted || slices.ContainsFunc(w.Counts, func(n chat.Weight) bool { return n%chat.OneVote != 0 }) {
+		return
+	}
+	l.Voted = new(int(*w.Voted / chat.OneVote))
+	for _, n := range w.Counts {
+		l.Counts = append(l.Counts, int(n/chat.OneVote))
+	}
+}
+
+// election separates the abstentions, which are the last option, from the candidates.
+func (l *Card) election(c *chat.Card) {
+	last, w := len(c.Items)-1, l.Weights
+	l.Candidates, l.Options, l.Seats, l.Several = l.Options[:last], nil, c.Seats, false
+	l.Chosen = slices.DeleteFunc(l.Chosen, func(n int) bool { return n > last })
+	if l.Counts != nil {
+		l.Counts, l.Abstained = l.Counts[:last], &l.Counts[last]
+	}
+	if w.Counts != nil {
+		w.Counts, w.Abstained = w.Counts[:last], &w.Counts[last]
+	}
+	if l.Names != nil {
+		l.Names = l.Names[:last]
+	}
+	if c.Closed {
+		l.Elected, l.Tied = append([]int{}, c.Tally.Elected...), append([]int{}, c.Tally.Tied...)
+	}
+}
+
+// quorumRule is a quorum in a request: a number, or a string such as "2/3".
+type quorumRule string
+
+func (q *quorumRule) UnmarshalJSON(text []byte) error {
+	var w chat.Weight
+	if w.UnmarshalJSON(text) == nil {
+		*q = quorumRule(w.String())
+		return nil
+	}
+	return json.Unmarshal(text, (*string)(q))
+}
+
+// entries are the entries of a roll in a request. Each is a name or an object.
+type entries []chat.RollEntry
+
+// UnmarshalJSON rejects unknown fields and a weight of 0, because either would silently give one vote.
+func (list *entries) UnmarshalJSON(text []byte) error {
+	var all []json.RawMessage
+	if err := json.Unmarshal(text, &all); err != nil {
+		return err
+	}
+	for _, raw := range all {
+		var e struct {
+			entry
+			Weight *chat.Weight `json:"weight"`
+		}
+		strict := json.NewDecoder(bytes.NewReader(raw))
+		strict.DisallowUnknownFields()
+		if json.Unmarshal(raw, &e.Name) != nil && strict.Decode(&e) != nil || e.Weight != nil && *e.Weight == 0 {
+			return wrongValue("voters", "")
+		}
+		if e.Weight == nil {
+			e.Weight = new(chat.Weight)
+		}
+		*list = append(*list, chat.RollEntry{Name: e.Name, Weight: *e.Weight, Person: chat.Person{ID: e.Person}, Present: e.Present, Proxy: e.Proxy})
+	}
+	return nil
+}
