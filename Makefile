@@ -42,7 +42,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
-	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones anywhere vote scroll measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -225,6 +225,10 @@ anywhere: bin/tertulia-headless ## what forwarding for N (300) simulated phones 
 vote: N = 500
 vote: bin/tertulia-headless ## how soon N (500) simulated phones at three nodes have voted, and have the result
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAVote$$' -phones $(N)
+
+seats: N = 500
+seats: bin/tertulia-headless ## the same for an election of 5 of 20 candidates; fails if a result takes more than a second
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAnElection$$' -phones $(N)
 
 mailbox: N = 20
 mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history

@@ -23,8 +23,8 @@ func cardsCommand(env command.Env) *cobra.Command {
 	var language string
 	cmd := &cobra.Command{
 		Use:   "cards [ROOM] [ID]",
-		Short: "List the polls, speakers, questions and minutes of a room, or show one",
-		Long:  fmt.Sprintf("List the open polls, speakers, questions and minutes of a room and the newest %d, or show one with all names.", chat.MaxCards),
+		Short: "List the polls, elections, lists and minutes of a room, or show one",
+		Long:  fmt.Sprintf("List the voter roll of a room, its open votes, lists and minutes and the newest %d, or show one with all names.", chat.MaxCards),
 	}
 	flags := addClientFlags(cmd)
 	cmd.Flags().BoolVar(&csv, "csv", false, "print the card with this ID for a spreadsheet")
@@ -49,7 +49,7 @@ func cardsCommand(env command.Env) *cobra.Command {
 		if q.Room = id; one {
 			q.IDs, q.Names = []string{strings.TrimPrefix(args[1], "#")}, true
 		} else {
-			q.Open, q.Newest = true, chat.MaxCards
+			q.Open, q.Roll, q.Newest = true, true, chat.MaxCards
 		}
 		found, err := c.Cards(ctx, q)
 		switch {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/text/fold"
@@ -23,16 +22,18 @@ type Command struct {
 	title         string // default title
 	do            chat.Action
 	parseArgument func(m *chat.Move, c *chat.Card, n numbers, argument string) error // parses the argument; nil if there is none
+	// opens returns the new card for a command that derives it from the card c, such as a run-off.
+	opens func(s *chat.CardSpec, c *chat.Card, argument string) error
 }
 
 // Commands lists all card commands in the order of the help.
 var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
-	{Usage: "/vote NUMBERS", What: "vote, or take it back with /vote none", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: choices},
+	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 | NAME as a proxy", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
 	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
-}, listCommands(), []Command{
-	{Usage: "/minutes TITLE", What: "make minutes of today's messages", cardType: chat.CardMinutes, fillSpec: titled},
+}, listCommands(), meetingCommands, []Command{
+	{Usage: "/minutes TITLE", What: `make today's minutes; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
 	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},
 	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
 })
@@ -67,11 +68,15 @@ func (c *Command) name() string {
 	return name
 }
 
+func (c *Command) takesArgument() bool {
+	return c.fillSpec != nil || c.parseArgument != nil || c.opens != nil || c.cardType == chat.CardRoll
+}
+
 // Split splits argument into a leading card reference, or "", and the rest. The reference needs a # prefix,
 // unless the command takes no other argument.
 func (c *Command) Split(argument string) (card, rest string) {
 	first, rest, _ := strings.Cut(argument, " ")
-	if card, marked := strings.CutPrefix(first, "#"); c.fillSpec == nil && card != "" && (marked || c.parseArgument == nil) {
+	if card, marked := strings.CutPrefix(first, "#"); c.fillSpec == nil && card != "" && (marked || !c.takesArgument()) {
 		return card, strings.TrimSpace(rest)
 	}
 	return "", argument
@@ -83,6 +88,7 @@ type Asked struct {
 	argument string
 	cards    []chat.Card // cards to show, or candidates for the move
 	minutes  string
+	entries  []chat.RollEntry // for /roll and /enrol
 }
 
 // Ask fetches the data that the command needs, and may be called on any goroutine. q supplies the room and
@@ -90,23 +96,37 @@ type Asked struct {
 func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, argument string) (*Asked, error) {
 	id, rest := c.Split(argument)
 	a := &Asked{Command: c, argument: rest}
-	optional := strings.Contains(c.Usage, " [") && !strings.Contains(c.Usage, "|")
-	switch takes := c.fillSpec != nil || c.parseArgument != nil; {
+	if c.do == chat.DoShow && id != "" { // the card is what the agenda shows
+		a.argument, id = "#"+id, ""
+	}
+	optional := strings.HasPrefix(c.Usage, c.name()+" [")
+	switch takes := c.takesArgument(); {
 	case takes && !optional && rest == "", !takes && rest != "":
 		return nil, chat.Errorf(chat.CodeInvalid, "The command is written like this: %s", c.Usage)
 	case c.fillSpec != nil && rest != "":
 		return a, nil
 	}
-	if q.Open = id == ""; id != "" {
+	switch {
+	case id != "":
 		q.IDs = []string{id}
+	case c.cardType == chat.CardRoll:
+		q.Roll = true
+	case c.cardType == chat.CardElection:
+		q.Newest = chat.MaxCards
+	default:
+		q.Open, q.Roll = true, c.do == chat.DoShow
 	}
 	found, err := node.Cards(ctx, q)
 	if err != nil {
 		return nil, err
 	}
-	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool {
-		return c.cardType != "" && card.Type != c.cardType || id == "" && !c.mayMean(&card)
-	})
+	if err := a.prepare(found); err != nil {
+		return nil, err
+	}
+	a.cards = slices.DeleteFunc(found, func(card chat.Card) bool { return !c.appliesTo(&card) || id == "" && !c.mayMean(&card) })
+	if c.cardType == chat.CardAgenda || c.cardType == chat.CardElection {
+		a.cards = newest(a.cards)
+	}
 	if id != "" && len(a.cards) == 0 {
 		return nil, chat.Errorf(chat.CodeNotFound, "That message is no %s.", c.noun()).WithHint("/cards lists the open ones.")
 	}
@@ -134,19 +154,35 @@ func (a *Asked) chooseByOption() {
 func (w *Watch) example(a *Asked) *chat.Card {
 	i := slices.IndexFunc(a.cards, func(c chat.Card) bool {
 		var m chat.Move
-		return a.argument != "" && a.parseArgument(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
+		return a.argument != "" && a.parseArgument != nil && a.parseArgument(&m, &c, w.of(&c).numbers, a.argument) == nil && hasAll(&c, m.Choices)
 	})
 	return &a.cards[max(i, 0)]
 }
 
-// mayMean reports whether an open card can be the command's implicit target. Minutes stay open forever, so
-// they are excluded for /close and once the user has signed them.
+// appliesTo reports whether the command can act on a card. The commands of a motion also apply to an election.
+func (c *Command) appliesTo(card *chat.Card) bool {
+	return c.cardType == "" || c.cardType == card.Type || card.Tally != nil && (c.do == chat.DoVote || c.cardType == chat.CardMotion)
+}
+
+// mayMean reports whether a card can be the command's implicit target. Minutes stay open forever, so they are
+// excluded for /close and once the user has signed them. /close also spares the agenda, which lasts all meeting.
 func (c *Command) mayMean(card *chat.Card) bool {
+	switch {
+	case card.Type == chat.CardAgenda:
+		return c.do != chat.DoClose
+	case c.do == chat.DoTally || c.do == chat.DoAttest:
+		return len(card.Tally.Tellers) > 0
+	}
 	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
 	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed
 }
 
-func (c *Command) noun() string { return cmp.Or(cardview.TypeSpecs[c.cardType].Noun, "poll or list") }
+func (c *Command) noun() string {
+	if c.cardType == chat.CardMotion {
+		return "motion or election"
+	}
+	return cmp.Or(cardview.TypeSpecs[c.cardType].Noun, "poll or list")
+}
 
 // Answer is the result of a command: a draft to send, or output to show.
 type Answer struct {
@@ -157,16 +193,20 @@ type Answer struct {
 
 // Answer carries out a command.
 func (w *Watch) Answer(a *Asked) (Answer, error) {
-	switch {
-	case a.fillSpec != nil && len(a.cards) == 0:
+	switch shows := a.do == "" && a.opens == nil; {
+	case a.entries != nil:
+		return Answer{Draft: a.enrolment()}, nil
+	case a.fillSpec != nil && len(a.cards) == 0 && a.argument+a.title != "":
 		spec, err := a.spec()
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
-	case a.do == "" && len(a.cards) == 0:
+	case len(a.cards) == 0 && missing[a.cardType] != nil:
+		return Answer{}, missing[a.cardType]
+	case shows && len(a.cards) == 0:
 		return Answer{Cards: []chat.Card{}, Words: []string{"no poll or list is open"}}, nil
-	case a.do == "":
+	case shows:
 		shown := Answer{Cards: a.cards}
 		for i := range a.cards {
-			shown.Words = append(shown.Words, w.full(&a.cards[i], cardview.Of(&a.cards[i], reader()))...)
+			shown.Words = append(shown.Words, w.full(&a.cards[i], viewOf(&a.cards[i], a.cardType != ""))...)
 		}
 		return shown, nil
 	case len(a.cards) == 0:
@@ -183,6 +223,13 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 	if a.do == chat.DoClose && c.Abandoned {
 		return Answer{}, chat.Errorf(chat.CodeForbidden, "Nobody here can close it: %s has left, and there is no administrator.", c.Author.Called())
 	}
+	if a.opens != nil {
+		spec, rest, err := withSwitches(chat.CardMotion, a.argument)
+		if err == nil {
+			err = a.opens(spec, c, rest)
+		}
+		return Answer{Draft: &chat.Draft{Card: spec}}, err
+	}
 	k := w.of(c)
 	if !k.read && a.do == chat.DoSign {
 		k.read = true
@@ -194,59 +241,6 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		}
 	}
 	return Answer{Draft: &chat.Draft{Kind: chat.KindMove, ReplyTo: c.ID, Move: m}}, nil
-}
-
-// spec parses the switches and the |-separated parts of a new card. Conflicting switches are left for the
-// node to reject.
-func (a *Asked) spec() (*chat.CardSpec, error) {
-	s, rest := &chat.CardSpec{Type: a.cardType}, a.argument
-	for strings.HasPrefix(rest, "--") {
-		word, after, _ := strings.Cut(rest, " ")
-		if err := setSwitch(s, word); err != nil {
-			return nil, err
-		}
-		rest = strings.TrimSpace(after)
-	}
-	rest = withoutSwitches(s, rest)
-	a.fillSpec(s, strings.Split(cmp.Or(rest, a.title), "|"))
-	return s, nil
-}
-
-// withoutSwitches applies any valid switches at the end of text to s, and returns the remaining text.
-func withoutSwitches(s *chat.CardSpec, text string) string {
-	at, tried := strings.LastIndex(text, " "), *s
-	if at < 0 || setSwitch(&tried, text[at+1:]) != nil {
-		return text
-	}
-	*s = tried
-	return withoutSwitches(s, strings.TrimSpace(text[:at]))
-}
-
-func setSwitch(s *chat.CardSpec, word string) (err error) {
-	name, value, _ := strings.Cut(word, "=")
-	if on := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames}[word]; on != nil {
-		*on = true
-		return nil
-	}
-	switch {
-	case value == "":
-	case name == "--majority":
-		s.Majority = chat.Majority(value)
-		return nil
-	case name == "--answer":
-		s.Answer, err = numbersIn(value)
-		return err
-	case name == "--closes-in":
-		d, err := userinput.Duration(value)
-		s.Until = time.Now().Add(d)
-		return err
-	case name == "--quorum":
-		if s.Quorum, err = strconv.Atoi(value); err == nil {
-			return nil
-		}
-	}
-	return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).
-		WithHint("There are --several, --hide-counts, --hide-names, --answer=2, --closes-in=5m, --quorum=5 and --majority=two-thirds.")
 }
 
 func titled(s *chat.CardSpec, parts []string) { s.Title = strings.Join(parts, "|") }

@@ -34,7 +34,8 @@ type cardState struct {
 	line    jsonline.Card
 	gist    gist
 	numbers numbers
-	late    bool // the user was told that their vote was too late
+	details []string // see [details]
+	late    bool     // the user was told that their vote was too late
 	// read is set once the user has seen these minutes. Later signatures do not change the signed text.
 	read bool
 }
@@ -75,7 +76,7 @@ func (w *Watch) Sent(d *chat.Draft, id string) {
 		note(w.touched, id)
 	case d.Move != nil:
 		note(w.touched, d.ReplyTo)
-		if d.Move.Do == chat.DoClose {
+		if d.Move.Do == chat.DoClose || d.Move.Do == chat.DoVoid {
 			note(w.closing, d.ReplyTo)
 		}
 	}
@@ -97,7 +98,7 @@ func (w *Watch) Settle() bool {
 
 // Next returns the query for the cards to fetch, if any. Pass its result to Take before calling Next again.
 func (w *Watch) Next() (q chat.CardQuery, ok bool) {
-	q = chat.CardQuery{Room: w.room.ID, Open: w.open}
+	q = chat.CardQuery{Room: w.room.ID, Open: w.open, Roll: w.open}
 	for id := range w.stale {
 		if len(q.IDs) == chat.MaxCards {
 			break
@@ -126,10 +127,22 @@ func (w *Watch) Take(q chat.CardQuery, cards []chat.Card) (all []News) {
 		if k.line.ID == "" && !c.Closed {
 			n.Until = c.Until
 		}
+		if c.Draft != "" && (k.line.ID == "" || k.line.Verdict != c.Verdict) {
+			w.staleAgendas()
+		}
 		k.line, k.late = line, k.late || n.Late
 		all = append(all, n)
 	}
 	return all
+}
+
+// staleAgendas marks the open agendas to be fetched again, because they show the votes on their drafts.
+func (w *Watch) staleAgendas() {
+	for id, k := range w.known {
+		if k.line.Event == string(chat.CardAgenda) && !k.line.Closed {
+			note(w.stale, id)
+		}
+	}
 }
 
 // of returns the cached state of c, creating it if needed, and numbers any new items.
@@ -149,11 +162,12 @@ func (w *Watch) of(c *chat.Card) *cardState {
 // words formats a card in full the first time, and only its changes afterwards. live means that the card was
 // fetched by id after an event, not as one of all open cards.
 func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
-	v := cardview.Of(c, reader())
+	v := viewOf(c, c.Type == chat.CardRoll && c.Chair)
 	if v == nil {
 		return nil // unknown card type; its message has a text fallback
 	}
-	was := k.gist
+	was, shown := k.gist, k.details
+	k.details = details(c, v, k.numbers)
 	if k.gist = gistOf(v); c.Late {
 		v.Warning = "" // reported through News.Late
 	}
@@ -162,16 +176,26 @@ func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
 			c.Overdue && (!k.line.Overdue || !slices.Equal(c.AwaitedMailboxes, k.line.AwaitedMailboxes)) {
 			return append([]string{head(c, v, w.name(c.ID))}, notes(v)...)
 		}
-		if changed, worth := k.gist.news(was, v); worth {
-			return append([]string{head(c, v, w.name(c.ID))}, items(changed, k.numbers)...)
+		changed, worth := k.gist.news(was, v)
+		lines := items(changed, k.numbers)
+		if c.Verdict == chat.Voided || c.Type == chat.CardRoll || c.Type == chat.CardAgenda {
+			lines = nil
 		}
-		return nil
+		for _, line := range k.details {
+			if !slices.Contains(shown, line) && !slices.Contains(lines, line) && !c.Closed {
+				lines = append(lines, line)
+			}
+		}
+		if !worth && slices.Equal(shown, k.details) || c.Type == chat.CardRoll && !c.Chair && k.gist.verdict == was.verdict {
+			return nil
+		}
+		return append([]string{head(c, v, w.name(c.ID))}, lines...)
 	}
 	if !live && !v.Docked {
 		return nil
 	}
-	if live && c.Type == chat.CardPoll && c.Voted == 0 && !c.Closed {
-		v.Items = nil // the poll's message has just listed the options
+	if live && !c.Closed && (c.Type == chat.CardPoll && c.Voted == 0 || c.Type == chat.CardRoll && (!c.Chair || !c.Roll.Weighted)) {
+		v.Items = nil // the card's message has just listed them
 	}
 	return w.full(c, v)
 }
@@ -181,9 +205,9 @@ func (w *Watch) full(c *chat.Card, v *cardview.View) []string {
 	if v == nil {
 		return lines
 	}
-	lines = slices.Concat(lines, items(v.Items, w.of(c).numbers), notes(v))
+	lines = append(lines, body(c, v, w.of(c).numbers)...)
 	if !c.Closed && !c.Overdue && (!c.Abandoned || c.Type == chat.CardMinutes) {
-		lines = append(lines, "  "+cardview.TypeSpecs[c.Type].How)
+		lines = append(lines, "  "+how(c))
 	}
 	return lines
 }

@@ -38,14 +38,22 @@ func Whole(c *chat.Card, name string) []string {
 	if v == nil {
 		return []string{head(c, v, name)}
 	}
-	return slices.Concat([]string{head(c, v, name)}, items(v.Items, n), notes(v))
+	return append([]string{head(c, v, name)}, body(c, numberPoints(c, v), n)...)
+}
+
+// body returns the lines of a card below its head.
+func body(c *chat.Card, v *cardview.View, n numbers) (lines []string) {
+	for line := range strings.Lines(v.Text) {
+		lines = append(lines, "  "+strings.TrimSuffix(line, "\n"))
+	}
+	return slices.Concat(lines, items(v.Items, n), proxyLines(c, v), notes(v))
 }
 
 func head(c *chat.Card, v *cardview.View, name string) string {
 	if v == nil {
 		return name + " needs a newer version: " + strings.Join(strings.Fields(c.Title), " ")
 	}
-	return strings.TrimSuffix(fmt.Sprintf("%s “%s” · %s · %s · %s", name, v.Title, v.Kind, v.Status, v.Verdict), " · ")
+	return strings.TrimSuffix(fmt.Sprintf("%s “%s” · %s · %s · %s", name, v.Title, v.Kind, v.Status, strings.ReplaceAll(v.Verdict, "\n", " · ")), " · ")
 }
 
 func items(all []cardview.Item, n numbers) (lines []string) {
@@ -53,7 +61,7 @@ func items(all []cardview.Item, n numbers) (lines []string) {
 		if item.Heading != "" {
 			lines = append(lines, "  "+item.Heading+":")
 		}
-		line := "  " + item.Text
+		line := strings.Repeat("  ", 1+item.Indent) + item.Text
 		if i := slices.Index(n, item.ID); i >= 0 {
 			line = fmt.Sprintf("  %d. %s", i+1, item.Text)
 		}
@@ -85,14 +93,14 @@ type marks struct{ strong, chosen, faint, asked bool }
 
 // gist is the part of a card's state whose changes are printed.
 type gist struct {
-	kind          string
+	kind, verdict string
 	closed, final bool
 	due           bool
 	items         map[string]marks // omits items without marks
 }
 
 func gistOf(v *cardview.View) gist {
-	g := gist{kind: v.Kind, closed: v.Closed, final: v.Final, due: v.Due, items: map[string]marks{}}
+	g := gist{kind: v.Kind, verdict: v.Verdict, closed: v.Closed, final: v.Final, due: v.Due, items: map[string]marks{}}
 	for _, item := range v.Items {
 		if m := (marks{item.Strong, item.Chosen, item.Faint, item.Mark == cardview.MarkUpvote}); m != (marks{}) {
 			g.items[item.ID] = m
@@ -113,5 +121,5 @@ func (g gist) news(was gist, v *cardview.View) (changed []cardview.Item, worth b
 			changed = append(changed, item)
 		}
 	}
-	return changed, len(changed) > 0 || len(g.items) != len(was.items) || g.kind != was.kind || g.closed != was.closed || g.final != was.final || g.due != was.due
+	return changed, len(changed) > 0 || len(g.items) != len(was.items) || g.kind != was.kind || g.verdict != was.verdict || g.closed != was.closed || g.final != was.final || g.due != was.due
 }

@@ -1,0 +1,240 @@
+package cards
+
+import (
+	"cmp"
+	"os"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/file/userfile"
+	"tertulia/internal/meeting/rolltext"
+)
+
+// This file has the commands of a formal meeting.
+
+var meetingCommands = []Command{
+	{Usage: "/roll [PATH]", What: "show the voter roll, or add the names and weights of a spreadsheet's CSV file", cardType: chat.CardRoll},
+	{Usage: "/enrol NAME[=VOTES] | …", What: "add people to the roll, or change their weights", cardType: chat.CardRoll, do: chat.DoEnrol, parseArgument: text},
+	{Usage: "/strike NAME", What: "take somebody off the roll", cardType: chat.CardRoll, do: chat.DoStrike, parseArgument: entry},
+	{Usage: "/present [NAME [| PERSON]]", What: "mark somebody as present, or all who are online; PERSON is their name in the room", cardType: chat.CardRoll, do: chat.DoPresent, parseArgument: entry},
+	{Usage: "/absent NAME", What: "mark somebody as absent; /absent all also ends all proxies", cardType: chat.CardRoll, do: chat.DoAbsent, parseArgument: entry},
+	{Usage: "/proxy NAME [| HOLDER]", What: "let HOLDER vote for NAME, or end that proxy", cardType: chat.CardRoll, do: chat.DoProxy, parseArgument: entry},
+	{Usage: "/quorum RULE", What: "set the roll's quorum: 7, 2/3, 50%, >50% or 0", cardType: chat.CardRoll, do: chat.DoQuorum, parseArgument: text},
+
+	{Usage: "/agenda [TITLE | ITEM | …]", What: "open an agenda, or show the open one", cardType: chat.CardAgenda, fillSpec: options},
+	{Usage: "/add ITEM", What: "add an item to the agenda", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: text},
+	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
+	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
+	{Usage: "/raise NUMBER", What: "move it up", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
+	{Usage: "/drop NUMBER", What: "take it off the agenda", cardType: chat.CardAgenda, do: chat.DoDrop, parseArgument: point},
+	{Usage: "/begin [NUMBER]", What: "go to an item, or to the next one", cardType: chat.CardAgenda, do: chat.DoBegin, parseArgument: point},
+	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
+
+	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion", cardType: chat.CardAgenda, opens: putDraft},
+	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot", cardType: chat.CardMotion, fillSpec: worded},
+	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --quorum=50% --tellers=Ana,Bo", cardType: chat.CardElection, fillSpec: options},
+	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates", cardType: chat.CardElection, opens: runoff},
+	{Usage: "/tally TOTALS", What: "enter a paper count, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12", cardType: chat.CardMotion, do: chat.DoTally, parseArgument: totals},
+	{Usage: "/attest TOTALS", What: "confirm that count as a teller", cardType: chat.CardMotion, do: chat.DoAttest, parseArgument: totals},
+	{Usage: "/void REASON", What: "void the open motion or election, or a closed one as in /void #12 REASON", cardType: chat.CardMotion, do: chat.DoVoid, parseArgument: text},
+}
+
+// missing holds the errors for commands that find no card of their type.
+var missing = map[chat.CardType]error{
+	chat.CardRoll:     chat.Errorf(chat.CodeNotFound, "The room has no voter roll.").WithHint("An administrator starts one with /roll PATH or /enrol Ana | Bo."),
+	chat.CardAgenda:   chat.Errorf(chat.CodeNotFound, "The room has no agenda.").WithHint("Start one with /agenda TITLE | ITEM | ITEM."),
+	chat.CardMotion:   chat.Errorf(chat.CodeNotFound, "No such motion or election is open.").WithHint("Name a closed one by its message, as in /void #12 REASON."),
+	chat.CardElection: errNoTie,
+}
+
+var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").WithHint("/runoff follows the newest election, or another one as in /runoff #12.")
+
+// newest keeps only the newest official card or, if none is official, the newest card.
+func newest(cards []chat.Card) []chat.Card {
+	for i, c := range slices.Backward(cards) {
+		if !c.Unofficial {
+			return cards[i : i+1]
+		}
+	}
+	return cards[max(len(cards)-1, 0):]
+}
+
+// prepare reads the entries for a roll, and replaces the type of card that /show names with its id among found.
+func (a *Asked) prepare(found []chat.Card) (err error) {
+	switch {
+	case a.do == chat.DoEnrol:
+		a.entries, err = typedEntries(a.argument)
+	case a.do == "" && a.cardType == chat.CardRoll && a.argument != "":
+		a.entries, err = entriesIn(userfile.Typed(a.argument))
+	case a.do == chat.DoShow:
+		for _, c := range slices.Backward(found) {
+			if string(c.Type) == a.argument {
+				a.argument = "#" + c.ID
+			}
+		}
+	}
+	return err
+}
+
+func entriesIn(path string) ([]chat.RollEntry, error) {
+	if err := userfile.NoFolder(path); err != nil {
+		return nil, err
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, chat.Errorf(chat.CodeNotFound, "The file %s cannot be read.", path).WithHint("To type the names, write /enrol Ana | Bo.").WithCause(err)
+	}
+	defer file.Close()
+	entries, err := rolltext.Read(file)
+	if err == nil && len(entries) == 0 {
+		err = chat.Errorf(chat.CodeInvalid, "The file %s has no names.", path)
+	}
+	return entries, err
+}
+
+func typedEntries(argument string) (entries []chat.RollEntry, err error) {
+	for part := range strings.SplitSeq(argument, "|") {
+		name, votes, weighted := strings.Cut(part, "=")
+		e := chat.RollEntry{Name: strings.TrimSpace(name)}
+		if weighted {
+			if e.Weight, err = chat.ParseWeight(strings.TrimSpace(votes)); err != nil || e.Weight == 0 {
+				return nil, cmp.Or[error](err, chat.Errorf(chat.CodeInvalid, "The weight of %s is 0.", e.Name).WithHint("/strike takes somebody off the roll."))
+			}
+		}
+		entries = append(entries, e)
+	}
+	return entries, nil
+}
+
+// enrolment returns the draft that adds a.entries to the room's roll, or starts a roll with them.
+func (a *Asked) enrolment() *chat.Draft {
+	if len(a.cards) == 0 {
+		return &chat.Draft{Card: &chat.CardSpec{Type: chat.CardRoll, Title: "Members", Entries: a.entries}}
+	}
+	return &chat.Draft{Kind: chat.KindMove, ReplyTo: a.cards[0].ID, Move: &chat.Move{Do: chat.DoEnrol, Roll: a.entries}}
+}
+
+// entry parses a name on the roll and, for /present and /proxy, a second name.
+func entry(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	if m.Do == chat.DoAbsent && argument == "all" {
+		return nil
+	}
+	name := argument
+	if m.Do == chat.DoPresent || m.Do == chat.DoProxy {
+		name, m.Text, _ = strings.Cut(argument, "|")
+	}
+	name, m.Text = strings.TrimSpace(name), strings.TrimSpace(m.Text)
+	i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return strings.EqualFold(e.Name, name) })
+	if i < 0 {
+		return chat.Errorf(chat.CodeNotFound, "%q is not on the roll.", name).WithHint("/roll shows it. Two names are separated by |.")
+	}
+	m.Item = c.Roll.Entries[i].Name
+	return nil
+}
+
+// point parses the number of an item, a motion or an amendment.
+func point(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	for id, number := range pointNumbers(c) {
+		if number == strings.TrimSuffix(argument, ".") {
+			m.Item = id
+			return nil
+		}
+	}
+	return chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", argument).WithHint("/agenda shows the numbers.")
+}
+
+// pointWithText parses a number, a title and the paragraphs of a wording. A revision without a wording keeps the old one.
+func pointWithText(m *chat.Move, c *chat.Card, n numbers, argument string) error {
+	number, rest, _ := strings.Cut(argument, " ")
+	m.Text = strings.Join(trimmed(strings.Split(rest, "|")), "\n")
+	err := point(m, c, n, number)
+	for _, item := range c.Items {
+		if _, wording, has := strings.Cut(item.Text, "\n"); has && item.ID == m.Item && m.Do == chat.DoRevise && rest != "" && !strings.Contains(rest, "|") {
+			m.Text += "\n" + wording
+		}
+	}
+	return err
+}
+
+// shown parses a number on the agenda, or the id of a card after a #.
+func shown(m *chat.Move, c *chat.Card, n numbers, argument string) error {
+	if id, isCard := strings.CutPrefix(argument, "#"); isCard {
+		m.Item = id
+		return nil
+	}
+	return point(m, c, n, argument)
+}
+
+func putDraft(s *chat.CardSpec, agenda *chat.Card, number string) error {
+	var m chat.Move
+	err := point(&m, agenda, nil, number)
+	s.Draft = m.Item
+	return err
+}
+
+func worded(s *chat.CardSpec, parts []string) {
+	s.Title, s.Text = parts[0], strings.Join(trimmed(parts[1:]), "\n")
+}
+
+// runoff keeps the settings of the election, so that a secret vote stays on paper.
+func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
+	switch {
+	case len(c.Tally.Tied) == 0 || c.Verdict != "":
+		return errNoTie
+	case rest != "":
+		return chat.Errorf(chat.CodeInvalid, "/runoff takes only switches.").WithHint("Name an election as in /runoff #12.")
+	}
+	s.Type, s.Title, s.Seats, s.Language = chat.CardElection, c.Title+" (run-off)", c.Seats-len(c.Tally.Elected), c.Language
+	s.HideCounts, s.HideNames, s.QuorumRule = s.HideCounts || c.HideCounts, s.HideNames || c.HideNames, cmp.Or(s.QuorumRule, c.Roll.QuorumRule)
+	for _, n := range c.Tally.Tied {
+		s.Options = append(s.Options, c.Options[n-1])
+	}
+	if s.Tellers == nil {
+		for _, t := range c.Tally.Tellers {
+			s.Tellers = append(s.Tellers, t.Person.ID)
+		}
+	}
+	return nil
+}
+
+// totals parses a paper count. Only spaces separate its numbers, because a comma may be a decimal mark.
+func totals(m *chat.Move, _ *chat.Card, _ numbers, argument string) (err error) {
+	counts, cast, hasCast := strings.Cut(argument, " of ")
+	for word := range strings.FieldsSeq(counts) {
+		total, err := chat.ParseWeight(strings.TrimSuffix(word, ","))
+		if err != nil {
+			return err
+		}
+		m.Totals = append(m.Totals, total)
+	}
+	if hasCast {
+		m.Cast, err = chat.ParseWeight(strings.TrimSpace(cast))
+	}
+	return err
+}
+
+// ballot parses a vote. In a motion or an election it may abstain, and may name the giver of a proxy after a |.
+func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
+	if c.Tally == nil {
+		return choices(m, c, n, argument)
+	}
+	argument, giver, byProxy := strings.Cut(argument, "|")
+	argument, m.For = strings.TrimSpace(argument), strings.TrimSpace(giver)
+	if byProxy && m.For == "" {
+		return chat.Errorf(chat.CodeInvalid, "A name is missing after the |.")
+	}
+	for _, b := range c.Tally.Ballots {
+		if strings.EqualFold(b.For, m.For) {
+			m.For = b.For
+		}
+	}
+	if m.Abstain = strings.EqualFold(argument, "abstain"); m.Abstain {
+		return nil
+	}
+	err := choices(m, c, n, argument)
+	if c.Type == chat.CardElection && slices.Equal(m.Choices, []int{len(c.Items)}) {
+		m.Choices, m.Abstain = nil, true
+	}
+	return err
+}

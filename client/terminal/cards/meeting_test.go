@@ -1,0 +1,80 @@
+package cards
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+)
+
+func agenda() chat.Card {
+	return cardOf("a", chat.CardAgenda, chat.CardItem{ID: "w", Number: 1, Text: "Welcome"}, chat.CardItem{ID: "b", Number: 2, Text: "Building"},
+		chat.CardItem{ID: "m", Parent: "b", Text: "Roof\nFor 9,000."})
+}
+
+func board() chat.Card {
+	c := cardOf("e", chat.CardElection, chat.CardItem{ID: "1", Text: "Eva"}, chat.CardItem{ID: "2", Text: "Flo"}, chat.CardItem{ID: "3", Text: "Abstain"})
+	c.Options, c.Seats, c.Roll, c.Tally = []string{"Eva", "Flo"}, 1, &chat.Roll{}, &chat.Tally{}
+	return c
+}
+
+func TestASwitchAfterTheTitleCountsAndOneInsideATextIsRefused(t *testing.T) {
+	a, err := shelf{}.run(t, watch(), `/decide New robes? --majority=absolute --tellers="Bo Li, Cy" | Ana`)
+	if err != nil || a.Draft.Card.Majority != chat.MajorityAbsolute || strings.TrimSpace(a.Draft.Card.Title) != "New robes?" || !reflect.DeepEqual(a.Draft.Card.Tellers, []string{"Bo Li", "Cy"}) {
+		t.Errorf("%+v, %v", a.Draft, err)
+	}
+	for _, line := range []string{"/decide Robes? --majority absolute", "/elect Board --seats=two | A", "/poll T | a --several | b"} {
+		if _, err := (shelf{}).run(t, watch(), line); chat.CodeOf(err) != chat.CodeInvalid {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
+}
+
+func TestMeetingCommandsFindTheirCardAndTheirItem(t *testing.T) {
+	other := agenda()
+	other.ID, other.Unofficial = "x", true
+	s := shelf{agenda(), other, board()}
+	for line, want := range map[string]chat.Draft{
+		"/close":             {ReplyTo: "e", Move: &chat.Move{Do: chat.DoClose}},
+		"/vote 3 | Dora":     {ReplyTo: "e", Move: &chat.Move{Do: chat.DoVote, Abstain: true, For: "Dora"}},
+		"/begin 2":           {ReplyTo: "a", Move: &chat.Move{Do: chat.DoBegin, Item: "b"}},
+		"/show #e":           {ReplyTo: "a", Move: &chat.Move{Do: chat.DoShow, Item: "e"}},
+		"/revise 2.1 Attic":  {ReplyTo: "a", Move: &chat.Move{Do: chat.DoRevise, Item: "m", Text: "Attic\nFor 9,000."}},
+		"/tally #e 2 1 of 3": {ReplyTo: "e", Move: &chat.Move{Do: chat.DoTally, Totals: []chat.Weight{2 * chat.OneVote, chat.OneVote}, Cast: 3 * chat.OneVote}},
+	} {
+		want.Kind = chat.KindMove
+		if a, err := s.run(t, watch(), line); err != nil || !reflect.DeepEqual(a.Draft, &want) {
+			t.Errorf("%s: %+v, %v", line, a.Draft, err)
+		}
+	}
+	for line, want := range map[string]chat.Code{
+		"/begin 3": chat.CodeNotFound, "/present": chat.CodeNotFound, "/roll .": chat.CodeInvalid, "/tally 1 2 0": chat.CodeNotFound, "/runoff #e": chat.CodeNotFound,
+		"/void": chat.CodeInvalid, "/enrol Ana=0": chat.CodeInvalid, "/tally #e 1,5 2": chat.CodeInvalid, "/vote 1 |": chat.CodeInvalid,
+	} {
+		if _, err := s.run(t, watch(), line); chat.CodeOf(err) != want {
+			t.Errorf("%s: %v", line, err)
+		}
+	}
+}
+
+func TestPeopleAreToldOfANewItemACountAndAVoidVote(t *testing.T) {
+	w, a, e := watch(), agenda(), board()
+	e.Tally.Tellers = []chat.Teller{{Person: chat.Person{Name: "Bo"}}}
+	moved(w, a)
+	moved(w, e)
+	told := func(c chat.Card, want string, lines int) {
+		t.Helper()
+		if news := moved(w, c); len(news) != 1 || len(news[0].Words) != lines || !strings.Contains(strings.Join(news[0].Words, "\n"), want) {
+			t.Errorf("want %q in %d lines: %+v", want, lines, news)
+		}
+	}
+	a.Items[1].Now = true
+	told(a, "2. Building ← now", 2)
+	e.Tally.Entered, e.Tally.Cast, e.Items[0].Weight = true, 7*chat.OneVote, 7*chat.OneVote
+	told(e, "1. Eva — 7", 7)
+	e.Closed, e.State, e.Tally.Elected = true, chat.Final, []int{1}
+	told(e, "Elected: Eva · Counted on paper", 4)
+	e.Verdict, e.Tally.VoidReason = chat.Voided, "Miscounted"
+	told(e, "Miscounted", 1)
+}

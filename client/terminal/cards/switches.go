@@ -1,0 +1,88 @@
+package cards
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/text/userinput"
+)
+
+// This file parses the switches of a new card. Conflicting switches are left for the node to reject.
+
+const (
+	anySwitch   = `--[^\s=|]*(?:="[^"]*"|=[^\s|]*)?`
+	knownSwitch = `--(?:several|hide-counts|hide-names|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
+	lastSwitch  = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
+)
+
+var (
+	// switchPlaces match a switch before the title, after the title, and at the end of the line.
+	switchPlaces = []*regexp.Regexp{regexp.MustCompile(`^\s*(` + anySwitch + `)`), regexp.MustCompile(`^[^|]*` + lastSwitch + `\|`), regexp.MustCompile(lastSwitch + `$`)}
+	straySwitch  = regexp.MustCompile(`[^|\s]\s+(` + knownSwitch + `)(=|\s|$)`)
+)
+
+// spec parses the switches and the |-separated parts of a new card.
+func (a *Asked) spec() (*chat.CardSpec, error) {
+	s, rest, err := withSwitches(a.cardType, a.argument)
+	if err == nil {
+		a.fillSpec(s, strings.Split(cmp.Or(rest, a.title), "|"))
+	}
+	return s, err
+}
+
+// withSwitches returns a card with the settings of the switches in text, and the remaining text.
+func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string, err error) {
+	s = &chat.CardSpec{Type: of}
+	for _, place := range switchPlaces {
+		for at := place.FindStringSubmatchIndex(text); at != nil; at = place.FindStringSubmatchIndex(text) {
+			if err := setSwitch(s, text[at[2]:at[3]]); err != nil {
+				return nil, "", err
+			}
+			text = text[:at[2]] + text[at[3]:]
+		}
+	}
+	if stray := straySwitch.FindStringSubmatch(text); stray != nil {
+		return nil, "", chat.Errorf(chat.CodeInvalid, "%s stands inside a text.", stray[1]).WithHint("Put switches before the title, with = before a value, as in --quorum=5.")
+	}
+	return s, strings.TrimSpace(text), nil
+}
+
+func setSwitch(s *chat.CardSpec, word string) (err error) {
+	name, value, _ := strings.Cut(word, "=")
+	flags := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames, "--conversation": &s.Conversation}
+	texts := map[string]*string{"--majority": (*string)(&s.Majority), "--quorum": &s.QuorumRule, "--place": &s.Place, "--chair": &s.ChairName, "--secretary": &s.Secretary}
+	value = strings.Trim(value, `"`)
+	switch number, notNumber := strconv.Atoi(value); {
+	case flags[word] != nil:
+		*flags[word] = true
+	case value != "" && name == "--quorum" && notNumber == nil && s.Type == chat.CardPoll: // a rule would make a decision a motion
+		s.Quorum = number
+	case value != "" && texts[name] != nil:
+		*texts[name] = value
+	case value != "" && name == "--answer":
+		s.Answer, err = numbersIn(value)
+	case value != "" && name == "--closes-in":
+		var d time.Duration
+		d, err = userinput.Duration(value)
+		s.Until = time.Now().Add(d)
+	case value != "" && name == "--tellers":
+		s.Tellers = trimmed(strings.Split(value, ","))
+	case name == "--seats" && number > 0:
+		s.Seats = number
+	default:
+		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("There are --several, --hide-counts, --hide-names, --answer=2, --closes-in=5m, " +
+			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
+	}
+	return err
+}
+
+func trimmed(parts []string) []string {
+	for i := range parts {
+		parts[i] = strings.TrimSpace(parts[i])
+	}
+	return parts
+}
