@@ -49,7 +49,7 @@ var (
 	totalRow = oneOf(`(grand |sub)?totals?|total geral|totais|sum|soma`)
 
 	remark  = regexp.MustCompile(`\(.*\)`)
-	numeric = regexp.MustCompile(`(?i)^[-+]?[.,]?\d[\d.,' ]*(/\d+)? ?(%|votes?|votos?|shares?|cotas?)?$`)
+	numeric = regexp.MustCompile(`(?i)^[-+]?[.,]?\d[\d.,' ]*(/\d+|e[-+]?\d+)? ?(%|votes?|votos?|shares?|cotas?)?$`)
 	small   = regexp.MustCompile(`^[1-9]\d?$`)
 )
 

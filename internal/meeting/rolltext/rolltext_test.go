@@ -59,6 +59,7 @@ func TestADoubtfulWeightIsAnErrorThatNamesItsRow(t *testing.T) {
 		"Name;Votes\nAna;-1":          `Row 2 has "-1"`,
 		"Name;Votes\nAna;1/3":         `Row 2 has "1/3"`,
 		"Name;Votes\nAna;0.3333333":   "Row 2 has",
+		"Ana;1.5E+00\nBo;2.5E-01":     `Row 1 has "1.5E+00"`,
 		"Ana;50%\nBo;0.5":             "rows 1 and 2",
 		"Name;Votes\n;2":              "Row 2 has no name",
 		"Ana\nBo\nana":                "Row 3 repeats",
