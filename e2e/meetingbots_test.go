@@ -60,6 +60,17 @@ func TestAChairHoldsAFormalMeetingInTheTerminal(t *testing.T) {
 	}
 }
 
+func TestALongRollIsEditedInTheTerminalAndReachesBotsWhole(t *testing.T) {
+	n1 := newMember(t, "n1")
+	n1.up("--bootstrap")
+	var names []byte
+	for i := range 600 {
+		names = fmt.Appendf(names, "Member %d\n", i)
+	}
+	n1.pipes("Ana", "/roll "+writtenFile(t, "members.txt", names)+"\n/present member 599", "1 of 600")
+	n1.pipes("Bot", `{"text":"Hello"}`, `{"name":"Member 599","weight":1,"present":true}`)
+}
+
 func TestABotHoldsAnElection(t *testing.T) {
 	n1 := newMember(t, "n1")
 	n1.up("--bootstrap")

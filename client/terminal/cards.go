@@ -71,7 +71,7 @@ func (r *cardReader) read() {
 		var err error
 		sendretry.Wait(r.ctx, pause)
 		sendretry.Retry(r.ctx, minPause, maxPause, func() bool {
-			found, err = r.node.Cards(r.ctx, q)
+			found, err = cards.Read(r.ctx, r.node, q)
 			return chat.Temporary(err)
 		})
 		r.post(r.ctx, func() {

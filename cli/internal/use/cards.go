@@ -51,7 +51,7 @@ func cardsCommand(env command.Env) *cobra.Command {
 		} else {
 			q.Open, q.Roll, q.Newest = true, true, chat.MaxCards
 		}
-		found, err := c.Cards(ctx, q)
+		found, err := cards.Read(ctx, c, q)
 		switch {
 		case err != nil:
 			return err

@@ -116,7 +116,7 @@ func (c *Command) Ask(ctx context.Context, node chat.Cards, q chat.CardQuery, ar
 	default:
 		q.Open, q.Roll = true, c.do == chat.DoShow
 	}
-	found, err := node.Cards(ctx, q)
+	found, err := Read(ctx, node, q)
 	if err != nil {
 		return nil, err
 	}

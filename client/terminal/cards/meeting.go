@@ -2,6 +2,7 @@ package cards
 
 import (
 	"cmp"
+	"context"
 	"os"
 	"slices"
 	"strings"
@@ -49,6 +50,21 @@ var missing = map[chat.CardType]error{
 }
 
 var errNoTie = chat.Errorf(chat.CodeNotFound, "There is no tie to resolve.").WithHint("/runoff follows the newest election, or another one as in /runoff #12.")
+
+// Read is like node.Cards, but a long roll comes with its entries too.
+func Read(ctx context.Context, node chat.Cards, q chat.CardQuery) ([]chat.Card, error) {
+	found, err := node.Cards(ctx, q)
+	for i := range found {
+		if c := &found[i]; c.Type == chat.CardRoll && len(c.Roll.Entries) < c.Listed {
+			whole, err := node.Cards(ctx, chat.CardQuery{Room: q.Room, Username: q.Username, IDs: []string{c.ID}, Names: true})
+			if err != nil {
+				return nil, err
+			}
+			copy(found[i:i+1], whole)
+		}
+	}
+	return found, err
+}
 
 // newest keeps only the newest official card or, if none is official, the newest card.
 func newest(cards []chat.Card) []chat.Card {
