@@ -38,7 +38,7 @@ const (
 	PaperTellers   = "Tellers: {{.Names}}"
 	PaperConfirmed = "Tellers who have confirmed: {{.Some}} of {{.All}}"
 	PaperConfirm   = "Confirm the count"
-	PaperSure      = "Are these the totals that you counted? {{.Totals}}"
+	PaperSure      = "Are these the totals that you counted?"
 	PaperEnter     = "Enter the count…"
 )
 

@@ -36,7 +36,7 @@ func drawPaper(v *View, c *chat.Card, r Reader, open bool) {
 			attest.Totals, totals = append(attest.Totals, c.Items[i].Weight), append(totals, v.Items[i].Text+": "+v.Items[i].Count)
 		}
 		totals = append(totals, r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(t.Cast)}))
-		attest.Sure = r.tr(phrase.PaperSure, locale.Args{"Totals": join(totals...)})
+		attest.Sure = r.tr(phrase.PaperSure) + "\n" + strings.Join(totals, "\n")
 		v.Actions, v.Due = append(v.Actions, attest), true
 	}
 	switch tally := (Action{Label: r.tr(phrase.PaperEnter), Needs: NeedsDialog, Path: []string{"tally"}}); {

@@ -54,6 +54,7 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 		v.Kind, v.Notes = join(v.Kind, r.tr(phrase.CardUnnamed)), append(v.Notes, r.tr(phrase.PollNotSecret))
 	}
 	switch {
+	case v.Final && c.Verdict == chat.Voided: // a void vote has no result
 	case v.Final:
 		v.Status = join(r.tr(phrase.CardFinal), v.Status)
 	case c.Closed:

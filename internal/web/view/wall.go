@@ -2,6 +2,7 @@ package view
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -13,10 +14,10 @@ import (
 )
 
 const (
-	wallLines   = 4                      // items of a list shown on the projector
-	chosenLines = 12                     // items of a list that the chair has put on the projector
-	mainLines   = chat.MaxCandidates + 1 // items of any other card
-	resultTime  = time.Minute            // how long a new result takes precedence over open polls
+	wallLines   = 4           // items of a list shown on the projector
+	chosenLines = 12          // items of a list that the chair has put on the projector
+	mainLines   = 20          // items of a roll or an agenda
+	resultTime  = time.Minute // how long a new result takes precedence over open polls
 )
 
 // Wall is the content of the projector screen.
@@ -201,7 +202,8 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 		return nil
 	}
 	bare := *c
-	bare.Missing, bare.Items, bare.Text = nil, slices.Clone(c.Items), cardview.Excerpt(c.Text)
+	bare.Missing, bare.Items = nil, slices.Clone(c.Items)
+	bare.Text = cardview.Excerpt(strings.Join(strings.Fields(c.Text), " ")) // leaves room for the counts
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
 		if bare.Items[i].Parent != "" {
@@ -212,7 +214,16 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	if v == nil {
 		return nil
 	}
-	if cardview.TypeSpecs[c.Type].List != nil {
+	switch {
+	case c.Type.IsVote():
+		lines = len(v.Items) // no option is left out
+	case c.Type == chat.CardRoll && len(v.Items) > lines:
+		v.Items = nil
+	case c.Type == chat.CardAgenda:
+		if v.Status = ""; len(v.Items) > lines { // the header names the current item, and a long agenda begins with it
+			v.Items = v.Items[max(slices.IndexFunc(v.Items, func(i cardview.Item) bool { return i.Strong }), 0):]
+		}
+	case c.Type != chat.CardRoll:
 		v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
 	}
 	if more := len(v.Items) - lines; more > 0 {

@@ -10,8 +10,8 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// question is the dialog that confirms a move. Its text is updated from the card, because votes arrive and
-// phones leave while the dialog is open.
+// question is the dialog that confirms a move. The text of a close is updated from the card, because votes
+// arrive and phones leave while the dialog is open. Other moves carry what their text named, such as a count.
 type question struct {
 	sheet       *kit.Sheet
 	text        *widget.RichText
@@ -36,7 +36,7 @@ func (q *question) update(cards map[string]*cardview.View) {
 		return
 	}
 	for i := range v.Actions {
-		if a := &v.Actions[i]; a.Label == q.label && kit.SetParagraph(q.text, a.Sure) {
+		if a := &v.Actions[i]; a.Do == chat.DoClose && a.Label == q.label && kit.SetParagraph(q.text, a.Sure) {
 			q.sheet.Fit()
 		}
 	}

@@ -57,10 +57,12 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
   needs[action.needs ?? "choices"]?.();
 }
 
-/** An action's confirmation text. It updates live, because votes can arrive and phones leave while the dialog is open. */
+/** An action's confirmation text. That of a close updates live, because votes can arrive and phones leave while the dialog is open. */
 function Question({ id, action }: { id: string; action: Action }) {
   useUpdates();
-  return <>{cardOf(id)?.actions?.find(({ label }) => label === action.label)?.sure ?? action.sure}</>;
+  // Other moves carry what their text named when the dialog opened, such as the totals that a teller signs.
+  const live = action.do === "close" ? cardOf(id)?.actions?.find(({ label }) => label === action.label) : undefined;
+  return <span class="wording">{(live ?? action).sure}</span>;
 }
 
 export function duration(seconds: number): string {
