@@ -27,7 +27,7 @@ func (h *hall) projector() *webPage {
 // starts opens the form of a card, and gives the card a title.
 func (p *webPage) starts(kind, field, title string) {
 	p.t.Helper()
-	p.taps(button("Send a file"), button(kind))
+	p.taps(button("Polls and meetings"), button(kind))
 	p.do("fill", named("textbox", field), title)
 }
 
@@ -127,7 +127,7 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(button("Create"))
 	bia.taps(dock.with(button("Raise hand")))
 	chair.taps(button("More: Debate"), button("Speaking time"), button("2 minutes"), dock.with(button("Call Bia")), button("Raise hand"))
-	bia.sees(dock.with(wording("It is your turn")))
+	bia.sees(saying("alert", "It is your turn"))
 	wall.sees(saying("timer", ":"), wording("1. Caio"))
 
 	chair.starts("Decision", "Proposal", "Shall we dig a pond this spring?")
@@ -261,6 +261,9 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	order(`{"void":%q,"reason":"A ballot was lost"}`, motion)
 	wall.sees(wording("Void: A ballot was lost"))
 	wall.picture("wall-void")
+	bia.taps(button("Polls and meetings"), button("Decision"))
+	bia.sees(wording("The voter roll “Members” decides"))
+	bia.picture("decision")
 	order(`{"show":%q,"item":%q}`, agenda, roll)
 	wall.sees(wording("represented by Bia"))
 	wall.picture("wall-roll")

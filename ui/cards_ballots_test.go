@@ -51,3 +51,30 @@ func TestATellerConfirmsTheCountFromTheBarWhichAlsoCallsTheSpeaker(t *testing.T)
 	s.Press("Confirm the count")
 	s.moved(chat.Move{Do: chat.DoAttest, Totals: []chat.Weight{2 * chat.OneVote, 0, 0}, Cast: 2 * chat.OneVote})
 }
+
+func TestTheCardOfATieLeadsToARunOffAndTheFormsKnowTheMeeting(t *testing.T) {
+	a := newAssembly(t, 1000, 900)
+	s := &meeting{stage: a.stage}
+	a.arrives(chat.Draft{Card: &chat.CardSpec{Type: chat.CardRoll, Title: "Members", Entries: []chat.RollEntry{{Name: "Ana"}, {Name: "Bo"}}}})
+	id := a.arrives(chat.Draft{Card: &chat.CardSpec{Type: chat.CardElection, Title: "Board", Options: []string{"Cy", "Di"}}})
+	for i, name := range []string{"Ana", "Bo"} {
+		a.arrives(chat.Draft{Username: name, Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoVote, Choices: []int{i + 1}}})
+	}
+	a.arrives(chat.Draft{Kind: chat.KindMove, ReplyTo: id, Move: &chat.Move{Do: chat.DoClose}})
+	s.Until("the tie", func() bool { return strings.Contains(drawtest.WordsIn(s.win.room.List), "Hold a run-off") })
+	drawtest.SavePicture(t, "cards-tie", s.win.win.Canvas().Capture())
+	shows := func(text string) {
+		t.Helper()
+		s.Until(text, func() bool {
+			return s.SheetOpen() && strings.Contains(drawtest.WordsIn(s.win.win.Canvas().Overlays().Top()), text)
+		})
+		drawtest.SavePicture(t, "cards-form-"+text, s.win.win.Canvas().Capture())
+		s.Press("Cancel")
+	}
+	s.click("Hold a run-off")
+	shows("Seats")
+	s.form(1)
+	shows("The voter roll")
+	s.form(4)
+	shows("Secretary")
+}

@@ -22,6 +22,7 @@ const (
 	BallotProxy     = "Proxy for {{.Name}}"
 	BallotMissing   = "Still to cast: {{.Names}}"
 	BallotWeight    = "Weight of your vote: {{.Count}}"
+	BallotGiven     = "{{.Name}} votes for you, with your proxy."
 	BallotGuest     = "You are not on the voter roll. You can talk, but not vote."
 	BallotCast      = "Votes cast: {{.Count}}"
 	BallotCastOf    = "Votes cast: {{.Some}} of {{.All}}"

@@ -180,7 +180,7 @@ func totalsNote(c *chat.Card, r Reader) string {
 
 // quorum says whether the given weight reaches the quorum of a roll. It returns "" if the roll has no quorum.
 func (r Reader) quorum(roll *chat.Roll, weight chat.Weight) string {
-	switch needed := (locale.Args{"Count": r.weight(roll.Quorum)}); {
+	switch needed := (locale.Args{"Count": r.quorumOf(roll)}); {
 	case roll.Quorum == 0:
 		return ""
 	case weight < roll.Quorum:
@@ -188,6 +188,22 @@ func (r Reader) quorum(roll *chat.Roll, weight chat.Weight) string {
 	default:
 		return r.tr(phrase.QuorumMet, needed)
 	}
+}
+
+// quorumOf returns the quorum as a number, or as its rule if the number would end in a millionth.
+func (r Reader) quorumOf(roll *chat.Roll) string {
+	if roll.Quorum%chat.OneVote != 0 && strings.HasPrefix(roll.QuorumRule, ">") {
+		return markup.VisibleLine(roll.QuorumRule)
+	}
+	return r.weight(roll.Quorum)
+}
+
+// voteless explains why the reader casts no ballot under a roll.
+func (r Reader) voteless(roll *chat.Roll) string {
+	if roll.Holder != "" {
+		return r.tr(phrase.BallotGiven, locale.Args{"Name": markup.VisibleLine(roll.Holder)})
+	}
+	return r.tr(phrase.BallotGuest)
 }
 
 func (r Reader) weight(w chat.Weight) string { return card.WeightIn(w, string(r.Lang)) }
@@ -198,7 +214,7 @@ func isCast(b chat.Ballot) bool { return b.Abstained || len(b.Choices) > 0 }
 func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 	own := c.Tally.Ballots
 	if c.Barred && r.Plays && !c.Closed {
-		v.Warning = r.tr(phrase.BallotGuest)
+		v.Warning = r.voteless(c.Roll)
 	}
 	v.Due = votes && slices.ContainsFunc(own, func(b chat.Ballot) bool { return !isCast(b) })
 	if len(own) == 1 && own[0].For == "" {

@@ -58,11 +58,14 @@ func TestTheHolderOfAProxyIsRemindedUntilEveryBallotIsCast(t *testing.T) {
 	}
 }
 
-func TestAGuestIsToldThatTheyCannotVote(t *testing.T) {
+func TestSomebodyWithoutABallotIsToldWhy(t *testing.T) {
 	c := tallied(chat.CardMotion, 0, 0, 0)
 	c.Barred, c.Tally.Ballots = true, nil
 	if v := Of(&c, member); v.Due || offers(v) != nil || !strings.Contains(v.Warning, "talk, but not vote") {
 		t.Errorf("a guest sees %+v", v)
+	}
+	if c.Roll.Holder = "Bia"; !strings.HasPrefix(Of(&c, member).Warning, "Bia votes for you") {
+		t.Errorf("after giving a proxy, the warning is %q", Of(&c, member).Warning)
 	}
 }
 

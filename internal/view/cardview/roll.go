@@ -36,8 +36,8 @@ func drawRoll(v *View, c *chat.Card, r Reader, open bool) {
 		}
 	}
 	drawUnofficial(v, c, r)
-	if open && c.Barred && !c.Unofficial {
-		v.Notes = append(v.Notes, r.tr(phrase.BallotGuest))
+	if open && (c.Barred || roll.Holder != "") && !c.Unofficial {
+		v.Notes = append(v.Notes, r.voteless(roll))
 	}
 	if open && r.chairs(c) {
 		v.Actions = []Action{{Label: r.tr(phrase.Edit), Needs: NeedsDialog}}

@@ -7,6 +7,7 @@ var cardWords = map[string]string{
 	"ElectionChosen":   phrase.ElectionChosen,
 	"MeetChair":        phrase.MeetChair,
 	"MeetConversation": phrase.MeetConversation,
+	"MeetMenu":         phrase.MeetMenu,
 	"MeetPlace":        phrase.MeetPlace,
 	"MeetSecretary":    phrase.MeetSecretary,
 }

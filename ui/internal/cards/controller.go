@@ -178,7 +178,7 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 	case cardview.NeedsPage:
 		d.savePage(v, a)
 	case cardview.NeedsDialog:
-		// CHAIR
+		d.Open(d.Actions().CardMenu(move.Room, v.ID), a.Path...)
 	default:
 		if a.Sure == "" {
 			d.sendMove(move)

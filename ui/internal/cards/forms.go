@@ -28,7 +28,7 @@ func iconOf(t chat.CardType) fyne.Resource {
 // Offered reports whether the user can create cards in room.
 func (d *Controller) Offered(room *chat.Room) bool { return d.cards != nil && present.MayWrite(room) }
 
-// NewItems returns the menu items that create each type of card.
+// NewItems returns the menu items that create each type of card, and the one that opens the chair's panel.
 func (d *Controller) NewItems() []*fyne.MenuItem {
 	items := []*fyne.MenuItem{
 		kit.Item(kit.Tr(phrase.MeetNewPoll), Icon, d.askPoll),
@@ -37,7 +37,11 @@ func (d *Controller) NewItems() []*fyne.MenuItem {
 	for _, l := range cardview.Lists() {
 		items = append(items, kit.Item(kit.Tr(l.Name), iconOf(l.Type), func() { d.askList(l) }))
 	}
-	return append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
+	items = append(items, kit.Item(kit.Tr(phrase.CardMinutes), iconOf(chat.CardMinutes), func() { d.askMinutes(nil) }))
+	if room, _ := d.shown.OpenedRoom(); d.Actions().MayChair(&room) {
+		items = append(items, kit.Item(kit.Tr(phrase.ChairPanel), iconOf(chat.CardAgenda), d.OnChair))
+	}
+	return items
 }
 
 // field is a required text field of a form.

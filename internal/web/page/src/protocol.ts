@@ -526,6 +526,13 @@ export interface Card {
   due?: boolean;
   late?: boolean;
   closes?: number;
+  topic?: string;
+  text?: string;
+  read?: Action;
+  ballots?: { for?: string; label: string; chosen?: string[] }[];
+  seats?: number;
+  current?: string;
+  alert?: string;
 }
 
 export interface CardItem {
@@ -545,6 +552,7 @@ export interface CardItem {
   ends?: number;
   tap?: Action;
   more?: Action[];
+  indent?: number;
 }
 
 export interface Action {
@@ -552,10 +560,14 @@ export interface Action {
   do?: string;
   choices?: number[];
   item?: string;
-  needs?: "choices" | "text" | "seconds" | "reading" | "names" | "csv" | "page";
+  needs?: "choices" | "text" | "seconds" | "reading" | "names" | "csv" | "page" | "dialog";
   submit?: string;
   sure?: string;
   primary?: boolean;
+  abstain?: boolean;
+  totals?: number[];
+  cast?: number;
+  path?: string[];
 }
 
 /** Mirrors the Go type chat.Move. */
@@ -565,6 +577,10 @@ export interface Move {
   item?: string;
   text?: string;
   seconds?: number;
+  for?: string;
+  abstain?: boolean;
+  totals?: number[];
+  cast?: number;
 }
 
 /** Mirrors the Go type chat.CardSpec. */
@@ -581,6 +597,10 @@ export interface CardSpec {
   majority?: string;
   voters?: string[];
   quorum?: number;
+  place?: string;
+  chairName?: string;
+  secretary?: string;
+  conversation?: boolean;
 }
 
 /** All that a projector shows. */
@@ -591,6 +611,8 @@ export interface Wall {
   qr?: string[];
   poll?: Card;
   lists?: Card[];
+  /** The current item of the agenda. */
+  topic?: string;
 }
 
 /** A type of card that needs only a title, as `list` in ../words.go. */

@@ -5,7 +5,6 @@ import { post } from "../model/outbox";
 import { state, toast, touch } from "../model/state";
 import { pictureTypes } from "../net/transfer";
 import { sizeInWords, t } from "../words";
-import { NewCards } from "./cardform";
 import { answering, fits } from "./draft";
 import { useLocalPicture } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -36,7 +35,6 @@ export const AttachMenu = ({ at }: { at: Point }) => (
     <Choice icon="photo" label={t("SharedPictures")} run={() => choose("image/*")} />
     <Choice icon="file" label={t("SharedFiles")} run={() => choose("")} />
     <p class="facts">{state.maxFile < Infinity && t("PageFileLimit", { Size: sizeInWords(state.maxFile) })}</p>
-    <NewCards />
   </Sheet>
 );
 

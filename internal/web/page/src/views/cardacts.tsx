@@ -50,7 +50,7 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
       ),
     reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} />),
     names: () => openSheet(<Names room={room} id={id} title={label} />),
-    dialog: () => openMenu({ menu: "card", room, key: id } as never, { path }),
+    dialog: () => openMenu({ menu: "card", room, key: id }, { path }),
     csv: () => save("csv", room, id),
     page: () => save("html", room, id),
   };

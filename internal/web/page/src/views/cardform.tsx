@@ -8,23 +8,25 @@ import type { CardSpec, List } from "../protocol";
 import { lang, t } from "../words";
 import { duration } from "./cardacts";
 import { toEnd } from "./list";
+import { openPanel } from "./panel";
 import { useAnswer } from "./search";
-import { Choice, closeSheet, openSheet, Sheet } from "./sheet";
+import { Choice, closeSheet, openSheet, type Point, Sheet } from "./sheet";
 
 const maxOptions = 20;
 const closingSeconds = [60, 120, 300, 600, 1800, 3600, 24 * 3600];
 const lists: List[] = JSON.parse(document.getElementById("lists")?.textContent ?? "{}")[lang] ?? [];
 
-/** The entries of a menu that lead to the forms. */
-export const NewCards = () => (
-  <>
+/** The menu that leads to the forms, and to the chair's panel. */
+export const MeetingMenu = ({ room, at }: { room: string; at: Point }) => (
+  <Sheet title={t("MeetMenu")} at={at}>
     <Choice icon="poll" label={t("CardPoll")} run={() => openSheet(<Poll />)} />
     <Choice icon="tick" label={t("CardDecision")} run={() => openSheet(<Decision />)} />
     {lists.map((list) => (
       <Choice key={list.type} icon={list.icon} label={list.name} run={() => openSheet(<Titled {...list} />)} />
     ))}
     <Choice icon="edit" label={t("CardMinutes")} run={() => openSheet(<Minutes />)} />
-  </>
+    {state.head.chair && <Choice icon="people" label={t("ChairPanel")} run={() => openPanel(room)} />}
+  </Sheet>
 );
 
 interface Props {

@@ -7,6 +7,7 @@ import { tell } from "../net/calls";
 import { t } from "../words";
 import { edit } from "./actions";
 import { AttachMenu } from "./attach";
+import { MeetingMenu } from "./cardform";
 import { answering, fits, summary } from "./draft";
 import { IconButton } from "./icons";
 import { toEnd } from "./list";
@@ -124,6 +125,13 @@ export function Composer({ room }: { room: string }) {
       )}
       <div class="write">
         <IconButton icon="clip" label={t("SendFile")} onClick={(event) => openSheet(<AttachMenu at={below(event)} />)} />
+        {!text && (
+          <IconButton
+            icon="poll"
+            label={t("MeetMenu")}
+            onClick={(event) => openSheet(<MeetingMenu room={room} at={below(event)} />)}
+          />
+        )}
         <div class="field grows" data-text={text}>
           <textarea
             ref={field}
