@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"tertulia/chat"
 )
 
 var dock = named("region", "Meeting")
@@ -267,4 +269,15 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	order(`{"show":%q,"item":%q}`, agenda, roll)
 	wall.sees(wording("represented by Bia"))
 	wall.picture("wall-roll")
+}
+
+func TestTheOwnersPageLeadsFromACardAndFromTheMeetingButtonToTheChairsDialogs(t *testing.T) {
+	s := newStudy(t)
+	_, err := s.bruno.client().Send(t.Context(), chat.Draft{Room: "lobby", Username: "Bruno", Card: &chat.CardSpec{Type: chat.CardMotion, Title: "Roof"}})
+	must(t, err)
+	s.taps(button("More: Roof"), button("Void this vote…"))
+	s.sees(openDialog.with(choice("textbox", "Reason")))
+	s.closes()
+	s.taps(button("Polls and meetings"), button("Chair the meeting"))
+	s.sees(named("complementary", "Chair the meeting"))
 }
