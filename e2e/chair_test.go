@@ -3,6 +3,8 @@
 package e2e
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -80,4 +82,16 @@ func TestTheOwnerChairsAMeetingFromThePage(t *testing.T) {
 	s.picks("Open the vote")
 	s.sees(item("Enter the count"))
 	s.looks("chair-narrow")
+
+	s.do("resize", 360, 640)
+	var flats []string
+	for i := range 500 {
+		flats = append(flats, fmt.Sprint("Flat ", i+1))
+	}
+	s.picks("Votes present", "Add names")
+	fills("Names, one on each line", strings.Join(flats, "\n"))
+	s.picks("Continue", "Save")
+	s.do("fill", openDialog.with(named("searchbox", "Search")), "flat 499")
+	s.taps(choice("switch", "Flat 499"))
+	s.sees(openDialog.with(wording("Votes present or represented: 4.5 of 503.5")))
 }

@@ -152,12 +152,19 @@ func TestTheChairRunsAMeetingFromThePanelBesideTheConversation(t *testing.T) {
 
 func TestInASmallWindowTheChairFindsOneOf500AndOpensAPaperBallot(t *testing.T) {
 	s := newAssembly(t, 600, 360)
-	roll := chat.CardSpec{Type: chat.CardRoll, Title: "Members", QuorumRule: "50%"}
+	sheet := []string{"Name\tVotes"}
 	for i := range 500 {
-		roll.Entries = append(roll.Entries, chat.RollEntry{Name: fmt.Sprint("Flat ", i+1)})
+		sheet = append(sheet, fmt.Sprintf("Flat %d\t1", i+1))
 	}
-	s.arrives(chat.Draft{Card: &roll})
 	s.win.dialogs.OnChair()
+	s.clicks(phrase.ChairNewRoll)
+	s.shows(phrase.ChairEverybody)
+	s.win.app.Clipboard().SetContent(strings.Join(sheet, "\r\n"))
+	sheetstest.OnTop[*kit.LinesEntry](s)[0].TypedShortcut(&fyne.ShortcutPaste{Clipboard: s.win.app.Clipboard()})
+	s.submits(phrase.Continue)
+	s.shows("Names: 500. Votes: 500.")
+	s.pictureIfWanted("chair-small-pasted")
+	s.submits(phrase.Save)
 	s.shows("0 of 500")
 	s.pictureIfWanted("chair-small")
 	s.clicks("Present or represented: 0 of 500")

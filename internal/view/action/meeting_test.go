@@ -72,8 +72,8 @@ func (c *chair) plays(name string, m chat.Move) {
 func (c *chair) picks(labels ...string) Outcome {
 	c.t.Helper()
 	out := c.follow(c.MeetingMenu(c.id), nil)
-	for _, label := range labels {
-		label, more := strings.CutPrefix(label, "…")
+	for _, given := range labels {
+		label, more := strings.CutPrefix(given, "…")
 		i := slices.IndexFunc(out.Dialog.Items, func(a Action) bool { return strings.HasPrefix(a.Label, label) })
 		if i < 0 {
 			c.t.Fatalf("%q is not in %s", label, wordsOf(out.Dialog))

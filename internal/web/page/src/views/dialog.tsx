@@ -1,4 +1,5 @@
 // The owner's menus and dialogs. The node describes them, and this file draws them and sends back what was chosen.
+import { Fragment } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { panelShown } from "../model/panel";
 import { onEachUpdate, reason, state, toast } from "../model/state";
@@ -154,15 +155,15 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
 
 const matches = ({ label }: MenuItem, text: string) => label.toLowerCase().includes(text.trim().toLowerCase());
 
-/** The items of a dialog, with their headings. They have no keys, so the focus stays on a button whose action changes. */
+/** The items of a dialog, with their headings. A switch and the main button keep the focus when their action changes. */
 export function Items({ dialog: { items = [], search }, choose }: { dialog: Dialog; choose: (id: string) => unknown }) {
   const [text, setText] = useState("");
   const found = items.filter((item) => matches(item, text));
   return (
     <>
       {(search || text) && <SearchField label={t("Search")} text={text} setText={setText} found={found.length} />}
-      {found.map((item) => (
-        <>
+      {found.map((item, i) => (
+        <Fragment key={item.on !== undefined ? item.label : (!item.primary && item.id) || i}>
           {item.heading && <h3 class="section">{item.heading}</h3>}
           <div class="menuline">
             <Item item={item} choose={choose} />
@@ -170,7 +171,7 @@ export function Items({ dialog: { items = [], search }, choose }: { dialog: Dial
               <IconButton icon="more" label={`${t("PageMenu")}: ${item.label}`} onClick={() => choose(item.more ?? "")} />
             )}
           </div>
-        </>
+        </Fragment>
       ))}
     </>
   );
