@@ -36,7 +36,15 @@ func newChair(t *testing.T) *chair {
 	room, err := n.CreateRoom(ctx, "Garden", chat.Lamport)
 	c.ok(err)
 	c.id = room.ID
+	changes := n.Changes(ctx)
 	c.send(chat.Draft{Username: "Bo", Text: "Hello"})
+	for c.idOf("Bo") == "" { // the members follow a message with a delay
+		select {
+		case <-changes:
+		case <-time.After(20 * time.Second):
+			t.Fatal("Bo is not among the people")
+		}
+	}
 	return c
 }
 
@@ -213,10 +221,14 @@ func TestATieOnPaperOffersARunOffWithTheSameTellers(t *testing.T) {
 	c.offers(c.CardMenu(c.id, c.newest().ID), "tally void")
 }
 
+// idOf returns the ID of the person in the room with a name, or "".
 func (c *chair) idOf(name string) string {
 	people, err := (&meeting{Set: c.Set, room: chat.Room{ID: c.id}}).people(c.t.Context())
 	c.ok(err)
-	return people[slices.IndexFunc(people, func(p chat.Person) bool { return p.Name == name })].ID
+	if i := slices.IndexFunc(people, func(p chat.Person) bool { return p.Name == name }); i >= 0 {
+		return people[i].ID
+	}
+	return ""
 }
 
 func TestARetriedFormHasItsEffectOnce(t *testing.T) {
