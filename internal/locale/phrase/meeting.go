@@ -57,7 +57,6 @@ const (
 	MeetQuorum      = "Quorum"
 	MeetQuorumHint  = "How many must vote (optional)"
 	MeetQuorumWrong = "Write a number up to {{.Count}}, or nothing."
-	MeetToday       = "They cover today's messages and decisions, up to now."
 	MeetSelect      = "To begin elsewhere, select a message and choose Minutes in its menu."
 	MeetFrom        = "They cover everything from “{{.First}}” up to now."
 	MeetFromTo      = "They cover everything from “{{.First}}” to “{{.Last}}”."
@@ -69,4 +68,6 @@ const (
 	MeetWall      = "Show on a projector"
 	MeetWallAbout = "Your browser shows the open poll, the speakers and the top questions, and the code to join while phones can join. Move it to the projector, or open this address on the computer there."
 	MeetWallWho   = "Anybody on this network who has the address sees the same."
+	MoreThan      = "more than {{.Count}}"
+	MeetToday     = "They cover today, up to now."
 )

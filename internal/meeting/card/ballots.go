@@ -16,6 +16,7 @@ type ballotBox struct {
 	summary chat.Roll
 	seats   int           // options that one ballot may choose
 	casts   map[Key][]int // for each person, the entries for which they vote, their own first
+	casters []Key         // for each entry, the person who votes for it
 
 	ballots [][]int // for each entry, its choices; the last option abstains
 	counts  []int   // ballots for each option
@@ -52,6 +53,12 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 		}
 	}
 	delete(b.casts, Key{})
+	b.casters = make([]Key, len(t.Roll))
+	for key, entries := range b.casts {
+		for _, i := range entries {
+			b.casters[i] = key
+		}
+	}
 	return b, checkTellers(t.Tellers)
 }
 
@@ -173,7 +180,8 @@ func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 	return ballot
 }
 
-// showNames lists the entries that have not voted and, if choices is set, those that chose each option.
+// showNames lists the entries that have not voted and, if choices is set, those that chose each option. Each has the name of
+// the entry, and the id of the person who votes for it.
 func (b *ballotBox) showNames(c *chat.Card, to *Reader, choices bool) {
 	for i, e := range b.Roll {
 		missing := len(b.ballots[i]) == 0
@@ -181,6 +189,9 @@ func (b *ballotBox) showNames(c *chat.Card, to *Reader, choices bool) {
 			continue
 		}
 		person := chat.Person{Name: e.Name} // names on a roll are unique, so they need no tag
+		if key := b.casters[i]; key != (Key{}) {
+			person.ID = Voter{Key: ordering.PersonKey(key)}.ID()
+		}
 		if missing {
 			c.Missing = append(c.Missing, person)
 		}

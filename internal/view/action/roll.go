@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/rolltext"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
 )
 
 // This file has the chair's actions for a voter roll.
@@ -42,10 +43,7 @@ func (m *meeting) quorum(r *chat.Roll) (attendance, quorum string) {
 	} else if r.Attending < r.Quorum {
 		quorum = phrase.QuorumMissed
 	}
-	args := locale.Args{"Some": m.weight(r.Attending), "All": m.weight(r.Total), "Count": m.weight(r.Quorum)}
-	if r.Quorum%chat.OneVote != 0 && strings.HasPrefix(r.QuorumRule, ">") {
-		args["Count"] = r.QuorumRule // the number would end in a millionth
-	}
+	args := locale.Args{"Some": m.weight(r.Attending), "All": m.weight(r.Total), "Count": cardview.QuorumText(m.Lang, r)}
 	return m.tr(attendance, args), m.tr(quorum, args)
 }
 

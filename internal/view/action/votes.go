@@ -91,7 +91,7 @@ func (m *meeting) finish(c *chat.Card) Action {
 			Submit: Action{ID: id, Label: m.tr(phrase.PollEnd), Danger: true, Run: closes},
 		}
 		if c.Tally != nil && c.Tally.Cast < c.Roll.Quorum {
-			question.Text = m.tr(phrase.MeetNoQuorum, locale.Args{"Some": m.weight(c.Tally.Cast), "All": m.weight(c.Roll.Quorum)}) + " " + question.Text
+			question.Text = m.tr(phrase.MeetNoQuorum, locale.Args{"Some": m.weight(c.Tally.Cast), "All": cardview.QuorumText(m.Lang, c.Roll)}) + " " + question.Text
 		}
 		return Result{Dialog: question}, nil
 	}}

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -65,9 +64,7 @@ func awayPhones(members []chat.Member) (away []chat.Person) {
 // mayStillVote returns false if the card shows that p has already voted or is not an eligible voter of the
 // decision.
 func mayStillVote(c *chat.Card, p chat.Person) bool {
-	same := func(other chat.Person) bool {
-		return other.ID == p.ID || c.Tally != nil && strings.EqualFold(other.Name, p.Name) // entries of a roll have no id
-	}
+	same := func(other chat.Person) bool { return other.ID == p.ID }
 	if c.Listed > 0 && len(c.Missing) == c.Listed-c.Voted {
 		return slices.ContainsFunc(c.Missing, same)
 	}

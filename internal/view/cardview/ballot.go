@@ -180,7 +180,7 @@ func totalsNote(c *chat.Card, r Reader) string {
 
 // quorum says whether the given weight reaches the quorum of a roll. It returns "" if the roll has no quorum.
 func (r Reader) quorum(roll *chat.Roll, weight chat.Weight) string {
-	switch needed := (locale.Args{"Count": r.quorumOf(roll)}); {
+	switch needed := (locale.Args{"Count": QuorumText(r.Lang, roll)}); {
 	case roll.Quorum == 0:
 		return ""
 	case weight < roll.Quorum:
@@ -190,10 +190,12 @@ func (r Reader) quorum(roll *chat.Roll, weight chat.Weight) string {
 	}
 }
 
-// quorumOf returns the quorum as a number, or as its rule if the number would end in a millionth.
-func (r Reader) quorumOf(roll *chat.Roll) string {
+// QuorumText returns the quorum of a roll as a number. With fractional weights, a rule such as ">50%" needs a millionth
+// more than a round number, so the text then says "more than" that number.
+func QuorumText(lang locale.Language, roll *chat.Roll) string {
+	r := Reader{Lang: lang}
 	if roll.Quorum%chat.OneVote != 0 && strings.HasPrefix(roll.QuorumRule, ">") {
-		return markup.VisibleLine(roll.QuorumRule)
+		return r.tr(phrase.MoreThan, locale.Args{"Count": r.weight(roll.Quorum - 1)})
 	}
 	return r.weight(roll.Quorum)
 }
