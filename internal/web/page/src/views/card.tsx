@@ -6,6 +6,7 @@ import { onEachUpdate, state } from "../model/state";
 import type { Action, Card, CardItem } from "../protocol";
 import { t } from "../words";
 import { Icon, IconButton } from "./icons";
+import { stepFocus } from "./sheet";
 
 /** How many items of a growing list, such as speakers or questions, a card shows inside a message row. */
 const rowItems = 5;
@@ -119,8 +120,12 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
           ))}
         </div>
       )}
-      {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: both roles take a label */}
-      <div role={items[0]?.mark === "radio" ? "radiogroup" : "group"} aria-label={card.title || card.kind}>
+      {/* biome-ignore lint/a11y: both roles take a label, and the keys come from the options inside */}
+      <div
+        role={items[0]?.mark === "radio" ? "radiogroup" : "group"}
+        aria-label={card.title || card.kind}
+        onKeyDown={stepOptions}
+      >
         {shown.map((item) => (
           <div key={item.id}>
             {item.heading && <small class="heading">{item.heading}</small>}
@@ -288,4 +293,13 @@ export function Countdown({ ends, stops }: { ends: number; stops?: boolean }) {
       {`${left < 0 ? "+" : ""}${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`}
     </b>
   );
+}
+
+/** Up and down move the focus among the options of a vote, without choosing one. */
+function stepOptions(event: KeyboardEvent) {
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (!step || !(event.target as Element).matches("[aria-checked]")) return;
+  event.preventDefault();
+  event.stopPropagation();
+  stepFocus((event.currentTarget as Element).querySelectorAll("[aria-checked]"), step);
 }
