@@ -42,7 +42,7 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 	}
 	at := indexByName(t.Roll)
 	for i, e := range t.Roll {
-		if e.Proxy == "" || mutant == giverVotesToo {
+		if e.Proxy == "" {
 			b.casts[e.Key] = append(b.casts[e.Key], i)
 		}
 	}
@@ -63,12 +63,7 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 }
 
 // topicOf keeps the counter of each ballot separate, so that a vote for one entry never replaces a vote for another.
-func (b *ballotBox) topicOf(m *Move) string {
-	if mutant == oneCounterForProxies {
-		return ""
-	}
-	return m.Details.For
-}
+func (b *ballotBox) topicOf(m *Move) string { return m.Details.For }
 
 // entryOf returns the index of the entry for which a person votes with the given Details.For.
 func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, error) {
@@ -98,9 +93,7 @@ func (b *ballotBox) play(m *Played) error {
 	if err != nil {
 		return err
 	}
-	if mutant != keepsReplacedBallot {
-		b.count(entry, -1)
-	}
+	b.count(entry, -1)
 	set(b.journal, &b.ballots[entry], choices)
 	b.count(entry, 1)
 	return nil
@@ -120,7 +113,7 @@ func (b *ballotBox) choicesOf(m *Move) ([]int, error) {
 		return []int{len(b.counts)}, nil
 	case len(m.Choices) > b.seats && b.seats == 1:
 		return nil, errOnlyOne
-	case len(m.Choices) > b.seats && mutant != tooManyTicks:
+	case len(m.Choices) > b.seats:
 		return nil, chat.Errorf(chat.CodeInvalid, "The ballot has %d ticks, but there are only %d seats.", len(m.Choices), b.seats)
 	}
 	return m.Choices, checkNumbers(m.Choices, numbered)

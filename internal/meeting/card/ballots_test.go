@@ -197,18 +197,3 @@ func TestEveryBallotOfTheRollCountsOnceWhateverWasSeenTentatively(t *testing.T) 
 		}
 	}
 }
-
-func TestTheRecountDetectsEachMutant(t *testing.T) {
-	defer func() { mutant = "" }()
-	for _, mutant = range []string{
-		giverVotesToo, oneCounterForProxies, keepsReplacedBallot, ignoresWeights, tooManyTicks, electsAllTied, keepsAttestations, anybodyVoids,
-	} {
-		seed := uint64(0)
-		for seed < recounts && recount(t, seed) == "" {
-			seed++
-		}
-		if seed == recounts {
-			t.Errorf("not detected: %s", mutant)
-		}
-	}
-}

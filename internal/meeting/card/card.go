@@ -182,7 +182,7 @@ func (b *Board) topicOf(by ordering.PersonKey, m *Move) topic {
 // moves still tell whether it is open.
 func (b *Board) void(m *Played) error {
 	switch {
-	case !m.chair && mutant != anybodyVoids:
+	case !m.chair:
 		return errNotChair
 	case b.voided != nil:
 		return chat.Errorf(chat.CodeExpired, "This vote is void already.")

@@ -62,7 +62,7 @@ func elect(votes []chat.Weight, seats int) (elected, tied []int) {
 		}
 		switch {
 		case own == 0 || ahead >= seats:
-		case ahead+level <= seats || mutant == electsAllTied:
+		case ahead+level <= seats:
 			elected = append(elected, i+1)
 		default:
 			tied = append(tied, i+1)

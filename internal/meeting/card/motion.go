@@ -43,8 +43,6 @@ func (m motion) show(c *chat.Card, to *Reader) {
 	case !c.Closed:
 	case !m.hasQuorum():
 		c.Verdict = chat.NoQuorum
-	case mutant == ignoresWeights:
-		c.Verdict = verdictOf(m.Majority, int64(m.counts[0]), int64(m.counts[1]), int64(len(m.Roll)))
 	default:
 		c.Verdict = verdictOf(m.Majority, int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1]), int64(m.summary.Total))
 	}

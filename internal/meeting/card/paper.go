@@ -82,11 +82,7 @@ func (b *ballotBox) tally(m *Played) error {
 	}
 	set(b.journal, &b.weights, m.Details.Totals)
 	set(b.journal, &b.cast, cast)
-	next := paperCount{entered: true}
-	if mutant == keepsAttestations {
-		next.confirmed = b.paper.confirmed
-	}
-	set(b.journal, &b.paper, next)
+	set(b.journal, &b.paper, paperCount{entered: true})
 	return nil
 }
 

@@ -1,0 +1,49 @@
+package card
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// mutants are deliberate bugs in the rules. Each replaces a piece of the source, so the program itself has no hooks for them.
+var mutants = []struct{ bug, file, right, wrong string }{
+	{"C10: an entry that gave a proxy can vote itself", "ballots.go", `if e.Proxy == "" {`, `if true {`},
+	{"C10: the ballots of one person share a counter", "ballots.go", `string { return m.Details.For }`, `string { return "" }`},
+	{"C10: a replaced ballot still counts", "ballots.go", "b.count(entry, -1)", ""},
+	{"C10: a rolled back ballot stays", "ballots.go", "set(b.journal, &b.ballots[entry], choices)", "b.ballots[entry] = choices"},
+	{"C11: a majority counts heads", "motion.go", "int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1])", "int64(m.counts[0]), int64(m.counts[1])"},
+	{"C12: a ballot may have too many ticks", "ballots.go", "case len(m.Choices) > b.seats:", "case false:"},
+	{"C12: all who tie for the last seat are elected", "election.go", "case ahead+level <= seats:", "case level > 0:"},
+	{"C13: a confirmation outlasts a change of the totals", "paper.go", "paperCount{entered: true}", "paperCount{true, b.paper.confirmed}"},
+	{"C14: anybody can void a vote", "card.go", "case !m.chair:", "case false:"},
+}
+
+func TestTheRecountDetectsEachMutant(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles the package once for each mutant")
+	}
+	for _, m := range mutants {
+		t.Run(m.bug, func(t *testing.T) {
+			source, err := os.ReadFile(m.file)
+			if err != nil || strings.Count(string(source), m.right) != 1 {
+				t.Fatalf("%s does not have %q exactly once: %v", m.file, m.right, err)
+			}
+			dir := t.TempDir()
+			mutated, overlay := filepath.Join(dir, m.file), filepath.Join(dir, "overlay.json")
+			replace, _ := json.Marshal(map[string]any{"Replace": map[string]string{m.file: mutated}})
+			for name, content := range map[string]string{mutated: strings.Replace(string(source), m.right, m.wrong, 1), overlay: string(replace)} {
+				if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+					t.Fatal(err)
+				}
+			}
+			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "^TestEveryBallotOfTheRollCountsOnce", ".").CombinedOutput()
+			if !strings.Contains(string(out), "and the referee") {
+				t.Errorf("not detected:\n%s", out)
+			}
+		})
+	}
+}
