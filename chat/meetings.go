@@ -1,5 +1,7 @@
 package chat
 
+import "cmp"
+
 // This file has the cards of a formal meeting: the voter roll, the agenda, motions and elections.
 
 // The card types of a formal meeting.
@@ -67,13 +69,21 @@ type Roll struct {
 	Holder     string      // the entry that votes for the viewer, if the viewer has given a proxy
 }
 
+// Eligible returns the weight that takes part in a vote: that of the attending entries, or of all if the chair has marked
+// nobody as present.
+func (r *Roll) Eligible() Weight { return cmp.Or(r.Attending, r.Total) }
+
+// Turnout returns the weight that is measured against the quorum in a vote in which cast has been cast: the attendance, or
+// else cast if the chair has marked nobody as present.
+func (r *Roll) Turnout(cast Weight) Weight { return cmp.Or(r.Attending, cast) }
+
 // Tally is the state of a motion or an election beyond that of a poll. The card's Items are its options. Those of an
 // election are the candidates, followed by an item for abstentions.
 type Tally struct {
 	Cast    Weight   // of all ballots, including abstentions
 	Ballots []Ballot // the ballots that the viewer casts: their own first, and then their proxies
 	Amends  string   // for an amendment, the title of its motion
-	Amended []string // the titles of the amendments that were carried before this motion was opened
+	Amended []string // the title and wording of each amendment that was carried before this motion was opened
 
 	// Elected and Tied hold the numbers of candidates, counting from 1, once an election is closed. The tied candidates
 	// compete for the seats that the elected ones leave.

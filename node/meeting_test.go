@@ -96,10 +96,10 @@ func TestARollOutlastsManyPolls(t *testing.T) {
 
 func TestAnAmendmentIsDecidedBeforeItsMotionAndAVoidVoteIsRepeated(t *testing.T) {
 	ana, bob, _ := meeting(t)
-	agenda := ana.openCard(chat.CardSpec{Type: chat.CardAgenda, Title: "Assembly", Options: []string{"Welcome", "Building"}})
+	agenda := ana.openCard(chat.CardSpec{Type: chat.CardAgenda, Title: "Assembly", Options: []string{"1. Welcome", "2) Building"}})
 	ana.moves(agenda, chat.Move{Do: chat.DoAdd, Item: "2", Text: "Mend the roof\nFor at most 9,000."}, chat.Move{Do: chat.DoBegin})
 	motion := chat.CardSpec{Type: chat.CardMotion, Draft: ana.card(agenda).Items[2].ID}
-	ana.moves(agenda, chat.Move{Do: chat.DoAdd, Item: motion.Draft, Text: "Use clay tiles"})
+	ana.moves(agenda, chat.Move{Do: chat.DoAdd, Item: motion.Draft, Text: "Use clay tiles\nNot metal."})
 	amendment := chat.CardSpec{Type: chat.CardMotion, Draft: ana.card(agenda).Items[3].ID}
 	if topic := ana.card(ana.openCard(lunch())).Topic; topic != "1. Welcome" {
 		t.Errorf("a poll belongs to %q", topic)
@@ -118,7 +118,7 @@ func TestAnAmendmentIsDecidedBeforeItsMotionAndAVoidVoteIsRepeated(t *testing.T)
 	ana.vote(again, chat.VoteFor)
 	ana.moves(again, chat.Move{Do: chat.DoClose})
 	c := bob.card(ana.openCard(motion))
-	if c.Title != "Mend the roof" || c.Text != "For at most 9,000." || c.Topic != "2. Building" || !slices.Equal(c.Tally.Amended, []string{"Use clay tiles"}) {
+	if c.Title != "Mend the roof" || c.Text != "For at most 9,000." || c.Topic != "2. Building" || !slices.Equal(c.Tally.Amended, []string{"Use clay tiles: Not metal."}) {
 		t.Errorf("the motion is %+v with %+v", c, c.Tally)
 	}
 	if item := bob.card(agenda).Items[3]; item.Card != again || item.Verdict != chat.Carried {

@@ -12553,7 +12553,7 @@ type Tally struct {
 	Ballots []*Ballot `protobuf:"bytes,2,rep,name=ballots,proto3" json:"ballots,omitempty"`
 	// For an amendment, the title of its motion.
 	Amends string `protobuf:"bytes,3,opt,name=amends,proto3" json:"amends,omitempty"`
-	// The titles of the amendments that were carried before this motion was opened.
+	// The title and wording of each amendment that was carried before this motion was opened.
 	Amended []string `protobuf:"bytes,4,rep,name=amended,proto3" json:"amended,omitempty"`
 	// Once an election is closed: the elected candidates, and those who tie for the remaining seats, numbered from 1.
 	Elected []int64 `protobuf:"varint,5,rep,packed,name=elected,proto3" json:"elected,omitempty"`

@@ -23,7 +23,6 @@ const (
 	BallotMissing   = "Still to cast: {{.Names}}"
 	BallotWeight    = "Weight of your vote: {{.Count}}"
 	BallotGiven     = "{{.Name}} votes for you, with your proxy."
-	BallotGuest     = "You are not on the voter roll. You can talk, but not vote."
 	BallotCast      = "Votes cast: {{.Count}}"
 	BallotCastOf    = "Votes cast: {{.Some}} of {{.All}}"
 	BallotVoid      = "Void this vote…"
@@ -65,4 +64,6 @@ const (
 	MeetChair        = "Chair"
 	MeetSecretary    = "Secretary"
 	MeetConversation = "Include the conversation"
+	BallotGuest      = "You can talk, but not vote. If your name is on the voter roll, ask the chair to mark you as present."
+	BallotBarred     = "You can talk, but not vote on this: when it began, you were not on the voter roll, or not marked as present."
 )

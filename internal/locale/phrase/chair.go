@@ -31,7 +31,6 @@ const (
 	ChairDrop         = "Take off the agenda"
 	ChairDropSure     = "Take “{{.Name}}” off the agenda, with any motions and amendments under it? Results of votes remain."
 	ChairEnd          = "End the meeting"
-	ChairEndSure      = "This closes the agenda for good. Draw up the minutes first, so that they list its items. The voter roll remains."
 )
 
 // Motions and elections.
@@ -86,4 +85,5 @@ const (
 	ChairNeedsWeight = "A weight must be above 0."
 	ChairStrike      = "Take off the roll"
 	ChairStrikeSure  = "{{.Name}} cannot take part in later votes, and the proxies that they hold end."
+	ChairEndSure     = "This closes the agenda for good, with any motions that were not put to the vote. Open votes, lists of speakers and the voter roll stay as they are."
 )

@@ -8,15 +8,15 @@ import (
 	"tertulia/ordering"
 )
 
-// ballotBox is the state that motions and elections share (C10). It holds one ballot for each entry of the roll that the
-// opening has copied, so later changes of the roll do not affect it.
+// ballotBox is the state that motions and elections share (C10). It holds one ballot for each attending entry of the
+// roll that the opening has copied, so later changes of the roll do not affect it.
 type ballotBox struct {
 	*Terms
-	journal *undoLog
-	summary chat.Roll
-	seats   int           // options that one ballot may choose
-	casts   map[Key][]int // for each person, the entries for which they vote, their own first
-	casters []Key         // for each entry, the person who votes for it
+	journal  *undoLog
+	summary  chat.Roll
+	seats    int           // options that one ballot may choose
+	casts    map[Key][]int // for each person, the entries for which they vote, their own first
+	eligible []eligibleEntry
 
 	ballots [][]int // for each entry, its choices; the last option abstains
 	counts  []int   // ballots for each option
@@ -25,6 +25,12 @@ type ballotBox struct {
 	cast    chat.Weight
 
 	paper paperCount
+}
+
+// eligibleEntry is an entry of the roll that has a ballot.
+type eligibleEntry struct {
+	index  int
+	caster Key // the person who casts the ballot; zero if that entry has no device
 }
 
 // newBallotBox validates the roll and the tellers of a vote with a number of options, including the abstention.
@@ -42,21 +48,20 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 	}
 	at := indexByName(t.Roll)
 	for i, e := range t.Roll {
-		if e.Proxy == "" {
-			b.casts[e.Key] = append(b.casts[e.Key], i)
-		}
-	}
-	for i, e := range t.Roll {
+		caster := e
 		if e.Proxy != "" {
-			holder := t.Roll[at[e.Proxy]].Key
-			b.casts[holder] = append(b.casts[holder], i)
+			caster = t.Roll[at[e.Proxy]]
 		}
-	}
-	delete(b.casts, Key{})
-	b.casters = make([]Key, len(t.Roll))
-	for key, entries := range b.casts {
-		for _, i := range entries {
-			b.casters[i] = key
+		if !caster.Present && summary.Attending > 0 {
+			continue
+		}
+		b.eligible = append(b.eligible, eligibleEntry{i, caster.Key})
+		switch {
+		case caster.Key == Key{}:
+		case e.Proxy == "":
+			b.casts[caster.Key] = slices.Insert(b.casts[caster.Key], 0, i)
+		default:
+			b.casts[caster.Key] = append(b.casts[caster.Key], i)
 		}
 	}
 	return b, checkTellers(t.Tellers)
@@ -132,8 +137,7 @@ func (b *ballotBox) count(entry, sign int) {
 	}
 }
 
-// hasQuorum reports whether the ballots, including abstentions, reach the quorum.
-func (b *ballotBox) hasQuorum() bool { return b.cast >= b.summary.Quorum }
+func (b *ballotBox) hasQuorum() bool { return b.summary.Turnout(b.cast) >= b.summary.Quorum }
 
 // showOptions fills in the state of the vote. options are the texts of all options, including the abstention.
 func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
@@ -142,7 +146,7 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 		summary.Entries = to.Shown(b.Roll)
 	}
 	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended}
-	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.Roll), len(own) == 0 || len(b.Tellers) > 0
+	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || len(b.Tellers) > 0
 	counted := c.Closed || !b.HideCounts || len(b.Tellers) > 0
 	for i, text := range options {
 		item := chat.CardItem{ID: strconv.Itoa(i + 1), Text: text}
@@ -176,13 +180,14 @@ func (b *ballotBox) ballotOf(entry int) chat.Ballot {
 // showNames lists the entries that have not voted and, if choices is set, those that chose each option. Each has the name of
 // the entry, and the id of the person who votes for it.
 func (b *ballotBox) showNames(c *chat.Card, to *Reader, choices bool) {
-	for i, e := range b.Roll {
+	for _, e := range b.eligible {
+		i := e.index
 		missing := len(b.ballots[i]) == 0
 		if missing && len(c.Missing) == chat.MaxNamed && !to.Names || !missing && !choices {
 			continue
 		}
-		person := chat.Person{Name: e.Name} // names on a roll are unique, so they need no tag
-		if key := b.casters[i]; key != (Key{}) {
+		person := chat.Person{Name: b.Roll[i].Name} // names on a roll are unique, so they need no tag
+		if key := e.caster; key != (Key{}) {
 			person.ID = Voter{Key: ordering.PersonKey(key)}.ID()
 		}
 		if missing {
@@ -204,7 +209,7 @@ func ballotTable(c *chat.Card, say Translator, result func(option int) string) [
 		}
 		rows = append(rows, []string{c.Title, item.Text, pick(c.Closed || !c.HideCounts, WeightIn(item.Weight, c.Language), ""), namesCell(item.People), outcome})
 	}
-	absent := WeightIn(c.Roll.Total-c.Tally.Cast, c.Language)
+	absent := WeightIn(c.Roll.Eligible()-c.Tally.Cast, c.Language)
 	if c.Listed > 0 {
 		rows = append(rows, []string{c.Title, say("Did not vote", "Não votaram"), absent, namesCell(c.Missing), ""})
 	}

@@ -26,8 +26,10 @@ const people = 7 // person 0 is the chair, and the last person is a guest
 
 func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
 	t, of := Terms{Quorum: []string{"", "2", ">50%"}[r.IntN(3)]}, chat.CardMotion
+	attendance := r.IntN(2) == 0
 	for i := range people - 1 {
 		e := entry(i, chat.Weight(1+r.IntN(3)))
+		e.Present = attendance && r.IntN(4) > 0
 		if i > 2 && r.IntN(2) == 0 {
 			e.Proxy = person(r.IntN(2)).Name
 		}
@@ -42,6 +44,19 @@ func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
 		t.Tellers = []Voter{person(1), person(2)}
 	}
 	return of, t
+}
+
+func (ref *referee) attends(e Entry) bool {
+	return slices.ContainsFunc(ref.terms.Roll, func(x Entry) bool { return x.Name == cmp.Or(e.Proxy, e.Name) && x.Present })
+}
+
+func (ref *referee) attending() (sum chat.Weight) {
+	for _, e := range ref.terms.Roll {
+		if ref.attends(e) {
+			sum += e.Weight
+		}
+	}
+	return sum
 }
 
 func (ref *referee) options() int { return cmp.Or(len(ref.terms.Items), 2) + 1 }
@@ -79,7 +94,7 @@ func (ref *referee) play(by int, m Move) {
 	case ref.closed:
 	case m.Do == chat.DoClose:
 		ref.closed = by == 0 && len(ref.confirmed) == len(ref.terms.Tellers)
-	case m.Do == chat.DoTally && by == 0:
+	case m.Do == chat.DoTally && by == 0 && (ref.attending() == 0 || ref.attending() >= 4*chat.OneVote):
 		ref.totals, ref.confirmed = m.Details.Totals, map[int]bool{}
 	case m.Do == chat.DoAttest && by > 0 && slices.Equal(m.Details.Totals, ref.totals):
 		ref.confirmed[by] = true
@@ -93,7 +108,9 @@ func (ref *referee) vote(by int, m Move) {
 	if m.Details.For != "" {
 		name, holder = m.Details.For, name
 	}
-	entitled := slices.ContainsFunc(ref.terms.Roll, func(e Entry) bool { return e.Name == name && e.Proxy == holder })
+	entitled := slices.ContainsFunc(ref.terms.Roll, func(e Entry) bool {
+		return e.Name == name && e.Proxy == holder && (ref.attends(e) || ref.attending() == 0)
+	})
 	inRange := !slices.ContainsFunc(m.Choices, func(c int) bool { return c > cmp.Or(len(ref.terms.Items), 3) })
 	if !entitled || !inRange || len(m.Choices) > max(ref.terms.Seats, 1) || m.Details.Abstain && len(m.Choices) > 0 || m.Counter < ref.counters[name] {
 		return
@@ -124,6 +141,9 @@ func (ref *referee) outcome() outcome {
 	}
 	if ref.totals != nil {
 		o.Weights, cast = ref.totals, 4*chat.OneVote
+	}
+	if ref.attending() > 0 {
+		cast = ref.attending()
 	}
 	yes, no := o.Weights[0], o.Weights[1]
 	switch {

@@ -11,7 +11,9 @@ import (
 
 // mutants are deliberate bugs in the rules. Each replaces a piece of the source, so the program itself has no hooks for them.
 var mutants = []struct{ bug, file, right, wrong string }{
-	{"C10: an entry that gave a proxy can vote itself", "ballots.go", `if e.Proxy == "" {`, `if true {`},
+	{"C10: an entry that gave a proxy can vote itself", "ballots.go", `caster = t.Roll[at[e.Proxy]]`, `b.casts[e.Key], caster = append(b.casts[e.Key], i), t.Roll[at[e.Proxy]]`},
+	{"C10: an absent entry can vote", "ballots.go", "!caster.Present && summary.Attending > 0", "false"},
+	{"C10: the quorum ignores the attendance", "ballots.go", "b.summary.Turnout(b.cast)", "b.cast"},
 	{"C10: the ballots of one person share a counter", "ballots.go", `string { return m.Details.For }`, `string { return "" }`},
 	{"C10: a replaced ballot still counts", "ballots.go", "b.count(entry, -1)", ""},
 	{"C10: a rolled back ballot stays", "ballots.go", "set(b.journal, &b.ballots[entry], choices)", "b.ballots[entry] = choices"},

@@ -41,7 +41,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	if len(d.Totals) != len(b.weights) {
 		return 0, chat.Errorf(chat.CodeInvalid, "A count has %d totals: one for each option, with the abstentions last.", len(b.weights))
 	}
-	limit := b.summary.Total
+	limit := b.summary.Eligible()
 	if len(b.Roll) == 0 {
 		limit = chat.MaxWeight
 	}
@@ -69,7 +69,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	return max(d.Cast, least), nil
 }
 
-var errOverRoll = chat.Errorf(chat.CodeInvalid, "The count has more votes than the roll.")
+var errOverRoll = chat.Errorf(chat.CodeInvalid, "The count has more votes than could have been cast.").WithHint("The list was fixed when the vote began.")
 
 // tally replaces the totals. The tellers must confirm them again.
 func (b *ballotBox) tally(m *Played) error {

@@ -25,20 +25,19 @@ func init() {
 type roll struct {
 	journal *undoLog
 	entries []Entry
-	quorum  string
+	summary chat.Roll
 }
 
 func newRoll(o *Opening, j *undoLog) (rules, error) {
-	r := &roll{journal: j, entries: o.Terms.Roll, quorum: o.Terms.Quorum}
-	_, err := SummaryOf(r.entries, r.quorum)
-	return r, err
+	summary, err := SummaryOf(o.Terms.Roll, o.Terms.Quorum)
+	return &roll{journal: j, entries: o.Terms.Roll, summary: summary}, err
 }
 
 func (r *roll) play(m *Played) error {
 	if !m.chair {
 		return errNotChair
 	}
-	entries, quorum := r.entries, r.quorum
+	entries, quorum := r.entries, r.summary.QuorumRule
 	//exhaustive:ignore
 	switch m.Do {
 	case chat.DoEnrol:
@@ -55,11 +54,12 @@ func (r *roll) play(m *Played) error {
 	default:
 		return errNoSuchMove
 	}
-	if _, err := SummaryOf(entries, quorum); err != nil {
+	summary, err := SummaryOf(entries, quorum)
+	if err != nil {
 		return err
 	}
 	set(r.journal, &r.entries, entries)
-	set(r.journal, &r.quorum, quorum)
+	set(r.journal, &r.summary, summary)
 	return nil
 }
 
@@ -163,7 +163,7 @@ func (to *Reader) holder(entries []Entry) string {
 }
 
 func (r *roll) show(c *chat.Card, to *Reader) {
-	sum, _ := SummaryOf(r.entries, r.quorum) // every move has checked the roll
+	sum := r.summary
 	if sum.Holder = to.holder(r.entries); to.Names || len(r.entries) <= chat.MaxNamed {
 		sum.Entries = to.Shown(r.entries)
 	}
@@ -175,7 +175,7 @@ func (r *roll) show(c *chat.Card, to *Reader) {
 // the entries.
 func (b *Board) Roll() (entries []Entry, quorum string) {
 	if r, ok := b.rules.(*roll); ok {
-		return r.entries, r.quorum
+		return r.entries, r.summary.QuorumRule
 	}
 	return nil, ""
 }

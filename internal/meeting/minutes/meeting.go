@@ -213,7 +213,7 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	latecomers := slices.Concat(late.uncounted, late.changed)
 	list = append(list, block{shape: paragraph, text: sentences(
 		when(c.Seats > 0, fmt.Sprintf(x.seats, c.Seats)),
-		fmt.Sprintf(x.cast, m.weight(t.Cast)+when(c.Listed > 0, fmt.Sprintf(x.of, m.weight(c.Roll.Total)))),
+		fmt.Sprintf(x.cast, m.weight(t.Cast)+when(c.Listed > 0, fmt.Sprintf(x.of, m.weight(c.Roll.Eligible())))),
 		when(c.Roll.Quorum > 0, fmt.Sprintf(x.quorum, m.quorum(c.Roll))),
 		when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority])),
 		state,
@@ -268,7 +268,7 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: voters(item.People)})
 	}
 	if len(c.Missing) > 0 {
-		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Total - c.Tally.Cast), note: voters(c.Missing)})
+		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Eligible() - c.Tally.Cast), note: voters(c.Missing)})
 	}
 	return rows
 }

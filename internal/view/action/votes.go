@@ -82,7 +82,7 @@ func (m *meeting) finish(c *chat.Card) Action {
 	id := "close " + c.ID
 	return Action{ID: id, Label: m.tr(phrase.PollEnd), Icon: IconTick, Run: func(ctx context.Context, v Values) (Result, error) {
 		closes := m.plays(c, chat.Move{Do: chat.DoClose})
-		if v.Get("sure") != "" || onPaper(c) || c.Listed > 0 && c.Voted == c.Listed || m.attendeesVoted(c) {
+		if v.Get("sure") != "" || onPaper(c) || c.Listed > 0 && c.Voted == c.Listed {
 			return closes(ctx, nil)
 		}
 		// The question's button has the same ID, so that it still works after the last vote has arrived.
@@ -90,21 +90,11 @@ func (m *meeting) finish(c *chat.Card) Action {
 			Title: m.tr(phrase.PollEnd), Text: m.progress(c) + ". " + m.tr(phrase.CardEndSure), Fields: []Field{{ID: "sure", Kind: Hidden, Value: Checked}},
 			Submit: Action{ID: id, Label: m.tr(phrase.PollEnd), Danger: true, Run: closes},
 		}
-		if c.Tally != nil && c.Tally.Cast < c.Roll.Quorum {
-			question.Text = m.tr(phrase.MeetNoQuorum, locale.Args{"Some": m.weight(c.Tally.Cast), "All": cardview.QuorumText(m.Lang, c.Roll)}) + " " + question.Text
+		if c.Tally != nil && c.Roll.Turnout(c.Tally.Cast) < c.Roll.Quorum {
+			question.Text = m.tr(phrase.MeetNoQuorum, locale.Args{"Some": m.weight(c.Roll.Turnout(c.Tally.Cast)), "All": cardview.QuorumText(m.Lang, c.Roll)}) + " " + question.Text
 		}
 		return Result{Dialog: question}, nil
 	}}
-}
-
-// attendeesVoted reports whether c has its quorum, and no entry that attends now is among those that have not voted.
-func (m *meeting) attendeesVoted(c *chat.Card) bool {
-	if c.Tally == nil || m.roll == nil || m.roll.Roll.Attending == 0 || c.Tally.Cast < max(c.Roll.Quorum, m.roll.Roll.Attending) {
-		return false
-	}
-	return !slices.ContainsFunc(m.roll.Roll.Entries, func(e chat.RollEntry) bool {
-		return (e.Present || e.Proxy != "") && slices.ContainsFunc(c.Missing, func(p chat.Person) bool { return p.Name == e.Name })
-	})
 }
 
 // voteForm returns an action that opens a vote. Its form has the given fields, and then those that all votes share. earlier is

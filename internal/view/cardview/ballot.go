@@ -21,7 +21,7 @@ func init() {
 		Icon: "M9 16.2 4.8 12l-1.4 1.4L9 19 21 7l-1.4-1.4z",
 	}
 	TypeSpecs[chat.CardElection] = TypeSpec{
-		draw: drawElection, Noun: "election", How: "/vote 1,3 or /vote abstain", Numbered: true,
+		draw: drawElection, Noun: "election", How: "/vote NUMBERS or /vote abstain", Numbered: true,
 		Icon: "M7 3h10v10H7z M3 13h2v2h14v-2h2v8H3z",
 	}
 }
@@ -81,6 +81,9 @@ func drawMotion(v *View, c *chat.Card, r Reader, open bool) {
 func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 	v.Kind, v.Seats = join(r.tr(phrase.CardElection), r.count(phrase.PluralSeats, c.Seats)), c.Seats
 	drawTally(v, c, r, open)
+	if !c.Closed && !onPaper(c) && !c.HideNames { // the card shows no names, so it could be taken for a secret ballot
+		v.Notes = append(v.Notes, r.tr(phrase.PollNotSecret))
+	}
 	if !c.Closed || c.Verdict != "" {
 		return
 	}
@@ -169,11 +172,11 @@ func totalsNote(c *chat.Card, r Reader) string {
 	if counted && (paper || c.Roll.Weighted) {
 		cast = r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(c.Tally.Cast)})
 		if c.Roll.Total > 0 {
-			cast = r.tr(phrase.BallotCastOf, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Total)})
+			cast = r.tr(phrase.BallotCastOf, locale.Args{"Some": r.weight(c.Tally.Cast), "All": r.weight(c.Roll.Eligible())})
 		}
 	}
 	if counted {
-		quorum = r.quorum(c.Roll, c.Tally.Cast)
+		quorum = r.quorum(c.Roll, c.Roll.Turnout(c.Tally.Cast))
 	}
 	return join(cast, quorum)
 }
@@ -200,12 +203,13 @@ func QuorumText(lang locale.Language, roll *chat.Roll) string {
 	return r.weight(roll.Quorum)
 }
 
-// voteless explains why the reader casts no ballot under a roll.
-func (r Reader) voteless(roll *chat.Roll) string {
+// voteless explains why the reader casts no ballot under a roll. Unless the reader has given a proxy, that is the
+// phrase otherwise.
+func (r Reader) voteless(roll *chat.Roll, otherwise string) string {
 	if roll.Holder != "" {
 		return r.tr(phrase.BallotGiven, locale.Args{"Name": markup.VisibleLine(roll.Holder)})
 	}
-	return r.tr(phrase.BallotGuest)
+	return r.tr(otherwise)
 }
 
 func (r Reader) weight(w chat.Weight) string { return card.WeightIn(w, string(r.Lang)) }
@@ -216,7 +220,7 @@ func isCast(b chat.Ballot) bool { return b.Abstained || len(b.Choices) > 0 }
 func drawBallots(v *View, c *chat.Card, r Reader, votes bool) {
 	own := c.Tally.Ballots
 	if c.Barred && r.Plays && !c.Closed {
-		v.Warning = r.voteless(c.Roll)
+		v.Warning = r.voteless(c.Roll, phrase.BallotBarred)
 	}
 	v.Due = votes && slices.ContainsFunc(own, func(b chat.Ballot) bool { return !isCast(b) })
 	if len(own) == 1 && own[0].For == "" {

@@ -13,8 +13,8 @@ func closeQuestion(c *chat.Card, r Reader) string {
 	if c.Voted < c.Listed && !onPaper(c) {
 		question = r.tr(phrase.MeetNotVoted, locale.Args{"Some": r.number(c.Listed - c.Voted), "All": r.number(c.Listed)}) + " " + question
 	}
-	if c.Tally != nil && c.Tally.Cast < c.Roll.Quorum {
-		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.weight(c.Tally.Cast), "All": QuorumText(r.Lang, c.Roll)}) + " " + question
+	if c.Tally != nil && c.Roll.Turnout(c.Tally.Cast) < c.Roll.Quorum {
+		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.weight(c.Roll.Turnout(c.Tally.Cast)), "All": QuorumText(r.Lang, c.Roll)}) + " " + question
 	} else if c.Voted < c.Quorum {
 		question = r.tr(phrase.MeetNoQuorum, locale.Args{"Some": r.number(c.Voted), "All": r.number(c.Quorum)}) + " " + question
 	}

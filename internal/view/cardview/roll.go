@@ -37,7 +37,7 @@ func drawRoll(v *View, c *chat.Card, r Reader, open bool) {
 	}
 	drawUnofficial(v, c, r)
 	if open && (c.Barred || roll.Holder != "") && !c.Unofficial {
-		v.Notes = append(v.Notes, r.voteless(roll))
+		v.Notes = append(v.Notes, r.voteless(roll, phrase.BallotGuest))
 	}
 	if open && r.chairs(c) {
 		v.Actions = []Action{{Label: r.tr(phrase.Edit), Needs: NeedsDialog}}

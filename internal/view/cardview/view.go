@@ -153,6 +153,9 @@ func Of(c *chat.Card, r Reader) *View {
 	}
 	open := r.Plays && !c.Closed
 	draw(v, c, r, open)
+	if v.Kind == v.Title { // such as an agenda that is called "Agenda"
+		v.Kind = ""
+	}
 	switch {
 	case c.Abandoned && c.Type != chat.CardMinutes: // minutes do not have to be closed
 		drawAbandoned(v, c, r)

@@ -64,6 +64,7 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 		err = editor.enrol(spec.Entries)
 		o.Terms.Roll = editor.entries
 	case chat.CardAgenda:
+		o.Terms.Items = withoutNumbers(o.Terms.Items)
 	case chat.CardMinutes:
 		err = m.completeMinutes(o, &spec)
 	case chat.CardMotion, chat.CardElection:

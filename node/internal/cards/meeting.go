@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tertulia/chat"
@@ -134,7 +135,9 @@ func (m *meeting) takeDraft(o *card.Opening, id string) error {
 		case !decided(amendment):
 			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", title(amendment)).WithHint("Put it to the vote, or take it off the agenda.")
 		case amendment.Verdict == chat.Carried:
-			o.Terms.Amended = append(o.Terms.Amended, title(amendment))
+			// The wording is included, because the text of the motion may still have what the amendment replaces.
+			name, wording := card.SplitMotion(amendment.Text)
+			o.Terms.Amended = append(o.Terms.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
 		}
 	}
 	return nil
@@ -199,6 +202,18 @@ func (m *meeting) completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
 		}
 	}
 	return nil
+}
+
+// withoutNumbers removes the numbers from agenda items that are numbered 1, 2, 3 and so on, because every screen numbers them.
+func withoutNumbers(items []string) []string {
+	bare := make([]string, len(items))
+	for i, item := range items {
+		number, text, _ := strings.Cut(item, " ")
+		if bare[i] = strings.TrimSpace(text); strings.TrimRight(number, ".)") != strconv.Itoa(i+1) || len(number) == len(strconv.Itoa(i+1)) || bare[i] == "" {
+			return items
+		}
+	}
+	return bare
 }
 
 // checkFields refuses the settings of a meeting that a type of card would ignore.

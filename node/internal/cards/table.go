@@ -28,6 +28,9 @@ type roomCards struct {
 	// frames caches the newest cards, oldest first, with only their opening and closing moves applied.
 	frames []*board
 	framed uint64 // the edition at which frames was loaded
+	// frameRows are the moves that frames was built from. framesWhole is set if the messages of all their cards were final then.
+	frameRows   []storage.Row
+	framesWhole bool
 
 	overdue map[string]*overdue // keyed by card ID
 }
@@ -167,6 +170,14 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 	if err != nil {
 		return nil, err
 	}
+	same := func(a, b storage.Row) bool {
+		return a.Hash == b.Hash && a.Index == b.Index && a.Line.Text == b.Line.Text
+	}
+	if t.framesWhole && slices.EqualFunc(rows, t.frameRows, same) { // decoding the openings again would be most of the work
+		t.framed = edition
+		return t.frames, nil
+	}
+	whole := true
 	var list []*board
 	byID := map[ordering.EntryID]*board{}
 	for _, row := range slices.Backward(rows) {
@@ -176,7 +187,7 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 		b := byID[*row.Line.ReplyTo]
 		if b == nil {
 			message, err := t.history.Row(ctx, t.room, row.Line.ReplyTo.String())
-			if chat.CodeOf(err) == chat.CodeNotFound {
+			if whole = whole && err == nil && message.Index > 0; chat.CodeOf(err) == chat.CodeNotFound {
 				continue
 			} else if err != nil {
 				return nil, err
@@ -189,6 +200,7 @@ func (t *roomCards) listed(ctx context.Context) ([]*board, error) {
 		}
 	}
 	t.frames, t.framed = slices.DeleteFunc(list, func(b *board) bool { return b.Opening() == nil }), edition
+	t.frameRows, t.framesWhole = rows, whole
 	return t.frames, nil
 }
 

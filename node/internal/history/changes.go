@@ -45,14 +45,30 @@ func (h *History) changesOf(ctx context.Context, r *replica.Room, of *storage.Ro
 	return slices.DeleteFunc(all, func(c storage.Row) bool { return !entrytext.Changes(&c, of) || v.OverrulesPin(&c) })
 }
 
+// maxOpenings is the number of moves whose card types are cached.
+const maxOpenings = 256
+
+// typeOpenedBy returns the type of card that a move opens, or "". The result is cached, because an opening may hold a
+// whole voter roll, and is needed for every page that has the card.
+func (h *History) typeOpenedBy(move *storage.Row) chat.CardType {
+	of, known := h.openings.Get(move.Hash)
+	if !known || move.Line.Text == "" {
+		decoded := card.Decode(move.Line.Text)
+		if of = decoded.Opens(); of != "" {
+			h.openings.Add(move.Hash, of)
+		}
+	}
+	return of
+}
+
 // applyChanges applies all valid changes to m.
 func (h *History) applyChanges(ctx context.Context, r *replica.Room, m *chat.Message, of *storage.Row) {
 	v := r.View()
 	local := make(map[string]bool) // by person id
 	for _, c := range h.changesOf(ctx, r, of) {
 		if c.Kind == ordering.LineMove {
-			if move := card.Decode(c.Line.Text); m.Card == "" && m.Text != "" {
-				m.Card = move.Opens()
+			if m.Card == "" && m.Text != "" {
+				m.Card = h.typeOpenedBy(&c)
 			}
 			continue
 		}

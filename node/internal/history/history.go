@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	lru "github.com/hashicorp/golang-lru/v2"
+
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
 	"tertulia/node/internal/entrytext"
@@ -32,6 +34,7 @@ type History struct {
 	cache  *filecache.Cache
 
 	mentions mentions
+	openings *lru.Cache[ordering.Hash, chat.CardType]
 
 	// Complete, if set, fills in the fields of a chat.Room that other packages own.
 	Complete func(context.Context, ordering.RoomID, *chat.Room)
@@ -42,7 +45,8 @@ type History struct {
 
 // New returns a History for the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache) *History {
-	return &History{host: h, people: p, rooms: rooms, cache: cache}
+	openings, _ := lru.New[ordering.Hash, chat.CardType](maxOpenings) // fails only if the size is not positive
+	return &History{host: h, people: p, rooms: rooms, cache: cache, openings: openings}
 }
 
 // Page returns a page of a room's messages. Tentative messages appear in their predicted order.

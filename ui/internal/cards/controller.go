@@ -43,11 +43,11 @@ type Controller struct {
 	shown *present.Snapshot     // the currently displayed snapshot
 	send  func(chat.Draft) bool // queues a move; false if the queue is full
 
-	ticks   map[string]uint64 // by card ID: bitmask of options checked but not yet submitted
-	ballots map[string]int    // by card ID: index of the ballot on screen
-	panel   *panel            // the cards dialog; nil unless open
-	asked   *question         // the most recent confirmation dialog, or nil
-	wakes   map[int64]bool    // Unix times with a scheduled redraw
+	ticks   map[ballotID]uint64 // bitmask of options checked but not yet submitted
+	ballots map[string]int      // by card ID: index of the ballot on screen
+	panel   *panel              // the cards dialog; nil unless open
+	asked   *question           // the most recent confirmation dialog, or nil
+	wakes   map[int64]bool      // Unix times with a scheduled redraw
 	later   func(time.Duration, func())
 }
 
@@ -55,7 +55,7 @@ type Controller struct {
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool) *Controller {
 	d := &Controller{
 		Host: h, OnRedraw: func() {}, OnOpened: func() {}, Hidden: func() bool { return false },
-		node: node, shown: shown, send: say, ticks: map[string]uint64{}, ballots: map[string]int{}, wakes: map[int64]bool{},
+		node: node, shown: shown, send: say, ticks: map[ballotID]uint64{}, ballots: map[string]int{}, wakes: map[int64]bool{},
 		later: func(wait time.Duration, do func()) { time.AfterFunc(wait, func() { h.Calls.Post(do) }) },
 	}
 	d.cards, _ = node.(chat.Cards)
@@ -66,9 +66,9 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 // Update updates the bar and any open dialogs from the snapshot. It reports whether the bar's visibility
 // changed.
 func (d *Controller) Update() bool {
-	maps.DeleteFunc(d.ticks, func(id string, ticks uint64) bool {
-		v := d.shown.Cards.ByID[id]
-		return v == nil || chosen(v.WithBallot(d.ballots[id])) == ticks
+	maps.DeleteFunc(d.ticks, func(id ballotID, ticks uint64) bool {
+		v := d.shown.Cards.ByID[id.card]
+		return v == nil || chosen(v.WithBallot(id.index)) == ticks
 	})
 	maps.DeleteFunc(d.ballots, func(id string, _ int) bool { return d.shown.Cards.ByID[id] == nil })
 	if d.panel != nil {
@@ -92,7 +92,7 @@ func (d *Controller) LocalState(v *cardview.View) LocalState {
 	if d == nil || v == nil {
 		return LocalState{}
 	}
-	ticks, ok := d.ticks[v.ID]
+	ticks, ok := d.ticks[d.shownBallot(v)]
 	if !ok {
 		ticks = chosen(v.WithBallot(d.ballots[v.ID]))
 	}
@@ -107,7 +107,7 @@ func (d *Controller) Press(v *cardview.View, s *Spot, at fyne.Position) {
 		d.do(v, s.action)
 	case s.tick != 0:
 		if ticks := d.LocalState(v).ticks ^ s.tick; v.Seats == 0 || bits.OnesCount64(ticks) <= v.Seats {
-			d.ticks[v.ID] = ticks
+			d.ticks[d.shownBallot(v)] = ticks
 			d.Redraw()
 		}
 	case s.ballot != 0:
@@ -128,11 +128,18 @@ func (d *Controller) Press(v *cardview.View, s *Spot, at fyne.Position) {
 	}
 }
 
-// showBallot shows another of the user's ballots, and discards the ticks that were not sent.
+// ballotID identifies one of the user's ballots on a card.
+type ballotID struct {
+	card  string
+	index int
+}
+
+func (d *Controller) shownBallot(v *cardview.View) ballotID { return ballotID{v.ID, d.ballots[v.ID]} }
+
+// showBallot shows another of the user's ballots.
 func (d *Controller) showBallot(v *cardview.View, i int) {
 	if d.ballots[v.ID] != i {
 		d.ballots[v.ID] = i
-		delete(d.ticks, v.ID)
 		d.Redraw()
 	}
 }
@@ -151,7 +158,7 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 		move.Move.For = v.Ballots[at].For
 	}
 	if a.Do == chat.DoVote && a.Needs == "" { // abstaining or retracting replaces the ticks
-		delete(d.ticks, v.ID)
+		delete(d.ticks, d.shownBallot(v))
 		defer d.Redraw()
 	}
 	switch a.Needs {

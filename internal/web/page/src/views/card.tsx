@@ -40,8 +40,10 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const { items = [], more = [], ballots, seats } = card;
   // The ballot on screen is at first the next one to cast. It never changes by itself, so a double tap cannot cast another.
   const [at, setAt] = useState(Math.max(ballots?.findIndex((ballot) => !ballot.chosen) ?? 0, 0));
-  /** The ticks of an election that have not been sent. */
-  const [ticks, setTicks] = useState<string[]>();
+  /** The ticks of an election that have not been sent, for each ballot. */
+  const [unsent, setUnsent] = useState<Record<number, string[] | undefined>>({});
+  const ticks = unsent[at];
+  const setTicks = (next?: string[]) => setUnsent({ ...unsent, [at]: next });
   const tabIndex = inRow ? -1 : undefined;
   // In a poll, toggling a checkbox votes immediately, so the action that submits the choices needs no button.
   const vote = card.actions?.find((action) => action.needs === "choices");
@@ -109,10 +111,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
               class={i === at ? "button primary" : "button"}
               aria-pressed={i === at}
               tabIndex={tabIndex}
-              onClick={() => {
-                setAt(i);
-                setTicks(undefined);
-              }}
+              onClick={() => setAt(i)}
             >
               {chosenIn(card, i).length > 0 && "✓ "}
               {label}
