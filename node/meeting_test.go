@@ -84,7 +84,7 @@ func TestARollOutlastsManyPolls(t *testing.T) {
 	kim := ana.visit(passOf(ana.openPhones(), 1, "Kim"))
 	mayVote := func() bool {
 		found := must(ana.Cards(kim.ctx, chat.CardQuery{Room: lobby, IDs: []string{ana.openCard(election)}}))(t)
-		return found[0].Listed == 2 && !found[0].Barred
+		return found[0].Roll.Total == 2*chat.OneVote && !found[0].Barred
 	}
 	if mayVote() {
 		t.Error("joining under a name of the roll gives a vote")

@@ -155,7 +155,7 @@ func (ref *referee) outcome() outcome {
 	case ref.terms.Majority == "":
 		o.Elected, o.Tied = seat(o.Weights[:len(ref.terms.Items)], ref.terms.Seats)
 	case yes > 0 && map[chat.Majority]bool{
-		chat.MajoritySimple: yes > no, chat.MajorityTwoThirds: 3*yes >= 2*(yes+no), chat.MajorityAbsolute: 2*yes > total, chat.MajorityUnanimous: no == 0,
+		chat.MajoritySimple: yes > no, chat.MajorityTwoThirds: 3*yes >= 2*(yes+no), chat.MajorityAbsolute: 2*yes > cmp.Or(ref.attending(), total), chat.MajorityUnanimous: no == 0,
 	}[ref.terms.Majority]:
 		o.Verdict = chat.Carried
 	default:

@@ -44,7 +44,7 @@ func (m motion) show(c *chat.Card, to *Reader) {
 	case !m.hasQuorum():
 		c.Verdict = chat.NoQuorum
 	default:
-		c.Verdict = verdictOf(m.Majority, int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1]), int64(m.summary.Total))
+		c.Verdict = verdictOf(m.Majority, int64(m.weights[chat.VoteFor-1]), int64(m.weights[chat.VoteAgainst-1]), int64(m.summary.Eligible()))
 	}
 }
 
