@@ -110,3 +110,16 @@ type Teller struct {
 	Confirmed bool // the person has confirmed the current totals
 	Own       bool // the person is the viewer
 }
+
+// OnlinePeople returns the people of members who are connected, on a computer or on a phone. Each is listed once.
+func OnlinePeople(members []Member) (online []Person) {
+	listed := map[string]bool{}
+	for _, m := range members {
+		for _, p := range m.People {
+			if !listed[p.ID] && (p.Phone && (p.Here || p.Elsewhere) || !p.Phone && (m.Self || m.State == PeerConnected)) {
+				online, listed[p.ID] = append(online, p), true
+			}
+		}
+	}
+	return online
+}

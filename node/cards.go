@@ -23,12 +23,8 @@ func (n *Node) Minutes(ctx context.Context, room, id string, form chat.MinutesFo
 func (n *Node) onlinePeople(ctx context.Context, room string) map[string]bool {
 	online := map[string]bool{}
 	members, _ := n.Members(ctx, room) // on error, nobody counts as online
-	for _, m := range members {
-		for _, p := range m.People {
-			if p.Phone && (p.Here || p.Elsewhere) || !p.Phone && (m.Self || m.State == chat.PeerConnected) {
-				online[p.ID] = true
-			}
-		}
+	for _, p := range chat.OnlinePeople(members) {
+		online[p.ID] = true
 	}
 	return online
 }

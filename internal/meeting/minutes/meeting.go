@@ -71,20 +71,25 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 	for _, e := range r.Entries {
 		here[e.Name] = e.Present
 	}
-	var present, represented, absent []string
+	attended, alias := m.entriesInVotes()
+	var present, represented, partly, absent []string
 	for _, e := range r.Entries {
 		weight := when(e.Weight != chat.OneVote, fmt.Sprintf(x.votes, m.weight(e.Weight)))
+		as := when(alias[e.Name] != "", fmt.Sprintf(x.as, alias[e.Name]))
 		switch {
 		case e.Proxy == "" && e.Present:
-			present = append(present, annotated(e.Name, weight))
+			present = append(present, annotated(e.Name, as, weight))
 		case here[e.Proxy]:
 			represented = append(represented, annotated(e.Name, weight, fmt.Sprintf(x.by, e.Proxy)))
+		case attended[e.Name]:
+			partly = append(partly, annotated(e.Name, as, weight))
 		default:
 			absent = append(absent, annotated(e.Name, weight))
 		}
 	}
 	add(w.present, present)
 	add(x.represented, represented)
+	add(x.partly, partly)
 	add(x.absent, absent)
 	add(x.guests, m.participants(r.Entries))
 	text := fmt.Sprintf(x.attending, m.weight(r.Attending), m.weight(r.Total))
@@ -92,6 +97,28 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 		text += " " + fmt.Sprintf(cmp.Or(when(r.Attending >= r.Quorum, x.quorate), x.inquorate), m.quorum(r))
 	}
 	return append(list, block{shape: paragraph, text: text})
+}
+
+// entriesInVotes returns the names of the entries that were present at the opening of an official vote, and for each entry
+// the name under which its person wrote, if that differs.
+func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]string) {
+	attended, alias = map[string]bool{}, map[string]string{}
+	written := map[string]card.Voter{}
+	for _, v := range m.Present {
+		written[personOf(v).ID] = v
+	}
+	for _, c := range m.Cards {
+		if c.Roll == nil || c.Unofficial {
+			continue
+		}
+		for _, e := range c.Roll.Entries {
+			attended[e.Name] = attended[e.Name] || e.Present
+			if v := written[e.Person.ID]; v.Name != "" && folded(v.Name) != folded(e.Name) {
+				alias[e.Name] = m.displayName(v)
+			}
+		}
+	}
+	return attended, alias
 }
 
 // participants returns the names of those who took part and are not among the entries. The entries have no keys, so a

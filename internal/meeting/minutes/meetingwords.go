@@ -11,12 +11,12 @@ type meetingWords struct {
 	day, place, chair, secretary, dateForm string
 	months                                 [12]string
 
-	attendance, represented, absent, guests, by        string
-	attending, quorate, inquorate, votes, unrecorded   string
-	outside, business, notReached, unshown             string
-	motion, amendment, election, void, amends, amended string
-	seats, cast, of, quorum, moreThan, late, voidedBy  string
-	paper, unconfirmed                                 string
+	attendance, represented, partly, as, absent, guests, by string
+	attending, quorate, inquorate, votes, unrecorded        string
+	outside, business, notReached, unshown                  string
+	motion, amendment, election, void, amends, amended      string
+	seats, cast, of, quorum, moreThan, late, voidedBy       string
+	paper, unconfirmed                                      string
 
 	proves                        []string
 	withMessages, withoutMessages string
@@ -30,7 +30,7 @@ var meetingEnglish = meetingWords{
 	day: "Date", place: "Place", chair: "Chair", secretary: "Secretary", dateForm: "%d %s %d",
 	months: [...]string{"January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"},
 
-	attendance: "Attendance", represented: "By proxy", absent: "Absent", guests: "Also took part", by: "by %s",
+	attendance: "Attendance", represented: "By proxy", partly: "Left before the end", as: "as %s", absent: "Absent", guests: "Also took part", by: "by %s",
 	attending: "Votes present or represented: %s of %s.", quorate: "The quorum of %s was met.", inquorate: "The quorum of %s was not met.",
 	votes: "%s votes", unrecorded: "No attendance was recorded on the roll.",
 	outside: "Outside the agenda", business: "Votes and lists", notReached: "not taken up",
@@ -55,7 +55,7 @@ var meetingPortuguese = meetingWords{
 	day: "Data", place: "Local", chair: "Presidência", secretary: "Secretaria", dateForm: "%d de %s de %d",
 	months: [...]string{"janeiro", "fevereiro", "março", "abril", "maio", "junho", "julho", "agosto", "setembro", "outubro", "novembro", "dezembro"},
 
-	attendance: "Presença", represented: "Por procuração", absent: "Ausentes", guests: "Demais presentes", by: "por %s",
+	attendance: "Presença", represented: "Por procuração", partly: "Saíram antes do fim", as: "como %s", absent: "Ausentes", guests: "Demais presentes", by: "por %s",
 	attending: "Votos presentes ou representados: %s de %s.", quorate: "O quórum de %s foi atingido.", inquorate: "O quórum de %s não foi atingido.",
 	votes: "%s votos", unrecorded: "Nenhuma presença foi registrada na lista de votantes.",
 	outside: "Fora da pauta", business: "Votações e listas", notReached: "não tratado",

@@ -130,7 +130,7 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "2845b3dc3001fa9cb471f4baf44aa381f196595f9df9c9074c858c740f050453" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "4be54c3ceafae9295c965f21ed57082de1d46733e35d38a716d25b6062efa899" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -138,7 +138,7 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 func TestMinutesFollowTheAgenda(t *testing.T) {
 	text := cooperative("en").text(t)
 	wantInOrder(t, text,
-		"Place: Community hall", "Chair: Ana Ribeiro", "Secretary: Cid Moreira", "Present (9): Ana Ribeiro, ", "Elias Novak (2.5 votes)", "By proxy (2): Júlia Prado (by Bob Hale)",
+		"Place: Community hall", "Chair: Ana Ribeiro", "Secretary: Cid Moreira", "Present (9): Ana Ribeiro (as Ana), ", "Elias Novak (2.5 votes)", "By proxy (2): Júlia Prado (by Bob Hale)",
 		"Absent (1): Lena Costa", "Also took part (1): Eve\n", "12.5 of 13.5. The quorum of more than 6.75 was met.",
 		"\n2. ANNUAL ACCOUNTS", "Speakers: Dora Lima, Helen Okafor\n", "For: 11.5", "\nCarried\n",
 		"\n3. THE ROOF", "Speakers: Bob, Elias Novak, Fátima Rocha\n", "Amendment · void: Use clay tiles", "Against: 2 (Bob Hale, Dora Lima)", "Voided by Ana.", "\nVoid: The wording had not",
@@ -238,4 +238,10 @@ func TestAChangedWeightProxyOrOutcomeIsFound(t *testing.T) {
 	for old, changed := range map[string]string{"<span>11.5<": "<span>12.5<", "(by Bob Hale)": "(by Gil Santos)", "Elected: Dora Lima": "Elected: Gil Santos", "Mill Lane</span>": "Mill Road</span>"} {
 		faultOf(t, changed, bytes.Replace(saved(t, "v3.en.html"), []byte(old), []byte(changed), 1))
 	}
+}
+
+func TestMinutesNameWhoLeftEarlyAndUnderWhichNameTheyWrote(t *testing.T) {
+	r := cooperative("en")
+	r.terms.Roll[1].Present = false
+	wantInOrder(t, string(pageOf(r.drawUp(t, "Meeting", "en", ana))), "Ana Ribeiro (as Ana)", "Left before the end (1)", "Bob Hale (as Bob)", "Absent")
 }

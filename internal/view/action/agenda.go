@@ -57,7 +57,8 @@ func nextDraft(agenda *chat.Card, id string) *chat.CardItem {
 	return nil
 }
 
-// nextStep puts the next draft of the current item to the vote, or else begins the next item. The minutes follow the last item.
+// nextStep puts the next draft of the current item to the vote, or else begins the next item. The minutes follow the last item,
+// and then the end.
 func (m *meeting) nextStep() Action {
 	if m.agenda == nil {
 		return Action{}
@@ -76,7 +77,11 @@ func (m *meeting) nextStep() Action {
 			items, label = items[1:], phrase.AgendaNext
 		}
 	}
-	if len(items) == 0 {
+	if n := len(m.cards); len(items) == 0 && m.cards[n-1].Type == chat.CardMinutes {
+		end := m.askMove("adjourn", phrase.ChairEnd, m.tr(phrase.ChairEndSure), m.agenda, chat.Move{Do: chat.DoClose})
+		end.Icon, end.Danger = IconTick, false
+		return end
+	} else if len(items) == 0 {
 		return m.minutes("finish")
 	}
 	a := m.move("begin "+items[0].ID, label, IconForward, m.agenda, chat.Move{Do: chat.DoBegin, Item: items[0].ID})

@@ -24,8 +24,9 @@ const recentCards = 10
 type meeting struct {
 	Set
 	room         chat.Room
-	cards        []*chat.Card // oldest first
-	roll, agenda *chat.Card   // nil if the room has none
+	cards        []*chat.Card  // oldest first
+	roll, agenda *chat.Card    // nil if the room has none
+	members      []chat.Member // read only together with the roll
 }
 
 // MayChair reports whether the reader is offered [Set.MeetingMenu] in r.
@@ -53,6 +54,11 @@ func (s Set) load(id string, q chat.CardQuery, build func(*meeting) *Dialog) Act
 		m := &meeting{Set: s, room: r}
 		for i := range cards {
 			m.cards = append(m.cards, &cards[i])
+		}
+		if q.Roll {
+			if m.members, err = s.Node.Members(ctx, r.ID); err != nil {
+				return nil, err
+			}
 		}
 		m.roll, m.agenda = m.newestOpen(chat.CardRoll), m.newestOpen(chat.CardAgenda)
 		if d := build(m); d != nil {

@@ -258,3 +258,11 @@ func TestANumberWithTheOtherDecimalMarkIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestThePanelNamesThoseWhoAreOnlineWithoutABallot(t *testing.T) {
+	c := newChair(t)
+	c.enrols("names", "Ana\nRobert\nCy")
+	c.picks("Present or", "Ana")
+	c.picks("Online, but not", "Bo", "Robert")
+	c.reads(c.picks("Present or"), "2 of 3", "Robert: \n")
+}

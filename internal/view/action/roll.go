@@ -29,7 +29,7 @@ func (m *meeting) attendance() []Action {
 	label, below := m.quorum(m.roll.Roll)
 	list := m.CardMenu(m.room.ID, m.roll.ID)
 	list.ID, list.Label, list.Below, list.Icon = "roll", label, below, IconPeople
-	return []Action{list, m.markOnline(m.roll)}
+	return []Action{list, m.arrivals(), m.markOnline(m.roll)}
 }
 
 // quorum describes the attendance of r, and whether it is enough.

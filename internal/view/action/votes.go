@@ -9,6 +9,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
@@ -41,6 +42,10 @@ func (m *meeting) progress(c *chat.Card) string {
 		return m.tr(text, locale.Args{"Names": markup.VisibleLine(strings.Join(names, ", "))})
 	}
 	switch {
+	case c.Closed && c.State != chat.Final:
+		return joined(m.tr(phrase.CardProvisional), markup.VisibleLine(strings.Join(card.Outcome(c, string(m.Lang)), ". ")))
+	case c.Verdict == chat.NoQuorum:
+		return card.Outcome(c, string(m.Lang))[0]
 	case c.Verdict != "":
 		return m.tr(verdicts[c.Verdict])
 	case c.Closed:

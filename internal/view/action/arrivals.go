@@ -1,0 +1,58 @@
+package action
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/text/markup"
+)
+
+// maxArrivalsNamed is how many people the panel's line about arrivals names.
+const maxArrivalsNamed = 5
+
+// arrivals names the people who are online but have no ballot, because their entry on the roll is not marked as present
+// or is not linked to them. It is offered once the chair has begun to record the attendance.
+func (m *meeting) arrivals() Action {
+	entries := m.roll.Roll.Entries
+	if m.roll.Roll.Attending == 0 {
+		return Action{}
+	}
+	at := make(map[string]*chat.RollEntry, len(entries))
+	vacant := false // an entry could still be linked to somebody
+	for i := range entries {
+		at[entries[i].Person.ID], vacant = &entries[i], vacant || entries[i].Person.ID == ""
+	}
+	d := &Dialog{Title: m.tr(phrase.ChairArrivals), Text: m.tr(phrase.ChairArrivalsAbout)}
+	var names []string
+	for _, p := range chat.OnlinePeople(m.members) {
+		a := Action{ID: p.ID, Label: markup.VisibleLine(p.Called())}
+		switch e := at[p.ID]; {
+		case p.Bot || e == nil && !vacant || e != nil && e.Present:
+			continue
+		case e != nil:
+			a.Run = m.plays(m.roll, chat.Move{Do: chat.DoPresent, Item: e.Name})
+		default:
+			a.Below, a.Load = m.tr(phrase.ChairNoEntry), func(context.Context) (*Dialog, error) { return m.entriesFor(p), nil }
+		}
+		d.Items, names = append(d.Items, a), append(names, a.Label)
+	}
+	if len(names) > maxArrivalsNamed {
+		names = append(names[:maxArrivalsNamed], "…")
+	} else if len(names) == 0 {
+		return Action{}
+	}
+	return Action{ID: "arrivals", Label: d.Title, Below: strings.Join(names, ", "), Icon: IconPeople, Dialog: d}
+}
+
+// entriesFor lists the entries without a device. Choosing one marks it as present, as the person p.
+func (m *meeting) entriesFor(p chat.Person) *Dialog {
+	d := &Dialog{Title: m.tr(phrase.ChairWhichEntry, locale.Args{"Name": markup.VisibleLine(p.Called())})}
+	for _, e := range slices.DeleteFunc(slices.Clone(m.roll.Roll.Entries), func(e chat.RollEntry) bool { return e.Person.ID != "" }) {
+		d.Items = append(d.Items, Action{ID: "as " + e.Name, Label: markup.VisibleLine(e.Name), Run: m.plays(m.roll, chat.Move{Do: chat.DoPresent, Item: e.Name, Text: p.ID})})
+	}
+	return d
+}
