@@ -30,8 +30,11 @@ func ParseWeight(text string) (Weight, error) {
 
 // String returns w as a decimal number of votes, without trailing zeros.
 func (w Weight) String() string {
+	if w%OneVote == 0 { // the common case, which every phone needs for every option
+		return strconv.FormatInt(int64(w/OneVote), 10)
+	}
 	text := fmt.Sprintf("%d.%06d", w/OneVote, max(w%OneVote, -w%OneVote))
-	return strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
+	return strings.TrimRight(text, "0")
 }
 
 // MarshalJSON implements json.Marshaler.

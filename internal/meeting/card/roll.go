@@ -1,7 +1,6 @@
 package card
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -190,5 +189,8 @@ func rollTable(c *chat.Card, say Translator) [][]string {
 
 // WeightIn formats a weight with the decimal mark of a language.
 func WeightIn(w chat.Weight, language string) string {
-	return strings.Replace(fmt.Sprint(w), ".", In(language)(".", ","), 1)
+	if wordsOf(language) == &english {
+		return w.String()
+	}
+	return strings.Replace(w.String(), ".", ",", 1)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"reflect"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 )
@@ -27,10 +28,18 @@ type Cache struct {
 	cards []chat.Card
 	fresh bool
 	shown Shown
+	final map[string]finalView // by the id of the view
 
 	// awaited maps the id of each poll that was not final when last seen to its room. The reader's vote in
 	// such a poll may still turn out to be too late.
 	awaited map[string]string
+}
+
+// finalView is the view of a final card, with what it was drawn from.
+type finalView struct {
+	card   *chat.Card
+	reader Reader // without the time
+	view   *View
 }
 
 // Changed invalidates the cache if c may affect the cards of the current room.
@@ -71,13 +80,29 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 			next.Docked = append(next.Docked, v)
 		}
 	}
+	final, timeless := map[string]finalView{}, r
+	timeless.Now = time.Time{}
+	// draw reuses the view of a final motion or election, because drawing all of them anew delays a result on many phones.
+	draw := func(id string, c *chat.Card, anew func() *View) *View {
+		if c == nil || c.Tally == nil || c.State != chat.Final {
+			return anew()
+		}
+		f := s.final[id]
+		if f.reader != timeless || !reflect.DeepEqual(f.card, c) {
+			f = finalView{c, timeless, anew()}
+		}
+		final[id] = f
+		return f.view
+	}
 	for i := len(s.cards) - 1; i >= 0; i-- {
-		add(warnOfOpenVote(Of(&s.cards[i], r), s.cards[:i], r))
+		c := &s.cards[i]
+		add(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }))
 	}
 	for i := range messages {
-		add(resultOf(&messages[i], r))
+		m := &messages[i]
+		add(draw(m.ID, m.Result, func() *View { return resultOf(m, r) }))
 	}
-	s.shown = next
+	s.shown, s.final = next, final
 	return next, late, nil
 }
 
