@@ -40,7 +40,16 @@ func (s phoneService) OpenPhones(ctx context.Context, req *connect.Request[pb.Op
 	if !o.Mine {
 		o.Room = roomRef(o.Room)
 	}
-	address, err := s.node.OpenPhones(ctx, o)
+	open := s.node.OpenPhones
+	if lasting, ok := s.node.(chat.LastingPhones); ok && req.Msg.GetKeep() {
+		if o != (chat.PhoneOptions{Room: o.Room}) {
+			return nil, chat.Errorf(chat.CodeInvalid, "Only the code of a room can be kept, and it gets no other lifetime.")
+		}
+		open = func(ctx context.Context, o chat.PhoneOptions) (chat.PhoneAddress, error) {
+			return lasting.KeepPhones(ctx, o.Room)
+		}
+	}
+	address, err := open(ctx, o)
 	return connect.NewResponse(&pb.OpenPhonesResponse{Address: schema.PhoneAddress(address)}), err
 }
 

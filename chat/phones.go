@@ -40,6 +40,13 @@ type PhoneOptions struct {
 	Projector bool
 }
 
+// LastingPhones lets the addresses for phones last. A [Node] may implement it.
+type LastingPhones interface {
+	// KeepPhones removes the expiry of the room's addresses, so that the people who use them stay. It returns the
+	// newest address, and creates one if there is none.
+	KeepPhones(ctx context.Context, room string) (PhoneAddress, error)
+}
+
 // PhoneAddress is an address at which a node serves its page.
 type PhoneAddress struct {
 	ID         string   // 12 hex digits

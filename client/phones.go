@@ -21,6 +21,16 @@ func (c *Client) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.Phon
 	return schema.ChatPhoneAddress(resp.GetAddress()), orNoPhones(err)
 }
 
+// KeepPhones removes the expiry of a room's addresses, and returns the newest.
+func (c *Client) KeepPhones(ctx context.Context, room string) (chat.PhoneAddress, error) {
+	resp, err := call(ctx, c.phones.OpenPhones, &pb.OpenPhonesRequest{Room: room, Keep: true})
+	address := schema.ChatPhoneAddress(resp.GetAddress())
+	if err == nil && !address.Expires.IsZero() {
+		return address, chat.Errorf(chat.CodeLater, "This node cannot remove the expiry of a code.").WithHint("Update Tertulia on its computer.")
+	}
+	return address, orNoPhones(err)
+}
+
 // PhoneAddresses lists the valid addresses of the node's web page, oldest first.
 func (c *Client) PhoneAddresses(ctx context.Context) ([]chat.PhoneAddress, error) {
 	resp, err := call(ctx, c.phones.ListPhoneAddresses, &pb.ListPhoneAddressesRequest{})

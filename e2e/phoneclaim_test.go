@@ -94,3 +94,20 @@ func TestAnAdministratorAnswersClaimsAndMergesOnTheirOwnPage(t *testing.T) {
 	admin.taps(button("Menu"), line("Members"), line("Dora 2"), line("Same person as"), choice("radio", "Dora"), openDialog.with(button("Merge")))
 	browser.sees(wording("Ana confirmed that Dora 2 is the same person as Dora"))
 }
+
+func TestALastingGroupKeepsItsCodeAndIsFoundAtTheBareAddress(t *testing.T) {
+	s := newStudy(t)
+	dora := s.hall.joins(s.hall.address, "Dora")
+	s.taps(button("Menu"), item("Invite phones"), button("Keep this code for good"))
+	s.sees(wording("Never expires"))
+	if listed := s.host.command("phones", "list", "--json"); strings.Contains(listed, `"expires"`) || !strings.Contains(listed, "Dora") {
+		t.Errorf("the codes are %s", listed)
+	}
+	if kept := s.host.phoneAddress("lobby", "--keep"); kept.URL != s.hall.address {
+		t.Errorf("%s is kept instead of %s", kept.URL, s.hall.address)
+	}
+	bare, _, _ := strings.Cut(s.hall.address, "#")
+	dora.do("open", bare)
+	dora.taps(named("link", "Return to lobby"))
+	dora.sees(row("Rehearsal is on Thursday"))
+}

@@ -22,6 +22,11 @@ func (n *Node) OpenPhones(ctx context.Context, o chat.PhoneOptions) (chat.PhoneA
 	return n.phones.Open(ctx, o)
 }
 
+// KeepPhones implements chat.LastingPhones.
+func (n *Node) KeepPhones(ctx context.Context, room string) (chat.PhoneAddress, error) {
+	return n.phones.Keep(ctx, room)
+}
+
 // PhoneAddresses lists the valid addresses of this node, oldest first.
 func (n *Node) PhoneAddresses(ctx context.Context) ([]chat.PhoneAddress, error) {
 	return n.phones.Addresses(ctx)

@@ -131,3 +131,20 @@ func TestALocalAddressLetsOneBrowserInForEachCall(t *testing.T) {
 		t.Errorf("the person is %q", in.Name)
 	}
 }
+
+func TestAKeptAddressNoLongerExpires(t *testing.T) {
+	a := hosts(t, "Ana")[0]
+	first := a.openPhones()
+	newest := must(a.OpenPhones(t.Context(), chat.PhoneOptions{Room: lobby, Expires: time.Hour}))(t)
+	wall := must(a.OpenPhones(t.Context(), chat.PhoneOptions{Room: lobby, Projector: true}))(t)
+	wantCode(t, second(a.KeepPhones(a.visit(passOf(first, 1, "Kim")).ctx, lobby)), chat.CodeForbidden)
+	if kept := must(a.KeepPhones(t.Context(), lobby))(t); kept.ID != newest.ID || !kept.Expires.IsZero() {
+		t.Errorf("%+v is kept", kept)
+	}
+	a.stop()
+	for _, address := range must(a.again().PhoneAddresses(t.Context()))(t) {
+		if address.Expires.IsZero() == (address.ID == wall.ID) {
+			t.Errorf("after a restart, %+v", address)
+		}
+	}
+}

@@ -20,6 +20,7 @@ import (
 type ownerNode interface {
 	chat.Node
 	chat.Phones
+	chat.LastingPhones
 	chat.Mailboxes
 
 	Backup(ctx context.Context, w io.Writer) error
@@ -116,6 +117,11 @@ func (v *pageSession) openPhones(c *call, a *answer) error {
 	if err != nil {
 		return err
 	}
+	if c.Yes {
+		if _, err := v.node.KeepPhones(v.ctx, room.ID); err != nil {
+			return err
+		}
+	}
 	address, err := v.phoneAddress(room.ID, c.Key)
 	if err != nil {
 		return err
@@ -132,6 +138,9 @@ func (v *pageSession) openPhones(c *call, a *answer) error {
 		a.About += " " + lang.Tr(phrase.WebCodeCame, locale.Args{"Count": lang.Number(uint64(len(address.People)))})
 	}
 	a.About += " " + present.PhoneExpiry(lang, &address, v.screen.Now())
+	if a.Expires = !address.Expires.IsZero(); address.Anywhere == "" {
+		a.Words = []string{lang.Tr(phrase.PhonesFromHome)}
+	}
 	return nil
 }
 

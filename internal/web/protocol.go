@@ -151,6 +151,7 @@ type answer struct {
 	Members []view.Member  `json:"members,omitempty"`
 	Words   []string       `json:"words,omitempty"`
 	QR      []string       `json:"qr,omitempty"`
+	Expires bool           `json:"expires,omitempty"`
 	Card    *cardview.View `json:"card,omitempty"`
 	Voters  []view.Item    `json:"voters,omitempty"`
 	Dialog  *view.Dialog   `json:"dialog,omitempty"`

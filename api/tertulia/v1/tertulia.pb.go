@@ -11393,7 +11393,10 @@ type OpenPhonesRequest struct {
 	// `mine`.
 	ExpiresMs int64 `protobuf:"varint,4,opt,name=expires_ms,json=expiresMs,proto3" json:"expires_ms,omitempty"`
 	// The address opens a read-only display of the room's cards, for a projector.
-	Projector     bool `protobuf:"varint,5,opt,name=projector,proto3" json:"projector,omitempty"`
+	Projector bool `protobuf:"varint,5,opt,name=projector,proto3" json:"projector,omitempty"`
+	// Removes the expiry of the room's addresses, so that the people who use them stay, and returns the newest.
+	// Only `room` may be set with it. An earlier version ignores it, and returns an address that expires.
+	Keep          bool `protobuf:"varint,6,opt,name=keep,proto3" json:"keep,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -11459,6 +11462,13 @@ func (x *OpenPhonesRequest) GetExpiresMs() int64 {
 func (x *OpenPhonesRequest) GetProjector() bool {
 	if x != nil {
 		return x.Projector
+	}
+	return false
+}
+
+func (x *OpenPhonesRequest) GetKeep() bool {
+	if x != nil {
+		return x.Keep
 	}
 	return false
 }
@@ -15017,14 +15027,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fcame_unix_ms\x18\x02 \x01(\x03R\n" +
 	"cameUnixMs\x12\x16\n" +
 	"\x06online\x18\x03 \x01(\bR\x06online\x12\x18\n" +
-	"\awaiting\x18\x04 \x01(\bR\awaiting\"\x8e\x01\n" +
+	"\awaiting\x18\x04 \x01(\bR\awaiting\"\xa2\x01\n" +
 	"\x11OpenPhonesRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
 	"\x04mine\x18\x02 \x01(\bR\x04mine\x12\x14\n" +
 	"\x05local\x18\x03 \x01(\bR\x05local\x12\x1d\n" +
 	"\n" +
 	"expires_ms\x18\x04 \x01(\x03R\texpiresMs\x12\x1c\n" +
-	"\tprojector\x18\x05 \x01(\bR\tprojector\"I\n" +
+	"\tprojector\x18\x05 \x01(\bR\tprojector\x12\x12\n" +
+	"\x04keep\x18\x06 \x01(\bR\x04keep\"I\n" +
 	"\x12OpenPhonesResponse\x123\n" +
 	"\aaddress\x18\x01 \x01(\v2\x19.tertulia.v1.PhoneAddressR\aaddress\"\x1b\n" +
 	"\x19ListPhoneAddressesRequest\"U\n" +

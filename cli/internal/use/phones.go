@@ -26,6 +26,7 @@ const wifiAdvice = "Scan it with the Camera app of a phone on the same Wi-Fi. If
 func phonesCommand(env command.Env) *cobra.Command {
 	var o chat.PhoneOptions
 	var folder string
+	var keep bool
 	expires := lifetime(chat.InviteLife)
 	cmd := &cobra.Command{
 		Use:   "phones",
@@ -37,6 +38,7 @@ func phonesCommand(env command.Env) *cobra.Command {
 	flags := addClientFlags(cmd)
 	roomArgument(cmd, &o.Room)
 	cmd.Flags().Var(&expires, "expires", "`TIME` a new address is good for, as 2h or 30d; 0 = for ever, which is the default of --mine")
+	cmd.Flags().BoolVar(&keep, "keep", false, "the room's addresses no longer expire, so the people who use them stay")
 	cmd.Flags().BoolVar(&o.Mine, "mine", false, "for your own phone: the address opens all your conversations, as you")
 	cmd.Flags().BoolVar(&o.Projector, "projector", false, "for a wall: the address shows the code to join, the open poll, the speakers and the questions")
 	command.PathFlag(cmd, &folder, "installers", "", "the page offers the installers in this `DIR`; empty = none any more; without a room, no address is made")
@@ -53,6 +55,9 @@ func phonesCommand(env command.Env) *cobra.Command {
 		if o.Mine && o.Projector {
 			return chat.Errorf(chat.CodeInvalid, "--projector shows one room, and --mine opens all your conversations.").WithHint("Leave out one of them.")
 		}
+		if keep && (o.Mine || o.Projector || flags.given("expires")) {
+			return chat.Errorf(chat.CodeInvalid, "--keep does not go with --mine, --projector or --expires.").WithHint("Leave out one of them.")
+		}
 		if flags.given("expires") {
 			o.Expires = time.Duration(expires)
 		}
@@ -61,7 +66,7 @@ func phonesCommand(env command.Env) *cobra.Command {
 			return err
 		}
 		defer c.Close()
-		onlyOffer := flags.given("installers") && !named && !o.Mine && !o.Projector && !flags.given("expires")
+		onlyOffer := flags.given("installers") && !named && !o.Mine && !o.Projector && !keep && !flags.given("expires")
 		if o.Mine {
 			o.Room = ""
 		} else if !onlyOffer {
@@ -74,7 +79,12 @@ func phonesCommand(env command.Env) *cobra.Command {
 				return err
 			}
 		}
-		address, err := c.OpenPhones(ctx, o)
+		var address chat.PhoneAddress
+		if keep {
+			address, err = c.KeepPhones(ctx, o.Room)
+		} else {
+			address, err = c.OpenPhones(ctx, o)
+		}
 		if err != nil {
 			return err
 		}
@@ -147,7 +157,7 @@ func showAddress(env command.Env, a chat.PhoneAddress, json bool) error {
 		left = left.Round(time.Minute)
 	}
 	if printExpiry(env, "address", a.Expires, left); !a.Expires.IsZero() && !a.Mine && !a.Projector {
-		env.Tell("Everybody who uses it then needs a new one. For an address that does not end, add --expires 0.", "")
+		env.Tell("Everybody who uses it then needs a new one. To let them stay, add --keep.", "")
 	}
 	return nil
 }

@@ -55,4 +55,7 @@ const (
 	MergeVotes        = "Closed results do not change. In open polls, the vote of {{.Name}} stops counting, so check that the remaining entry has voted. A fixed list of voters still shows {{.Name}}, as not having voted."
 	PhonesEndForAll   = "People who have joined with the code then need a new one, and stay the same person."
 	PageCodeEnds      = "This code ends soon ({{.When}}). To go on after that, ask {{.Name}} for a new one."
+	PhonesKeep        = "Keep this code for good"
+	PageReturn        = "Return to {{.Room}}"
+	PhonesFromHome    = "To write from home and get notifications, phones need a mailbox with a web address. This computer must stay on in either case."
 )

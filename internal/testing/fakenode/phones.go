@@ -45,6 +45,19 @@ func (n *Node) RevokePhones(_ context.Context, id string) error {
 	})
 }
 
+// KeepPhones implements chat.LastingPhones.
+func (n *Node) KeepPhones(_ context.Context, room string) (newest chat.PhoneAddress, err error) {
+	err = n.Do("phones keep "+room, func() {
+		for i := range n.Addresses {
+			if a := &n.Addresses[i]; a.RoomID == room {
+				a.Expires = time.Time{}
+				newest = *a
+			}
+		}
+	})
+	return newest, err
+}
+
 // OfferInstallers pretends to find one installer in any folder.
 func (n *Node) OfferInstallers(_ context.Context, folder string) ([]string, error) {
 	return []string{"tertulia.deb"}, n.Do("installers "+folder, func() {

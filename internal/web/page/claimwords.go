@@ -13,6 +13,8 @@ var claimWords = map[string]string{
 	"ClaimNumber":    phrase.ClaimNumber,
 	"ClaimOffer":     phrase.ClaimOffer,
 	"ClaimStartOver": phrase.ClaimStartOver,
+	"PhonesKeep":     phrase.PhonesKeep,
+	"PageReturn":     phrase.PageReturn,
 	"ClaimSteps":     phrase.ClaimSteps,
 	"ClaimThatIsMe":  phrase.ClaimThatIsMe,
 }

@@ -193,6 +193,44 @@ func (s *Service) add(ctx context.Context, a *address) error {
 	return err
 }
 
+// Keep implements chat.LastingPhones.KeepPhones.
+func (s *Service) Keep(ctx context.Context, room string) (chat.PhoneAddress, error) {
+	o := chat.PhoneOptions{Room: room}
+	current, err := s.Open(ctx, o)
+	if err == nil {
+		err = s.removeExpiry(ctx, current.RoomID)
+	}
+	if err != nil {
+		return chat.PhoneAddress{}, err
+	}
+	return s.Open(ctx, o)
+}
+
+// removeExpiry makes the addresses through which phones join a room permanent.
+func (s *Service) removeExpiry(ctx context.Context, room string) error {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	defer s.Wake()
+	s.mu.Lock()
+	kept := slices.DeleteFunc(slices.Clone(s.addresses), func(a *address) bool { return a.Room.String() != room || a.Projector })
+	w := &storage.Write{Put: make(map[string][]byte, len(kept))}
+	for _, a := range kept {
+		lasting := *a
+		lasting.Expires = time.Time{}
+		w.Put[host.SettingAddress+a.ID], _ = json.Marshal(&lasting) // the address has been encoded before
+	}
+	s.mu.Unlock()
+	if err := s.host.Store.Commit(context.WithoutCancel(ctx), w); err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, a := range kept {
+		a.Expires = time.Time{}
+	}
+	return nil
+}
+
 // Revoke implements chat.Phones.RevokePhones.
 func (s *Service) Revoke(ctx context.Context, id string) error {
 	if !host.IsOwner(ctx) {

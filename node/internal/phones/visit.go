@@ -134,9 +134,11 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 		return chat.Visit{}, context.Cause(ended)
 	}
 	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended, Presence: presence{s, x}}
+	s.mu.Lock()
 	if x.address.Secret == pass.Secret {
 		in.Expires = x.address.Expires
 	}
+	s.mu.Unlock()
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
 		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}

@@ -311,7 +311,18 @@ func beside(text fyne.CanvasObject, b *kit.Button) *fyne.Container {
 	return container.NewBorder(nil, nil, nil, container.NewCenter(b), container.NewVBox(layout.NewSpacer(), text, layout.NewSpacer()))
 }
 
-// limits returns the menu of lifetimes for a new code.
+// keep removes the expiry of the room's codes.
+func (v *view) keep(node chat.LastingPhones) {
+	v.dialogs.Calls.Do(func(ctx context.Context) error {
+		_, err := node.KeepPhones(ctx, v.room.ID)
+		return err
+	}, func(err error) {
+		v.Fail(err)
+		v.reload()
+	})
+}
+
+// limits returns the menu of lifetimes for a new code. Its first item keeps the current code instead, if that expires.
 func (v *view) limits() []*fyne.MenuItem {
 	d := v.dialogs
 	item := func(name string, life time.Duration) *fyne.MenuItem {
@@ -322,7 +333,11 @@ func (v *view) limits() []*fyne.MenuItem {
 			})
 		})
 	}
-	return []*fyne.MenuItem{item(phrase.Hour, time.Hour), item(phrase.OneDay, 24*time.Hour), item(phrase.Week, chat.InviteLife), item(phrase.Always, chat.NeverExpires)}
+	items := []*fyne.MenuItem{item(phrase.Hour, time.Hour), item(phrase.OneDay, 24*time.Hour), item(phrase.Week, chat.InviteLife), item(phrase.Always, chat.NeverExpires)}
+	if node, ok := d.Node.(chat.LastingPhones); ok && !v.mine && slices.ContainsFunc(v.addresses, func(a chat.PhoneAddress) bool { return !a.Expires.IsZero() }) {
+		items = slices.Insert(items, 0, fyne.NewMenuItem(kit.Tr(phrase.PhonesKeep), func() { v.keep(node) }), fyne.NewMenuItemSeparator())
+	}
+	return items
 }
 
 func (v *view) askStop() {

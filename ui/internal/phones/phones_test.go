@@ -88,9 +88,17 @@ func TestStopEndsAllCodesOfTheRoomAndNoOther(t *testing.T) {
 	s.WaitForCalls(s.Node, "phones revoke", "phones revoke p1", "phones revoke second")
 }
 
+func TestAKeptCodeStaysTheSame(t *testing.T) {
+	s, v := openRoom(t)
+	v.limits()[0].Action()
+	s.says(phrase.Always)
+	s.WaitForCalls(s.Node, "phones", "phones open a 0s", "phones keep a")
+}
+
 func TestAnotherTimeLimitReplacesTheCode(t *testing.T) {
 	s, v := openRoom(t)
-	v.limits()[3].Action()
+	limits := v.limits()
+	limits[len(limits)-1].Action()
 	s.Press(phrase.PhonesNew)
 	s.says("7pgb")
 	s.says(phrase.Always)

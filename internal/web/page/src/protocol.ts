@@ -104,8 +104,9 @@ export type Call = { id?: number } & (
   /**
    * Returns an invite or an address for phones in `key`, `text` and `qr`, with `about`. Given the `key` of an
    * earlier answer, it returns the current form of that code, or the error "expired".
+   * With `yes`, the room's addresses for phones no longer expire. `words` are notes for small print.
    */
-  | { call: "invite" | "phones"; room: string; key?: string }
+  | { call: "invite" | "phones"; room: string; key?: string; yes?: boolean }
   /** Revokes the room's addresses for phones. */
   | { call: "stop"; room: string }
   | { call: "leave"; room: string }
@@ -261,6 +262,8 @@ export interface Answer {
   key?: string;
   /** Describes who can join through an address for phones, and until when. */
   about?: string;
+  /** The address for phones has an expiry. */
+  expires?: boolean;
   room?: string;
   row?: Row;
   hits?: Hit[];

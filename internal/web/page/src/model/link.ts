@@ -34,6 +34,8 @@ let last: Server;
 let running: AbortController[] = [];
 let nextEnter = 0;
 let warned = false;
+/** The page is signing in with a key that it has just received. */
+let continuing = false;
 /** The name that the user asked for, until a node accepts it. */
 let wanted: string | undefined;
 /** Reports to the rename dialog whether the wanted name was accepted. */
@@ -94,6 +96,7 @@ export function cancelClaim(): void {
 
 /** Takes over the identity that a confirmed claim has delivered, and signs in with it. */
 function continueAs({ seed, name, read }: NonNullable<Frame["continued"]>) {
+  continuing = state.stage !== "in";
   saved.set("seed", seed);
   saved.set("read", read);
   saved.set("name", name ?? saved.get("claim"));
@@ -346,7 +349,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
   if (entered.notice && !warned) toast(entered.notice);
   warned ||= !!entered.notice;
   const { name, maxFile, maxText } = entered;
-  if (state.stage === "name" && !state.door?.mine) update({ arrived: true });
+  if ((state.stage === "name" || continuing) && !state.door?.mine) update({ arrived: true });
+  continuing = false;
   update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });
   if (channel.server.origin !== own.origin && !state.door?.mine && !standalone) void moveOver(channel);
 }

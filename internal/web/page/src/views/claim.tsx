@@ -1,5 +1,6 @@
 // The screens with which a person continues in another browser: the new browser shows a number, and the old one or an
 // administrator confirms it.
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { cancelClaim } from "../model/link";
 import { saved } from "../model/saved";
 import { state, toast } from "../model/state";
@@ -12,9 +13,13 @@ import { openSheet, Prompt } from "./sheet";
 /** Shows the number of this browser's claim, and how to confirm it. */
 export function ClaimSteps({ number }: { number: string }) {
   const blanks = { Name: saved.get<string>("claim") };
+  const steps = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => steps.current?.focus(), []);
   return (
     <>
-      <p>{t("ClaimSteps", blanks)}</p>
+      <p ref={steps} tabIndex={-1} style={{ outline: "none" }}>
+        {t("ClaimSteps", blanks)}
+      </p>
       <p class="number" role="status">
         {number}
       </p>

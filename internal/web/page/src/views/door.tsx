@@ -1,9 +1,10 @@
 // The entry screen, which asks for a name or explains why the user cannot enter.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { claim, enterAs, forget } from "../model/link";
-import { saved } from "../model/saved";
+import { common, saved } from "../model/saved";
 import { state, update } from "../model/state";
 import { onLocalNetwork, parseCode } from "../net/code";
+import type { Door as DoorFrame } from "../protocol";
 import { t } from "../words";
 import { ClaimSteps } from "./claim";
 import { Installers, useInstallers } from "./installers";
@@ -44,6 +45,7 @@ export function Door() {
           <p class="muted">{t("PageYouAre", { Name: state.name })}</p>
         )}
         {((stage === "opening" && !notice) || (stage === "waiting" && !state.declined && !number)) && <span class="spinner" />}
+        {stage === "ended" && !location.hash && <Return />}
         {stage === "waiting" && state.awaitsKey && (
           <button type="button" class="button" onClick={forget}>
             {t("ClaimStartOver")}
@@ -57,6 +59,18 @@ export function Door() {
         )}
       </div>
     </main>
+  );
+}
+
+/** Leads from the bare address to the conversation that this browser has used last, if it still has a person there. */
+function Return() {
+  const code = common.get<string>("code") ?? "";
+  const door = common.get<DoorFrame>(`door/${parseCode(code)?.secret}`);
+  if (!door?.room || !common.get(`${door.roomId}/entered`)) return null;
+  return (
+    <a class="button primary" href={code}>
+      {t("PageReturn", { Room: door.room })}
+    </a>
   );
 }
 

@@ -53,13 +53,14 @@ function useCode(call: "invite" | "phones", room: string, round: number): Partia
 
 function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
   const [round, setRound] = useState(0);
-  const { text, qr, about, error } = useCode(call, room, round);
+  const { text, qr, about, error, expires, words } = useCode(call, room, round);
   const phones = call === "phones";
   const stop = async () => (await act({ call: "stop", room })) && toast(t("PhonesEnded"));
   return (
     <Sheet title={t("InviteTo", { Room: state.head.title })}>
       {qr && <QR lines={qr} />}
       <p role="status">{error ? reason(error) : about}</p>
+      {words && <p class="muted">{words.join(" ")}</p>}
       {error?.code === "expired" && (
         <div class="buttons">
           <button type="button" class="button primary" onClick={() => setRound(round + 1)}>
@@ -91,6 +92,15 @@ function Invite({ call, room }: { call: "invite" | "phones"; room: string }) {
       )}
       {text && phones && (
         <div class="buttons">
+          {expires && (
+            <button
+              type="button"
+              class="button"
+              onClick={async () => (await act({ call, room, yes: true })) && setRound(round + 1)}
+            >
+              {t("PhonesKeep")}
+            </button>
+          )}
           <button type="button" class="button" onClick={() => openMenu({ menu: "room", room }, { path: ["print"] })}>
             {t("PhonesPrint")}
           </button>

@@ -12,7 +12,7 @@ let count = 0;
 export function openSheet(sheet: VNode): void {
   if (!state.sheet) opener = document.activeElement;
   sheet.key = ++count;
-  update({ sheet });
+  update({ sheet, toast: undefined }); // an earlier notice would cover the dialog
 }
 
 /** Closes the dialog. The focus moves to `next` if given, or else back to the element that opened it. */
@@ -23,7 +23,9 @@ export function closeSheet(next?: Element | null): void {
 
 /** Restores the focus after the last dialog has closed. */
 export function restoreFocus(): void {
-  if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
+  // The opener may be gone, like the button "Vote" after the vote.
+  const next = opener && !opener.isConnected ? document.querySelector(".composer button") : opener;
+  if (next instanceof HTMLElement) next.focus({ preventScroll: true });
   opener = null;
 }
 
