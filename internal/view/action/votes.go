@@ -43,7 +43,9 @@ func (m *meeting) progress(c *chat.Card) string {
 	}
 	switch {
 	case c.Closed && c.State != chat.Final:
-		return joined(m.tr(phrase.CardProvisional), markup.VisibleLine(strings.Join(card.Outcome(c, string(m.Lang)), ". ")))
+		final := *c
+		final.State = chat.Final
+		return joined(m.progress(&final), m.tr(phrase.CardProvisional))
 	case c.Verdict == chat.NoQuorum:
 		return card.Outcome(c, string(m.Lang))[0]
 	case c.Verdict != "":
