@@ -32,7 +32,8 @@ func entriesSize(entries []chat.RollEntry) (n int) {
 	return n
 }
 
-// voters answers with the people who can be chosen for a decision, or with a note if the room's roll decides that.
+// voters answers the call "voters" with the people who can be made eligible for a decision. If the room has a voter roll,
+// it answers with a note that the roll will be used.
 func (v *pageSession) voters(c *call, a *answer) error {
 	if a.Text = cardview.RollNote(v.ctx, v.marks, c.Room, v.screen.Lang); a.Text != "" {
 		return nil

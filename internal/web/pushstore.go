@@ -122,7 +122,8 @@ func (p *pusher) unsubscribe(ctx context.Context, id string) error {
 	})
 }
 
-// save commits records together with the deletion of other subscriptions, and then removes those from memory.
+// save stores records and deletes the subscriptions with the ids in deleted, in one commit. It then removes the deleted
+// subscriptions from memory.
 func (p *pusher) save(ctx context.Context, records map[string][]byte, deleted []string) error {
 	for _, id := range deleted {
 		records[id] = nil
