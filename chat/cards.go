@@ -75,11 +75,12 @@ type CardSpec struct {
 	Entries    []RollEntry // the first entries of a roll; not set in a returned Card
 	QuorumRule string      // as for DoQuorum; a vote has the quorum of the roll unless this or Quorum is set
 	Text       string      // the wording of a motion
-	Draft      string      // the id of a motion or amendment on the agenda, which supplies Title and Text
+	Draft      string      // the id of a draft on the agenda, which supplies Title and Text, or else Title, Options and Seats
 	Seats      int         // of an election
 	// Tellers makes a motion or an election a paper ballot, and names those who confirm its count. It is not set in a
 	// returned Card.
 	Tellers []string
+	ByHands bool // the motion or election is a show of hands, whose totals the chair enters
 
 	Place, ChairName, Secretary string // for minutes
 	Conversation                bool   // the minutes include the messages
@@ -146,11 +147,14 @@ type Move struct {
 	Text    string
 	Seconds int
 
-	For     string      // with DoVote: the entry of the roll whose proxy the voter holds
+	For     string      // with DoVote: the entry of the roll whose proxy the voter holds, or whose ballot the chair enters
 	Abstain bool        // with DoVote, instead of Choices: abstain in a motion or an election
 	Roll    []RollEntry // with DoEnrol
 	Totals  []Weight    // of a paper ballot: the votes for each option, with the abstentions last
 	Cast    Weight      // of a paper ballot: all ballots; needed only if there are several seats
+
+	Mover, Seconder string // with DoAdd and DoRevise: the names of those who move and second a motion or an amendment
+	Seats           int    // with DoAdd and DoRevise: makes the draft an election for that many seats
 }
 
 // CardQuery selects the cards that match any of IDs, Open, Roll and Newest.
@@ -180,7 +184,7 @@ type Card struct {
 	//   - speakers: the current speaker, then those waiting, then those who have spoken
 	//   - questions: the most upvoted first, answered ones last
 	//   - minutes: the signatures
-	//   - agenda: each item, followed by its motions, each followed by its amendments
+	//   - agenda: each item, followed by its motions and elections, each motion followed by its amendments
 	//   - motion, election: the options, with the abstention last
 	Items []CardItem
 	Voted int  // number of people whose vote counts
@@ -188,8 +192,9 @@ type Card struct {
 
 	Closed   bool
 	ClosedBy Person
-	State    State  // Final once the closing move is final; the card is then immutable
-	Index    uint64 // final index of the closing move
+	ClosedAt time.Time // by the clock of the closing node
+	State    State     // Final once the closing move is final; the card is then immutable
+	Index    uint64    // final index of the closing move
 
 	// Overdue reports that Until has passed, so the card accepts no more moves, but it is not closed yet.
 	// Before closing it, a node collects outstanding moves from members and mailboxes.
@@ -230,12 +235,19 @@ type CardItem struct {
 
 	Weight Weight // of the votes for an option of a motion or an election
 
-	// The following fields are those of an agenda, where Now marks the current item, and Done the earlier ones.
+	// The following fields are those of an agenda, where Now marks the current item. Done marks the earlier items, and the
+	// drafts whose newest vote is closed.
 
 	Number  int     // of an item, counting from 1
-	Parent  string  // the id of a motion's item, or of an amendment's motion
-	Card    string  // the id of the newest vote on a motion or an amendment
+	Parent  string  // the id of the point that this one is below
+	Card    string  // the id of the newest vote on a draft
 	Verdict Verdict // of that vote, once it is closed
+
+	Point           PointType
+	Note            string // of an item; see DoNote
+	Mover, Seconder string
+	Seats           int  // of an election
+	Proposed        bool // By has proposed the point, and the chair has not admitted it yet
 }
 
 // MinutesForm is an output format for minutes.

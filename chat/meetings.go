@@ -12,6 +12,9 @@ const (
 	CardElection CardType = "election" // a choice of candidates for a number of seats
 )
 
+// IsEntered reports whether c is a vote whose totals the chair enters: a paper ballot or a show of hands.
+func (c *Card) IsEntered() bool { return c.Tally != nil && (c.ByHands || len(c.Tally.Tellers) > 0) }
+
 // IsVote reports whether people vote on cards of type t.
 func (t CardType) IsVote() bool { return t == CardPoll || t == CardMotion || t == CardElection }
 
@@ -23,9 +26,14 @@ const (
 	MaxMotionText  = 8000 // bytes
 	MaxCandidates  = 50
 	MaxTellers     = 5
+	MaxNoteText    = 2000 // bytes of the note on an agenda item
+
+	// Proposals that await the chair's decision: on one agenda, and from one person.
+	MaxProposals    = 50
+	MaxOwnProposals = 3
 )
 
-// The actions of a meeting. Only the chair may use them, except for DoAttest.
+// The actions of a meeting. Only the chair may use them, except for DoPropose and DoAttest.
 const (
 	DoEnrol   Action = "enrol"   // add the entries Move.Roll to a roll, or update the weights of those with the same names
 	DoStrike  Action = "strike"  // take the entry Item off a roll
@@ -34,16 +42,35 @@ const (
 	DoProxy   Action = "proxy"   // let the entry Text vote for the entry Item; without Text, end that proxy
 	DoQuorum  Action = "quorum"  // set the quorum of a roll to Text: a weight or share such as "7", "2/3", "50%" or ">50%"
 
-	DoAdd    Action = "add"    // add Text as an agenda item, as a motion of the item Item, or as an amendment of the motion Item
-	DoRevise Action = "revise" // replace the text of Item with Text
+	DoAdd    Action = "add"    // add Text as an agenda item, as a motion or election of the item Item, or as an amendment of the motion Item
+	DoRevise Action = "revise" // replace the text, mover, seconder and seats of Item
 	DoDrop   Action = "drop"   // take Item off the agenda, with its motions and amendments
 	DoRaise  Action = "raise"  // move Item up one position among its siblings
 	DoBegin  Action = "begin"  // make Item the current item, or else the next one
 	DoShow   Action = "show"   // put Item on the projector: a card's id, or an id on the agenda; without Item, the projector chooses
+	DoNote   Action = "note"   // set the note of the agenda item Item, for the minutes, to Text
+
+	// DoPropose suggests Text as a motion of the item Item, as an amendment of the motion Item, or as a candidate in the
+	// election Item. A proposal has no effect on the meeting until the chair admits it. The chair can also drop it.
+	DoPropose Action = "propose"
+	DoAdmit   Action = "admit" // turn the proposal Item into a draft or a candidate
 
 	DoVoid   Action = "void"   // void a motion or an election for the reason Text, and close it if it is open
-	DoTally  Action = "tally"  // enter the Totals of a paper ballot
+	DoTally  Action = "tally"  // enter the Totals of a paper ballot or a show of hands
 	DoAttest Action = "attest" // a teller confirms the Totals of a paper ballot
+)
+
+// PointType says what an entry of an agenda is.
+type PointType string
+
+// The types of point. All but an item and a nomination are drafts, which can be put to the vote. The text of a draft has its
+// title on the first line. The further lines hold the wording, or one candidate each.
+const (
+	PointItem       PointType = "item"
+	PointMotion     PointType = "motion"
+	PointAmendment  PointType = "amendment"
+	PointElection   PointType = "election"
+	PointNomination PointType = "nomination" // a proposed candidate
 )
 
 // Voided is the verdict of a vote that the chair has voided. Its counts remain.
@@ -85,12 +112,19 @@ type Tally struct {
 	Amends  string   // for an amendment, the title of its motion
 	Amended []string // the title and wording of each amendment that was carried before this motion was opened
 
+	Mover, Seconder string // of a motion, if its draft names them
+
 	// Elected and Tied hold the numbers of candidates, counting from 1, once an election is closed. The tied candidates
 	// compete for the seats that the elected ones leave.
 	Elected, Tied []int
 
 	Tellers []Teller // of a paper ballot
-	Entered bool     // the totals of a paper ballot have been entered
+	Entered bool     // the totals of a paper ballot or a show of hands have been entered
+
+	// The chair who opened the vote enters the ballots of those who attend without a device. Deviceless lists these ballots,
+	// for that chair only. ByChair is the number of them that have been entered.
+	Deviceless []Ballot
+	ByChair    int
 
 	VoidReason string
 	VoidedBy   Person
@@ -98,7 +132,7 @@ type Tally struct {
 
 // Ballot is a vote that the viewer may cast.
 type Ballot struct {
-	For       string // for Move.For: the name of the entry that gave the proxy, or "" for the viewer's own ballot
+	For       string // for Move.For: the name of the entry that the ballot belongs to, or "" for the viewer's own ballot
 	Weight    Weight
 	Choices   []int // as for Move.Choices
 	Abstained bool  // in an election

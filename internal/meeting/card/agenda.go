@@ -3,7 +3,6 @@ package card
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"tertulia/chat"
@@ -14,7 +13,9 @@ func init() {
 		emoji: "📋", open: newAgenda, table: agendaTable, meeting: true,
 		text: func(o *Opening) string { return numberedLines(o.Terms.Items) },
 		Moves: map[chat.Action]Fields{
-			chat.DoAdd: {Needs: "text", Takes: "item"}, chat.DoRevise: {Needs: "item text"}, chat.DoDrop: {Needs: "item"}, chat.DoRaise: {Needs: "item"},
+			chat.DoAdd: {Needs: "text", Takes: "item mover seconder seats"}, chat.DoRevise: {Needs: "item text", Takes: "mover seconder seats"},
+			chat.DoNote: {Needs: "item", Takes: "text"}, chat.DoPropose: {Needs: "item text", anybody: true}, chat.DoAdmit: {Needs: "item"},
+			chat.DoDrop: {Needs: "item"}, chat.DoRaise: {Needs: "item"},
 			chat.DoBegin: {Takes: "item"}, chat.DoShow: {Takes: "item"},
 		},
 	}
@@ -25,21 +26,6 @@ const (
 	maxPointID = 32
 	maxShownID = 200
 )
-
-// The depths of a point.
-const (
-	depthItem = iota
-	depthMotion
-	depthAmendment
-)
-
-// point is an agenda item, the draft of a motion, or the draft of an amendment.
-type point struct {
-	id, parent string
-	depth      int
-	text       string    // of a motion or an amendment: its title, and then its wording on further lines
-	began      time.Time // when an item first became current
-}
 
 // agenda is the state of an agenda (C9). Its slice of points is replaced, never modified. Siblings are in the order of
 // that slice.
@@ -56,29 +42,13 @@ func newAgenda(o *Opening, j *undoLog) (rules, error) {
 		return nil, errFull
 	}
 	for i, text := range o.Terms.Items {
-		if err := checkPoint(text, depthItem); err != nil {
+		p := point{id: strconv.Itoa(i + 1), of: chat.PointItem, text: text}
+		if err := p.check(); err != nil {
 			return nil, err
 		}
-		a.points = append(a.points, point{id: strconv.Itoa(i + 1), text: text})
+		a.points = append(a.points, p)
 	}
 	return a, nil
-}
-
-// SplitMotion splits the text of a draft into its title and its wording.
-func SplitMotion(text string) (title, wording string) {
-	title, wording, _ = strings.Cut(text, "\n")
-	return strings.Trim(title, " \t\r"), strings.Trim(wording, " \t\r\n")
-}
-
-func checkPoint(text string, depth int) error {
-	if depth == depthItem {
-		return checkText(text, chat.MaxOptionText)
-	}
-	title, _ := SplitMotion(text)
-	if err := checkText(text, chat.MaxMotionText); err != nil {
-		return err
-	}
-	return checkText(title, chat.MaxCardText)
 }
 
 func (a *agenda) find(id string) int {
@@ -86,26 +56,48 @@ func (a *agenda) find(id string) int {
 }
 
 func (a *agenda) play(m *Played) error {
-	i, points := a.find(m.Item), slices.Clone(a.points)
+	i := a.find(m.Item)
 	switch {
-	case !m.chair:
+	case !m.chair && m.Do != chat.DoPropose:
 		return errNotChair
 	case m.Do == chat.DoShow && len(m.Item) <= maxShownID:
 		set(a.journal, &a.shown, m.Item)
 		return nil
 	case m.Do == chat.DoBegin && m.Item == "":
 		return a.begin(a.next(), m.Time)
-	case m.Do == chat.DoAdd && (m.Item == "" || i >= 0):
-		return a.add(m, i)
+	case m.Do == chat.DoAdd && m.Item == "":
+		return a.add(m, nil)
 	case i < 0:
 		return errNoSuchItem
+	case m.Do == chat.DoAdd || m.Do == chat.DoPropose:
+		return a.add(m, &a.points[i])
 	case m.Do == chat.DoBegin:
 		return a.begin(i, m.Time)
+	}
+	points, err := a.edited(m, i)
+	if err == nil {
+		set(a.journal, &a.points, points)
+	}
+	return err
+}
+
+// edited returns a copy of the points, in which the move m has changed points[i].
+func (a *agenda) edited(m *Played, i int) ([]point, error) {
+	points := slices.Clone(a.points)
+	switch p := &points[i]; {
 	case m.Do == chat.DoRevise:
-		if err := checkPoint(m.Text, points[i].depth); err != nil {
-			return err
-		}
-		points[i].text = m.Text
+		p.text, p.mover, p.seconder, p.seats = m.Text, m.Details.Mover, m.Details.Seconder, m.Details.Seats
+		return points, p.check()
+	case m.Do == chat.DoNote && p.of == chat.PointItem:
+		p.note = m.Text
+		return points, p.check()
+	case m.Do == chat.DoAdmit && p.of == chat.PointNomination:
+		election := &points[a.find(p.parent)]
+		election.text += "\n" + p.text
+		err := election.check()
+		return slices.Delete(points, i, i+1), err
+	case m.Do == chat.DoAdmit && p.proposer != nil:
+		p.proposer = nil
 	case m.Do == chat.DoDrop:
 		gone := map[string]bool{m.Item: true}
 		for _, p := range a.outline() {
@@ -114,44 +106,50 @@ func (a *agenda) play(m *Played) error {
 		points = slices.DeleteFunc(points, func(p point) bool { return gone[p.id] })
 	case m.Do == chat.DoRaise:
 		for above := i - 1; above >= 0; above-- {
-			if points[above].parent == points[i].parent {
+			if points[above].parent == p.parent {
 				points[above], points[i] = points[i], points[above]
 				break
 			}
 		}
 	default:
-		return errNoSuchMove
+		return nil, errNoSuchMove
 	}
-	set(a.journal, &a.points, points)
-	return nil
+	return points, nil
 }
 
-// add appends a point below points[parent], or an item if parent is negative.
-func (a *agenda) add(m *Played, parent int) error {
-	p := point{id: m.Details.ID, parent: m.Item, text: m.Text}
-	if parent >= 0 {
-		p.depth = a.points[parent].depth + 1
-	}
+// add appends the point that m adds or proposes below parent, or an item if parent is nil.
+func (a *agenda) add(m *Played, parent *point) error {
+	p, err := newPoint(m, parent)
 	switch {
-	case p.id == "" || len(p.id) > maxPointID || a.find(p.id) >= 0:
+	case err != nil:
+		return err
+	case a.find(p.id) >= 0:
 		return errNoSuchMove
-	case p.depth > depthAmendment:
-		return chat.Errorf(chat.CodeInvalid, "An amendment cannot be amended.").WithHint("Correct its text instead.")
 	case len(a.points) >= chat.MaxAgendaItems:
 		return errFull
-	}
-	if err := checkPoint(p.text, p.depth); err != nil {
-		return err
+	case p.proposer != nil && !a.takesProposalFrom(p.proposer):
+		return chat.Errorf(chat.CodeInvalid, "Too many proposals are waiting.").WithHint("Wait until the chair has admitted or declined them.")
 	}
 	set(a.journal, &a.points, append(slices.Clip(a.points), p))
 	return nil
+}
+
+// takesProposalFrom reports whether one more proposal by a person stays within the limits.
+func (a *agenda) takesProposalFrom(by *Voter) bool {
+	all, own := 0, 0
+	for i := range a.points {
+		if other := a.points[i].proposer; other != nil {
+			all, own = all+1, own+pick(other.Key == by.Key, 1, 0)
+		}
+	}
+	return all < chat.MaxProposals && own < chat.MaxOwnProposals
 }
 
 // next returns the index of the item after the current one, or of the first item if none is current. It returns -1
 // after the last item.
 func (a *agenda) next() int {
 	for i := a.find(a.current) + 1; i < len(a.points); i++ {
-		if a.points[i].depth == depthItem {
+		if a.points[i].of == chat.PointItem {
 			return i
 		}
 	}
@@ -160,7 +158,7 @@ func (a *agenda) next() int {
 
 // begin makes points[i] the current item, and lets the projector choose again.
 func (a *agenda) begin(i int, at time.Time) error {
-	if i < 0 || a.points[i].depth != depthItem {
+	if i < 0 || a.points[i].of != chat.PointItem {
 		return errNoSuchItem
 	}
 	if a.points[i].began.IsZero() {
@@ -191,12 +189,18 @@ func (a *agenda) outline() []point {
 	return list
 }
 
-func (a *agenda) show(c *chat.Card, _ *Reader) {
+func (a *agenda) show(c *chat.Card, to *Reader) {
 	c.Shown = a.shown
 	number := 0
 	for _, p := range a.outline() {
-		item := chat.CardItem{ID: p.id, Parent: p.parent, Text: p.text, Time: p.began, Now: p.id == a.current && !c.Closed}
-		if p.depth == depthItem {
+		item := chat.CardItem{
+			ID: p.id, Parent: p.parent, Point: p.of, Text: p.text, Time: p.began, Now: p.id == a.current && !c.Closed,
+			Note: p.note, Mover: p.mover, Seconder: p.seconder, Seats: p.seats,
+		}
+		if by := p.proposer; by != nil {
+			item.Proposed, item.By, item.Own = true, to.Person(*by), by.Key == to.Key
+		}
+		if p.of == chat.PointItem {
 			number++
 			item.Number, item.Done = number, !p.began.IsZero() && !item.Now
 		}
@@ -216,7 +220,7 @@ func agendaTable(c *chat.Card, say Translator) [][]string {
 		if item := &c.Items[i]; item.Parent == "" {
 			topic = TopicOf(item)
 			rows = append(rows, []string{topic, "", timeCell(item.Time)})
-		} else {
+		} else if !item.Proposed {
 			rows = append(rows, []string{topic, item.Text, ""})
 		}
 	}

@@ -17,6 +17,8 @@ type ballotBox struct {
 	seats    int           // options that one ballot may choose
 	casts    map[Key][]int // for each person, the entries for which they vote, their own first
 	eligible []eligibleEntry
+	// deviceless lists the entries whose ballots Terms.Recorder enters: those that attend, but whose caster has no key.
+	deviceless []int
 
 	ballots [][]int // for each entry, its choices; the last option abstains
 	counts  []int   // ballots for each option
@@ -39,8 +41,10 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 	switch {
 	case err != nil:
 		return nil, err
-	case len(t.Roll) == 0 && (len(t.Tellers) == 0 || t.Majority == chat.MajorityAbsolute):
+	case len(t.Roll) == 0 && (!t.isEntered() || t.Majority == chat.MajorityAbsolute):
 		return nil, chat.Errorf(chat.CodeInvalid, "Nobody is on the roll.")
+	case t.ByHands && len(t.Tellers) > 0:
+		return nil, chat.Errorf(chat.CodeInvalid, "A vote is either on paper or by a show of hands.")
 	}
 	b := &ballotBox{
 		Terms: t, journal: j, summary: summary, seats: seats, casts: map[Key][]int{},
@@ -57,6 +61,8 @@ func newBallotBox(t *Terms, j *undoLog, options, seats int) (*ballotBox, error) 
 		}
 		b.eligible = append(b.eligible, eligibleEntry{i, caster.Key})
 		switch {
+		case caster.Key == Key{} && caster.Present && t.Recorder != Key{}:
+			b.deviceless = append(b.deviceless, i)
 		case caster.Key == Key{}:
 		case e.Proxy == "":
 			b.casts[caster.Key] = slices.Insert(b.casts[caster.Key], 0, i)
@@ -77,6 +83,11 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, er
 			return i, nil
 		}
 	}
+	if Key(person) == b.Recorder {
+		if at := slices.IndexFunc(b.deviceless, func(i int) bool { return b.Roll[i].Name == proxyFor }); at >= 0 {
+			return b.deviceless[at], nil
+		}
+	}
 	if proxyFor != "" {
 		return 0, chat.Errorf(chat.CodeForbidden, "You hold no proxy of %q in this vote.", proxyFor).WithHint("The list was fixed when the vote began.")
 	}
@@ -85,7 +96,7 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, er
 
 func (b *ballotBox) play(m *Played) error {
 	switch {
-	case len(b.Tellers) > 0:
+	case b.isEntered():
 		return b.playPaper(m)
 	case m.Do != chat.DoVote:
 		return errNoSuchMove
@@ -145,9 +156,10 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 	if summary.Holder = to.holder(b.Roll); to.Names {
 		summary.Entries = to.Shown(b.Roll)
 	}
-	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended}
-	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || len(b.Tellers) > 0
-	counted := c.Closed || !b.HideCounts || len(b.Tellers) > 0
+	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Mover: b.Mover, Seconder: b.Seconder}
+	c.Draft = b.Draft
+	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || b.isEntered()
+	counted := c.Closed || !b.HideCounts || b.isEntered()
 	for i, text := range options {
 		item := chat.CardItem{ID: strconv.Itoa(i + 1), Text: text}
 		if counted {
@@ -155,7 +167,7 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 		}
 		c.Items = append(c.Items, item)
 	}
-	if len(b.Tellers) > 0 {
+	if b.isEntered() {
 		b.showPaper(c, to)
 		return
 	}
@@ -163,6 +175,16 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 		c.Tally.Ballots = append(c.Tally.Ballots, b.ballotOf(i))
 		for _, choice := range b.ballots[i] {
 			c.Items[choice-1].Chosen = c.Items[choice-1].Chosen || b.Roll[i].Proxy == ""
+		}
+	}
+	for _, i := range b.deviceless {
+		if len(b.ballots[i]) > 0 {
+			c.Tally.ByChair++
+		}
+		if Key(to.Key) == b.Recorder {
+			ballot := b.ballotOf(i)
+			ballot.For = b.Roll[i].Name
+			c.Tally.Deviceless = append(c.Tally.Deviceless, ballot)
 		}
 	}
 	b.showNames(c, to, counted && !c.HideNames && (b.voted <= chat.MaxNamed || to.Names))

@@ -251,7 +251,7 @@ func (b *Board) Show(to Reader) (chat.Card, bool) {
 		Author: to.Person(b.opened.By), Time: b.opened.Time, State: chat.Tentative, Chair: to.Admin || to.Key == b.author, Late: b.late[to.Key],
 	}
 	if end := b.closed; end != nil {
-		c.Closed, c.ClosedBy, c.Index = true, to.Person(end.By), end.Index
+		c.Closed, c.ClosedBy, c.ClosedAt, c.Index = true, to.Person(end.By), end.Time, end.Index
 		if end.Index > 0 {
 			c.State = chat.Final
 		}

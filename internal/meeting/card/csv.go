@@ -36,7 +36,7 @@ func CSV(w io.Writer, c *chat.Card, language string) error {
 	return out.WriteAll(rows)
 }
 
-func pick(first bool, a, b string) string {
+func pick[T any](first bool, a, b T) T {
 	if first {
 		return a
 	}

@@ -16,6 +16,8 @@ func init() {
 	}
 }
 
+var errCandidates = chat.Errorf(chat.CodeInvalid, "An election has 1 to %d candidates.", chat.MaxCandidates)
+
 // election is the state of an election (C12).
 type election struct{ *ballotBox }
 
@@ -23,7 +25,7 @@ func newElection(o *Opening, j *undoLog) (rules, error) {
 	t := &o.Terms
 	switch {
 	case len(t.Items) == 0 || len(t.Items) > chat.MaxCandidates:
-		return nil, chat.Errorf(chat.CodeInvalid, "An election has 1 to %d candidates.", chat.MaxCandidates)
+		return nil, errCandidates
 	case t.Seats < 1 || t.Seats > len(t.Items):
 		return nil, chat.Errorf(chat.CodeInvalid, "An election with %d candidates has 1 to %d seats.", len(t.Items), len(t.Items))
 	case t.Majority != "":

@@ -32,12 +32,15 @@ func newMotion(o *Opening, j *undoLog) (rules, error) {
 	if len(t.Items)+t.Seats != 0 || len(t.Amended) > chat.MaxAgendaItems {
 		return nil, errNoOptions
 	}
+	if err := checkMovers(t.Mover, t.Seconder); err != nil {
+		return nil, err
+	}
 	box, err := newBallotBox(t, j, chat.VoteAbstain, 1)
 	return motion{box}, err
 }
 
 func (m motion) show(c *chat.Card, to *Reader) {
-	c.Options, c.Majority, c.Text, c.Draft = slices.Clone(wordsOf(c.Language).choices[:]), m.Majority, m.Text, m.Draft
+	c.Options, c.Majority, c.Text = slices.Clone(wordsOf(c.Language).choices[:]), m.Majority, m.Text
 	m.showOptions(c, to, c.Options)
 	switch {
 	case !c.Closed:

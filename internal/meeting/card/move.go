@@ -68,7 +68,8 @@ const (
 // MoveOf converts a [chat.Move] to its stored form, leaving Counter and the entries of a roll unset.
 func MoveOf(m *chat.Move) Move {
 	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
-	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast}
+	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast, Seats: m.Seats}
+	move.Details.Mover, move.Details.Seconder = strings.TrimSpace(m.Mover), strings.TrimSpace(m.Seconder)
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		move.Item = ""
 	}
@@ -85,7 +86,7 @@ func OpeningOf(s *chat.CardSpec) *Opening {
 		o.Options = append(o.Options, strings.TrimSpace(option))
 	}
 	if Types[s.Type].meeting {
-		o.Terms = Terms{Quorum: s.QuorumRule, Items: o.Options, Majority: s.Majority, Text: strings.TrimSpace(s.Text), Seats: s.Seats, HideCounts: s.HideCounts}
+		o.Terms = Terms{Quorum: s.QuorumRule, Items: o.Options, Majority: s.Majority, Text: strings.TrimSpace(s.Text), Seats: s.Seats, HideCounts: s.HideCounts, ByHands: s.ByHands}
 		if s.Quorum != 0 {
 			o.Terms.Quorum = strconv.Itoa(s.Quorum)
 		}
@@ -122,8 +123,8 @@ func (o *Opening) rules(j *undoLog) (rules, error) {
 	if err := checkText(o.Title, chat.MaxCardText); err != nil {
 		return nil, err
 	}
-	if t.meeting && o.UntilMS > 0 && (!o.Type.IsVote() || len(o.Terms.Tellers) > 0) {
-		return nil, chat.Errorf(chat.CodeInvalid, "A roll, an agenda or a paper ballot has no closing time.")
+	if t.meeting && o.UntilMS > 0 && (!o.Type.IsVote() || o.Terms.isEntered()) {
+		return nil, chat.Errorf(chat.CodeInvalid, "A roll, an agenda, a paper ballot or a show of hands has no closing time.")
 	}
 	return t.open(o, j)
 }

@@ -38,6 +38,8 @@ func outcomeOf(c *chat.Card) (lines []string) {
 	}
 	if len(t.Tellers) > 0 {
 		lines = append(lines, say("Counted on paper", "Apurada em papel"))
+	} else if c.ByHands {
+		lines = append(lines, say("Counted by a show of hands", "Apurada por mãos levantadas"))
 	}
 	return lines
 }

@@ -7,7 +7,7 @@ import (
 	"tertulia/ordering"
 )
 
-// paperCount is the state of a vote that is counted on paper (C13). The totals themselves are in the ballotBox.
+// paperCount is the state of a vote that is counted on paper or by a show of hands (C13). The totals themselves are in the ballotBox.
 type paperCount struct {
 	entered   bool
 	confirmed []ordering.PersonKey // the tellers who have confirmed the current totals
@@ -30,6 +30,9 @@ func (b *ballotBox) playPaper(m *Played) error {
 	case chat.DoAttest:
 		return b.attest(m)
 	case chat.DoVote:
+		if b.ByHands {
+			return chat.Errorf(chat.CodeInvalid, "This vote is by a show of hands.").WithHint("Raise your hand when the chair asks.")
+		}
 		return chat.Errorf(chat.CodeInvalid, "This vote is on paper.").WithHint("Hand your ballot to a teller.")
 	}
 	return errNoSuchMove
@@ -69,7 +72,10 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	return max(d.Cast, least), nil
 }
 
-var errOverRoll = chat.Errorf(chat.CodeInvalid, "The count has more votes than could have been cast.").WithHint("The list was fixed when the vote began.")
+var (
+	errOverRoll   = chat.Errorf(chat.CodeInvalid, "The count has more votes than could have been cast.").WithHint("The list was fixed when the vote began.")
+	errNotEntered = chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
+)
 
 // tally replaces the totals. The tellers must confirm them again.
 func (b *ballotBox) tally(m *Played) error {
@@ -93,7 +99,7 @@ func (b *ballotBox) attest(m *Played) error {
 	case !slices.ContainsFunc(b.Tellers, func(t Voter) bool { return t.Key == m.By.Key }):
 		return chat.Errorf(chat.CodeForbidden, "Only a teller can confirm the count.")
 	case !b.paper.entered:
-		return chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
+		return errNotEntered
 	case err != nil || cast != b.cast || !slices.Equal(m.Details.Totals, b.weights):
 		return chat.Errorf(chat.CodeInvalid, "These are not the totals that the chair has entered.").WithHint("Look at the count again.")
 	case !slices.Contains(b.paper.confirmed, m.By.Key):
@@ -102,8 +108,11 @@ func (b *ballotBox) attest(m *Played) error {
 	return nil
 }
 
-// mayClose keeps a paper ballot open until all its tellers have confirmed the count.
+// mayClose keeps a show of hands open until it has a count, and a paper ballot until all its tellers have confirmed the count.
 func (b *ballotBox) mayClose() error {
+	if b.ByHands && !b.paper.entered {
+		return errNotEntered
+	}
 	if len(b.paper.confirmed) < len(b.Tellers) {
 		return chat.Errorf(chat.CodeInvalid, "Not all tellers have confirmed the count.").WithHint("Wait for them, or void the vote.")
 	}
@@ -111,7 +120,7 @@ func (b *ballotBox) mayClose() error {
 }
 
 func (b *ballotBox) showPaper(c *chat.Card, to *Reader) {
-	c.Tally.Entered, c.HideCounts = b.paper.entered, false
+	c.Tally.Entered, c.ByHands, c.HideCounts = b.paper.entered, b.ByHands, false
 	for _, t := range b.Tellers {
 		c.Tally.Tellers = append(c.Tally.Tellers, chat.Teller{Person: to.Person(t), Confirmed: slices.Contains(b.paper.confirmed, t.Key), Own: t.Key == to.Key})
 	}

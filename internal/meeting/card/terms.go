@@ -23,12 +23,16 @@ type Terms struct {
 
 	Majority   chat.Majority `json:"majority,omitempty"`
 	Text       string        `json:"text,omitempty"`  // the wording of a motion, after its title
-	Draft      string        `json:"draft,omitempty"` // the motion's id on the agenda
+	Draft      string        `json:"draft,omitempty"` // the id of the vote's draft on the agenda
 	Amends     string        `json:"amends,omitempty"`
 	Amended    []string      `json:"amended,omitempty"`
 	Seats      int           `json:"seats,omitempty"`
 	HideCounts bool          `json:"hide_counts,omitempty"`
 	Tellers    []Voter       `json:"tellers,omitempty"` // if set, the vote is counted on paper
+	ByHands    bool          `json:"by_hands,omitempty"`
+	Recorder   Key           `json:"recorder,omitzero"` // who enters the ballots of those who attend without a device
+	Mover      string        `json:"mover,omitempty"`
+	Seconder   string        `json:"seconder,omitempty"`
 
 	// The following fields are those of minutes.
 	Place        string       `json:"place,omitempty"`
@@ -36,13 +40,18 @@ type Terms struct {
 	Secretary    string       `json:"secretary,omitempty"`
 	Conversation bool         `json:"conversation,omitempty"`
 	Agenda       []AgendaItem `json:"agenda,omitempty"`
+	EndedMS      int64        `json:"ended,omitempty"`   // when the chair ended the meeting, or 0
 	Writers      []Voter      `json:"writers,omitempty"` // those who only wrote messages, if the minutes leave the conversation out
 }
+
+// isEntered reports whether the chair enters the totals of a vote, which then takes no ballots.
+func (t *Terms) isEntered() bool { return t.ByHands || len(t.Tellers) > 0 }
 
 // AgendaItem is an item of the agenda as minutes record it.
 type AgendaItem struct {
 	Topic   string `json:"topic"`           // as in Terms.Topic
 	BeganMS int64  `json:"began,omitempty"` // 0 if the meeting never reached the item
+	Note    string `json:"note,omitempty"`
 }
 
 // UnmarshalJSON implements json.Unmarshaler. Malformed terms are empty, which no vote accepts.
@@ -63,6 +72,10 @@ type Details struct {
 	Totals  []chat.Weight `json:"totals,omitempty"`
 	Cast    chat.Weight   `json:"cast,omitempty"`
 	Void    bool          `json:"void,omitempty"` // a closing move also voids the vote, for the reason Move.Text
+
+	Mover    string `json:"mover,omitempty"`
+	Seconder string `json:"seconder,omitempty"`
+	Seats    int    `json:"seats,omitempty"`
 
 	malformed bool
 }

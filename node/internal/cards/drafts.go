@@ -70,6 +70,10 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 	case chat.CardMotion, chat.CardElection:
 		o.Terms.Topic = m.topic("")
 		err = m.completeVote(o, &spec, v, by, voters)
+		lacksDevice := func(e card.Entry) bool { return e.Present && e.Key == card.Key{} }
+		if v.Room.Admin && host.IsOwner(ctx) && slices.ContainsFunc(o.Terms.Roll, lacksDevice) {
+			o.Terms.Recorder = card.Key(by.Key)
+		}
 	case chat.CardPoll, chat.CardSpeakers, chat.CardQuestions:
 		if o.Terms.Topic, o.Voters = m.topic(""), voters; spec.Majority != "" && len(voters) == 0 {
 			o.Voters = everybody(v, by)
@@ -136,18 +140,18 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 // IsCompletedByNode reports whether the node supplies part of the moves with an action, so that a resent draft can give
 // another move than the first time.
 func IsCompletedByNode(do chat.Action) bool {
-	return slices.Contains([]chat.Action{chat.DoSign, chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy, chat.DoAdd, chat.DoVoid}, do)
+	return slices.Contains([]chat.Action{chat.DoSign, chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy, chat.DoAdd, chat.DoPropose, chat.DoVoid}, do)
 }
 
 // complete returns m, the stored form of the move in d, with what depends on the card's current state.
 func (b *board) complete(v *roomview.View, by card.Voter, d *chat.Draft, m card.Move, online map[string]bool) (card.Move, error) {
 	switch of := b.Opening().Type; {
-	case of == chat.CardRoll && IsCompletedByNode(m.Do) && m.Do != chat.DoAdd && m.Do != chat.DoVoid:
+	case of == chat.CardRoll && slices.Contains([]chat.Action{chat.DoEnrol, chat.DoPresent, chat.DoAbsent, chat.DoProxy}, m.Do):
 		entries, _ := b.Roll()
 		editor := newRollEditor(v, by, entries)
 		err := editor.apply(d.Move, online)
 		return editor.move(), err
-	case of == chat.CardAgenda && m.Do == chat.DoAdd:
+	case of == chat.CardAgenda && (m.Do == chat.DoAdd || m.Do == chat.DoPropose):
 		m.Details.ID = strings.ToLower(rand.Text()[:pointIDLength])
 	case of == chat.CardPoll && m.Do == chat.DoVoid:
 		return m, chat.Errorf(chat.CodeInvalid, "Only a motion or an election can be voided.").WithHint("Close this vote, and open another.")

@@ -41,13 +41,13 @@ func (t *roomCards) standing(ctx context.Context, of chat.CardType) (*board, err
 	return nil, err
 }
 
-// addVotes sets the newest official vote, and its verdict, on each motion and amendment of an agenda.
+// addVotes sets the newest official vote, and its verdict, on each draft of an agenda.
 func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
 	frames, err := t.listed(ctx)
 	for _, frame := range frames {
 		o := frame.Opening()
 		i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool { return item.Parent != "" && item.ID == o.Terms.Draft })
-		if i < 0 || o.Type != chat.CardMotion {
+		if i < 0 || o.Type != chat.CardMotion && o.Type != chat.CardElection {
 			continue
 		}
 		b, err := t.board(ctx, frame.message.ID.String())
@@ -57,7 +57,7 @@ func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
 			return err
 		}
 		if c := b.show(t.room, card.Reader{}); !c.Unofficial {
-			agenda.Items[i].Card, agenda.Items[i].Verdict = c.ID, c.Verdict
+			agenda.Items[i].Card, agenda.Items[i].Verdict, agenda.Items[i].Done = c.ID, c.Verdict, c.Closed
 		}
 	}
 	return err
@@ -102,50 +102,9 @@ func (m *meeting) topic(point string) (topic string) {
 	return ""
 }
 
-// takeDraft fills in a motion from its draft on the agenda. It refuses a draft that has been decided, and a motion whose
-// amendments have not.
-func (m *meeting) takeDraft(o *card.Opening, id string) error {
-	find := func(id string) int {
-		return slices.IndexFunc(m.agenda.Items, func(item chat.CardItem) bool { return item.ID == id && item.Parent != "" })
-	}
-	decided := func(item *chat.CardItem) bool { return item.Verdict == chat.Carried || item.Verdict == chat.NotCarried }
-	title := func(item *chat.CardItem) string {
-		title, _ := card.SplitMotion(item.Text)
-		return title
-	}
-	i := find(id)
-	if i < 0 {
-		return chat.Errorf(chat.CodeNotFound, "The agenda has no such motion.")
-	}
-	draft := &m.agenda.Items[i]
-	if decided(draft) || draft.Card != "" && draft.Verdict == "" {
-		return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", title(draft)).WithHint("To vote again, void that vote first.")
-	}
-	o.Title, o.Terms.Text = card.SplitMotion(draft.Text)
-	o.Terms.Draft, o.Terms.Topic = id, m.topic(id)
-	if parent := find(draft.Parent); parent >= 0 {
-		if motion := &m.agenda.Items[parent]; decided(motion) || motion.Card != "" && motion.Verdict == "" {
-			return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", title(motion)).WithHint("To vote again, void that vote first.")
-		}
-		o.Terms.Amends = title(&m.agenda.Items[parent])
-	}
-	for j := range m.agenda.Items {
-		switch amendment := &m.agenda.Items[j]; {
-		case amendment.Parent != id:
-		case !decided(amendment):
-			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", title(amendment)).WithHint("Put it to the vote, or take it off the agenda.")
-		case amendment.Verdict == chat.Carried:
-			// The wording is included, because the text of the motion may still have what the amendment replaces.
-			name, wording := card.SplitMotion(amendment.Text)
-			o.Terms.Amended = append(o.Terms.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
-		}
-	}
-	return nil
-}
-
 // typeOf returns the type of card that spec opens. A decision becomes a motion if it needs what only a motion has.
 func (m *meeting) typeOf(spec *chat.CardSpec) chat.CardType {
-	formal := m.hasRoll && len(spec.Voters) == 0 || len(spec.Tellers) > 0 || spec.Text != "" || spec.QuorumRule != ""
+	formal := m.hasRoll && len(spec.Voters) == 0 || len(spec.Tellers) > 0 || spec.ByHands || spec.Text != "" || spec.QuorumRule != ""
 	if spec.Type == chat.CardPoll && spec.Majority != "" && formal {
 		return chat.CardMotion
 	}
@@ -163,8 +122,13 @@ func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview
 		t.Roll = entriesOf(voters)
 	case m.hasRoll:
 		t.Roll, t.Quorum = m.entries, cmp.Or(t.Quorum, m.quorum)
-	case len(t.Tellers) == 0: // people who vote on paper need not be in the room
+	case len(t.Tellers) == 0 && !t.ByHands: // people who vote on paper or by hand need no device
 		t.Roll = entriesOf(everybody(v, by))
+	}
+	if spec.Draft != "" {
+		if err := m.takeDraft(o, spec.Draft); err != nil {
+			return err
+		}
 	}
 	if o.Type == chat.CardElection {
 		t.Seats = cmp.Or(t.Seats, 1)
@@ -173,9 +137,6 @@ func (m *meeting) completeVote(o *card.Opening, spec *chat.CardSpec, v *roomview
 	}
 	if sum, err := card.SummaryOf(t.Roll, t.Quorum); err == nil && len(t.Roll) > 0 && sum.Quorum > sum.Total {
 		return chat.Errorf(chat.CodeInvalid, "The quorum is %s, but the roll has only %s votes.", sum.Quorum, sum.Total)
-	}
-	if spec.Draft != "" {
-		return m.takeDraft(o, spec.Draft)
 	}
 	return nil
 }
@@ -194,7 +155,7 @@ func (m *meeting) completeMinutes(o *card.Opening, spec *chat.CardSpec) error {
 	}
 	for i := range m.agenda.Items {
 		if item := &m.agenda.Items[i]; item.Parent == "" {
-			recorded := card.AgendaItem{Topic: card.TopicOf(item)}
+			recorded := card.AgendaItem{Topic: card.TopicOf(item), Note: item.Note}
 			if !item.Time.IsZero() {
 				recorded.BeganMS = item.Time.UnixMilli()
 			}
@@ -221,7 +182,7 @@ func checkFields(spec *chat.CardSpec) error {
 	motion, election := spec.Type == chat.CardMotion, spec.Type == chat.CardElection
 	votes := motion || election
 	if len(spec.Entries) > 0 && spec.Type != chat.CardRoll || spec.QuorumRule != "" && !votes && spec.Type != chat.CardRoll ||
-		spec.Text+spec.Draft != "" && !motion || spec.Seats != 0 && !election || len(spec.Tellers) > 0 && !votes ||
+		spec.Text != "" && !motion || spec.Seats != 0 && !election || (len(spec.Tellers) > 0 || spec.ByHands || spec.Draft != "") && !votes ||
 		(spec.Place+spec.ChairName+spec.Secretary != "" || spec.Conversation) && spec.Type != chat.CardMinutes ||
 		len(spec.Options) > 0 && spec.Type == chat.CardRoll || len(spec.Voters) > 0 && !spec.Type.IsVote() {
 		return chat.Errorf(chat.CodeInvalid, "A setting does not go with a card of the type %q.", spec.Type)

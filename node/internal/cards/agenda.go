@@ -1,0 +1,94 @@
+package cards
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+)
+
+// This file turns a draft on the agenda into the opening of a vote.
+
+// point returns the point below an item that has the given id, or nil.
+func (m *meeting) point(id string) *chat.CardItem {
+	if i := slices.IndexFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.ID == id && p.Parent != "" }); i >= 0 {
+		return &m.agenda.Items[i]
+	}
+	return nil
+}
+
+// takeDraft fills in a vote from its draft on the agenda.
+func (m *meeting) takeDraft(o *card.Opening, id string) error {
+	draft := m.point(id)
+	switch {
+	case draft == nil || (draft.Point == chat.PointElection) != (o.Type == chat.CardElection):
+		return chat.Errorf(chat.CodeNotFound, "The agenda has no such motion or election.")
+	case draft.Proposed:
+		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.")
+	}
+	o.Terms.Draft, o.Terms.Topic = id, m.topic(id)
+	if o.Type == chat.CardElection {
+		return takeElection(o, draft)
+	}
+	return m.takeMotion(o, draft)
+}
+
+// takeElection fills in what the opening of an election leaves out. A run-off names its own candidates, and may therefore follow
+// an election that has a result.
+func takeElection(o *card.Opening, draft *chat.CardItem) error {
+	t := &o.Terms
+	if isBeingVotedOn(draft) || draft.Done && draft.Verdict == "" && len(t.Items) == 0 {
+		return errVoted(draft)
+	}
+	title, wording := card.SplitMotion(draft.Text)
+	if len(t.Items) == 0 {
+		t.Items = card.CandidatesIn(wording)
+	}
+	o.Title, t.Seats = cmp.Or(o.Title, title), cmp.Or(t.Seats, draft.Seats)
+	return nil
+}
+
+// takeMotion fills in a motion or an amendment. It refuses a draft that has been decided, and a motion whose amendments have not.
+func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
+	if isDecided(draft) || isBeingVotedOn(draft) {
+		return errVoted(draft)
+	}
+	t := &o.Terms
+	o.Title, t.Text = card.SplitMotion(draft.Text)
+	t.Mover, t.Seconder = draft.Mover, draft.Seconder
+	if motion := m.point(draft.Parent); motion != nil {
+		if isDecided(motion) || isBeingVotedOn(motion) {
+			return errVoted(motion)
+		}
+		t.Amends = titleOf(motion)
+	}
+	for i := range m.agenda.Items {
+		switch amendment := &m.agenda.Items[i]; {
+		case amendment.Parent != draft.ID || amendment.Proposed:
+		case !isDecided(amendment):
+			return chat.Errorf(chat.CodeInvalid, "The amendment %q must be decided first.", titleOf(amendment)).WithHint("Put it to the vote, or take it off the agenda.")
+		case amendment.Verdict == chat.Carried:
+			// The wording is included, because the text of the motion may still have what the amendment replaces.
+			name, wording := card.SplitMotion(amendment.Text)
+			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
+		}
+	}
+	return nil
+}
+
+func isDecided(p *chat.CardItem) bool {
+	return p.Verdict == chat.Carried || p.Verdict == chat.NotCarried
+}
+
+func isBeingVotedOn(p *chat.CardItem) bool { return p.Card != "" && !p.Done }
+
+func titleOf(p *chat.CardItem) string {
+	title, _ := card.SplitMotion(p.Text)
+	return title
+}
+
+func errVoted(p *chat.CardItem) error {
+	return chat.Errorf(chat.CodeInvalid, "%q has been put to the vote already.", titleOf(p)).WithHint("To vote again, void that vote first.")
+}
