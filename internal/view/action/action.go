@@ -104,6 +104,8 @@ type Dialog struct {
 	Live bool
 	// Print marks a dialog that is meant for paper.
 	Print bool
+	// OneOf marks a list in which only one line can be chosen. Its items with On are drawn as radio buttons.
+	OneOf bool
 }
 
 // fewItems is the most items that a list has without a search field.
