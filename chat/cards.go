@@ -157,13 +157,14 @@ type Move struct {
 	Seats           int    // with DoAdd and DoRevise: makes the draft an election for that many seats
 }
 
-// CardQuery selects the cards that match any of IDs, Open, Roll and Newest.
+// CardQuery selects the cards that match any of IDs, Open, Roll, Agenda and Newest.
 type CardQuery struct {
 	Room     string
 	Username string   // the viewer; "" means the node's own user
 	IDs      []string // message IDs; messages that are not cards are skipped
 	Open     bool     // select the open cards, except rolls
 	Roll     bool     // select the roll that the room uses
+	Agenda   bool     // select the newest official agenda, even if its meeting has ended
 	Newest   int      // select this many of the newest cards, open or closed
 	Names    bool     // list all people by name, ignoring MaxNamed
 }

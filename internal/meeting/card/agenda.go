@@ -213,6 +213,16 @@ func TopicOf(item *chat.CardItem) string {
 	return strconv.Itoa(item.Number) + ". " + oneLine(item.Text)
 }
 
+// HasBegun reports whether the chair has begun an item of an agenda.
+func HasBegun(agenda *chat.Card) bool {
+	return slices.ContainsFunc(agenda.Items, func(item chat.CardItem) bool { return !item.Time.IsZero() })
+}
+
+// meetingEnded returns the message that is posted when the agenda of a meeting closes.
+func meetingEnded(language string) string {
+	return Types[chat.CardAgenda].emoji + " " + In(language)("The meeting has ended.", "A reunião foi encerrada.")
+}
+
 func agendaTable(c *chat.Card, say Translator) [][]string {
 	rows := [][]string{{say("Item", "Item"), say("Motion", "Proposta"), say("Began (UTC)", "Início (UTC)")}}
 	topic := ""

@@ -228,6 +228,9 @@ func (b *Board) Opening() *Opening {
 // Close returns the move that closed the card, or nil.
 func (b *Board) Close() *Played { return b.closed }
 
+// Void returns the move that voided a motion or an election, or nil.
+func (b *Board) Void() *Played { return b.voided }
+
 // Until returns the card's scheduled closing time, or the zero time.
 func (b *Board) Until() time.Time {
 	if o := b.Opening(); o != nil && o.UntilMS > 0 {

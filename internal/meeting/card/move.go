@@ -191,10 +191,10 @@ func (m *Move) OpensIn(version int) chat.CardType {
 // OpeningPrefix returns the beginning of the text of the moves with which a node opens cards of a type.
 func OpeningPrefix(t chat.CardType) string { return `{"do":"open","card":{"type":"` + string(t) + `"` }
 
-// OpensOrCloses reports whether m is one of the moves that determine which cards are open. They include the count of a
-// paper ballot, which cannot close before its tellers have confirmed it.
+// OpensOrCloses reports whether m is one of the moves that determine which cards are open or void. They include the count
+// of a paper ballot, which cannot close before its tellers have confirmed it.
 func (m *Move) OpensOrCloses() bool {
-	return m.Do == doOpen || m.Do == chat.DoClose || m.Do == chat.DoTally || m.Do == chat.DoAttest
+	return m.Do == doOpen || m.Do == chat.DoClose || m.Do == chat.DoVoid || m.Do == chat.DoTally || m.Do == chat.DoAttest
 }
 
 // DependsOnAdmin reports whether the effect of the move may depend on Played.Admin.

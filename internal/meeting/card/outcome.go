@@ -52,6 +52,12 @@ func Outcome(c *chat.Card, language string) []string {
 	return outcomeOf(&translated)
 }
 
+// VoidNotice returns the message that announces that a vote was voided after its close.
+func VoidNotice(o *Opening, reason string) string {
+	notice := In(o.Language)("The vote on “%s” is void: %s", "A votação de “%s” foi anulada: %s")
+	return Types[o.Type].emoji + " " + fmt.Sprintf(notice, oneLine(o.Title), oneLine(reason))
+}
+
 // tallyResult is [Result] for a motion or an election.
 func tallyResult(c *chat.Card) string {
 	lines := []string{Types[c.Type].emoji + " " + wordsOf(c.Language).result}

@@ -29,6 +29,8 @@ func Report(c *chat.Card, language string) string {
 	switch {
 	case !c.Closed:
 		return head + say("Still open", "Ainda em aberto") + ": " + oneLine(c.Title)
+	case c.Type == chat.CardAgenda:
+		return meetingEnded(language)
 	case c.State != chat.Final:
 		head += say("Provisional result", "Resultado provisório")
 	default:

@@ -140,10 +140,13 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 	late := make(map[string]*overdue)
 	for _, b := range list {
 		id := b.message.ID.String()
+		if err := k.draftVoid(ctx, t, b, work); err != nil {
+			return err
+		}
 		switch end := b.Close(); {
 		case end != nil && end.Index == 0:
 			work.waits = true // a tentative close may still turn out invalid
-		case end != nil && (b.Opening().Type == chat.CardRoll || b.Opening().Type == chat.CardAgenda): // they have no result
+		case end != nil && b.Opening().Type == chat.CardRoll: // a roll has no result
 		case end != nil && b.closer == k.host.Device:
 			if err := k.draftResult(ctx, t, id, end.By, work); err != nil {
 				return err

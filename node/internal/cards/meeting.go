@@ -21,6 +21,15 @@ const maxStandingLookup = 50
 // standing returns the roll or the agenda that the room uses: the newest official one. It returns nil if there is none, or
 // if that one is closed.
 func (t *roomCards) standing(ctx context.Context, of chat.CardType) (*board, error) {
+	b, err := t.newestOfficial(ctx, of)
+	if b != nil && b.Close() != nil {
+		b = nil
+	}
+	return b, err
+}
+
+// newestOfficial returns the newest official card of a type, open or closed, or nil.
+func (t *roomCards) newestOfficial(ctx context.Context, of chat.CardType) (*board, error) {
 	rows, err := t.store.MovesBeginning(ctx, t.room.ID, card.OpeningPrefix(of), maxStandingLookup)
 	for _, row := range rows {
 		if row.Line.ReplyTo == nil {
@@ -31,10 +40,7 @@ func (t *roomCards) standing(ctx context.Context, of chat.CardType) (*board, err
 		case chat.CodeOf(err) == chat.CodeNotFound:
 		case err != nil:
 			return nil, err
-		case b.Opening().Type != of || !b.isOfficial(t.room):
-		case b.Close() != nil:
-			return nil, nil //nolint:nilnil // the room has ended its roll or agenda
-		default:
+		case b.Opening().Type == of && b.isOfficial(t.room):
 			return b, nil
 		}
 	}

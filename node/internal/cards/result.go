@@ -34,10 +34,8 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 // it.
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, id string, closer card.Voter, work *pendingWork) error {
 	name := k.usernameFor(ctx, closer)
-	if key, ok := k.people.UsedKey(ctx, name); ok {
-		if _, told, err := t.store.Client(ctx, t.room.ID, people.PersonKey(key), card.ResultID(id)); told || err != nil {
-			return err
-		}
+	if posted, err := k.hasPosted(ctx, t, name, card.ResultID(id)); posted || err != nil {
+		return err
 	}
 	b, err := t.board(ctx, id)
 	if chat.CodeOf(err) == chat.CodeNotFound {
@@ -45,8 +43,40 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, id string, clos
 	} else if err != nil {
 		return err
 	}
-	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final {
+	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
 		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
 	}
 	return nil
+}
+
+// clientVoid is the prefix of the client ID of the message that announces a later voiding. The card's ID follows it.
+const clientVoid = "tertulia/void/"
+
+// draftVoid drafts a message if a user of this node has voided a vote after its close. Without that message, readers would
+// overlook the change, and earlier versions would go on showing only the result.
+func (k *Manager) draftVoid(ctx context.Context, t *roomCards, b *board, work *pendingWork) error {
+	void, id := b.Void(), b.message.ID.String()
+	if void == nil || void == b.Close() {
+		return nil
+	}
+	own, isOwn := k.people.ProfileOf(void.By.Key)
+	if !isOwn {
+		return nil
+	} else if void.Index == 0 {
+		work.waits = true
+		return nil
+	}
+	posted, err := k.hasPosted(ctx, t, own.Name, clientVoid+id)
+	if !posted && err == nil && !t.isGone(ctx, &b.message) {
+		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
+	}
+	return err
+}
+
+// hasPosted reports whether a user of this node has sent a message with the given client ID.
+func (k *Manager) hasPosted(ctx context.Context, t *roomCards, username, clientID string) (posted bool, err error) {
+	if key, ok := k.people.UsedKey(ctx, username); ok {
+		_, posted, err = t.store.Client(ctx, t.room.ID, people.PersonKey(key), clientID)
+	}
+	return posted, err
 }

@@ -215,6 +215,14 @@ func (t *roomCards) named(ctx context.Context, q chat.CardQuery) ([]string, erro
 			ids = append(ids, roll.message.ID.String())
 		}
 	}
+	if q.Agenda {
+		agenda, err := t.newestOfficial(ctx, chat.CardAgenda)
+		if err != nil {
+			return nil, err
+		} else if agenda != nil {
+			ids = append(ids, agenda.message.ID.String())
+		}
+	}
 	if !q.Open && q.Newest == 0 {
 		return ids, nil
 	}
