@@ -69,19 +69,20 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 	spec := chat.CardSpec{
 		Type: chat.CardPoll, Title: "Lunch?", Until: apitest.Start, Language: "pt-BR", HideNames: true, Options: []string{"a", "b"}, Several: true,
 		HideCounts: true, Answer: []int{2}, Majority: chat.MajoritySimple, Voters: []string{"Kim"}, Quorum: 3, First: "f", Last: "l",
-		Entries: entries, QuorumRule: "2/3", Text: "x", Draft: "d", Seats: 2, Tellers: []string{"Kim"}, Place: "Hall", ChairName: "Ana", Secretary: "Bo", Conversation: true,
+		Entries: entries, QuorumRule: "2/3", Text: "x", Draft: "d", Seats: 2, Tellers: []string{"Kim"}, Place: "Hall", ChairName: "Ana", Secretary: "Bo", Conversation: true, ByHands: true,
 	}
 	n := &cardNode{Node: apitest.New(), card: chat.Card{
 		ID: "c", RoomID: "r", CardSpec: spec, Author: kim, Time: apitest.Start, Unofficial: true, Voted: 1, Quiz: true, Closed: true, ClosedBy: kim, State: chat.Final, Index: 9,
-		Chair: true, Barred: true, Late: true, Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60,
+		Chair: true, Barred: true, Late: true, Listed: 4, Missing: []chat.Person{kim}, Verdict: chat.Carried, Seconds: 60, ClosedAt: apitest.Start,
 		Items: []chat.CardItem{{
 			ID: "1", Text: "a", By: kim, Time: apitest.Start, Count: 1, People: []chat.Person{kim}, Chosen: true, Own: true, Now: true, Done: true,
-			Weight: 7, Number: 2, Parent: "p", Card: "v", Verdict: chat.Voided,
+			Weight: 7, Number: 2, Parent: "p", Card: "v", Verdict: chat.Voided, Point: chat.PointMotion, Note: "n", Mover: "Ana", Seconder: "Bo", Seats: 3, Proposed: true,
 		}},
 		Topic: "1. Roof", Shown: "s", Roll: &chat.Roll{Entries: entries, Total: 9, Attending: 8, Quorum: 6, QuorumRule: "2/3", Weighted: true},
 		Tally: &chat.Tally{
 			Cast: 5, Ballots: []chat.Ballot{{For: "Bo", Weight: 4, Choices: []int{1}, Abstained: true}}, Amends: "m", Amended: []string{"n"}, Elected: []int{1}, Tied: []int{2, 3},
 			Tellers: []chat.Teller{{Person: kim, Confirmed: true, Own: true}}, Entered: true, VoidReason: "early", VoidedBy: kim,
+			Mover: "Ana", Seconder: "Bo", Deviceless: []chat.Ballot{{For: "Cy", Weight: 1}}, ByChair: 1,
 		},
 	}}
 	c := clientOf(t, api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP)
@@ -93,6 +94,7 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 		{Room: "club", Card: &spec},
 		{Room: "club", Kind: chat.KindMove, ReplyTo: "c", Move: &chat.Move{
 			Do: chat.DoVote, Choices: []int{1, 2}, Item: "i", Text: "t", Seconds: 5, For: "Bo", Abstain: true, Roll: entries, Totals: []chat.Weight{3, 0}, Cast: 4,
+			Mover: "Ana", Seconder: "Bo", Seats: 3,
 		}},
 	}
 	if o := c.SendAll(t.Context(), drafts); !reflect.DeepEqual(n.drafts, drafts) {

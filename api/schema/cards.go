@@ -19,7 +19,7 @@ func CardSpec(s *chat.CardSpec) *pb.CardSpec {
 		Options: s.Options, Several: s.Several, HideCounts: s.HideCounts, Answer: numbers[int64](s.Answer),
 		Majority: string(s.Majority), Voters: s.Voters, Quorum: int64(s.Quorum), First: s.First, Last: s.Last,
 		Entries: each(s.Entries, rollEntry), QuorumRule: s.QuorumRule, Text: s.Text, Draft: s.Draft, Seats: int64(s.Seats), Tellers: s.Tellers,
-		Place: s.Place, ChairName: s.ChairName, Secretary: s.Secretary, Conversation: s.Conversation,
+		Place: s.Place, ChairName: s.ChairName, Secretary: s.Secretary, Conversation: s.Conversation, ByHands: s.ByHands,
 	}
 }
 
@@ -37,7 +37,7 @@ func chatCardSpec(s *pb.CardSpec) chat.CardSpec {
 		Options: s.GetOptions(), Several: s.GetSeveral(), HideCounts: s.GetHideCounts(), Answer: numbers[int](s.GetAnswer()),
 		Majority: chat.Majority(s.GetMajority()), Voters: s.GetVoters(), Quorum: int(s.GetQuorum()), First: s.GetFirst(), Last: s.GetLast(),
 		Entries: each(s.GetEntries(), chatRollEntry), QuorumRule: s.GetQuorumRule(), Text: s.GetText(), Draft: s.GetDraft(), Seats: int(s.GetSeats()), Tellers: s.GetTellers(),
-		Place: s.GetPlace(), ChairName: s.GetChairName(), Secretary: s.GetSecretary(), Conversation: s.GetConversation(),
+		Place: s.GetPlace(), ChairName: s.GetChairName(), Secretary: s.GetSecretary(), Conversation: s.GetConversation(), ByHands: s.GetByHands(),
 	}
 }
 
@@ -49,6 +49,7 @@ func Move(m *chat.Move) *pb.Move {
 	return &pb.Move{
 		Do: string(m.Do), Choices: numbers[int64](m.Choices), Item: m.Item, Text: m.Text, Seconds: int64(m.Seconds),
 		ProxyFor: m.For, Abstain: m.Abstain, Roll: each(m.Roll, rollEntry), Totals: numbers[int64](m.Totals), Cast: int64(m.Cast),
+		Mover: m.Mover, Seconder: m.Seconder, Seats: int64(m.Seats),
 	}
 }
 
@@ -60,6 +61,7 @@ func ChatMove(m *pb.Move) *chat.Move {
 	return &chat.Move{
 		Do: chat.Action(m.GetDo()), Choices: numbers[int](m.GetChoices()), Item: m.GetItem(), Text: m.GetText(), Seconds: int(m.GetSeconds()),
 		For: m.GetProxyFor(), Abstain: m.GetAbstain(), Roll: each(m.GetRoll(), chatRollEntry), Totals: numbers[chat.Weight](m.GetTotals()), Cast: chat.Weight(m.GetCast()),
+		Mover: m.GetMover(), Seconder: m.GetSeconder(), Seats: int(m.GetSeats()),
 	}
 }
 
@@ -76,12 +78,13 @@ func card(c chat.Card) *pb.Card {
 		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late,
 		Listed: int64(c.Listed), Missing: each(c.Missing, person), Verdict: string(c.Verdict), Seconds: int64(c.Seconds),
-		Topic: c.Topic, Roll: roll(c.Roll), Tally: tally(c.Tally), Shown: c.Shown,
+		Topic: c.Topic, Roll: roll(c.Roll), Tally: tally(c.Tally), Shown: c.Shown, ClosedAtUnixMs: UnixMS(c.ClosedAt),
 		Items: each(c.Items, func(i chat.CardItem) *pb.CardItem {
 			return &pb.CardItem{
 				Id: i.ID, Text: i.Text, By: optionalPerson(i.By), TimeUnixMs: UnixMS(i.Time), Count: int64(i.Count), People: each(i.People, person),
 				Chosen: i.Chosen, Own: i.Own, Now: i.Now, Done: i.Done,
 				Weight: int64(i.Weight), Number: int64(i.Number), Parent: i.Parent, Card: i.Card, Verdict: string(i.Verdict),
+				Point: string(i.Point), Note: i.Note, Mover: i.Mover, Seconder: i.Seconder, Seats: int64(i.Seats), Proposed: i.Proposed,
 			}
 		}),
 	}
@@ -94,12 +97,13 @@ func chatCard(c *pb.Card) chat.Card {
 		Overdue: c.GetOverdue(), AwaitedMailboxes: c.GetAwaitedMailboxes(), Abandoned: c.GetAbandoned(),
 		Chair: c.GetChair(), Barred: c.GetBarred(), Late: c.GetLate(),
 		Listed: int(c.GetListed()), Missing: each(c.GetMissing(), chatPerson), Verdict: chat.Verdict(c.GetVerdict()), Seconds: int(c.GetSeconds()),
-		Topic: c.GetTopic(), Roll: chatRoll(c.GetRoll()), Tally: chatTally(c.GetTally()), Shown: c.GetShown(),
+		Topic: c.GetTopic(), Roll: chatRoll(c.GetRoll()), Tally: chatTally(c.GetTally()), Shown: c.GetShown(), ClosedAt: ChatTime(c.GetClosedAtUnixMs()),
 		Items: each(c.GetItems(), func(i *pb.CardItem) chat.CardItem {
 			return chat.CardItem{
 				ID: i.GetId(), Text: i.GetText(), By: chatPerson(i.GetBy()), Time: ChatTime(i.GetTimeUnixMs()), Count: int(i.GetCount()), People: each(i.GetPeople(), chatPerson),
 				Chosen: i.GetChosen(), Own: i.GetOwn(), Now: i.GetNow(), Done: i.GetDone(),
 				Weight: chat.Weight(i.GetWeight()), Number: int(i.GetNumber()), Parent: i.GetParent(), Card: i.GetCard(), Verdict: chat.Verdict(i.GetVerdict()),
+				Point: chat.PointType(i.GetPoint()), Note: i.GetNote(), Mover: i.GetMover(), Seconder: i.GetSeconder(), Seats: int(i.GetSeats()), Proposed: i.GetProposed(),
 			}
 		}),
 	}

@@ -32,6 +32,14 @@ func chatRoll(r *pb.Roll) *chat.Roll {
 	}
 }
 
+func ballot(b chat.Ballot) *pb.Ballot {
+	return &pb.Ballot{ProxyFor: b.For, Weight: int64(b.Weight), Choices: numbers[int64](b.Choices), Abstained: b.Abstained}
+}
+
+func chatBallot(b *pb.Ballot) chat.Ballot {
+	return chat.Ballot{For: b.GetProxyFor(), Weight: chat.Weight(b.GetWeight()), Choices: numbers[int](b.GetChoices()), Abstained: b.GetAbstained()}
+}
+
 func tally(t *chat.Tally) *pb.Tally {
 	if t == nil {
 		return nil
@@ -39,9 +47,7 @@ func tally(t *chat.Tally) *pb.Tally {
 	return &pb.Tally{
 		Cast: int64(t.Cast), Amends: t.Amends, Amended: t.Amended, Elected: numbers[int64](t.Elected), Tied: numbers[int64](t.Tied),
 		Entered: t.Entered, VoidReason: t.VoidReason, VoidedBy: optionalPerson(t.VoidedBy),
-		Ballots: each(t.Ballots, func(b chat.Ballot) *pb.Ballot {
-			return &pb.Ballot{ProxyFor: b.For, Weight: int64(b.Weight), Choices: numbers[int64](b.Choices), Abstained: b.Abstained}
-		}),
+		Ballots: each(t.Ballots, ballot), Deviceless: each(t.Deviceless, ballot), ByChair: int64(t.ByChair), Mover: t.Mover, Seconder: t.Seconder,
 		Tellers: each(t.Tellers, func(x chat.Teller) *pb.Teller {
 			return &pb.Teller{Person: person(x.Person), Confirmed: x.Confirmed, Own: x.Own}
 		}),
@@ -55,9 +61,7 @@ func chatTally(t *pb.Tally) *chat.Tally {
 	return &chat.Tally{
 		Cast: chat.Weight(t.GetCast()), Amends: t.GetAmends(), Amended: t.GetAmended(), Elected: numbers[int](t.GetElected()), Tied: numbers[int](t.GetTied()),
 		Entered: t.GetEntered(), VoidReason: t.GetVoidReason(), VoidedBy: chatPerson(t.GetVoidedBy()),
-		Ballots: each(t.GetBallots(), func(b *pb.Ballot) chat.Ballot {
-			return chat.Ballot{For: b.GetProxyFor(), Weight: chat.Weight(b.GetWeight()), Choices: numbers[int](b.GetChoices()), Abstained: b.GetAbstained()}
-		}),
+		Ballots: each(t.GetBallots(), chatBallot), Deviceless: each(t.GetDeviceless(), chatBallot), ByChair: int(t.GetByChair()), Mover: t.GetMover(), Seconder: t.GetSeconder(),
 		Tellers: each(t.GetTellers(), func(x *pb.Teller) chat.Teller {
 			return chat.Teller{Person: chatPerson(x.GetPerson()), Confirmed: x.GetConfirmed(), Own: x.GetOwn()}
 		}),

@@ -12151,7 +12151,7 @@ type CardSpec struct {
 	QuorumRule string `protobuf:"bytes,16,opt,name=quorum_rule,json=quorumRule,proto3" json:"quorum_rule,omitempty"`
 	// The wording of a motion.
 	Text string `protobuf:"bytes,17,opt,name=text,proto3" json:"text,omitempty"`
-	// The id of a motion or amendment on the agenda, which supplies the title and the text.
+	// The id of a draft on the agenda, which supplies the title and the text, or the title, options and seats.
 	Draft string `protobuf:"bytes,18,opt,name=draft,proto3" json:"draft,omitempty"`
 	// The seats of an election, whose candidates are in `options`.
 	Seats int64 `protobuf:"varint,19,opt,name=seats,proto3" json:"seats,omitempty"`
@@ -12163,7 +12163,9 @@ type CardSpec struct {
 	ChairName string `protobuf:"bytes,22,opt,name=chair_name,json=chairName,proto3" json:"chair_name,omitempty"`
 	Secretary string `protobuf:"bytes,23,opt,name=secretary,proto3" json:"secretary,omitempty"`
 	// The minutes include the messages.
-	Conversation  bool `protobuf:"varint,24,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	Conversation bool `protobuf:"varint,24,opt,name=conversation,proto3" json:"conversation,omitempty"`
+	// Makes a motion or an election a show of hands, whose totals the chair enters.
+	ByHands       bool `protobuf:"varint,25,opt,name=by_hands,json=byHands,proto3" json:"by_hands,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12366,6 +12368,13 @@ func (x *CardSpec) GetConversation() bool {
 	return false
 }
 
+func (x *CardSpec) GetByHands() bool {
+	if x != nil {
+		return x.ByHands
+	}
+	return false
+}
+
 // RollEntry is somebody on a voter roll. All weights are in millionths of a vote.
 type RollEntry struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -12560,10 +12569,17 @@ type Tally struct {
 	Tied    []int64 `protobuf:"varint,6,rep,packed,name=tied,proto3" json:"tied,omitempty"`
 	// Set for a paper ballot.
 	Tellers []*Teller `protobuf:"bytes,7,rep,name=tellers,proto3" json:"tellers,omitempty"`
-	// The totals of a paper ballot have been entered.
-	Entered       bool    `protobuf:"varint,8,opt,name=entered,proto3" json:"entered,omitempty"`
-	VoidReason    string  `protobuf:"bytes,9,opt,name=void_reason,json=voidReason,proto3" json:"void_reason,omitempty"`
-	VoidedBy      *Person `protobuf:"bytes,10,opt,name=voided_by,json=voidedBy,proto3" json:"voided_by,omitempty"`
+	// The totals of a paper ballot or a show of hands have been entered.
+	Entered    bool    `protobuf:"varint,8,opt,name=entered,proto3" json:"entered,omitempty"`
+	VoidReason string  `protobuf:"bytes,9,opt,name=void_reason,json=voidReason,proto3" json:"void_reason,omitempty"`
+	VoidedBy   *Person `protobuf:"bytes,10,opt,name=voided_by,json=voidedBy,proto3" json:"voided_by,omitempty"`
+	// Who moved and seconded a motion, if its draft names them.
+	Mover    string `protobuf:"bytes,11,opt,name=mover,proto3" json:"mover,omitempty"`
+	Seconder string `protobuf:"bytes,12,opt,name=seconder,proto3" json:"seconder,omitempty"`
+	// The ballots of those who attend without a device. Set only for the chair who opened the vote and enters them.
+	Deviceless []*Ballot `protobuf:"bytes,13,rep,name=deviceless,proto3" json:"deviceless,omitempty"`
+	// The number of those ballots that have been entered.
+	ByChair       int64 `protobuf:"varint,14,opt,name=by_chair,json=byChair,proto3" json:"by_chair,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12668,10 +12684,38 @@ func (x *Tally) GetVoidedBy() *Person {
 	return nil
 }
 
+func (x *Tally) GetMover() string {
+	if x != nil {
+		return x.Mover
+	}
+	return ""
+}
+
+func (x *Tally) GetSeconder() string {
+	if x != nil {
+		return x.Seconder
+	}
+	return ""
+}
+
+func (x *Tally) GetDeviceless() []*Ballot {
+	if x != nil {
+		return x.Deviceless
+	}
+	return nil
+}
+
+func (x *Tally) GetByChair() int64 {
+	if x != nil {
+		return x.ByChair
+	}
+	return 0
+}
+
 // Ballot is a vote that the reader may cast.
 type Ballot struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The entry that gave the proxy; empty for the reader's own ballot.
+	// The entry that the ballot belongs to; empty for the reader's own ballot.
 	ProxyFor      string  `protobuf:"bytes,1,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
 	Weight        int64   `protobuf:"varint,2,opt,name=weight,proto3" json:"weight,omitempty"`
 	Choices       []int64 `protobuf:"varint,3,rep,packed,name=choices,proto3" json:"choices,omitempty"`
@@ -12806,7 +12850,8 @@ type Move struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The action. To close a card: close. Polls: vote. Speaker lists: hand, lower, next, up, time.
 	// Questions: ask, upvote, unvote, answer, reopen, remove. Minutes: sign.
-	// Rolls: enrol, strike, present, absent, proxy, quorum. Agendas: add, revise, drop, raise, begin, show.
+	// Rolls: enrol, strike, present, absent, proxy, quorum. Agendas: add, revise, drop, raise, begin, show,
+	// note, propose, admit.
 	// Motions and elections: vote, void, tally, attest.
 	Do string `protobuf:"bytes,1,opt,name=do,proto3" json:"do,omitempty"`
 	// For `vote`: the chosen options, numbered from 1. An empty list retracts the vote.
@@ -12817,7 +12862,7 @@ type Move struct {
 	Text string `protobuf:"bytes,4,opt,name=text,proto3" json:"text,omitempty"`
 	// For `time`: the time limit per speaker; 0 = no limit.
 	Seconds int64 `protobuf:"varint,5,opt,name=seconds,proto3" json:"seconds,omitempty"`
-	// For `vote`: the entry of the roll whose proxy the voter holds.
+	// For `vote`: the entry of the roll whose proxy the voter holds, or whose ballot the chair enters.
 	ProxyFor string `protobuf:"bytes,6,opt,name=proxy_for,json=proxyFor,proto3" json:"proxy_for,omitempty"`
 	// For `vote`, instead of `choices`: abstain in a motion or an election.
 	Abstain bool `protobuf:"varint,7,opt,name=abstain,proto3" json:"abstain,omitempty"`
@@ -12826,7 +12871,13 @@ type Move struct {
 	// For `tally` and `attest`: the votes for each option, with the abstentions last, in millionths.
 	Totals []int64 `protobuf:"varint,9,rep,packed,name=totals,proto3" json:"totals,omitempty"`
 	// With `totals`: all ballots. It is needed only if there are several seats.
-	Cast          int64 `protobuf:"varint,10,opt,name=cast,proto3" json:"cast,omitempty"`
+	Cast int64 `protobuf:"varint,10,opt,name=cast,proto3" json:"cast,omitempty"`
+	// For `add` and `revise`: who moves and seconds a motion or an amendment.
+	Mover    string `protobuf:"bytes,11,opt,name=mover,proto3" json:"mover,omitempty"`
+	Seconder string `protobuf:"bytes,12,opt,name=seconder,proto3" json:"seconder,omitempty"`
+	// For `add` and `revise`: makes the draft an election for that many seats, with one candidate on each line
+	// of `text` after the title.
+	Seats         int64 `protobuf:"varint,13,opt,name=seats,proto3" json:"seats,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12931,6 +12982,27 @@ func (x *Move) GetCast() int64 {
 	return 0
 }
 
+func (x *Move) GetMover() string {
+	if x != nil {
+		return x.Mover
+	}
+	return ""
+}
+
+func (x *Move) GetSeconder() string {
+	if x != nil {
+		return x.Seconder
+	}
+	return ""
+}
+
+func (x *Move) GetSeats() int64 {
+	if x != nil {
+		return x.Seats
+	}
+	return 0
+}
+
 // Card is the current state of a card as seen by one person, the reader.
 type Card struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -12981,9 +13053,11 @@ type Card struct {
 	// Set for a motion and an election.
 	Tally *Tally `protobuf:"bytes,24,opt,name=tally,proto3" json:"tally,omitempty"`
 	// For an agenda: the id of the card or point that the chair has put on the projector.
-	Shown         string `protobuf:"bytes,25,opt,name=shown,proto3" json:"shown,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Shown string `protobuf:"bytes,25,opt,name=shown,proto3" json:"shown,omitempty"`
+	// When the card was closed, by the clock of the closing node.
+	ClosedAtUnixMs int64 `protobuf:"varint,26,opt,name=closed_at_unix_ms,json=closedAtUnixMs,proto3" json:"closed_at_unix_ms,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *Card) Reset() {
@@ -13205,6 +13279,13 @@ func (x *Card) GetShown() string {
 	return ""
 }
 
+func (x *Card) GetClosedAtUnixMs() int64 {
+	if x != nil {
+		return x.ClosedAtUnixMs
+	}
+	return 0
+}
+
 type CardItem struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The id to use in Move.item. For a poll option, this is its number.
@@ -13231,11 +13312,22 @@ type CardItem struct {
 	Weight int64 `protobuf:"varint,11,opt,name=weight,proto3" json:"weight,omitempty"`
 	// The number of an agenda item.
 	Number int64 `protobuf:"varint,12,opt,name=number,proto3" json:"number,omitempty"`
-	// On an agenda: the id of a motion's item, or of an amendment's motion.
+	// On an agenda: the id of the point that this one is below.
 	Parent string `protobuf:"bytes,13,opt,name=parent,proto3" json:"parent,omitempty"`
-	// On an agenda: the id of the newest vote on a motion or an amendment, and its verdict once it is closed.
-	Card          string `protobuf:"bytes,14,opt,name=card,proto3" json:"card,omitempty"`
-	Verdict       string `protobuf:"bytes,15,opt,name=verdict,proto3" json:"verdict,omitempty"`
+	// On an agenda: the id of the newest vote on a draft, and its verdict once it is closed.
+	Card    string `protobuf:"bytes,14,opt,name=card,proto3" json:"card,omitempty"`
+	Verdict string `protobuf:"bytes,15,opt,name=verdict,proto3" json:"verdict,omitempty"`
+	// On an agenda: item, motion, amendment, election or nomination.
+	Point string `protobuf:"bytes,16,opt,name=point,proto3" json:"point,omitempty"`
+	// The note of an agenda item, for the minutes.
+	Note string `protobuf:"bytes,17,opt,name=note,proto3" json:"note,omitempty"`
+	// Who moves and seconds a motion or an amendment.
+	Mover    string `protobuf:"bytes,18,opt,name=mover,proto3" json:"mover,omitempty"`
+	Seconder string `protobuf:"bytes,19,opt,name=seconder,proto3" json:"seconder,omitempty"`
+	// The seats of an election on the agenda.
+	Seats int64 `protobuf:"varint,20,opt,name=seats,proto3" json:"seats,omitempty"`
+	// `by` has proposed the point, and the chair has not admitted it yet.
+	Proposed      bool `protobuf:"varint,21,opt,name=proposed,proto3" json:"proposed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13373,6 +13465,48 @@ func (x *CardItem) GetVerdict() string {
 		return x.Verdict
 	}
 	return ""
+}
+
+func (x *CardItem) GetPoint() string {
+	if x != nil {
+		return x.Point
+	}
+	return ""
+}
+
+func (x *CardItem) GetNote() string {
+	if x != nil {
+		return x.Note
+	}
+	return ""
+}
+
+func (x *CardItem) GetMover() string {
+	if x != nil {
+		return x.Mover
+	}
+	return ""
+}
+
+func (x *CardItem) GetSeconder() string {
+	if x != nil {
+		return x.Seconder
+	}
+	return ""
+}
+
+func (x *CardItem) GetSeats() int64 {
+	if x != nil {
+		return x.Seats
+	}
+	return 0
+}
+
+func (x *CardItem) GetProposed() bool {
+	if x != nil {
+		return x.Proposed
+	}
+	return false
 }
 
 type CardsRequest struct {
@@ -15726,7 +15860,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x16OfferInstallersRequest\x12\x16\n" +
 	"\x06folder\x18\x01 \x01(\tR\x06folder\"/\n" +
 	"\x17OfferInstallersResponse\x12\x14\n" +
-	"\x05names\x18\x01 \x03(\tR\x05names\"\x9a\x05\n" +
+	"\x05names\x18\x01 \x03(\tR\x05names\"\xb5\x05\n" +
 	"\bCardSpec\x12\x12\n" +
 	"\x04type\x18\x01 \x01(\tR\x04type\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12\"\n" +
@@ -15756,7 +15890,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"chair_name\x18\x16 \x01(\tR\tchairName\x12\x1c\n" +
 	"\tsecretary\x18\x17 \x01(\tR\tsecretary\x12\"\n" +
-	"\fconversation\x18\x18 \x01(\bR\fconversation\"\x94\x01\n" +
+	"\fconversation\x18\x18 \x01(\bR\fconversation\x12\x19\n" +
+	"\bby_hands\x18\x19 \x01(\bR\abyHands\"\x94\x01\n" +
 	"\tRollEntry\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12+\n" +
@@ -15771,7 +15906,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vquorum_rule\x18\x05 \x01(\tR\n" +
 	"quorumRule\x12\x1a\n" +
 	"\bweighted\x18\x06 \x01(\bR\bweighted\x12\x16\n" +
-	"\x06holder\x18\a \x01(\tR\x06holder\"\xc6\x02\n" +
+	"\x06holder\x18\a \x01(\tR\x06holder\"\xc8\x03\n" +
 	"\x05Tally\x12\x12\n" +
 	"\x04cast\x18\x01 \x01(\x03R\x04cast\x12-\n" +
 	"\aballots\x18\x02 \x03(\v2\x13.tertulia.v1.BallotR\aballots\x12\x16\n" +
@@ -15784,7 +15919,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vvoid_reason\x18\t \x01(\tR\n" +
 	"voidReason\x120\n" +
 	"\tvoided_by\x18\n" +
-	" \x01(\v2\x13.tertulia.v1.PersonR\bvoidedBy\"u\n" +
+	" \x01(\v2\x13.tertulia.v1.PersonR\bvoidedBy\x12\x14\n" +
+	"\x05mover\x18\v \x01(\tR\x05mover\x12\x1a\n" +
+	"\bseconder\x18\f \x01(\tR\bseconder\x123\n" +
+	"\n" +
+	"deviceless\x18\r \x03(\v2\x13.tertulia.v1.BallotR\n" +
+	"deviceless\x12\x19\n" +
+	"\bby_chair\x18\x0e \x01(\x03R\abyChair\"u\n" +
 	"\x06Ballot\x12\x1b\n" +
 	"\tproxy_for\x18\x01 \x01(\tR\bproxyFor\x12\x16\n" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12\x18\n" +
@@ -15793,7 +15934,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06Teller\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x1c\n" +
 	"\tconfirmed\x18\x02 \x01(\bR\tconfirmed\x12\x10\n" +
-	"\x03own\x18\x03 \x01(\bR\x03own\"\x81\x02\n" +
+	"\x03own\x18\x03 \x01(\bR\x03own\"\xc9\x02\n" +
 	"\x04Move\x12\x0e\n" +
 	"\x02do\x18\x01 \x01(\tR\x02do\x12\x18\n" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
@@ -15805,7 +15946,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04roll\x18\b \x03(\v2\x16.tertulia.v1.RollEntryR\x04roll\x12\x16\n" +
 	"\x06totals\x18\t \x03(\x03R\x06totals\x12\x12\n" +
 	"\x04cast\x18\n" +
-	" \x01(\x03R\x04cast\"\xb5\x06\n" +
+	" \x01(\x03R\x04cast\x12\x14\n" +
+	"\x05mover\x18\v \x01(\tR\x05mover\x12\x1a\n" +
+	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
+	"\x05seats\x18\r \x01(\x03R\x05seats\"\xe0\x06\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -15837,7 +15981,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05topic\x18\x16 \x01(\tR\x05topic\x12%\n" +
 	"\x04roll\x18\x17 \x01(\v2\x11.tertulia.v1.RollR\x04roll\x12(\n" +
 	"\x05tally\x18\x18 \x01(\v2\x12.tertulia.v1.TallyR\x05tally\x12\x14\n" +
-	"\x05shown\x18\x19 \x01(\tR\x05shown\"\xfe\x02\n" +
+	"\x05shown\x18\x19 \x01(\tR\x05shown\x12)\n" +
+	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\"\x8c\x04\n" +
 	"\bCardItem\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
@@ -15855,7 +16000,13 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06number\x18\f \x01(\x03R\x06number\x12\x16\n" +
 	"\x06parent\x18\r \x01(\tR\x06parent\x12\x12\n" +
 	"\x04card\x18\x0e \x01(\tR\x04card\x12\x18\n" +
-	"\averdict\x18\x0f \x01(\tR\averdict\"\xa6\x01\n" +
+	"\averdict\x18\x0f \x01(\tR\averdict\x12\x14\n" +
+	"\x05point\x18\x10 \x01(\tR\x05point\x12\x12\n" +
+	"\x04note\x18\x11 \x01(\tR\x04note\x12\x14\n" +
+	"\x05mover\x18\x12 \x01(\tR\x05mover\x12\x1a\n" +
+	"\bseconder\x18\x13 \x01(\tR\bseconder\x12\x14\n" +
+	"\x05seats\x18\x14 \x01(\x03R\x05seats\x12\x1a\n" +
+	"\bproposed\x18\x15 \x01(\bR\bproposed\"\xa6\x01\n" +
 	"\fCardsRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +
@@ -16396,203 +16547,204 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	195, // 94: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
 	196, // 95: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
 	31,  // 96: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	31,  // 97: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	192, // 98: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	191, // 99: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
-	31,  // 100: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	199, // 101: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
-	31,  // 102: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
-	31,  // 103: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	193, // 104: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	194, // 105: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
-	31,  // 106: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
-	31,  // 107: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	198, // 108: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	204, // 109: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	204, // 110: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	214, // 111: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	216, // 112: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	214, // 113: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	213, // 114: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	213, // 115: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	214, // 116: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
-	42,  // 117: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
-	44,  // 118: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
-	46,  // 119: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
-	4,   // 120: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
-	6,   // 121: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
-	8,   // 122: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
-	22,  // 123: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
-	50,  // 124: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
-	54,  // 125: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
-	56,  // 126: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
-	58,  // 127: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
-	60,  // 128: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
-	63,  // 129: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
-	81,  // 130: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
-	93,  // 131: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
-	83,  // 132: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
-	91,  // 133: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
-	85,  // 134: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
-	87,  // 135: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
-	89,  // 136: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
-	95,  // 137: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
-	97,  // 138: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
-	99,  // 139: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
-	101, // 140: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
-	103, // 141: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
-	10,  // 142: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
-	12,  // 143: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
-	18,  // 144: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
-	20,  // 145: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
-	105, // 146: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
-	107, // 147: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
-	109, // 148: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
-	111, // 149: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
-	113, // 150: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
-	115, // 151: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 152: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 153: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 154: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 155: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 156: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 157: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 158: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 159: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 160: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 161: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 162: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 163: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 164: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 165: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 166: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 167: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 168: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 169: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 170: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 171: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 172: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 173: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
-	70,  // 174: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
-	66,  // 175: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
-	68,  // 176: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
-	72,  // 177: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
-	74,  // 178: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
-	76,  // 179: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
-	79,  // 180: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 181: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 182: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 183: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 184: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 185: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 186: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 187: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	189, // 188: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	183, // 189: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	185, // 190: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	187, // 191: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	200, // 192: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	202, // 193: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	205, // 194: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	207, // 195: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	209, // 196: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	211, // 197: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	217, // 198: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	219, // 199: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	221, // 200: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	223, // 201: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	225, // 202: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	43,  // 203: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 204: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 205: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 206: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 207: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 208: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 209: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 210: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 211: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 212: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 213: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 214: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 215: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 216: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 217: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 218: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 219: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 220: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 221: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 222: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 223: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 224: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 225: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 226: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 227: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 228: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 229: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 230: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 231: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 232: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 233: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 234: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 235: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 236: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 237: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 238: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 239: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 240: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 241: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 242: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 243: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 244: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 245: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 246: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 247: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 248: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 249: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 250: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 251: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 252: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 253: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 254: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 255: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 256: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 257: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 258: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 259: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 260: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 261: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 262: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 263: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 264: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 265: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 266: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 267: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 268: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 269: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 270: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 271: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 272: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 273: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	190, // 274: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	184, // 275: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	186, // 276: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	188, // 277: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	201, // 278: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	203, // 279: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	206, // 280: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	208, // 281: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	210, // 282: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	212, // 283: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	218, // 284: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	220, // 285: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	222, // 286: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	224, // 287: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	226, // 288: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	203, // [203:289] is the sub-list for method output_type
-	117, // [117:203] is the sub-list for method input_type
-	117, // [117:117] is the sub-list for extension type_name
-	117, // [117:117] is the sub-list for extension extendee
-	0,   // [0:117] is the sub-list for field type_name
+	195, // 97: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	31,  // 98: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
+	192, // 99: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	191, // 100: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	31,  // 101: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
+	199, // 102: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	31,  // 103: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
+	31,  // 104: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
+	193, // 105: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	194, // 106: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	31,  // 107: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
+	31,  // 108: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
+	198, // 109: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	204, // 110: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	204, // 111: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	214, // 112: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	216, // 113: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	214, // 114: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	213, // 115: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	213, // 116: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	214, // 117: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	42,  // 118: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
+	44,  // 119: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
+	46,  // 120: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
+	4,   // 121: tertulia.v1.ChatService.AddFile:input_type -> tertulia.v1.AddFileRequest
+	6,   // 122: tertulia.v1.ChatService.FetchFile:input_type -> tertulia.v1.FetchFileRequest
+	8,   // 123: tertulia.v1.ChatService.CancelFile:input_type -> tertulia.v1.CancelFileRequest
+	22,  // 124: tertulia.v1.ChatService.ReadFile:input_type -> tertulia.v1.ReadFileRequest
+	50,  // 125: tertulia.v1.ChatService.Messages:input_type -> tertulia.v1.MessagesRequest
+	54,  // 126: tertulia.v1.ChatService.ConfirmRead:input_type -> tertulia.v1.ConfirmReadRequest
+	56,  // 127: tertulia.v1.ChatService.LeaveUser:input_type -> tertulia.v1.LeaveUserRequest
+	58,  // 128: tertulia.v1.ChatService.History:input_type -> tertulia.v1.HistoryRequest
+	60,  // 129: tertulia.v1.ChatService.Confirmations:input_type -> tertulia.v1.ConfirmationsRequest
+	63,  // 130: tertulia.v1.ChatService.Readers:input_type -> tertulia.v1.ReadersRequest
+	81,  // 131: tertulia.v1.ChatService.Search:input_type -> tertulia.v1.SearchRequest
+	93,  // 132: tertulia.v1.ChatService.Members:input_type -> tertulia.v1.MembersRequest
+	83,  // 133: tertulia.v1.ChatService.Compare:input_type -> tertulia.v1.CompareRequest
+	91,  // 134: tertulia.v1.ChatService.SetVerified:input_type -> tertulia.v1.SetVerifiedRequest
+	85,  // 135: tertulia.v1.ChatService.SetBlocked:input_type -> tertulia.v1.SetBlockedRequest
+	87,  // 136: tertulia.v1.ChatService.OpenDirect:input_type -> tertulia.v1.OpenDirectRequest
+	89,  // 137: tertulia.v1.ChatService.AnswerRequest:input_type -> tertulia.v1.AnswerRequestRequest
+	95,  // 138: tertulia.v1.ChatService.Rooms:input_type -> tertulia.v1.RoomsRequest
+	97,  // 139: tertulia.v1.ChatService.Room:input_type -> tertulia.v1.RoomRequest
+	99,  // 140: tertulia.v1.ChatService.CreateRoom:input_type -> tertulia.v1.CreateRoomRequest
+	101, // 141: tertulia.v1.ChatService.JoinRoom:input_type -> tertulia.v1.JoinRoomRequest
+	103, // 142: tertulia.v1.ChatService.LeaveRoom:input_type -> tertulia.v1.LeaveRoomRequest
+	10,  // 143: tertulia.v1.ChatService.DeleteRoom:input_type -> tertulia.v1.DeleteRoomRequest
+	12,  // 144: tertulia.v1.ChatService.Space:input_type -> tertulia.v1.SpaceRequest
+	18,  // 145: tertulia.v1.ChatService.ClearFiles:input_type -> tertulia.v1.ClearFilesRequest
+	20,  // 146: tertulia.v1.ChatService.SetFileLimits:input_type -> tertulia.v1.SetFileLimitsRequest
+	105, // 147: tertulia.v1.ChatService.RemoveMember:input_type -> tertulia.v1.RemoveMemberRequest
+	107, // 148: tertulia.v1.ChatService.PromoteMember:input_type -> tertulia.v1.PromoteMemberRequest
+	109, // 149: tertulia.v1.ChatService.DemoteMember:input_type -> tertulia.v1.DemoteMemberRequest
+	111, // 150: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
+	113, // 151: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
+	115, // 152: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
+	117, // 153: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	119, // 154: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	121, // 155: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	124, // 156: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	126, // 157: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	129, // 158: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	131, // 159: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	133, // 160: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	135, // 161: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	138, // 162: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	140, // 163: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	142, // 164: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	144, // 165: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	147, // 166: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	149, // 167: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	151, // 168: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	153, // 169: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	155, // 170: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	157, // 171: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	159, // 172: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	161, // 173: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	164, // 174: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	70,  // 175: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
+	66,  // 176: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
+	68,  // 177: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
+	72,  // 178: tertulia.v1.ChatService.RenameRoom:input_type -> tertulia.v1.RenameRoomRequest
+	74,  // 179: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
+	76,  // 180: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
+	79,  // 181: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
+	172, // 182: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	166, // 183: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	168, // 184: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	170, // 185: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	176, // 186: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	178, // 187: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	180, // 188: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	189, // 189: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	183, // 190: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	185, // 191: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	187, // 192: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	200, // 193: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	202, // 194: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	205, // 195: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	207, // 196: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	209, // 197: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	211, // 198: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	217, // 199: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	219, // 200: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	221, // 201: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	223, // 202: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	225, // 203: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 204: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 205: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 206: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 207: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 208: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 209: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 210: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 211: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 212: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 213: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 214: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 215: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 216: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 217: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 218: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 219: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 220: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 221: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 222: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 223: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 224: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 225: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 226: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 227: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 228: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 229: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 230: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 231: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 232: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 233: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 234: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 235: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 236: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 237: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 238: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	118, // 239: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	120, // 240: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	122, // 241: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	125, // 242: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	127, // 243: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	130, // 244: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	132, // 245: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	134, // 246: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	136, // 247: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	139, // 248: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	141, // 249: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	143, // 250: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	145, // 251: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	148, // 252: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	150, // 253: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	152, // 254: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	154, // 255: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	156, // 256: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	158, // 257: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	160, // 258: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	162, // 259: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	165, // 260: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 261: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 262: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 263: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 264: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 265: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 266: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 267: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	173, // 268: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	167, // 269: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	169, // 270: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	171, // 271: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	177, // 272: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	179, // 273: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	181, // 274: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	190, // 275: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	184, // 276: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	186, // 277: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	188, // 278: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	201, // 279: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	203, // 280: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	206, // 281: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	208, // 282: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	210, // 283: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	212, // 284: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	218, // 285: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	220, // 286: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	222, // 287: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	224, // 288: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	226, // 289: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	204, // [204:290] is the sub-list for method output_type
+	118, // [118:204] is the sub-list for method input_type
+	118, // [118:118] is the sub-list for extension type_name
+	118, // [118:118] is the sub-list for extension extendee
+	0,   // [0:118] is the sub-list for field type_name
 }
 
 func init() { file_tertulia_v1_tertulia_proto_init() }
