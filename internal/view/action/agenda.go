@@ -4,15 +4,24 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
 )
 
-// This file has the chair's actions for an agenda. A point is an item, a motion or an amendment.
+// agendaActions creates the chair's actions for an agenda. Its entries are called points: the items, and below them the
+// drafts of motions, amendments and elections.
+type agendaActions struct {
+	cardForms
+	votes    voteActions
+	card     *chat.Card // nil if the room has no agenda
+	speakers *chat.Card // the open list of speakers, or nil
+}
 
 func titleOf(p *chat.CardItem) string {
 	if p.Parent == "" {
@@ -27,49 +36,45 @@ func voted(p *chat.CardItem) bool {
 	return p.Card != "" && p.Verdict != chat.Voided && p.Verdict != chat.NoQuorum
 }
 
-// current returns the current item, or nil.
-func (m *meeting) current() *chat.CardItem {
-	if m.agenda != nil {
-		if i := slices.IndexFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.Now }); i >= 0 {
-			return &m.agenda.Items[i]
-		}
-	}
-	return nil
-}
+// awaitsVote reports whether p is a draft that can be put to the vote.
+func awaitsVote(p *chat.CardItem) bool { return p.Parent != "" && !p.Proposed && !voted(p) }
 
-// children returns the points directly below the point with the given id, or the items if id is "".
-func children(agenda *chat.Card, id string) (list []*chat.CardItem) {
-	for i := range agenda.Items {
-		if agenda.Items[i].Parent == id {
-			list = append(list, &agenda.Items[i])
+// pointsWhere returns the points that match, in reading order.
+func (m agendaActions) pointsWhere(match func(*chat.CardItem) bool) (list []*chat.CardItem) {
+	for i := 0; m.card != nil && i < len(m.card.Items); i++ {
+		if p := &m.card.Items[i]; match(p) {
+			list = append(list, p)
 		}
 	}
 	return list
 }
 
+// current returns the current item, or nil.
+func (m agendaActions) current() *chat.CardItem {
+	return cmp.Or(m.pointsWhere(func(p *chat.CardItem) bool { return p.Now })...)
+}
+
+// children returns the points directly below the point with the given id, or the items if id is "".
+func (m agendaActions) children(id string) []*chat.CardItem {
+	return m.pointsWhere(func(p *chat.CardItem) bool { return p.Parent == id })
+}
+
 // nextDraft returns the first draft below a point that awaits its vote, or nil. Amendments precede their motion.
-func nextDraft(agenda *chat.Card, id string) *chat.CardItem {
-	for _, p := range children(agenda, id) {
-		if !voted(p) {
-			return cmp.Or(nextDraft(agenda, p.ID), p)
+func (m agendaActions) nextDraft(id string) *chat.CardItem {
+	for _, p := range m.children(id) {
+		if awaitsVote(p) {
+			return cmp.Or(m.nextDraft(p.ID), p)
 		}
 	}
 	return nil
 }
 
-// nextStep puts the next draft of the current item to the vote, or else begins the next item. The minutes follow the last item,
-// and then the end.
-func (m *meeting) nextStep() Action {
-	if m.agenda == nil {
-		return Action{}
-	}
-	items, label := children(m.agenda, ""), phrase.ChairFirstItem
+// nextStep puts the next draft of the current item to the vote, or else begins the next item. It is not offered after the last item.
+func (m agendaActions) nextStep() Action {
+	items, label := m.children(""), phrase.ChairFirstItem
 	if current := m.current(); current != nil {
-		if p := nextDraft(m.agenda, current.ID); p != nil {
-			return Action{
-				ID: "put " + p.ID, Label: m.tr(phrase.ChairPut), Below: joined(titleOf(p), m.tr(phrase.MajoritySimple)), Icon: IconVote,
-				Run: m.opens(chat.CardSpec{Type: chat.CardMotion, Draft: p.ID}), More: new(m.putToVote("options "+p.ID, p)),
-			}
+		if p := m.nextDraft(current.ID); p != nil {
+			return m.putAtOnce(p)
 		}
 		items, label = items[current.Number:], phrase.AgendaNext
 	} else {
@@ -77,96 +82,180 @@ func (m *meeting) nextStep() Action {
 			items, label = items[1:], phrase.AgendaNext
 		}
 	}
-	if n := len(m.cards); len(items) == 0 && m.cards[n-1].Type == chat.CardMinutes {
-		end := m.askMove("adjourn", phrase.ChairEnd, m.tr(phrase.ChairEndSure), m.agenda, chat.Move{Do: chat.DoClose})
-		end.Icon, end.Danger = IconTick, false
-		return end
-	} else if len(items) == 0 {
-		return m.minutes("finish")
+	if len(items) == 0 {
+		return Action{}
 	}
-	a := m.move("begin "+items[0].ID, label, IconForward, m.agenda, chat.Move{Do: chat.DoBegin, Item: items[0].ID})
+	a := m.begin("begin "+items[0].ID, label, items[0])
 	a.Below = titleOf(items[0])
 	return a
 }
 
-// points returns a line for each point of the agenda c, and the actions for the whole agenda. c may be nil.
-func (m *meeting) points(c *chat.Card) (list []Action) {
-	if c == nil {
-		fields := []Field{m.field("items", Lines, phrase.ChairItems, "")}
-		return []Action{m.form("agenda", phrase.ChairNewAgenda, IconAdd, phrase.Start, fields, func(ctx context.Context, v Values) error {
-			items := linesOf(v.Get("items"))
-			if len(items) == 0 {
-				return m.invalid(phrase.MeetEmpty)
-			}
-			return m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: m.tr(phrase.CardAgenda), Options: items})
-		})}
+// putAtOnce opens the vote on a motion with one click. An election and an amended motion need the chair's review first.
+func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
+	a := m.put("put "+p.ID, p)
+	if a.Below = titleOf(p); p.Point == chat.PointElection || len(m.carriedAmendments(p)) > 0 {
+		return a
 	}
-	item := ""
-	for i := range c.Items {
-		p := &c.Items[i]
-		a, add := Action{ID: "point " + p.ID, Label: titleOf(p), Icon: IconClock}, ""
-		switch p.Parent {
-		case "":
-			if item, add = p.ID, phrase.ChairAddMotion; p.Now {
-				a.Below, a.Icon = m.tr(phrase.ChairCurrent), IconForward
-			} else if p.Done {
-				a.Icon = IconTick
-			}
-		case item:
-			a.Below, a.Icon, add = joined(m.tr(phrase.CardMotion), m.tr(verdicts[p.Verdict])), IconVote, phrase.ChairAddAmendment
-		default:
-			a.Below, a.Icon = joined(m.tr(phrase.CardAmendment), m.tr(verdicts[p.Verdict])), IconEdit
-		}
-		a.Load = func(context.Context) (*Dialog, error) { return m.pointMenu(c, p, add), nil }
-		list = append(list, a)
+	return Action{
+		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(phrase.MajoritySimple)), Icon: IconVote,
+		Run: m.opens(chat.CardSpec{Type: chat.CardMotion, Draft: p.ID}), More: new(m.put("options "+p.ID, p)),
 	}
-	return append(list,
-		m.pointForm("add", phrase.ChairAddItem, c, chat.Move{Do: chat.DoAdd}, true), m.minutes("minutes"),
-		m.askMove("end", phrase.ChairEnd, m.tr(phrase.ChairEndSure), c, chat.Move{Do: chat.DoClose}))
 }
 
-// pointMenu returns the actions for the point p. add is the label for adding a point below p, or "".
-func (m *meeting) pointMenu(c *chat.Card, p *chat.CardItem, add string) *Dialog {
-	d, isItem := &Dialog{Title: titleOf(p)}, p.Parent == ""
+// put asks how the draft p is voted on.
+func (m agendaActions) put(id string, p *chat.CardItem) Action {
+	if p.Point == chat.PointElection {
+		return m.votes.putElection(id, p)
+	}
+	return m.votes.putMotion(id, p, m.carriedAmendments(p))
+}
+
+func (m agendaActions) carriedAmendments(motion *chat.CardItem) []*chat.CardItem {
+	return m.pointsWhere(func(p *chat.CardItem) bool { return p.Parent == motion.ID && p.Verdict == chat.Carried })
+}
+
+// begin makes an item current. Speakers belong to their item, so a list that has been used is replaced by an empty one.
+func (m agendaActions) begin(id, label string, item *chat.CardItem) Action {
+	return Action{ID: id, Label: m.tr(label), Icon: IconForward, Run: effect(func(ctx context.Context) error {
+		err := m.play(ctx, nil, m.card, chat.Move{Do: chat.DoBegin, Item: item.ID})
+		old := m.speakers
+		if err != nil || old == nil || len(old.Items) == 0 || m.current() == nil || m.card.Unofficial {
+			return err
+		}
+		if err := m.play(ctx, nil, old, chat.Move{Do: chat.DoClose}); err != nil {
+			return err
+		}
+		spec := chat.CardSpec{Type: old.Type, Title: old.Title, Language: old.Language}
+		sent, err := m.Node.Send(ctx, chat.Draft{Room: m.room.ID, Card: &spec})
+		if err != nil || old.Seconds == 0 {
+			return err
+		}
+		return m.play(ctx, nil, &chat.Card{ID: sent.ID}, chat.Move{Do: chat.DoTime, Seconds: old.Seconds})
+	})}
+}
+
+// points returns a line for each point that is not a proposal, and the action that adds an item or a new agenda.
+func (m agendaActions) points() (list []Action) {
+	if m.card == nil {
+		return []Action{m.newAgenda()}
+	}
+	for _, p := range m.pointsWhere(func(p *chat.CardItem) bool { return !p.Proposed }) {
+		a := Action{ID: "point " + p.ID, Label: titleOf(p), Icon: IconClock, Load: func(context.Context) (*Dialog, error) { return m.menu(p), nil }}
+		switch {
+		case p.Point == chat.PointAmendment:
+			a.Below, a.Icon = cardview.DraftState(p, m.Lang), IconEdit
+		case p.Parent != "":
+			a.Below, a.Icon = cardview.DraftState(p, m.Lang), IconVote
+		case p.Now:
+			a.Below, a.Icon = m.tr(phrase.ChairCurrent), IconForward
+		case p.Done:
+			a.Icon = IconTick
+		}
+		list = append(list, a)
+	}
+	return append(list, m.pointForm("add", phrase.ChairAddItem, chat.DoAdd, &chat.CardItem{Point: chat.PointItem}))
+}
+
+func (m agendaActions) newAgenda() Action {
+	fields := []Field{m.field("title", Text, phrase.MeetTitle, m.tr(phrase.CardAgenda)), m.field("items", Lines, phrase.ChairItems, "")}
+	return m.form("agenda", phrase.ChairNewAgenda, IconAdd, phrase.Save, fields, func(ctx context.Context, v Values) error {
+		items := linesOf(v.Get("items"))
+		if len(items) == 0 {
+			return m.invalid(phrase.ChairNeedsItems)
+		}
+		return m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: v.Get("title"), Options: items})
+	})
+}
+
+// proposals returns a line for each point that a member has proposed, which opens the chair's decision on it.
+func (m agendaActions) proposals() (list []Action) {
+	for _, p := range m.pointsWhere(func(p *chat.CardItem) bool { return p.Proposed }) {
+		parent := cmp.Or(m.pointsWhere(func(other *chat.CardItem) bool { return other.ID == p.Parent })...)
+		about := joined(cardview.DraftState(p, m.Lang), titleOf(parent))
+		_, wording := card.SplitMotion(p.Text)
+		decline := m.move("decline", phrase.ChairDecline, IconTrash, m.card, chat.Move{Do: chat.DoDrop, Item: p.ID})
+		decline.Danger = true
+		list = append(list, Action{ID: "proposal " + p.ID, Label: titleOf(p), Below: about, Icon: IconPeople, Dialog: &Dialog{
+			Title: titleOf(p), Text: markup.Visible(wording), Notes: []string{about},
+			Items: []Action{primary(m.move("admit", phrase.ChairAdmit, IconTick, m.card, chat.Move{Do: chat.DoAdmit, Item: p.ID})), decline},
+		}})
+	}
+	return list
+}
+
+// menu returns the actions for the point p.
+func (m agendaActions) menu(p *chat.CardItem) *Dialog {
+	_, wording := card.SplitMotion(p.Text)
+	d, isItem := &Dialog{Title: titleOf(p), Text: markup.Visible(cmp.Or(p.Note, wording))}, p.Point == chat.PointItem
+	if movers := cardview.Movers(p.Mover, p.Seconder, m.Lang); movers != "" {
+		d.Notes = []string{movers}
+	}
 	offer := func(wanted bool, a Action) {
 		if wanted {
 			d.Items = append(d.Items, a)
 		}
 	}
-	_, d.Text = card.SplitMotion(p.Text)
-	offer(isItem && !p.Now, m.move("begin", phrase.ChairBegin, IconForward, c, chat.Move{Do: chat.DoBegin, Item: p.ID}))
-	offer(!isItem && !voted(p) && c == m.agenda, m.putToVote("put", p))
-	offer(add != "" && !voted(p), m.pointForm("add", add, c, chat.Move{Do: chat.DoAdd, Item: p.ID}, false))
-	offer(!voted(p), m.pointForm("revise", phrase.ChairCorrect, c, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: p.Text}, isItem))
+	add := func(id, label string, of chat.PointType) Action {
+		return m.pointForm(id, label, chat.DoAdd, &chat.CardItem{ID: p.ID, Point: of, Seats: 1})
+	}
+	offer(isItem && !p.Now, m.begin("begin", phrase.ChairBegin, p))
+	offer(awaitsVote(p) && m.card == m.votes.agenda, m.put("put", p))
+	offer(isItem, add("add", phrase.ChairAddMotion, chat.PointMotion))
+	offer(isItem, add("election", phrase.ChairAddElection, chat.PointElection))
+	offer(isItem, m.noteForm(p))
+	offer(p.Point == chat.PointMotion && !voted(p), add("add", phrase.ChairAddAmendment, chat.PointAmendment))
+	offer(!voted(p), m.pointForm("revise", phrase.ChairCorrect, chat.DoRevise, p))
 	vote := m.CardMenu(m.room.ID, p.Card)
 	vote.Label, vote.Icon = m.tr(phrase.ChairItsVote), IconVote
 	offer(p.Card != "", vote)
-	siblings := children(c, p.Parent)
+	siblings := m.children(p.Parent)
 	at := slices.Index(siblings, p)
-	offer(at > 0, m.move("up", phrase.SpeakUp, IconUp, c, chat.Move{Do: chat.DoRaise, Item: p.ID}))
+	offer(at > 0, m.move("up", phrase.SpeakUp, IconUp, m.card, chat.Move{Do: chat.DoRaise, Item: p.ID}))
 	if at+1 < len(siblings) {
-		offer(true, m.move("down", phrase.ChairDown, IconDown, c, chat.Move{Do: chat.DoRaise, Item: siblings[at+1].ID}))
+		offer(true, m.move("down", phrase.ChairDown, IconDown, m.card, chat.Move{Do: chat.DoRaise, Item: siblings[at+1].ID}))
 	}
-	offer(true, m.askMove("drop", phrase.ChairDrop, m.tr(phrase.ChairDropSure, named(d.Title)), c, chat.Move{Do: chat.DoDrop, Item: p.ID}))
+	offer(true, m.askMove("drop", phrase.ChairDrop, m.tr(phrase.ChairDropSure, named(d.Title)), m.card, chat.Move{Do: chat.DoDrop, Item: p.ID}))
 	return d
 }
 
-// pointForm asks for the text of move. An item has only a title, while a motion or an amendment also has a wording.
-func (m *meeting) pointForm(id, label string, c *chat.Card, move chat.Move, isItem bool) Action {
-	title, wording := card.SplitMotion(move.Text)
+func (m agendaActions) noteForm(item *chat.CardItem) Action {
+	note := m.field("note", Lines, phrase.ChairNoteText, item.Note)
+	note.About = m.tr(phrase.ChairNoteAbout)
+	return m.form("note", phrase.ChairNote, IconPrint, phrase.Save, []Field{note}, func(ctx context.Context, v Values) error {
+		return m.play(ctx, v, m.card, chat.Move{Do: chat.DoNote, Item: item.ID, Text: draftText(v.Get("note"), "")})
+	})
+}
+
+// pointForm asks for the fields that a point of the type p.Point has, beginning with the values of p. It then makes the move do on p.ID.
+func (m agendaActions) pointForm(id, label string, do chat.Action, p *chat.CardItem) Action {
+	title, wording := card.SplitMotion(p.Text)
 	fields, icon := []Field{m.field("title", Text, phrase.MeetTitle, title)}, IconEdit
-	if !isItem {
-		fields = append(fields, m.field("wording", Lines, phrase.ChairWording, wording))
+	switch p.Point {
+	case chat.PointMotion, chat.PointAmendment:
+		fields = append(fields, m.field("wording", Lines, phrase.ChairWording, wording),
+			m.field("mover", Text, phrase.ChairMover, p.Mover), m.field("seconder", Text, phrase.ChairSeconder, p.Seconder))
+	case chat.PointElection:
+		fields = append(fields, m.field("wording", Lines, phrase.ChairCandidates, wording), m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(p.Seats)))
+	case chat.PointItem, chat.PointNomination:
 	}
-	if move.Do == chat.DoAdd {
+	if do == chat.DoAdd {
 		icon = IconAdd
 	}
-	return m.form(id, label, icon, phrase.Save, fields, func(ctx context.Context, v Values) error {
-		title := strings.TrimSpace(v.Get("title"))
-		if title == "" {
+	return m.form(id, label, icon, phrase.Save, fields, func(ctx context.Context, v Values) (err error) {
+		if strings.TrimSpace(v.Get("title")) == "" {
 			return m.invalid(phrase.ChairNeedsTitle)
 		}
-		text := strings.TrimSpace(title + "\n" + strings.ReplaceAll(v.Get("wording"), "\r\n", "\n"))
-		return m.play(ctx, v, c, chat.Move{Do: move.Do, Item: move.Item, Text: text})
+		move := chat.Move{Do: do, Item: p.ID, Text: draftText(v.Get("title"), v.Get("wording")), Mover: v.Get("mover"), Seconder: v.Get("seconder")}
+		if p.Point == chat.PointElection {
+			if move.Seats, err = m.parseSeats(v.Get("seats")); err != nil {
+				return err
+			}
+		}
+		return m.play(ctx, v, m.card, move)
 	})
+}
+
+// draftText joins a title and a wording into the text of a point, with plain line breaks.
+func draftText(title, wording string) string {
+	return strings.TrimSpace(strings.ReplaceAll(strings.TrimSpace(title)+"\n"+wording, "\r\n", "\n"))
 }

@@ -16,9 +16,9 @@ const maxArrivalsNamed = 5
 
 // arrivals names the people who are online but have no ballot, because their entry on the roll is not marked as present
 // or is not linked to them. It is offered once the chair has begun to record the attendance.
-func (m *meeting) arrivals() Action {
-	entries := m.roll.Roll.Entries
-	if m.roll.Roll.Attending == 0 {
+func (m rollActions) arrivals(roll *chat.Card) Action {
+	entries := roll.Roll.Entries
+	if roll.Roll.Attending == 0 {
 		return Action{}
 	}
 	at := make(map[string]*chat.RollEntry, len(entries))
@@ -34,9 +34,9 @@ func (m *meeting) arrivals() Action {
 		case p.Bot || e == nil && !vacant || e != nil && e.Present:
 			continue
 		case e != nil:
-			a.Run = m.plays(m.roll, chat.Move{Do: chat.DoPresent, Item: e.Name})
+			a.Run = m.plays(roll, chat.Move{Do: chat.DoPresent, Item: e.Name})
 		default:
-			a.Below, a.Load = m.tr(phrase.ChairNoEntry), func(context.Context) (*Dialog, error) { return m.entriesFor(p), nil }
+			a.Below, a.Load = m.tr(phrase.ChairNoEntry), func(context.Context) (*Dialog, error) { return m.entriesFor(roll, p), nil }
 		}
 		d.Items, names = append(d.Items, a), append(names, a.Label)
 	}
@@ -49,10 +49,10 @@ func (m *meeting) arrivals() Action {
 }
 
 // entriesFor lists the entries without a device. Choosing one marks it as present, as the person p.
-func (m *meeting) entriesFor(p chat.Person) *Dialog {
+func (m rollActions) entriesFor(roll *chat.Card, p chat.Person) *Dialog {
 	d := &Dialog{Title: m.tr(phrase.ChairWhichEntry, locale.Args{"Name": markup.VisibleLine(p.Called())})}
-	for _, e := range slices.DeleteFunc(slices.Clone(m.roll.Roll.Entries), func(e chat.RollEntry) bool { return e.Person.ID != "" }) {
-		d.Items = append(d.Items, Action{ID: "as " + e.Name, Label: markup.VisibleLine(e.Name), Run: m.plays(m.roll, chat.Move{Do: chat.DoPresent, Item: e.Name, Text: p.ID})})
+	for _, e := range slices.DeleteFunc(slices.Clone(roll.Roll.Entries), func(e chat.RollEntry) bool { return e.Person.ID != "" }) {
+		d.Items = append(d.Items, Action{ID: "as " + e.Name, Label: markup.VisibleLine(e.Name), Run: m.plays(roll, chat.Move{Do: chat.DoPresent, Item: e.Name, Text: p.ID})})
 	}
 	return d
 }

@@ -223,7 +223,7 @@ func TestATieOnPaperOffersARunOffWithTheSameTellers(t *testing.T) {
 
 // idOf returns the ID of the person in the room with a name, or "".
 func (c *chair) idOf(name string) string {
-	people, err := (&meeting{Set: c.Set, room: chat.Room{ID: c.id}}).people(c.t.Context())
+	people, err := cardForms{c.Set, chat.Room{ID: c.id}}.people(c.t.Context())
 	c.ok(err)
 	if i := slices.IndexFunc(people, func(p chat.Person) bool { return p.Name == name }); i >= 0 {
 		return people[i].ID
@@ -249,7 +249,7 @@ func TestARetriedFormHasItsEffectOnce(t *testing.T) {
 
 func TestANumberWithTheOtherDecimalMarkIsRefused(t *testing.T) {
 	for lang, texts := range map[locale.Language][2]string{locale.English: {"1.5", "1,500"}, locale.Portuguese: {"1,5", "1.500"}} {
-		m := &meeting{Set: Set{Lang: lang}}
+		m := cardForms{Set: Set{Lang: lang}}
 		if w, err := m.parseWeight(texts[0]); err != nil || w != 3*chat.OneVote/2 {
 			t.Errorf("%s: %q is %v, %v", lang, texts[0], w, err)
 		}

@@ -16,24 +16,28 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// This file has the chair's actions for a voter roll.
+// rollActions creates the chair's actions for a voter roll.
+type rollActions struct {
+	cardForms
+	members []chat.Member
+}
 
 // maxPreviewed is how many entries the form for new names repeats.
 const maxPreviewed = 30
 
-// attendance returns the panel's lines about the roll.
-func (m *meeting) attendance() []Action {
-	if m.roll == nil {
+// attendance returns the panel's lines about the roll c, which may be nil.
+func (m rollActions) attendance(c *chat.Card) []Action {
+	if c == nil {
 		return []Action{m.enrol(nil)}
 	}
-	label, below := m.quorum(m.roll.Roll)
-	list := m.CardMenu(m.room.ID, m.roll.ID)
+	label, below := m.quorum(c.Roll)
+	list := m.CardMenu(m.room.ID, c.ID)
 	list.ID, list.Label, list.Below, list.Icon = "roll", label, below, IconPeople
-	return []Action{list, m.arrivals(), m.markOnline(m.roll)}
+	return []Action{list, m.arrivals(c), m.markOnline(c)}
 }
 
 // quorum describes the attendance of r, and whether it is enough.
-func (m *meeting) quorum(r *chat.Roll) (attendance, quorum string) {
+func (m rollActions) quorum(r *chat.Roll) (attendance, quorum string) {
 	attendance, quorum = phrase.RollAttending, phrase.QuorumMet
 	if r.Weighted {
 		attendance = phrase.RollAttendingVotes
@@ -47,12 +51,12 @@ func (m *meeting) quorum(r *chat.Roll) (attendance, quorum string) {
 	return m.tr(attendance, args), m.tr(quorum, args)
 }
 
-func (m *meeting) markOnline(c *chat.Card) Action {
+func (m rollActions) markOnline(c *chat.Card) Action {
 	return m.move("online", phrase.ChairMarkOnline, IconTick, c, chat.Move{Do: chat.DoPresent})
 }
 
 // rollList lists the entries of the roll c. One click marks an entry as present or absent.
-func (m *meeting) rollList(c *chat.Card) *Dialog {
+func (m rollActions) rollList(c *chat.Card) *Dialog {
 	rule := []Field{m.quorumField(c.Roll.QuorumRule)}
 	d := &Dialog{Title: m.tr(phrase.CardRoll), Text: joined(m.quorum(c.Roll)), Live: true, Items: []Action{
 		m.markOnline(c), m.enrol(c),
@@ -77,7 +81,7 @@ func (m *meeting) rollList(c *chat.Card) *Dialog {
 }
 
 // about returns what distinguishes the entry e of r from an ordinary one.
-func (m *meeting) about(e *chat.RollEntry, r *chat.Roll) (text string) {
+func (m rollActions) about(e *chat.RollEntry, r *chat.Roll) (text string) {
 	if e.Proxy != "" {
 		text = m.tr(phrase.RollRepresented, named(e.Proxy))
 	} else if e.Person.ID == "" {
@@ -89,14 +93,14 @@ func (m *meeting) about(e *chat.RollEntry, r *chat.Roll) (text string) {
 	return text
 }
 
-func (m *meeting) entryMenu(c *chat.Card, e *chat.RollEntry) *Dialog {
+func (m rollActions) entryMenu(c *chat.Card, e *chat.RollEntry) *Dialog {
 	name, weight := named(e.Name), []Field{m.field("weight", Text, phrase.ChairWeight, m.weight(e.Weight))}
 	change := func(to chat.RollEntry) chat.Move {
 		to.Name = e.Name
 		return chat.Move{Do: chat.DoEnrol, Roll: []chat.RollEntry{to}}
 	}
 	person := Action{ID: "person", Label: m.tr(phrase.ChairPerson), Icon: IconPeople, Load: func(ctx context.Context) (*Dialog, error) {
-		d := &Dialog{Title: m.tr(phrase.ChairPerson), Text: m.tr(phrase.ChairPersonAbout, name)}
+		d := &Dialog{Title: m.tr(phrase.ChairPerson), Text: m.tr(phrase.ChairPersonAbout, name), OneOf: true}
 		people, err := m.people(ctx)
 		for _, p := range people {
 			if own := p.ID == e.Person.ID; own || !isLinked(c.Roll.Entries, p) {
@@ -136,35 +140,13 @@ func isLinked(entries []chat.RollEntry, p chat.Person) bool {
 	return slices.ContainsFunc(entries, func(e chat.RollEntry) bool { return e.Person.ID == p.ID })
 }
 
-// people returns the people in the room by name, without bots. If the reader has not written there, their name is their ID.
-func (m *meeting) people(ctx context.Context) (list []chat.Person, err error) {
-	view, err := m.Node.View(ctx)
-	if err != nil {
-		return nil, err
-	}
-	members, err := m.Node.Members(ctx, m.room.ID)
-	seen := map[string]bool{}
-	for _, member := range chat.ByPerson(members) {
-		if member.Self && !slices.ContainsFunc(member.People, func(p chat.Person) bool { return !p.Phone && p.Name == view.Username }) {
-			list = append(list, chat.Person{ID: view.Username, Name: view.Username})
-		}
-		for _, p := range member.People {
-			if !p.Bot && !seen[p.ID] {
-				list, seen[p.ID] = append(list, p), true
-			}
-		}
-	}
-	slices.SortStableFunc(list, func(a, b chat.Person) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
-	return list, err
-}
-
-func (m *meeting) quorumField(rule string) Field {
+func (m rollActions) quorumField(rule string) Field {
 	f := m.field("quorum", Text, phrase.MeetQuorum, rule)
 	f.About = m.tr(phrase.ChairQuorumHint)
 	return f
 }
 
-func (m *meeting) quorumRule(v Values) string {
+func (m rollActions) quorumRule(v Values) string {
 	rule := strings.ReplaceAll(v.Get("quorum"), " ", "")
 	if m.Lang == locale.Portuguese {
 		return strings.ReplaceAll(rule, ",", ".")
@@ -174,7 +156,7 @@ func (m *meeting) quorumRule(v Values) string {
 
 // enrol asks for names to add to the roll c, or for a new roll if c is nil. Its button first shows the form again with what was
 // understood, and saves only entries that have been shown in this way.
-func (m *meeting) enrol(c *chat.Card) Action {
+func (m rollActions) enrol(c *chat.Card) Action {
 	title, fields := phrase.ChairAddNames, []Field{m.field("names", Lines, phrase.ChairNames, ""), m.field("everybody", Check, phrase.ChairEverybody, "")}
 	var listed []chat.RollEntry
 	if c == nil {
@@ -208,7 +190,7 @@ func (m *meeting) enrol(c *chat.Card) Action {
 }
 
 // entriesOf returns the entries that the form of enrol asks for. "Everybody" omits the people who are already listed.
-func (m *meeting) entriesOf(ctx context.Context, v Values, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
+func (m rollActions) entriesOf(ctx context.Context, v Values, listed []chat.RollEntry) (entries []chat.RollEntry, err error) {
 	if text := v.Get("names"); strings.TrimSpace(text) != "" {
 		if entries, err = rolltext.Parse(text); err != nil {
 			return nil, err
@@ -233,7 +215,7 @@ func (m *meeting) entriesOf(ctx context.Context, v Values, listed []chat.RollEnt
 }
 
 // preview returns the totals of entries, a list of the first ones, and a digest of all.
-func (m *meeting) preview(entries []chat.RollEntry) (totals, list, digest string) {
+func (m rollActions) preview(entries []chat.RollEntry) (totals, list, digest string) {
 	var (
 		total chat.Weight
 		lines []string

@@ -2,6 +2,7 @@ package cardview
 
 import (
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -24,16 +25,12 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 	for i := range c.Items {
 		point := &c.Items[i]
 		depths[point.ID] = depths[point.Parent] + 1
-		item := Item{ID: point.ID, Indent: depths[point.ID], Strong: point.Now, Faint: point.Done}
+		item := Item{ID: point.ID, Indent: depths[point.ID], Strong: point.Now, Faint: point.Done && point.Parent == "" || point.Proposed}
+		if propose := proposeBelow(point, r); open && !c.Chair && propose != nil {
+			item.More = []Action{*propose}
+		}
 		if point.Parent != "" {
-			title, wording := card.SplitMotion(point.Text)
-			item.Text, item.Detail = markup.VisibleLine(title), draftState(point, item.Indent > 1, r)
-			v.Items = append(v.Items, item)
-			if wording != "" && r.allNames {
-				v.Items = append(v.Items, Item{ID: point.ID + " wording", Indent: item.Indent, Text: markup.Visible(wording)})
-			} else if wording != "" {
-				v.Read = &Action{Label: r.tr(phrase.AgendaRead), Needs: NeedsNames}
-			}
+			drawDraft(v, item, point, r)
 			continue
 		}
 		item.Text = markup.VisibleLine(card.TopicOf(point))
@@ -43,25 +40,90 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 			next = &item
 		}
 		v.Items = append(v.Items, item)
+		drawWording(v, item, point.Note, r)
 	}
 	drawUnofficial(v, c, r)
-	if open && c.Chair && next != nil {
+	switch {
+	case !open || !c.Chair:
+	case r.Owner:
+		v.Actions = []Action{{Label: r.tr(phrase.Edit), Needs: NeedsDialog}}
+		if next != nil {
+			begin := Action{Label: r.tr(phrase.AgendaNext), Needs: NeedsDialog, Path: []string{"point " + next.ID}, Primary: true}
+			v.Actions = append([]Action{begin}, v.Actions...)
+		}
+		if !c.Unofficial {
+			v.More = []Action{{Label: r.tr(phrase.ChairEnd), Needs: NeedsDialog, Path: []string{"end"}}}
+		}
+	case next != nil:
 		v.Actions = []Action{{Label: r.tr(phrase.AgendaNext), Do: chat.DoBegin, Item: next.ID, Sure: r.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Text}), Primary: true}}
-	}
-	if open && r.chairs(c) {
-		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.Edit), Needs: NeedsDialog})
 	}
 }
 
-// draftState names the kind of a draft, and the state of its vote if it has one.
-func draftState(point *chat.CardItem, amendment bool, r Reader) string {
-	kind := r.tr(phrase.CardMotion)
-	if amendment {
-		kind = r.tr(phrase.CardAmendment)
+// drawDraft adds the row of a point that is not an item. A proposal is shown only to the person who made it, because the chair has
+// not let it into the meeting yet.
+func drawDraft(v *View, item Item, point *chat.CardItem, r Reader) {
+	if point.Proposed && !point.Own {
+		return
+	}
+	title, wording := card.SplitMotion(point.Text)
+	item.Text, item.Detail = markup.VisibleLine(title), DraftState(point, r.Lang)
+	if point.Proposed {
+		item.Detail = r.tr(phrase.AgendaAwaitsChair)
+	}
+	v.Items = append(v.Items, item)
+	drawWording(v, item, strings.TrimSpace(wording+"\n\n"+Movers(point.Mover, point.Seconder, r.Lang)), r)
+}
+
+// drawWording adds a row with the long text of a point. A short view offers a button for reading instead.
+func drawWording(v *View, point Item, text string, r Reader) {
+	switch {
+	case text == "":
+	case r.allNames:
+		v.Items = append(v.Items, Item{ID: point.ID + wordingSuffix, Indent: max(point.Indent, 1), Text: markup.Visible(text)})
+	default:
+		v.Read = &Action{Label: r.tr(phrase.AgendaRead), Needs: NeedsNames}
+	}
+}
+
+// wordingSuffix follows the id of a point in the id of the row with its long text.
+const wordingSuffix = " wording"
+
+// proposeBelow returns the action with which a member proposes something below a point, or nil if it is too late for that.
+func proposeBelow(point *chat.CardItem, r Reader) *Action {
+	label, about := "", phrase.ProposeAbout
+	switch point.Point {
+	case chat.PointItem:
+		label = phrase.ProposeMotion
+	case chat.PointMotion:
+		label = phrase.ProposeAmendment
+	case chat.PointElection:
+		label, about = phrase.ProposeCandidate, phrase.ProposeCandidateAbout
+	case chat.PointAmendment, chat.PointNomination:
+	}
+	if label == "" || point.Done || point.Card != "" || point.Proposed {
+		return nil
+	}
+	return &Action{Label: r.tr(label), Do: chat.DoPropose, Item: point.ID, Needs: NeedsText, Sure: r.tr(about)}
+}
+
+var pointNames = map[chat.PointType]string{
+	chat.PointMotion: phrase.CardMotion, chat.PointAmendment: phrase.CardAmendment, chat.PointElection: phrase.CardElection, chat.PointNomination: phrase.CardNomination,
+}
+
+// DraftState names the type of a point below an item, and who proposed it or how its vote stands.
+func DraftState(point *chat.CardItem, lang locale.Language) string {
+	r := Reader{Lang: lang}
+	kind := r.tr(pointNames[point.Point])
+	if point.Seats > 0 {
+		kind = join(kind, r.count(phrase.PluralSeats, point.Seats))
 	}
 	switch {
+	case point.Proposed:
+		return join(kind, nameOf(&point.By))
 	case point.Verdict != "":
 		return join(kind, r.tr(verdicts[point.Verdict]))
+	case point.Done:
+		return join(kind, r.tr(phrase.CardClosed))
 	case point.Card != "":
 		return join(kind, r.tr(phrase.AgendaVoting))
 	}
@@ -80,7 +142,7 @@ func OfPoint(agenda *chat.Card, id string, r Reader) *View {
 	shown := &View{ID: id, Type: agenda.Type, Kind: point.Detail, Title: point.Text}
 	for _, item := range v.Items[at+1:] {
 		switch wording := item.Detail == "" && item.Indent > 0; {
-		case item.ID == id+" wording":
+		case item.ID == id+wordingSuffix:
 			shown.Text = item.Text
 		case item.Indent <= point.Indent:
 			return shown

@@ -17,20 +17,20 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 	views := s.shown.ByID
 	for i := range s.cards {
 		c, v := &s.cards[i], views[s.cards[i].ID]
-		if v == nil || !c.Type.IsVote() || onPaper(c) {
+		if v == nil || !c.Type.IsVote() || c.IsEntered() {
 			continue
 		}
 		closing := slices.IndexFunc(v.Actions, func(a Action) bool { return a.Do == chat.DoClose })
 		if closing < 0 {
 			continue
 		}
-		away := slices.DeleteFunc(awayPhones(members), func(p chat.Person) bool { return !mayStillVote(c, p) })
-		if len(away) == 0 {
+		warning := awayWarning(c, members, r)
+		if warning == "" {
 			continue
 		}
 		named := new(*v)
 		named.Actions = slices.Clone(v.Actions)
-		named.Actions[closing].Sure = r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " " + v.Actions[closing].Sure
+		named.Actions[closing].Sure = warning + v.Actions[closing].Sure
 		if reflect.DeepEqual(named, previous[c.ID]) {
 			named = previous[c.ID]
 		}
@@ -38,6 +38,15 @@ func (s *Cache) NameAwayVoters(members []chat.Member, previous map[string]*View,
 		views[c.ID] = named
 	}
 	return views
+}
+
+// awayWarning names the people who could still vote on c, but whose phones are unreachable. It ends with a space, or is empty.
+func awayWarning(c *chat.Card, members []chat.Member, r Reader) string {
+	away := slices.DeleteFunc(awayPhones(members), func(p chat.Person) bool { return !mayStillVote(c, p) })
+	if len(away) == 0 {
+		return ""
+	}
+	return r.tr(phrase.MeetAway, locale.Args{"Names": r.names(away, len(away))}) + " "
 }
 
 // awayPhones returns the phone users who are known to be unreachable. A connected member that runs an older

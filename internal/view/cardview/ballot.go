@@ -75,13 +75,27 @@ func drawMotion(v *View, c *chat.Card, r Reader, open bool) {
 		v.Text = strings.TrimSpace(v.Text + "\n\n" + r.tr(phrase.MotionAmended, locale.Args{"Titles": titles}))
 	}
 	v.Notes = []string{r.tr(phrase.PollNeeds, locale.Args{"Majority": r.tr(Majorities[c.Majority])})}
+	if movers := Movers(c.Tally.Mover, c.Tally.Seconder, r.Lang); movers != "" {
+		v.Notes = append([]string{movers}, v.Notes...)
+	}
 	drawTally(v, c, r, open)
+}
+
+// Movers returns the line that names the mover and the seconder of a motion, or "" if it has neither.
+func Movers(mover, seconder string, lang locale.Language) string {
+	name := func(text, name string) string {
+		if name == "" {
+			return ""
+		}
+		return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(name)})
+	}
+	return join(name(phrase.MotionMover, mover), name(phrase.MotionSeconder, seconder))
 }
 
 func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 	v.Kind, v.Seats = join(r.tr(phrase.CardElection), r.count(phrase.PluralSeats, c.Seats)), c.Seats
 	drawTally(v, c, r, open)
-	if !c.Closed && !onPaper(c) && !c.HideNames { // the card shows no names, so it could be taken for a secret ballot
+	if !c.Closed && !c.IsEntered() && !c.HideNames { // the card shows no names, so it could be taken for a secret ballot
 		v.Notes = append(v.Notes, r.tr(phrase.PollNotSecret))
 	}
 	if !c.Closed || c.Verdict != "" {
@@ -105,7 +119,7 @@ func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 
 // drawTally fills in what motions and elections share.
 func drawTally(v *View, c *chat.Card, r Reader, open bool) {
-	t, paper := c.Tally, onPaper(c)
+	t, paper := c.Tally, c.IsEntered()
 	votes := open && !c.Barred
 	for i := range c.Items {
 		v.Items = append(v.Items, weightedOption(c, i, r, votes))
@@ -118,6 +132,12 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 	} else {
 		drawVoters(v, c, r)
 		drawBallots(v, c, r, votes)
+	}
+	if t.ByChair > 0 {
+		v.Notes = append(v.Notes, r.tr(phrase.BallotByChair, locale.Args{"Count": r.number(t.ByChair)}))
+	}
+	if open && r.chairs(c) && len(t.Deviceless) > 0 {
+		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.ChairDeviceless), Needs: NeedsDialog, Path: []string{"deviceless"}})
 	}
 	drawUnofficial(v, c, r)
 	drawProgress(v, c, r, open, slices.ContainsFunc(t.Ballots, isCast))
@@ -134,7 +154,7 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 }
 
 func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
-	o, paper := &c.Items[i], onPaper(c)
+	o, paper := &c.Items[i], c.IsEntered()
 	item := Item{ID: o.ID, Chosen: o.Chosen, Text: markup.VisibleLine(o.Text), Mark: MarkRadio, Faint: c.Verdict == chat.Voided}
 	vote := &Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Choices: []int{i + 1}}
 	switch {
@@ -167,7 +187,7 @@ func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
 // totalsNote states the votes cast where the number of voters does not, and the quorum.
 func totalsNote(c *chat.Card, r Reader) string {
 	var cast, quorum string
-	paper := onPaper(c)
+	paper := c.IsEntered()
 	counted := !paper || c.Tally.Entered
 	if counted && (paper || c.Roll.Weighted) {
 		cast = r.tr(phrase.BallotCast, locale.Args{"Count": r.weight(c.Tally.Cast)})

@@ -9,9 +9,28 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
-// drawPaper adds the state of a vote that is counted on paper, and the steps of its chair and its tellers. v must have
+// drawPaper adds the state of a vote that is counted on paper or by a show of hands, and the steps of its chair and its tellers. v must have
 // its items.
 func drawPaper(v *View, c *chat.Card, r Reader, open bool) {
+	switch {
+	case !c.ByHands:
+		drawTellers(v, c, r, open)
+	case c.Tally.Entered:
+		v.Kind, v.Status = join(v.Kind, r.tr(phrase.HandsKind)), r.tr(phrase.HandsCounted)
+	default:
+		v.Kind, v.Status = join(v.Kind, r.tr(phrase.HandsKind)), r.tr(phrase.HandsRaise)
+	}
+	switch tally := (Action{Label: r.tr(phrase.PaperEnter), Needs: NeedsDialog, Path: []string{"tally"}}); {
+	case !open || !r.chairs(c):
+	case c.Tally.Entered:
+		v.More = append(v.More, tally)
+	default:
+		v.Actions = append(v.Actions, tally)
+	}
+}
+
+// drawTellers says which tellers of a paper ballot have confirmed the count, and offers that step to a teller.
+func drawTellers(v *View, c *chat.Card, r Reader, open bool) {
 	t := c.Tally
 	var tellers []string
 	confirmed := 0
@@ -39,18 +58,9 @@ func drawPaper(v *View, c *chat.Card, r Reader, open bool) {
 		attest.Sure = r.tr(phrase.PaperSure) + "\n" + strings.Join(totals, "\n")
 		v.Actions, v.Due = append(v.Actions, attest), true
 	}
-	switch tally := (Action{Label: r.tr(phrase.PaperEnter), Needs: NeedsDialog, Path: []string{"tally"}}); {
-	case !open || !r.chairs(c):
-	case t.Entered:
-		v.More = append(v.More, tally)
-	default:
-		v.Actions = append(v.Actions, tally)
-	}
 }
 
-// awaitsTellers reports whether c is a paper ballot that cannot be closed yet.
-func awaitsTellers(c *chat.Card) bool {
-	return c.Tally != nil && slices.ContainsFunc(c.Tally.Tellers, func(t chat.Teller) bool { return !t.Confirmed })
+// awaitsCount reports whether c is a paper ballot or a show of hands that cannot be closed yet.
+func awaitsCount(c *chat.Card) bool {
+	return c.IsEntered() && (!c.Tally.Entered || slices.ContainsFunc(c.Tally.Tellers, func(t chat.Teller) bool { return !t.Confirmed }))
 }
-
-func onPaper(c *chat.Card) bool { return c.Tally != nil && len(c.Tally.Tellers) > 0 }

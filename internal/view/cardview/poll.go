@@ -50,7 +50,7 @@ func drawPoll(v *View, c *chat.Card, r Reader, open bool) {
 // drawProgress adds what all votes share: the notes on secrecy and finality, and the actions.
 func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	votes, counted := open && !c.Barred, c.Closed || !c.HideCounts
-	if c.HideNames && !onPaper(c) {
+	if c.HideNames && !c.IsEntered() {
 		v.Kind, v.Notes = join(v.Kind, r.tr(phrase.CardUnnamed)), append(v.Notes, r.tr(phrase.PollNotSecret))
 	}
 	switch {
@@ -68,13 +68,13 @@ func drawProgress(v *View, c *chat.Card, r Reader, open, voted bool) {
 	if votes && c.Several {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollVote), Do: chat.DoVote, Needs: NeedsChoices, Primary: true})
 	}
-	if open && c.Chair && !awaitsTellers(c) {
+	if open && c.Chair && !awaitsCount(c) {
 		v.Actions = append(v.Actions, Action{Label: r.tr(phrase.PollEnd), Do: chat.DoClose, Sure: closeQuestion(c, r)})
 	}
 	if votes && voted {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollRetract), Do: chat.DoVote})
 	}
-	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames && !onPaper(c) {
+	if counted && c.Voted > 0 && !c.HideNames || c.Listed-c.Voted > maxNames && !c.IsEntered() {
 		v.More = append(v.More, Action{Label: r.tr(phrase.PollNames), Needs: NeedsNames})
 	}
 	if counted {

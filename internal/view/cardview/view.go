@@ -10,6 +10,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
 )
 
@@ -148,7 +149,7 @@ func Of(c *chat.Card, r Reader) *View {
 		return nil
 	}
 	v := &View{ID: c.ID, Type: c.Type, Title: markup.VisibleLine(c.Title), Closed: c.Closed, Final: c.State == chat.Final, Docked: c.State != chat.Final}
-	if c.Topic != "" && c.Type != chat.CardMinutes && c.Type != chat.CardRoll && c.Type != chat.CardAgenda { // those span the meeting
+	if c.Topic != "" && c.Type != chat.CardMinutes && c.Type != chat.CardRoll && c.Type != chat.CardAgenda && (c.Closed || len(c.Items) > 0) { // those span the meeting, as does an empty list
 		v.Topic = markup.VisibleLine(c.Topic)
 	}
 	open := r.Plays && !c.Closed
@@ -161,13 +162,15 @@ func Of(c *chat.Card, r Reader) *View {
 		drawAbandoned(v, c, r)
 	case c.Overdue:
 		drawOverdue(v, c, r)
+	case c.Closed && c.Type == chat.CardAgenda && card.HasBegun(c):
+		v.Status = r.tr(phrase.AgendaEnded)
 	case c.Closed && !c.Type.IsVote():
 		v.Status = r.tr(phrase.CardClosed)
 	case !c.Closed && !c.Until.IsZero():
 		v.Status = join(v.Status, r.tr(phrase.CardCloses, locale.Args{"When": r.Lang.Time(c.Until, r.Now)}))
 		v.ClosesMS = c.Until.UnixMilli()
 	}
-	if open && c.Chair && !c.Type.IsVote() {
+	if open && c.Chair && !c.Type.IsVote() && (c.Type != chat.CardAgenda || !r.Owner || c.Unofficial) { // the owner ends a meeting in a dialog
 		v.More = append(v.More, Action{Label: r.tr(phrase.CardEnd), Do: chat.DoClose, Sure: r.tr(phrase.CardEndSure)})
 	}
 	return v

@@ -1,0 +1,144 @@
+package action
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/view/cardview"
+)
+
+// This file chooses the next step of a meeting.
+
+// now returns the main button, which comes first so that it stays in one place, and then what the button refers to.
+func (m *meeting) now() (list []Action) {
+	votes, agenda := m.voteActions(), m.agendaActions(m.agenda)
+	var last *chat.Card
+	for _, c := range m.cards {
+		switch {
+		case !c.Type.IsVote() || c.Unofficial:
+		case c.Closed:
+			last = c
+		default:
+			list = append(list, primary(votes.finish(c)), votes.line(c), votes.deviceless("deviceless "+c.ID, c))
+		}
+	}
+	if len(list) > 0 {
+		return list
+	}
+	current := agenda.current()
+	list = []Action{primary(m.nextStep())}
+	if last != nil && last.Tally != nil && (m.agenda == nil || current != nil && last.Topic == card.TopicOf(current)) {
+		if runOff := votes.runOff(last); runOff.Offered() {
+			list = []Action{primary(runOff), m.nextStep()}
+		}
+		list = append(list, votes.line(last))
+	}
+	if current != nil {
+		menu := agenda.menu(current)
+		list = append(list, Action{ID: "current " + current.ID, Label: menu.Title, Below: m.tr(phrase.ChairCurrent), Icon: IconForward, Dialog: menu})
+	}
+	return list
+}
+
+func primary(a Action) Action {
+	a.Primary = true
+	return a
+}
+
+// nextStep follows the agenda. The end of the meeting comes after its last item, and then the minutes.
+func (m *meeting) nextStep() Action {
+	if m.agenda != nil {
+		if step := m.agendaActions(m.agenda).nextStep(); step.Offered() {
+			return step
+		}
+		end := m.end("adjourn")
+		end.Icon, end.Danger = IconTick, false
+		return end
+	}
+	ended, minutes := m.newest(chat.CardAgenda), m.newest(chat.CardMinutes)
+	if ended != nil && card.HasBegun(ended) && m.Now().Sub(ended.ClosedAt) < minutesDue && (minutes == nil || minutes.Time.Before(ended.ClosedAt)) {
+		return m.minutes("finish")
+	}
+	return Action{}
+}
+
+// minutesDue is how long after the end of a meeting its minutes are the next step.
+const minutesDue = 24 * time.Hour
+
+// end closes the agenda, together with the official lists of speakers and questions. It is refused while a vote is open,
+// because the chair should see the turnout before closing one.
+func (m *meeting) end(id string) Action {
+	if m.agenda == nil {
+		return Action{}
+	}
+	label := m.tr(phrase.ChairEnd)
+	if vote := slices.IndexFunc(m.cards, func(c *chat.Card) bool { return c.Type.IsVote() && !c.Closed && !c.Unofficial }); vote >= 0 {
+		return Action{ID: id, Label: label, Icon: IconBlock, Dialog: &Dialog{Title: label, Text: m.tr(phrase.ChairEndVoteOpen, named(m.cards[vote].Title))}}
+	}
+	d := m.confirm(label, m.tr(phrase.ChairEndSure), phrase.ChairEnd, func(ctx context.Context) error {
+		for _, c := range m.cards {
+			if cardview.TypeSpecs[c.Type].List != nil && !c.Closed && !c.Unofficial {
+				if err := m.play(ctx, nil, c, chat.Move{Do: chat.DoClose}); err != nil {
+					return err
+				}
+			}
+		}
+		return m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoClose})
+	})
+	for i := range m.agenda.Items {
+		if p := &m.agenda.Items[i]; awaitsVote(p) {
+			d.Notes = append(d.Notes, m.tr(phrase.ChairNotVotedOn, named(titleOf(p))))
+		}
+	}
+	return Action{ID: id, Label: label, Icon: IconBlock, Danger: true, Dialog: d}
+}
+
+// minutes asks for the heading of new minutes. The fields begin with the values of the previous minutes.
+func (m *meeting) minutes(id string) Action {
+	before := chat.CardSpec{Title: m.room.Name}
+	if c := m.newest(chat.CardMinutes); c != nil {
+		before = c.CardSpec
+	}
+	fields := []Field{
+		m.field("title", Text, phrase.MeetTitle, before.Title), m.field("place", Text, phrase.MeetPlace, before.Place),
+		m.field("chair", Text, phrase.MeetChair, before.ChairName), m.field("secretary", Text, phrase.MeetSecretary, before.Secretary),
+		m.check("conversation", phrase.MeetConversation, before.Conversation),
+	}
+	a := m.form(id, phrase.ChairMinutes, IconPrint, phrase.ChairMinutes, fields, func(ctx context.Context, v Values) error {
+		return m.open(ctx, v, chat.CardSpec{
+			Type: chat.CardMinutes, Title: v.Get("title"), Place: v.Get("place"), ChairName: v.Get("chair"), Secretary: v.Get("secretary"),
+			Conversation: v.Get("conversation") == Checked,
+		})
+	})
+	var all []chat.Card
+	for _, c := range m.cards {
+		all = append(all, *c)
+	}
+	a.Dialog.Text, a.Dialog.Notes = cardview.OpenVoteWarning(all, m.Lang), []string{m.tr(phrase.MeetEvidence)}
+	return a
+}
+
+// nextSpeaker returns the button that calls the next speaker, ends the last turn, or opens a list of speakers.
+func (m *meeting) nextSpeaker() Action {
+	c := m.speakers
+	if c == nil {
+		spec := chat.CardSpec{Type: chat.CardSpeakers, Title: m.tr(phrase.SpeakTopic)}
+		return Action{ID: "speakers", Label: m.tr(phrase.ChairOpenSpeakers), Icon: IconAdd, Run: m.opens(spec)}
+	}
+	a := Action{ID: "speakers", Label: m.tr(phrase.SpeakNobody)}
+	for i := range c.Items {
+		switch s := &c.Items[i]; {
+		case s.Now:
+			a = m.move("lower "+s.ID, phrase.SpeakEndTurn, IconTick, c, chat.Move{Do: chat.DoLower, Item: s.ID})
+			a.Below = m.tr(phrase.SpeakSpeaks, named(s.By.Called()))
+		case !s.Done:
+			label := m.tr(phrase.SpeakNext, named(s.By.Called()))
+			return Action{ID: "call " + s.ID, Label: label, Below: a.Below, Icon: IconForward, Run: m.plays(c, chat.Move{Do: chat.DoNext, Item: s.ID})}
+		}
+	}
+	return a
+}

@@ -1,0 +1,128 @@
+package action
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/meeting/card"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
+)
+
+// This file has the forms that open motions and elections.
+
+// voteForm describes a form that opens a vote.
+type voteForm struct {
+	label  string // a phrase
+	text   string
+	fields []Field // they precede the fields that all votes share
+	// like is an earlier vote, whose way of counting is chosen in advance. It may be nil.
+	like *chat.Card
+	// spec returns the vote that the values of fields describe.
+	spec func(context.Context, Values) (chat.CardSpec, error)
+}
+
+// openVote returns an action that shows form, together with the choice of how the votes are counted.
+func (m voteActions) openVote(id string, form voteForm) Action {
+	like := form.like
+	if like == nil {
+		like = &chat.Card{Tally: &chat.Tally{}}
+	}
+	return Action{ID: id, Label: m.tr(form.label), Icon: IconVote, Load: func(ctx context.Context) (*Dialog, error) {
+		hands, paper := m.check("hands", phrase.ChairHands, like.ByHands), m.check("paper", phrase.ChairPaper, len(like.Tally.Tellers) > 0)
+		tellers := m.field("tellers", Many, phrase.ChairTellers, "")
+		hands.About, paper.About, tellers.Needs = m.tr(phrase.ChairHandsAbout), m.tr(phrase.ChairPaperAbout), paper.ID
+		people, err := m.people(ctx)
+		for _, p := range people {
+			chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
+			tellers.Options = append(tellers.Options, Option{Key: p.ID, Label: markup.VisibleLine(p.Called()), Chosen: chosen})
+		}
+		all := append(slices.Clip(form.fields), m.check("hide", phrase.MeetHideCounts, like.HideCounts), hands, paper, tellers)
+		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, all, func(ctx context.Context, v Values) error {
+			onPaper := v.Get("paper") == Checked
+			if onPaper && len(v["tellers"]) == 0 {
+				return m.invalid(phrase.ChairNeedsTellers)
+			}
+			spec, err := form.spec(ctx, v)
+			if err != nil {
+				return err
+			}
+			if spec.HideCounts, spec.ByHands = v.Get("hide") == Checked, v.Get("hands") == Checked; onPaper {
+				spec.Tellers = v["tellers"]
+			}
+			return m.open(ctx, v, spec)
+		}).Dialog
+		d.Text = form.text
+		return d, err
+	}}
+}
+
+// putMotion asks how the draft p is voted on. If amendments were carried, the chair also works them into its wording.
+func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.CardItem) Action {
+	majority := m.field("majority", One, phrase.MeetMajority, "")
+	for i, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
+		majority.Options = append(majority.Options, Option{Key: string(key), Label: m.tr(cardview.Majorities[key]), Chosen: i == 0})
+	}
+	title, wording := card.SplitMotion(p.Text)
+	form := voteForm{label: phrase.ChairPutHow, text: titleOf(p), fields: []Field{majority}}
+	if len(carried) > 0 {
+		lines := []string{m.tr(phrase.ChairWorkIn, named(title))}
+		for _, amendment := range carried {
+			lines = append(lines, markup.Visible(amendment.Text))
+		}
+		form.label, form.text = phrase.ChairPutAmended, strings.Join(lines, "\n\n")
+		form.fields = []Field{m.field("wording", Lines, phrase.ChairAmendedWording, wording), majority}
+	}
+	form.spec = func(ctx context.Context, v Values) (_ chat.CardSpec, err error) {
+		if text := draftText(title, v.Get("wording")); len(carried) > 0 && text != p.Text {
+			err = m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: text, Mover: p.Mover, Seconder: p.Seconder})
+		}
+		return chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority"))}, err
+	}
+	return m.openVote(id, form)
+}
+
+func (m voteActions) newElection() Action {
+	return m.election("election", phrase.ChairElection, chat.CardSpec{Seats: 1}, nil)
+}
+
+// putElection lets the chair review the draft p of an election, and opens it.
+func (m voteActions) putElection(id string, p *chat.CardItem) Action {
+	title, wording := card.SplitMotion(p.Text)
+	return m.election(id, phrase.ChairPutElection, chat.CardSpec{Title: title, Options: card.CandidatesIn(wording), Seats: p.Seats, Draft: p.ID}, nil)
+}
+
+// runOff opens an election between the tied candidates of c, for the seats that are left. If c is void or missed the quorum, it repeats c.
+func (m voteActions) runOff(c *chat.Card) Action {
+	spec, label := chat.CardSpec{Title: c.Title, Options: c.Options, Seats: c.Seats}, phrase.ChairRepeat
+	switch isRunOff := strings.HasPrefix(c.Title, m.tr(phrase.ChairRunOffOf, locale.Args{"Title": ""})); {
+	case len(c.Tally.Tied) > 0:
+		spec.Options, spec.Seats, label = candidates(c, c.Tally.Tied), c.Seats-len(c.Tally.Elected), phrase.ElectionRunoff
+		if !isRunOff {
+			spec.Title = m.tr(phrase.ChairRunOffOf, locale.Args{"Title": c.Title})
+		}
+	case c.Type != chat.CardElection || c.Verdict == "" || c.Draft != "" && !isRunOff: // the agenda offers a draft again by itself
+		return Action{}
+	}
+	if m.agenda != nil && slices.ContainsFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.ID == c.Draft }) {
+		spec.Draft = c.Draft
+	}
+	return m.election("runoff", label, spec, c)
+}
+
+// election returns the form of an election, which begins with the values of spec.
+func (m voteActions) election(id, label string, spec chat.CardSpec, like *chat.Card) Action {
+	fields := []Field{
+		m.field("title", Text, phrase.MeetTitle, spec.Title), m.field("candidates", Lines, phrase.ChairCandidates, strings.Join(spec.Options, "\n")),
+		m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(spec.Seats)),
+	}
+	return m.openVote(id, voteForm{label: label, fields: fields, like: like, spec: func(_ context.Context, v Values) (chat.CardSpec, error) {
+		seats, err := m.parseSeats(v.Get("seats"))
+		return chat.CardSpec{Type: chat.CardElection, Title: v.Get("title"), Options: linesOf(v.Get("candidates")), Seats: seats, Draft: spec.Draft}, err
+	}})
+}
