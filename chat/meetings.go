@@ -26,7 +26,8 @@ const (
 	MaxMotionText  = 8000 // bytes
 	MaxCandidates  = 50
 	MaxTellers     = 5
-	MaxNoteText    = 2000 // bytes of the note on an agenda item
+	MaxNoteText    = 2000  // bytes of the note on an agenda item
+	MaxAllNotes    = 20000 // bytes of all notes of an agenda
 
 	// Proposals that await the chair's decision: on one agenda, and from one person.
 	MaxProposals    = 50
@@ -48,10 +49,10 @@ const (
 	DoRaise  Action = "raise"  // move Item up one position among its siblings
 	DoBegin  Action = "begin"  // make Item the current item, or else the next one
 	DoShow   Action = "show"   // put Item on the projector: a card's id, or an id on the agenda; without Item, the projector chooses
-	DoNote   Action = "note"   // set the note of the agenda item Item, for the minutes, to Text
+	DoNote   Action = "note"   // set the note of the agenda item Item, for the minutes, to Text; also after the close
 
 	// DoPropose suggests Text as a motion of the item Item, as an amendment of the motion Item, or as a candidate in the
-	// election Item. A proposal has no effect on the meeting until the chair admits it. The chair can also drop it.
+	// election Item. A proposal has no effect on the meeting until the chair admits it. The chair and the proposer can drop it.
 	DoPropose Action = "propose"
 	DoAdmit   Action = "admit" // turn the proposal Item into a draft or a candidate
 

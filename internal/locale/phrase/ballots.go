@@ -80,4 +80,6 @@ const (
 	ProposeCandidate      = "Nominate a candidate"
 	ProposeAbout          = "Write a short title on the first line, and the wording below it. The chair decides whether it goes on the agenda."
 	ProposeCandidateAbout = "Write one name. The chair decides whether it goes on the ballot."
+	ProposeWithdraw       = "Withdraw the proposal"
+	ProposedBy            = "proposed by {{.Name}}"
 )

@@ -112,4 +112,5 @@ const (
 	ChairDeviceless      = "Ballots of people without a device"
 	ChairDevicelessAbout = "Ask each person, and enter their vote. Everybody sees how many ballots you entered."
 	ChairNoBallot        = "Has not voted"
+	ChairNotes           = "Notes for the minutes"
 )

@@ -1,6 +1,7 @@
 package card
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -57,8 +58,9 @@ func (a *agenda) find(id string) int {
 
 func (a *agenda) play(m *Played) error {
 	i := a.find(m.Item)
+	withdraws := m.Do == chat.DoDrop && i >= 0 && a.points[i].proposer != nil && a.points[i].proposer.Key == m.By.Key
 	switch {
-	case !m.chair && m.Do != chat.DoPropose:
+	case !m.chair && m.Do != chat.DoPropose && !withdraws:
 		return errNotChair
 	case m.Do == chat.DoShow && len(m.Item) <= maxShownID:
 		set(a.journal, &a.shown, m.Item)
@@ -90,11 +92,9 @@ func (a *agenda) edited(m *Played, i int) ([]point, error) {
 		return points, p.check()
 	case m.Do == chat.DoNote && p.of == chat.PointItem:
 		p.note = m.Text
-		return points, p.check()
+		return points, cmp.Or(p.check(), checkAllNotes(points))
 	case m.Do == chat.DoAdmit && p.of == chat.PointNomination:
-		election := &points[a.find(p.parent)]
-		election.text += "\n" + p.text
-		err := election.check()
+		err := points[a.find(p.parent)].addCandidate(p.text)
 		return slices.Delete(points, i, i+1), err
 	case m.Do == chat.DoAdmit && p.proposer != nil:
 		p.proposer = nil
@@ -106,7 +106,7 @@ func (a *agenda) edited(m *Played, i int) ([]point, error) {
 		points = slices.DeleteFunc(points, func(p point) bool { return gone[p.id] })
 	case m.Do == chat.DoRaise:
 		for above := i - 1; above >= 0; above-- {
-			if points[above].parent == p.parent {
+			if points[above].parent == p.parent && points[above].proposer == nil {
 				points[above], points[i] = points[i], points[above]
 				break
 			}

@@ -89,7 +89,7 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, er
 		}
 	}
 	if proxyFor != "" {
-		return 0, chat.Errorf(chat.CodeForbidden, "You hold no proxy of %q in this vote.", proxyFor).WithHint("The list was fixed when the vote began.")
+		return 0, chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).WithHint("The list was fixed when the vote began.")
 	}
 	return 0, errNotListed
 }

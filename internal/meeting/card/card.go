@@ -139,7 +139,7 @@ func (b *Board) play(m *Played) error {
 	case b.closed != nil && m.Do == chat.DoVote:
 		put(&b.journal, b.late, m.By.Key, true)
 		return ErrLate
-	case b.closed != nil:
+	case b.closed != nil && (m.Do != chat.DoNote || b.Opening().Type != chat.CardAgenda):
 		return ErrClosed
 	case m.Do == chat.DoClose:
 		if !m.chair && (!m.Home || b.Until().IsZero()) {

@@ -44,6 +44,8 @@ func newPoint(m *Played, parent *point) (point, error) {
 		p.of = chat.PointAmendment
 	case parent.of == chat.PointElection && proposed:
 		p.of, p.mover = chat.PointNomination, ""
+		election := *parent // a nomination that could not be admitted is refused at once
+		return p, cmp.Or(p.check(), election.addCandidate(p.text))
 	case parent.of == chat.PointElection:
 		return p, chat.Errorf(chat.CodeInvalid, "An election cannot be amended.").WithHint("Correct its text instead.")
 	default:
@@ -80,6 +82,24 @@ func (p *point) check() error {
 		return errCandidates
 	}
 	return checkOptions(candidates)
+}
+
+// addCandidate appends a name to the draft of an election. The point must be discarded if that fails.
+func (p *point) addCandidate(name string) error {
+	p.text += "\n" + name
+	return p.check()
+}
+
+// checkAllNotes limits the notes of an agenda together, so that they fit into the move that opens minutes.
+func checkAllNotes(points []point) error {
+	size := 0
+	for i := range points {
+		size += len(points[i].note)
+	}
+	if size > chat.MaxAllNotes {
+		return chat.Errorf(chat.CodeInvalid, "The notes of this agenda have %d bytes together; at most %d are allowed.", size, chat.MaxAllNotes).WithHint("Make it shorter.")
+	}
+	return nil
 }
 
 // checkMovers validates the names of a motion's mover and seconder, which may be empty.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
@@ -54,9 +55,9 @@ func (m agendaActions) current() *chat.CardItem {
 	return cmp.Or(m.pointsWhere(func(p *chat.CardItem) bool { return p.Now })...)
 }
 
-// children returns the points directly below the point with the given id, or the items if id is "".
+// children returns the points directly below the point with the given id, or the items if id is "". It omits proposals.
 func (m agendaActions) children(id string) []*chat.CardItem {
-	return m.pointsWhere(func(p *chat.CardItem) bool { return p.Parent == id })
+	return m.pointsWhere(func(p *chat.CardItem) bool { return p.Parent == id && !p.Proposed })
 }
 
 // nextDraft returns the first draft below a point that awaits its vote, or nil. Amendments precede their motion.
@@ -71,11 +72,29 @@ func (m agendaActions) nextDraft(id string) *chat.CardItem {
 
 // nextStep puts the next draft of the current item to the vote, or else begins the next item. It is not offered after the last item.
 func (m agendaActions) nextStep() Action {
-	items, label := m.children(""), phrase.ChairFirstItem
 	if current := m.current(); current != nil {
 		if p := m.nextDraft(current.ID); p != nil {
 			return m.putAtOnce(p)
 		}
+	}
+	return m.nextItem()
+}
+
+// askNext is like nextItem, but asks first.
+func (m agendaActions) askNext() Action {
+	next := m.nextItem()
+	if !next.Offered() {
+		return next
+	}
+	question := &Dialog{Title: next.Label, Text: m.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Below}), Submit: next}
+	question.Submit.Below = ""
+	return Action{ID: "next", Label: next.Label, Below: next.Below, Icon: next.Icon, Dialog: question}
+}
+
+// nextItem begins the item after the current one, if there is one.
+func (m agendaActions) nextItem() Action {
+	items, label := m.children(""), phrase.ChairFirstItem
+	if current := m.current(); current != nil {
 		items, label = items[current.Number:], phrase.AgendaNext
 	} else {
 		for len(items) > 0 && items[0].Done { // the current item was dropped
@@ -221,9 +240,11 @@ func (m agendaActions) menu(p *chat.CardItem) *Dialog {
 func (m agendaActions) noteForm(item *chat.CardItem) Action {
 	note := m.field("note", Lines, phrase.ChairNoteText, item.Note)
 	note.About = m.tr(phrase.ChairNoteAbout)
-	return m.form("note", phrase.ChairNote, IconPrint, phrase.Save, []Field{note}, func(ctx context.Context, v Values) error {
+	a := m.form("note", phrase.ChairNote, IconEdit, phrase.Save, []Field{note}, func(ctx context.Context, v Values) error {
 		return m.play(ctx, v, m.card, chat.Move{Do: chat.DoNote, Item: item.ID, Text: draftText(v.Get("note"), "")})
 	})
+	a.Dialog.Text = titleOf(item)
+	return a
 }
 
 // pointForm asks for the fields that a point of the type p.Point has, beginning with the values of p. It then makes the move do on p.ID.

@@ -102,6 +102,7 @@ func (s Set) MeetingMenu(room string) Action {
 		agenda := m.agendaActions(m.agenda)
 		return &Dialog{Title: m.tr(phrase.ChairPanel), Live: true, Items: slices.Concat(
 			m.section(phrase.ChairNow, m.now()...),
+			m.section(phrase.ChairNotes, m.lateNotes()...),
 			m.section(phrase.ChairProposals, agenda.proposals()...),
 			m.section(phrase.ChairSpeakers, m.nextSpeaker()),
 			m.section(phrase.CardRoll, m.rollActions().attendance(m.roll)...),
@@ -125,7 +126,7 @@ func (s Set) CardMenu(room, id string) Action {
 			return m.rollActions().rollList(c)
 		case c.Type == chat.CardAgenda && !c.Closed:
 			agenda := m.agendaActions(c)
-			items := slices.Concat(agenda.proposals(), agenda.points())
+			items := slices.Concat([]Action{agenda.askNext()}, agenda.proposals(), agenda.points())
 			if c == m.agenda {
 				items = append(items, m.end("end"))
 			}

@@ -76,6 +76,13 @@ func (c *chair) plays(name string, m chat.Move) {
 	c.send(chat.Draft{Username: name, Kind: chat.KindMove, ReplyTo: c.newest().ID, Move: &m})
 }
 
+func (c *chair) proposes(point, text string) {
+	c.t.Helper()
+	agenda := c.cards()[0]
+	i := slices.IndexFunc(agenda.Items, func(p chat.CardItem) bool { return strings.HasPrefix(p.Text, point) })
+	c.send(chat.Draft{Username: "Bo", Kind: chat.KindMove, ReplyTo: agenda.ID, Move: &chat.Move{Do: chat.DoPropose, Item: agenda.Items[i].ID, Text: text}})
+}
+
 // picks chooses the items whose labels begin with the given texts, starting at the panel. "…" and a label picks that item's More.
 func (c *chair) picks(labels ...string) Outcome {
 	c.t.Helper()
@@ -190,21 +197,26 @@ func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
 	c.picks("Put to the vote")
 	c.plays("Ana", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
 	question := c.picks("Close the vote")
-	c.reads(question, "1 of 2 have voted")
+	c.reads(question, "Not voted yet: 1 of 2")
 	c.plays("Bo", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
-	c.reads(c.fills(question), "In slate: Carried", "*Put to the vote: Mend it")
+	c.reads(c.fills(question), "In slate: Carried", "*Put to the vote as amended…: Mend it")
 
-	c.fills(c.picks("…Put to the vote"), "majority", "unanimous")
+	amended := c.picks("Put to the vote as")
+	c.reads(amended, "In slate")
+	c.fills(amended, "majority", "unanimous", "wording", "By May, in slate.")
+	if got := c.newest().Text; got != "By May, in slate." {
+		t.Errorf("the wording is %q", got)
+	}
 	c.plays("Ana", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
 	c.plays("Bo", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteAgainst}})
 	c.reads(c.picks("Close the vote"), "Mend it: Not carried", "*Next item: 2. Accounts")
-	c.reads(c.fills(c.picks("Mend it", "Void"), "reason", "Wrong majority"), "Mend it: Void", "*Put to the vote: Mend it")
+	c.reads(c.fills(c.picks("Mend it", "Void"), "reason", "Wrong majority"), "Mend it: Void", "*Put to the vote as amended…: Mend it")
 	c.fills(c.picks("1. Roof", "Take off"))
 	c.picks("Begin the meeting")
 
 	c.picks("Open a list")
 	c.plays("Bo", chat.Move{Do: chat.DoHand})
-	c.reads(c.picks("Call Bo"), "End the turn: Bo is speaking", "*Draw up the minutes")
+	c.reads(c.picks("Call Bo"), "End the turn: Bo is speaking", "*End the meeting")
 }
 
 func TestATieOnPaperOffersARunOffWithTheSameTellers(t *testing.T) {
@@ -265,4 +277,74 @@ func TestThePanelNamesThoseWhoAreOnlineWithoutABallot(t *testing.T) {
 	c.picks("Present or", "Ana")
 	c.picks("Online, but not", "Bo", "Robert")
 	c.reads(c.picks("Present or"), "2 of 3", "Robert: \n")
+}
+
+func TestAProposalWaitsUntilTheChairAdmitsIt(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Roof")
+	c.proposes("Roof", "Mend it\nBy May.")
+	c.proposes("Roof", "Sell it")
+	c.reads(c.picks("Begin the meeting"), "*End the meeting", "Mend it: Motion · proposed by Bo · 1. Roof")
+	c.picks("Sell it", "Decline")
+	c.reads(c.picks("Mend it", "Put on the agenda"), "*Put to the vote: Mend it")
+	c.picks("Put to the vote")
+	if got := c.newest(); got.Text != "By May." || got.Tally.Mover != "Bo" || len(c.cards()[0].Items) != 2 {
+		t.Errorf("the vote is %+v", got)
+	}
+}
+
+func TestAPreparedElectionTakesNominationsAndCanBeRepeated(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Officers")
+	c.fills(c.picks("1. Officers", "Add an election"), "title", "Board", "wording", "Di", "seats", "2")
+	c.proposes("Board", "Ed")
+	c.picks("Ed", "Put on the agenda")
+	c.reads(c.picks("Begin the meeting"), "*Open the election…: Board")
+	c.reads(c.fills(c.picks("Open the election"), "hide", Checked), "Board: Election · 2 seats · the vote is open")
+	c.reads(c.fills(c.picks("Board", "Void"), "reason", "Too early"), "*Repeat the election")
+	c.fills(c.picks("Repeat the election"))
+	if got := c.newest(); got.Closed || !got.HideCounts || got.Seats != 2 || !slices.Equal(got.Options, []string{"Di", "Ed"}) || got.Topic != "1. Officers" {
+		t.Errorf("the election is %+v", got)
+	}
+}
+
+func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {
+	c := newChair(t)
+	c.enrols("names", "Cy\nDi")
+	c.picks("Present or", "Cy")
+	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed\nFay")
+	c.reads(c.fills(c.picks("Ballots of people", "Cy"), "choices", "2"), "Cy: Fay")
+	c.reads(c.picks("Close the vote"), "Elected: Fay")
+
+	c.fills(c.picks("New election"), "title", "Auditor", "candidates", "Ed\nFay", "hands", Checked)
+	c.fills(c.picks("Enter the count"), "1", "1")
+	c.reads(c.picks("Close the vote"), "Elected: Ed")
+}
+
+func TestEachItemHasItsOwnSpeakers(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Roof\nBoard")
+	c.picks("Begin the meeting")
+	c.picks("Open a list")
+	c.plays("Ana", chat.Move{Do: chat.DoTime, Seconds: 90})
+	c.plays("Bo", chat.Move{Do: chat.DoHand})
+	c.picks("Next item")
+	if all := c.cards(); len(all) != 3 || !all[1].Closed || all[2].Topic != "2. Board" || len(all[2].Items) > 0 || all[2].Seconds != 90 {
+		t.Errorf("the cards are %+v", all)
+	}
+}
+
+func TestTheEndClosesTheListsAndLeadsToNotesAndMinutes(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Roof")
+	c.picks("Begin the meeting")
+	c.picks("Open a list")
+	c.fills(c.picks("New election"), "title", "Board", "candidates", "Di")
+	c.reads(c.picks("End the meeting"), "“Board” is still open")
+	c.fills(c.picks("Close the vote"))
+	c.reads(c.fills(c.picks("End the meeting")), "*Draw up the minutes")
+	c.reads(c.fills(c.picks("1. Roof"), "note", "It leaks."), "1. Roof: It leaks.")
+	if slices.ContainsFunc(c.cards(), func(c chat.Card) bool { return !c.Closed }) {
+		t.Errorf("the cards are %+v", c.cards())
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
+	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
 
@@ -33,7 +34,10 @@ func (m *meeting) now() (list []Action) {
 	list = []Action{primary(m.nextStep())}
 	if last != nil && last.Tally != nil && (m.agenda == nil || current != nil && last.Topic == card.TopicOf(current)) {
 		if runOff := votes.runOff(last); runOff.Offered() {
-			list = []Action{primary(runOff), m.nextStep()}
+			if list[0].Primary = false; last.Verdict != "" && last.Draft != "" { // the next step would repeat the election too
+				list = nil
+			}
+			list = append([]Action{primary(runOff)}, list...)
 		}
 		list = append(list, votes.line(last))
 	}
@@ -59,15 +63,33 @@ func (m *meeting) nextStep() Action {
 		end.Icon, end.Danger = IconTick, false
 		return end
 	}
-	ended, minutes := m.newest(chat.CardAgenda), m.newest(chat.CardMinutes)
-	if ended != nil && card.HasBegun(ended) && m.Now().Sub(ended.ClosedAt) < minutesDue && (minutes == nil || minutes.Time.Before(ended.ClosedAt)) {
+	if ended, minutes := m.justEnded(), m.newest(chat.CardMinutes); ended != nil && (minutes == nil || minutes.Time.Before(ended.ClosedAt)) {
 		return m.minutes("finish")
 	}
 	return Action{}
 }
 
-// minutesDue is how long after the end of a meeting its minutes are the next step.
-const minutesDue = 24 * time.Hour
+// minutesDue is how long after the end of a meeting the panel offers its notes and minutes.
+const minutesDue = 7 * 24 * time.Hour
+
+// justEnded returns the agenda of a meeting that has ended recently, or nil.
+func (m *meeting) justEnded() *chat.Card {
+	if c := m.newest(chat.CardAgenda); c != nil && c.Closed && card.HasBegun(c) && m.Now().Sub(c.ClosedAt) < minutesDue {
+		return c
+	}
+	return nil
+}
+
+// lateNotes lists the items of a meeting that has just ended, so that their notes can still be corrected.
+func (m *meeting) lateNotes() (list []Action) {
+	agenda := m.agendaActions(m.justEnded())
+	for _, item := range agenda.children("") {
+		a := agenda.noteForm(item)
+		a.ID, a.Label, a.Below = "note "+item.ID, titleOf(item), markup.VisibleLine(item.Note)
+		list = append(list, a)
+	}
+	return list
+}
 
 // end closes the agenda, together with the official lists of speakers and questions. It is refused while a vote is open,
 // because the chair should see the turnout before closing one.

@@ -30,10 +30,15 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 			item.More = []Action{*propose}
 		}
 		if point.Parent != "" {
-			drawDraft(v, item, point, r)
+			if !point.Proposed || point.Own || c.Chair { // the chair has not let a proposal into the meeting yet
+				drawDraft(v, item, point, r)
+			}
 			continue
 		}
 		item.Text = markup.VisibleLine(card.TopicOf(point))
+		if point.Now && item.More != nil { // in the menu alone, members would not find it
+			v.Actions = item.More
+		}
 		if point.Now {
 			v.Current, v.Status, next = item.Text, r.tr(phrase.AgendaNow, locale.Args{"Title": item.Text}), nil
 		} else if next == nil {
@@ -48,7 +53,7 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 	case r.Owner:
 		v.Actions = []Action{{Label: r.tr(phrase.Edit), Needs: NeedsDialog}}
 		if next != nil {
-			begin := Action{Label: r.tr(phrase.AgendaNext), Needs: NeedsDialog, Path: []string{"point " + next.ID}, Primary: true}
+			begin := Action{Label: r.tr(phrase.AgendaNext), Needs: NeedsDialog, Path: []string{"next"}, Primary: true}
 			v.Actions = append([]Action{begin}, v.Actions...)
 		}
 		if !c.Unofficial {
@@ -59,16 +64,12 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
-// drawDraft adds the row of a point that is not an item. A proposal is shown only to the person who made it, because the chair has
-// not let it into the meeting yet.
+// drawDraft adds the row of a point that is not an item.
 func drawDraft(v *View, item Item, point *chat.CardItem, r Reader) {
-	if point.Proposed && !point.Own {
-		return
-	}
 	title, wording := card.SplitMotion(point.Text)
 	item.Text, item.Detail = markup.VisibleLine(title), DraftState(point, r.Lang)
-	if point.Proposed {
-		item.Detail = r.tr(phrase.AgendaAwaitsChair)
+	if point.Own && r.Plays {
+		item.Detail, item.More = r.tr(phrase.AgendaAwaitsChair), []Action{{Label: r.tr(phrase.ProposeWithdraw), Do: chat.DoDrop, Item: point.ID}}
 	}
 	v.Items = append(v.Items, item)
 	drawWording(v, item, strings.TrimSpace(wording+"\n\n"+Movers(point.Mover, point.Seconder, r.Lang)), r)
@@ -119,7 +120,7 @@ func DraftState(point *chat.CardItem, lang locale.Language) string {
 	}
 	switch {
 	case point.Proposed:
-		return join(kind, nameOf(&point.By))
+		return join(kind, r.tr(phrase.ProposedBy, locale.Args{"Name": nameOf(&point.By)}))
 	case point.Verdict != "":
 		return join(kind, r.tr(verdicts[point.Verdict]))
 	case point.Done:

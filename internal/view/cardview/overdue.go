@@ -13,7 +13,7 @@ import (
 // drawOverdue adjusts the view of an open card whose closing time has passed. It removes every move except
 // close, because the node would reject them, and explains what is delaying the close.
 func drawOverdue(v *View, c *chat.Card, r Reader) {
-	if c.Type.IsVote() && !onPaper(c) {
+	if c.Type.IsVote() && !c.IsEntered() {
 		v.Status = r.tr(phrase.CardSoFar, locale.Args{"Votes": v.Status})
 	}
 	v.Status, v.Due = join(r.tr(phrase.CardOverdue), v.Status), false

@@ -2,6 +2,7 @@ package cards
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"strings"
 
@@ -9,7 +10,7 @@ import (
 	"tertulia/internal/meeting/card"
 )
 
-// This file turns a draft on the agenda into the opening of a vote.
+// This file connects the drafts on an agenda with their votes.
 
 // point returns the point below an item that has the given id, or nil.
 func (m *meeting) point(id string) *chat.CardItem {
@@ -74,6 +75,26 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 			name, wording := card.SplitMotion(amendment.Text)
 			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
 		}
+	}
+	return nil
+}
+
+// checkUndecided refuses a move that would amend a draft on the agenda b, or add a candidate, after the draft was put to the vote.
+func (t *roomCards) checkUndecided(ctx context.Context, b *board, move *card.Move) error {
+	if b.Opening().Type != chat.CardAgenda || move.Do != chat.DoAdd && move.Do != chat.DoPropose && move.Do != chat.DoAdmit {
+		return nil
+	}
+	var m meeting
+	m.agenda, _ = b.Show(card.Reader{})
+	if err := t.addVotes(ctx, &m.agenda); err != nil {
+		return err
+	}
+	draft := m.point(move.Item)
+	if draft != nil && move.Do == chat.DoAdmit {
+		draft = m.point(draft.Parent)
+	}
+	if draft != nil && draft.Card != "" && draft.Verdict != chat.Voided && draft.Verdict != chat.NoQuorum {
+		return errVoted(draft)
 	}
 	return nil
 }

@@ -71,7 +71,7 @@ func (k *Manager) openingOf(ctx context.Context, r *replica.Room, by card.Voter,
 		o.Terms.Topic = m.topic("")
 		err = m.completeVote(o, &spec, v, by, voters)
 		lacksDevice := func(e card.Entry) bool { return e.Present && e.Key == card.Key{} }
-		if v.Room.Admin && host.IsOwner(ctx) && slices.ContainsFunc(o.Terms.Roll, lacksDevice) {
+		if v.Room.Admin && host.IsOwner(ctx) && !spec.ByHands && len(spec.Tellers) == 0 && slices.ContainsFunc(o.Terms.Roll, lacksDevice) {
 			o.Terms.Recorder = card.Key(by.Key)
 		}
 	case chat.CardPoll, chat.CardSpeakers, chat.CardQuestions:
@@ -118,6 +118,9 @@ func (k *Manager) Move(ctx context.Context, r *replica.Room, by card.Voter, d *c
 			return err
 		}
 		if m, err = b.complete(r.View(), by, d, m, online); err != nil {
+			return err
+		}
+		if err := t.checkUndecided(ctx, b, &m); err != nil {
 			return err
 		}
 		m.Counter = b.Counter(by.Key, &m, made)
