@@ -121,8 +121,8 @@ func TestAnAgendaShowsItsCurrentItemAndItsDrafts(t *testing.T) {
 	c := chat.Card{CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Chair: true, Items: []chat.CardItem{
 		{ID: "1", Number: 1, Text: "Welcome", Done: true},
 		{ID: "2", Number: 2, Text: "Roof", Now: true},
-		{ID: "m", Parent: "2", Text: "Mend it\nWith slate."},
-		{ID: "a", Parent: "m", Text: "Use tiles\nRed ones.", Card: "vote", Verdict: chat.Carried},
+		{ID: "m", Point: chat.PointMotion, Parent: "2", Text: "Mend it\nWith slate."},
+		{ID: "a", Point: chat.PointAmendment, Parent: "m", Text: "Use tiles\nRed ones.", Card: "vote", Verdict: chat.Carried},
 		{ID: "3", Number: 3, Text: "Other"},
 	}}
 	v := Of(&c, member)
@@ -134,5 +134,21 @@ func TestAnAgendaShowsItsCurrentItemAndItsDrafts(t *testing.T) {
 	}
 	if c.Unofficial = true; Of(&c, member).Docked {
 		t.Error("anybody can dock an agenda")
+	}
+}
+
+func TestAMemberSeesOnlyTheirOwnProposalsAndCanMakeMore(t *testing.T) {
+	c := chat.Card{CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{
+		{ID: "1", Point: chat.PointItem, Number: 1, Text: "Roof", Now: true},
+		{ID: "m", Point: chat.PointMotion, Parent: "1", Text: "Mend it"},
+		{ID: "own", Point: chat.PointAmendment, Parent: "m", Text: "In slate", Proposed: true, Own: true},
+		{ID: "other", Point: chat.PointMotion, Parent: "1", Text: "Sell it", Proposed: true},
+	}}
+	v := Of(&c, member)
+	if textsOf(v) != "1. Roof|>Mend it|>>In slate" || v.Actions[0].Label != "Propose a motion" || v.Items[1].More[0].Label != "Propose an amendment" || v.Items[2].More[0].Do != chat.DoDrop {
+		t.Errorf("the agenda is %+v", v)
+	}
+	if c.Items[1].Card = "vote"; Of(&c, member).Items[1].More != nil {
+		t.Error("a motion can be amended during its vote")
 	}
 }

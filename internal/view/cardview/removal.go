@@ -13,7 +13,7 @@ import (
 // nil if the cards cannot be read, because that error must not prevent the removal.
 func RemovalNotes(ctx context.Context, node Node, room string, lang locale.Language) (notes []string) {
 	open, _ := node.Cards(ctx, chat.CardQuery{Room: room, Open: true})
-	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type.IsVote() && !onPaper(&c) }) {
+	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type.IsVote() && !c.IsEntered() }) {
 		notes = append(notes, lang.Tr(phrase.RemovalBallot))
 	}
 	if slices.ContainsFunc(open, func(c chat.Card) bool { return c.Type == chat.CardSpeakers }) {
