@@ -138,7 +138,7 @@ func TestTheChairRunsAMeetingFromThePanelBesideTheConversation(t *testing.T) {
 	s.shows("0 of 3 have voted")
 	s.pictureIfWanted("chair-vote")
 	s.clicks(phrase.PollEnd)
-	s.shows("0 of 3 have voted. ")
+	s.shows("Not voted yet: 3 of 3.")
 	s.submits(phrase.PollEnd)
 	s.shows(phrase.AgendaNext)
 
@@ -181,7 +181,7 @@ func TestInASmallWindowTheChairFindsOneOf500AndOpensAPaperBallot(t *testing.T) {
 	s.shows(phrase.ChairSeats)
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("Board")
 	sheetstest.OnTop[*kit.LinesEntry](s)[0].SetText("Di\nEd")
-	sheetstest.OnTop[*kit.Toggle](s)[1].SetChecked(true)
+	sheetstest.OnTop[*kit.Toggle](s)[2].SetChecked(true)
 	s.Press(phrase.ChairOpenVote)
 	s.shows(phrase.ChairNeedsTellers)
 	s.pictureIfWanted("chair-small-election")
