@@ -141,6 +141,10 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(button("Create"), choice("radio", "For"))
 	bia.sees(dock.with(button("Vote")), dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
 	bia.picture("floor")
+	for _, size := range [][2]int{{600, 360}, {360, 640}} {
+		bia.do("resize", size[0], size[1])
+		bia.do("holds", `[...document.querySelectorAll(".current, .dock, .turn")].reduce((sum, bar) => sum + bar.offsetHeight, 0) <= innerHeight / 4`)
+	}
 	bia.taps(choice("radio", "For"))
 	chair.sees(row("2 of 2 have voted"))
 	wall.sees(wording("Votes that no administrator opened"), wording("Caio: Shall we dig a pond"))
@@ -149,7 +153,7 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	bia.picture("sheet")
 	bia.taps(button("Close"))
 	chair.taps(button("Close the vote"), openDialog.with(button("Close the vote")))
-	bia.sees(row("Result · Decision").with(wording("Opened by Caio, not by an administrator")))
+	bia.sees(row("Result · not by an administrator").with(wording("Opened by Caio, not by an administrator")))
 	wall.do("holds", `!document.querySelector(".verdict")`)
 
 	chair.starts("Poll", "Question", "How many plots?")
@@ -261,6 +265,7 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	order(`{"tally":%q,"totals":[2,1,0]}`, motion)
 	bia.taps(dock.with(button("Confirm the count")))
 	bia.picture("teller")
+	bia.do("holds", `!!document.querySelector(".sheet .button.primary") && !document.querySelector(".sheet .danger")`)
 	bia.taps(openDialog.with(button("Confirm the count")))
 	wall.sees(wording("Tellers who have confirmed: 1 of 1"))
 	order(`{"void":%q,"reason":"A ballot was lost"}`, motion)

@@ -364,16 +364,17 @@ func TestTheMenuOfACardNamesTheVotersSavesTheResultAndSetsTheTime(t *testing.T) 
 	s.moved(chat.Move{Do: chat.DoTime, Seconds: 300})
 }
 
-func TestAPostedResultIsDrawnAsACard(t *testing.T) {
+func TestAPostedResultNamesOnlyTheTitleAndTheOutcome(t *testing.T) {
 	poll := cardOf(chat.CardPoll, "Lunch?", "a", "b", "c", "d", "e", "f", "g", "h", "salad")
 	poll.Closed, poll.State, poll.Voted, poll.Items[8].Count = true, chat.Final, 1, 1
 	s := newMeeting(t)
 	s.node.change(func() {
 		all := s.node.Messages[s.node.State.Rooms[0].ID]
 		all[len(all)-1].Kind, all[len(all)-1].Text, all[len(all)-1].Result = chat.KindText, "in words", &poll
+		all[len(all)-1].ReplyTo = poll.ID
 	})
-	s.Until("the result", func() bool { return strings.Contains(drawtest.WordsIn(s.win.room.List), "Final result") })
-	if s.picture("result"); !strings.Contains(drawtest.WordsIn(s.win.room.List), "salad") {
+	s.Until("the result", func() bool { return strings.Contains(drawtest.WordsIn(s.win.room.List), "salad (100%)") })
+	if s.picture("result"); strings.Count(drawtest.WordsIn(s.win.room.List), "Lunch?") != 1 {
 		t.Errorf("the list has %q", drawtest.WordsIn(s.win.room.List))
 	}
 }

@@ -48,8 +48,8 @@ func (s *server) project(ctx context.Context, c *sealed.Conn, pass chat.Pass, la
 			end(err)
 		}
 		var over <-chan time.Time
-		if !results.Until.IsZero() {
-			over = time.After(time.Until(results.Until))
+		if at := results.Expires(); !at.IsZero() {
+			over = time.After(time.Until(at))
 		}
 		select {
 		case <-over:
@@ -79,7 +79,7 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wal
 	}
 	query := chat.CardQuery{Room: in.RoomID, Open: true, Newest: wallCards}
 	cards, err := s.node.Cards(ctx, query)
-	if id := view.MissingCard(cards); id != "" {
+	if id := results.MissingCard(cards); id != "" {
 		query.IDs = []string{id}
 		if all, err := s.node.Cards(ctx, query); err == nil { // otherwise the id is no message, and the projector chooses
 			cards = all

@@ -1,6 +1,8 @@
 package cardview
 
 import (
+	"strings"
+
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
@@ -33,21 +35,56 @@ func senderNote(m *chat.Message, lang locale.Language) string {
 	return lang.Tr(phrase.CardPostedBy, locale.Args{"Name": markup.VisibleLine(m.Author())})
 }
 
-// resultOf returns the view of a message that posts the result of a closed poll, or nil for any other message. The view
-// has the id of that message. It has neither controls nor names, which are on the poll itself.
+// Summary returns the text of a message for a quote or a preview. For a card, that is only its title, and for the
+// posted result of a vote, the title and the outcome.
+func Summary(m *chat.Message, lang locale.Language) string {
+	text := TextOf(m, lang)
+	if m.Card == "" && m.Result == nil {
+		return text
+	}
+	title, _, _ := strings.Cut(text, "\n")
+	if v := resultOf(m, Reader{Lang: lang}); v != nil {
+		return join(title, strings.ReplaceAll(v.Verdict, "\n", " · "), v.Status)
+	}
+	return title
+}
+
+// ResultHeading returns the two lines that lead from a posted result to its card.
+func ResultHeading(c *chat.Card, lang locale.Language) (kind, title string) {
+	kind = lang.Tr(phrase.MeetResult)
+	if c.Unofficial && (c.Verdict != "" || c.Tally != nil) {
+		kind = join(kind, lang.Tr(phrase.CardUnofficialKind))
+	}
+	return kind, markup.VisibleLine(c.Title)
+}
+
+// resultOf returns the view of a message that posts the result of a closed vote, or nil for any other message. The view
+// has the id of that message, and only the outcome. The title is in the [ResultHeading], and the counts are on the card.
 func resultOf(m *chat.Message, r Reader) *View {
-	if m.Result == nil || !m.Result.Type.IsVote() || !m.Result.Closed {
+	c := m.Result
+	if c == nil || !c.Type.IsVote() || !c.Closed {
 		return nil
 	}
-	c := *m.Result
-	c.Missing, c.Text, r.Plays = nil, "", false
-	v := Of(&c, r)
-	v.ID, v.Kind, v.More, v.Ballots, v.Docked = m.ID, join(r.tr(phrase.MeetResult), v.Kind), nil, nil, false
+	r.Plays = false
+	whole := Of(c, r)
+	v := &View{ID: m.ID, Type: c.Type, Verdict: whole.Verdict, Carried: whole.Carried, Closed: true, Final: whole.Final}
+	if v.Verdict == "" { // a poll has the options with the most votes, and a quiz its right answers
+		var best []string
+		for _, item := range whole.Items {
+			if item.Strong {
+				best = append(best, item.Text+" ("+item.Share+")")
+			}
+		}
+		v.Verdict, v.Carried = strings.Join(best, "\n"), true
+	}
+	if v.Verdict == "" || !v.Final {
+		v.Status = whole.Status
+	}
+	if c.Unofficial && whole.Verdict != "" {
+		v.Notes = []string{r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)})}
+	}
 	if note := senderNote(m, r.Lang); note != "" {
 		v.Notes = append(v.Notes, note)
-	}
-	for i := range v.Items {
-		v.Items[i].Mark, v.Items[i].Grade, v.Items[i].Detail, v.Items[i].Chosen = "", "", "", v.Items[i].Chosen && c.Tally == nil
 	}
 	return v
 }

@@ -110,13 +110,22 @@ func TestAResultIsShownInTheReadersLanguageAndCannotBeEdited(t *testing.T) {
 
 	var shelf cardview.Cache
 	shown, _, _ := shelf.Read(t.Context(), &cardNode{}, "r", []chat.Message{m}, cardview.Reader{Lang: lang, Plays: true})
-	v := MessageRange{lang: lang, cards: shown.ByID}.row(&m).Card
-	if v == nil || v.Verdict != "Aprovada" || v.Items[0].Text != "A favor" || len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
+	row := MessageRange{lang: lang, cards: shown.ByID}.row(&m)
+	if want := (Quote{ID: "Shed", Name: "Resultado", Text: "Shed", Who: decision.Author.ID}); row.Quote != want {
+		t.Errorf("the row has the quote %+v", row.Quote)
+	}
+	v := row.Card
+	if v == nil || v.Verdict != "Aprovada" || len(v.Items)+len(v.Actions)+len(v.More)+len(shown.Docked) > 0 || MayEdit(&m) {
 		t.Errorf("the row has the card %+v", v)
 	}
-	_, preview := Preview(lang, &m)
+	opening := chat.Message{Kind: chat.KindText, Card: chat.CardPoll, Text: card.OpeningOf(&decision.CardSpec).Text()}
+	for brief, want := range map[*chat.Message]string{&m: "📊 Resultado: Shed · Aprovada", &opening: "Shed"} {
+		if _, preview := Preview(lang, brief); !strings.HasSuffix(preview, want) || QuoteOf(lang, "id", brief).Text != preview {
+			t.Errorf("the preview is %q, want %q", preview, want)
+		}
+	}
 	printed, _ := PinsTranscript(lang, []chat.Message{m}, transcript.Page)
-	for where, text := range map[string]string{"preview": preview, "quote": QuoteOf(lang, m.ID, &m).Text, "notification": notificationText(lang, &m), "print": string(printed)} {
+	for where, text := range map[string]string{"notification": notificationText(lang, &m), "print": string(printed)} {
 		if !strings.Contains(text, "Resultado: Shed") || !strings.Contains(text, "A favor: 2") || !strings.Contains(text, "Aprovada") {
 			t.Errorf("the %s is %q", where, text)
 		}

@@ -166,6 +166,10 @@ func (l MessageRange) row(m *chat.Message) Row {
 		if m.Card != "" || m.Result != nil {
 			r.Card = l.cards[m.ID]
 		}
+		if r.Card != nil && m.Result != nil {
+			r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
+			r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, l.lang)
+		}
 		l.receipts(&r, m)
 	}
 	return r
@@ -272,14 +276,19 @@ func QuoteOf(lang locale.Language, id string, m *chat.Message) Quote {
 	if m == nil {
 		return Quote{ID: id, Text: lang.Tr(phrase.NotHere)}
 	}
+	r := briefRowOf(lang, m)
+	return Quote{ID: id, Name: WithTag(r.Name, r.Tag), Who: r.Who, Text: OneLine(lang, cmp.Or(r.Note, r.Text+r.Body))}
+}
+
+// briefRowOf is like [RowOf], with the Body that a quote or a preview shows.
+func briefRowOf(lang locale.Language, m *chat.Message) Row {
 	r := RowOf(lang, m)
-	text := r.Note
-	if text == "" && m.Text == "" && IsPicture(m.File) {
-		text = pictureText(lang, m)
-	} else if text == "" {
-		text = r.Text + r.Body
+	if m.Text == "" && IsPicture(m.File) {
+		r.Body = pictureText(lang, m)
+	} else if m.Card != "" || m.Result != nil {
+		r.Body = cardview.Summary(m, lang)
 	}
-	return Quote{ID: id, Name: WithTag(r.Name, r.Tag), Who: r.Who, Text: OneLine(lang, text)}
+	return r
 }
 
 // RowOf returns the row for a message.
@@ -468,10 +477,7 @@ func sameRun(a, b *chat.Message) bool {
 
 // Preview returns the author prefix and one-line text of a message for the room list.
 func Preview(lang locale.Language, m *chat.Message) (who, text string) {
-	r := RowOf(lang, m)
-	if m.Text == "" && IsPicture(m.File) {
-		r.Body = pictureText(lang, m)
-	}
+	r := briefRowOf(lang, m)
 	switch {
 	case r.Note != "":
 		return "", r.Note

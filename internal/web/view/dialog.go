@@ -15,6 +15,7 @@ type Dialog struct {
 	Live   bool     `json:"live,omitempty"`
 	Print  bool     `json:"print,omitempty"`
 	Search bool     `json:"search,omitempty"`
+	OneOf  bool     `json:"oneOf,omitempty"`
 }
 
 // Code is an [action.Code]. The caller of [DialogOf] fills in QR.
@@ -57,7 +58,7 @@ func DialogOf(d *action.Dialog) *Dialog {
 	if d == nil {
 		return nil
 	}
-	out := &Dialog{Title: d.Title, Text: d.Text, Steps: d.Steps, Notes: d.Notes, Live: d.Live, Print: d.Print, Search: d.Searchable()}
+	out := &Dialog{Title: d.Title, Text: d.Text, Steps: d.Steps, Notes: d.Notes, Live: d.Live, Print: d.Print, Search: d.Searchable(), OneOf: d.OneOf}
 	if c := d.Code; c != nil {
 		out.Code = &Code{Text: c.Text, Caption: c.Caption, Lines: c.Lines, Copy: c.Copy, Open: c.Open}
 	}

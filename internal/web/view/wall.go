@@ -18,6 +18,7 @@ const (
 	chosenLines = 12          // items of a list that the chair has put on the projector
 	mainLines   = 20          // items of a roll or an agenda
 	resultTime  = time.Minute // how long a new result takes precedence over open polls
+	endedTime   = time.Hour   // how long the projector says that the meeting has ended
 )
 
 // Wall is the content of the projector screen.
@@ -28,15 +29,27 @@ type Wall struct {
 	QR      []string         `json:"qr,omitempty"`
 	Poll    *cardview.View   `json:"poll,omitempty"` // the main card: usually a vote
 	Lists   []*cardview.View `json:"lists,omitempty"`
+	Early   bool             `json:"early,omitempty"` // the meeting has not begun, so the QR code is large
 }
 
-// Results tracks which poll has just closed. Cards do not record their closing time, so it uses the time at
-// which it first sees the close.
+// Results tracks which poll has just closed, and whether the meeting has ended. For a poll, it uses the time at which it
+// first sees the close, because the clock of the closing node may be off by more than resultTime.
 type Results struct {
 	Until time.Time // when the current result expires; zero if there is none
 
 	closed map[string]bool // state of each poll at the last check; nil before the first
 	id     string
+	topic  string    // the current item of the agenda at the last check
+	agenda string    // the id of the newest official agenda
+	ended  time.Time // when the notice that the meeting has ended expires; zero if there is none
+}
+
+// Expires returns when the projector changes even if no card does, or the zero time.
+func (rs *Results) Expires() time.Time {
+	if rs.Until.IsZero() {
+		return rs.ended
+	}
+	return rs.Until
 }
 
 // fresh returns the poll that closed within the last resultTime. It returns nil if there is none, or if
@@ -70,9 +83,12 @@ func (rs *Results) fresh(cards []chat.Card, now time.Time) *chat.Card {
 
 // SetCards selects what to project from cards, which are sorted oldest first. It picks the newest open card
 // of each type, or the last closed poll if no poll is open. A fresh result takes precedence over an open
-// poll. Decisions that no administrator opened appear only in a summary list. The choice of the agenda's chair
+// poll, but not over an open motion or election. Decisions that no administrator opened appear only in a summary list. The choice of the agenda's chair
 // takes precedence over all that.
 func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) {
+	cards, farewell := results.afterMeeting(cards, r)
+	agenda := agendaOf(cards)
+	results.follow(agenda)
 	others := othersOf(cards, r)
 	cards = slices.DeleteFunc(slices.Clone(cards), func(c chat.Card) bool { return isOther(&c) })
 	chosen := map[chat.CardType]*chat.Card{}
@@ -87,7 +103,7 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 		}
 	}
 	if result := results.fresh(cards, r.Now); result != nil {
-		if poll := chosen[chat.CardPoll]; !poll.Closed && !yields(result, poll) || poll.Unofficial && !result.Unofficial {
+		if poll := chosen[chat.CardPoll]; !poll.Closed && poll.Tally == nil && !yields(result, poll) || poll.Unofficial && !result.Unofficial {
 			chosen[chat.CardPoll] = result
 		}
 	}
@@ -99,70 +115,14 @@ func (w *Wall) SetCards(cards []chat.Card, results *Results, r cardview.Reader) 
 			w.Lists = append(w.Lists, v)
 		}
 	}
-	w.Topic = ""
-	if agenda := agendaOf(cards); agenda != nil {
-		w.follow(agenda, cards, results.id, r)
+	w.Topic, w.Early = "", false
+	if agenda != nil {
+		w.follow(agenda, cards, chosen[chat.CardPoll], results.id, r)
+	} else if w.Poll == nil && len(w.Lists) == 0 {
+		w.Poll = farewell
 	}
 	if others != nil {
 		w.Lists = append(w.Lists, others)
-	}
-}
-
-// agendaOf returns the agenda that the room uses, or nil.
-func agendaOf(cards []chat.Card) *chat.Card {
-	for i := len(cards) - 1; i >= 0; i-- {
-		if c := &cards[i]; c.Type == chat.CardAgenda && !c.Unofficial && !c.Closed {
-			return c
-		}
-	}
-	return nil
-}
-
-// chairsChoice returns the id of what the chair has put on the projector, and whether that is a point of the agenda. A draft
-// gives way to its vote, unless the vote was voided or missed the quorum.
-func chairsChoice(agenda *chat.Card) (id string, isPoint bool) {
-	for i := range agenda.Items {
-		switch point := &agenda.Items[i]; {
-		case point.ID != agenda.Shown:
-		case point.Card != "" && point.Verdict != chat.Voided && point.Verdict != chat.NoQuorum:
-			return point.Card, false
-		default:
-			return point.ID, true
-		}
-	}
-	return agenda.Shown, false
-}
-
-// MissingCard returns the id of the card that the chair has put on the projector if cards lack it, and "" otherwise.
-func MissingCard(cards []chat.Card) string {
-	if agenda := agendaOf(cards); agenda != nil {
-		if id, isPoint := chairsChoice(agenda); !isPoint && !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
-			return id
-		}
-	}
-	return ""
-}
-
-// follow adds the current item of the agenda, and shows what its chair has chosen. Without such a choice, the result of an
-// earlier item is removed unless its id is fresh, and the agenda fills an empty screen.
-func (w *Wall) follow(agenda *chat.Card, cards []chat.Card, fresh string, r cardview.Reader) {
-	outline := onWall(agenda, r, mainLines)
-	w.Topic = outline.Current
-	id, isPoint := chairsChoice(agenda)
-	at := slices.IndexFunc(cards, func(c chat.Card) bool { return c.ID == id })
-	switch {
-	case isPoint:
-		w.Poll = cardview.OfPoint(agenda, id, r)
-	case at >= 0 && cardview.TypeSpecs[cards[at].Type].List != nil:
-		rest := slices.DeleteFunc(w.Lists, func(v *cardview.View) bool { return v.Type == cards[at].Type })
-		w.Poll, w.Lists = nil, slices.Insert(rest, 0, onWall(&cards[at], r, chosenLines))
-	case at >= 0:
-		w.Poll = onWall(&cards[at], r, mainLines)
-	case w.Poll != nil && w.Poll.Closed && w.Poll.Topic != w.Topic && w.Topic != "" && w.Poll.ID != fresh:
-		w.Poll = nil
-	}
-	if w.Poll == nil && len(w.Lists) == 0 {
-		w.Poll = outline
 	}
 }
 
@@ -202,7 +162,7 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 		return nil
 	}
 	bare := *c
-	bare.Missing, bare.Items = nil, slices.Clone(c.Items)
+	bare.Missing, bare.Items = nil, admitted(c.Items)
 	bare.Text = cardview.Excerpt(strings.Join(strings.Fields(c.Text), " ")) // leaves room for the counts
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
@@ -226,15 +186,20 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	case c.Type != chat.CardRoll:
 		v.Items = slices.DeleteFunc(v.Items, func(i cardview.Item) bool { return i.Faint })
 	}
-	if more := len(v.Items) - lines; more > 0 {
-		rest := r.Lang.Tr(phrase.ProjectorMore, locale.Args{"Count": r.Lang.Number(uint64(more))})
-		v.Items = append(v.Items[:lines], cardview.Item{ID: "more", Text: rest, Faint: true})
-	}
-	if !c.Type.IsVote() {
+	if v.Items = cutOff(v.Items, lines, r); !c.Type.IsVote() {
 		v.Notes = nil
 	}
 	if c.Unofficial {
 		v.Kind += " · " + markup.VisibleLine(c.Author.Called())
 	}
 	return v
+}
+
+// cutOff returns at most lines of items, followed by the number of those that are left out.
+func cutOff(items []cardview.Item, lines int, r cardview.Reader) []cardview.Item {
+	if len(items) <= lines {
+		return items
+	}
+	rest := r.Lang.Tr(phrase.ProjectorMore, locale.Args{"Count": r.Lang.Number(uint64(len(items) - lines))})
+	return append(items[:lines], cardview.Item{ID: "more", Text: rest, Faint: true})
 }

@@ -90,11 +90,11 @@ func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
 			t.Errorf("with %q chosen, the wall shows %s under %q, want %s", chosen, w.Poll.ID, w.Topic, want)
 		}
 	}
-	shows("", "1. Roof", "agenda")
+	shows("", "1. Roof", "draft")
 	shows("roll", "1. Roof", "roll")
 	shows("draft", "1. Roof", "draft")
-	shows("old", "1. Roof", "agenda")
-	if id := MissingCard(cards); id != "old" {
+	shows("old", "1. Roof", "draft")
+	if id := new(Results).MissingCard(cards); id != "old" {
 		t.Errorf("the missing card is %q", id)
 	}
 	cards[0].Items[1].Card = "vote"
@@ -103,4 +103,56 @@ func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
 	shows("", "1. Roof", "vote")
 	cards[0].Items[0].Now, cards[0].Items[2].Now = false, true
 	shows("", "2. Other", "agenda")
+}
+
+func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
+	cards := []chat.Card{{ID: "agenda", CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{
+		{ID: "1", Number: 1, Text: "Roof", Point: chat.PointItem},
+		{ID: "proposal", Parent: "1", Text: "Sell it", Point: chat.PointMotion, Proposed: true},
+		{ID: "motion", Parent: "1", Text: "Mend it\nWith slate.", Point: chat.PointMotion},
+		{ID: "amendment", Parent: "motion", Text: "Tiles\nUse tiles.", Point: chat.PointAmendment},
+		{ID: "spam", Parent: "motion", Text: "Spam", Point: chat.PointAmendment, Proposed: true},
+		{ID: "2", Number: 2, Text: "Board", Point: chat.PointItem},
+		{ID: "board", Parent: "2", Text: "Board\nAna\nBo", Point: chat.PointElection, Seats: 1},
+	}}}
+	points, r := cards[0].Items, cardview.Reader{Lang: locale.English, Now: time.Unix(1e9, 0)}
+	var w Wall
+	var results Results
+	shows := func(want string, items, lists int) {
+		t.Helper()
+		if w.SetCards(cards, &results, r); w.Poll == nil || w.Poll.ID != want || len(w.Poll.Items) != items || len(w.Lists) != lists || w.Early != (want == "agenda") {
+			t.Fatalf("the wall %+v shows %+v, want %s", w, w.Poll, want)
+		}
+	}
+	vote := func(id string, point int) {
+		points[point].Card = id
+		cards = append(cards, chat.Card{ID: id, CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Roll: &chat.Roll{}, Tally: &chat.Tally{}})
+		shows(id, 0, 0)
+		cards[len(cards)-1].Closed, cards[len(cards)-1].Verdict = true, chat.Carried
+		shows(id, 0, 0)
+	}
+	shows("agenda", 5, 0)
+	points[0].Now = true
+	if shows("motion", 1, 0); w.Poll.Text != "With slate." || w.Poll.Items[0].Text != "Tiles: Use tiles." {
+		t.Errorf("the motion is %+v", w.Poll)
+	}
+	vote("first", 3)
+	r.Now = r.Now.Add(resultTime)
+	shows("motion", 1, 1)
+	vote("second", 2)
+	points[0].Now, points[5].Now = false, true
+	shows("board", 2, 0)
+
+	cards = append(cards, chat.Card{CardSpec: chat.CardSpec{Type: chat.CardSpeakers}})
+	cards[0].Closed, cards[0].ClosedAt = true, r.Now
+	if id := results.MissingCard(cards[1:]); id != "agenda" {
+		t.Errorf("the missing card is %q", id)
+	}
+	if shows("ended", 0, 0); !results.Expires().Equal(r.Now.Add(endedTime)) {
+		t.Errorf("the notice expires at %v", results.Expires())
+	}
+	cards = append(cards, chat.Card{ID: "later", CardSpec: chat.CardSpec{Type: chat.CardPoll}, Time: r.Now.Add(time.Second)})
+	shows("later", 0, 0)
+	r.Now = r.Now.Add(endedTime)
+	shows("later", 0, 1)
 }

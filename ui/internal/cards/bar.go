@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
+	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
@@ -150,7 +151,7 @@ func (b *Bar) set(docked []*cardview.View) bool {
 // confirmation, or nil. The primary action of a card that is due may need a confirmation.
 func firstAction(v *cardview.View) *cardview.Action {
 	for i := range v.Actions {
-		if a := &v.Actions[i]; a.Do != "" && (a.Sure == "" || a.Primary && v.Due) && a.Needs != cardview.NeedsChoices {
+		if a := &v.Actions[i]; a.Do != "" && a.Do != chat.DoPropose && (a.Sure == "" || a.Primary && v.Due) && a.Needs != cardview.NeedsChoices {
 			return a
 		}
 	}

@@ -173,7 +173,11 @@ func (d *Controller) do(v *cardview.View, a *cardview.Action) {
 			d.sendMove(move)
 		}
 	case cardview.NeedsText:
-		d.askText(v, a, move)
+		if a.Do == chat.DoAsk {
+			d.askQuestion(v, a, move)
+		} else {
+			d.askLines(a, move)
+		}
 	case cardview.NeedsSeconds:
 		d.askSeconds(a, move)
 	case cardview.NeedsReading:
@@ -237,7 +241,11 @@ func (d *Controller) submit(s *kit.Sheet, draft chat.Draft, then func()) {
 // MessageItems returns the card-related items of m's context menu: opening its card in a keyboard-accessible
 // dialog, and creating minutes. selected holds the selected messages, oldest first, if m is among them.
 func (d *Controller) MessageItems(m *chat.Message, selected []chat.Message) (items []*fyne.MenuItem) {
-	if v := d.shown.Cards.ByID[m.ID]; v != nil {
+	id := m.ID
+	if m.Result != nil {
+		id = m.ReplyTo
+	}
+	if v := d.shown.Cards.ByID[id]; v != nil {
 		items = append(items, kit.Item(kit.Tr(phrase.Open), Icon, func() { d.Show(v.ID) }))
 	}
 	if room, _ := d.shown.OpenedRoom(); d.Offered(&room) && len(selected) > 0 {

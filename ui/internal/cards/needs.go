@@ -18,13 +18,29 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/action"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
 
-func (d *Controller) askText(v *cardview.View, a *cardview.Action, move chat.Draft) {
+// askLines asks for a text of several lines, such as a proposal. The dialog stays open until the node accepts the move.
+func (d *Controller) askLines(a *cardview.Action, move chat.Draft) {
+	send := func(ctx context.Context, v action.Values) (action.Result, error) {
+		if move.Move.Text = strings.TrimSpace(v.Get("text")); move.Move.Text == "" {
+			return action.Result{}, &action.Refusal{Code: chat.CodeInvalid, Text: kit.Tr(phrase.MeetEmpty)}
+		}
+		_, err := d.node.Send(ctx, move)
+		return action.Result{}, err
+	}
+	d.Host.Show(&action.Dialog{
+		Title: a.Label, Text: a.Sure, Fields: []action.Field{{ID: "text", Kind: action.Lines}},
+		Submit: action.Action{ID: "submit", Label: kit.Tr(phrase.Send), Run: send},
+	})
+}
+
+func (d *Controller) askQuestion(v *cardview.View, a *cardview.Action, move chat.Draft) {
 	var s *kit.Sheet
 	text := newField(phrase.MeetQuestion, "", chat.MaxCardText)
 	submit := func() {

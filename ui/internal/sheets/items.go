@@ -33,6 +33,7 @@ type Items struct {
 	more   *kit.Button
 	lines  []*line
 	all    []action.Action
+	oneOf  bool
 	limit  int // the most lines that are drawn
 }
 
@@ -54,7 +55,7 @@ func (l *Items) Set(d *action.Dialog) {
 	kit.SetParagraph(l.text, d.Text)
 	kit.SetVisible(l.text, d.Text != "")
 	kit.SetVisible(l.search, d.Searchable() || l.Find.Text != "")
-	l.all = d.Items
+	l.all, l.oneOf = d.Items, d.OneOf
 	if !l.search.Visible() {
 		l.limit = max(l.limit, len(l.all))
 	}
@@ -74,7 +75,7 @@ func (l *Items) fill() {
 		if found > len(l.lines) {
 			l.lines = append(l.lines, newLine(l))
 		}
-		l.lines[found-1].set(l.all[i])
+		l.lines[found-1].set(l.all[i], l.oneOf)
 		l.column.Objects = append(l.column.Objects, l.lines[found-1].root)
 	}
 	l.more.SetText(kit.Tr(phrase.ShowMore, locale.Args{"Count": max(found-l.limit, 0)}))
@@ -118,9 +119,11 @@ func newLine(l *Items) *line {
 	return x
 }
 
-func (x *line) set(a action.Action) {
+func (x *line) set(a action.Action, oneOf bool) {
 	f := face{a.Heading, a.Label, a.Below, icons[a.Icon], a.Primary, a.Danger, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
-	if a.On != nil {
+	if a.On != nil && oneOf {
+		f.icon = map[bool]fyne.ThemeIconName{false: theme.IconNameRadioButton, true: theme.IconNameRadioButtonChecked}[*a.On]
+	} else if a.On != nil {
 		f.icon = map[bool]fyne.ThemeIconName{false: theme.IconNameCheckButton, true: theme.IconNameCheckButtonChecked}[*a.On]
 	}
 	if x.action = a; f == x.face {

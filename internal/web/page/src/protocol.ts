@@ -141,6 +141,8 @@ export interface Dialog {
   submit?: MenuItem;
   live?: boolean;
   print?: boolean;
+  /** Only one of the items can be on. */
+  oneOf?: boolean;
   /** The items get a search field. */
   search?: boolean;
 }
@@ -614,6 +616,8 @@ export interface Wall {
   qr?: string[];
   poll?: Card;
   lists?: Card[];
+  /** The meeting has not begun. */
+  early?: boolean;
   /** The current item of the agenda. */
   topic?: string;
 }

@@ -95,7 +95,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   );
   return (
     <div class={vote ? "card ticking" : "card"}>
-      <div class="listed">
+      <div class="listed" hidden={!card.title && !card.kind}>
         <Heading card={card} />
         {more.length > 0 && opener("", card.title || card.kind)}
       </div>
@@ -123,6 +123,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
       <div
         role={items[0]?.mark === "radio" ? "radiogroup" : "group"}
         aria-label={card.title || card.kind}
+        hidden={!items.length}
         onKeyDown={stepOptions}
       >
         {shown.map((item) => (

@@ -34,10 +34,11 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
   const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, abstain, totals, cast, for: giver, ...more });
   const move = (more?: Partial<Move>) => void play(room, id, moveWith(more));
   const needs = {
-    choices: () => (sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move) : move()),
+    choices: () => (sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move, action.primary) : move()),
     text: () => {
       const ask = (text: string) => submit({ clientId: newId(), room, kind: "move", replyTo: id, move: moveWith({ text }) });
-      openSheet(<Prompt title={label} label={t("MeetQuestion")} button={t("Send")} submit={ask} />);
+      const lines = action.do !== "ask";
+      openSheet(<Prompt title={label} label={lines ? label : t("MeetQuestion")} about={sure} lines={lines} button={t("Send")} submit={ask} />);
     },
     seconds: () =>
       openSheet(
@@ -162,8 +163,8 @@ export const Missed = ({ room }: { room: string }) => (
   </>
 );
 
-/** Reports whether an action is a move that needs neither selected options nor a confirmation. */
-const direct = (action: Action) => action.do && !action.sure && action.needs !== "choices";
+/** Reports whether an action is a move that needs neither selected options nor a confirmation, and is no proposal. */
+const direct = (action: Action) => action.do && action.do !== "propose" && !action.sure && action.needs !== "choices";
 
 const speakerOf = (card: Card) =>
   card.items?.find((item) => item.ends || (item.strong && !item.mark && !card.closed && !card.current));

@@ -156,17 +156,17 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
 const matches = ({ label }: MenuItem, text: string) => label.toLowerCase().includes(text.trim().toLowerCase());
 
 /** The items of a dialog, with their headings. A switch and the main button keep the focus when their action changes. */
-export function Items({ dialog: { items = [], search }, choose }: { dialog: Dialog; choose: (id: string) => unknown }) {
+export function Items({ dialog: { items = [], search, oneOf }, choose }: { dialog: Dialog; choose: (id: string) => unknown }) {
   const [text, setText] = useState("");
   const found = items.filter((item) => matches(item, text));
   return (
     <>
       {(search || text) && <SearchField label={t("Search")} text={text} setText={setText} found={found.length} />}
       {found.map((item, i) => (
-        <Fragment key={item.on !== undefined ? item.label : (!item.primary && item.id) || i}>
+        <Fragment key={item.on !== undefined && !oneOf ? item.label : (!item.primary && item.id) || i}>
           {item.heading && <h3 class="section">{item.heading}</h3>}
           <div class="menuline">
-            <Item item={item} choose={choose} />
+            <Item item={item} choose={choose} radio={oneOf} />
             {item.more && (
               <IconButton icon="more" label={`${t("PageMenu")}: ${item.label}`} onClick={() => choose(item.more ?? "")} />
             )}
@@ -177,14 +177,14 @@ export function Items({ dialog: { items = [], search }, choose }: { dialog: Dial
   );
 }
 
-/** A line of a menu: a button, a switch, or only text if it has no id. */
-export function Item({ item, choose }: { item: MenuItem; choose: (id: string) => unknown }) {
+/** A line of a menu: a button, a switch, a radio button, or only text if it has no id. */
+export function Item({ item, choose, radio }: { item: MenuItem; radio?: boolean; choose: (id: string) => unknown }) {
   const { id, icon, label, below, danger, on } = item;
   const content = (
     <>
       {icon && <Icon name={icon} />}
       <Lines label={label} below={below} />
-      {on !== undefined && <span class="switch" />}
+      {on !== undefined && <span class={radio ? "mark" : "switch"}>{radio && on && <Icon name="tick" />}</span>}
     </>
   );
   if (!id) return <div class="choice plain">{content}</div>;
@@ -193,7 +193,7 @@ export function Item({ item, choose }: { item: MenuItem; choose: (id: string) =>
     <button
       type="button"
       class={danger ? "choice danger" : item.primary ? "choice primary" : "choice"}
-      role={on === undefined ? undefined : "switch"}
+      role={on === undefined ? undefined : radio ? "radio" : "switch"}
       aria-checked={on}
       onClick={() => choose(id)}
     >

@@ -127,8 +127,8 @@ export function Choice({ icon, label, danger, run }: { icon: IconName; label: st
   );
 }
 
-/** Asks for confirmation before an action that cannot be undone. */
-export function confirm(title: string, about: ComponentChildren, label: string, run: () => unknown): void {
+/** Asks for confirmation before an action that cannot be undone. The button is red unless the action is `harmless`. */
+export function confirm(title: string, about: ComponentChildren, label: string, run: () => unknown, harmless?: boolean): void {
   const agree = () => {
     closeSheet();
     run();
@@ -140,7 +140,7 @@ export function confirm(title: string, about: ComponentChildren, label: string, 
         <button type="button" class="button" data-focus={!touch || undefined} onClick={() => closeSheet()}>
           {t("Cancel")}
         </button>
-        <button type="button" class="button danger" onClick={agree}>
+        <button type="button" class={harmless ? "button primary" : "button danger"} onClick={agree}>
           {label}
         </button>
       </div>
@@ -157,12 +157,14 @@ interface PromptProps {
   about?: string;
   /** Shows the keyboard for digits. */
   numeric?: boolean;
+  /** Takes several lines. The label is then not drawn. */
+  lines?: boolean;
   /** Handles the entered text. The dialog closes unless this returns an error. */
   submit: (text: string) => Promise<Refusal | undefined>;
 }
 
-/** Asks for one line of text. */
-export function Prompt({ title, label, button, value, about, numeric, submit }: PromptProps) {
+/** Asks for a text. */
+export function Prompt({ title, label, button, value, about, numeric, lines, submit }: PromptProps) {
   const [text, setText] = useState(value ?? "");
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
@@ -175,21 +177,20 @@ export function Prompt({ title, label, button, value, about, numeric, submit }: 
     if (refusal) setError(reason(refusal));
     else if (state.sheet === sheet) closeSheet();
   };
+  const onInput = (event: Event) => setText((event.currentTarget as HTMLInputElement).value);
+  const field = { dir: "auto", "data-focus": true, value: text, onInput } as const;
   return (
     <Sheet title={title}>
       {about && <p>{about}</p>}
       <form onSubmit={onSubmit}>
-        <label>
-          {label}
-          <input
-            dir="auto"
-            data-focus
-            autocomplete="off"
-            inputMode={numeric ? "numeric" : undefined}
-            value={text}
-            onInput={(event) => setText(event.currentTarget.value)}
-          />
-        </label>
+        {lines ? (
+          <textarea aria-label={label} {...field} />
+        ) : (
+          <label>
+            {label}
+            <input autocomplete="off" inputMode={numeric ? "numeric" : undefined} {...field} />
+          </label>
+        )}
         <p class="error" role="alert">
           {error}
         </p>

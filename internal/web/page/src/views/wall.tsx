@@ -16,9 +16,10 @@ export function WallView({ wall }: { wall: Wall }) {
   // Hide the QR code while offline, because the node may have stopped or changed its address.
   const qr = state.online ? wall.qr : undefined;
   const main = [poll ?? [], lists].flat();
-  const side = main.splice(2);
+  const side = main.splice(poll ? 1 : 2);
+  const corner = main.length > 0 && !wall.early;
   return (
-    <main class={main.length > 0 ? "wall" : "wall idle"}>
+    <main class={corner ? "wall corner" : main.length > 0 ? "wall" : "wall idle"}>
       <header>
         <h1 dir="auto">{wall.room}</h1>
         {wall.topic && (
@@ -37,8 +38,8 @@ export function WallView({ wall }: { wall: Wall }) {
             <section class="join">
               <QR lines={qr} />
               <b>{t("ProjectorJoin")}</b>
-              <small>{t("ProjectorCamera")}</small>
-              <code>{typed(address ?? "")}</code>
+              {!corner && <small>{t("ProjectorCamera")}</small>}
+              {!corner && <code>{typed(address ?? "")}</code>}
             </section>
           )}
         </Column>
