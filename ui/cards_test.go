@@ -371,7 +371,7 @@ func TestAPostedResultNamesOnlyTheTitleAndTheOutcome(t *testing.T) {
 	s.node.change(func() {
 		all := s.node.Messages[s.node.State.Rooms[0].ID]
 		all[len(all)-1].Kind, all[len(all)-1].Text, all[len(all)-1].Result = chat.KindText, "in words", &poll
-		all[len(all)-1].ReplyTo = poll.ID
+		all[len(all)-1].ReplyTo = all[0].ID
 	})
 	s.Until("the result", func() bool { return strings.Contains(drawtest.WordsIn(s.win.room.List), "salad (100%)") })
 	if s.picture("result"); strings.Count(drawtest.WordsIn(s.win.room.List), "Lunch?") != 1 {

@@ -77,9 +77,9 @@ func (s *server) wallAfter(ctx context.Context, in *chat.Visit, host string, wal
 	if err != nil {
 		return wall, err
 	}
-	query := chat.CardQuery{Room: in.RoomID, Open: true, Newest: wallCards}
+	query := chat.CardQuery{Room: in.RoomID, Open: true, Agenda: true, Newest: wallCards}
 	cards, err := s.node.Cards(ctx, query)
-	if id := results.MissingCard(cards); id != "" {
+	if id := view.MissingCard(cards); id != "" {
 		query.IDs = []string{id}
 		if all, err := s.node.Cards(ctx, query); err == nil { // otherwise the id is no message, and the projector chooses
 			cards = all

@@ -86,7 +86,7 @@ func AvatarKey(m *chat.Member) string {
 
 // mentionedIn returns the @-mentions in text. It recognizes the names in b, and the reader's name me.
 func (b NameBook) mentionedIn(text, me string) markup.Mentions {
-	if !strings.ContainsAny(text, "@＠") {
+	if !strings.Contains(text, "@") && !strings.Contains(text, "＠") {
 		return markup.Mentions{}
 	}
 	names := slices.AppendSeq([]string{me}, b.All)

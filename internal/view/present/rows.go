@@ -169,6 +169,8 @@ func (l MessageRange) row(m *chat.Message) Row {
 		if r.Card != nil && m.Result != nil {
 			r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
 			r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, l.lang)
+		} else if m.Result != nil && m.Result.Type == chat.CardAgenda { // it only says that the meeting has ended
+			r.Quote = Quote{}
 		}
 		l.receipts(&r, m)
 	}

@@ -40,7 +40,6 @@ type Results struct {
 	closed map[string]bool // state of each poll at the last check; nil before the first
 	id     string
 	topic  string    // the current item of the agenda at the last check
-	agenda string    // the id of the newest official agenda
 	ended  time.Time // when the notice that the meeting has ended expires; zero if there is none
 }
 
@@ -166,6 +165,7 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	bare.Text = cardview.Excerpt(strings.Join(strings.Fields(c.Text), " ")) // leaves room for the counts
 	for i := range bare.Items {
 		bare.Items[i].People, bare.Items[i].Chosen = nil, false
+		bare.Items[i].Note, bare.Items[i].Mover, bare.Items[i].Seconder = "", "", ""
 		if bare.Items[i].Parent != "" {
 			bare.Items[i].Text, _ = card.SplitMotion(bare.Items[i].Text)
 		}

@@ -94,7 +94,7 @@ func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
 	shows("roll", "1. Roof", "roll")
 	shows("draft", "1. Roof", "draft")
 	shows("old", "1. Roof", "draft")
-	if id := new(Results).MissingCard(cards); id != "old" {
+	if id := MissingCard(cards); id != "old" {
 		t.Errorf("the missing card is %q", id)
 	}
 	cards[0].Items[1].Card = "vote"
@@ -132,7 +132,7 @@ func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
 		shows(id, 0, 0)
 	}
 	shows("agenda", 5, 0)
-	points[0].Now = true
+	points[0].Now, points[0].Time = true, r.Now
 	if shows("motion", 1, 0); w.Poll.Text != "With slate." || w.Poll.Items[0].Text != "Tiles: Use tiles." {
 		t.Errorf("the motion is %+v", w.Poll)
 	}
@@ -145,9 +145,6 @@ func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
 
 	cards = append(cards, chat.Card{CardSpec: chat.CardSpec{Type: chat.CardSpeakers}})
 	cards[0].Closed, cards[0].ClosedAt = true, r.Now
-	if id := results.MissingCard(cards[1:]); id != "agenda" {
-		t.Errorf("the missing card is %q", id)
-	}
 	if shows("ended", 0, 0); !results.Expires().Equal(r.Now.Add(endedTime)) {
 		t.Errorf("the notice expires at %v", results.Expires())
 	}

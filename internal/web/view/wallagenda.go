@@ -39,17 +39,14 @@ func chairsChoice(agenda *chat.Card) (id string, isPoint bool) {
 	return agenda.Shown, false
 }
 
-// MissingCard returns the id of a card that the projector needs and that cards lack, or "". That is the card that the chair
-// has put on the projector, or else the agenda, which is no longer among the open cards once the meeting has ended.
-func (rs *Results) MissingCard(cards []chat.Card) string {
-	id, isPoint := rs.agenda, false
+// MissingCard returns the id of the card that the chair has put on the projector if cards lack it, and "" otherwise.
+func MissingCard(cards []chat.Card) string {
 	if agenda := agendaOf(cards); agenda != nil {
-		id, isPoint = chairsChoice(agenda)
+		if id, isPoint := chairsChoice(agenda); !isPoint && !slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
+			return id
+		}
 	}
-	if isPoint || slices.ContainsFunc(cards, func(c chat.Card) bool { return c.ID == id }) {
-		return ""
-	}
-	return id
+	return ""
 }
 
 // follow ends the precedence of a fresh result when the chair begins another item. agenda may be nil.
@@ -69,7 +66,7 @@ func currentOf(agenda *chat.Card) string {
 	return ""
 }
 
-// afterMeeting checks whether the newest official agenda was closed within endedTime. If so, it returns only the open votes
+// afterMeeting checks whether the newest official agenda was begun, and closed within endedTime. If so, it returns only the open votes
 // and the cards opened since, with a notice that the meeting has ended. Otherwise it returns all cards and nil.
 func (rs *Results) afterMeeting(cards []chat.Card, r cardview.Reader) ([]chat.Card, *cardview.View) {
 	var agenda chat.Card
@@ -78,13 +75,15 @@ func (rs *Results) afterMeeting(cards []chat.Card, r cardview.Reader) ([]chat.Ca
 			agenda = cards[i]
 		}
 	}
-	rs.agenda, rs.ended = agenda.ID, agenda.ClosedAt.Add(endedTime)
-	if !agenda.Closed || !r.Now.Before(rs.ended) {
-		if rs.ended = (time.Time{}); agenda.Closed {
-			rs.agenda = ""
+	until := agenda.ClosedAt.Add(endedTime)
+	if !agenda.Closed || !card.HasBegun(&agenda) || !r.Now.Before(until) {
+		if !rs.ended.IsZero() {
+			rs.closed = nil // the results that were hidden must not count as fresh
 		}
+		rs.ended = time.Time{}
 		return cards, nil
 	}
+	rs.ended = until
 	stale := func(c chat.Card) bool { return !c.Time.After(agenda.ClosedAt) && (c.Closed || !c.Type.IsVote()) }
 	return slices.DeleteFunc(slices.Clone(cards), stale), &cardview.View{ID: "ended", Type: "ended", Title: r.Lang.Tr(phrase.ProjectorEnded)}
 }

@@ -34,11 +34,21 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
   const moveWith = (more?: Partial<Move>) => ({ do: action.do ?? "", choices, item, abstain, totals, cast, for: giver, ...more });
   const move = (more?: Partial<Move>) => void play(room, id, moveWith(more));
   const needs = {
-    choices: () => (sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move, action.primary) : move()),
+    choices: () =>
+      sure ? confirm(card.title || card.kind, <Question id={id} action={action} />, label, move, action.primary) : move(),
     text: () => {
       const ask = (text: string) => submit({ clientId: newId(), room, kind: "move", replyTo: id, move: moveWith({ text }) });
       const lines = action.do !== "ask";
-      openSheet(<Prompt title={label} label={lines ? label : t("MeetQuestion")} about={sure} lines={lines} button={t("Send")} submit={ask} />);
+      openSheet(
+        <Prompt
+          title={label}
+          label={lines ? label : t("MeetQuestion")}
+          about={sure}
+          lines={lines}
+          button={t("Send")}
+          submit={ask}
+        />,
+      );
     },
     seconds: () =>
       openSheet(
