@@ -80,5 +80,6 @@ func TestTheProjectorFollowsADebateInPortugueseUntilTheMeetingEnds(t *testing.T)
 	play(agenda, chat.Move{Do: chat.DoClose})
 	wall.sees(wording("Esta reunião foi encerrada"))
 	wall.do("lacks", wording("Debate"))
+	chair.sees(wording("A reunião foi encerrada."), named("complementary", "Presidir a reunião"))
 	wall.fits("ended", walls...)
 }

@@ -97,9 +97,13 @@ func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
 	if v.Topic != "" {
 		d.Prose(v.Topic, headingInk(), 0, head)
 	}
-	d.Prose(v.Kind, small(kit.ColorClock), 0, head)
-	d.Prose(v.Title, bold(kit.ColorText), 0, head)
-	d.Y += gap / 2
+	if v.Kind != "" {
+		d.Prose(v.Kind, small(kit.ColorClock), 0, head)
+	}
+	if v.Title != "" {
+		d.Prose(v.Title, bold(kit.ColorText), 0, head)
+		d.Y += gap / 2
+	}
 	if v.Text != "" {
 		d.Prose(v.Text, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, 0, width)
 		d.Y += gap / 2
@@ -121,7 +125,9 @@ func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
 	if v.ClosesMS != 0 && d.dial.text == nil {
 		status -= d.dial.draw(&d.Sketch, look.clock, kit.TextSizeSmall, width, d.Y)
 	}
-	d.Prose(v.Status, small(kit.ColorText), 0, status)
+	if v.Status != "" {
+		d.Prose(v.Status, small(kit.ColorText), 0, status)
+	}
 	if v.Warning != "" {
 		d.Prose(v.Warning, small(theme.ColorNameError), 0, width)
 	}

@@ -80,7 +80,7 @@ func (p *Panel) wanted(size fyne.Size) string {
 		return ""
 	}
 	agenda := p.shown.Agenda()
-	if c, ok := p.choices[room.ID]; ok && c.agenda == agenda && c.open || (!ok || c.agenda != agenda) && agenda != "" {
+	if c, ok := p.choices[room.ID]; c.open || (!ok || c.agenda != agenda) && agenda != "" {
 		return room.ID
 	}
 	return ""
@@ -118,7 +118,9 @@ func (p *Panel) read() {
 // Layout implements fyne.Layout.
 func (p *Panel) Layout(parts []fyne.CanvasObject, size fyne.Size) {
 	if room := p.wanted(size); room != p.room {
-		p.room = room
+		if p.room = room; room != "" { // it then stays open when the meeting ends, because the minutes come next
+			p.choices[room] = choice{p.shown.Agenda(), true}
+		}
 		p.items.Find.SetText("")
 		p.items.Set(&action.Dialog{}) // the buttons of another room must not stay on screen
 		p.read()
