@@ -86,7 +86,7 @@ func TestCardsAndMovesReachTheNodeAndComeBackWhole(t *testing.T) {
 		},
 	}}
 	c := clientOf(t, api.NewHandler(n, slog.New(slog.DiscardHandler)).ServeHTTP)
-	q := chat.CardQuery{Room: "club", Username: "Kim", IDs: []string{"c"}, Open: true, Newest: 2, Names: true, Roll: true}
+	q := chat.CardQuery{Room: "club", Username: "Kim", IDs: []string{"c"}, Open: true, Newest: 2, Names: true, Roll: true, Agenda: true}
 	if got, err := c.Cards(t.Context(), q); err != nil || !reflect.DeepEqual(got, []chat.Card{n.card}) || !reflect.DeepEqual(n.query, q) {
 		t.Errorf("%+v gives %+v, %v", n.query, got, err)
 	}

@@ -53,6 +53,7 @@ type Card struct {
 	Late       bool   `json:"late,omitempty"`
 	Closed     bool   `json:"closed"`
 	ClosedBy   string `json:"closed_by,omitempty"`
+	ClosedAt   string `json:"closed_at,omitempty"`
 	CloseIndex uint64 `json:"close_index,omitempty"`
 	State      string `json:"state"`
 }
@@ -78,7 +79,7 @@ func CardOf(c *chat.Card, room string) Card {
 		Event: eventOf(c.Type), ID: c.ID, Room: room, RoomID: c.RoomID, Title: c.Title, Sender: c.Author.Name, SenderID: c.Author.ID,
 		Time: Time(c.Time), Until: timeOrNone(c.Until), HideNames: c.HideNames, Unofficial: c.Unofficial, Seconds: c.Seconds, First: c.First, Last: c.Last,
 		Chair: c.Chair, Barred: c.Barred, Late: c.Late, Closed: c.Closed, ClosedBy: c.ClosedBy.Name, CloseIndex: c.Index, State: string(c.State),
-		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned,
+		Overdue: c.Overdue, AwaitedMailboxes: c.AwaitedMailboxes, Abandoned: c.Abandoned, ClosedAt: timeOrNone(c.ClosedAt),
 	}
 	l.Topic, l.Shown = c.Topic, c.Shown
 	l.Place, l.ChairName, l.Secretary, l.Conversation = c.Place, c.ChairName, c.Secretary, c.Conversation

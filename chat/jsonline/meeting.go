@@ -31,11 +31,13 @@ type meeting struct {
 	Weighted   bool     `json:"weighted,omitempty"`
 	Weights    *weights `json:"weights,omitempty"`
 
-	Motion  bool     `json:"motion,omitempty"`
-	Wording string   `json:"wording,omitempty"`
-	Draft   string   `json:"draft,omitempty"`
-	Amends  string   `json:"amends,omitempty"`
-	Amended []string `json:"amended,omitempty"`
+	Motion   bool     `json:"motion,omitempty"`
+	Wording  string   `json:"wording,omitempty"`
+	Draft    string   `json:"draft,omitempty"`
+	Amends   string   `json:"amends,omitempty"`
+	Amended  []string `json:"amended,omitempty"`
+	Mover    string   `json:"mover,omitempty"`
+	Seconder string   `json:"seconder,omitempty"`
 
 	Candidates []string `json:"candidates,omitempty"`
 	Seats      int      `json:"seats,omitempty"`
@@ -44,6 +46,9 @@ type meeting struct {
 	Tied       []int    `json:"tied,omitzero"`
 
 	Ballots    []ballot `json:"ballots,omitempty"`
+	Deviceless []ballot `json:"deviceless,omitempty"`
+	ByChair    int      `json:"by_chair,omitempty"`
+	ByHands    bool     `json:"by_hands,omitempty"`
 	Tellers    []teller `json:"tellers,omitempty"`
 	VoidReason string   `json:"void_reason,omitempty"`
 	VoidedBy   string   `json:"voided_by,omitempty"`
@@ -86,7 +91,7 @@ type teller struct {
 	Own       bool   `json:"own,omitempty"`
 }
 
-// point holds the fields of an agenda's item, motion or amendment.
+// point holds the fields of an agenda's item, draft or proposal.
 type point struct {
 	Title   string       `json:"title,omitempty"`
 	Wording string       `json:"wording,omitempty"`
@@ -94,11 +99,32 @@ type point struct {
 	Parent  string       `json:"parent,omitempty"`
 	Card    string       `json:"card,omitempty"`
 	Verdict chat.Verdict `json:"verdict,omitempty"`
+
+	Type       chat.PointType `json:"type,omitempty"`
+	Note       string         `json:"note,omitempty"`
+	Mover      string         `json:"mover,omitempty"`
+	Seconder   string         `json:"seconder,omitempty"`
+	Seats      int            `json:"seats,omitempty"`
+	Candidates []string       `json:"candidates,omitempty"`
+	Proposed   bool           `json:"proposed,omitempty"`
 }
 
 func pointOf(item *chat.CardItem) point {
-	title, wording := card.SplitMotion(item.Text)
-	return point{title, wording, item.Number, item.Parent, item.Card, item.Verdict}
+	p := point{
+		Number: item.Number, Parent: item.Parent, Card: item.Card, Verdict: item.Verdict,
+		Type: item.Point, Note: item.Note, Mover: item.Mover, Seconder: item.Seconder, Seats: item.Seats, Proposed: item.Proposed,
+	}
+	if p.Title, p.Wording = card.SplitMotion(item.Text); item.Point == chat.PointElection {
+		p.Candidates, p.Wording = card.CandidatesIn(p.Wording), ""
+	}
+	return p
+}
+
+func ballotsOf(all []chat.Ballot) (list []ballot) {
+	for _, b := range all {
+		list = append(list, ballot{b.For, b.Weight, b.Choices, b.Abstained})
+	}
+	return list
 }
 
 // summary sets the fields that a roll shares with the votes that use it.
@@ -126,18 +152,17 @@ func (l *Card) tally(c *chat.Card) {
 	l.summary(c, t.Cast)
 	l.Missing, l.Verdict, l.VoidReason, l.VoidedBy = namesOf(c.Missing), c.Verdict, t.VoidReason, t.VoidedBy.Name
 	l.Motion, l.Wording, l.Draft, l.Amends, l.Amended = c.Type == chat.CardMotion, c.Text, c.Draft, t.Amends, t.Amended
-	for _, b := range t.Ballots {
-		l.Ballots = append(l.Ballots, ballot{b.For, b.Weight, b.Choices, b.Abstained})
-	}
+	l.Mover, l.Seconder, l.ByHands = t.Mover, t.Seconder, c.ByHands
+	l.Ballots, l.Deviceless, l.ByChair = ballotsOf(t.Ballots), ballotsOf(t.Deviceless), t.ByChair
 	for _, x := range t.Tellers {
 		l.Tellers = append(l.Tellers, teller{x.Person.Name, x.Person.ID, x.Confirmed, x.Own})
 	}
-	if l.Weights.Voted = new(t.Cast); l.Counts != nil && (t.Entered || len(t.Tellers) == 0) {
+	if l.Weights.Voted = new(t.Cast); l.Counts != nil && (t.Entered || !c.IsEntered()) {
 		for _, item := range c.Items {
 			l.Weights.Counts = append(l.Weights.Counts, item.Weight)
 		}
 	}
-	if len(t.Tellers) > 0 {
+	if c.IsEntered() {
 		l.paper()
 	}
 	if c.Type == chat.CardElection && len(c.Items) > 0 {
@@ -145,7 +170,7 @@ func (l *Card) tally(c *chat.Card) {
 	}
 }
 
-// paper derives the numbers of ballots from the totals of a paper ballot, which is possible only without weights.
+// paper derives the numbers of ballots from the totals that the chair has entered, which is possible only without weights.
 func (l *Card) paper() {
 	w := l.Weights
 	if l.Counts, l.Voted = nil, nil; l.Weighted || slices.ContainsFunc(w.Counts, func(n chat.Weight) bool { return n%chat.OneVote != 0 }) {

@@ -26,28 +26,37 @@ func TestLinesHoldAMeeting(t *testing.T) {
 		`{"minutes":"M","place":"P","chair":"C","secretary":"S","conversation":true}`: opens(chat.CardSpec{
 			Type: chat.CardMinutes, Title: "M", Place: "P", ChairName: "C", Secretary: "S", Conversation: true,
 		}),
-		`{"vote":"c","abstain":true,"for":"Bo"}`:              moves(chat.Move{Do: chat.DoVote, Abstain: true, For: "Bo"}),
-		`{"enrol":"c","voters":[{"name":"A","person":"p"}]}`:  moves(chat.Move{Do: chat.DoEnrol, Roll: []chat.RollEntry{{Name: "A", Person: chat.Person{ID: "p"}}}}),
-		`{"present":"c","item":"Bo","person":"Bob"}`:          moves(chat.Move{Do: chat.DoPresent, Item: "Bo", Text: "Bob"}),
-		`{"proxy":"c","item":"Bo","holder":"Ana"}`:            moves(chat.Move{Do: chat.DoProxy, Item: "Bo", Text: "Ana"}),
-		`{"quorum":"c","rule":7}`:                             moves(chat.Move{Do: chat.DoQuorum, Text: "7"}),
-		`{"revise":"c","item":"d","title":"T","wording":"w"}`: moves(chat.Move{Do: chat.DoRevise, Item: "d", Text: "T\nw"}),
-		`{"void":"c","reason":"early"}`:                       moves(chat.Move{Do: chat.DoVoid, Text: "early"}),
-		`{"tally":"c","totals":[1.5,0],"cast":2}`:             moves(chat.Move{Do: chat.DoTally, Totals: []chat.Weight{1_500_000, 0}, Cast: 2 * chat.OneVote}),
+		`{"vote":"c","abstain":true,"for":"Bo"}`:                moves(chat.Move{Do: chat.DoVote, Abstain: true, For: "Bo"}),
+		`{"enrol":"c","voters":[{"name":"A","person":"p"}]}`:    moves(chat.Move{Do: chat.DoEnrol, Roll: []chat.RollEntry{{Name: "A", Person: chat.Person{ID: "p"}}}}),
+		`{"present":"c","item":"Bo","person":"Bob"}`:            moves(chat.Move{Do: chat.DoPresent, Item: "Bo", Text: "Bob"}),
+		`{"proxy":"c","item":"Bo","holder":"Ana"}`:              moves(chat.Move{Do: chat.DoProxy, Item: "Bo", Text: "Ana"}),
+		`{"quorum":"c","rule":7}`:                               moves(chat.Move{Do: chat.DoQuorum, Text: "7"}),
+		`{"revise":"c","item":"d","title":"T","wording":"w"}`:   moves(chat.Move{Do: chat.DoRevise, Item: "d", Text: "T\nw"}),
+		`{"election":"","draft":"d","by_hands":true}`:           opens(chat.CardSpec{Type: chat.CardElection, Draft: "d", ByHands: true}),
+		`{"add":"c","item":"1","title":"T","candidates":["A"]}`: moves(chat.Move{Do: chat.DoAdd, Item: "1", Text: "T\nA", Seats: 1}),
+		`{"add":"c","title":"T","mover":"A","seconder":"B"}`:    moves(chat.Move{Do: chat.DoAdd, Text: "T", Mover: "A", Seconder: "B"}),
+		`{"note":"c","item":"1","summary":"Read."}`:             moves(chat.Move{Do: chat.DoNote, Item: "1", Text: "Read."}),
+		`{"propose":"c","item":"1","title":"T","wording":"w"}`:  moves(chat.Move{Do: chat.DoPropose, Item: "1", Text: "T\nw"}),
+		`{"admit":"c","item":"d"}`:                              moves(chat.Move{Do: chat.DoAdmit, Item: "d"}),
+		`{"void":"c","reason":"early"}`:                         moves(chat.Move{Do: chat.DoVoid, Text: "early"}),
+		`{"tally":"c","totals":[1.5,0],"cast":2}`:               moves(chat.Move{Do: chat.DoTally, Totals: []chat.Weight{1_500_000, 0}, Cast: 2 * chat.OneVote}),
 	} {
 		if got, err := OfCard([]byte(line), time.Time{}); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s is %+v, %v", line, got, err)
 		}
 	}
 	for line, want := range map[string]string{
-		`{"roll":"R","voters":[{"name":"Bo","shares":2}]}`: `"voters" has a wrong value`,
-		`{"roll":"R","voters":[{"name":"Bo","weight":0}]}`: `"voters" has a wrong value`,
-		`{"election":"E","options":["a"]}`:                 `"options" does not go`,
-		`{"vote":"c","abstain":false}`:                     `needs the field "choices"`,
-		`{"revise":"c","item":"1"}`:                        `needs the field "title"`,
-		`{"absent":"c","item":""}`:                         `"item" has a wrong value`,
-		`{"present":"c","person":"Bo"}`:                    `needs the field "item"`,
-		`{"tally":"c","totals":[-1]}`:                      `"totals" has a wrong value`,
+		`{"roll":"R","voters":[{"name":"Bo","shares":2}]}`:      `"voters" has a wrong value`,
+		`{"roll":"R","voters":[{"name":"Bo","weight":0}]}`:      `"voters" has a wrong value`,
+		`{"election":"E","options":["a"]}`:                      `"options" does not go`,
+		`{"vote":"c","abstain":false}`:                          `needs the field "choices"`,
+		`{"revise":"c","item":"1"}`:                             `needs the field "title"`,
+		`{"election":"E"}`:                                      `needs the field "candidates"`,
+		`{"add":"c","title":"T","candidates":["A\nB"]}`:         `"candidates" has a wrong value`,
+		`{"add":"c","title":"T","candidates":[],"wording":"w"}`: `"wording" does not go`,
+		`{"absent":"c","item":""}`:                              `"item" has a wrong value`,
+		`{"present":"c","person":"Bo"}`:                         `needs the field "item"`,
+		`{"tally":"c","totals":[-1]}`:                           `"totals" has a wrong value`,
 	} {
 		if _, err := OfCard([]byte(line), time.Time{}); err == nil || !strings.Contains(err.Message, want) {
 			t.Errorf("%s: %v", line, err)
@@ -56,7 +65,7 @@ func TestLinesHoldAMeeting(t *testing.T) {
 }
 
 func TestAMessageMayHaveAFieldWithTheNameOfALaterVerb(t *testing.T) {
-	for name := range strings.FieldsSeq("roll agenda motion election enrol strike quorum present absent proxy add revise drop raise begin show void tally attest") {
+	for name := range strings.FieldsSeq("roll agenda motion election enrol strike quorum present absent proxy add revise drop raise begin show void tally attest note propose admit") {
 		for _, says := range []string{"text", "delete", "file"} {
 			if got, err := OfCard(fmt.Appendf(nil, `{%q:"x",%q:"y"}`, says, name), time.Time{}); got != nil || err != nil {
 				t.Errorf("%s with %s is %+v, %v", says, name, got, err)
@@ -86,6 +95,15 @@ func TestVotesByTheRollAreWrittenWithBallotsAndWeightsApart(t *testing.T) {
 			`"event":"poll" "motion":true "counts":[2,1,1] "chosen":[3] "majority":"simple","quorum":3,"listed":5,"missing":[],"verdict":"carried"`, `candidates`,
 		},
 		{chat.Card{CardSpec: motion, Items: onPaper, Roll: &chat.Roll{}, Tally: &chat.Tally{Tellers: tellers}}, `"confirmed":false`, `"counts"`},
+		{chat.Card{CardSpec: chat.CardSpec{Type: chat.CardMotion, ByHands: true}, Items: onPaper, Roll: &chat.Roll{}, Tally: &chat.Tally{Entered: true}}, `"by_hands":true "counts":[3,1,0],"voted":0,"missing"`, `tellers`},
+		{
+			chat.Card{CardSpec: motion, Items: items, ClosedAt: time.Unix(1, 0), Roll: &chat.Roll{}, Tally: &chat.Tally{Mover: "A", Seconder: "B", ByChair: 1, Deviceless: []chat.Ballot{{For: "C", Weight: one}}}},
+			`"mover":"A","seconder":"B" "deviceless":[{"for":"C","weight":1}],"by_chair":1 "closed_at"`, `"ballots"`,
+		},
+		{
+			chat.Card{CardSpec: chat.CardSpec{Type: chat.CardAgenda}, Items: []chat.CardItem{{Note: "n"}, {Point: chat.PointElection, Text: "T\nA\nB", Seats: 2}, {Proposed: true}}},
+			`"note":"n" "type":"election","seats":2,"candidates":["A","B"] "proposed":true`, `wording`,
+		},
 		{chat.Card{CardSpec: motion, Items: onPaper, Roll: &chat.Roll{}, Tally: &chat.Tally{Tellers: tellers, Entered: true, Cast: 4 * one}}, `"counts":[3,1,0],"voted":4,"majority"`, ``},
 	} {
 		line, _ := json.Marshal(CardOf(&c.card, ""))

@@ -23,7 +23,7 @@ type verb struct {
 const (
 	anyLine = "client_id clientId username until" // fields of the plain API, allowed on any line
 	anyCard = "closes_in language reply_to replyTo"
-	anyVote = "voters quorum hide_counts hide_names tellers"
+	anyVote = "voters quorum hide_counts hide_names tellers by_hands"
 )
 
 // firstVerbs are the verbs that count even beside a message field. The list must not grow, because programs may send
@@ -34,6 +34,7 @@ var firstVerbs = strings.Fields("poll decision speakers questions minutes close 
 // a message.
 var textFields = map[chat.Action]string{
 	chat.DoQuorum: "rule", chat.DoPresent: "person", chat.DoProxy: "holder", chat.DoAdd: "title", chat.DoRevise: "title", chat.DoVoid: "reason",
+	chat.DoPropose: "title", chat.DoNote: "summary",
 }
 
 // verbs maps the name of each card type and action to its verb.
@@ -42,7 +43,7 @@ var verbs = func() map[string]verb {
 		"poll":     {chat.CardPoll, "options", "several hide_counts hide_names answer"},
 		"decision": {chat.CardPoll, "", anyVote + " majority wording"},
 		"motion":   {chat.CardMotion, "", anyVote + " majority wording draft"},
-		"election": {chat.CardElection, "candidates", anyVote + " seats"},
+		"election": {chat.CardElection, "candidates", anyVote + " seats draft"},
 		"roll":     {chat.CardRoll, "", "voters quorum"},
 		"agenda":   {chat.CardAgenda, "", "items"},
 		"minutes":  {opens: chat.CardMinutes, takes: "first last place chair secretary conversation"},
@@ -61,6 +62,9 @@ var verbs = func() map[string]verb {
 				v.takes += " abstain"
 			} else if textFields[do] == "title" {
 				v.takes += " wording"
+			}
+			if strings.Contains(f.Takes, "seats") {
+				v.takes += " candidates"
 			}
 			all[string(do)] = v
 		}
@@ -97,14 +101,20 @@ func OfCard(line []byte, now time.Time) (*chat.Draft, *chat.Error) {
 func (o object) move(name string) (*chat.Draft, *chat.Error) {
 	m, wording := &chat.Move{Do: chat.Action(name)}, ""
 	d := &chat.Draft{Kind: chat.KindMove, Move: m}
+	var candidates []string
 	into := map[string]any{
 		name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, cmp.Or(textFields[m.Do], "text"): &m.Text, "seconds": &m.Seconds,
 		"for": &m.For, "abstain": &m.Abstain, "voters": (*entries)(&m.Roll), "totals": &m.Totals, "cast": &m.Cast, "wording": &wording,
+		"mover": &m.Mover, "seconder": &m.Seconder, "seats": &m.Seats, "candidates": &candidates,
 	}
 	if m.Do == chat.DoQuorum {
 		into["rule"] = (*quorumRule)(&m.Text)
 	}
 	err := o.read(into)
+	if err == nil && o["candidates"] != nil {
+		m.Seats = cmp.Or(m.Seats, 1)
+		wording, err = o.candidateLines(candidates)
+	}
 	if wording != "" {
 		m.Text += "\n" + wording
 	}
@@ -117,13 +127,24 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 	return d, err
 }
 
+// candidateLines returns the wording of an election's draft, which has one candidate on each line.
+func (o object) candidateLines(names []string) (string, *chat.Error) {
+	switch {
+	case o["wording"] != nil:
+		return "", chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "wording", "candidates")
+	case strings.Contains(strings.Join(names, ""), "\n"):
+		return "", wrongValue("candidates", `["Ana","Bo"]`)
+	}
+	return strings.Join(names, "\n"), nil
+}
+
 func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Draft, *chat.Error) {
 	s := &chat.CardSpec{Type: of}
 	into := map[string]any{
 		name: &s.Title, "language": &s.Language, "hide_names": &s.HideNames, "options": &s.Options, "several": &s.Several, "hide_counts": &s.HideCounts,
 		"answer": &s.Answer, "majority": (*string)(&s.Majority), "voters": &s.Voters, "quorum": (*quorumRule)(&s.QuorumRule), "first": &s.First, "last": &s.Last,
 		"candidates": &s.Options, "items": &s.Options, "seats": &s.Seats, "wording": &s.Text, "draft": &s.Draft, "tellers": &s.Tellers,
-		"place": &s.Place, "chair": &s.ChairName, "secretary": &s.Secretary, "conversation": &s.Conversation,
+		"place": &s.Place, "chair": &s.ChairName, "secretary": &s.Secretary, "conversation": &s.Conversation, "by_hands": &s.ByHands,
 	}
 	if of == chat.CardRoll {
 		into["voters"] = (*entries)(&s.Entries)
@@ -184,7 +205,7 @@ func (o object) check(name string, v verb) *chat.Error {
 		return chat.Errorf(chat.CodeInvalid, "%q does not go with %q.", "until", name)
 	}
 	for field := range strings.FieldsSeq(v.needs) {
-		if o[field] == nil && string(o["abstain"]) != "true" {
+		if o[field] == nil && string(o["abstain"]) != "true" && o["draft"] == nil { // these replace choices and candidates
 			return chat.Errorf(chat.CodeInvalid, "%q needs the field %q.", name, field)
 		}
 	}

@@ -13523,7 +13523,9 @@ type CardsRequest struct {
 	// Return complete lists of people, even those longer than 50.
 	Names bool `protobuf:"varint,6,opt,name=names,proto3" json:"names,omitempty"`
 	// Selects the roll that the room uses.
-	Roll          bool `protobuf:"varint,7,opt,name=roll,proto3" json:"roll,omitempty"`
+	Roll bool `protobuf:"varint,7,opt,name=roll,proto3" json:"roll,omitempty"`
+	// Selects the newest official agenda, even if its meeting has ended.
+	Agenda        bool `protobuf:"varint,8,opt,name=agenda,proto3" json:"agenda,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13603,6 +13605,13 @@ func (x *CardsRequest) GetNames() bool {
 func (x *CardsRequest) GetRoll() bool {
 	if x != nil {
 		return x.Roll
+	}
+	return false
+}
+
+func (x *CardsRequest) GetAgenda() bool {
+	if x != nil {
+		return x.Agenda
 	}
 	return false
 }
@@ -16006,7 +16015,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05mover\x18\x12 \x01(\tR\x05mover\x12\x1a\n" +
 	"\bseconder\x18\x13 \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\x14 \x01(\x03R\x05seats\x12\x1a\n" +
-	"\bproposed\x18\x15 \x01(\bR\bproposed\"\xa6\x01\n" +
+	"\bproposed\x18\x15 \x01(\bR\bproposed\"\xbe\x01\n" +
 	"\fCardsRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +
@@ -16014,7 +16023,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04open\x18\x04 \x01(\bR\x04open\x12\x16\n" +
 	"\x06newest\x18\x05 \x01(\x03R\x06newest\x12\x14\n" +
 	"\x05names\x18\x06 \x01(\bR\x05names\x12\x12\n" +
-	"\x04roll\x18\a \x01(\bR\x04roll\"8\n" +
+	"\x04roll\x18\a \x01(\bR\x04roll\x12\x16\n" +
+	"\x06agenda\x18\b \x01(\bR\x06agenda\"8\n" +
 	"\rCardsResponse\x12'\n" +
 	"\x05cards\x18\x01 \x03(\v2\x11.tertulia.v1.CardR\x05cards\"H\n" +
 	"\x0eMinutesRequest\x12\x12\n" +

@@ -30,10 +30,10 @@ type Command struct {
 var Commands = slices.Concat([]Command{
 	{Usage: "/poll TITLE | A | B", What: "open a poll; before the title: --several --hide-counts --hide-names --answer=2 --closes-in=5m", cardType: chat.CardPoll, fillSpec: options},
 	{Usage: "/decide TITLE [| VOTER]…", What: "open a decision; before the title also: --quorum=5 --majority=two-thirds", cardType: chat.CardPoll, fillSpec: voters},
-	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 | NAME as a proxy", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
+	{Usage: "/vote NUMBERS", What: "vote; also /vote abstain, /vote none to take it back, and /vote 2 as NAME for a proxy or a person without a device", cardType: chat.CardPoll, do: chat.DoVote, parseArgument: ballot},
 	{Usage: "/close", What: "end a poll or a list", do: chat.DoClose},
 }, listCommands(), meetingCommands, []Command{
-	{Usage: "/minutes TITLE", What: `make today's minutes; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
+	{Usage: "/minutes TITLE", What: `make the minutes of the meeting, or else of today; before the title: --place="Town hall" --chair=Ana --secretary=Bo --conversation`, cardType: chat.CardMinutes, fillSpec: titled},
 	{Usage: "/sign", What: "read minutes; a second /sign signs them", cardType: chat.CardMinutes, do: chat.DoSign},
 	{Usage: "/cards [#MESSAGE]", What: "show the open polls and lists; if there are several, name one as in /vote #12 1"},
 })
@@ -171,7 +171,7 @@ func (c *Command) mayMean(card *chat.Card) bool {
 	case card.Type == chat.CardAgenda:
 		return c.do != chat.DoClose
 	case c.do == chat.DoTally || c.do == chat.DoAttest:
-		return len(card.Tally.Tellers) > 0
+		return card.IsEntered()
 	}
 	signed := slices.ContainsFunc(card.Items, func(i chat.CardItem) bool { return i.Own })
 	return card.Type != chat.CardMinutes || c.do != chat.DoClose && !signed

@@ -25,18 +25,21 @@ var meetingCommands = []Command{
 
 	{Usage: "/agenda [TITLE | ITEM | …]", What: "open an agenda, or show the open one", cardType: chat.CardAgenda, fillSpec: options},
 	{Usage: "/add ITEM", What: "add an item to the agenda", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: text},
-	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
-	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
+	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo; --seats=2 TITLE | A | B drafts an election", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
+	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft, with the switches of /draft", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
+	{Usage: "/propose NUMBER TITLE [| TEXT]", What: "suggest a motion for an item, an amendment to a motion, or a candidate in an election", cardType: chat.CardAgenda, do: chat.DoPropose, parseArgument: pointWithText},
+	{Usage: "/admit NUMBER", What: "accept a proposal; /drop declines it", cardType: chat.CardAgenda, do: chat.DoAdmit, parseArgument: point},
+	{Usage: "/note NUMBER TEXT", What: "set an item's note for the minutes; /note 2 none removes it", cardType: chat.CardAgenda, do: chat.DoNote, parseArgument: pointWithNote},
 	{Usage: "/raise NUMBER", What: "move it up", cardType: chat.CardAgenda, do: chat.DoRaise, parseArgument: point},
 	{Usage: "/drop NUMBER", What: "take it off the agenda", cardType: chat.CardAgenda, do: chat.DoDrop, parseArgument: point},
 	{Usage: "/begin [NUMBER]", What: "go to an item, or to the next one", cardType: chat.CardAgenda, do: chat.DoBegin, parseArgument: point},
 	{Usage: "/show [NUMBER]", What: "put an item or a draft on the projector; also /show roll, agenda, speakers or questions", cardType: chat.CardAgenda, do: chat.DoShow, parseArgument: shown},
 
 	{Usage: "/put NUMBER", What: "put a draft to the vote, with the switches of /motion", cardType: chat.CardAgenda, opens: putDraft},
-	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot", cardType: chat.CardMotion, fillSpec: worded},
-	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --quorum=50% --tellers=Ana,Bo", cardType: chat.CardElection, fillSpec: options},
+	{Usage: "/motion TITLE [| TEXT]", What: "open a motion, with the switches of /decide; --tellers=Ana,Bo makes it a paper ballot, and --by-hands a show of hands", cardType: chat.CardMotion, fillSpec: worded},
+	{Usage: "/elect TITLE | A | B", What: "open an election; before the title: --seats=2 --quorum=50% --tellers=Ana,Bo --by-hands", cardType: chat.CardElection, fillSpec: options},
 	{Usage: "/runoff [SWITCHES]", What: "open an election between the tied candidates", cardType: chat.CardElection, opens: runoff},
-	{Usage: "/tally TOTALS", What: "enter a paper count, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12", cardType: chat.CardMotion, do: chat.DoTally, parseArgument: totals},
+	{Usage: "/tally TOTALS", What: "enter the count of paper or hands, abstentions last: 7 4 1; with several seats, add the ballots: 9 7 4 1 of 12", cardType: chat.CardMotion, do: chat.DoTally, parseArgument: totals},
 	{Usage: "/attest TOTALS", What: "confirm that count as a teller", cardType: chat.CardMotion, do: chat.DoAttest, parseArgument: totals},
 	{Usage: "/void REASON", What: "void the open motion or election, or a closed one as in /void #12 REASON", cardType: chat.CardMotion, do: chat.DoVoid, parseArgument: text},
 }
@@ -149,46 +152,6 @@ func entry(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	return nil
 }
 
-// point parses the number of an item, a motion or an amendment.
-func point(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
-	for id, number := range pointNumbers(c) {
-		if number == strings.TrimSuffix(argument, ".") {
-			m.Item = id
-			return nil
-		}
-	}
-	return chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", argument).WithHint("/agenda shows the numbers.")
-}
-
-// pointWithText parses a number, a title and the paragraphs of a wording. A revision without a wording keeps the old one.
-func pointWithText(m *chat.Move, c *chat.Card, n numbers, argument string) error {
-	number, rest, _ := strings.Cut(argument, " ")
-	m.Text = strings.Join(trimmed(strings.Split(rest, "|")), "\n")
-	err := point(m, c, n, number)
-	for _, item := range c.Items {
-		if _, wording, has := strings.Cut(item.Text, "\n"); has && item.ID == m.Item && m.Do == chat.DoRevise && rest != "" && !strings.Contains(rest, "|") {
-			m.Text += "\n" + wording
-		}
-	}
-	return err
-}
-
-// shown parses a number on the agenda, or the id of a card after a #.
-func shown(m *chat.Move, c *chat.Card, n numbers, argument string) error {
-	if id, isCard := strings.CutPrefix(argument, "#"); isCard {
-		m.Item = id
-		return nil
-	}
-	return point(m, c, n, argument)
-}
-
-func putDraft(s *chat.CardSpec, agenda *chat.Card, number string) error {
-	var m chat.Move
-	err := point(&m, agenda, nil, number)
-	s.Draft = m.Item
-	return err
-}
-
 func worded(s *chat.CardSpec, parts []string) {
 	s.Title, s.Text = parts[0], strings.Join(trimmed(parts[1:]), "\n")
 }
@@ -206,7 +169,8 @@ func runoff(s *chat.CardSpec, c *chat.Card, rest string) error {
 	for _, n := range c.Tally.Tied {
 		s.Options = append(s.Options, c.Options[n-1])
 	}
-	if s.Tellers == nil {
+	if s.Draft = c.Draft; s.Tellers == nil && !s.ByHands {
+		s.ByHands = c.ByHands
 		for _, t := range c.Tally.Tellers {
 			s.Tellers = append(s.Tellers, t.Person.ID)
 		}
@@ -230,17 +194,20 @@ func totals(m *chat.Move, _ *chat.Card, _ numbers, argument string) (err error) 
 	return err
 }
 
-// ballot parses a vote. In a motion or an election it may abstain, and may name the giver of a proxy after a |.
+// ballot parses a vote. In a motion or an election it may abstain, and may name the owner of the ballot after a | or "as".
 func ballot(m *chat.Move, c *chat.Card, n numbers, argument string) error {
 	if c.Tally == nil {
 		return choices(m, c, n, argument)
+	}
+	if !strings.Contains(argument, "|") && optionCalled(c, argument) == 0 {
+		argument = strings.Replace(argument, " as ", "|", 1)
 	}
 	argument, giver, byProxy := strings.Cut(argument, "|")
 	argument, m.For = strings.TrimSpace(argument), strings.TrimSpace(giver)
 	if byProxy && m.For == "" {
 		return chat.Errorf(chat.CodeInvalid, "A name is missing after the |.")
 	}
-	for _, b := range c.Tally.Ballots {
+	for _, b := range slices.Concat(c.Tally.Ballots, c.Tally.Deviceless) {
 		if strings.EqualFold(b.For, m.For) {
 			m.For = b.For
 		}

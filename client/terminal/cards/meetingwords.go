@@ -34,7 +34,7 @@ func pointNumbers(agenda *chat.Card) map[string]string {
 	return numbers
 }
 
-// numberPoints numbers the drafts in the view of an agenda, marks the current item, and returns v.
+// numberPoints numbers the drafts in the view of an agenda, marks the current item and the proposals, and returns v.
 func numberPoints(c *chat.Card, v *cardview.View) *cardview.View {
 	if c.Type != chat.CardAgenda {
 		return v
@@ -48,6 +48,8 @@ func numberPoints(c *chat.Card, v *cardview.View) *cardview.View {
 				v.Items = append(v.Items, cardview.Item{Text: line, Indent: item.Indent + 2})
 			}
 			continue
+		case slices.ContainsFunc(c.Items, func(p chat.CardItem) bool { return p.ID == item.ID && p.Proposed }):
+			item.Text = number + " " + item.Text + " ← awaits /admit"
 		case item.Indent > 0:
 			item.Text = number + " " + item.Text
 		case item.Strong:
@@ -82,7 +84,7 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 		}
 		state := "not cast"
 		if b.For != "" && !c.Closed {
-			state += "; /vote NUMBER | " + b.For
+			state += "; /vote NUMBER as " + b.For
 		}
 		lines = append(lines, "  "+b.Label+": "+cmp.Or(strings.Join(chosen, ", "), state))
 	}
@@ -92,7 +94,7 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 // how returns the hint on how to take part in an open card.
 func how(c *chat.Card) string {
 	t := c.Tally
-	if t == nil || len(t.Tellers) == 0 {
+	if !c.IsEntered() {
 		return cardview.TypeSpecs[c.Type].How
 	}
 	example := "TOTALS"
@@ -102,6 +104,8 @@ func how(c *chat.Card) string {
 	switch {
 	case !t.Entered:
 		return "the chair enters the count with /tally " + example + ", the abstentions last"
+	case c.ByHands:
+		return "/close ends the vote"
 	case slices.ContainsFunc(t.Tellers, func(x chat.Teller) bool { return !x.Confirmed }):
 		return "each teller confirms the count with /attest " + example
 	}

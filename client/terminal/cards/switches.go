@@ -15,7 +15,7 @@ import (
 
 const (
 	anySwitch   = `--[^\s=|]*(?:="[^"]*"|=[^\s|]*)?`
-	knownSwitch = `--(?:several|hide-counts|hide-names|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
+	knownSwitch = `--(?:several|hide-counts|hide-names|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
 	lastSwitch  = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
 )
 
@@ -53,7 +53,7 @@ func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string,
 
 func setSwitch(s *chat.CardSpec, word string) (err error) {
 	name, value, _ := strings.Cut(word, "=")
-	flags := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames, "--conversation": &s.Conversation}
+	flags := map[string]*bool{"--several": &s.Several, "--hide-counts": &s.HideCounts, "--hide-names": &s.HideNames, "--by-hands": &s.ByHands, "--conversation": &s.Conversation}
 	texts := map[string]*string{"--majority": (*string)(&s.Majority), "--quorum": &s.QuorumRule, "--place": &s.Place, "--chair": &s.ChairName, "--secretary": &s.Secretary}
 	value = strings.Trim(value, `"`)
 	switch number, notNumber := strconv.Atoi(value); {
@@ -75,7 +75,7 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 		s.Seats = number
 	default:
 		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("There are --several, --hide-counts, --hide-names, --answer=2, --closes-in=5m, " +
-			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
+			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --by-hands, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
 	}
 	return err
 }

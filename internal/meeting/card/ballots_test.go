@@ -16,7 +16,7 @@ type referee struct {
 	terms     Terms
 	ballots   map[string][]int // by the entry's name; the last option abstains
 	counters  map[string]int64
-	totals    []chat.Weight // of a paper ballot
+	totals    []chat.Weight // of a paper ballot or a show of hands
 	confirmed map[int]bool
 	closed    bool
 	void      bool
@@ -33,7 +33,13 @@ func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
 		if i > 2 && r.IntN(2) == 0 {
 			e.Proxy = person(r.IntN(2)).Name
 		}
+		if r.IntN(4) == 0 {
+			e.Key = Key{}
+		}
 		t.Roll = append(t.Roll, e)
+	}
+	if r.IntN(4) > 0 {
+		t.Recorder = Key(person(0).Key)
 	}
 	if r.IntN(2) == 0 {
 		of, t.Items, t.Seats = chat.CardElection, []string{"a", "b", "c", "d"}, 1+r.IntN(2)
@@ -42,6 +48,8 @@ func anyTerms(r *rand.Rand) (chat.CardType, Terms) {
 	}
 	if r.IntN(4) == 0 && t.Seats < 2 {
 		t.Tellers = []Voter{person(1), person(2)}
+	} else {
+		t.ByHands = r.IntN(6) == 0 && t.Seats < 2
 	}
 	return of, t
 }
@@ -59,6 +67,17 @@ func (ref *referee) attending() (sum chat.Weight) {
 	return sum
 }
 
+func (ref *referee) takesTotals() bool { return ref.terms.ByHands || len(ref.terms.Tellers) > 0 }
+
+// mayCast reports whether a person casts the ballot of e in a vote with the given Details.For.
+func (ref *referee) mayCast(by int, proxyFor string, e Entry) bool {
+	caster := ref.terms.Roll[slices.IndexFunc(ref.terms.Roll, func(x Entry) bool { return x.Name == cmp.Or(e.Proxy, e.Name) })]
+	if caster.Key == (Key{}) {
+		return caster.Present && proxyFor == e.Name && ref.terms.Recorder == Key(person(by).Key)
+	}
+	return caster.Name == person(by).Name && (e.Proxy == "") == (proxyFor == "") && (caster.Present || ref.attending() == 0)
+}
+
 func (ref *referee) options() int { return cmp.Or(len(ref.terms.Items), 2) + 1 }
 
 func (ref *referee) anyMove(r *rand.Rand) (by int, m Move) {
@@ -67,9 +86,9 @@ func (ref *referee) anyMove(r *rand.Rand) (by int, m Move) {
 		return by, Move{Do: chat.DoClose, Text: "why", Details: Details{Void: r.IntN(2) == 0}}
 	case n == 1:
 		return by, Move{Do: chat.DoVoid, Text: "why"}
-	case n < 5 && len(ref.terms.Tellers) > 0:
+	case n < 5 && ref.takesTotals():
 		return 0, Move{Do: chat.DoClose}
-	case len(ref.terms.Tellers) > 0:
+	case n < 35 && ref.takesTotals():
 		m = Move{Do: []chat.Action{chat.DoTally, chat.DoAttest, chat.DoAttest}[r.IntN(3)], Details: Details{Totals: make([]chat.Weight, ref.options())}}
 		m.Details.Totals[r.IntN(2)] = 4 * chat.OneVote
 		return r.IntN(3), m
@@ -93,23 +112,20 @@ func (ref *referee) play(by int, m Move) {
 		ref.void, ref.closed = ref.void || by == 0, ref.closed || by == 0
 	case ref.closed:
 	case m.Do == chat.DoClose:
-		ref.closed = by == 0 && len(ref.confirmed) == len(ref.terms.Tellers)
+		ref.closed = by == 0 && len(ref.confirmed) == len(ref.terms.Tellers) && (!ref.terms.ByHands || ref.totals != nil)
 	case m.Do == chat.DoTally && by == 0 && (ref.attending() == 0 || ref.attending() >= 4*chat.OneVote):
 		ref.totals, ref.confirmed = m.Details.Totals, map[int]bool{}
-	case m.Do == chat.DoAttest && by > 0 && slices.Equal(m.Details.Totals, ref.totals):
+	case m.Do == chat.DoAttest && by > 0 && !ref.terms.ByHands && slices.Equal(m.Details.Totals, ref.totals):
 		ref.confirmed[by] = true
-	case m.Do == chat.DoVote:
+	case m.Do == chat.DoVote && !ref.takesTotals():
 		ref.vote(by, m)
 	}
 }
 
 func (ref *referee) vote(by int, m Move) {
-	name, holder := person(by).Name, ""
-	if m.Details.For != "" {
-		name, holder = m.Details.For, name
-	}
+	name := cmp.Or(m.Details.For, person(by).Name)
 	entitled := slices.ContainsFunc(ref.terms.Roll, func(e Entry) bool {
-		return e.Name == name && e.Proxy == holder && (ref.attends(e) || ref.attending() == 0)
+		return e.Name == name && ref.mayCast(by, m.Details.For, e)
 	})
 	inRange := !slices.ContainsFunc(m.Choices, func(c int) bool { return c > cmp.Or(len(ref.terms.Items), 3) })
 	if !entitled || !inRange || len(m.Choices) > max(ref.terms.Seats, 1) || m.Details.Abstain && len(m.Choices) > 0 || m.Counter < ref.counters[name] {

@@ -11,6 +11,12 @@ import (
 
 // mutants are deliberate bugs in the rules. Each replaces a piece of the source, so the program itself has no hooks for them.
 var mutants = []struct{ bug, file, right, wrong string }{
+	{"C9: a member can admit a proposal", "agenda.go", "case !m.chair && m.Do != chat.DoPropose", "case !m.chair && m.Do != chat.DoAdmit && m.Do != chat.DoPropose"},
+	{"C9: a person may have any number of proposals", "agenda.go", "own < chat.MaxOwnProposals", "own >= 0"},
+	{"C9: a rolled back edit stays", "agenda.go", "points := slices.Clone(a.points)\n\tswitch p", "points := a.points\n\tswitch p"},
+	{"C10: anybody can enter a deviceless ballot", "ballots.go", "Key(person) == b.Recorder", "true"},
+	{"C10: an absent deviceless entry gets a ballot", "ballots.go", "Key{} && caster.Present &&", "Key{} &&"},
+	{"C13: a show of hands closes without a count", "paper.go", "b.ByHands && !b.paper.entered", "false"},
 	{"C10: an entry that gave a proxy can vote itself", "ballots.go", `caster = t.Roll[at[e.Proxy]]`, `b.casts[e.Key], caster = append(b.casts[e.Key], i), t.Roll[at[e.Proxy]]`},
 	{"C10: an absent entry can vote", "ballots.go", "!caster.Present && summary.Attending > 0", "false"},
 	{"C10: the quorum ignores the attendance", "ballots.go", "b.summary.Turnout(b.cast)", "b.cast"},
@@ -42,7 +48,7 @@ func TestTheRecountDetectsEachMutant(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "^TestEveryBallotOfTheRollCountsOnce", ".").CombinedOutput()
+			out, _ := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-run", "WhateverWasSeenTentatively$", ".").CombinedOutput()
 			if !strings.Contains(string(out), "and the referee") {
 				t.Errorf("not detected:\n%s", out)
 			}

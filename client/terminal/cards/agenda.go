@@ -1,0 +1,123 @@
+package cards
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tertulia/chat"
+)
+
+// This file parses the arguments of the commands that act on an agenda.
+
+// pointNumbered returns the item, draft or proposal with a number such as 2.1.
+func pointNumbered(agenda *chat.Card, number string) (*chat.CardItem, error) {
+	numbers := pointNumbers(agenda)
+	i := slices.IndexFunc(agenda.Items, func(item chat.CardItem) bool { return numbers[item.ID] == strings.TrimSuffix(number, ".") })
+	if i < 0 {
+		return nil, chat.Errorf(chat.CodeNotFound, "The agenda has no number %q.", number).WithHint("/agenda shows the numbers.")
+	}
+	return &agenda.Items[i], nil
+}
+
+// point parses the number of an item, a draft or a proposal.
+func point(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	p, err := pointNumbered(c, argument)
+	if err != nil {
+		return err
+	}
+	if m.Item = p.ID; m.Do == chat.DoAdmit && !p.Proposed {
+		return chat.Errorf(chat.CodeInvalid, "%s is not a proposal.", argument).WithHint("/agenda shows the numbers.")
+	}
+	return nil
+}
+
+// pointWithNote parses the number of an item, and the paragraphs of its note or the word none.
+func pointWithNote(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	number, rest, _ := strings.Cut(argument, " ")
+	p, err := pointNumbered(c, number)
+	switch {
+	case err != nil:
+		return err
+	case p.Parent != "" || rest == "":
+		return chat.Errorf(chat.CodeInvalid, "A note needs the number of an item, and a text.").WithHint("Write /note 2 TEXT, or /note 2 none to remove it.")
+	case rest != "none":
+		m.Text = paragraphs(rest)
+	}
+	m.Item = p.ID
+	return nil
+}
+
+// pointWithText parses a number, the switches of a draft, a title, and the paragraphs of a wording or the candidates. A
+// revision keeps whatever it leaves out.
+func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
+	number, rest, _ := strings.Cut(argument, " ")
+	p, err := pointNumbered(c, number)
+	if err != nil {
+		return err
+	}
+	if m.Item = p.ID; m.Do == chat.DoRevise {
+		m.Mover, m.Seconder, m.Seats = p.Mover, p.Seconder, p.Seats
+	}
+	text, err := withDraftSwitches(m, rest)
+	m.Text = paragraphs(text)
+	switch _, wording, has := strings.Cut(p.Text, "\n"); {
+	case m.Do != chat.DoRevise || rest == "":
+	case text == "":
+		m.Text = p.Text
+	case has && !strings.Contains(text, "|"):
+		m.Text += "\n" + wording
+	}
+	return err
+}
+
+func paragraphs(text string) string { return strings.Join(trimmed(strings.Split(text, "|")), "\n") }
+
+// draftSwitch matches any switch at the start of a text, and the switches of a draft anywhere.
+var draftSwitch = regexp.MustCompile(`^\s*` + anySwitch + `|\s--(?:mover|seconder|seats)\b(?:="[^"]*"|=[^\s|]*)?`)
+
+// withDraftSwitches applies the switches in text to m, and returns the remaining text.
+func withDraftSwitches(m *chat.Move, text string) (string, error) {
+	for at := draftSwitch.FindStringIndex(text); at != nil; at = draftSwitch.FindStringIndex(text) {
+		word := strings.TrimSpace(text[at[0]:at[1]])
+		name, value, hasValue := strings.Cut(strings.ReplaceAll(word, `"`, ""), "=")
+		switch seats, _ := strconv.Atoi(value); {
+		case m.Do == chat.DoPropose:
+			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("A proposal has no switches.")
+		case name == "--mover" && hasValue:
+			m.Mover = value
+		case name == "--seconder" && hasValue:
+			m.Seconder = value
+		case name == "--seats" && seats > 0:
+			m.Seats = seats
+		default:
+			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint(`A draft has --mover=Ana and --seconder="Bo Li", or --seats=2.`)
+		}
+		text = text[:at[0]] + text[at[1]:]
+	}
+	return strings.TrimSpace(text), nil
+}
+
+// shown parses a number on the agenda, or the id of a card after a #.
+func shown(m *chat.Move, c *chat.Card, n numbers, argument string) error {
+	if id, isCard := strings.CutPrefix(argument, "#"); isCard {
+		m.Item = id
+		return nil
+	}
+	return point(m, c, n, argument)
+}
+
+func putDraft(s *chat.CardSpec, agenda *chat.Card, number string) error {
+	p, err := pointNumbered(agenda, number)
+	switch {
+	case err != nil:
+		return err
+	case p.Proposed:
+		return chat.Errorf(chat.CodeInvalid, "The chair has not admitted that proposal yet.").WithHint("Write /admit %s first.", number)
+	case p.Point == chat.PointElection:
+		s.Type = chat.CardElection
+	}
+	s.Draft = p.ID
+	return nil
+}
