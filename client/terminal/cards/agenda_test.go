@@ -11,6 +11,7 @@ import (
 // preparedAgenda has the motion 2.1, the election 2.2 and the proposal 2.3.
 func preparedAgenda() chat.Card {
 	c := agenda()
+	c.Chair = true
 	c.Items[2].Mover, c.Items[2].Point = "Ana", chat.PointMotion
 	c.Items = append(c.Items, chat.CardItem{ID: "v", Parent: "b", Point: chat.PointElection, Text: "Board\nEva", Seats: 2},
 		chat.CardItem{ID: "p", Parent: "b", Point: chat.PointMotion, Text: "Bell", Proposed: true, By: chat.Person{Name: "Bo"}})
@@ -58,5 +59,13 @@ func TestTheAgendaMarksAProposal(t *testing.T) {
 	a, err := shelf{preparedAgenda()}.run(t, watch(), "/agenda")
 	if text := strings.Join(a.Words, "\n"); err != nil || strings.Count(text, "/admit") != 1 || !strings.Contains(text, "2.3 Bell ← awaits /admit") {
 		t.Errorf("%v:\n%s", err, text)
+	}
+}
+
+func TestTheChairIsToldWhoseBallotsRemainToBeEntered(t *testing.T) {
+	c := board()
+	c.Tally.Deviceless = []chat.Ballot{{For: "Cy", Abstained: true}, {For: "Dora"}}
+	if text := strings.Join(Whole(&c, "#1"), "\n"); !strings.Contains(text, "Without a device: Dora;") {
+		t.Error(text)
 	}
 }

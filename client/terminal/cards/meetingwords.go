@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/text/markup"
 	"tertulia/internal/view/cardview"
 )
 
@@ -73,7 +74,8 @@ func details(c *chat.Card, v *cardview.View, n numbers) []string {
 	return proxyLines(c, v)
 }
 
-// proxyLines returns a line for each ballot of a reader who holds proxies.
+// proxyLines returns a line for each ballot of a reader who holds proxies, and one for the ballots that the chair
+// has yet to enter.
 func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 	for _, b := range v.Ballots {
 		var chosen []string
@@ -87,6 +89,18 @@ func proxyLines(c *chat.Card, v *cardview.View) (lines []string) {
 			state += "; /vote NUMBER as " + b.For
 		}
 		lines = append(lines, "  "+b.Label+": "+cmp.Or(strings.Join(chosen, ", "), state))
+	}
+	if c.Tally == nil || c.Closed {
+		return lines
+	}
+	var names []string
+	for _, b := range c.Tally.Deviceless {
+		if len(b.Choices) == 0 && !b.Abstained {
+			names = append(names, markup.VisibleLine(b.For))
+		}
+	}
+	if names != nil {
+		lines = append(lines, "  Without a device: "+strings.Join(names, ", ")+"; enter each ballot as in /vote NUMBER as "+names[0])
 	}
 	return lines
 }
