@@ -69,3 +69,12 @@ func TestTheChairIsToldWhoseBallotsRemainToBeEntered(t *testing.T) {
 		t.Error(text)
 	}
 }
+
+func TestTheChairSeesACorrectedWording(t *testing.T) {
+	w, c := watch(), preparedAgenda()
+	moved(w, c)
+	c.Items[2].Text = "Roof\nFor 8,000."
+	if news := moved(w, c); len(news) != 1 || !strings.Contains(strings.Join(news[0].Words, "\n"), "For 8,000.") {
+		t.Errorf("%+v", news)
+	}
+}

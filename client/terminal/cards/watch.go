@@ -162,7 +162,7 @@ func (w *Watch) of(c *chat.Card) *cardState {
 // words formats a card in full the first time, and only its changes afterwards. live means that the card was
 // fetched by id after an event, not as one of all open cards.
 func (w *Watch) words(c *chat.Card, k *cardState, live bool) []string {
-	v := viewOf(c, c.Type == chat.CardRoll && c.Chair)
+	v := viewOf(c, c.Chair) // the chair sees the effect of each edit
 	if v == nil {
 		return nil // unknown card type; its message has a text fallback
 	}
