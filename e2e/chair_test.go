@@ -39,7 +39,7 @@ func TestTheOwnerChairsAMeetingFromThePage(t *testing.T) {
 
 	steps("Write the agenda")
 	fills("Items, one on each line", "Roof\nBoard")
-	s.picks("Create")
+	s.picks("Save")
 	steps("1. Roof")
 	s.picks("Add a motion")
 	fills("Title", "Mend the roof")

@@ -22,6 +22,7 @@ type agendaActions struct {
 	votes    voteActions
 	card     *chat.Card // nil if the room has no agenda
 	speakers *chat.Card // the open list of speakers, or nil
+	usedRoll *chat.Card // the roll, if it may still have the attendance of a meeting that has ended
 }
 
 func titleOf(p *chat.CardItem) string {
@@ -177,12 +178,21 @@ func (m agendaActions) points() (list []Action) {
 
 func (m agendaActions) newAgenda() Action {
 	fields := []Field{m.field("title", Text, phrase.MeetTitle, m.tr(phrase.CardAgenda)), m.field("items", Lines, phrase.ChairItems, "")}
+	if m.usedRoll != nil {
+		reset := m.check("reset", phrase.ChairReset, true)
+		reset.About = m.tr(phrase.ChairResetSure)
+		fields = append(fields, reset)
+	}
 	return m.form("agenda", phrase.ChairNewAgenda, IconAdd, phrase.Save, fields, func(ctx context.Context, v Values) error {
 		items := linesOf(v.Get("items"))
 		if len(items) == 0 {
 			return m.invalid(phrase.ChairNeedsItems)
 		}
-		return m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: v.Get("title"), Options: items})
+		err := m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: v.Get("title"), Options: items})
+		if err != nil || m.usedRoll == nil || v.Get("reset") != Checked {
+			return err
+		}
+		return m.play(ctx, nil, m.usedRoll, chat.Move{Do: chat.DoAbsent})
 	})
 }
 

@@ -90,7 +90,11 @@ func (m *meeting) rollActions() rollActions { return rollActions{m.cardForms, m.
 func (m *meeting) voteActions() voteActions { return voteActions{m.cardForms, m.members, m.agenda} }
 
 func (m *meeting) agendaActions(c *chat.Card) agendaActions {
-	return agendaActions{cardForms: m.cardForms, votes: m.voteActions(), card: c, speakers: m.speakers}
+	a := agendaActions{cardForms: m.cardForms, votes: m.voteActions(), card: c, speakers: m.speakers}
+	if last := m.newest(chat.CardAgenda); last != nil && last.Closed && m.roll != nil && m.roll.Roll.Attending > 0 {
+		a.usedRoll = m.roll
+	}
+	return a
 }
 
 // MeetingMenu opens the chair's panel. Its first button is the next step of the meeting.

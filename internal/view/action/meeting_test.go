@@ -348,3 +348,12 @@ func TestTheEndClosesTheListsAndLeadsToNotesAndMinutes(t *testing.T) {
 		t.Errorf("the cards are %+v", c.cards())
 	}
 }
+
+func TestTheNextMeetingBeginsWithoutTheLastAttendance(t *testing.T) {
+	c := newChair(t)
+	c.enrols("everybody", Checked)
+	c.picks("Mark all")
+	c.reads(c.fills(c.picks("Write the agenda"), "items", "Roof"), "2 of 2")
+	c.fills(c.picks("End the meeting"))
+	c.reads(c.fills(c.picks("Write the agenda"), "items", "Board"), "0 of 2")
+}
