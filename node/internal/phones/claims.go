@@ -11,8 +11,11 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -50,6 +53,16 @@ type claim struct {
 	changed  chan struct{}      // closed when one of the three fields above changes
 }
 
+// browserClaims serves the claims of this node's browsers, and answers the claims at all members.
+type browserClaims struct {
+	host      *host.Host
+	rooms     *registry.Registry
+	table     *roomTable
+	decisions *decisions
+	wake      wake.Signal
+	reconcile func() time.Time // applies a refusal before the call returns
+}
+
 // numberOf returns the eight digits that identify a claim to people. The number is not a secret. Typing it shows that
 // the person who confirms has talked to the person who holds the browser.
 func numberOf(c ordering.Claim) string {
@@ -59,8 +72,8 @@ func numberOf(c ordering.Claim) string {
 
 // Called returns the phone user who holds name, or a name that looks like it, in a room. It reports false if the
 // name is free or belongs to a member with a computer.
-func (s *Service) Called(ctx context.Context, room, name string) (chat.Person, bool) {
-	r, err := s.rooms.Find(ctx, room)
+func (cs *browserClaims) Called(ctx context.Context, room, name string) (chat.Person, bool) {
+	r, err := cs.rooms.Find(ctx, room)
 	if err != nil {
 		return chat.Person{}, false
 	}
@@ -81,8 +94,8 @@ func holderOf(v *roomview.View, name string) *roomview.Phone {
 
 // IsMerged reports whether an administrator has merged the browser of pass into another person. Such a browser must
 // call Claim instead of Visit.
-func (s *Service) IsMerged(ctx context.Context, room string, pass chat.Pass) bool {
-	r, err := s.rooms.Find(ctx, room)
+func (cs *browserClaims) IsMerged(ctx context.Context, room string, pass chat.Pass) bool {
+	r, err := cs.rooms.Find(ctx, room)
 	if err != nil || len(r.View().MergedPeople) == 0 {
 		return false
 	}
@@ -92,24 +105,24 @@ func (s *Service) IsMerged(ctx context.Context, room string, pass chat.Pass) boo
 
 // Claim blocks until the browser of pass may continue as the phone user called pass.Name, or as the person that it was
 // merged into. It reports each new status to the callback waiting.
-func (s *Service) Claim(ctx context.Context, room string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error) {
-	r, err := s.rooms.Find(ctx, room)
+func (cs *browserClaims) Claim(ctx context.Context, room string, pass chat.Pass, waiting func(chat.ClaimStatus)) (chat.PhoneIdentity, error) {
+	r, err := cs.rooms.Find(ctx, room)
 	if err != nil {
 		return chat.PhoneIdentity{}, err
 	}
-	c, err := s.openClaim(r.View(), ed25519.NewKeyFromSeed(pass.Seed[:]), pass.Name)
+	c, err := cs.openClaim(r.View(), ed25519.NewKeyFromSeed(pass.Seed[:]), pass.Name)
 	if err != nil {
 		return chat.PhoneIdentity{}, err
 	}
 	defer func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
+		cs.table.mu.Lock()
+		defer cs.table.mu.Unlock()
 		c.pages--
 	}()
 	for {
-		s.mu.Lock()
+		cs.table.mu.Lock()
 		now := *c
-		s.mu.Unlock()
+		cs.table.mu.Unlock()
 		if now.identity.Seed != nil || now.err != nil {
 			return now.identity, now.err
 		}
@@ -145,15 +158,15 @@ func claimed(v *roomview.View, browser ordering.PersonKey, name string) (*roomvi
 }
 
 // openClaim creates or resumes a browser's claim, and counts one more waiting page.
-func (s *Service) openClaim(v *roomview.View, key ed25519.PrivateKey, name string) (*claim, error) {
+func (cs *browserClaims) openClaim(v *roomview.View, key ed25519.PrivateKey, name string) (*claim, error) {
 	browser := people.PersonKey(key)
 	p, err := claimed(v, browser, name)
 	if err != nil {
 		return nil, err
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm, wanted := s.roomOf(v.Meta.ID), ordering.Claim{Browser: browser, Person: p.Person}
+	cs.table.mu.Lock()
+	defer cs.table.mu.Unlock()
+	rm, wanted := cs.table.roomOf(v.Meta.ID), ordering.Claim{Browser: browser, Person: p.Person}
 	c := rm.claims[wanted]
 	if c == nil {
 		maps.DeleteFunc(rm.claims, func(old ordering.Claim, c *claim) bool {
@@ -164,7 +177,7 @@ func (s *Service) openClaim(v *roomview.View, key ed25519.PrivateKey, name strin
 		}
 		c = &claim{Claim: wanted, key: key, until: time.Now().Add(claimTTL), changed: make(chan struct{})}
 		rm.claims[wanted] = c
-		s.Wake()
+		cs.wake.Wake()
 	}
 	c.pages++
 	return c, nil

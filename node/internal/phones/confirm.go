@@ -15,11 +15,11 @@ import (
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
-	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomkey"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/ordering/dag"
+	"tertulia/storage"
 )
 
 // This file answers the claims that claims.go describes.
@@ -110,10 +110,10 @@ func (rm *room) listClaims(v *roomview.View, now time.Time) bool {
 }
 
 // claimsOn returns the undecided claims on a person.
-func (s *Service) claimsOn(v *roomview.View, person ordering.PersonKey) (list []ordering.Claim) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, c := range s.roomOf(v.Meta.ID).undecidedClaims(v, time.Now()) {
+func (cs *browserClaims) claimsOn(v *roomview.View, person ordering.PersonKey) (list []ordering.Claim) {
+	cs.table.mu.Lock()
+	defer cs.table.mu.Unlock()
+	for _, c := range cs.table.roomOf(v.Meta.ID).undecidedClaims(v, time.Now()) {
 		if c.Person == person && !slices.Contains(list, c) {
 			list = append(list, c)
 		}
@@ -123,9 +123,9 @@ func (s *Service) claimsOn(v *roomview.View, person ordering.PersonKey) (list []
 
 // claimNumbered returns the undecided claim on a person that has the typed number. If two claims share the number,
 // one of them may be an imitation, so neither is returned.
-func (s *Service) claimNumbered(v *roomview.View, person ordering.PersonKey, typed string) (ordering.Claim, error) {
+func (cs *browserClaims) claimNumbered(v *roomview.View, person ordering.PersonKey, typed string) (ordering.Claim, error) {
 	number := strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")
-	found := slices.DeleteFunc(s.claimsOn(v, person), func(c ordering.Claim) bool { return numberOf(c) != number })
+	found := slices.DeleteFunc(cs.claimsOn(v, person), func(c ordering.Claim) bool { return numberOf(c) != number })
 	if len(found) != 1 {
 		return ordering.Claim{}, chat.Errorf(chat.CodeNotFound, "No browser is waiting with this number.").
 			WithHint("Check the number. If it is right, choose “That is me” again in the new browser.")
@@ -134,31 +134,31 @@ func (s *Service) claimNumbered(v *roomview.View, person ordering.PersonKey, typ
 }
 
 // answerClaim publishes this node's answer to a claim. A nil key refuses the claim.
-func (s *Service) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string) (err error) {
+func (cs *browserClaims) answerClaim(room ordering.RoomID, c ordering.Claim, key ed25519.PrivateKey, read string) (err error) {
 	a := claimAnswer{ordering.ClaimAnswer{Claim: c}, time.Now().Add(claimTTL)}
 	if len(read) > maxReadMark {
 		read = ""
 	}
 	if key != nil {
-		if a.SealedKey, err = roomkey.EncryptLetter(append(key.Seed(), read...), s.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
+		if a.SealedKey, err = roomkey.EncryptLetter(append(key.Seed(), read...), cs.host.Key, ordering.DeviceKey(c.Browser)); err != nil {
 			return err
 		}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm := s.roomOf(room)
+	cs.table.mu.Lock()
+	defer cs.table.mu.Unlock()
+	rm := cs.table.roomOf(room)
 	rm.claimAnswers = slices.DeleteFunc(rm.claimAnswers, func(old claimAnswer) bool { return old.Claim == c })
 	rm.claimAnswers = append(rm.claimAnswers[max(0, len(rm.claimAnswers)+1-ordering.MaxClaimAnswers):], a)
 	return nil
 }
 
 // ConfirmBrowser sends the calling phone user's key and read mark to the browser that shows number.
-func (s *Service) ConfirmBrowser(ctx context.Context, number, read string) error {
+func (cs *browserClaims) ConfirmBrowser(ctx context.Context, number, read string) error {
 	guest := host.PhoneOf(ctx)
 	if guest == nil || guest.Key == nil {
 		return chat.Errorf(chat.CodeForbidden, "Only a person on a phone can confirm another browser.")
 	}
-	r, err := s.rooms.Find(ctx, guest.Room)
+	r, err := cs.rooms.Find(ctx, guest.Room)
 	if err != nil {
 		return err
 	}
@@ -166,7 +166,7 @@ func (s *Service) ConfirmBrowser(ctx context.Context, number, read string) error
 	if p == nil || p.Removed() {
 		return roomview.ErrDismissed
 	}
-	c, err := s.claimNumbered(r.View(), p.Person, number)
+	c, err := cs.claimNumbered(r.View(), p.Person, number)
 	if err != nil {
 		return err
 	}
@@ -175,122 +175,103 @@ func (s *Service) ConfirmBrowser(ctx context.Context, number, read string) error
 	if err := writeAndPublish(ctx, r, line); err != nil {
 		return err
 	}
-	defer s.Wake()
-	return s.answerClaim(r.ID, c, guest.Key, read)
-}
-
-// administered returns a room that the caller administers, and the phone user in it with the id or name who.
-func (s *Service) administered(ctx context.Context, room, who string) (*replica.Room, *roomview.Phone, error) {
-	if !host.IsOwner(ctx) {
-		return nil, nil, errGuest
-	}
-	r, err := s.rooms.FindOpen(ctx, room)
-	if err != nil {
-		return nil, nil, err
-	}
-	if err := r.View().RequireAdmin("decide who is the same person"); err != nil {
-		return nil, nil, err
-	}
-	p, err := phoneCalled(r.View(), who, nil)
-	if p == nil {
-		return nil, nil, cmp.Or[error](err, chat.Errorf(chat.CodeNotFound, "Nobody on a phone is called %q here.", who))
-	}
-	return r, p, nil
+	defer cs.wake.Wake()
+	return cs.answerClaim(r.ID, c, guest.Key, read)
 }
 
 // ConfirmClaim implements chat.Claims.
-func (s *Service) ConfirmClaim(ctx context.Context, room, person, number string) error {
-	r, p, err := s.administered(ctx, room, person)
+func (cs *browserClaims) ConfirmClaim(ctx context.Context, room, person, number string) error {
+	r, p, err := cs.decisions.administered(ctx, room, person)
 	if err != nil {
 		return err
 	}
 	v := r.View()
-	c, err := s.claimNumbered(v, p.Person, number)
+	c, err := cs.claimNumbered(v, p.Person, number)
 	if err != nil {
 		return err
 	}
-	key, err := s.host.PhoneKey(ctx, r.ID, p.Person)
+	key, err := cs.host.PhoneKey(ctx, r.ID, p.Person)
 	if err != nil {
 		return err
 	}
-	if key == nil && !slices.ContainsFunc(keyHolders(v, p), func(d ordering.DeviceKey) bool { return d != s.host.Device }) {
+	if key == nil && !slices.ContainsFunc(keyHolders(v, p), func(d ordering.DeviceKey) bool { return d != cs.host.Device }) {
 		return chat.Errorf(chat.CodeInvalid, "No member's computer stores the key of %s.", p.Name).
 			WithHint("Remove that entry, so that the person does not count twice when they join again.")
 	}
-	return s.decide(ctx, r, func(by string) []byte {
+	return cs.decisions.decide(ctx, r, func(by string) []byte {
 		return ordering.Merge{Dismissal: ordering.Dismissal{By: by, Person: c.Browser}, Into: p.Person, IntoName: nameInLine(v, p.Person, p.Name)}.Encode()
 	})
 }
 
 // RefuseClaim implements chat.Claims.
-func (s *Service) RefuseClaim(ctx context.Context, room, person string) error {
-	r, p, err := s.administered(ctx, room, person)
+func (cs *browserClaims) RefuseClaim(ctx context.Context, room, person string) error {
+	r, p, err := cs.decisions.administered(ctx, room, person)
 	if err != nil {
 		return err
 	}
-	claims := s.claimsOn(r.View(), p.Person)
+	claims := cs.claimsOn(r.View(), p.Person)
 	if len(claims) == 0 {
 		return chat.Errorf(chat.CodeNotFound, "No browser asks to continue as %s.", p.Name)
 	}
-	defer s.reconcile()
+	defer cs.reconcile()
 	for _, c := range claims {
-		err = cmp.Or(err, s.answerClaim(r.ID, c, nil, ""))
+		err = cmp.Or(err, cs.answerClaim(r.ID, c, nil, ""))
 	}
 	return err
 }
 
-// Merge implements chat.Claims.MergePeople. check can forbid the merge of the two people.
-func (s *Service) Merge(ctx context.Context, room, person, into string, check func(r *replica.Room, person, into ordering.PersonKey) error) error {
-	r, p, err := s.administered(ctx, room, person)
-	if err != nil {
-		return err
-	}
-	v := r.View()
-	key, name, err := v.PersonCalled(into)
-	switch {
-	case err != nil:
-		return err
-	case key == p.Person:
-		return chat.Errorf(chat.CodeInvalid, "Name two different entries.")
-	case len(v.MergedPeople) >= roomview.MaxMerges:
-		return chat.Errorf(chat.CodeInvalid, "This room has as many merged entries as it can have.")
-	}
-	if err := check(r, p.Person, key); err != nil {
-		return err
-	}
-	return s.decide(ctx, r, func(by string) []byte {
-		retired := ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}
-		return ordering.Merge{Dismissal: retired, Into: key, IntoName: nameInLine(v, key, name)}.Encode()
-	})
-}
-
 // sendKeys answers the claims that an administrator has confirmed, if this node stores the person's key.
-func (s *Service) sendKeys(ctx context.Context) {
+func (cs *browserClaims) sendKeys(ctx context.Context) {
 	due := make(map[ordering.RoomID][]ordering.Claim)
-	s.mu.Lock()
-	for id, rm := range s.served {
-		r := s.rooms.Room(id)
+	cs.table.mu.Lock()
+	for id, rm := range cs.table.served {
+		r := cs.rooms.Room(id)
 		if r == nil || len(r.View().MergedPeople) == 0 {
 			continue
 		}
 		v := r.View()
 		for _, c := range rm.allClaims(v, time.Now()) {
 			into, confirmed := v.MergedPeople.Into(c.Browser)
-			if p := v.Phones.Find(into); confirmed && into == c.Person && p != nil && !p.Removed() && rm.answersTo(v, c)[s.host.Device].SealedKey == nil {
+			if p := v.Phones.Find(into); confirmed && into == c.Person && p != nil && !p.Removed() && rm.answersTo(v, c)[cs.host.Device].SealedKey == nil {
 				due[id] = append(due[id], c)
 			}
 		}
 	}
-	s.mu.Unlock()
+	cs.table.mu.Unlock()
 	for id, claims := range due {
 		for _, c := range claims {
-			key, err := s.host.PhoneKey(ctx, id, c.Person)
+			key, err := cs.host.PhoneKey(ctx, id, c.Person)
 			if key != nil {
-				err = s.answerClaim(id, c, key, "")
+				err = cs.answerClaim(id, c, key, "")
 			}
 			if err != nil {
-				s.host.Log.Debug("could not send a key to a confirmed browser", "err", err)
+				cs.host.Log.Debug("could not send a key to a confirmed browser", "err", err)
 			}
+		}
+	}
+}
+
+// eraseKeys erases the stored keys of phone users in the rooms of which this node is no longer a member. It marks each
+// finished room in erased, so that later calls skip that room.
+func (cs *browserClaims) eraseKeys(ctx context.Context, erased map[ordering.RoomID]bool) {
+	for _, r := range cs.rooms.All() {
+		if v := r.View(); v == nil || v.Self || v.Meta.State != string(chat.Joined) {
+			delete(erased, r.ID)
+			continue
+		}
+		for !erased[r.ID] {
+			keys, err := cs.host.Store.Settings(ctx, host.SettingPhoneKey+r.ID.String()+"/")
+			for name := range keys {
+				keys[name] = nil
+			}
+			if len(keys) > 0 {
+				err = cs.host.Store.Commit(ctx, &storage.Write{Put: keys})
+			}
+			if err != nil {
+				cs.host.Log.Debug("could not erase the keys of phone users", "err", err)
+				return
+			}
+			erased[r.ID] = len(keys) == 0
 		}
 	}
 }

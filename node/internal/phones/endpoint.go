@@ -35,17 +35,8 @@ type endpoint struct {
 	fixed  bool   // the port was configured explicitly
 	port   atomic.Uint32
 
-	failing bool // binding failed and was logged; guarded by Service.changing
-	always  bool // the port is bound even without an address; guarded by Service.changing
-}
-
-// KeepOpen binds the configured port from now on, whether or not an address is valid.
-func (s *Service) KeepOpen(ctx context.Context) {
-	s.changing.Lock()
-	defer s.changing.Unlock()
-	s.endpoint.always = true
-	s.refreshAddresses(ctx)
-	s.Wake() // Run schedules the retry if binding failed
+	failing bool // binding failed and was logged; guarded by addressBook.changing
+	always  bool // the port is bound even without an address; guarded by addressBook.changing
 }
 
 func (p *endpoint) load(ctx context.Context, store *storage.Store, cfg Config) error {

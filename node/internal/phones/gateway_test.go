@@ -15,10 +15,10 @@ func TestOnlyTheHolderOfAPageKeyCanProveIt(t *testing.T) {
 		key, _ := ecdh.X25519().GenerateKey(rand.Reader)
 		return key
 	}
-	mailbox, ana, mallory := &Service{Key: newKey()}, newKey(), newKey()
+	mailbox, ana, mallory := &tunnelGate{key: newKey()}, newKey(), newKey()
 	anasDevice, otherDevice := ordering.DeviceKey{1}, ordering.DeviceKey{2}
 	claimAnasKey := func(with *ecdh.PrivateKey, device ordering.DeviceKey) []byte {
-		mac, _ := proofMAC(with, mailbox.Key.PublicKey().Bytes(), device)
+		mac, _ := proofMAC(with, mailbox.key.PublicKey().Bytes(), device)
 		proof, _ := json.Marshal(tunnelProof{Key: ana.PublicKey().Bytes(), MAC: mac})
 		return proof
 	}

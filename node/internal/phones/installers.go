@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
@@ -17,8 +19,22 @@ const maxInstallers = 64
 // endings are the file extensions of Tertulia's installers.
 var endings = []string{".deb", ".rpm", ".exe", ".dmg", ".zip", ".tar.gz"}
 
+// installerOffer is the folder from which the page offers Tertulia's installers for download.
+type installerOffer struct {
+	host *host.Host
+
+	changing sync.Mutex             // keeps the stored setting and folder in step
+	folder   atomic.Pointer[string] // "" if nothing is offered
+}
+
+func (o *installerOffer) load(ctx context.Context) error {
+	folder, err := o.host.Store.Get(ctx, host.SettingInstallers)
+	o.folder.Store(new(string(folder)))
+	return err
+}
+
 // OfferInstallers implements chat.Phones.OfferInstallers.
-func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []string, err error) {
+func (o *installerOffer) OfferInstallers(ctx context.Context, folder string) (names []string, err error) {
 	if chat.GuestOf(ctx) != nil {
 		return nil, errGuest
 	}
@@ -39,23 +55,19 @@ func (s *Service) OfferInstallers(ctx context.Context, folder string) (names []s
 		}
 		kept = []byte(folder)
 	}
-	s.changing.Lock()
-	defer s.changing.Unlock()
-	if err := s.host.Store.Put(ctx, host.SettingInstallers, kept); err != nil {
+	o.changing.Lock()
+	defer o.changing.Unlock()
+	if err := o.host.Store.Put(ctx, host.SettingInstallers, kept); err != nil {
 		return nil, err
 	}
-	s.mu.Lock()
-	s.folder = folder
-	s.mu.Unlock()
-	s.host.Notify(chat.Changes{Node: true})
+	o.folder.Store(&folder)
+	o.host.Notify(chat.Changes{Node: true})
 	return names, nil
 }
 
 // Installers returns the installers currently in the offered folder, sorted by name.
-func (s *Service) Installers() []chat.Installer {
-	s.mu.Lock()
-	folder := s.folder
-	s.mu.Unlock()
+func (o *installerOffer) Installers() []chat.Installer {
+	folder := *o.folder.Load()
 	if folder == "" {
 		return nil
 	}

@@ -6,17 +6,16 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"maps"
-	"net/netip"
 	"slices"
-	"strings"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
-	"tertulia/storage"
 )
 
 // Each member publishes one signed notice per room. It lists the addresses that the member serves, the phone
@@ -85,17 +84,6 @@ func (rm *room) opensElsewhere(v *roomview.View, secret string, now time.Time) b
 // errNotServing is a temporary error, so the page keeps its person and tries other members.
 var errNotServing = chat.Errorf(chat.CodeUnreachable, "This computer no longer serves the conversation to phones.")
 
-// whyClosed returns the error for a secret that addressFor rejects. The secret has not expired if it is still valid
-// at another member. The caller must hold s.mu.
-func (s *Service) whyClosed(secret string, now time.Time) error {
-	for id, rm := range s.served {
-		if r := s.rooms.Room(id); r != nil && rm.opensElsewhere(r.View(), secret, now) {
-			return errNotServing
-		}
-	}
-	return errExpired
-}
-
 func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 	if !m.Verify(room) {
 		return nil, ordering.BadSignature
@@ -107,25 +95,36 @@ func read(room ordering.RoomID, m *ordering.Notice) (*notice, ordering.Reason) {
 	return &notice{m, says}, ""
 }
 
+// noticeExchange signs this device's notices, and receives, stores and relays those of the other members.
+type noticeExchange struct {
+	host    *host.Host
+	rooms   *registry.Registry
+	table   *roomTable
+	unsaved *pendingSettings
+	wake    wake.Signal
+
+	announced func(ordering.RoomID) (ordering.Page, []ordering.Address) // see addressBook.announced
+}
+
 // HandleNotice handles a notice received from a peer. It is called on that peer's goroutine.
-func (s *Service) HandleNotice(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
-	r := s.rooms.Room(id)
+func (e *noticeExchange) HandleNotice(from ordering.DeviceKey, id ordering.RoomID, m *ordering.Notice) {
+	r := e.rooms.Room(id)
 	if r == nil || !r.View().Eligible(from) || r.View().Private() {
-		s.host.Count(ordering.NotMember)
+		e.host.Count(ordering.NotMember)
 		return
 	}
-	defer s.Wake()
-	if !s.wants(r.View(), from, m) {
+	defer e.wake.Wake()
+	if !e.wants(r.View(), from, m) {
 		return
 	}
 	n, refused := read(id, m)
 	if n == nil {
-		s.host.Count(refused)
+		e.host.Count(refused)
 		return
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm := s.roomOf(id)
+	e.table.mu.Lock()
+	defer e.table.mu.Unlock()
+	rm := e.table.roomOf(id)
 	old := rm.notices[m.Device]
 	if old != nil && old.Version >= m.Version {
 		return
@@ -134,19 +133,20 @@ func (s *Service) HandleNotice(from ordering.DeviceKey, id ordering.RoomID, m *o
 	// version.
 	rm.notices[m.Device] = n
 	if old == nil || old.HasPresent != n.HasPresent || !slices.Equal(old.Present, n.Present) {
-		s.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
+		e.host.Notify(chat.Changes{Node: true, Rooms: map[string]string{id.String(): ""}})
 	}
-	if m.Device != s.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
-		s.unsaved[noticeKey(id, m.Device)], _ = wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
+	if m.Device != e.host.Device && (old == nil && len(n.Addresses) > 0 || old != nil && (old.Page != n.Page || !slices.Equal(old.Addresses, n.Addresses))) {
+		frame, _ := wire.Encode(&wire.Room{Room: id, Msg: m}) // cannot fail: m arrived in such a frame
+		e.unsaved.put(noticeKey(id, m.Device), frame)
 	}
 }
 
 // wants records that the peer has m, and reports whether m is acceptable and newer than the stored notice.
 // Version 0 asks for all notices to be resent.
-func (s *Service) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.Notice) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm := s.roomOf(v.Meta.ID)
+func (e *noticeExchange) wants(v *roomview.View, from ordering.DeviceKey, m *ordering.Notice) bool {
+	e.table.mu.Lock()
+	defer e.table.mu.Unlock()
+	rm := e.table.roomOf(v.Meta.ID)
 	switch {
 	case m.Version == 0:
 		delete(rm.noticePeers, from)
@@ -165,14 +165,14 @@ func noticeKey(room ordering.RoomID, d ordering.DeviceKey) string {
 	return host.SettingNotice + room.String() + "/" + hex.EncodeToString(d[:])
 }
 
-func (s *Service) loadNotices(ctx context.Context) error {
-	kept, err := s.host.Store.Settings(ctx, host.SettingNotice)
+func (e *noticeExchange) loadNotices(ctx context.Context) error {
+	kept, err := e.host.Store.Settings(ctx, host.SettingNotice)
 	for _, b := range kept {
 		frame, _ := wire.Decode(b) // skip an unreadable notice; peers resend it
 		if f, ok := frame.(*wire.Room); ok {
 			if m, ok := f.Msg.(*ordering.Notice); ok {
 				if n, _ := read(f.Room, m); n != nil {
-					s.roomOf(f.Room).notices[m.Device] = n
+					e.table.roomOf(f.Room).notices[m.Device] = n
 				}
 			}
 		}
@@ -180,35 +180,19 @@ func (s *Service) loadNotices(ctx context.Context) error {
 	return err
 }
 
-// saveNotices persists the changed notices of other members, so that their addresses still work if this node
-// restarts while they are offline. It also persists the changed web addresses of mailboxes.
-func (s *Service) saveNotices(ctx context.Context) {
-	s.mu.Lock()
-	if len(s.unsaved) == 0 {
-		s.mu.Unlock()
-		return
-	}
-	put := s.unsaved
-	s.unsaved = make(map[string][]byte)
-	s.mu.Unlock()
-	if err := s.host.Store.Commit(context.WithoutCancel(ctx), &storage.Write{Put: put}); err != nil {
-		s.host.Log.Warn("could not keep the addresses of other members", "err", err)
-	}
-}
-
-// dropNotices deletes the notices of the matching devices. The caller must hold s.mu.
-func (s *Service) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
+// dropNotices deletes the notices of the matching devices. The caller must hold e.table.mu.
+func (e *noticeExchange) dropNotices(rm *room, match func(ordering.DeviceKey) bool) {
 	for d := range rm.notices {
 		if match(d) {
 			delete(rm.notices, d)
-			s.unsaved[noticeKey(rm.id, d)] = nil
+			e.unsaved.put(noticeKey(rm.id, d), nil)
 		}
 	}
 }
 
 // sign signs a new notice for this device if the content has changed. A device that never had an address or
-// answer has no notice. The caller must hold s.mu.
-func (s *Service) sign(rm *room, now time.Time) {
+// answer has no notice. The caller must hold e.table.mu.
+func (e *noticeExchange) sign(rm *room, now time.Time) {
 	says := ordering.Serving{Askers: rm.askers(), HasPresent: true, Present: rm.reported, Claims: rm.openClaims()}
 	for _, a := range rm.claimAnswers {
 		says.ClaimAnswers = append(says.ClaimAnswers, a.ClaimAnswer)
@@ -216,39 +200,34 @@ func (s *Service) sign(rm *room, now time.Time) {
 	for _, a := range rm.answers {
 		says.Answers = append(says.Answers, a.Answer)
 	}
-	for _, a := range s.addresses {
-		if a.Room == rm.id && !a.Projector {
-			says.Page = ordering.Page{Key: s.keyName, Port: uint16(s.endpoint.port.Load()), TLS: s.endpoint.scheme == "https", URL: s.endpoint.named()} //nolint:gosec // a port
-			says.Addresses = append(says.Addresses, ordering.Address{Hash: hashIn(rm.id, a.Secret), ExpiresMS: uint64(max(0, a.Expires.UnixMilli()))})
-		}
-	}
-	old, data, version := rm.notices[s.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
+	says.Page, says.Addresses = e.announced(rm.id)
+	old, data, version := rm.notices[e.host.Device], says.Encode(), uint64(max(1, now.UnixMilli()))
 	if old == nil && len(says.Addresses)+len(says.Answers)+len(says.ClaimAnswers) == 0 || old != nil && bytes.Equal(old.Data, data) {
 		return
 	}
 	if old != nil {
 		version = max(version, old.Version+1)
 	}
-	rm.notices[s.host.Device] = &notice{ordering.SignNotice(s.host.Key, rm.id, version, data), says}
+	rm.notices[e.host.Device] = &notice{ordering.SignNotice(e.host.Key, rm.id, version, data), says}
 }
 
 // sendNotices sends each connected member the notices it lacks. If rate limited, it returns when to retry, and
-// otherwise zero. The caller must hold s.mu.
-func (s *Service) sendNotices(rm *room, v *roomview.View, now time.Time) time.Time {
+// otherwise zero. The caller must hold e.table.mu.
+func (e *noticeExchange) sendNotices(rm *room, v *roomview.View, now time.Time) time.Time {
 	for d, then := range rm.missed {
 		if then != membershipStampOf(v) {
 			delete(rm.missed, d)
-			s.host.Net.Send(d, rm.id, &ordering.Notice{})
+			e.host.Net.Send(d, rm.id, &ordering.Notice{})
 		}
 	}
 	if now.Before(rm.quiet) {
 		return rm.quiet
 	}
-	s.sign(rm, now)
+	e.sign(rm, now)
 	if len(rm.notices) == 0 {
 		return time.Time{}
 	}
-	peers, sent := s.host.Connections.Sharing(rm.id), 0
+	peers, sent := e.host.Connections.Sharing(rm.id), 0
 	maps.DeleteFunc(rm.noticePeers, func(d ordering.DeviceKey, l *noticePeer) bool { return peers[d].Session != l.session || !v.Member[d] })
 	for d, peer := range peers {
 		if !v.Member[d] {
@@ -259,9 +238,9 @@ func (s *Service) sendNotices(rm *room, v *roomview.View, now time.Time) time.Ti
 		}
 		has := rm.noticePeers[d].has
 		for of, n := range rm.notices {
-			if has[of] < n.Version && (of == s.host.Device || of == d || !slices.Contains(peer.Vital.Hears, of)) {
+			if has[of] < n.Version && (of == e.host.Device || of == d || !slices.Contains(peer.Vital.Hears, of)) {
 				has[of], sent = n.Version, sent+len(n.Data)
-				s.host.Net.Send(d, rm.id, n.Notice)
+				e.host.Net.Send(d, rm.id, n.Notice)
 			}
 		}
 	}
@@ -269,84 +248,4 @@ func (s *Service) sendNotices(rm *room, v *roomview.View, now time.Time) time.Ti
 		rm.quiet = now.Add(noticeInterval + time.Duration(sent)*noticeDelayPerByte)
 	}
 	return time.Time{}
-}
-
-// server is another member that currently serves the room's web page.
-type server struct {
-	device ordering.DeviceKey
-	page   ordering.Page
-}
-
-// servers returns the other online members that serve the room's page, and the next time that another
-// member's address expires.
-func (rm *room) servers(v *roomview.View, now time.Time) (list []server, next time.Time) {
-	for d, n := range rm.notices {
-		if d == v.Origin.Device || !n.serves(v, now) {
-			continue
-		}
-		for _, a := range n.Addresses {
-			if isOpen(a, now) {
-				next = earlier(next, endOf(a))
-			}
-		}
-		if v.IsOnline(d) {
-			list = append(list, server{d, n.Page})
-		}
-	}
-	slices.SortFunc(list, func(a, b server) int { return a.device.Compare(b.device) })
-	return list, next
-}
-
-// Servers returns the other online members that serve a room's web page. If the room has a mailbox with a web
-// address, the list begins with the routes through it, to this node and to the others, and ends with the routes
-// to members that are offline.
-func (s *Service) Servers(ctx context.Context, ref string) (list []chat.PageServer) {
-	r, err := s.rooms.Find(ctx, ref)
-	if err != nil {
-		return nil
-	}
-	var servers, absent []server
-	s.mu.Lock()
-	v := r.View()
-	if rm := s.served[r.ID]; rm != nil {
-		servers, _ = rm.servers(v, time.Now())
-		absent = rm.absentServers(v, time.Now())
-	}
-	origins, _ := s.originsOf(r.ID)
-	s.mu.Unlock()
-	for _, origin := range origins {
-		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(s.keyName), Host: v.TitleOf(s.host.Device), Mailbox: true})
-		for _, x := range servers {
-			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
-		}
-	}
-	for _, x := range servers {
-		origin := strings.TrimRight(x.page.URL, "/")
-		if origin == "" {
-			ip := s.host.Net.NearIP(x.device)
-			if !ip.IsValid() {
-				continue
-			}
-			origin = schemeOf(x.page.TLS) + "://" + netip.AddrPortFrom(ip, x.page.Port).String()
-		}
-		list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device)})
-	}
-	for _, origin := range origins {
-		for _, x := range absent {
-			list = append(list, chat.PageServer{Origin: origin, Key: encodeKeyName(x.page.Key), Host: v.TitleOf(x.device), Mailbox: true})
-		}
-	}
-	return list
-}
-
-// absentServers returns the members that have a valid address but are offline. A page can reach them through a
-// mailbox later, even if they are never online together with this node.
-func (rm *room) absentServers(v *roomview.View, now time.Time) (list []server) {
-	for d, n := range rm.notices {
-		if d != v.Origin.Device && n.serves(v, now) && !v.IsOnline(d) {
-			list = append(list, server{d, n.Page})
-		}
-	}
-	slices.SortFunc(list, func(a, b server) int { return a.device.Compare(b.device) })
-	return list
 }

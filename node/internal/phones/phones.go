@@ -15,7 +15,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"errors"
-	"sync"
 	"time"
 
 	"tertulia/chat"
@@ -33,36 +32,29 @@ type Config struct {
 	TLS    bool   // the scheme is https
 }
 
-// Service manages the addresses and sessions of the node's web page.
+// Service manages the addresses and sessions of the node's web page. It consists of parts that each own one kind of
+// state, and itself has only the operations that span several parts.
 type Service struct {
 	Key      *ecdh.PrivateKey // derived from the device key, so it survives restarts
 	Listener *Listener
 	Tunnels  chan chat.PageTunnel // passes tunnels to the web server
-	// LinkOf returns the id of the mailbox link that added a room to this mailbox. Set it before Run.
-	LinkOf func(ordering.RoomID) string
 
-	host     *host.Host
-	people   *people.People
-	rooms    *registry.Registry
-	setName  func(context.Context, string) error
-	endpoint endpoint
-	keyName  [10]byte      // truncated hash of the public key; precedes the secret in URLs
-	wake     wake.Signal   // signals Run
-	joining  chan struct{} // semaphore for concurrent writes of "joined" lines
+	*addressBook
+	*visits
+	*joinRequests
+	*browserClaims
+	*decisions
+	*noticeExchange
+	*tunnelGate
+	*installerOffer
+	tunnels *tunnelKeeper
 
-	// changing serializes adding and removing addresses, including the commit. Lock it before mu.
-	changing sync.Mutex
-
-	mu        sync.Mutex                 // guards the fields below and everything they point to
-	addresses []*address                 // oldest first
-	visits    map[string]map[*visit]bool // by address secret
-	served    map[ordering.RoomID]*room
-	unsaved   map[string][]byte // notices and web addresses waiting to be persisted, by setting key
-	folder    string            // folder with the offered installers
-
-	tunnels  map[route]*tunnel             // at a member
-	origins  map[ordering.DeviceKey]string // at a member: the web addresses of mailboxes
-	admitted map[route]admitted            // at a mailbox
+	host    *host.Host
+	people  *people.People
+	rooms   *registry.Registry
+	table   *roomTable
+	unsaved *pendingSettings
+	wake    wake.Signal // signals Run
 }
 
 // Load restores the Service from disk. setName is a callback that sets the name of the node's own person.
@@ -73,19 +65,30 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 	if err != nil {
 		return nil, err
 	}
+	table, at := &roomTable{served: make(map[ordering.RoomID]*room)}, &endpoint{}
 	s := &Service{
-		Key: key, Listener: newListener(), host: h, people: p, rooms: rooms, setName: setName,
-		wake: wake.New(), joining: make(chan struct{}, maxJoining),
-		visits: make(map[string]map[*visit]bool), unsaved: make(map[string][]byte), served: make(map[ordering.RoomID]*room),
-		Tunnels: make(chan chat.PageTunnel), tunnels: make(map[route]*tunnel),
-		origins: make(map[ordering.DeviceKey]string), admitted: make(map[route]admitted),
+		Key: key, Listener: newListener(), Tunnels: make(chan chat.PageTunnel),
+		host: h, people: p, rooms: rooms, table: table, unsaved: &pendingSettings{}, wake: wake.New(),
 	}
 	sum := sha256.Sum256(key.PublicKey().Bytes())
-	copy(s.keyName[:], sum[:])
-	folder, err := h.Store.Get(ctx, host.SettingInstallers)
-	s.folder = string(folder)
-	err = errors.Join(err, s.endpoint.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx), s.loadOrigins(ctx))
-	s.endpoint.always = s.Forwards() // a mailbox serves the page without an address of its own
+	s.addressBook = &addressBook{host: h, rooms: rooms, table: table, wake: s.wake, listener: s.Listener, endpoint: at, keyName: [10]byte(sum[:])}
+	s.joinRequests = &joinRequests{host: h, people: p, table: table, wake: s.wake, reconcile: s.reconcile}
+	s.visits = &visits{
+		host: h, people: p, rooms: rooms, table: table, book: s.addressBook, requests: s.joinRequests, setName: setName,
+		joining: make(chan struct{}, maxJoining), bySecret: make(map[string]map[*visit]bool),
+	}
+	s.onForget = s.endVisits
+	s.decisions = &decisions{host: h, people: p, rooms: rooms, reconcile: s.reconcile}
+	s.browserClaims = &browserClaims{host: h, rooms: rooms, table: table, decisions: s.decisions, wake: s.wake, reconcile: s.reconcile}
+	s.noticeExchange = &noticeExchange{host: h, rooms: rooms, table: table, unsaved: s.unsaved, wake: s.wake, announced: s.addressBook.announced}
+	s.tunnelGate = &tunnelGate{host: h, rooms: rooms, key: key, endpoint: at, toServer: s.Tunnels, admitted: make(map[route]admitted)}
+	s.installerOffer = &installerOffer{host: h}
+	s.tunnels = &tunnelKeeper{
+		host: h, rooms: rooms, key: key, toServer: s.Tunnels, unsaved: s.unsaved,
+		tunnels: make(map[route]*tunnel), origins: make(map[ordering.DeviceKey]string),
+	}
+	err = errors.Join(s.installerOffer.load(ctx), at.load(ctx, h.Store, cfg), s.loadAddresses(ctx), s.loadNotices(ctx), s.tunnels.loadOrigins(ctx))
+	at.always = s.Forwards() // a mailbox serves the page without an address of its own
 	if h.Mailbox && cfg != (Config{}) && !s.Forwards() {
 		h.Log.Warn("the mailbox does not serve the page for phones: it needs --domain, or a port in --web and a name or address that phones can reach")
 	}
@@ -94,7 +97,7 @@ func Load(ctx context.Context, h *host.Host, p *people.People, rooms *registry.R
 
 // Run reacts to room changes and expiry times until ctx is done.
 func (s *Service) Run(ctx context.Context) error {
-	defer s.saveNotices(ctx)
+	defer s.unsaved.save(ctx, s.host)
 	defer s.Listener.stop()
 	changes := s.host.Changes(ctx)
 	erased := make(map[ordering.RoomID]bool)
@@ -108,13 +111,13 @@ func (s *Service) Run(ctx context.Context) error {
 		case <-s.wake:
 		case <-timer.C:
 		}
-		s.changing.Lock()
+		s.addressBook.changing.Lock()
 		next := s.refreshAddresses(ctx)
-		s.changing.Unlock()
+		s.addressBook.changing.Unlock()
 		s.sendKeys(ctx)
 		s.eraseKeys(ctx, erased)
 		next = earlier(next, s.reconcile())
-		s.saveNotices(ctx)
+		s.unsaved.save(ctx, s.host)
 		if next.IsZero() {
 			timer.Stop()
 		} else {

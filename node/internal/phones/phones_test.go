@@ -55,7 +55,7 @@ func TestOnlyTheInterfacesThatAddressesNeedAreBound(t *testing.T) {
 		{"localhost:8080", []*address{local, remote}, []string{"127.0.0.1:8080"}},
 		{"192.0.2.7:8080", []*address{local, remote}, []string{"192.0.2.7:8080", "127.0.0.1:8080"}},
 	} {
-		if got := loadService(t, g, Config{Listen: c.listen}).endpoint.toBind(c.addresses); !slices.Equal(got, c.want) {
+		if got := loadService(t, g, Config{Listen: c.listen}).addressBook.endpoint.toBind(c.addresses); !slices.Equal(got, c.want) {
 			t.Errorf("case %d binds %q, want %q", i, got, c.want)
 		}
 	}

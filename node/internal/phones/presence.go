@@ -51,9 +51,9 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 	if len(v.Phones.List) == 0 {
 		return
 	}
-	s.mu.Lock()
-	present, reporting := s.presenceIn(v), s.reportingIn(v)
-	s.mu.Unlock()
+	s.table.mu.Lock()
+	present, reporting := s.table.presenceIn(v, s.host.Device), s.table.reportingIn(v)
+	s.table.mu.Unlock()
 	unreported := func(d ordering.DeviceKey) bool { return d != s.host.Device && !reporting[d] && v.IsOnline(d) }
 	type listing struct {
 		*chat.Person
@@ -84,15 +84,16 @@ func (s *Service) MarkPresence(v *roomview.View, members []chat.Member) {
 	}
 }
 
-// presenceIn returns who is present at this node and at the other members that are online. The caller must hold s.mu.
-func (s *Service) presenceIn(v *roomview.View) presenceMap {
-	rm := s.served[v.Meta.ID]
+// presenceIn returns who is present at this node, whose device is own, and at the other members that are online.
+// The caller must hold t.mu.
+func (t *roomTable) presenceIn(v *roomview.View, own ordering.DeviceKey) presenceMap {
+	rm := t.served[v.Meta.ID]
 	if rm == nil {
 		return nil
 	}
 	present := make(presenceMap, len(rm.here))
 	for p := range rm.here {
-		present[prefixOf(p)] = []ordering.DeviceKey{s.host.Device}
+		present[prefixOf(p)] = []ordering.DeviceKey{own}
 	}
 	servers, _ := rm.servers(v, time.Now())
 	for _, x := range servers {
@@ -103,10 +104,10 @@ func (s *Service) presenceIn(v *roomview.View) presenceMap {
 	return present
 }
 
-// reportingIn returns the members whose notices report presence at all. The caller must hold s.mu.
-func (s *Service) reportingIn(v *roomview.View) map[ordering.DeviceKey]bool {
+// reportingIn returns the members whose notices report presence at all. The caller must hold t.mu.
+func (t *roomTable) reportingIn(v *roomview.View) map[ordering.DeviceKey]bool {
 	reporting := make(map[ordering.DeviceKey]bool)
-	if rm := s.served[v.Meta.ID]; rm != nil {
+	if rm := t.served[v.Meta.ID]; rm != nil {
 		for d, n := range rm.notices {
 			reporting[d] = n.HasPresent
 		}

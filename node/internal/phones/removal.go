@@ -1,52 +1,63 @@
 package phones
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/google/uuid"
 
 	"tertulia/chat"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
+	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
-	"tertulia/storage"
 )
+
+// decisions writes the lines that remove a phone user or merge two people.
+type decisions struct {
+	host      *host.Host
+	people    *people.People
+	rooms     *registry.Registry
+	reconcile func() time.Time // ends the affected sessions before the call returns
+}
 
 // Remove removes the phone user identified by who, and reports whether who refers to a phone user. members
 // are the room members that also match who, for detecting ambiguity.
-func (s *Service) Remove(ctx context.Context, r *replica.Room, who string, members []chat.Member) (meant bool, err error) {
+func (ds *decisions) Remove(ctx context.Context, r *replica.Room, who string, members []chat.Member) (meant bool, err error) {
 	v := r.View()
 	p, err := phoneCalled(v, who, members)
 	if p == nil {
 		return err != nil, err
 	}
-	if !p.At(s.host.Device) {
+	if !p.At(ds.host.Device) {
 		if err := v.RequireAdmin("remove others"); err != nil {
 			return true, err
 		}
 	}
-	return true, s.decide(ctx, r, func(by string) []byte {
+	return true, ds.decide(ctx, r, func(by string) []byte {
 		return ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}.Encode()
 	})
 }
 
 // decide writes a decision about phone users, signed by the caller. body receives the caller's name.
-func (s *Service) decide(ctx context.Context, r *replica.Room, body func(by string) []byte) error {
-	by, err := s.people.Person(ctx, "")
+func (ds *decisions) decide(ctx context.Context, r *replica.Room, body func(by string) []byte) error {
+	by, err := ds.people.Person(ctx, "")
 	if err != nil {
 		return err
 	}
-	key, err := s.people.ClientKey(ctx, by)
+	key, err := ds.people.ClientKey(ctx, by)
 	if err != nil {
 		return err
 	}
 	entry := replica.PlainEntry(ordering.LineDecision, body(by), nil)
-	entry.Client = ordering.SignClient(key, r.ID, 0, s.host.Device, uuid.NewString(), entry.Body)
-	defer s.reconcile()
+	entry.Client = ordering.SignClient(key, r.ID, 0, ds.host.Device, uuid.NewString(), entry.Body)
+	defer ds.reconcile()
 	return writeAndPublish(ctx, r, entry)
 }
 
@@ -92,42 +103,46 @@ func phoneCalled(v *roomview.View, who string, members []chat.Member) (*roomview
 	return nil, nil //nolint:nilnil // nobody on a phone is meant
 }
 
-// endRemoved ends the sessions of people who were removed or merged. The caller must hold s.mu.
-func (s *Service) endRemoved(v *roomview.View) {
-	for _, visits := range s.visits {
-		for x := range visits {
-			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
-				why := roomview.ErrDismissed
-				if _, merged := v.MergedPeople.Into(x.person); merged {
-					why = errMerged
-				}
-				x.end(why)
-			}
-		}
+// administered returns a room that the caller administers, and the phone user in it with the id or name who.
+func (ds *decisions) administered(ctx context.Context, room, who string) (*replica.Room, *roomview.Phone, error) {
+	if !host.IsOwner(ctx) {
+		return nil, nil, errGuest
 	}
+	r, err := ds.rooms.FindOpen(ctx, room)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := r.View().RequireAdmin("decide who is the same person"); err != nil {
+		return nil, nil, err
+	}
+	p, err := phoneCalled(r.View(), who, nil)
+	if p == nil {
+		return nil, nil, cmp.Or[error](err, chat.Errorf(chat.CodeNotFound, "Nobody on a phone is called %q here.", who))
+	}
+	return r, p, nil
 }
 
-// eraseKeys erases the stored keys of phone users in the rooms of which this node is no longer a member. erased records the rooms that
-// have none.
-func (s *Service) eraseKeys(ctx context.Context, erased map[ordering.RoomID]bool) {
-	for _, r := range s.rooms.All() {
-		if v := r.View(); v == nil || v.Self || v.Meta.State != string(chat.Joined) {
-			delete(erased, r.ID)
-			continue
-		}
-		for !erased[r.ID] {
-			keys, err := s.host.Store.Settings(ctx, host.SettingPhoneKey+r.ID.String()+"/")
-			for name := range keys {
-				keys[name] = nil
-			}
-			if len(keys) > 0 {
-				err = s.host.Store.Commit(ctx, &storage.Write{Put: keys})
-			}
-			if err != nil {
-				s.host.Log.Debug("could not erase the keys of phone users", "err", err)
-				return
-			}
-			erased[r.ID] = len(keys) == 0
-		}
+// Merge implements chat.Claims.MergePeople. check can forbid the merge of the two people.
+func (ds *decisions) Merge(ctx context.Context, room, person, into string, check func(r *replica.Room, person, into ordering.PersonKey) error) error {
+	r, p, err := ds.administered(ctx, room, person)
+	if err != nil {
+		return err
 	}
+	v := r.View()
+	key, name, err := v.PersonCalled(into)
+	switch {
+	case err != nil:
+		return err
+	case key == p.Person:
+		return chat.Errorf(chat.CodeInvalid, "Name two different entries.")
+	case len(v.MergedPeople) >= roomview.MaxMerges:
+		return chat.Errorf(chat.CodeInvalid, "This room has as many merged entries as it can have.")
+	}
+	if err := check(r, p.Person, key); err != nil {
+		return err
+	}
+	return ds.decide(ctx, r, func(by string) []byte {
+		retired := ordering.Dismissal{By: by, Person: p.Person, Name: nameInLine(v, p.Person, p.Name)}
+		return ordering.Merge{Dismissal: retired, Into: key, IntoName: nameInLine(v, key, name)}.Encode()
+	})
 }

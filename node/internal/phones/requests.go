@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/wake"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
@@ -63,28 +65,37 @@ func mustAsk(v *roomview.View, person ordering.PersonKey) bool {
 	return slices.Contains(v.Rules, chat.RuleAsk) && v.Phones.Find(person) == nil
 }
 
+// joinRequests makes new phone users wait for admission, and records the answers of a local administrator.
+type joinRequests struct {
+	host      *host.Host
+	people    *people.People
+	table     *roomTable
+	wake      wake.Signal
+	reconcile func() time.Time // applies an answer before the call returns
+}
+
 // await blocks until person is admitted or the context is done. It reports status changes to the callback
 // waiting, which may be nil.
-func (s *Service) await(ended context.Context, r *replica.Room, person ordering.PersonKey, name string, waiting func(chat.Waiting)) error {
+func (rs *joinRequests) await(ended context.Context, r *replica.Room, person ordering.PersonKey, name string, waiting func(chat.Waiting)) error {
 	if !mustAsk(r.View(), person) {
 		return nil
 	}
-	rm, q, err := s.ask(r.ID, person, name)
+	rm, q, err := rs.ask(r.ID, person, name)
 	if err != nil {
 		return err
 	}
 	defer func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
+		rs.table.mu.Lock()
+		defer rs.table.mu.Unlock()
 		if q.pages, q.left = q.pages-1, time.Now(); q.pages == 0 && errors.Is(context.Cause(ended), errExpired) && rm.requests[person] == q {
 			delete(rm.requests, person)
 		}
-		s.Wake()
+		rs.wake.Wake()
 	}()
 	for {
-		s.mu.Lock()
+		rs.table.mu.Lock()
 		in, state, changed := q.in, q.waiting, q.changed
-		s.mu.Unlock()
+		rs.table.mu.Unlock()
 		if in {
 			return nil
 		}
@@ -100,10 +111,10 @@ func (s *Service) await(ended context.Context, r *replica.Room, person ordering.
 }
 
 // ask creates or updates a person's join request and counts one more waiting page.
-func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string) (*room, *request, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm := s.roomOf(id)
+func (rs *joinRequests) ask(id ordering.RoomID, person ordering.PersonKey, name string) (*room, *request, error) {
+	rs.table.mu.Lock()
+	defer rs.table.mu.Unlock()
+	rm := rs.table.roomOf(id)
 	if rm.requests[person] == nil {
 		if len(rm.requests) >= ordering.MaxAskers {
 			maps.DeleteFunc(rm.requests, func(_ ordering.PersonKey, q *request) bool { return q.pages == 0 })
@@ -115,7 +126,7 @@ func (s *Service) ask(id ordering.RoomID, person ordering.PersonKey, name string
 	}
 	q := rm.requests[person]
 	q.name, q.outline, q.pages = name, naming.Outline(name), q.pages+1
-	s.Wake()
+	rs.wake.Wake()
 	return rm, q, nil
 }
 
@@ -198,14 +209,14 @@ func (rm *room) decide(v *roomview.View, verdicts map[ordering.PersonKey]verdict
 
 // newcomersOf returns the phone users' join requests to show to a local administrator, and queues an event
 // for each new one. Requests listed before keep their order.
-func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (list []newcomer) {
+func (rs *joinRequests) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.PersonKey]verdict, now time.Time) (list []newcomer) {
 	if !v.Room.Admin || !slices.Contains(v.Rules, chat.RuleAsk) {
 		return nil
 	}
 	listed := make(map[ordering.PersonKey]bool)
 	for _, m := range v.Members {
 		var askers []ordering.Asker
-		if n := rm.notices[m.Device]; m.Device == s.host.Device {
+		if n := rm.notices[m.Device]; m.Device == rs.host.Device {
 			askers = rm.askers()
 		} else if n != nil && n.serves(v, now) && v.IsOnline(m.Device) {
 			askers = n.Askers
@@ -216,7 +227,7 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 				continue
 			}
 			who := people.PersonOf(a.Person, a.Name)
-			c := chat.Newcomer{Name: who.Name, NodeID: who.ID, PeerID: who.ID, InvitedBy: v.TitleOf(m.Device), Namesake: s.people.Namesake(who.Name), Phone: true}
+			c := chat.Newcomer{Name: who.Name, NodeID: who.ID, PeerID: who.ID, InvitedBy: v.TitleOf(m.Device), Namesake: rs.people.Namesake(who.Name), Phone: true}
 			if answered {
 				c.RefusedBy = v.TitleOf(said.by)
 			}
@@ -238,11 +249,11 @@ func (s *Service) newcomersOf(rm *room, v *roomview.View, verdicts map[ordering.
 
 // Answer accepts or refuses a phone user's join request. It reports whether who, an id or a name, matches
 // such a request. A name shared with another newcomer is an error.
-func (s *Service) Answer(r *replica.Room, who string, accept bool) (meant bool, err error) {
-	defer s.reconcile()
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	v, rm := r.View(), s.served[r.ID]
+func (rs *joinRequests) Answer(r *replica.Room, who string, accept bool) (meant bool, err error) {
+	defer rs.reconcile()
+	rs.table.mu.Lock()
+	defer rs.table.mu.Unlock()
+	v, rm := r.View(), rs.table.served[r.ID]
 	if rm == nil || !v.Room.Admin {
 		return false, nil
 	}
@@ -265,6 +276,6 @@ func (s *Service) Answer(r *replica.Room, who string, accept bool) (meant bool, 
 	}
 	rm.answers = slices.DeleteFunc(rm.answers, func(a answer) bool { return a.Person == found[0].person })
 	rm.answers = append(rm.answers[max(0, len(rm.answers)+1-ordering.MaxAnswers):], answer{ordering.Answer{Person: found[0].person, Accepted: accept}, time.Now()})
-	s.Wake()
+	rs.wake.Wake()
 	return true, nil
 }

@@ -3,6 +3,7 @@ package phones
 import (
 	"context"
 	"slices"
+	"sync"
 	"time"
 
 	"tertulia/chat"
@@ -37,46 +38,53 @@ type room struct {
 	listedClaims []chat.Claim              // as last reported to an administrator
 }
 
-// roomOf returns a room's state, creating it if needed. The caller must hold s.mu.
-func (s *Service) roomOf(id ordering.RoomID) *room {
-	if s.served[id] == nil {
-		s.served[id] = &room{
+// roomTable holds the state of all rooms. Its lock also guards the addresses and the visits, because an arriving
+// person is checked against all three at once.
+type roomTable struct {
+	mu     sync.Mutex
+	served map[ordering.RoomID]*room
+}
+
+// roomOf returns a room's state, creating it if needed. The caller must hold t.mu.
+func (t *roomTable) roomOf(id ordering.RoomID) *room {
+	if t.served[id] == nil {
+		t.served[id] = &room{
 			id: id, here: make(map[ordering.PersonKey]int), requests: make(map[ordering.PersonKey]*request), claims: make(map[ordering.Claim]*claim),
 			notices: make(map[ordering.DeviceKey]*notice), noticePeers: make(map[ordering.DeviceKey]*noticePeer), missed: make(map[ordering.DeviceKey]membershipStamp),
 		}
 	}
-	return s.served[id]
+	return t.served[id]
 }
 
-// reconcile reconciles sessions, requests and notices with the current addresses and rooms. It returns when it
-// must run next, or zero.
+// reconcile brings sessions, tunnels, requests, claims and notices in line with the current addresses and rooms. It
+// returns the time at which it must run again, or zero.
 func (s *Service) reconcile() (next time.Time) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	s.table.mu.Lock()
+	defer s.table.mu.Unlock()
 	now := time.Now()
 	s.endVisits(now)
-	s.reconcileTunnels()
+	s.tunnels.reconcileTunnels(s.addresses)
 	s.closeUnauthorized()
 	for _, a := range s.addresses {
 		if !a.Mine {
-			s.roomOf(a.Room)
+			s.table.roomOf(a.Room)
 		}
 	}
-	for id, rm := range s.served {
+	for id, rm := range s.table.served {
 		switch r := s.rooms.Room(id); {
 		case r != nil && r.View().Inside():
 			next = earlier(next, s.reconcileRoom(rm, r.View(), now))
 		case r == nil || r.View().Room.State != chat.Joining:
 			s.dropNotices(rm, func(ordering.DeviceKey) bool { return true })
 			if len(rm.here) == 0 {
-				delete(s.served, id)
+				delete(s.table.served, id)
 			}
 		}
 	}
 	return next
 }
 
-// reconcileRoom does the work of [Service.reconcile] for one joined room. The caller must hold s.mu.
+// reconcileRoom does the work of [Service.reconcile] for one joined room. The caller must hold s.table.mu.
 func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.Time {
 	if rm.removed != v.Phones.Removed {
 		rm.removed = v.Phones.Removed
@@ -103,9 +111,9 @@ func (s *Service) reconcileRoom(rm *room, v *roomview.View, now time.Time) time.
 // Complete adds the phone data that the room's view lacks to c: the number of users present and, for
 // administrators, the join requests and claims.
 func (s *Service) Complete(ctx context.Context, id ordering.RoomID, c *chat.Room) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	rm := s.served[id]
+	s.table.mu.Lock()
+	defer s.table.mu.Unlock()
+	rm := s.table.served[id]
 	if rm == nil {
 		return
 	}

@@ -8,10 +8,13 @@ import (
 	"encoding/json"
 	"errors"
 	"net"
+	"sync"
 	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/backoff"
+	"tertulia/node/internal/host"
+	"tertulia/node/internal/registry"
 	"tertulia/ordering"
 	"tertulia/p2p/wire"
 )
@@ -78,25 +81,39 @@ type tunnel struct {
 	session uint64 // the connection to the mailbox; a new connection needs a new tunnel
 	stop    context.CancelFunc
 	tried   chan struct{} // closed after the first attempt
-	open    bool          // guarded by Service.mu
+	open    bool          // guarded by tunnelKeeper.mu
 }
 
-// reconcileTunnels starts and stops tunnels to match the addresses and the connected mailboxes. The caller must hold
-// s.mu.
-func (s *Service) reconcileTunnels() {
-	wanted := make(map[route]uint64) // the values are sessions
-	for _, a := range s.addresses {
-		r := s.rooms.Room(a.Room)
+// tunnelKeeper keeps a member's tunnels open, and remembers the web addresses of the mailboxes.
+type tunnelKeeper struct {
+	host     *host.Host
+	rooms    *registry.Registry
+	key      *ecdh.PrivateKey // the page key
+	toServer chan<- chat.PageTunnel
+	unsaved  *pendingSettings
+
+	mu      sync.Mutex // guards the fields below; lock it after roomTable.mu
+	tunnels map[route]*tunnel
+	origins map[ordering.DeviceKey]string // the web address of each mailbox
+}
+
+// reconcileTunnels starts and stops tunnels to match the addresses and the connected mailboxes.
+func (k *tunnelKeeper) reconcileTunnels(addresses []*address) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	wanted := make(map[route]uint64) // the values identify the connections to the mailboxes
+	for _, a := range addresses {
+		r := k.rooms.Room(a.Room)
 		if r == nil || a.Projector || len(r.View().Mailboxes) == 0 {
 			continue
 		}
-		for d, peer := range s.host.Connections.Sharing(a.Room) {
+		for d, peer := range k.host.Connections.Sharing(a.Room) {
 			if r.View().IsMailbox(d) {
 				wanted[route{d, a.Room}] = peer.Session
 			}
 		}
 	}
-	for to, t := range s.tunnels {
+	for to, t := range k.tunnels {
 		switch session, needed := wanted[to]; {
 		case !needed: // like a port, the tunnel stays open briefly, so that pages learn that their address has ended
 			time.AfterFunc(closeGrace, t.stop)
@@ -105,30 +122,30 @@ func (s *Service) reconcileTunnels() {
 		default:
 			continue
 		}
-		delete(s.tunnels, to)
-		s.host.Notify(chat.Changes{Node: true})
+		delete(k.tunnels, to)
+		k.host.Notify(chat.Changes{Node: true})
 	}
 	for to, session := range wanted {
-		if s.tunnels[to] != nil {
+		if k.tunnels[to] != nil {
 			continue
 		}
 		ctx, stop := context.WithCancel(context.Background())
 		t := &tunnel{session: session, stop: stop, tried: make(chan struct{})}
-		s.tunnels[to] = t
-		s.host.Go(func(running context.Context) {
+		k.tunnels[to] = t
+		k.host.Go(func(running context.Context) {
 			defer context.AfterFunc(running, stop)()
-			s.keepTunnel(ctx, to, t)
+			k.keepTunnel(ctx, to, t)
 		})
 	}
 }
 
 // keepTunnel opens a tunnel, and opens it again whenever it breaks, until ctx is done.
-func (s *Service) keepTunnel(ctx context.Context, to route, t *tunnel) {
+func (k *tunnelKeeper) keepTunnel(ctx context.Context, to route, t *tunnel) {
 	for first, pause := true, minTunnelRetry; ; first, pause = false, backoff.Double(pause, maxTunnelRetry) {
-		conn, origin, err := s.openTunnel(ctx, to.peer, to.room)
-		s.setOpen(t, err == nil)
+		conn, origin, err := k.openTunnel(ctx, to.peer, to.room)
+		k.setOpen(t, err == nil)
 		if err == nil || errors.Is(err, errNoPage) {
-			s.setOrigin(to.peer, origin)
+			k.setOrigin(to.peer, origin)
 		}
 		if first {
 			close(t.tried)
@@ -137,13 +154,13 @@ func (s *Service) keepTunnel(ctx context.Context, to route, t *tunnel) {
 		case errors.Is(err, errNoPage): // a mailbox gets a web address only by a restart, which changes the session
 			return
 		case err != nil:
-			s.host.Log.Debug("could not open a tunnel for phones", "err", err)
+			k.host.Log.Debug("could not open a tunnel for phones", "err", err)
 		default:
 			opened := time.Now()
-			if s.lend(ctx, chat.PageTunnel{Conn: conn, Origin: origin}); time.Since(opened) > pause {
+			if lend(ctx, k.toServer, chat.PageTunnel{Conn: conn, Origin: origin}); time.Since(opened) > pause {
 				pause = minTunnelRetry
 			}
-			s.setOpen(t, false)
+			k.setOpen(t, false)
 		}
 		select {
 		case <-ctx.Done():
@@ -153,18 +170,18 @@ func (s *Service) keepTunnel(ctx context.Context, to route, t *tunnel) {
 	}
 }
 
-func (s *Service) setOpen(t *tunnel, open bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (k *tunnelKeeper) setOpen(t *tunnel, open bool) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	if t.open != open {
 		t.open = open
-		s.host.Notify(chat.Changes{Node: true})
+		k.host.Notify(chat.Changes{Node: true})
 	}
 }
 
 // openTunnel asks a mailbox for its offer, and then opens the tunnel with a proof.
-func (s *Service) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, room ordering.RoomID) (conn net.Conn, origin string, err error) {
-	conn, reply, err := s.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room})
+func (k *tunnelKeeper) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, room ordering.RoomID) (conn net.Conn, origin string, err error) {
+	conn, reply, err := k.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room})
 	if conn != nil { // no mailbox accepts a tunnel without a proof
 		conn.Close()
 	}
@@ -177,12 +194,12 @@ func (s *Service) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, ro
 	case reply.Refused != refusedProof || json.Unmarshal(reply.Data, &offer) != nil || !isBase(offer.Origin):
 		return nil, "", errors.New("phones: the mailbox offers no tunnel: " + reply.Refused)
 	}
-	mac, err := proofMAC(s.Key, offer.Key, s.host.Device)
+	mac, err := proofMAC(k.key, offer.Key, k.host.Device)
 	if err != nil {
 		return nil, "", err
 	}
-	proof, _ := json.Marshal(tunnelProof{Key: s.Key.PublicKey().Bytes(), MAC: mac}) // bytes always encode
-	conn, reply, err = s.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room, Data: proof})
+	proof, _ := json.Marshal(tunnelProof{Key: k.key.PublicKey().Bytes(), MAC: mac}) // bytes always encode
+	conn, reply, err = k.host.Net.Tunnel(ctx, mailbox, wire.MailRequest{Call: tunnelCall, Room: room, Data: proof})
 	if err == nil && conn == nil {
 		err = errors.New("phones: the mailbox refused a tunnel: " + reply.Refused)
 	}
@@ -190,14 +207,14 @@ func (s *Service) openTunnel(ctx context.Context, mailbox ordering.DeviceKey, ro
 }
 
 // lend passes a tunnel to the web server, and returns when the server has closed it or ctx is done.
-func (s *Service) lend(ctx context.Context, t chat.PageTunnel) {
+func lend(ctx context.Context, toServer chan<- chat.PageTunnel, t chat.PageTunnel) {
 	ctx, closed := context.WithCancel(ctx)
 	defer closed()
 	defer t.Conn.Close()
 	lent := t
 	lent.Conn = notifyingConn{t.Conn, closed}
 	select {
-	case s.Tunnels <- lent:
+	case toServer <- lent:
 		<-ctx.Done()
 	case <-ctx.Done():
 	}
@@ -216,14 +233,13 @@ func (c notifyingConn) Close() error {
 }
 
 // awaitTunnels waits briefly until each tunnel was tried, so that a new address is returned with its Anywhere URL.
-func (s *Service) awaitTunnels(ctx context.Context) {
-	s.mu.Lock()
-	s.reconcileTunnels()
+func (k *tunnelKeeper) awaitTunnels(ctx context.Context) {
+	k.mu.Lock()
 	var attempts []chan struct{}
-	for _, t := range s.tunnels {
+	for _, t := range k.tunnels {
 		attempts = append(attempts, t.tried)
 	}
-	s.mu.Unlock()
+	k.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, tunnelWait)
 	defer cancel()
 	for _, tried := range attempts {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
-	"crypto/subtle"
 	"encoding/json"
 	"slices"
 	"sync"
@@ -17,6 +16,7 @@ import (
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
+	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
@@ -45,100 +45,98 @@ type visit struct {
 	left    bool // the session has ended and cannot go online again
 }
 
+// visits admits pages, counts who is present, and ends the sessions that are no longer allowed.
+type visits struct {
+	host     *host.Host
+	people   *people.People
+	rooms    *registry.Registry
+	table    *roomTable
+	book     *addressBook
+	requests *joinRequests
+	setName  func(context.Context, string) error
+	joining  chan struct{} // semaphore for concurrent writes of "joined" lines
+
+	bySecret map[string]map[*visit]bool // guarded by table.mu
+}
+
 // presence implements chat.Presence for a visit.
 type presence struct {
-	service *Service
-	visit   *visit
+	visits *visits
+	visit  *visit
 }
 
 // SetAway implements chat.Presence.
 func (p presence) SetAway(away bool) {
-	p.service.mu.Lock()
-	defer p.service.mu.Unlock()
-	p.service.setOnline(p.visit, !away)
-}
-
-// addressFor returns the valid address with this secret, or nil. For the secret of another member's address, it
-// returns this node's newest address for the same room. The caller must hold s.mu.
-func (s *Service) addressFor(secret string, now time.Time) *address {
-	for _, a := range s.addresses {
-		if subtle.ConstantTimeCompare([]byte(a.Secret), []byte(secret)) == 1 && !s.hasEnded(a, now) {
-			return a
-		}
-	}
-	for _, a := range slices.Backward(s.addresses) {
-		if r, rm := s.rooms.Room(a.Room), s.served[a.Room]; r != nil && rm != nil && !a.Projector && !s.hasEnded(a, now) && rm.opensElsewhere(r.View(), secret, now) {
-			return a
-		}
-	}
-	return nil
+	p.visits.table.mu.Lock()
+	defer p.visits.table.mu.Unlock()
+	p.visits.setOnline(p.visit, !away)
 }
 
 // Door describes what secret gives access to. local must be true if the request comes from this machine.
-func (s *Service) Door(secret string, local bool) (chat.Door, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	a := s.addressFor(secret, time.Now())
+func (vs *visits) Door(secret string, local bool) (chat.Door, error) {
+	vs.table.mu.Lock()
+	defer vs.table.mu.Unlock()
+	a := vs.book.addressFor(secret, time.Now())
 	if a == nil {
-		return chat.Door{}, s.whyClosed(secret, time.Now())
+		return chat.Door{}, vs.book.whyClosed(secret, time.Now())
 	}
 	if a.Local && !local {
 		return chat.Door{}, errExpired
 	}
-	return s.doorOf(a), nil
+	return vs.doorOf(a), nil
 }
 
-func (s *Service) doorOf(a *address) chat.Door {
-	if r := s.rooms.Room(a.Room); r != nil {
+func (vs *visits) doorOf(a *address) chat.Door {
+	if r := vs.rooms.Room(a.Room); r != nil {
 		v := r.View()
-		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(s.host.Device), Projector: a.Projector}
+		return chat.Door{Room: v.Meta.Name, RoomID: v.Room.ID, Host: v.TitleOf(vs.host.Device), Projector: a.Projector}
 	}
-	name := cmp.Or(s.people.Chosen(), s.people.Only())
-	return chat.Door{Host: cmp.Or(name, s.host.NodeID), Mine: a.Mine, Local: a.Local, Name: name}
+	name := cmp.Or(vs.people.Chosen(), vs.people.Only())
+	return chat.Door{Host: cmp.Or(name, vs.host.NodeID), Mine: a.Mine, Local: a.Local, Name: name}
 }
 
 // Visit starts a page's session. It returns once the person has joined the room. If an administrator must
 // approve first, Visit blocks and reports the status to the callback waiting.
-func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
-	if in, ok := s.project(ctx, pass.Secret); ok {
+func (vs *visits) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.Waiting)) (chat.Visit, error) {
+	if in, ok := vs.project(ctx, pass.Secret); ok {
 		return in, nil
 	}
 	key := ed25519.NewKeyFromSeed(pass.Seed[:])
 	ended, end := context.WithCancelCause(ctx)
 	x := &visit{secret: pass.Secret, person: people.PersonKey(key), end: end}
-	r, name, err := s.arrive(x, pass)
+	r, name, err := vs.arrive(x, pass)
 	if err != nil {
 		end(err)
 		return chat.Visit{}, err
 	}
-	leave := sync.OnceFunc(func() { s.leave(x) })
+	leave := sync.OnceFunc(func() { vs.leave(x) })
 	context.AfterFunc(ended, leave)
 	switch {
 	case r != nil:
-		if err = s.await(ended, r, x.person, name, waiting); err == nil {
-			err = s.announce(ended, r, key, name)
+		if err = vs.requests.await(ended, r, x.person, name, waiting); err == nil {
+			err = vs.announce(ended, r, key, name)
 		}
 	case name != "":
-		err = s.setName(ended, name)
+		err = vs.setName(ended, name)
 	}
 	if err == nil {
-		err = s.enter(ended, x, key)
+		err = vs.enter(ended, x, key)
 	}
 	if err != nil {
 		// Prefer the address's error, because the room's error is worded for the host.
-		if _, over := s.Door(pass.Secret, pass.Local); over != nil {
+		if _, over := vs.Door(pass.Secret, pass.Local); over != nil {
 			err = over
 		}
 		end(err)
 		leave()
 		return chat.Visit{}, context.Cause(ended)
 	}
-	in := chat.Visit{Door: s.doorOf(x.address), Person: s.browser(x.person), Ended: ended, Presence: presence{s, x}}
-	s.mu.Lock()
+	in := chat.Visit{Door: vs.doorOf(x.address), Person: ownBrowser(vs.people, x.person), Ended: ended, Presence: presence{vs, x}}
+	vs.table.mu.Lock()
 	if x.address.Secret == pass.Secret {
 		in.Expires = x.address.Expires
 	}
-	s.mu.Unlock()
+	vs.table.mu.Unlock()
 	if r != nil {
 		in.Person = r.View().PersonOf(x.person, name)
 		in.Guest = &chat.Guest{Key: key, Grant: chat.Grant{ID: x.address.ID, Kind: chat.GrantPhone, Username: name, Room: r.ID.String()}}
@@ -147,45 +145,45 @@ func (s *Service) Visit(ctx context.Context, pass chat.Pass, waiting func(chat.W
 }
 
 // project starts a projector session if secret belongs to a projector address, and reports whether it does.
-func (s *Service) project(ctx context.Context, secret string) (chat.Visit, bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	a := s.addressFor(secret, time.Now())
+func (vs *visits) project(ctx context.Context, secret string) (chat.Visit, bool) {
+	vs.table.mu.Lock()
+	defer vs.table.mu.Unlock()
+	a := vs.book.addressFor(secret, time.Now())
 	if a == nil || !a.Projector {
 		return chat.Visit{}, false
 	}
 	ended, end := context.WithCancelCause(ctx)
 	x := &visit{secret: secret, address: a, end: end}
-	s.trackVisit(x)
-	context.AfterFunc(ended, func() { s.leave(x) })
-	return chat.Visit{Door: s.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
+	vs.trackVisit(x)
+	context.AfterFunc(ended, func() { vs.leave(x) })
+	return chat.Visit{Door: vs.doorOf(a), Guest: &chat.Guest{Grant: chat.Grant{ID: a.ID, Kind: chat.GrantPhone, Room: a.Room.String()}}, Ended: ended}, true
 }
 
-// trackVisit registers a session, so that it ends when its address does. The caller must hold s.mu.
-func (s *Service) trackVisit(x *visit) {
-	if s.visits[x.secret] == nil {
-		s.visits[x.secret] = make(map[*visit]bool)
+// trackVisit registers a session, so that it ends when its address does. The caller must hold vs.table.mu.
+func (vs *visits) trackVisit(x *visit) {
+	if vs.bySecret[x.secret] == nil {
+		vs.bySecret[x.secret] = make(map[*visit]bool)
 	}
-	s.visits[x.secret][x] = true
+	vs.bySecret[x.secret][x] = true
 }
 
 // arrive validates pass and registers x with its address. It returns the room and the person's name in it.
 // For the owner's own address it returns a nil room and, if the owner has no name yet, the name to set.
-func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (vs *visits) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string, err error) {
+	vs.table.mu.Lock()
+	defer vs.table.mu.Unlock()
 	now := time.Now()
-	a := s.addressFor(x.secret, now)
+	a := vs.book.addressFor(x.secret, now)
 	if a == nil || a.Projector || a.Local && !pass.Local {
-		return nil, "", s.whyClosed(x.secret, now)
+		return nil, "", vs.book.whyClosed(x.secret, now)
 	}
-	switch r = s.rooms.Room(a.Room); {
+	switch r = vs.rooms.Room(a.Room); {
 	case r != nil:
-		name, err = s.nameIn(r.View(), x.person, pass.Name)
+		name, err = vs.nameIn(r.View(), x.person, pass.Name)
 	case !a.Mine: // the room was deleted just now
 		err = errExpired
-	case s.people.Chosen() == "":
-		name, err = naming.Clean("Your name", cmp.Or(pass.Name, s.people.Only()))
+	case vs.people.Chosen() == "":
+		name, err = naming.Clean("Your name", cmp.Or(pass.Name, vs.people.Only()))
 	}
 	if err != nil {
 		return nil, "", err
@@ -193,7 +191,7 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 	x.address, x.visitor = a, a.visitors[x.person]
 	a.tickets = slices.DeleteFunc(a.tickets, now.After)
 	places := chat.MaxPhonePeople
-	// Raise the limit: users of other members' addresses may fail over to this one.
+	// The limit is higher for a known person who fails over from another member's address.
 	if r != nil && a.Secret != pass.Secret && r.View().Phones.Find(x.person) != nil {
 		places = storage.MaxSettings
 	}
@@ -212,14 +210,14 @@ func (s *Service) arrive(x *visit, pass chat.Pass) (r *replica.Room, name string
 		a.tickets = a.tickets[1:]
 	}
 	x.visitor.visits++
-	s.trackVisit(x)
+	vs.trackVisit(x)
 	return r, name, nil
 }
 
 // nameIn checks that person may enter the room under the name wanted, and returns the name to use. The caller
-// must hold s.mu.
-func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted string) (string, error) {
-	_, own := s.people.KeyOf(person)
+// must hold vs.table.mu.
+func (vs *visits) nameIn(v *roomview.View, person ordering.PersonKey, wanted string) (string, error) {
+	_, own := vs.people.KeyOf(person)
 	switch known := v.Phones.Find(person); {
 	case !v.Inside():
 		return "", chat.Errorf(chat.CodeBusy, "%s is still being joined.", v.Meta.Name).WithHint("Wait until its history is here.")
@@ -229,7 +227,7 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 		return known.Name, nil
 	case own:
 		return "", chat.Errorf(chat.CodeInvalid, "%s writes on this node.", wanted)
-	case known == nil && !v.Phones.HasCapacity(s.host.Device):
+	case known == nil && !v.Phones.HasCapacity(vs.host.Device):
 		return "", errFull
 	}
 	name, err := naming.Clean("Your name", wanted)
@@ -237,8 +235,8 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 		return name, err
 	}
 	outline := naming.Outline(name)
-	// Simultaneous joins can pass this check; their names then get a tag.
-	if owner, taken := v.NameOwners[outline]; taken && owner != person || s.roomOf(v.Meta.ID).waitsAs(outline, person) {
+	// Two people who join at the same moment can both pass this check. Their names are then shown with a tag.
+	if owner, taken := v.NameOwners[outline]; taken && owner != person || vs.table.roomOf(v.Meta.ID).waitsAs(outline, person) {
 		if holder := v.Phones.Find(owner); taken && holder != nil {
 			name = holder.Name // as its holder spells it
 		}
@@ -248,21 +246,21 @@ func (s *Service) nameIn(v *roomview.View, person ordering.PersonKey, wanted str
 }
 
 // announce writes a phone user's "joined" or "renamed" line, unless the room is up to date.
-func (s *Service) announce(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
+func (vs *visits) announce(ctx context.Context, r *replica.Room, key ed25519.PrivateKey, name string) error {
 	person := people.PersonKey(key)
 	if known := r.View().Phones.Find(person); known != nil && known.Name == name {
 		return nil
 	}
 	select {
-	case s.joining <- struct{}{}:
-		defer func() { <-s.joining }()
+	case vs.joining <- struct{}{}:
+		defer func() { <-vs.joining }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 	// The first client id is the same on all members, so the line is shown only once. The second is needed if
 	// an older version without phone support already stored a line under the first.
-	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + s.host.Origin().Tag()} {
-		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(s.host.Device) {
+	for _, id := range []string{entrytext.ClientPhone, entrytext.ClientPhone + "/" + vs.host.Origin().Tag()} {
+		if v := r.View(); v.Phones.Find(person) == nil && v.Phones.HasCapacity(vs.host.Device) {
 			err := writeAndPublish(ctx, r, r.StampedEntry(key, ordering.LineJoined, id, ordering.Payload{Name: name}))
 			if err != nil && chat.CodeOf(err) != chat.CodeConflict { // on a conflict, another page of this person joined first
 				return err
@@ -287,43 +285,43 @@ func writeAndPublish(ctx context.Context, r *replica.Room, entry *replica.Pendin
 
 // enter persists the visitor and marks the session as online. It also stores a phone user's key, so that an administrator
 // can give the key to a new browser if the old one is lost.
-func (s *Service) enter(ended context.Context, x *visit, personKey ed25519.PrivateKey) error {
-	s.mu.Lock()
+func (vs *visits) enter(ended context.Context, x *visit, personKey ed25519.PrivateKey) error {
+	vs.table.mu.Lock()
 	kept := x.visitor.kept && (x.visitor.KeyStored || x.address.Mine)
 	text, err := json.Marshal(visitor{Came: x.visitor.Came, KeyStored: !x.address.Mine})
-	s.mu.Unlock()
+	vs.table.mu.Unlock()
 	if key := x.address.visitorKey(x.person); !kept && err == nil {
 		put := map[string][]byte{key: text}
 		if !x.address.Mine {
 			put[host.PhoneKeySetting(x.address.Room, x.person)] = personKey.Seed()
 		}
-		err = s.host.Store.Commit(context.WithoutCancel(ended), &storage.Write{Put: put}) // s.mu is released, so concurrent visitors share a commit
-		s.mu.Lock()
-		gone := !slices.Contains(s.addresses, x.address)
+		err = vs.host.Store.Commit(context.WithoutCancel(ended), &storage.Write{Put: put}) // vs.table.mu is released, so concurrent visitors share a commit
+		vs.table.mu.Lock()
+		gone := !slices.Contains(vs.book.addresses, x.address)
 		if err == nil && x.address.visitors[x.person] == nil { // the page closed during the write
 			x.address.visitors[x.person] = x.visitor
 		}
 		x.visitor.kept = x.visitor.kept || err == nil
 		x.visitor.KeyStored = x.visitor.KeyStored || err == nil
-		s.mu.Unlock()
+		vs.table.mu.Unlock()
 		if gone {
-			err = cmp.Or(err, s.host.Store.Put(context.WithoutCancel(ended), key, nil))
+			err = cmp.Or(err, vs.host.Store.Put(context.WithoutCancel(ended), key, nil))
 		}
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	vs.table.mu.Lock()
+	defer vs.table.mu.Unlock()
 	if err = cmp.Or(err, ended.Err()); err == nil {
-		s.setOnline(x, true)
+		vs.setOnline(x, true)
 	}
 	return err
 }
 
 // leave unregisters a session that has ended.
-func (s *Service) leave(x *visit) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if delete(s.visits[x.secret], x); len(s.visits[x.secret]) == 0 {
-		delete(s.visits, x.secret)
+func (vs *visits) leave(x *visit) {
+	vs.table.mu.Lock()
+	defer vs.table.mu.Unlock()
+	if delete(vs.bySecret[x.secret], x); len(vs.bySecret[x.secret]) == 0 {
+		delete(vs.bySecret, x.secret)
 	}
 	if x.visitor == nil {
 		return
@@ -331,13 +329,13 @@ func (s *Service) leave(x *visit) {
 	if x.visitor.visits--; x.visitor.visits == 0 && !x.visitor.kept {
 		delete(x.address.visitors, x.person)
 	}
-	s.setOnline(x, false)
+	vs.setOnline(x, false)
 	x.left = true
 }
 
 // setOnline sets whether a session counts as present, and notifies readers of a change. The caller must hold
-// s.mu.
-func (s *Service) setOnline(x *visit, online bool) {
+// vs.table.mu.
+func (vs *visits) setOnline(x *visit, online bool) {
 	if x.left || x.online == online {
 		return
 	}
@@ -348,25 +346,40 @@ func (s *Service) setOnline(x *visit, online bool) {
 	x.visitor.online += by
 	changed := chat.Changes{Node: true}
 	if !x.address.Mine {
-		rm := s.roomOf(x.address.Room)
+		rm := vs.table.roomOf(x.address.Room)
 		if rm.here[x.person] += by; rm.here[x.person] == 0 {
 			delete(rm.here, x.person)
 		}
 		rm.reportDue = true
 		changed.Rooms = map[string]string{x.address.Room.String(): ""}
 	}
-	s.host.Notify(changed)
+	vs.host.Notify(changed)
 }
 
-// endVisits ends the sessions whose secret is no longer valid. The caller must hold s.mu.
-func (s *Service) endVisits(now time.Time) {
-	for secret, visits := range s.visits {
-		if s.addressFor(secret, now) != nil {
+// endVisits ends the sessions whose secret is no longer valid. The caller must hold vs.table.mu.
+func (vs *visits) endVisits(now time.Time) {
+	for secret, open := range vs.bySecret {
+		if vs.book.addressFor(secret, now) != nil {
 			continue
 		}
-		why := s.whyClosed(secret, now)
-		for x := range visits {
+		why := vs.book.whyClosed(secret, now)
+		for x := range open {
 			x.end(why)
+		}
+	}
+}
+
+// endRemoved ends the sessions of people who were removed or merged. The caller must hold vs.table.mu.
+func (vs *visits) endRemoved(v *roomview.View) {
+	for _, open := range vs.bySecret {
+		for x := range open {
+			if p := v.Phones.Find(x.person); x.address.Room == v.Meta.ID && p != nil && p.Removed() {
+				why := roomview.ErrDismissed
+				if _, merged := v.MergedPeople.Into(x.person); merged {
+					why = errMerged
+				}
+				x.end(why)
+			}
 		}
 	}
 }
