@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"errors"
-	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -19,50 +18,59 @@ const (
 	actionWait    = 2 * time.Minute // the slowest actions wait for a mailbox or recover a room
 )
 
-func (v *pageSession) actions() action.Set {
-	return action.Set{Node: v.node, Lang: v.screen.Lang, Now: v.screen.Now, Remote: !v.Local, MarkRead: v.session.MarkRoomRead}
+// ownerMenus serves the menus and dialogs of package action to the node's owner.
+type ownerMenus struct {
+	*pageUser
+	node    Node
+	session *present.Session
+	stale   *staleWatch
+	backup  *backupOffer
+}
+
+func (m *ownerMenus) actions() action.Set {
+	return action.Set{Node: m.node, Lang: m.lang, Now: m.now, Remote: !m.Local, MarkRead: m.session.MarkRoomRead}
 }
 
 // accountMenu returns the owner's actions that concern no room, or nil for a guest.
-func (v *pageSession) accountMenu() []view.Choice {
-	if !v.Mine {
+func (m *ownerMenus) accountMenu() []view.Choice {
+	if !m.Mine {
 		return nil
 	}
-	return view.DialogOf(v.actions().AccountMenu().Dialog).Items
+	return view.DialogOf(m.actions().AccountMenu().Dialog).Items
 }
 
 // startAction answers the owner's call "act" in the background, because an action may wait for other nodes and must not
 // delay the page's other calls.
-func (v *pageSession) startAction(c *call) {
+func (m *ownerMenus) startAction(c *call) {
 	a := answer{ID: c.ID}
-	v.session.Do(func(ctx context.Context) error { return v.act(ctx, c, &a) }, func(err error) {
+	m.session.Do(func(ctx context.Context) error { return m.act(ctx, c, &a) }, func(err error) {
 		if r, ok := errors.AsType[*action.Refusal](err); ok {
 			err = &refusal{Code: r.Code, Text: r.Text}
 		}
 		if err != nil {
-			a = answer{ID: c.ID, Error: v.explain(v.screen.Lang, err)}
+			a = answer{ID: c.ID, Error: m.explain(err)}
 		}
 		if c.ID > 0 {
-			v.send(frame{Answer: &a})
+			m.send(frame{Answer: &a})
 		}
 	})
 }
 
 // act follows the call's path from one of the menus, and answers with what the page shows next.
-func (v *pageSession) act(ctx context.Context, c *call, a *answer) error {
+func (m *ownerMenus) act(ctx context.Context, c *call, a *answer) error {
 	ctx, cancel := context.WithTimeout(ctx, actionWait)
 	defer cancel()
-	set := v.actions()
+	set := m.actions()
 	root, known := map[string]action.Action{
 		"account": set.AccountMenu(), "room": set.RoomMenu(c.Room), "member": set.MemberMenu(c.Room, c.Key), "forward": set.ForwardMenu(c.Room, c.Keys),
 		"meeting": set.MeetingMenu(c.Room), "card": set.CardMenu(c.Room, c.Key),
 	}[c.Menu]
 	if !known || len(c.Path) > maxActionPath {
-		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+		return &refusal{Code: chat.CodeInvalid, Text: m.lang.Tr(phrase.WebUnknown)}
 	}
-	v.watching.Store(true) // before reading, so that no change of a live dialog is missed
+	m.stale.lists.Store(true) // before reading, so that no change of a live dialog is missed
 	if c.Menu == "meeting" || c.Menu == "card" {
-		v.chairing.Store(true)
+		m.stale.cards.Store(true)
 	}
 	out, err := set.Follow(ctx, root, c.Path, c.Values)
 	if err != nil {
@@ -73,29 +81,10 @@ func (v *pageSession) act(ctx context.Context, c *call, a *answer) error {
 		a.Dialog.Code.QR = qrRows(d.Code.Text)
 	}
 	if out.Room != "" {
-		v.session.OpenRoom(out.Room, present.Place{})
+		m.session.OpenRoom(out.Room, present.Place{})
 	}
 	if out.Passphrase != "" {
-		a.Backup = v.offerBackup(out.Passphrase)
+		a.Backup = m.backup.offer(out.Passphrase)
 	}
 	return nil
-}
-
-// listsDiffer reports whether the rooms have changed in a way that a live dialog shows.
-func listsDiffer(before, now []chat.Room) bool {
-	was := make(map[string]*chat.Room, len(before))
-	for i := range before {
-		was[before[i].ID] = &before[i]
-	}
-	for i := range now {
-		a, b := was[now[i].ID], &now[i]
-		if a == nil {
-			continue // a new room has no dialog yet
-		}
-		joining := slices.Equal(a.Rules, b.Rules) && slices.Equal(a.Newcomers, b.Newcomers) && slices.Equal(a.Refused, b.Refused)
-		if !joining || a.Admin != b.Admin || !slices.Equal(a.Mailboxes, b.Mailboxes) || !slices.Equal(a.Settlers, b.Settlers) {
-			return true
-		}
-	}
-	return false
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"io"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -21,31 +22,34 @@ const maxBackup = 2_000_000_000
 // offeredBackup is a backup that the owner has asked for, and that the page can download once.
 type offeredBackup struct{ id, passphrase string }
 
-// offerBackup returns the ID under which the page can download a backup. It replaces an earlier offer.
-func (v *pageSession) offerBackup(passphrase string) string {
+// backupOffer passes a backup from the action that asks for it to the transfer that downloads it.
+type backupOffer struct{ current atomic.Pointer[offeredBackup] }
+
+// offer returns the ID under which the page can download a backup. It replaces an earlier offer.
+func (o *backupOffer) offer(passphrase string) string {
 	b := &offeredBackup{rand.Text(), passphrase}
-	v.backup.Store(b)
+	o.current.Store(b)
 	return b.id
 }
 
 // sendBackup streams the offered backup. The node encrypts it, so the browser never holds the data or its key in the clear.
-func (v *pageSession) sendBackup(ctx context.Context, c *sealed.Conn, id string) error {
-	b := v.backup.Swap(nil)
+func (t *transfers) sendBackup(ctx context.Context, c *sealed.Conn, id string) error {
+	b := t.backup.current.Swap(nil)
 	if b == nil || b.id != id {
-		return &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+		return &refusal{Code: chat.CodeForbidden, Text: t.lang.Tr(phrase.WebUnknown)}
 	}
-	name := "Tertulia " + v.screen.Now().Format(time.DateOnly) + ".age"
+	name := "Tertulia " + t.now().Format(time.DateOnly) + ".age"
 	if err := c.Send(frame{File: &file{Name: name, Type: "application/octet-stream", Size: maxBackup, Streamed: true}}); err != nil {
 		return err
 	}
 	limited := &limitedWriter{c, maxBackup}
 	out := bufio.NewWriterSize(limited, sealed.MaxPiece)
-	err := backup.Lock{Passphrase: b.passphrase}.Encrypt(out, func(w io.Writer) error { return v.node.Backup(ctx, w) })
+	err := backup.Lock{Passphrase: b.passphrase}.Encrypt(out, func(w io.Writer) error { return t.node.Backup(ctx, w) })
 	if err == nil {
 		err = out.Flush()
 	}
 	if limited.left < 0 {
-		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.ActionBackupLarge, locale.Args{"Size": v.screen.Lang.FileSize(maxBackup)})}
+		return &refusal{Code: chat.CodeInvalid, Text: t.lang.Tr(phrase.ActionBackupLarge, locale.Args{"Size": t.lang.FileSize(maxBackup)})}
 	}
 	return err
 }

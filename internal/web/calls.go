@@ -5,9 +5,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/emoji/catalog"
-	"tertulia/chat/search"
-	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
 	"tertulia/internal/web/view"
@@ -37,12 +34,12 @@ func (v *pageSession) serveCalls() error {
 			return err
 		}
 		if c.Call == "act" && v.Mine {
-			v.startAction(&c)
+			v.menus.startAction(&c)
 			continue
 		}
 		a := answer{ID: c.ID}
 		if err := v.serveCall(&c, &a); err != nil {
-			a = answer{ID: c.ID, Error: v.explain(v.screen.Lang, err)}
+			a = answer{ID: c.ID, Error: v.explain(err)}
 		}
 		if c.ID > 0 && v.ctx.Err() == nil {
 			v.send(frame{Answer: &a})
@@ -53,17 +50,17 @@ func (v *pageSession) serveCalls() error {
 // serveCall handles the calls that are available to every page. The node itself restricts a phone guest to
 // its room.
 func (v *pageSession) serveCall(c *call, a *answer) error {
-	shown := v.shown.Load()
+	shown := v.display.shown.Load()
 	switch c.Call {
 	case "send":
 		if err := v.spend(c.Draft.size()); err != nil {
 			return err
 		}
-		return v.sendDraft(&c.Draft, "")
+		return v.drafts.sendDraft(&c.Draft, "")
 	case "confirm":
 		return v.confirmClaim(c.Text, c.Key)
 	case "push":
-		return v.servePush(&c.Push, a)
+		return v.push.servePush(&c.Push, a)
 	case "typing":
 		v.session.Typing(c.Room)
 	case "look":
@@ -82,17 +79,17 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 	case "go":
 		return v.goTo(c.Room, c.Key)
 	case "whole":
-		a.Row = v.screen.Whole(shown, c.Key)
+		a.Row = v.display.screen.Whole(shown, c.Key)
 	case "copy":
-		return v.sendCopy(shown, c)
+		return v.lookups.sendCopy(shown, c)
 	case "search":
-		return v.search(shown, c, a)
+		return v.lookups.search(shown, c, a)
 	case "members":
-		return v.members(shown, c, a)
+		return v.lookups.members(shown, c, a)
 	case "names":
-		return v.names(c, a)
+		return v.lookups.names(c, a)
 	case "voters":
-		return v.voters(c, a)
+		return v.lookups.voters(c, a)
 	case "mention":
 		a.Words = view.Mentions(shown, c.Text, maxMentions)
 	case "emoji":
@@ -101,34 +98,30 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 			a.Words = append(a.Words, e.Text)
 		}
 	default:
-		return v.serveOwn(c, a)
+		return v.owner.serveOwn(c, a)
 	}
 	return nil
 }
 
-// spend charges one message of the given size to the person's rate limits.
-func (v *pageSession) spend(bytes int) error {
-	switch {
-	case !v.quota.messages.Allow():
-		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebTooFast), Hint: v.screen.Lang.Tr(phrase.TryAgain)}
-	case !v.quota.bytes.AllowN(time.Now(), bytes):
-		return &refusal{Code: chat.CodeForbidden, Text: v.screen.Lang.Tr(phrase.WebTooMuch)}
-	}
-	return nil
+// draftSender passes a page's messages to the node.
+type draftSender struct {
+	*pageUser
+	node    chat.Node
+	session *present.Session
 }
 
 // sendDraft sends a draft to the node. file is the result of AddFile, or "".
-func (v *pageSession) sendDraft(d *draft, file string) error {
+func (s *draftSender) sendDraft(d *draft, file string) error {
 	kind := chat.Kind(d.Kind)
 	if d.Card != nil {
-		d.Card.Language = string(v.screen.Lang)
+		d.Card.Language = string(s.lang)
 	}
-	_, err := v.node.Send(v.ctx, chat.Draft{
+	_, err := s.node.Send(s.ctx, chat.Draft{
 		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move,
 		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
 	if err == nil && !kind.Changes() {
-		v.session.NoteAnswer()
+		s.session.NoteAnswer()
 	}
 	return err
 }
@@ -161,35 +154,5 @@ func (v *pageSession) goTo(room, message string) error {
 	if _, err = v.reader.Page(v.ctx, chat.PageQuery{Room: r.ID, Around: message, Limit: 1}); err == nil {
 		v.session.GoToMessage(r.ID, message)
 	}
-	return err
-}
-
-func (v *pageSession) search(shown *present.Snapshot, c *call, a *answer) error {
-	q := chat.SearchQuery{Room: c.Room, Before: c.Before, Limit: maxHits}
-	if err := search.Parse(&q, c.Text, v.screen.Now()); err != nil {
-		return err
-	}
-	hits, err := v.reader.Search(v.ctx, q)
-	for i := range hits {
-		a.Hits = append(a.Hits, v.screen.Hit(shown, &q, &hits[i]))
-	}
-	if len(hits) == maxHits {
-		a.Before = hits[maxHits-1].Arrival
-	}
-	return err
-}
-
-func (v *pageSession) members(shown *present.Snapshot, c *call, a *answer) error {
-	v.watching.Store(c.Watch)
-	members, err := v.reader.Members(v.ctx, c.Room)
-	me := ""
-	if !v.Mine {
-		me = v.Person.ID
-	}
-	if a.Members = v.screen.Members(shown, members, me, c.Text); len(a.Members) > maxMembers {
-		a.Text = v.screen.Lang.Tr(phrase.WebMoreMembers, locale.Args{"Count": v.screen.Lang.Number(uint64(len(a.Members) - maxMembers))})
-		a.Members = a.Members[:maxMembers]
-	}
-	v.noteOpenCards(c.Room, a.Members)
 	return err
 }

@@ -34,18 +34,18 @@ func entriesSize(entries []chat.RollEntry) (n int) {
 
 // voters answers the call "voters" with the people who can be made eligible for a decision. If the room has a voter roll,
 // it answers with a note that the roll will be used.
-func (v *pageSession) voters(c *call, a *answer) error {
-	if a.Text = cardview.RollNote(v.ctx, v.marks, c.Room, v.screen.Lang); a.Text != "" {
+func (l *lookups) voters(c *call, a *answer) error {
+	if a.Text = cardview.RollNote(l.ctx, l.cards, c.Room, l.lang); a.Text != "" {
 		return nil
 	}
-	members, err := v.reader.Members(v.ctx, c.Room)
+	members, err := l.reader.Members(l.ctx, c.Room)
 	a.Voters = view.Voters(members)
 	return err
 }
 
 // wholeCard fetches a card, including the names of all participants.
-func (v *pageSession) wholeCard(ctx context.Context, room, id string) (*chat.Card, error) {
-	cards, err := v.marks.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
+func wholeCard(ctx context.Context, node cardview.Node, room, id string) (*chat.Card, error) {
+	cards, err := node.Cards(ctx, chat.CardQuery{Room: room, IDs: []string{id}, Names: true})
 	if err != nil {
 		return nil, err
 	}
@@ -56,8 +56,8 @@ func (v *pageSession) wholeCard(ctx context.Context, room, id string) (*chat.Car
 }
 
 // noteOpenCards extends each member's removal confirmation with the effect on open votes and speaker lists.
-func (v *pageSession) noteOpenCards(room string, members []view.Member) {
-	notes := cardview.RemovalNotes(v.ctx, v.marks, room, v.screen.Lang)
+func (l *lookups) noteOpenCards(room string, members []view.Member) {
+	notes := cardview.RemovalNotes(l.ctx, l.cards, room, l.lang)
 	for i := range members {
 		if m := &members[i]; m.MayRemove {
 			m.RemoveAbout = strings.Join(append([]string{m.RemoveAbout}, notes...), " ")
@@ -65,33 +65,33 @@ func (v *pageSession) noteOpenCards(room string, members []view.Member) {
 	}
 }
 
-func (v *pageSession) names(c *call, a *answer) error {
-	whole, err := v.wholeCard(v.ctx, c.Room, c.Key)
+func (l *lookups) names(c *call, a *answer) error {
+	whole, err := wholeCard(l.ctx, l.cards, c.Room, c.Key)
 	if err == nil {
-		a.Card = cardview.WithAllNames(whole, cardview.Reader{Lang: v.screen.Lang, Now: v.screen.Now()})
+		a.Card = cardview.WithAllNames(whole, cardview.Reader{Lang: l.lang, Now: l.now()})
 	}
 	return err
 }
 
 // sendOfCard sends the result of a card, or minutes, as a file.
-func (v *pageSession) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) error {
-	if err := v.quota.calls.WaitN(ctx, costlyCall); err != nil {
+func (t *transfers) sendOfCard(ctx context.Context, c *sealed.Conn, d *download) error {
+	if err := t.quota.calls.WaitN(ctx, costlyCall); err != nil {
 		return err
 	}
-	whole, err := v.wholeCard(ctx, d.Room, d.ID)
+	whole, err := wholeCard(ctx, t.cards, d.Room, d.ID)
 	if err != nil {
 		return err
 	}
-	out := &capped{full: v.tooLarge(maxWritten)}
+	out := &capped{full: t.tooLarge(maxWritten)}
 	if d.As == "csv" {
-		err = card.CSV(out, whole, string(v.screen.Lang))
+		err = card.CSV(out, whole, string(t.lang))
 	} else {
-		err = v.node.Minutes(ctx, d.Room, d.ID, chat.MinutesForm(d.As), out)
+		err = t.node.Minutes(ctx, d.Room, d.ID, chat.MinutesForm(d.As), out)
 	}
 	if err != nil {
 		return err
 	}
-	name := string(whole.Type) + "-" + whole.Time.In(v.zone).Format("2006-01-02-1504") + "." + d.As
+	name := string(whole.Type) + "-" + whole.Time.In(t.zone).Format("2006-01-02-1504") + "." + d.As
 	if err := c.Send(frame{File: &file{Name: name, Type: "application/octet-stream", Size: int64(out.data.Len())}}); err != nil {
 		return err
 	}

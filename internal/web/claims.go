@@ -52,7 +52,7 @@ func (s *server) offerClaim(ctx context.Context, room, name string, lang locale.
 	if room == "" || chat.CodeOf(err) != chat.CodeInvalid {
 		return err
 	}
-	r := s.explain(lang, err)
+	r := explain(s.Log, lang, err)
 	if person, found := s.node.PhoneCalled(ctx, room, name); found {
 		r.Holder = person.Name
 	}

@@ -12,18 +12,18 @@ import (
 const maxSums = 2 * reader.CopyMessages
 
 // sendCopy sends the newest messages of a room, which the page stores for reading without a connection.
-func (v *pageSession) sendCopy(shown *present.Snapshot, c *call) error {
-	if !v.Mine && !v.roomCaches.MayCopy() {
-		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.TryAgain)}
+func (l *lookups) sendCopy(shown *present.Snapshot, c *call) error {
+	if !l.Mine && !l.caches.MayCopy() {
+		return &refusal{Code: chat.CodeBusy, Text: l.lang.Tr(phrase.TryAgain)}
 	}
 	room, ok := present.FindRoom(shown.View.Rooms, c.Room)
 	if !ok {
-		return &refusal{Code: chat.CodeNotFound, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+		return &refusal{Code: chat.CodeNotFound, Text: l.lang.Tr(phrase.WebUnknown)}
 	}
-	v.screen.WatchCopy(c.Room)
-	s, err := reader.Newest(v.ctx, v.reader, shown.View, room, v.screen.Lang, v.screen.Now)
+	l.screen.WatchCopy(c.Room)
+	s, err := reader.Newest(l.ctx, l.reader, shown.View, room, l.lang, l.now)
 	if err == nil {
-		v.send(frame{View: &view.Update{Copy: v.screen.CopyOf(s, c.Keys[:min(len(c.Keys), maxSums)])}})
+		l.send(frame{View: &view.Update{Copy: l.screen.CopyOf(s, c.Keys[:min(len(c.Keys), maxSums)])}})
 	}
 	return err
 }

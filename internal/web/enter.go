@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"log/slog"
 	"net"
 	"net/netip"
 	"strings"
@@ -41,14 +42,14 @@ func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	}
 	lang := locale.Match(h.Lang)
 	if found, ok := s.sessions.Load(h.Ticket); ok {
-		lang, err = found.(*pageSession).screen.Lang, found.(*pageSession).transfer(ctx, c, &h)
+		lang, err = found.(*pageSession).lang, found.(*pageSession).transfers.transfer(ctx, c, &h)
 	} else if h.Ticket != "" {
 		err = &refusal{Code: chat.CodeUnreachable, Text: lang.Tr(phrase.TryAgain)}
 	} else {
 		err = s.enter(ctx, c, &h, lang)
 	}
 	if err != nil && ctx.Err() == nil {
-		_ = c.Send(frame{Ended: s.explain(lang, err)}) // the channel is closing anyway
+		_ = c.Send(frame{Ended: explain(s.Log, lang, err)}) // the channel is closing anyway
 	}
 }
 
@@ -119,12 +120,13 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		}
 		in.Person.Name = e.Name
 	}
-	return s.newPageSession(c, in, may, lang, zone.OfReader(h.Zone, h.Offset)).serve(&e, h.FastBeats)
+	user := &pageUser{Visit: in, conn: c, quota: may, lang: lang, zone: zone.OfReader(h.Zone, h.Offset), log: s.Log}
+	return s.newPageSession(user, &e).serve(&s.sessions, h.FastBeats)
 }
 
 // refuseLink explains why this device was not linked. The code is always "invalid", for which the page asks again.
 func (s *server) refuseLink(lang locale.Language, err error) error {
-	r := s.explain(lang, err)
+	r := explain(s.Log, lang, err)
 	r.Code = chat.CodeInvalid
 	return r
 }
@@ -136,13 +138,13 @@ func (s *server) isLocal(c *sealed.Conn) bool {
 }
 
 // explain converts err to a localized error for the page.
-func (s *server) explain(lang locale.Language, err error) *refusal {
+func explain(log *slog.Logger, lang locale.Language, err error) *refusal {
 	if r, ok := errors.AsType[*refusal](err); ok {
 		return r
 	}
 	r := &refusal{Code: chat.CodeOf(err)}
 	if r.Text, r.Hint = lang.Explain(err); r.Code == chat.CodeInternal {
-		s.Log.Debug("page not served", "err", err)
+		log.Debug("page not served", "err", err)
 	}
 	return r
 }

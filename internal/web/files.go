@@ -9,119 +9,116 @@ import (
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/sealed"
-	"tertulia/storage/files"
 )
 
+// transfers serves a page's uploads and downloads. Each has a channel of its own, and several may run at once.
+type transfers struct {
+	*pageUser
+	node     Node
+	cards    cardview.Node
+	pictures *pictureCache
+	drafts   *draftSender
+	backup   *backupOffer
+}
+
 // transfer serves a channel that uploads or downloads one file. It is cancelled when the page's session ends.
-func (v *pageSession) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
-	if !v.quota.transfers.tryAcquire() {
-		return &refusal{Code: chat.CodeBusy, Text: v.screen.Lang.Tr(phrase.WebManyFiles)}
+func (t *transfers) transfer(channel context.Context, c *sealed.Conn, h *hello) error {
+	if !t.quota.transfers.tryAcquire() {
+		return &refusal{Code: chat.CodeBusy, Text: t.lang.Tr(phrase.WebManyFiles)}
 	}
-	defer v.quota.transfers.release()
-	ctx, cancel := context.WithCancel(v.ctx)
+	defer t.quota.transfers.release()
+	ctx, cancel := context.WithCancel(t.ctx)
 	defer cancel()
 	defer context.AfterFunc(channel, cancel)()
-	err := v.quota.calls.Wait(ctx)
+	err := t.quota.calls.Wait(ctx)
 	switch {
 	case err != nil:
 	case h.Upload != nil:
-		err = v.upload(ctx, c, h.Upload)
+		err = t.upload(ctx, c, h.Upload)
 	case h.Download != nil:
-		err = v.download(ctx, c, h.Download)
+		err = t.download(ctx, c, h.Download)
 	default:
-		err = &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebUnknown)}
+		err = &refusal{Code: chat.CodeInvalid, Text: t.lang.Tr(phrase.WebUnknown)}
 	}
 	switch {
 	case err == nil:
 		return c.Send(frame{Done: true})
 	case ctx.Err() != nil: // the page retries after reconnecting
-		return &refusal{Code: chat.CodeUnreachable, Text: v.screen.Lang.Tr(phrase.TryAgain)}
+		return &refusal{Code: chat.CodeUnreachable, Text: t.lang.Tr(phrase.TryAgain)}
 	}
 	return err
 }
 
-func (v *pageSession) tooLarge(limit int64) error {
-	return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.WebTooLarge, locale.Args{"Size": v.screen.Lang.FileSize(limit)})}
-}
-
-// uploadLimit returns the size in bytes of the largest file that the page may send.
-func (v *pageSession) uploadLimit() int64 {
-	if v.Local {
-		return files.MaxSize
-	}
-	return maxUpload
-}
-
-func (v *pageSession) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
-	if u.Size < 0 || u.Size > v.uploadLimit() {
-		return v.tooLarge(v.uploadLimit())
+func (t *transfers) upload(ctx context.Context, c *sealed.Conn, u *upload) error {
+	if u.Size < 0 || u.Size > t.uploadLimit() {
+		return t.tooLarge(t.uploadLimit())
 	}
 	cost := u.Draft.size()
-	if !v.Local { // the hourly quota protects the owner's disk from others
+	if !t.Local { // the hourly quota protects the owner's disk from others
 		cost += int(u.Size)
 	}
-	if err := v.spend(cost); err != nil {
+	if err := t.spend(cost); err != nil {
 		return err
 	}
-	file, err := v.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})
+	file, err := t.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})
 	if err != nil {
 		return err
 	}
-	return v.sendDraft(&u.Draft, file)
+	return t.drafts.sendDraft(&u.Draft, file)
 }
 
-func (v *pageSession) download(ctx context.Context, c *sealed.Conn, d *download) error {
+func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) error {
 	if d.As == "portrait" { // already validated by the node, so not re-encoded
 		person, _, _ := strings.Cut(d.ID, ".")
-		jpeg, err := v.node.Portrait(ctx, person)
+		jpeg, err := t.node.Portrait(ctx, person)
 		if err != nil {
 			return err
 		}
 		return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: jpeg})
 	}
 	if d.As == "backup" {
-		return v.sendBackup(ctx, c, d.ID)
+		return t.sendBackup(ctx, c, d.ID)
 	}
 	if d.As == "blur" {
-		return v.sendBlur(ctx, c, d)
+		return t.sendBlur(ctx, c, d)
 	}
 	if d.As == "csv" || d.As == string(chat.MinutesPage) || d.As == string(chat.MinutesText) {
-		return v.sendOfCard(ctx, c, d)
+		return t.sendOfCard(ctx, c, d)
 	}
-	f, err := v.fetch(ctx, d)
+	f, err := t.fetch(ctx, d)
 	if err != nil {
 		return err
 	}
-	read := func(w io.Writer) error { return v.node.ReadFile(ctx, d.Room, d.ID, w) }
+	read := func(w io.Writer) error { return t.node.ReadFile(ctx, d.Room, d.ID, w) }
 	if d.As == "file" {
 		if err := c.Send(frame{File: &file{Name: f.Name, Type: "application/octet-stream", Size: f.Size}}); err != nil {
 			return err
 		}
 		return read(c)
 	}
-	p, err := v.pictures.get(f, d.As == "picture", read)
+	p, err := t.pictures.get(f, d.As == "picture", read)
 	if err != nil {
 		return err
 	}
 	if p.data == nil {
-		return &refusal{Code: chat.CodeInvalid, Text: present.BadPictureText(v.screen.Lang, f, p.failure)}
+		return &refusal{Code: chat.CodeInvalid, Text: present.BadPictureText(t.lang, f, p.failure)}
 	}
 	return sendPicture(c, p)
 }
 
 // sendBlur sends a picture's blurred preview, which is available before the node has downloaded the picture.
-func (v *pageSession) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
-	f, err := v.fileOf(ctx, d)
+func (t *transfers) sendBlur(ctx context.Context, c *sealed.Conn, d *download) error {
+	f, err := t.fileOf(ctx, d)
 	if err != nil {
 		return err
 	}
 	blur := picture.Unblur(f.Blur, f.Width, f.Height)
 	if blur == nil {
-		return &refusal{Code: chat.CodeInvalid, Text: v.screen.Lang.Tr(phrase.BadPicture)}
+		return &refusal{Code: chat.CodeInvalid, Text: t.lang.Tr(phrase.BadPicture)}
 	}
 	var out bytes.Buffer
 	if err := png.Encode(&out, blur); err != nil {
@@ -130,8 +127,8 @@ func (v *pageSession) sendBlur(ctx context.Context, c *sealed.Conn, d *download)
 	return sendPicture(c, encodedPicture{mediaType: "image/png", data: out.Bytes()})
 }
 
-func (v *pageSession) fileOf(ctx context.Context, d *download) (*chat.File, error) {
-	page, err := v.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
+func (t *transfers) fileOf(ctx context.Context, d *download) (*chat.File, error) {
+	page, err := t.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
 	if err != nil {
 		return nil, err
 	}
@@ -142,20 +139,20 @@ func (v *pageSession) fileOf(ctx context.Context, d *download) (*chat.File, erro
 }
 
 // fetch waits until the node has downloaded a message's attachment, starting the download if needed.
-func (v *pageSession) fetch(ctx context.Context, d *download) (*chat.File, error) {
-	changes := v.node.Changes(ctx)
+func (t *transfers) fetch(ctx context.Context, d *download) (*chat.File, error) {
+	changes := t.node.Changes(ctx)
 	for asked := false; ; asked = true {
-		switch f, err := v.fileOf(ctx, d); {
+		switch f, err := t.fileOf(ctx, d); {
 		case err != nil:
 			return nil, err
 		case f.Size > maxDownload:
-			return nil, v.tooLarge(maxDownload)
+			return nil, t.tooLarge(maxDownload)
 		case f.State == chat.FileHere:
 			return f, nil
 		case asked && f.State == chat.FileFailed:
-			return nil, &refusal{Code: chat.CodeDisk, Text: present.FileStatus(v.screen.Lang, f)}
+			return nil, &refusal{Code: chat.CodeDisk, Text: present.FileStatus(t.lang, f)}
 		case !asked:
-			if err := v.node.FetchFile(ctx, d.Room, d.ID); err != nil {
+			if err := t.node.FetchFile(ctx, d.Room, d.ID); err != nil {
 				return nil, err
 			}
 		}

@@ -8,10 +8,18 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/present"
 	"tertulia/internal/web/webpush"
 )
 
-// This file has the call with which a page manages its Web Push subscription.
+// pushCalls serves the call with which a page manages its Web Push subscription.
+type pushCalls struct {
+	*pageUser
+	node     Node
+	pusher   *pusher
+	session  *present.Session
+	loopback bool // the browser runs on the node's machine
+}
 
 // Limits on the strings that a page stores with its subscription.
 const (
@@ -35,19 +43,19 @@ const (
 
 // servePush records whether the page is visible, and stores or deletes its subscription. It answers with the node's
 // VAPID key once the change is durable.
-func (v *pageSession) servePush(r *pushRequest, a *answer) error {
-	lang := v.screen.Lang
+func (p *pushCalls) servePush(r *pushRequest, a *answer) error {
+	lang := p.lang
 	if r.Level != "" && r.Level != levelImportant && r.Level != levelAll || len(r.Origin) > maxOriginBytes || len(r.Browser) > maxBrowserBytes {
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
-	a.Key = v.pusher.sender.PublicKey()
-	v.pusher.pages.setVisible(v, r.Visible)
+	a.Key = p.pusher.sender.PublicKey()
+	p.pusher.pages.setVisible(p.pageUser, r.Visible)
 	// Without a subscription, the page shows the notifications of its session, so those follow the level too.
-	v.session.NotifyOfVotes()
+	p.session.NotifyOfVotes()
 	if r.Level == levelImportant {
-		v.session.SetAlert(chat.NotifyMentions)
+		p.session.SetAlert(chat.NotifyMentions)
 	} else {
-		v.session.SetAlert(chat.NotifyAll)
+		p.session.SetAlert(chat.NotifyAll)
 	}
 	if r.Subscription == nil {
 		return nil
@@ -55,7 +63,7 @@ func (v *pageSession) servePush(r *pushRequest, a *answer) error {
 	sum := sha256.Sum256([]byte(r.Subscription.Endpoint))
 	id := hex.EncodeToString(sum[:16])
 	if r.Level == "" {
-		return v.pusher.unsubscribe(v.ctx, id)
+		return p.pusher.unsubscribe(p.ctx, id)
 	}
 	to, err := r.Subscription.Parse()
 	if errors.Is(err, webpush.ErrUnknownService) {
@@ -63,13 +71,12 @@ func (v *pageSession) servePush(r *pushRequest, a *answer) error {
 	} else if err != nil {
 		return &refusal{Code: chat.CodeInvalid, Text: lang.Tr(phrase.WebUnknown)}
 	}
-	local := v.isLocal(v.conn)
-	if d, err := v.node.Door(v.ctx, r.Secret, local); err != nil || d.Projector || d.Mine != v.Mine || d.RoomID != v.RoomID {
-		return v.codeEnded()
+	if d, err := p.node.Door(p.ctx, r.Secret, p.loopback); err != nil || d.Projector || d.Mine != p.Mine || d.RoomID != p.RoomID {
+		return p.codeEnded()
 	}
-	err = v.pusher.subscribe(v.ctx, id, to, pushRecord{
-		Subscription: *r.Subscription, Room: v.RoomID, Person: v.Person.ID, All: r.Level == levelAll, Lang: lang,
-		Secret: r.Secret, Local: local, Origin: r.Origin, Browser: r.Browser,
+	err = p.pusher.subscribe(p.ctx, id, to, pushRecord{
+		Subscription: *r.Subscription, Room: p.RoomID, Person: p.Person.ID, All: r.Level == levelAll, Lang: lang,
+		Secret: r.Secret, Local: p.loopback, Origin: r.Origin, Browser: r.Browser,
 	})
 	if errors.Is(err, errPushFull) {
 		return &refusal{Code: chat.CodeBusy, Text: lang.Tr(phrase.PushFull)}

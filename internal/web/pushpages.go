@@ -8,11 +8,11 @@ import (
 
 // openPages finds out whether a subscriber is looking at a page. It is safe for concurrent use.
 type openPages struct {
-	sessions *sync.Map // of the server
-	visible  sync.Map  // by *pageSession: what the page has last reported in a push call
+	sessions *sync.Map // the server's page sessions, by ticket
+	visible  sync.Map  // by *pageUser: whether the page was visible at its last push call
 }
 
-func (p *openPages) setVisible(v *pageSession, visible bool) {
+func (p *openPages) setVisible(v *pageUser, visible bool) {
 	if _, known := p.visible.Swap(v, visible); !known {
 		context.AfterFunc(v.ctx, func() { p.visible.Delete(v) })
 	}
@@ -27,8 +27,8 @@ func (p *openPages) watching(now time.Time) map[subscriber]time.Time {
 	heard := make(map[subscriber]time.Time)
 	for _, session := range p.sessions.Range {
 		v := session.(*pageSession)
-		visible, reported := p.visible.Load(v)
-		if !reported { // a browser of the same person in which notifications are off
+		visible, reported := p.visible.Load(v.pageUser)
+		if !reported { // a page with notifications off makes no push call, but still reports whether it is seen
 			visible = v.session.Seen()
 		}
 		who, last := subscriber{v.RoomID, v.Person.ID}, v.conn.Heard()

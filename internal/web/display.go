@@ -1,0 +1,103 @@
+package web
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"tertulia/chat"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+	"tertulia/internal/web/reader"
+	"tertulia/internal/web/view"
+)
+
+// display keeps a page up to date with the snapshots of its session. Only the goroutine that sends view updates may call
+// its methods.
+type display struct {
+	*pageUser
+	node   Node
+	screen *view.Screen
+	marks  *reader.Own
+	stale  *staleWatch
+	shown  atomic.Pointer[present.Snapshot] // the newest snapshot that was drawn; any goroutine may read it
+
+	read   string // last read mark sent to the page
+	looks  int    // Snapshot.Looks when others was last refreshed
+	others []chat.PageServer
+}
+
+// staleWatch records that a page shows a list or a dialog that is not part of the snapshots. The page is told once
+// when that content may be out of date, and then requests it again.
+type staleWatch struct {
+	cards atomic.Bool // the content depends on the cards of the open room
+	lists atomic.Bool // the content depends on the members or the rooms
+}
+
+// fire reports whether the step from old to s affects the watched content. If so, it ends the watch.
+func (w *staleWatch) fire(old, s *present.Snapshot, owner bool) bool {
+	cardsChanged := w.cards.Load() && (old.RoomChanges != s.RoomChanges || old.Room != s.Room)
+	listsChanged := w.lists.Load() && (old.Looks != s.Looks || owner && listsDiffer(old.View.Rooms, s.View.Rooms))
+	if cardsChanged || listsChanged {
+		w.cards.Store(false)
+		w.lists.Store(false)
+	}
+	return cardsChanged || listsChanged
+}
+
+// listsDiffer reports whether the rooms have changed in a way that a live dialog shows.
+func listsDiffer(before, now []chat.Room) bool {
+	was := make(map[string]*chat.Room, len(before))
+	for i := range before {
+		was[before[i].ID] = &before[i]
+	}
+	for i := range now {
+		a, b := was[now[i].ID], &now[i]
+		if a == nil {
+			continue // a new room has no dialog yet
+		}
+		joining := slices.Equal(a.Rules, b.Rules) && slices.Equal(a.Newcomers, b.Newcomers) && slices.Equal(a.Refused, b.Refused)
+		if !joining || a.Admin != b.Admin || !slices.Equal(a.Mailboxes, b.Mailboxes) || !slices.Equal(a.Settlers, b.Settlers) {
+			return true
+		}
+	}
+	return false
+}
+
+// draw sends the page the differences between s and the previous snapshot.
+func (d *display) draw(s *present.Snapshot) {
+	if d.stale.fire(d.shown.Swap(s), s, d.Mine) {
+		d.send(frame{Stale: true})
+	}
+	u := d.screen.Update(s)
+	mark, read := d.marks.Mark()
+	// The session may already have marked a message that s does not contain. That mark is sent with the next snapshot.
+	ahead := mark.Room == s.Room && !s.Newer && len(s.Messages) > 0 && mark.Position > s.Messages[len(s.Messages)-1].Position
+	if read != d.read && mark.Position != "" && !ahead {
+		if u == nil {
+			u = &view.Update{}
+		}
+		u.Read, d.read = read, read
+	}
+	if u != nil {
+		d.send(frame{View: u})
+	}
+	if !d.Mine && s.Looks != d.looks {
+		d.sendFailoverServers()
+		d.looks = s.Looks
+	}
+}
+
+// sendFailoverServers sends the page the list of servers that it can fail over to, initially and whenever the list
+// changes.
+func (d *display) sendFailoverServers() {
+	servers := d.node.PageServers(d.ctx, d.RoomID)
+	if d.looks > 0 && slices.Equal(servers, d.others) {
+		return
+	}
+	d.others = servers
+	var list others
+	for _, s := range servers {
+		list.Servers = append(list.Servers, otherServer{Origin: s.Origin, Key: s.Key, Host: markup.VisibleLine(s.Host), Mailbox: s.Mailbox})
+	}
+	d.send(frame{Others: &list})
+}
