@@ -7,11 +7,25 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
 )
 
 // Node is the part of a node that this package needs to query cards.
 type Node interface {
 	Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
+}
+
+// Sharer is optionally implemented by a [Node] that serves the same messages to many readers.
+type Sharer interface {
+	// SharedView returns the view for a comparable key. It calls draw only if no reader has asked for that key recently.
+	SharedView(key any, draw func() *View) *View
+}
+
+// resultKey identifies the view of a posted result, which is the same for all readers of one language.
+type resultKey struct {
+	message string
+	result  *chat.Card
+	lang    locale.Language
 }
 
 // Shown holds the views of the cards that one reader sees in a room. A view keeps the same pointer for as
@@ -98,9 +112,15 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		c := &s.cards[i]
 		add(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }))
 	}
+	sharer, shares := node.(Sharer)
 	for i := range messages {
 		m := &messages[i]
-		add(draw(m.ID, m.Result, func() *View { return resultOf(m, r) }))
+		anew := func() *View { return resultOf(m, r) }
+		if shares && m.Result != nil {
+			add(sharer.SharedView(resultKey{m.ID, m.Result, r.Lang}, anew))
+		} else {
+			add(draw(m.ID, m.Result, anew))
+		}
 	}
 	s.shown, s.final = next, final
 	return next, late, nil

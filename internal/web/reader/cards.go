@@ -10,9 +10,14 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// movePause is how long changes are batched while a card is open. A new message or a closed card ends the
-// batch early.
-const movePause = 250 * time.Millisecond
+// Limits on how long a room's changes are batched. Every broadcast costs work for each phone.
+const (
+	// movePause applies while a card is open. A new message or a closed card ends the batch early.
+	movePause = 250 * time.Millisecond
+	// resultWait applies once a vote closes. Within moments the close becomes final, the result is posted, and that
+	// message becomes final. The batch ends with the last of these steps, so that phones are updated once for all four.
+	resultWait = 250 * time.Millisecond
+)
 
 // Node is what a reader needs of a node.
 type Node interface {
@@ -36,34 +41,68 @@ func (as *RoomCaches) Watch(ctx context.Context, room string) <-chan chat.Change
 	return changes
 }
 
-// urgentState is the part of a room's state whose changes must reach readers immediately. It is zero if all cards
-// are final.
+// urgentState is the part of a room's state that decides how soon its changes must reach readers.
 type urgentState struct {
-	last         string   // ID of the newest message
+	last         string   // ID of the newest message; read only while a card is open or closing
 	open, closed []string // IDs of the cards that are not final
+	awaitsResult bool     // a vote has just closed or become final, and the message with its result is not final yet
 }
 
-// readUrgentState reads the current state, rechecking the cards listed in the previous state was.
+// readUrgentState reads the current state. was is the state at the last broadcast.
 func (a *roomCache) readUrgentState(was urgentState) (now urgentState) {
 	ids := slices.Concat(was.open, was.closed)
 	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]}) // on error, no changes are deferred
+	var closing []string
 	for i := range cards {
-		if c := &cards[i]; !c.Closed {
+		c := &cards[i]
+		if !c.Closed {
 			now.open = append(now.open, c.ID)
-		} else if c.State != chat.Final {
+			continue
+		}
+		if c.State != chat.Final {
 			now.closed = append(now.closed, c.ID)
 		}
+		if c.Type.IsVote() && (c.State == chat.Final || slices.Contains(was.open, c.ID)) {
+			closing = append(closing, c.ID)
+		}
 	}
-	if len(now.open) == 0 {
+	if len(now.open)+len(closing) == 0 {
 		return now
 	}
+	now.awaitsResult = len(closing) > 0
 	if r, _ := a.Node.Room(a.ctx, a.room); r.Last != nil {
 		now.last = r.Last.ID
+		if result := r.Last.Result; result != nil && r.Last.State == chat.Final && slices.Contains(closing, result.ID) {
+			now.awaitsResult = false
+		}
 	}
 	return now
 }
 
-// mayWait reports whether the changes between was and o can be deferred.
-func (o urgentState) mayWait(was urgentState) bool {
-	return len(o.open) > 0 && o.last == was.last && slices.Equal(o.open, was.open) && slices.Equal(o.closed, was.closed)
+// batch collects the changes of a room between two broadcasts.
+type batch struct {
+	changes chat.Changes
+	was     urgentState // the state at the last broadcast
+	began   time.Time   // the time of the last broadcast
+	closed  time.Time   // when a vote was first seen to await its result, or zero
+}
+
+// delay returns how much longer the batch may be held back in the state now. If the result is not positive, the batch is due.
+func (b *batch) delay(now urgentState) time.Duration {
+	switch {
+	case now.awaitsResult:
+		if b.closed.IsZero() {
+			b.closed = time.Now()
+		}
+		return resultWait - time.Since(b.closed)
+	case len(now.open) > 0 && now.last == b.was.last && slices.Equal(now.open, b.was.open) && slices.Equal(now.closed, b.was.closed):
+		return movePause - time.Since(b.began)
+	}
+	return 0
+}
+
+// SharedView implements cardview.Sharer for all phones of the room. The views are kept until the next broadcast.
+func (p *Phone) SharedView(key any, draw func() *cardview.View) *cardview.View {
+	v, _ := cached(&p.cache.views, key, func() (*cardview.View, error) { return draw(), nil })
+	return v
 }

@@ -14,38 +14,77 @@ import (
 type polling struct {
 	Node
 	changes chan chat.Changes
-	closed  atomic.Bool
+	poll    atomic.Pointer[chat.Card]
+	last    atomic.Pointer[chat.Message]
 }
 
 func (n *polling) Changes(context.Context) <-chan chat.Changes { return n.changes }
 
-func (n *polling) Room(context.Context, string) (chat.Room, error) { return chat.Room{}, nil }
-
-func (n *polling) Cards(context.Context, chat.CardQuery) ([]chat.Card, error) {
-	return []chat.Card{{ID: "poll", Closed: n.closed.Load()}}, nil
+func (n *polling) Room(context.Context, string) (chat.Room, error) {
+	return chat.Room{Last: n.last.Load()}, nil
 }
 
-func TestVotesAreToldTogetherAndACloseAtOnce(t *testing.T) {
+func (n *polling) Cards(context.Context, chat.CardQuery) ([]chat.Card, error) {
+	return []chat.Card{*n.poll.Load()}, nil
+}
+
+// change sets the state of the poll, and reports a change.
+func (n *polling) change(closed bool, state chat.State) {
+	n.poll.Store(&chat.Card{ID: "poll", CardSpec: chat.CardSpec{Type: chat.CardPoll}, Closed: closed, State: state})
+	n.changes <- chat.Changes{Rooms: map[string]string{"room": "1"}}
+	synctest.Wait()
+}
+
+// withOpenPoll runs test with a reader that has just been told of an open poll.
+func withOpenPoll(t *testing.T, test func(t *testing.T, n *polling, told <-chan chat.Changes)) {
+	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		n := &polling{changes: make(chan chat.Changes)}
 		defer close(n.changes)
 		told := (&RoomCaches{Node: n}).Watch(t.Context(), "room")
-		change := func() {
-			n.changes <- chat.Changes{Rooms: map[string]string{"room": "1"}}
-			synctest.Wait()
-		}
-		change()
+		n.change(false, chat.Tentative)
 		<-told
+		test(t, n, told)
+	})
+}
+
+func TestVotesAreToldTogether(t *testing.T) {
+	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
 		start := time.Now()
 		for range 5 {
-			change()
+			n.change(false, chat.Tentative)
 		}
 		if <-told; time.Since(start) != movePause {
 			t.Errorf("votes are told after %v", time.Since(start))
 		}
-		n.closed.Store(true)
-		if change(); len(told) == 0 {
-			t.Error("the close waits")
+	})
+}
+
+func TestACloseIsToldOnceAndAsSoonAsItsResultIsFinal(t *testing.T) {
+	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
+		n.change(true, chat.Tentative)
+		n.change(true, chat.Final)
+		n.last.Store(&chat.Message{ID: "result", Result: n.poll.Load(), State: chat.Tentative})
+		if n.change(true, chat.Final); len(told) > 0 {
+			t.Fatal("the close is told before its result is final")
+		}
+		n.last.Store(&chat.Message{ID: "result", Result: n.poll.Load(), State: chat.Final})
+		if n.change(true, chat.Final); len(told) == 0 {
+			t.Error("the final result waits")
+		}
+	})
+}
+
+func TestACloseThatStaysTentativeIsToldAfterALimitedWait(t *testing.T) {
+	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
+		n.change(true, chat.Tentative)
+		start := time.Now()
+		n.change(true, chat.Tentative)
+		if <-told; time.Since(start) != resultWait {
+			t.Errorf("the close is told after %v", time.Since(start))
+		}
+		if n.change(true, chat.Tentative); len(told) == 0 {
+			t.Error("a later change waits too")
 		}
 	})
 }

@@ -40,6 +40,7 @@ type roomCache struct {
 
 	ofRoom atomic.Pointer[queryCache] // results that any change invalidates
 	ofNode atomic.Pointer[queryCache] // results that only node or membership changes invalidate
+	views  atomic.Pointer[queryCache] // see Phone.SharedView; separate, so that views do not evict query results
 }
 
 // join subscribes a reader to a room until ctx is done. It returns the room's cache and a channel of changes.
@@ -51,6 +52,7 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, <-chan
 		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[chan chat.Changes]bool)}
 		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}))
 		a.ofRoom.Store(new(queryCache))
+		a.views.Store(new(queryCache))
 		a.ofNode.Store(new(queryCache))
 		if as.byRoom == nil {
 			as.byRoom = make(map[string]*roomCache)
@@ -74,10 +76,8 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, <-chan
 // follow forwards changes to the readers. Votes come in bursts, so it batches changes that are not urgent.
 func (a *roomCache) follow(changes <-chan chat.Changes) {
 	var (
-		held  chat.Changes
-		told  urgentState
-		quiet time.Time        // non-urgent changes are deferred until this time
-		due   <-chan time.Time // non-nil while changes are deferred
+		held batch
+		due  <-chan time.Time // non-nil while changes are deferred
 	)
 	for {
 		select {
@@ -88,15 +88,15 @@ func (a *roomCache) follow(changes <-chan chat.Changes) {
 			if _, here := c.Rooms[a.room]; !here && !c.Node && !c.All {
 				continue
 			}
-			held = held.And(c)
+			held.changes = held.changes.And(c)
 		case <-due:
 		}
-		pause := lookPause
-		if now, left := a.readUrgentState(told), time.Until(quiet); left > 0 && now.mayWait(told) {
+		pause, now := lookPause, a.readUrgentState(held.was)
+		if left := held.delay(now); left > 0 {
 			due = time.After(left)
 		} else {
-			pause = a.broadcast(held)
-			held, told, quiet, due = chat.Changes{}, now, time.Now().Add(movePause), nil
+			pause = a.broadcast(held.changes)
+			held, due = batch{was: now, began: time.Now()}, nil
 		}
 		select {
 		case <-time.After(pause):
@@ -112,6 +112,7 @@ func (a *roomCache) broadcast(c chat.Changes) time.Duration {
 		a.ofNode.Store(new(queryCache))
 	}
 	a.ofRoom.Store(new(queryCache))
+	a.views.Store(new(queryCache))
 	a.all.mu.Lock()
 	defer a.all.mu.Unlock()
 	for reader := range a.readers {
