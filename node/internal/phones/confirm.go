@@ -255,7 +255,8 @@ func (cs *browserClaims) sendKeys(ctx context.Context) {
 // finished room in erased, so that later calls skip that room.
 func (cs *browserClaims) eraseKeys(ctx context.Context, erased map[ordering.RoomID]bool) {
 	for _, r := range cs.rooms.All() {
-		if v := r.View(); v == nil || v.Self || v.Meta.State != string(chat.Joined) {
+		v := r.View()
+		if gone := v != nil && (v.Meta.State == roomview.StateLeft || v.Meta.State == string(chat.Joined) && !v.Self); !gone {
 			delete(erased, r.ID)
 			continue
 		}

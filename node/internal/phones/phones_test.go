@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/node/internal/host"
 	"tertulia/node/internal/parttest"
 	"tertulia/ordering"
 )
@@ -77,5 +78,23 @@ func TestAnAddressIsReusedAfterARestartUntilItIsRevoked(t *testing.T) {
 	parttest.Check(t, s.Revoke(t.Context(), first.ID))
 	if _, next := open(); next.URL == first.URL {
 		t.Error("the revoked address is back")
+	}
+}
+
+func TestTheKeysOfPhoneUsersAreErasedEvenIfLeavingHasAlreadyFinished(t *testing.T) {
+	g := parttest.New(t)
+	g.CreateRoom(ordering.Genesis{Name: "lobby"})
+	s, r := loadService(t, g, Config{}), parttest.Must(g.Rooms.Find(t.Context(), "lobby"))(t)
+	setting := host.PhoneKeySetting(r.ID, ordering.PersonKey{1})
+	parttest.Check(t, g.Host.Store.Put(t.Context(), setting, []byte("seed")))
+	stored := func() bool {
+		s.eraseKeys(t.Context(), map[ordering.RoomID]bool{})
+		return len(parttest.Must(g.Host.Store.Get(t.Context(), setting))(t)) > 0
+	}
+	if !stored() {
+		t.Fatal("a member has erased the key")
+	}
+	if parttest.Check(t, r.Resign(t.Context())); stored() {
+		t.Error("the key is still stored")
 	}
 }
