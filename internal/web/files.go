@@ -86,7 +86,7 @@ func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) e
 	if d.As == "blur" {
 		return t.sendBlur(ctx, c, d)
 	}
-	if d.As == "csv" || d.As == string(chat.MinutesPage) || d.As == string(chat.MinutesText) {
+	if d.As == "csv" || d.As == "blocks" || d.As == string(chat.MinutesPage) || d.As == string(chat.MinutesText) {
 		return t.sendOfCard(ctx, c, d)
 	}
 	f, err := t.fetch(ctx, d)
