@@ -118,7 +118,10 @@ type minutesLine struct {
 	Chair        string    `json:"chair,omitempty"`
 	Secretary    string    `json:"secretary,omitempty"`
 	Agenda       []string  `json:"agenda,omitempty"`
+	Notes        []string  `json:"notes,omitempty"` // one for each item of Agenda
 	Attendance   *rollLine `json:"attendance,omitempty"`
+	Opened       time.Time `json:"opened"`
+	Ended        time.Time `json:"ended"`
 }
 
 type rollLine struct {
@@ -181,12 +184,17 @@ type resultLine struct {
 	Tellers    []keyLine     `json:"tellers,omitempty"`
 	VoidReason string        `json:"void_reason,omitempty"`
 	Roll       *rollLine     `json:"roll,omitempty"`
+	Mover      string        `json:"mover,omitempty"`
+	Seconder   string        `json:"seconder,omitempty"`
+	ByHands    bool          `json:"by_hands,omitempty"`
+	ByChair    int           `json:"by_chair,omitempty"` // ballots that the chair entered for people without a device
 }
 
 // addTally adds what a motion or an election has beyond a poll.
 func (r *resultLine) addTally(c *chat.Card) {
 	t := c.Tally
 	r.Text, r.Amends, r.Cast, r.Seats, r.VoidReason, r.Roll = c.Text, t.Amends, t.Cast, c.Seats, t.VoidReason, lineOfRoll(c.Roll)
+	r.Mover, r.Seconder, r.ByHands, r.ByChair = t.Mover, t.Seconder, c.ByHands, t.ByChair
 	if !c.Unofficial {
 		r.Elected, r.Tied = t.Elected, t.Tied
 	}
@@ -194,7 +202,10 @@ func (r *resultLine) addTally(c *chat.Card) {
 		r.Weights = append(r.Weights, c.Items[i].Weight)
 	}
 	for _, teller := range t.Tellers {
-		r.Counts, r.Tellers = nil, append(r.Tellers, keyLine{Name: teller.Person.Name, Key: teller.Person.ID}) // paper has only totals
+		r.Tellers = append(r.Tellers, keyLine{Name: teller.Person.Name, Key: teller.Person.ID})
+	}
+	if c.IsEntered() {
+		r.Counts = nil // the chair enters only totals
 	}
 }
 
@@ -206,10 +217,11 @@ func lineOfMinutes(m *minutes.Minutes) minutesLine {
 		Present: []keyLine{}, Results: []resultLine{}, Signers: []keyLine{}, Later: m.Later, Unshown: m.Unshown,
 		Conversation: minutes.HasConversation(m.Opening), Attendance: lineOfRoll(m.Roll),
 	}
+	l.Opened, l.Ended = m.Held()
 	if t := &m.Opening.Terms; s.Version >= 3 { // the digest of earlier versions does not cover terms
 		l.Place, l.Chair, l.Secretary = t.Place, t.Chair, t.Secretary
 		for _, item := range t.Agenda {
-			l.Agenda = append(l.Agenda, item.Topic)
+			l.Agenda, l.Notes = append(l.Agenda, item.Topic), append(l.Notes, item.Note)
 		}
 	}
 	for _, v := range m.Present {

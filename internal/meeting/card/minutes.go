@@ -41,6 +41,7 @@ func (s *MinutesRange) SignedBy(m *Move) bool {
 type minutes struct {
 	journal *undoLog
 	stretch *MinutesRange
+	terms   *Terms
 	signed  map[ordering.PersonKey]bool
 	list    []*Played
 }
@@ -52,7 +53,7 @@ func newMinutes(o *Opening, j *undoLog) (rules, error) {
 		len(s.Room) > ordering.MaxName || slices.ContainsFunc([]string{s.Before, s.Order, s.Digest}, noHash) {
 		return nil, errNoSuchMove
 	}
-	return &minutes{journal: j, stretch: s, signed: map[ordering.PersonKey]bool{}}, nil
+	return &minutes{journal: j, stretch: s, terms: &o.Terms, signed: map[ordering.PersonKey]bool{}}, nil
 }
 
 func (ms *minutes) play(m *Played) error {
@@ -70,6 +71,9 @@ func (ms *minutes) play(m *Played) error {
 }
 
 func (ms *minutes) show(c *chat.Card, to *Reader) {
+	if t := ms.terms; max(len(t.Place), len(t.Chair), len(t.Secretary)) <= chat.MaxOptionText { // the rules accept any terms
+		c.Place, c.ChairName, c.Secretary, c.Conversation = t.Place, t.Chair, t.Secretary, t.Conversation || ms.stretch.Version < 3
+	}
 	for _, m := range ms.list {
 		c.Items = append(c.Items, chat.CardItem{ID: m.By.ID(), By: to.Person(m.By), Time: m.Time, Own: m.By.Key == to.Key})
 	}

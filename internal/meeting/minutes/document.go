@@ -25,13 +25,15 @@ const (
 	roll      shape = "roll" // list of names; indented in plain text so it cannot fake a verdict
 	verdict   shape = "verdict"
 	warning   shape = "warning"
-	fact      shape = "fact"    // rendered as "label: text"
-	person    shape = "person"  // label is a name, and text a key
-	count     shape = "count"   // label is an option, text its votes, and note the voters
-	message   shape = "message" // lead holds the message's index and time
-	group     shape = "group"   // label names a group of people, and text lists them
-	wording   shape = "wording" // the text of a motion, with its line breaks
-	remark    shape = "remark"  // a paragraph that must not be overlooked
+	fact      shape = "fact"      // rendered as "label: text"
+	person    shape = "person"    // label is a name, and text a key
+	count     shape = "count"     // label is an option, text its votes, and note the voters
+	message   shape = "message"   // lead holds the message's index and time
+	group     shape = "group"     // label names a group of people, and text lists them
+	wording   shape = "wording"   // the text of a motion, with its line breaks
+	remark    shape = "remark"    // a paragraph that must not be overlooked
+	account   shape = "account"   // the note on an agenda item, with its line breaks
+	autograph shape = "autograph" // a line for a handwritten signature; label is an office, and text a name
 )
 
 // block is the unit of the document: one line of the HTML source, or one paragraph of the plain text.
@@ -54,7 +56,7 @@ const minute = "2006-01-02 15:04"
 func (m *Minutes) document() []part {
 	w := m.words()
 	if m.version() >= 3 {
-		return append(m.meetingParts(w), m.closingParts(w)...)
+		return append(m.meetingParts(w), m.meetingClosingParts(w)...)
 	}
 	return append(m.firstParts(w), m.closingParts(w)...)
 }
@@ -81,15 +83,11 @@ func (m *Minutes) firstParts(w *words) []part {
 	}
 }
 
-// closingParts returns the signatures, the keys, and the explanation of the evidence.
+// closingParts returns the signatures, the keys, and the explanation of the evidence in versions 1 and 2.
 func (m *Minutes) closingParts(w *words) []part {
-	s, keys := m.Opening.Stretch, []block{{shape: section, text: w.keys}}
-	for _, v := range m.Present {
-		keys = append(keys, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)})
-	}
 	signed := []block{{shape: section, text: w.signatures}}
 	for _, v := range m.Signers {
-		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present && m.Roll == nil, w.absent))})
+		signed = append(signed, block{shape: person, label: v.Name, text: Digits(v.Key), note: notes(v.Time.Format(minute), when(!v.Present, w.absent))})
 	}
 	if len(m.Signers) == 0 {
 		signed = append(signed, block{shape: verdict, text: w.unsigned})
@@ -98,22 +96,35 @@ func (m *Minutes) closingParts(w *words) []part {
 	for _, text := range m.proves(w) {
 		proof = append(proof, block{shape: paragraph, text: text})
 	}
-	proof = append(proof, m.authorsKey(),
-		block{shape: fact, label: w.roomID, text: m.Room.String()}, block{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
-		block{shape: fact, label: w.order, text: s.Order}, block{shape: fact, label: w.digest, text: m.Digest})
-	return []part{{"signatures", signed}, {"keys", keys}, {"proof", proof}}
+	proof = append(append(proof, m.authorsKey()), m.rangeFacts(w)...)
+	proof = append(proof, block{shape: fact, label: w.digest, text: m.Digest})
+	return []part{{"signatures", signed}, {"keys", m.keys(w)}, {"proof", proof}}
 }
 
-// proves returns the paragraphs that explain what the page proves.
-func (m *Minutes) proves(w *words) []string {
-	switch m.version() {
-	case 1:
-		return w.proves
-	case 2:
-		return append(slices.Clip(w.proves), m.addedWords().administrators)
+func (m *Minutes) keys(w *words) []block {
+	list := []block{{shape: section, text: w.keys}}
+	for _, v := range m.Present {
+		list = append(list, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)})
 	}
-	x := m.meetingWords()
-	return append(slices.Clip(x.proves), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages))
+	return list
+}
+
+// rangeFacts identifies the range of the room's order that the minutes cover.
+func (m *Minutes) rangeFacts(w *words) []block {
+	s := m.Opening.Stretch
+	return []block{
+		{shape: fact, label: w.roomID, text: m.Room.String()},
+		{shape: fact, label: w.places, text: fmt.Sprintf("%d – %d", s.First, s.Last)},
+		{shape: fact, label: w.order, text: s.Order},
+	}
+}
+
+// proves returns the paragraphs that explain what a page of version 1 or 2 proves.
+func (m *Minutes) proves(w *words) []string {
+	if m.version() == 1 {
+		return w.proves
+	}
+	return append(slices.Clip(w.proves), m.addedWords().administrators)
 }
 
 // isOther reports whether c is a decision, a motion or an election that no administrator opened.
@@ -256,7 +267,7 @@ func (m *Minutes) result(w *words, s *recordedMessage, c *chat.Card) []block {
 		state = fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author)) + " " + state
 	}
 	if c.Tally != nil {
-		return m.ballot(w, s, c, state)
+		return m.ballot(w, s, c, when(c.Unofficial || !c.Closed || !c.Until.IsZero(), state)) // the chair's routine goes without saying
 	}
 	if c.Type == chat.CardPoll {
 		return m.poll(w, c, state, lateOn(s))

@@ -15,14 +15,14 @@ import (
 
 // meetingParts returns the parts that precede the signatures.
 func (m *Minutes) meetingParts(w *words) []part {
-	x, added := m.meetingWords(), m.addedWords()
+	x := m.meetingWords()
 	items, rest := m.agenda(w)
 	if len(rest) > 0 {
 		rest = slices.Insert(rest, 0, block{shape: section, text: cmp.Or(when(len(items) > 0, x.outside), x.business)})
 	}
 	parts := []part{
 		{"heading", m.meetingHeading(w, x)}, {"attendance", m.attendance(w, x)}, {"agenda", items}, {"results", rest},
-		{"others", m.results(w, isOther, block{shape: section, text: added.others}, block{shape: paragraph, text: added.othersAre})},
+		{"others", m.results(w, isOther, block{shape: section, text: x.informal}, block{shape: paragraph, text: x.informalAre})},
 	}
 	if HasConversation(m.Opening) {
 		parts = append(parts, part{"conversation", m.conversation(w)})
@@ -30,19 +30,43 @@ func (m *Minutes) meetingParts(w *words) []part {
 	return parts
 }
 
-func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
-	t, end := &m.Opening.Terms, m.To.Format("15:04")
-	if x.date(m.To) != x.date(m.From) {
-		end = x.date(m.To) + ", " + end
+// Held returns when the meeting opened and ended. It opens with its first item, or with an earlier vote on an item, and ends
+// when the chair closes the agenda. Where the terms have no such time within the range, that of the range applies.
+func (m *Minutes) Held() (from, to time.Time) {
+	t := &m.Opening.Terms
+	if from, to = m.From, m.To; m.version() < 3 {
+		return from, to
 	}
+	var steps []int64
+	for _, item := range t.Agenda {
+		if item.BeganMS > 0 {
+			steps = append(steps, item.BeganMS)
+		}
+	}
+	for _, c := range m.Cards {
+		if c.Tally != nil && c.Topic != "" && !c.Unofficial {
+			steps = append(steps, c.Time.UnixMilli())
+		}
+	}
+	if len(steps) > 0 {
+		from = m.local(max(slices.Min(steps), from.UnixMilli()))
+	}
+	if t.EndedMS > 0 {
+		to = m.local(t.EndedMS)
+	}
+	return from, to
+}
+
+func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
+	from, to := m.Held()
+	t, end := &m.Opening.Terms, when(x.date(to) != x.date(from), x.date(to)+", ")+to.Format("15:04")
 	head := slices.DeleteFunc([]block{
 		{shape: title, label: w.minutes, text: m.Opening.Title},
-		{shape: fact, label: x.day, text: x.date(m.From) + m.From.Format(", 15:04 – ") + end, note: m.From.Format("UTC-07:00")},
+		{shape: fact, label: x.day, text: x.date(from) + from.Format(", 15:04 – ") + end, note: from.Format("UTC-07:00")},
 		{shape: fact, label: x.place, text: t.Place},
 		{shape: fact, label: x.chair, text: t.Chair},
 		{shape: fact, label: x.secretary, text: t.Secretary},
-		{shape: fact, label: w.room, text: m.Opening.Stretch.Room},
-		{shape: fact, label: w.author, text: cmp.Or(m.Author.Name, "?"), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
+		{shape: fact, label: w.author, text: when(t.Secretary == "", cmp.Or(m.Author.Name, "?")), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}, func(b block) bool { return b.text == "" })
 	head = append(head, m.warnings()...)
 	if !HasConversation(m.Opening) && m.Unshown > 0 {
@@ -100,7 +124,7 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 }
 
 // entriesInVotes returns the names of the entries that were present at the opening of an official vote, and for each entry
-// the name under which its person wrote, if that differs.
+// the name under which its person wrote, unless that is a part of the entry's name.
 func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]string) {
 	attended, alias = map[string]bool{}, map[string]string{}
 	written := map[string]card.Voter{}
@@ -113,12 +137,25 @@ func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]s
 		}
 		for _, e := range c.Roll.Entries {
 			attended[e.Name] = attended[e.Name] || e.Present
-			if v := written[e.Person.ID]; v.Name != "" && folded(v.Name) != folded(e.Name) {
+			if v := written[e.Person.ID]; v.Name != "" && (m.isShared(v) || !strings.Contains(folded(e.Name), folded(v.Name))) {
 				alias[e.Name] = m.displayName(v)
 			}
 		}
 	}
 	return attended, alias
+}
+
+// rollName returns a person's name on the roll of the official votes, or else their display name.
+func (m *Minutes) rollName(p chat.Person) string {
+	for _, c := range m.Cards {
+		if c.Roll == nil || c.Unofficial {
+			continue
+		}
+		if i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return e.Person.ID == p.ID }); i >= 0 {
+			return c.Roll.Entries[i].Name
+		}
+	}
+	return m.displayNames(p)
 }
 
 // participants returns the names of those who took part and are not among the entries. The entries have no keys, so a
@@ -171,18 +208,21 @@ func (m *Minutes) agenda(w *words) (items, rest []block) {
 		i := m.itemOf(&c)
 		cards[i] = append(cards[i], m.record(w, s, &c)...)
 	}
+	opened, _ := m.Held()
 	for i, item := range agenda {
 		heading, began := block{shape: section, text: item.Topic}, m.local(item.BeganMS)
 		if item.BeganMS > 0 {
-			heading.note = when(x.date(began) != x.date(m.From), x.date(began)+", ") + began.Format("15:04")
-		} else if len(cards[i]) == 0 {
+			heading.note = when(x.date(began) != x.date(opened), x.date(began)+", ") + began.Format("15:04")
+		} else if len(cards[i]) == 0 && item.Note == "" {
 			heading.note = x.notReached
 		}
-		items = append(items, heading)
+		if items = append(items, heading); item.Note != "" {
+			items = append(items, block{shape: account, text: item.Note})
+		}
 		slices.SortStableFunc(turns[i], func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) })
 		var names []string
 		for _, turn := range turns[i] {
-			names = append(names, m.displayNames(turn.By))
+			names = append(names, m.rollName(turn.By))
 		}
 		if len(names) > 0 {
 			items = append(items, block{shape: group, label: turnsLabel, text: joined(names)})
@@ -230,7 +270,9 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	}
 	list := slices.DeleteFunc([]block{
 		{shape: subject, label: label + when(c.Verdict == chat.Voided, " · "+x.void), text: c.Title},
-		{shape: paragraph, text: when(t.Amends != "", fmt.Sprintf(x.amends, t.Amends))},
+		{shape: paragraph, text: sentences(
+			when(t.Amends != "", fmt.Sprintf(x.amends, t.Amends)), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
+		)},
 		{shape: wording, text: c.Text},
 		{shape: paragraph, text: when(len(amended) > 0, fmt.Sprintf(x.amended, strings.Join(amended, ", ")))},
 	}, func(b block) bool { return b.text == "" })
@@ -243,24 +285,27 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 		fmt.Sprintf(x.cast, m.weight(t.Cast)+when(c.Listed > 0, fmt.Sprintf(x.of, m.weight(c.Roll.Eligible())))),
 		when(c.Roll.Quorum > 0, fmt.Sprintf(x.quorum, m.quorum(c.Roll))),
 		when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority])),
+		when(t.ByChair > 0, fmt.Sprintf(x.byChair, t.ByChair)),
 		state,
 		when(c.HideCounts && !c.Closed, w.hidden),
 		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(!c.HideNames, m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
-		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.displayNames(t.VoidedBy))),
+		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.rollName(t.VoidedBy))),
 	)})
 	if len(t.Tellers) > 0 {
 		var tellers []string
 		for _, teller := range t.Tellers {
-			tellers = append(tellers, annotated(m.displayNames(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
+			tellers = append(tellers, annotated(m.rollName(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
 		}
 		list = append(list, block{shape: remark, text: fmt.Sprintf(x.paper, joined(tellers))})
+	} else if c.ByHands {
+		list = append(list, block{shape: remark, text: x.byHands})
 	}
 	if !c.Closed || c.Unofficial && c.Verdict != chat.Voided {
 		return list
 	}
 	outcome := card.Outcome(c, w.language)
-	if len(t.Tellers) > 0 && c.Verdict != chat.Voided {
-		outcome = outcome[:len(outcome)-1] // the remark has said that it was counted on paper
+	if c.IsEntered() && c.Verdict != chat.Voided {
+		outcome = outcome[:len(outcome)-1] // the remark has said how it was counted
 	}
 	for _, line := range outcome {
 		list = append(list, block{shape: verdict, text: line})
@@ -270,7 +315,7 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 
 // ballotCounts returns a row for each option of a motion or an election. Candidates are sorted by their votes.
 func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
-	x, onPaper := m.meetingWords(), len(c.Tally.Tellers) > 0
+	x := m.meetingWords()
 	proxies := map[string]string{}
 	for _, e := range c.Roll.Entries {
 		proxies[e.Name] = when(e.Proxy != "", fmt.Sprintf(x.by, e.Proxy))
@@ -287,7 +332,7 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 		slices.SortStableFunc(items[:len(items)-1], func(a, b chat.CardItem) int { return cmp.Compare(b.Weight, a.Weight) })
 		items[len(items)-1].Text = w.choices[chat.VoteAbstain-1]
 	}
-	counted := (c.Closed || !c.HideCounts) && (!onPaper || c.Tally.Entered)
+	counted := (c.Closed || !c.HideCounts) && (!c.IsEntered() || c.Tally.Entered)
 	for i, item := range items {
 		if c.Type == chat.CardMotion {
 			item.Text = w.choices[i]

@@ -11,12 +11,14 @@ type meetingWords struct {
 	day, place, chair, secretary, dateForm string
 	months                                 [12]string
 
-	attendance, represented, partly, as, absent, guests, by string
-	attending, quorate, inquorate, votes, unrecorded        string
-	outside, business, notReached, unshown                  string
-	motion, amendment, election, void, amends, amended      string
-	seats, cast, of, quorum, moreThan, late, voidedBy       string
-	paper, unconfirmed                                      string
+	attendance, represented, partly, as, absent, guests, by  string
+	attending, quorate, inquorate, votes, unrecorded         string
+	outside, business, notReached, unshown                   string
+	motion, amendment, election, void, amends, amended       string
+	seats, cast, of, quorum, moreThan, late, voidedBy        string
+	moved, seconded, byHands, byChair, informal, informalAre string
+	signedBy, unsigned, verification, signersKeys            string
+	paper, unconfirmed                                       string
 
 	proves                        []string
 	withMessages, withoutMessages string
@@ -38,12 +40,15 @@ var meetingEnglish = meetingWords{
 	motion:  "Motion", amendment: "Amendment", election: "Election", void: "void", amends: "Amends the motion “%s”.", amended: "Put to the vote as amended by %s.",
 	seats: "Seats: %d.", cast: "Votes cast: %s.", of: " of %s", quorum: "Quorum: %s.", moreThan: "more than %s", late: "Ballots that came after the close do not count: %s.", voidedBy: "Voided by %s.",
 	paper: "Counted on paper. Tellers: %s.", unconfirmed: "has not confirmed the count",
+	moved: "Moved by %s.", seconded: "Seconded by %s.", byHands: "Counted by a show of hands.", byChair: "Ballots that the chair entered for people without a device: %d.",
+	informal: "Informal votes", informalAre: "The chair did not call these votes, so they are not decisions of the meeting.",
+	signedBy: "Signed electronically by %s.", unsigned: "Nobody has signed these minutes electronically.", verification: "Verification", signersKeys: "Keys of the signers",
 
 	proves: []string{
-		"This file carries the signed votes. It comes from the chat program Tertulia, whose command “tertulia verify FILE” needs no account or network. The command counts the votes again and finds any change. A printout proves nothing.",
-		"Those who signed confirm the results, who was an administrator, and what the author recorded: the place, the chair, the secretary, the agenda, and the attendance as it stood when the minutes were drawn up. Each motion and election is counted with the roll as it stood when that vote opened.",
+		"The original HTML file of these minutes carries the signed votes. It comes from the chat program Tertulia, whose command “tertulia verify FILE” needs no account or network. The command counts the votes again and finds any change. It cannot check a printout.",
+		"Those who signed confirm the results, who was an administrator, and what the author recorded: the place, the chair, the secretary, the times, the agenda with its notes, and the attendance. Each motion and election is counted with the roll as it stood when that vote opened.",
 		"Anybody can make a key under any name, and one person can have several. Ask the signers for the digits of their keys, and compare them. A key is listed if its owner joined, wrote, voted or took part in a list during this time.",
-		"Only a paper ballot is secret, and the file proves only the totals that its tellers confirmed. The file has every other vote and each question with its author, also where the page names nobody.",
+		"Only a paper ballot is secret, and the file proves only the totals that its tellers confirmed. Of a show of hands, and of a ballot for somebody without a device, it proves only what the chair entered. The file has every other vote and each question with its author, also where the page names nobody.",
 		"The page cannot show that nothing was left out before or after this time, or that it has all signatures. Times come from the authors’ clocks.",
 	},
 	withMessages:    "Each message was signed with its author’s key, and the file has the earlier wordings of edited messages. Votes have numbers too, so those of the messages have gaps.",
@@ -63,12 +68,15 @@ var meetingPortuguese = meetingWords{
 	motion:  "Proposta", amendment: "Emenda", election: "Eleição", void: "anulada", amends: "Emenda à proposta “%s”.", amended: "Votada com as alterações de %s.",
 	seats: "Vagas: %d.", cast: "Votos dados: %s.", of: " de %s", quorum: "Quórum: %s.", moreThan: "mais de %s", late: "Votos que chegaram após o encerramento não contam: %s.", voidedBy: "Anulada por %s.",
 	paper: "Apurada em papel. Escrutinadores: %s.", unconfirmed: "não confirmou a contagem",
+	moved: "Apresentada por %s.", seconded: "Apoiada por %s.", byHands: "Apurada por mãos levantadas.", byChair: "Votos registrados pela mesa para pessoas sem dispositivo: %d.",
+	informal: "Votações informais", informalAre: "Estas votações não foram abertas pela mesa e não são deliberações da reunião.",
+	signedBy: "Assinada eletronicamente por %s.", unsigned: "Ninguém assinou esta ata eletronicamente.", verification: "Verificação", signersKeys: "Chaves de quem assinou",
 
 	proves: []string{
-		"Este arquivo contém os votos assinados. Ele vem do programa de conversas Tertulia, cujo comando “tertulia verify ARQUIVO” não precisa de conta nem de rede. O comando reconta os votos e encontra qualquer alteração. Uma cópia impressa não prova nada.",
-		"Quem assinou confirma os resultados, quem era administrador e o que foi registrado por quem lavrou a ata: o local, a presidência, a secretaria, a pauta e a presença no momento da lavratura. Cada proposta e cada eleição é apurada com a lista de votantes do momento em que a votação foi aberta.",
+		"O arquivo HTML original desta ata contém os votos assinados. Ele vem do programa de conversas Tertulia, cujo comando “tertulia verify ARQUIVO” não precisa de conta nem de rede. O comando reconta os votos e encontra qualquer alteração. Ele não verifica cópias impressas.",
+		"Quem assinou confirma os resultados, quem era administrador e o que foi registrado por quem lavrou a ata: o local, a presidência, a secretaria, os horários, a pauta com suas anotações e a presença. Cada proposta e cada eleição é apurada com a lista de votantes do momento em que a votação foi aberta.",
 		"Qualquer pessoa pode criar uma chave com qualquer nome, e pode ter várias. Peça a quem assinou os dígitos de sua chave e compare-os. Constam as chaves de quem entrou, escreveu, votou ou participou de uma lista neste período.",
-		"Só a votação em papel é secreta, e dela o arquivo prova apenas os totais que os escrutinadores confirmaram. O arquivo contém todos os outros votos e cada pergunta com seu autor, mesmo onde a página não mostra nomes.",
+		"Só a votação em papel é secreta, e dela o arquivo prova apenas os totais que os escrutinadores confirmaram. De uma votação por mãos levantadas, e do voto de quem não tem dispositivo, ele prova apenas o que a mesa registrou. O arquivo contém todos os outros votos e cada pergunta com seu autor, mesmo onde a página não mostra nomes.",
 		"A página não mostra se algo ficou de fora antes ou depois deste período, nem se ela tem todas as assinaturas. Os horários vêm dos relógios dos autores.",
 	},
 	withMessages:    "Cada mensagem foi assinada com a chave de seu autor, e o arquivo contém as versões anteriores das mensagens editadas. Os votos também são numerados, por isso há lacunas nos números das mensagens.",

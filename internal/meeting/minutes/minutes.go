@@ -88,7 +88,7 @@ type Minutes struct {
 	Author  card.Voter
 	Digest  string
 
-	From, To time.Time
+	From, To time.Time // of the first and the last entry; see also [Minutes.Held]
 	// Present lists everyone who joined, wrote or made a move, sorted by name. A person's name is empty if
 	// all their entries were deleted.
 	Present []card.Voter

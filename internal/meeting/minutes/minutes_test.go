@@ -326,7 +326,8 @@ func TestHostileTextsStayText(t *testing.T) {
 		roll := []card.Entry{{Name: name, Weight: chat.OneVote, Present: true, Key: card.Key(who.voter().Key)}}
 		r.version, r.terms = Version, card.Terms{Conversation: true, Place: text, Chair: text, Roll: roll}
 		r.begin(text)
-		motion := r.official(card.Opening{Type: chat.CardMotion, Title: text, Terms: card.Terms{Majority: chat.MajoritySimple, Roll: roll, Text: text, Amends: text, Amended: []string{text}}})
+		r.terms.Agenda[0].Note = text
+		motion := r.official(card.Opening{Type: chat.CardMotion, Title: text, Terms: card.Terms{Majority: chat.MajoritySimple, Roll: roll, Text: text, Amends: text, Amended: []string{text}, Mover: name}})
 		r.move(who, motion, vote(1))
 		r.move(ana, motion, card.Move{Do: chat.DoClose, Text: text, Details: card.Details{Void: true}})
 		r.say(who, ordering.LineMessage, nil, text)

@@ -72,13 +72,20 @@ h2:not(:has(+ h3, + p)) { break-after: auto }
 .heading small { white-space: nowrap }
 .heading .fact span:last-child, .group span { grid-column: 2 / 4 }
 .group b { font-weight: 400; color: #555 }
-.wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap }
+.wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap; orphans: 4; widows: 4 }
 h3 + .text, .others h2 + .text { break-after: avoid }
 .count { grid-template-columns: 30% minmax(3em, max-content) 1fr; padding: .15em 0 }
 .count:has(span:empty) { grid-template-columns: 3fr 0 2fr }
 .count + .text { margin-top: .5em; font-size: .88em; color: #444 }
 .remark { font-weight: 700; break-before: avoid }
-.signatures { break-inside: avoid }
+.account { margin: .4em 0; white-space: pre-wrap }
+.signatures, .verification { break-inside: avoid }
+.autograph { display: inline-flex; flex-direction: column-reverse; width: 44%; margin: 4em 4% 1em 0; padding-top: .3em; border-top: 1px solid #111; vertical-align: top }
+.autograph b { font-weight: 400; color: #555 }
+.verification { margin-top: 2.5em; border-top: 1px solid #999; font-size: 7.5pt; color: #555; break-before: avoid }
+.verification h2 { margin: .6em 0 .2em; padding: 0; border: 0; font-size: 1em }
+.verification .fact { grid-template-columns: 13em 1fr; margin: 0 }
+@media print { .proof, .keys { display: none } }
 .keys { columns: 2 22em; column-gap: 2em }
 .keys h2 { column-span: all }
 .keys h2, .proof h2 { font-size: 1em }
@@ -147,16 +154,16 @@ func (b *block) html() string {
 		if b.formatted && b.text != "" {
 			text = `<span dir="auto">` + formattedHTML(b.shown()) + "</span>"
 		}
-	case paragraph, roll, verdict, warning, fact, person, group, wording, remark:
+	case paragraph, roll, verdict, warning, fact, person, group, wording, remark, account, autograph:
 	}
 	label := when(b.label != "", "<b>"+escaped(oneLine(b.label))+"</b>")
 	note := when(b.note != "", "<small>"+escaped(oneLine(b.note))+"</small>")
 	return fmt.Sprintf(`<%s class="%s">%s%s%s%s</%[1]s>`, tag, b.shape, element("time", b.lead), label, text, note)
 }
 
-// shown returns the block's sanitized text. Only messages and the wording of motions keep their line breaks.
+// shown returns the block's sanitized text. Only messages, notes and the wording of motions keep their line breaks.
 func (b *block) shown() string {
-	if b.shape == message || b.shape == wording {
+	if b.shape == message || b.shape == wording || b.shape == account {
 		return printable(b.text)
 	}
 	return oneLine(b.text)
@@ -181,7 +188,7 @@ func (m *Minutes) Summary() string {
 		case "heading":
 			p.blocks = append(p.blocks, m.authorsKey())
 			text.WriteString(p.text())
-		case "attendance", "agenda", "decisions", "others", "results", "signatures":
+		case "attendance", "agenda", "decisions", "others", "results", "signatures", "verification":
 			text.WriteString(p.text())
 		}
 	}
@@ -210,6 +217,10 @@ func (p *part) text() string {
 			body = formattedText(body)
 		}
 		switch b.shape {
+		case autograph:
+			continue
+		case account: // marked like a wording
+			text.WriteString("  | " + strings.ReplaceAll(body, "\n", "\n  | "))
 		case warning:
 			text.WriteString("! " + body)
 		case section:

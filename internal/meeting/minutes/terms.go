@@ -35,7 +35,7 @@ func (m *Minutes) checkTerms() error {
 	roll, err := card.SummaryOf(t.Roll, t.Quorum)
 	badItem := func(item card.AgendaItem) bool {
 		topic := card.Opening{Terms: card.Terms{Topic: item.Topic}}
-		return topic.Topic() == "" || item.BeganMS < 0
+		return topic.Topic() == "" || item.BeganMS < 0 || len(item.Note) > chat.MaxNoteText
 	}
 	switch {
 	case decoding != nil:
@@ -44,7 +44,7 @@ func (m *Minutes) checkTerms() error {
 		return opening.fault("Its roll or its quorum is malformed.")
 	case max(len(t.Place), len(t.Chair), len(t.Secretary)) > chat.MaxOptionText:
 		return opening.fault("Its place, chair or secretary is too long.")
-	case len(t.Agenda) > chat.MaxAgendaItems || slices.ContainsFunc(t.Agenda, badItem):
+	case t.EndedMS < 0 || len(t.Agenda) > chat.MaxAgendaItems || slices.ContainsFunc(t.Agenda, badItem):
 		return opening.fault("Its agenda is malformed.")
 	}
 	if len(t.Roll) > 0 {
@@ -58,12 +58,12 @@ func (m *Minutes) checkTerms() error {
 // change the digest of saved minutes.
 func (m *Minutes) digestTerms(h io.Writer) {
 	t := &m.Opening.Terms
-	fmt.Fprintf(h, "terms %x %x %x %x %t\n", t.Place, t.Chair, t.Secretary, t.Quorum, t.Conversation)
+	fmt.Fprintf(h, "terms %x %x %x %x %t %d\n", t.Place, t.Chair, t.Secretary, t.Quorum, t.Conversation, t.EndedMS)
 	for _, e := range t.Roll {
 		fmt.Fprintf(h, "entry %x %d %x %t %x\n", e.Name, int64(e.Weight), e.Key[:], e.Present, e.Proxy)
 	}
 	for _, item := range t.Agenda {
-		fmt.Fprintf(h, "item %x %d\n", item.Topic, item.BeganMS)
+		fmt.Fprintf(h, "item %x %d %x\n", item.Topic, item.BeganMS, item.Note)
 	}
 	for _, v := range t.Writers {
 		fmt.Fprintf(h, "writer %x %x\n", v.Key[:], v.Name)
@@ -73,6 +73,7 @@ func (m *Minutes) digestTerms(h io.Writer) {
 			continue
 		}
 		fmt.Fprintf(h, "tally %s %d %d %d %x\n", c.ID, int64(c.Tally.Cast), c.Tally.Elected, c.Tally.Tied, c.Tally.VoidReason)
+		fmt.Fprintf(h, "%x %x %t %d\n", c.Tally.Mover, c.Tally.Seconder, c.ByHands, c.Tally.ByChair)
 		for _, item := range c.Items {
 			fmt.Fprintf(h, "%d\n", int64(item.Weight))
 		}

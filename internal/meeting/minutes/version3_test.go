@@ -44,19 +44,22 @@ func cooperative(language string) *room {
 	roll[0].Name, roll[1].Name, roll[9].Proxy, roll[2].Name, roll[4].Weight = "Ana Ribeiro", "Bob Hale", "Bob Hale", "Cid Moreira", 2500000
 	r.terms = card.Terms{Place: say("Community hall, 14 Mill Lane", "Salão comunitário, Rua do Moinho, 14"), Chair: "Ana Ribeiro", Secretary: "Cid Moreira", Quorum: ">50%", Roll: slices.Clone(roll)}
 	for i := range 9 {
+		if i == 6 { // Gil has no device
+			continue
+		}
 		roll[i].Key = card.Key(people[i].voter().Key)
 	}
 	// hold opens a vote. Each word of ballots has the ticks of one entry; "-" is no ballot, and "0" abstains.
 	hold := func(of chat.CardType, title string, terms card.Terms, ballots string) *ordering.EntryID {
-		terms.Roll, terms.Quorum = roll, ">50%"
+		terms.Roll, terms.Quorum, terms.Recorder = roll, ">50%", card.Key(ana.voter().Key)
 		id := r.official(card.Opening{Type: of, Title: title, Language: language, Terms: terms})
 		for i, ticks := range strings.Fields(ballots) {
 			m, by := card.Move{Do: chat.DoVote, Details: card.Details{Abstain: ticks == "0"}}, people[i]
 			for _, tick := range strings.Trim(ticks, "0-") {
 				m.Choices = append(m.Choices, int(tick-'0'))
 			}
-			if i >= 9 {
-				by, m.Details.For = map[int]member{9: bob, 10: people[3]}[i], roll[i].Name
+			if i >= 9 || i == 6 {
+				by, m.Details.For = map[int]member{6: ana, 9: bob, 10: people[3]}[i], roll[i].Name
 			}
 			r.move(by, id, m)
 		}
@@ -78,7 +81,12 @@ func cooperative(language string) *room {
 	}
 	r.begin(say("Annual accounts", "Contas do exercício"))
 	speak(people[3], people[7])
-	r.move(ana, hold(chat.CardMotion, say("Approve the accounts for 2025", "Aprovar as contas de 2025"), card.Terms{Majority: chat.MajoritySimple}, "1 1 1 3 1 1 1 1 1 1 1"), done)
+	r.move(ana, hold(chat.CardMotion, say("Approve the accounts for 2025", "Aprovar as contas de 2025"), card.Terms{Majority: chat.MajoritySimple, Mover: "Dora Lima", Seconder: "Gil Santos"}, "1 1 1 3 1 1 1 1 1 1 1"), done)
+	r.terms.Agenda[1].Note = say("The treasurer presented the accounts, which show a surplus of 4,210.\nThe auditors had no objections.",
+		"A tesouraria apresentou as contas, com sobra de 4.210.\nO conselho fiscal não fez ressalvas.")
+	hands := hold(chat.CardMotion, say("Discharge the board", "Dar quitação à diretoria"), card.Terms{Majority: chat.MajoritySimple, ByHands: true}, "")
+	r.move(ana, hands, card.Move{Do: chat.DoTally, Details: card.Details{Totals: []chat.Weight{10500000, 0, 2 * chat.OneVote}}})
+	r.move(ana, hands, done)
 
 	r.begin(say("The roof of the warehouse", "O telhado do armazém"))
 	speak(bob, people[4], people[5])
@@ -102,6 +110,7 @@ func cooperative(language string) *room {
 	r.move(bob, paper, card.Move{Do: chat.DoAttest, Details: totals})
 	r.move(people[5], paper, card.Move{Do: chat.DoAttest, Details: totals})
 	r.move(ana, paper, done)
+	r.terms.EndedMS = r.places[len(r.places)-1].Entry.WallMS
 	r.terms.Agenda = append(r.terms.Agenda, card.AgendaItem{Topic: say("5. Any other business", "5. Assuntos gerais")})
 	r.move(eve, r.open(eve, card.Opening{Type: chat.CardMotion, Title: say("Free coffee for guests", "Café grátis para visitantes"), Terms: card.Terms{
 		Majority: chat.MajoritySimple, Roll: []card.Entry{{Name: "Eve", Weight: chat.OneVote, Key: card.Key(eve.voter().Key)}},
@@ -130,7 +139,7 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "4be54c3ceafae9295c965f21ed57082de1d46733e35d38a716d25b6062efa899" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "d73920398d968916692d2bdbedd5fd36de1d995ed8cfe386a45eae74f3e98f8e" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -138,14 +147,15 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 func TestMinutesFollowTheAgenda(t *testing.T) {
 	text := cooperative("en").text(t)
 	wantInOrder(t, text,
-		"Place: Community hall", "Chair: Ana Ribeiro", "Secretary: Cid Moreira", "Present (9): Ana Ribeiro (as Ana), ", "Elias Novak (2.5 votes)", "By proxy (2): Júlia Prado (by Bob Hale)",
+		"Date: 21 September 2026, 11:18 – 12:28 ", "Place: Community hall", "Chair: Ana Ribeiro", "Secretary: Cid Moreira", "Present (9): Ana Ribeiro, ", "Elias Novak (2.5 votes)", "By proxy (2): Júlia Prado (by Bob Hale)",
 		"Absent (1): Lena Costa", "Also took part (1): Eve\n", "12.5 of 13.5. The quorum of more than 6.75 was met.",
-		"\n2. ANNUAL ACCOUNTS", "Speakers: Dora Lima, Helen Okafor\n", "For: 11.5", "\nCarried\n",
-		"\n3. THE ROOF", "Speakers: Bob, Elias Novak, Fátima Rocha\n", "Amendment · void: Use clay tiles", "Against: 2 (Bob Hale, Dora Lima)", "Voided by Ana.", "\nVoid: The wording had not",
+		"\n2. ANNUAL ACCOUNTS", "4,210.\n  | The auditors", "Speakers: Dora Lima, Helen Okafor\n", "Moved by Dora Lima. Seconded by Gil Santos.", "For: 11.5",
+		"without a device: 1.\nCarried\n", "For: 10.5\n", "Counted by a show of hands.\nCarried\n",
+		"\n3. THE ROOF", "Speakers: Bob Hale, Elias Novak, Fátima Rocha\n", "Amendment · void: Use clay tiles", "Against: 2 (Bob Hale, Dora Lima)", "Voided by Ana Ribeiro.", "\nVoid: The wording had not",
 		"Amendment: Use clay tiles", "Motion: Renew the roof", "reserve.\n  > It obtains", "as amended by “Use clay tiles”", "Against: 2 (Fátima Rocha, Júlia Prado (by Bob Hale))", "do not count: Ivo Martins.",
 		"\n4. ELECTIONS", "Dora Lima: 9.5", "\nElected: Dora Lima\nTie for the last seat: Gil Santos, Helen Okafor\n",
-		"Helen Okafor: 7.5\n", "Counted on paper. Tellers: Bob, Fátima Rocha.\nElected: Helen Okafor\n",
-		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "NO ADMINISTRATOR", "Vote: Free coffee", "Closed by Eve.\n\nSIGNATURES")
+		"Helen Okafor: 7.5\n", "Counted on paper. Tellers: Bob Hale, Fátima Rocha.\nElected: Helen Okafor\n",
+		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "INFORMAL VOTES", "Vote: Free coffee", "Closed by Eve.\n\nSIGNATURES")
 	if strings.Contains(text, "umbrella") {
 		t.Error("the minutes have the conversation")
 	}
@@ -162,7 +172,7 @@ func TestSigningChangesOnlyTheSignatures(t *testing.T) {
 	body := func(signers ...member) string {
 		page, _, _ := strings.Cut(string(pageOf(cooperative("en").drawUp(t, "Assembly", "en", signers...))), evidenceBegins)
 		before, rest, _ := strings.Cut(page, `<section class="signatures">`)
-		_, after, _ := strings.Cut(rest, "</section>")
+		_, after, _ := strings.Cut(rest, `<section class="proof">`)
 		return before + after
 	}
 	if body() != body(ana, newMember("Eve", "another Eve")) {
@@ -177,6 +187,7 @@ func TestTheDigestCoversEveryTerm(t *testing.T) {
 		func(c *card.Terms) { c.Quorum = "" }, func(c *card.Terms) { c.Conversation = true }, func(c *card.Terms) { c.Writers[0].Name = "Zoe" },
 		func(c *card.Terms) { c.Roll[0].Name = "Zoe" }, func(c *card.Terms) { c.Roll[0].Weight++ }, func(c *card.Terms) { c.Roll[0].Present = false },
 		func(c *card.Terms) { c.Roll[9].Proxy = "" }, func(c *card.Terms) { c.Agenda[0].Topic = "1. Song" }, func(c *card.Terms) { c.Agenda[0].BeganMS++ },
+		func(c *card.Terms) { c.Agenda[0].Note = "Sung." }, func(c *card.Terms) { c.EndedMS++ },
 	} {
 		r := cooperative("en")
 		change(&r.terms)
@@ -194,6 +205,7 @@ func TestMalformedTermsAreRefused(t *testing.T) {
 	for _, change := range [][2]string{
 		{`"w":2.5`, `"w":"many"`}, {`"w":2.5`, `"w":0`}, {`"x":"Bob Hale"`, `"x":"Nobody"`}, {`">50%"`, `"1/0"`}, {`"began":`, `"began":-`},
 		{`"5. Any other business"`, `""`}, {"Community hall", strings.Repeat("a", chat.MaxOptionText)}, {`"agenda":[`, `"agenda":[7,`},
+		{`"ended":`, `"ended":-`}, {"The treasurer", strings.Repeat("a", chat.MaxNoteText)},
 	} {
 		evidence := slices.Clone(good)
 		evidence[0] = r.line(Opening, ana, ordering.LineMove, p.ReplyTo, strings.Replace(p.Text, change[0], change[1], 1))
@@ -243,5 +255,18 @@ func TestAChangedWeightProxyOrOutcomeIsFound(t *testing.T) {
 func TestMinutesNameWhoLeftEarlyAndUnderWhichNameTheyWrote(t *testing.T) {
 	r := cooperative("en")
 	r.terms.Roll[1].Present = false
-	wantInOrder(t, string(pageOf(r.drawUp(t, "Meeting", "en", ana))), "Ana Ribeiro (as Ana)", "Left before the end (1)", "Bob Hale (as Bob)", "Absent")
+	r.say(member{"Bobby", bob.key}, ordering.LineJoined, nil, "")
+	wantInOrder(t, string(pageOf(r.drawUp(t, "Meeting", "en", ana))), "Ana Ribeiro, ", "Left before the end (1)", "Bob Hale (as Bobby)", "Absent")
+}
+
+func TestKeysArePrintedOnlyInTheFooter(t *testing.T) {
+	m, err := Verify(saved(t, "v3.en.html"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	body, footer, _ := strings.Cut(fmt.Sprint(m.Blocks()), "{section  Verification }")
+	wantInOrder(t, body, "{title Minutes Annual", "{account  The treasurer", "{count For 11.5 Ana", "{verdict  Carried }", "Signed electronically by Ana (21 September 2026), Cid")
+	if key := Digits(cid.voter().Key); strings.Contains(body, key) || !strings.Contains(footer, key) || !strings.Contains(m.Summary(), key) {
+		t.Errorf("the blocks are %s\nand then %s", body, footer)
+	}
 }

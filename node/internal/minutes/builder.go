@@ -5,6 +5,7 @@ package minutes
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -49,16 +50,7 @@ func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Ope
 		return errArchive
 	}
 	s := &card.MinutesRange{Version: minutes.Version, Room: c.Room.View().Meta.Name}
-	if s.Last, err = c.end(ctx, last); err != nil {
-		return err
-	}
-	if s.First, err = c.beginning(ctx, first); err != nil {
-		return err
-	}
-	if s.First > s.Last {
-		return chat.Errorf(chat.CodeInvalid, "The minutes would end before they begin.")
-	}
-	if err := c.extendToPolls(ctx, s); err != nil {
+	if err := c.settleRange(ctx, s, first, last); err != nil {
 		return err
 	}
 	o.Stretch = s
@@ -79,7 +71,31 @@ func (c *Builder) DrawUp(ctx context.Context, by ordering.PersonKey, o *card.Ope
 		return fmt.Errorf("node: draw up minutes: %w", err)
 	}
 	s.Digest = m.Digest
-	return nil
+	return checkSize(o)
+}
+
+// settleRange sets the first and last index of s. Without first, the range covers the last meeting, or else today.
+func (c *Builder) settleRange(ctx context.Context, s *card.MinutesRange, first, last string) (err error) {
+	if err := c.awaitFinal(ctx, last); err != nil {
+		return err
+	}
+	if s.Last, err = c.end(ctx, last); err != nil {
+		return err
+	}
+	if first == "" {
+		if found, err := c.coverMeeting(ctx, s, last == ""); found && s.Last-s.First >= chat.MaxMinutes {
+			return errTooLong
+		} else if found || err != nil {
+			return err
+		}
+	}
+	if s.First, err = c.beginning(ctx, first); err != nil {
+		return err
+	}
+	if s.First > s.Last {
+		return chat.Errorf(chat.CodeInvalid, "The minutes would end before they begin.")
+	}
+	return c.extendToPolls(ctx, s)
 }
 
 // notFinal returns errNotFinal with the computers that the order waits for, if any.
@@ -125,17 +141,22 @@ func (c *Builder) end(ctx context.Context, id string) (uint64, error) {
 
 func isClose(row *storage.Row) bool { return moveOf(row).Do == chat.DoClose }
 
+// midnight returns the start of today.
+func midnight() time.Time {
+	year, month, day := zone.Now().Date()
+	return time.Date(year, month, day, 0, 0, 0, 0, zone.Here())
+}
+
 func (c *Builder) beginning(ctx context.Context, id string) (uint64, error) {
 	if id != "" {
 		return c.indexOf(ctx, id)
 	}
-	year, month, day := zone.Now().Date()
-	midnight := time.Date(year, month, day, 0, 0, 0, 0, zone.Here())
-	rows, _, _, err := c.Store.Page(ctx, c.Room.ID, storage.Query{At: midnight, Limit: 1})
+	today := midnight()
+	rows, _, _, err := c.Store.Page(ctx, c.Room.ID, storage.Query{At: today, Limit: 1})
 	switch {
 	case err != nil:
 		return 0, err
-	case len(rows) == 0 || rows[0].WallMS < midnight.UnixMilli():
+	case len(rows) == 0 || rows[0].WallMS < today.UnixMilli():
 		return 0, chat.Errorf(chat.CodeInvalid, "Nothing was said today.").WithHint("Choose the message with which the minutes begin.")
 	case rows[0].Index == 0:
 		return 0, c.notFinal()
@@ -203,12 +224,15 @@ func (c *Builder) Check(ctx context.Context, id string) error {
 
 // Write writes the minutes of a card, or nothing if Check fails.
 func (c *Builder) Write(ctx context.Context, id string, form chat.MinutesForm, w io.Writer) error {
-	if form != chat.MinutesPage && form != chat.MinutesText {
+	if form != chat.MinutesPage && form != chat.MinutesText && form != chat.MinutesBlocks {
 		return chat.Errorf(chat.CodeInvalid, "Minutes are written as html or as text.")
 	}
 	m, err := c.read(ctx, id, form == chat.MinutesPage)
 	if err != nil {
 		return err
+	}
+	if form == chat.MinutesBlocks {
+		return json.NewEncoder(w).Encode(m.Blocks())
 	}
 	if form == chat.MinutesText {
 		_, err = io.WriteString(w, m.Text())

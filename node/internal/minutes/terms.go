@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -23,8 +24,17 @@ func (c *Builder) settleTerms(ctx context.Context, o *card.Opening) error {
 		return err
 	}
 	t := &o.Terms
-	if t.Agenda, err = c.agendaOf(ctx, rows, t.Agenda); err != nil {
+	cards, err := c.officialCards(ctx, rows, o.Stretch.Last)
+	if err != nil {
 		return err
+	}
+	m, err := c.meetingIn(ctx, cards, o.Stretch.First, o.Stretch.Last)
+	if err != nil {
+		return err
+	}
+	if t.Agenda = nil; m != nil {
+		m.record(t, rows)
+		restoreAttendance(t, cards)
 	}
 	opensNewCard := func(row storage.Row) bool {
 		move := moveOf(&row)
@@ -44,64 +54,57 @@ func moveOf(row *storage.Row) card.Move {
 	return card.Decode(row.Line.Text)
 }
 
-// agendaOf returns the agenda that was used in rows, or nil. That is the last official agenda on which the chair began an
-// item, even if it has been closed or replaced since. Otherwise it is the standing one, if one of its motions was opened.
-func (c *Builder) agendaOf(ctx context.Context, rows []storage.Row, standing []card.AgendaItem) (used []card.AgendaItem, err error) {
-	for i := len(rows) - 1; i >= 0; i-- {
-		move := moveOf(&rows[i])
-		if move.Opens() == chat.CardMotion && move.Card.Terms.Draft != "" &&
-			slices.ContainsFunc(standing, func(item card.AgendaItem) bool { return item.Topic == move.Card.Terms.Topic }) {
-			used = standing
-		}
-		if move.Do != chat.DoBegin {
-			continue
-		}
-		items, err := c.agendaBegunBy(ctx, &rows[i])
-		if err != nil && chat.CodeOf(err) != chat.CodeNotFound {
-			return nil, err
-		}
-		if len(items) > 0 {
-			used = items
-			break
-		}
-	}
+// record sets the agenda and the end of the meeting in t, as far as rows reach.
+func (m *meeting) record(t *card.Terms, rows []storage.Row) {
 	var end int64
 	for i := range rows {
 		end = max(end, rows[i].WallMS)
 	}
-	for i := range used {
-		if used[i].BeganMS > end {
-			used[i].BeganMS = 0
+	for _, item := range m.agenda.Items {
+		if item.Number == 0 {
+			continue
 		}
+		recorded := card.AgendaItem{Topic: card.TopicOf(&item), Note: item.Note}
+		if began := item.Time.UnixMilli(); began > 0 && began <= end {
+			recorded.BeganMS = began
+		}
+		t.Agenda = append(t.Agenda, recorded)
 	}
-	return used, nil
+	if m.end > 0 {
+		t.EndedMS = max(m.agenda.ClosedAt.UnixMilli(), 0)
+	}
 }
 
-// agendaBegunBy returns the items of the card that a move is made on, if the card is an official agenda and its chair made
-// the move.
-func (c *Builder) agendaBegunBy(ctx context.Context, move *storage.Row) (items []card.AgendaItem, err error) {
-	message, err := c.History.Row(ctx, c.Room, move.Line.ReplyTo.String())
-	if err != nil {
-		return nil, err
-	}
-	valid, err := c.Official(ctx, &message)
-	if valid && move.ClientKey != message.ClientKey {
-		valid, err = c.Admin(ctx, move)
-	}
-	if !valid || err != nil {
-		return nil, err
-	}
-	var shown chat.Card
-	err = c.Look(ctx, message.ID.String(), func(b *card.Board) error {
-		shown, _ = b.Show(card.Reader{})
-		return nil
-	})
-	for _, item := range shown.Items {
-		if item.Number > 0 {
-			items = append(items, card.AgendaItem{Topic: card.TopicOf(&item), BeganMS: max(item.Time.UnixMilli(), 0)})
+// restoreAttendance takes the attendance from the last vote among cards that has one, if the roll has been reset since.
+func restoreAttendance(t *card.Terms, cards []officialCard) {
+	present := func(e card.Entry) bool { return e.Present }
+	for i := len(cards) - 1; i >= 0 && !slices.ContainsFunc(t.Roll, present); i-- {
+		vote := &cards[i].Terms
+		if _, err := card.SummaryOf(vote.Roll, vote.Quorum); err == nil && cards[i].Type.IsVote() && slices.ContainsFunc(vote.Roll, present) {
+			t.Roll, t.Quorum = vote.Roll, vote.Quorum
+			for j := range t.Roll {
+				t.Roll[j].Key = card.Key{}
+			}
 		}
 	}
-	return items, err
+}
+
+// checkSize returns an error that says what to shorten if the opening of minutes does not fit into one move.
+func checkSize(o *card.Opening) error {
+	move, _ := o.Move() // the caller of DrawUp reports other errors
+	excess, notes := len(move.Encode())-ordering.MaxText, 0
+	if excess <= 0 {
+		return nil
+	}
+	for _, item := range o.Terms.Agenda {
+		notes += len(item.Note)
+	}
+	err := chat.Errorf(chat.CodeInvalid, "The agenda, its notes and the roll are %d bytes too long for minutes.", excess)
+	if notes < excess {
+		return err.WithHint("Shorten the notes, the items of the agenda, and the names on the roll.")
+	}
+	longest := slices.MaxFunc(o.Terms.Agenda, func(a, b card.AgendaItem) int { return cmp.Compare(len(a.Note), len(b.Note)) })
+	return err.WithHint("Shorten the notes. The longest is that of %q.", longest.Topic)
 }
 
 // omitConversation removes the plaintext of all messages and edits. It returns the people who are then left without a name,

@@ -6,11 +6,8 @@ import (
 	"errors"
 	"io"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
@@ -89,59 +86,6 @@ func timeName(t time.Duration) string {
 		return kit.Tr(phrase.MeetMinutes, locale.Args{"Count": int(t.Minutes())})
 	}
 	return kit.Tr(phrase.MeetSeconds, locale.Args{"Count": int(t.Seconds())})
-}
-
-// pageLines is the number of lines per page in the minutes dialog. It is limited because every line of a page
-// is drawn.
-const pageLines = 200
-
-// read shows minutes as text in a dialog, with a button that submits move if the action has one.
-func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft) {
-	var lines []string
-	page := 0
-	board := kit.NewBoard(func(k *kit.Sketch) {
-		for _, line := range lines[page*pageLines : min((page+1)*pageLines, len(lines))] {
-			k.Prose(line, kit.Ink{Size: kit.TextSizeBody, Color: kit.ColorText}, 8, max(k.Width-8, 100))
-		}
-	})
-	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
-	s.Widen(min(d.Win.Canvas().Size().Width-50, 680))
-	back, on := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil), kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
-	place := kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false)
-	turn := func(by int) {
-		pages := (len(lines) + pageLines - 1) / pageLines
-		page = max(min(page+by, pages-1), 0)
-		kit.SetParagraph(place, kit.Tr(phrase.MeetPage, locale.Args{"Some": page + 1, "All": pages}))
-		board.Refresh()
-		s.Fit()
-		s.Reveal(board, 0, 0)
-	}
-	back.OnTapped, on.OnTapped = func() { turn(-1) }, func() { turn(1) }
-	if s.First = s.Dismiss; s.Action != nil {
-		s.Action.Disable() // no signing until the text has loaded
-		s.Pin(kit.Small(kit.Tr(phrase.MeetSignFinal)))
-	}
-	s.Notice.Info(kit.Tr(phrase.TakesLong), "")
-	s.Show()
-	present.Fetch(d.Calls, func(ctx context.Context) ([]string, error) {
-		var text strings.Builder
-		err := d.cards.Minutes(ctx, move.Room, v.ID, chat.MinutesText, &text)
-		return strings.Split(markup.Visible(strings.TrimSpace(text.String())), "\n"), err
-	}, func(got []string, err error) {
-		if s.Notice.Hide(); err != nil {
-			s.Fail(err)
-			return
-		}
-		if lines = got; len(lines) > pageLines {
-			s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, []fyne.CanvasObject{back, place, on}...)
-		}
-		if s.Action != nil {
-			s.Action.Enable()
-		}
-		turn(0)
-		kit.Relayout(s.Buttons)
-	})
 }
 
 // fetchWithNames fetches a card with its complete lists of names.

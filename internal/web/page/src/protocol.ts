@@ -38,7 +38,7 @@ export interface Transfer {
   ticket: string;
   /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. */
   download?: {
-    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "backup";
+    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "blocks" | "backup";
     room?: string;
     id: string;
   };

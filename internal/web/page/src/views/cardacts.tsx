@@ -1,5 +1,5 @@
 // The dialogs for card actions, and the dock that shows open cards above the conversation.
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { cardOf, play, submit } from "../model/cards";
 import { dismiss, missedIn } from "../model/missed";
 import { newId } from "../model/outbox";
@@ -11,6 +11,7 @@ import { t } from "../words";
 import { CardBody, type CardProps, Closing, Countdown, useUpdates } from "./card";
 import { openMenu } from "./dialog";
 import { IconButton } from "./icons";
+import { Reading } from "./reading";
 import { saveFile } from "./save";
 import { useAnswer } from "./search";
 import { Choice, closeSheet, confirm, openSheet, Prompt, Sheet } from "./sheet";
@@ -59,7 +60,7 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
           <Choice icon="close" label={t("AnyTimes")} run={() => move({ seconds: 0 })} />
         </Sheet>,
       ),
-    reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} />),
+    reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} ownKey={<OwnKey />} />),
     names: () => openSheet(<Names room={room} id={id} title={label} />),
     dialog: () => openMenu({ menu: "card", room, key: id }, { path }),
     csv: () => save("csv", room, id),
@@ -91,41 +92,6 @@ async function save(as: "csv" | "html", room: string, id: string) {
 export function OwnKey() {
   const { digits } = state.head;
   return digits ? <p>{t("PageKey", { Digits: digits.replace(/ /g, "\u00a0") })}</p> : null;
-}
-
-/** Shows meeting minutes. Signing is enabled once the text has loaded. */
-function Reading({ room, card, submit, sign }: { room: string; card: Card; submit?: string; sign: () => void }) {
-  const [read, setRead] = useState<{ text?: string; error?: string }>({});
-  useEffect(() => {
-    const running = new AbortController();
-    void download({ as: "text", room, id: card.id }, running.signal).then(async (got) =>
-      setRead(got instanceof File ? { text: await got.text() } : { error: reason(got) }),
-    );
-    return () => running.abort();
-  }, []);
-  const agree = () => {
-    closeSheet();
-    sign();
-  };
-  return (
-    <Sheet title={card.title || card.kind} kind="tall">
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys scroll it */}
-      <div class="scrolls reading" role="region" aria-label={card.kind} tabIndex={0}>
-        {read.text ?? read.error ?? <div class="spinner" />}
-      </div>
-      <div class="facts">
-        {submit && <p>{t("MeetSignFinal")}</p>}
-        <OwnKey />
-      </div>
-      {submit && (
-        <div class="buttons">
-          <button type="button" class="button primary" disabled={!read.text} onClick={agree}>
-            {submit}
-          </button>
-        </div>
-      )}
-    </Sheet>
-  );
 }
 
 function Names({ room, id, title }: { room: string; id: string; title: string }) {
