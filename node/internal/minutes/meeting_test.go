@@ -94,9 +94,9 @@ func TestAVoteOnADraftOpensTheMeeting(t *testing.T) {
 func TestMinutesThatAreTooLongNameTheLongestNote(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)
-	agenda := ana.agenda(slices.Repeat([]string{"Roof"}, 34)...)
+	agenda := ana.agenda(slices.Repeat([]string{"Roof" + strings.Repeat("!", 256)}, chat.MaxAgendaItems)...)
 	ana.moves(agenda, chat.Move{Do: chat.DoBegin}, chat.Move{Do: chat.DoNote, Item: "34", Text: strings.Repeat("a", chat.MaxNoteText)})
-	for i := range 33 {
+	for i := range 7 {
 		ana.moves(agenda, chat.Move{Do: chat.DoNote, Item: strconv.Itoa(i + 1), Text: strings.Repeat("a", chat.MaxNoteText-1)})
 	}
 	_, err := ana.Send(t.Context(), chat.Draft{Card: &chat.CardSpec{Type: chat.CardMinutes, Title: "Assembly"}})
