@@ -306,6 +306,9 @@ func TestAPreparedElectionTakesNominationsAndCanBeRepeated(t *testing.T) {
 	if got := c.newest(); got.Closed || !got.HideCounts || got.Seats != 2 || !slices.Equal(got.Options, []string{"Di", "Ed"}) || got.Topic != "1. Officers" {
 		t.Errorf("the election is %+v", got)
 	}
+	c.fills(c.picks("Board", "Void"), "reason", "Still too early")
+	c.send(chat.Draft{Kind: chat.KindMove, ReplyTo: c.cards()[0].ID, Move: &chat.Move{Do: chat.DoDrop, Item: c.newest().Draft}})
+	c.fills(c.picks("Repeat the election")) // without its draft
 }
 
 func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {

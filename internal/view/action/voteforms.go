@@ -99,16 +99,13 @@ func (m voteActions) putElection(id string, p *chat.CardItem) Action {
 
 // runOff opens an election between the tied candidates of c, for the seats that are left. If c is void or missed the quorum, it repeats c.
 func (m voteActions) runOff(c *chat.Card) Action {
-	spec, label := chat.CardSpec{Title: c.Title, Options: c.Options, Seats: c.Seats}, phrase.ChairRepeat
+	spec, label := chat.CardSpec{Title: c.Title, Options: c.Options, Seats: c.Seats, Draft: c.Draft}, phrase.ChairRepeat
 	switch {
 	case len(c.Tally.Tied) > 0:
 		spec.Options, spec.Seats, label = candidates(c, c.Tally.Tied), c.Seats-len(c.Tally.Elected), phrase.ElectionRunoff
 		spec.Title = m.tr(phrase.ChairRunOffOf, locale.Args{"Title": c.Title})
 	case c.Type != chat.CardElection || c.Verdict == "":
 		return Action{}
-	}
-	if m.agenda != nil && slices.ContainsFunc(m.agenda.Items, func(p chat.CardItem) bool { return p.ID == c.Draft }) {
-		spec.Draft = c.Draft
 	}
 	return m.election("runoff", label, spec, c)
 }

@@ -24,6 +24,8 @@ func (m *meeting) point(id string) *chat.CardItem {
 func (m *meeting) takeDraft(o *card.Opening, id string) error {
 	draft := m.point(id)
 	switch {
+	case draft == nil && o.Type == chat.CardElection && len(o.Terms.Items) > 0: // a run-off can outlast the draft of its election
+		return nil
 	case draft == nil || (draft.Point == chat.PointElection) != (o.Type == chat.CardElection):
 		return chat.Errorf(chat.CodeNotFound, "The agenda has no such motion or election.")
 	case draft.Proposed:
