@@ -104,7 +104,7 @@ func (m *Minutes) closingParts(w *words) []part {
 func (m *Minutes) keys(w *words) []block {
 	list := []block{{shape: section, text: w.keys}}
 	for _, v := range m.Present {
-		list = append(list, block{shape: person, label: cmp.Or(v.Name, "?"), text: Digits(v.Key)})
+		list = append(list, block{shape: person, label: m.nameOf(v), text: Digits(v.Key)})
 	}
 	return list
 }
@@ -321,8 +321,18 @@ func Digits(key ordering.PersonKey) string {
 	return fmt.Sprintf("%x %x %x %x", key[:2], key[2:4], key[4:6], key[6:8])
 }
 
-// displayName returns v's display name. The key's digits are appended if the name is empty or not unique.
+// displayName returns v's name on the roll, or else their chat name.
 func (m *Minutes) displayName(v card.Voter) string {
+	return cmp.Or(m.rollNames[personOf(v).ID], m.chatName(v))
+}
+
+// nameOf is like displayName, but appends no digits.
+func (m *Minutes) nameOf(v card.Voter) string {
+	return cmp.Or(m.rollNames[personOf(v).ID], v.Name, "?")
+}
+
+// chatName returns the name under which v wrote. The key's digits are appended if the name is empty or not unique.
+func (m *Minutes) chatName(v card.Voter) string {
 	if v.Name != "" && m.nameOwners[folded(v.Name)] == v.Key {
 		return v.Name
 	}
@@ -365,6 +375,23 @@ func sortKey(name string) string {
 		}
 		return r
 	}, name)
+}
+
+// unaccented extends sortKey to Latin Extended-A, combining accents, and Greek and Cyrillic capitals, and folds the result.
+func unaccented(name string) string {
+	const plain = "aaaaaaccccccccddddeeeeeeeeeegggggggghhhhiiiiiiiiiiiijjkkkllllllllll" +
+		"nnnnnnnnnoooooooorrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzzs" // from Ā to ſ
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'Ā' && r <= 'ſ':
+			return rune(plain[r-'Ā'])
+		case r >= 0x300 && r <= 0x36F:
+			return -1
+		case r >= 0x391 && r <= 0x3A9, r >= 0x410 && r <= 0x42F:
+			return r + 'a' - 'A'
+		}
+		return r
+	}, folded(sortKey(name)))
 }
 
 // folded normalizes a name for collision detection. It avoids the Unicode tables, because they change between

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -21,7 +22,7 @@ func (m *Minutes) meetingParts(w *words) []part {
 		rest = slices.Insert(rest, 0, block{shape: section, text: cmp.Or(when(len(items) > 0, x.outside), x.business)})
 	}
 	parts := []part{
-		{"heading", m.meetingHeading(w, x)}, {"attendance", m.attendance(w, x)}, {"agenda", items}, {"results", rest},
+		{"heading", m.meetingHeading(w, x)}, {"attendance", m.attendance(w, x)}, {"decisions", m.decisions(w, x)}, {"agenda", items}, {"results", rest},
 		{"others", m.results(w, isOther, block{shape: section, text: x.informal}, block{shape: paragraph, text: x.informalAre})},
 	}
 	if HasConversation(m.Opening) {
@@ -66,7 +67,7 @@ func (m *Minutes) meetingHeading(w *words, x *meetingWords) []block {
 		{shape: fact, label: x.place, text: t.Place},
 		{shape: fact, label: x.chair, text: t.Chair},
 		{shape: fact, label: x.secretary, text: t.Secretary},
-		{shape: fact, label: w.author, text: when(t.Secretary == "", cmp.Or(m.Author.Name, "?")), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
+		{shape: fact, label: w.author, text: when(t.Secretary == "", m.nameOf(m.Author)), note: when(m.isShared(m.Author), Digits(m.Author.Key))},
 	}, func(b block) bool { return b.text == "" })
 	head = append(head, m.warnings()...)
 	if !HasConversation(m.Opening) && m.Unshown > 0 {
@@ -113,6 +114,10 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 	}
 	add(w.present, present)
 	add(x.represented, represented)
+	labels, late := m.arrivals(x)
+	for _, label := range labels {
+		add(label, late[label])
+	}
 	add(x.partly, partly)
 	add(x.absent, absent)
 	add(x.guests, m.participants(r.Entries))
@@ -124,7 +129,7 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 }
 
 // entriesInVotes returns the names of the entries that were present at the opening of an official vote, and for each entry
-// the name under which its person wrote, unless that is a part of the entry's name.
+// the name under which its person wrote, unless that is a part of the entry's name, ignoring accents and case.
 func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]string) {
 	attended, alias = map[string]bool{}, map[string]string{}
 	written := map[string]card.Voter{}
@@ -137,25 +142,40 @@ func (m *Minutes) entriesInVotes() (attended map[string]bool, alias map[string]s
 		}
 		for _, e := range c.Roll.Entries {
 			attended[e.Name] = attended[e.Name] || e.Present
-			if v := written[e.Person.ID]; v.Name != "" && (m.isShared(v) || !strings.Contains(folded(e.Name), folded(v.Name))) {
-				alias[e.Name] = m.displayName(v)
+			if v := written[e.Person.ID]; v.Name != "" && (m.isShared(v) || !strings.Contains(unaccented(e.Name), unaccented(v.Name))) {
+				alias[e.Name] = m.chatName(v)
 			}
 		}
 	}
 	return attended, alias
 }
 
-// rollName returns a person's name on the roll of the official votes, or else their display name.
-func (m *Minutes) rollName(p chat.Person) string {
-	for _, c := range m.Cards {
-		if c.Roll == nil || c.Unofficial {
-			continue
-		}
-		if i := slices.IndexFunc(c.Roll.Entries, func(e chat.RollEntry) bool { return e.Person.ID == p.ID }); i >= 0 {
-			return c.Roll.Entries[i].Name
+// arrivals groups the names of those who were absent at one official vote before they first attended. The rolls that the
+// votes copied have no times, so a label says "during" only if the votes before and after the arrival share an item.
+func (m *Minutes) arrivals(x *meetingWords) (labels []string, names map[string][]string) {
+	names = map[string][]string{}
+	missed, came := map[string]string{}, map[string]bool{} // missed has the item of the last vote that an entry missed
+	compare := func(r *chat.Roll, item string) {
+		for _, e := range r.Entries {
+			if before, late := missed[e.Name]; !e.Present {
+				missed[e.Name] = item
+			} else if late && !came[e.Name] {
+				label := cmp.Or(when(item == "", x.arrived), when(item == before, fmt.Sprintf(x.arrivedDuring, item)), fmt.Sprintf(x.arrivedBy, item))
+				if names[label] = append(names[label], e.Name); len(names[label]) == 1 {
+					labels = append(labels, label)
+				}
+			}
+			came[e.Name] = came[e.Name] || e.Present
 		}
 	}
-	return m.displayNames(p)
+	for _, c := range m.Cards {
+		if c.Roll != nil && !c.Unofficial && c.Roll.Attending > 0 {
+			i := m.itemOf(&c)
+			compare(c.Roll, when(i >= 0, strconv.Itoa(i+1)))
+		}
+	}
+	compare(m.Roll, "")
+	return labels, names
 }
 
 // participants returns the names of those who took part and are not among the entries. The entries have no keys, so a
@@ -222,7 +242,7 @@ func (m *Minutes) agenda(w *words) (items, rest []block) {
 		slices.SortStableFunc(turns[i], func(a, b chat.CardItem) int { return a.Time.Compare(b.Time) })
 		var names []string
 		for _, turn := range turns[i] {
-			names = append(names, m.rollName(turn.By))
+			names = append(names, m.displayNames(turn.By))
 		}
 		if len(names) > 0 {
 			items = append(items, block{shape: group, label: turnsLabel, text: joined(names)})
@@ -273,8 +293,8 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 		{shape: paragraph, text: sentences(
 			when(t.Amends != "", fmt.Sprintf(x.amends, t.Amends)), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
 		)},
+		{shape: remark, text: when(len(amended) > 0, sentences(fmt.Sprintf(x.amended, strings.Join(amended, ", ")), when(c.Text != "", x.overrides)))},
 		{shape: wording, text: c.Text},
-		{shape: paragraph, text: when(len(amended) > 0, fmt.Sprintf(x.amended, strings.Join(amended, ", ")))},
 	}, func(b block) bool { return b.text == "" })
 	list = append(list, m.ballotCounts(w, c)...)
 
@@ -289,12 +309,12 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 		state,
 		when(c.HideCounts && !c.Closed, w.hidden),
 		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(!c.HideNames, m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
-		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.rollName(t.VoidedBy))),
+		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.displayNames(t.VoidedBy))),
 	)})
 	if len(t.Tellers) > 0 {
 		var tellers []string
 		for _, teller := range t.Tellers {
-			tellers = append(tellers, annotated(m.rollName(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
+			tellers = append(tellers, annotated(m.displayNames(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
 		}
 		list = append(list, block{shape: remark, text: fmt.Sprintf(x.paper, joined(tellers))})
 	} else if c.ByHands {
@@ -325,7 +345,7 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 		for _, p := range people {
 			names = append(names, annotated(p.Name, proxies[p.Name]))
 		}
-		return joined(names)
+		return when(!c.HideNames, joined(names))
 	}
 	items := slices.Clone(c.Items)
 	if c.Type == chat.CardElection {

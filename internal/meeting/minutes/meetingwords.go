@@ -18,6 +18,8 @@ type meetingWords struct {
 	seats, cast, of, quorum, moreThan, late, voidedBy        string
 	moved, seconded, byHands, byChair, informal, informalAre string
 	signedBy, unsigned, verification, signersKeys            string
+	arrived, arrivedDuring, arrivedBy                        string
+	overrides, carriedAmended, ended, recordEnds             string
 	paper, unconfirmed                                       string
 
 	proves                        []string
@@ -43,6 +45,9 @@ var meetingEnglish = meetingWords{
 	moved: "Moved by %s.", seconded: "Seconded by %s.", byHands: "Counted by a show of hands.", byChair: "Ballots that the chair entered for people without a device: %d.",
 	informal: "Informal votes", informalAre: "The chair did not call these votes, so they are not decisions of the meeting.",
 	signedBy: "Signed electronically by %s.", unsigned: "Nobody has signed these minutes electronically.", verification: "Verification", signersKeys: "Keys of the signers",
+	arrived: "Arrived late", arrivedDuring: "Arrived during item %s", arrivedBy: "Arrived by item %s",
+	overrides: "The amendments take precedence over this wording:", carriedAmended: "Carried as amended",
+	ended: "The meeting ended on %s at %s.", recordEnds: "These minutes end on %s at %s.",
 
 	proves: []string{
 		"The original HTML file of these minutes carries the signed votes. It comes from the chat program Tertulia, whose command “tertulia verify FILE” needs no account or network. The command counts the votes again and finds any change. It cannot check a printout.",
@@ -71,6 +76,9 @@ var meetingPortuguese = meetingWords{
 	moved: "Apresentada por %s.", seconded: "Apoiada por %s.", byHands: "Apurada por mãos levantadas.", byChair: "Votos registrados pela mesa para pessoas sem dispositivo: %d.",
 	informal: "Votações informais", informalAre: "Estas votações não foram abertas pela mesa e não são deliberações da reunião.",
 	signedBy: "Assinada eletronicamente por %s.", unsigned: "Ninguém assinou esta ata eletronicamente.", verification: "Verificação", signersKeys: "Chaves de quem assinou",
+	arrived: "Chegaram após o início", arrivedDuring: "Chegaram durante o item %s", arrivedBy: "Chegaram até o item %s",
+	overrides: "As emendas prevalecem sobre este texto:", carriedAmended: "Aprovada com emendas",
+	ended: "A reunião foi encerrada em %s, às %s.", recordEnds: "Esta ata termina em %s, às %s.",
 
 	proves: []string{
 		"O arquivo HTML original desta ata contém os votos assinados. Ele vem do programa de conversas Tertulia, cujo comando “tertulia verify ARQUIVO” não precisa de conta nem de rede. O comando reconta os votos e encontra qualquer alteração. Ele não verifica cópias impressas.",

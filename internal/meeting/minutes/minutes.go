@@ -105,6 +105,7 @@ type Minutes struct {
 	messages   []*recordedMessage
 	names      map[ordering.PersonKey]string
 	nameOwners map[string]ordering.PersonKey // owner of each folded name; zero if it is shared
+	rollNames  map[string]string             // by person ID, the name on the roll of the official votes; only since version 3
 }
 
 func (m *Minutes) version() int { return m.Opening.Stretch.Version }
@@ -134,7 +135,7 @@ type recordedMessage struct {
 func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []Exhibit) (*Minutes, error) {
 	m := &Minutes{
 		Room: room, Opening: o, Author: author, evidence: evidence,
-		names: map[ordering.PersonKey]string{}, nameOwners: map[string]ordering.PersonKey{},
+		names: map[ordering.PersonKey]string{}, nameOwners: map[string]ordering.PersonKey{}, rollNames: map[string]string{},
 	}
 	if m.version() >= 3 {
 		if err := m.checkTerms(); err != nil {
@@ -160,6 +161,7 @@ func Read(room ordering.RoomID, author card.Voter, o *card.Opening, evidence []E
 	}
 	slices.SortFunc(m.Present, byName)
 	m.showCards()
+	m.recordRollNames()
 	m.Digest = m.digest()
 	return m, nil
 }
@@ -263,6 +265,24 @@ func (m *Minutes) recordName(v card.Voter) {
 		v.Key = ordering.PersonKey{}
 	}
 	m.nameOwners[folded(v.Name)] = v.Key
+}
+
+// recordRollNames fills rollNames. Anybody else who writes under such a name is marked as sharing it.
+func (m *Minutes) recordRollNames() {
+	for _, c := range m.Cards {
+		if c.Roll == nil || c.Unofficial {
+			continue
+		}
+		for _, e := range c.Roll.Entries {
+			if e.Person.ID == "" {
+				continue
+			}
+			m.rollNames[e.Person.ID] = e.Name
+			if key, taken := m.nameOwners[folded(e.Name)]; taken && hex.EncodeToString(key[:]) != e.Person.ID {
+				m.nameOwners[folded(e.Name)] = ordering.PersonKey{}
+			}
+		}
+	}
 }
 
 func personOf(v card.Voter) chat.Person {

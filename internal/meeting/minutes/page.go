@@ -63,8 +63,7 @@ code { font-family: ui-monospace, monospace; font-size: .92em }
 `
 
 // meetingStyle is the part of the style sheet that version 3 adds.
-const meetingStyle = `@page { @bottom-right { content: counter(page) " / " counter(pages); font: 8pt system-ui, sans-serif; color: #555 } }
-h2 { display: flex; justify-content: space-between; align-items: baseline; gap: 1em; margin-top: 1.5em; border-bottom-width: 1px }
+const meetingStyle = `h2 { display: flex; justify-content: space-between; align-items: baseline; gap: 1em; margin-top: 1.5em; border-bottom-width: 1px }
 h2 small { flex: none; font-size: .75em; font-weight: 400 }
 h2:not(:has(+ h3, + p)) { break-after: auto }
 .fact, .group { display: grid; grid-template-columns: 11em auto 1fr; column-gap: 1em; align-items: baseline }
@@ -73,7 +72,13 @@ h2:not(:has(+ h3, + p)) { break-after: auto }
 .heading .fact span:last-child, .group span { grid-column: 2 / 4 }
 .group b { font-weight: 400; color: #555 }
 .wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap; orphans: 4; widows: 4 }
-h3 + .text, .others h2 + .text { break-after: avoid }
+h3 + .text, .others h2 + .text, .decisions h2, .closing { break-after: avoid }
+h3 + .text, .count + .text, .wording, .remark, .decisions .group { break-inside: avoid }
+.wording, .closing { break-before: avoid }
+.closing { margin-top: 1.5em }
+.decisions .group { grid-template-columns: 1fr 1fr 0 }
+.decisions .group b { color: inherit }
+.decisions .group span { font-weight: 700 }
 .count { grid-template-columns: 30% minmax(3em, max-content) 1fr; padding: .15em 0 }
 .count:has(span:empty) { grid-template-columns: 3fr 0 2fr }
 .count + .text { margin-top: .5em; font-size: .88em; color: #444 }
@@ -94,6 +99,26 @@ h3 + .text, .others h2 + .text { break-after: avoid }
 @media (max-width: 30em) { .fact, .group { grid-template-columns: 7em auto 1fr } .person { grid-template-columns: 1fr auto } }
 `
 
+// maxFooterTitle is the number of characters of the title that the footer of a printed page shows.
+const maxFooterTitle = 80
+
+// footerStyle returns the rule that prints the title, the date and the page number at the foot of each page. It escapes every
+// character of the title, so that none can end the string or the style sheet.
+func (m *Minutes) footerStyle() string {
+	name := []rune(oneLine(m.Opening.Title))
+	if len(name) > maxFooterTitle {
+		name = append(name[:maxFooterTitle], '…')
+	}
+	var quoted strings.Builder
+	for _, r := range name {
+		fmt.Fprintf(&quoted, `\%x`, r)
+	}
+	const font = "font: 8pt system-ui, sans-serif; color: #555"
+	opened, _ := m.Held()
+	return fmt.Sprintf(`@page { @bottom-left { content: "%s"; %s } @bottom-right { content: "%s · " counter(page) " / " counter(pages); %[2]s } }`+"\n",
+		quoted.String(), font, m.meetingWords().date(opened))
+}
+
 // line is a line of the HTML source, with the message or section to report if it fails verification.
 type line struct {
 	text    string
@@ -112,7 +137,7 @@ func (m *Minutes) Page() []byte {
 
 func (m *Minutes) pageLines() (lines []line) {
 	w := m.words()
-	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle)+when(m.version() >= 3, meetingStyle))
+	head := fmt.Sprintf(pageHead, m.version(), w.language, w.minutes, escaped(oneLine(m.Opening.Title)), when(m.version() >= 2, addedStyle)+when(m.version() >= 3, meetingStyle+m.footerStyle()))
 	for text := range strings.SplitSeq(head, "\n") {
 		lines = append(lines, line{text: text, part: "head"})
 	}
@@ -188,7 +213,7 @@ func (m *Minutes) Summary() string {
 		case "heading":
 			p.blocks = append(p.blocks, m.authorsKey())
 			text.WriteString(p.text())
-		case "attendance", "agenda", "decisions", "others", "results", "signatures", "verification":
+		case "attendance", "agenda", "decisions", "others", "results", "closing", "signatures", "verification":
 			text.WriteString(p.text())
 		}
 	}

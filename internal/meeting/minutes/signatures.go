@@ -13,13 +13,13 @@ func (m *Minutes) meetingClosingParts(w *words) []part {
 	x, s := m.meetingWords(), m.Opening.Stretch
 	var keys []string
 	for _, v := range m.Signers {
-		keys = append(keys, v.Name+" "+Digits(v.Key))
+		keys = append(keys, m.nameOf(v.Voter)+" "+Digits(v.Key))
 	}
 	footer := slices.DeleteFunc([]block{
 		{shape: section, text: x.verification},
 		{shape: paragraph, text: sentences(x.proves[:footerParagraphs]...)},
 		{shape: fact, label: w.room, text: s.Room},
-		{shape: fact, label: w.author, text: cmp.Or(m.Author.Name, "?") + " " + Digits(m.Author.Key)},
+		{shape: fact, label: w.author, text: m.nameOf(m.Author) + " " + Digits(m.Author.Key)},
 		{shape: fact, label: x.signersKeys, text: joined(keys)},
 		{shape: fact, label: w.digest, text: m.Digest},
 	}, func(b block) bool { return b.text == "" })
@@ -28,7 +28,9 @@ func (m *Minutes) meetingClosingParts(w *words) []part {
 		proof = append(proof, block{shape: paragraph, text: text})
 	}
 	proof = append(proof, m.rangeFacts(w)...)
-	return []part{{"signatures", m.meetingSignatures(w, x)}, {"verification", footer}, {"proof", proof}, {"keys", m.keys(w)}}
+	_, end := m.Held()
+	closing := block{shape: paragraph, text: fmt.Sprintf(cmp.Or(when(m.Opening.Terms.EndedMS > 0, x.ended), x.recordEnds), x.date(end), end.Format("15:04"))}
+	return []part{{"closing", []block{closing}}, {"signatures", m.meetingSignatures(w, x)}, {"verification", footer}, {"proof", proof}, {"keys", m.keys(w)}}
 }
 
 // footerParagraphs is how many of meetingWords.proves are printed.
@@ -43,7 +45,7 @@ func (m *Minutes) meetingSignatures(w *words, x *meetingWords) []block {
 	}
 	var names []string
 	for _, v := range m.Signers {
-		names = append(names, annotated(v.Name, when(m.isShared(v.Voter), Digits(v.Key)), x.date(v.Time), when(!v.Present && m.Roll == nil, w.absent)))
+		names = append(names, annotated(m.nameOf(v.Voter), when(m.isShared(v.Voter), Digits(v.Key)), x.date(v.Time), when(!v.Present && m.Roll == nil, w.absent)))
 	}
 	if len(names) == 0 {
 		return append(list, block{shape: paragraph, text: x.unsigned})

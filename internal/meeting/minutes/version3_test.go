@@ -102,9 +102,9 @@ func cooperative(language string) *room {
 	r.move(people[8], motion, vote(chat.VoteAgainst))
 
 	r.begin(say("Elections", "Eleições"))
-	board := card.Terms{Seats: 2, Items: []string{"Gil Santos", "Dora Lima", "Helen Okafor", "Ivo Martins"}}
+	board := card.Terms{Draft: "board", Seats: 2, Items: []string{"Gil Santos", "Dora Lima", "Helen Okafor", "Ivo Martins"}}
 	r.move(ana, hold(chat.CardElection, say("Board", "Diretoria"), board, "12 23 12 23 2 13 24 0 12 23 4"), done)
-	paper := hold(chat.CardElection, say("Board: run-off", "Diretoria: desempate"), card.Terms{Seats: 1, Items: []string{"Gil Santos", "Helen Okafor"}, Tellers: []card.Voter{bob.voter(), people[5].voter()}}, "")
+	paper := hold(chat.CardElection, say("Board: run-off", "Diretoria: desempate"), card.Terms{Draft: "board", Seats: 1, Items: []string{"Gil Santos", "Helen Okafor"}, Tellers: []card.Voter{bob.voter(), people[5].voter()}}, "")
 	totals := card.Details{Totals: []chat.Weight{4 * chat.OneVote, 7500000, chat.OneVote}}
 	r.move(ana, paper, card.Move{Do: chat.DoTally, Details: totals})
 	r.move(bob, paper, card.Move{Do: chat.DoAttest, Details: totals})
@@ -139,7 +139,7 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "d73920398d968916692d2bdbedd5fd36de1d995ed8cfe386a45eae74f3e98f8e" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "c54fe9494e2f201698e59404074d814a8ed51a3f671106259d8aa67ec7aae523" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -152,10 +152,10 @@ func TestMinutesFollowTheAgenda(t *testing.T) {
 		"\n2. ANNUAL ACCOUNTS", "4,210.\n  | The auditors", "Speakers: Dora Lima, Helen Okafor\n", "Moved by Dora Lima. Seconded by Gil Santos.", "For: 11.5",
 		"without a device: 1.\nCarried\n", "For: 10.5\n", "Counted by a show of hands.\nCarried\n",
 		"\n3. THE ROOF", "Speakers: Bob Hale, Elias Novak, Fátima Rocha\n", "Amendment · void: Use clay tiles", "Against: 2 (Bob Hale, Dora Lima)", "Voided by Ana Ribeiro.", "\nVoid: The wording had not",
-		"Amendment: Use clay tiles", "Motion: Renew the roof", "reserve.\n  > It obtains", "as amended by “Use clay tiles”", "Against: 2 (Fátima Rocha, Júlia Prado (by Bob Hale))", "do not count: Ivo Martins.",
+		"Amendment: Use clay tiles", "Motion: Renew the roof", "as amended by “Use clay tiles”", "this wording:\n  > The board", "reserve.\n  > It obtains", "Against: 2 (Fátima Rocha, Júlia Prado (by Bob Hale))", "do not count: Ivo Martins.",
 		"\n4. ELECTIONS", "Dora Lima: 9.5", "\nElected: Dora Lima\nTie for the last seat: Gil Santos, Helen Okafor\n",
 		"Helen Okafor: 7.5\n", "Counted on paper. Tellers: Bob Hale, Fátima Rocha.\nElected: Helen Okafor\n",
-		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "INFORMAL VOTES", "Vote: Free coffee", "Closed by Eve.\n\nSIGNATURES")
+		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "INFORMAL VOTES", "Vote: Free coffee", "Closed by Eve.\nThe meeting ended on 21 September 2026 at 12:28.\n\nSIGNATURES")
 	if strings.Contains(text, "umbrella") {
 		t.Error("the minutes have the conversation")
 	}
@@ -265,7 +265,7 @@ func TestKeysArePrintedOnlyInTheFooter(t *testing.T) {
 		t.Fatal(err)
 	}
 	body, footer, _ := strings.Cut(fmt.Sprint(m.Blocks()), "{section  Verification }")
-	wantInOrder(t, body, "{title Minutes Annual", "{account  The treasurer", "{count For 11.5 Ana", "{verdict  Carried }", "Signed electronically by Ana (21 September 2026), Cid")
+	wantInOrder(t, body, "{title Minutes Annual", "{account  The treasurer", "{count For 11.5 Ana", "{verdict  Carried }", "Signed electronically by Ana Ribeiro (21 September 2026), Cid")
 	if key := Digits(cid.voter().Key); strings.Contains(body, key) || !strings.Contains(footer, key) || !strings.Contains(m.Summary(), key) {
 		t.Errorf("the blocks are %s\nand then %s", body, footer)
 	}

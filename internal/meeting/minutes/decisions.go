@@ -1,0 +1,58 @@
+package minutes
+
+import (
+	"cmp"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/meeting/card"
+)
+
+// decisions returns the summary of version 3: a line for each official motion, and one for all rounds of an election.
+func (m *Minutes) decisions(w *words, x *meetingWords) []block {
+	var decided []chat.Card
+	for _, c := range m.Cards {
+		if c.Unofficial || c.Verdict == chat.Voided || c.Tally == nil && c.Majority == "" || c.Tally != nil && c.Tally.Amends != "" {
+			continue
+		}
+		switch i := slices.IndexFunc(decided, func(d chat.Card) bool { return d.Type == chat.CardElection && d.Draft == c.Draft }); {
+		case i < 0 || c.Draft == "" || c.Type != chat.CardElection:
+			decided = append(decided, c)
+		case c.Closed && c.Verdict != chat.NoQuorum:
+			decided[i] = joinRounds(&decided[i], c)
+		}
+	}
+	if len(decided) == 0 {
+		return nil
+	}
+	list := []block{{shape: section, text: w.decisions}}
+	for _, c := range decided {
+		outcome := cmp.Or(when(c.Verdict == chat.Carried && c.Tally != nil && len(c.Tally.Amended) > 0, x.carriedAmended), w.verdicts[c.Verdict])
+		if !c.Closed {
+			outcome = w.open
+		} else if c.Type == chat.CardElection {
+			lines := card.Outcome(&c, w.language)
+			if c.IsEntered() {
+				lines = lines[:len(lines)-1] // how it was counted
+			}
+			outcome = notes(lines...)
+		}
+		list = append(list, block{shape: group, label: c.Title, text: outcome})
+	}
+	return list
+}
+
+// joinRounds returns the later round of an election with the title of the earlier one, and with the winners of both.
+func joinRounds(earlier *chat.Card, later chat.Card) chat.Card {
+	tally, winners := *later.Tally, []int{}
+	for _, n := range earlier.Tally.Elected {
+		name := earlier.Options[n-1]
+		if !slices.Contains(tally.Elected, slices.Index(later.Options, name)+1) {
+			later.Options = append(slices.Clip(later.Options), name)
+			winners = append(winners, len(later.Options))
+		}
+	}
+	tally.Elected = append(winners, tally.Elected...)
+	later.Title, later.Seats, later.Tally = earlier.Title, later.Seats+len(winners), &tally
+	return later
+}
