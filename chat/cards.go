@@ -153,8 +153,9 @@ type Move struct {
 	Totals  []Weight    // of a paper ballot: the votes for each option, with the abstentions last
 	Cast    Weight      // of a paper ballot: all ballots; needed only if there are several seats
 
-	Mover, Seconder string // with DoAdd and DoRevise: the names of those who move and second a motion or an amendment
-	Seats           int    // with DoAdd and DoRevise: makes the draft an election for that many seats
+	Mover, Seconder string   // with DoAdd and DoRevise: the names of those who move and second a motion; DoAdmit takes Seconder
+	Majority        Majority // with DoAdd and DoRevise: what a motion or an amendment needs; empty means a simple majority
+	Seats           int      // with DoAdd and DoRevise: makes the draft an election for that many seats
 }
 
 // CardQuery selects the cards that match any of IDs, Open, Roll, Agenda and Newest.
@@ -245,8 +246,10 @@ type CardItem struct {
 	Verdict Verdict // of that vote, once it is closed
 
 	Point           PointType
-	Note            string // of an item; see DoNote
+	Note            string    // of an item; see DoNote
+	NotedAt         time.Time // when the note last changed
 	Mover, Seconder string
+	Majority        Majority
 	Seats           int  // of an election
 	Proposed        bool // By has proposed the point, and the chair has not admitted it yet
 }

@@ -44,7 +44,7 @@ const (
 	DoQuorum  Action = "quorum"  // set the quorum of a roll to Text: a weight or share such as "7", "2/3", "50%" or ">50%"
 
 	DoAdd    Action = "add"    // add Text as an agenda item, as a motion or election of the item Item, or as an amendment of the motion Item
-	DoRevise Action = "revise" // replace the text, mover, seconder and seats of Item
+	DoRevise Action = "revise" // replace all that DoAdd has set for Item, or the title of the agenda if Item is AgendaTitle
 	DoDrop   Action = "drop"   // take Item off the agenda, with its motions and amendments
 	DoRaise  Action = "raise"  // move Item up one position among its siblings
 	DoBegin  Action = "begin"  // make Item the current item, or else the next one
@@ -60,6 +60,9 @@ const (
 	DoTally  Action = "tally"  // enter the Totals of a paper ballot or a show of hands
 	DoAttest Action = "attest" // a teller confirms the Totals of a paper ballot
 )
+
+// AgendaTitle is the Move.Item that stands for the title of an agenda.
+const AgendaTitle = "0"
 
 // PointType says what an entry of an agenda is.
 type PointType string

@@ -109,7 +109,9 @@ func TestTheChairEntersTheBallotsOfThosePresentWithoutADevice(t *testing.T) {
 func TestTheEndOfAMeetingAndALaterVoidingArePostedOnce(t *testing.T) {
 	ana, bob, _ := meeting(t)
 	posted := func(part string) int {
-		return len(slices.DeleteFunc(bob.history(), func(m chat.Message) bool { return !strings.Contains(m.Text, part) || m.Result != nil && m.Result.Verdict == chat.Voided }))
+		return len(slices.DeleteFunc(bob.history(), func(m chat.Message) bool {
+			return !strings.Contains(m.Text, part) || m.Result != nil && m.Result.Verdict == chat.Voided
+		}))
 	}
 	spec, closing := chat.CardSpec{Type: chat.CardAgenda, Title: "Assembly", Options: []string{"Building"}}, chat.Move{Do: chat.DoClose}
 	ana.moves(ana.openCard(spec), closing) // this meeting never began

@@ -77,4 +77,6 @@ func TestTheCardOfATieLeadsToARunOffAndTheFormsKnowTheMeeting(t *testing.T) {
 	shows("The voter roll")
 	s.form(4)
 	shows("Secretary")
+	a.arrives(chat.Draft{Card: &chat.CardSpec{Type: chat.CardElection, Title: "Run-off", Options: []string{"Cy", "Di"}}})
+	s.Until("the offer is gone", func() bool { return !strings.Contains(drawtest.WordsIn(s.win.room.List), "Hold a run-off") })
 }

@@ -49,7 +49,7 @@ func Move(m *chat.Move) *pb.Move {
 	return &pb.Move{
 		Do: string(m.Do), Choices: numbers[int64](m.Choices), Item: m.Item, Text: m.Text, Seconds: int64(m.Seconds),
 		ProxyFor: m.For, Abstain: m.Abstain, Roll: each(m.Roll, rollEntry), Totals: numbers[int64](m.Totals), Cast: int64(m.Cast),
-		Mover: m.Mover, Seconder: m.Seconder, Seats: int64(m.Seats),
+		Mover: m.Mover, Seconder: m.Seconder, Seats: int64(m.Seats), Majority: string(m.Majority),
 	}
 }
 
@@ -61,7 +61,7 @@ func ChatMove(m *pb.Move) *chat.Move {
 	return &chat.Move{
 		Do: chat.Action(m.GetDo()), Choices: numbers[int](m.GetChoices()), Item: m.GetItem(), Text: m.GetText(), Seconds: int(m.GetSeconds()),
 		For: m.GetProxyFor(), Abstain: m.GetAbstain(), Roll: each(m.GetRoll(), chatRollEntry), Totals: numbers[chat.Weight](m.GetTotals()), Cast: chat.Weight(m.GetCast()),
-		Mover: m.GetMover(), Seconder: m.GetSeconder(), Seats: int(m.GetSeats()),
+		Mover: m.GetMover(), Seconder: m.GetSeconder(), Seats: int(m.GetSeats()), Majority: chat.Majority(m.GetMajority()),
 	}
 }
 
@@ -85,6 +85,7 @@ func card(c chat.Card) *pb.Card {
 				Chosen: i.Chosen, Own: i.Own, Now: i.Now, Done: i.Done,
 				Weight: int64(i.Weight), Number: int64(i.Number), Parent: i.Parent, Card: i.Card, Verdict: string(i.Verdict),
 				Point: string(i.Point), Note: i.Note, Mover: i.Mover, Seconder: i.Seconder, Seats: int64(i.Seats), Proposed: i.Proposed,
+				Majority: string(i.Majority), NotedUnixMs: UnixMS(i.NotedAt),
 			}
 		}),
 	}
@@ -104,6 +105,7 @@ func chatCard(c *pb.Card) chat.Card {
 				Chosen: i.GetChosen(), Own: i.GetOwn(), Now: i.GetNow(), Done: i.GetDone(),
 				Weight: chat.Weight(i.GetWeight()), Number: int(i.GetNumber()), Parent: i.GetParent(), Card: i.GetCard(), Verdict: chat.Verdict(i.GetVerdict()),
 				Point: chat.PointType(i.GetPoint()), Note: i.GetNote(), Mover: i.GetMover(), Seconder: i.GetSeconder(), Seats: int(i.GetSeats()), Proposed: i.GetProposed(),
+				Majority: chat.Majority(i.GetMajority()), NotedAt: ChatTime(i.GetNotedUnixMs()),
 			}
 		}),
 	}

@@ -104,6 +104,7 @@ type point struct {
 	Note       string         `json:"note,omitempty"`
 	Mover      string         `json:"mover,omitempty"`
 	Seconder   string         `json:"seconder,omitempty"`
+	Majority   chat.Majority  `json:"majority,omitempty"`
 	Seats      int            `json:"seats,omitempty"`
 	Candidates []string       `json:"candidates,omitempty"`
 	Proposed   bool           `json:"proposed,omitempty"`
@@ -112,7 +113,7 @@ type point struct {
 func pointOf(item *chat.CardItem) point {
 	p := point{
 		Number: item.Number, Parent: item.Parent, Card: item.Card, Verdict: item.Verdict,
-		Type: item.Point, Note: item.Note, Mover: item.Mover, Seconder: item.Seconder, Seats: item.Seats, Proposed: item.Proposed,
+		Type: item.Point, Note: item.Note, Mover: item.Mover, Seconder: item.Seconder, Majority: item.Majority, Seats: item.Seats, Proposed: item.Proposed,
 	}
 	if p.Title, p.Wording = card.SplitMotion(item.Text); item.Point == chat.PointElection {
 		p.Candidates, p.Wording = card.CandidatesIn(p.Wording), ""

@@ -105,7 +105,7 @@ func (o object) move(name string) (*chat.Draft, *chat.Error) {
 	into := map[string]any{
 		name: &d.ReplyTo, "choices": &m.Choices, "item": &m.Item, cmp.Or(textFields[m.Do], "text"): &m.Text, "seconds": &m.Seconds,
 		"for": &m.For, "abstain": &m.Abstain, "voters": (*entries)(&m.Roll), "totals": &m.Totals, "cast": &m.Cast, "wording": &wording,
-		"mover": &m.Mover, "seconder": &m.Seconder, "seats": &m.Seats, "candidates": &candidates,
+		"mover": &m.Mover, "seconder": &m.Seconder, "majority": &m.Majority, "seats": &m.Seats, "candidates": &candidates,
 	}
 	if m.Do == chat.DoQuorum {
 		into["rule"] = (*quorumRule)(&m.Text)

@@ -12877,7 +12877,9 @@ type Move struct {
 	Seconder string `protobuf:"bytes,12,opt,name=seconder,proto3" json:"seconder,omitempty"`
 	// For `add` and `revise`: makes the draft an election for that many seats, with one candidate on each line
 	// of `text` after the title.
-	Seats         int64 `protobuf:"varint,13,opt,name=seats,proto3" json:"seats,omitempty"`
+	Seats int64 `protobuf:"varint,13,opt,name=seats,proto3" json:"seats,omitempty"`
+	// For `add` and `revise`: the majority that a motion needs, as in CardSpec.
+	Majority      string `protobuf:"bytes,14,opt,name=majority,proto3" json:"majority,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13001,6 +13003,13 @@ func (x *Move) GetSeats() int64 {
 		return x.Seats
 	}
 	return 0
+}
+
+func (x *Move) GetMajority() string {
+	if x != nil {
+		return x.Majority
+	}
+	return ""
 }
 
 // Card is the current state of a card as seen by one person, the reader.
@@ -13327,7 +13336,11 @@ type CardItem struct {
 	// The seats of an election on the agenda.
 	Seats int64 `protobuf:"varint,20,opt,name=seats,proto3" json:"seats,omitempty"`
 	// `by` has proposed the point, and the chair has not admitted it yet.
-	Proposed      bool `protobuf:"varint,21,opt,name=proposed,proto3" json:"proposed,omitempty"`
+	Proposed bool `protobuf:"varint,21,opt,name=proposed,proto3" json:"proposed,omitempty"`
+	// The majority that a drafted motion needs, as in CardSpec.
+	Majority string `protobuf:"bytes,22,opt,name=majority,proto3" json:"majority,omitempty"`
+	// When the note last changed.
+	NotedUnixMs   int64 `protobuf:"varint,23,opt,name=noted_unix_ms,json=notedUnixMs,proto3" json:"noted_unix_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -13507,6 +13520,20 @@ func (x *CardItem) GetProposed() bool {
 		return x.Proposed
 	}
 	return false
+}
+
+func (x *CardItem) GetMajority() string {
+	if x != nil {
+		return x.Majority
+	}
+	return ""
+}
+
+func (x *CardItem) GetNotedUnixMs() int64 {
+	if x != nil {
+		return x.NotedUnixMs
+	}
+	return 0
 }
 
 type CardsRequest struct {
@@ -15943,7 +15970,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06Teller\x12+\n" +
 	"\x06person\x18\x01 \x01(\v2\x13.tertulia.v1.PersonR\x06person\x12\x1c\n" +
 	"\tconfirmed\x18\x02 \x01(\bR\tconfirmed\x12\x10\n" +
-	"\x03own\x18\x03 \x01(\bR\x03own\"\xc9\x02\n" +
+	"\x03own\x18\x03 \x01(\bR\x03own\"\xe5\x02\n" +
 	"\x04Move\x12\x0e\n" +
 	"\x02do\x18\x01 \x01(\tR\x02do\x12\x18\n" +
 	"\achoices\x18\x02 \x03(\x03R\achoices\x12\x12\n" +
@@ -15958,7 +15985,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	" \x01(\x03R\x04cast\x12\x14\n" +
 	"\x05mover\x18\v \x01(\tR\x05mover\x12\x1a\n" +
 	"\bseconder\x18\f \x01(\tR\bseconder\x12\x14\n" +
-	"\x05seats\x18\r \x01(\x03R\x05seats\"\xe0\x06\n" +
+	"\x05seats\x18\r \x01(\x03R\x05seats\x12\x1a\n" +
+	"\bmajority\x18\x0e \x01(\tR\bmajority\"\xe0\x06\n" +
 	"\x04Card\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x17\n" +
 	"\aroom_id\x18\x02 \x01(\tR\x06roomId\x12)\n" +
@@ -15991,7 +16019,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04roll\x18\x17 \x01(\v2\x11.tertulia.v1.RollR\x04roll\x12(\n" +
 	"\x05tally\x18\x18 \x01(\v2\x12.tertulia.v1.TallyR\x05tally\x12\x14\n" +
 	"\x05shown\x18\x19 \x01(\tR\x05shown\x12)\n" +
-	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\"\x8c\x04\n" +
+	"\x11closed_at_unix_ms\x18\x1a \x01(\x03R\x0eclosedAtUnixMs\"\xcc\x04\n" +
 	"\bCardItem\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04text\x18\x02 \x01(\tR\x04text\x12#\n" +
@@ -16015,7 +16043,9 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05mover\x18\x12 \x01(\tR\x05mover\x12\x1a\n" +
 	"\bseconder\x18\x13 \x01(\tR\bseconder\x12\x14\n" +
 	"\x05seats\x18\x14 \x01(\x03R\x05seats\x12\x1a\n" +
-	"\bproposed\x18\x15 \x01(\bR\bproposed\"\xbe\x01\n" +
+	"\bproposed\x18\x15 \x01(\bR\bproposed\x12\x1a\n" +
+	"\bmajority\x18\x16 \x01(\tR\bmajority\x12\"\n" +
+	"\rnoted_unix_ms\x18\x17 \x01(\x03R\vnotedUnixMs\"\xbe\x01\n" +
 	"\fCardsRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\busername\x18\x02 \x01(\tR\busername\x12\x10\n" +

@@ -53,12 +53,16 @@ func pointWithNote(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 // revision keeps whatever it leaves out.
 func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error {
 	number, rest, _ := strings.Cut(argument, " ")
+	if number == chat.AgendaTitle && m.Do == chat.DoRevise {
+		m.Item, m.Text = number, rest
+		return nil
+	}
 	p, err := pointNumbered(c, number)
 	if err != nil {
 		return err
 	}
 	if m.Item = p.ID; m.Do == chat.DoRevise {
-		m.Mover, m.Seconder, m.Seats = p.Mover, p.Seconder, p.Seats
+		m.Mover, m.Seconder, m.Majority, m.Seats = p.Mover, p.Seconder, p.Majority, p.Seats
 	}
 	text, err := withDraftSwitches(m, rest)
 	m.Text = paragraphs(text)
@@ -75,7 +79,7 @@ func pointWithText(m *chat.Move, c *chat.Card, _ numbers, argument string) error
 func paragraphs(text string) string { return strings.Join(trimmed(strings.Split(text, "|")), "\n") }
 
 // draftSwitch matches any switch at the start of a text, and the switches of a draft anywhere.
-var draftSwitch = regexp.MustCompile(`^\s*` + anySwitch + `|\s--(?:mover|seconder|seats)\b(?:="[^"]*"|=[^\s|]*)?`)
+var draftSwitch = regexp.MustCompile(`^\s*` + anySwitch + `|\s--(?:mover|seconder|majority|seats)\b(?:="[^"]*"|=[^\s|]*)?`)
 
 // withDraftSwitches applies the switches in text to m, and returns the remaining text.
 func withDraftSwitches(m *chat.Move, text string) (string, error) {
@@ -89,10 +93,12 @@ func withDraftSwitches(m *chat.Move, text string) (string, error) {
 			m.Mover = value
 		case name == "--seconder" && hasValue:
 			m.Seconder = value
+		case name == "--majority" && hasValue:
+			m.Majority = chat.Majority(value)
 		case name == "--seats" && seats > 0:
 			m.Seats = seats
 		default:
-			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint(`A draft has --mover=Ana and --seconder="Bo Li", or --seats=2.`)
+			return "", chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint(`A draft has --mover=Ana, --seconder="Bo Li" and --majority=two-thirds, or --seats=2.`)
 		}
 		text = text[:at[0]] + text[at[1]:]
 	}

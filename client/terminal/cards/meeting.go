@@ -25,8 +25,8 @@ var meetingCommands = []Command{
 
 	{Usage: "/agenda [TITLE | ITEM | …]", What: "open an agenda, or show the open one", cardType: chat.CardAgenda, fillSpec: options},
 	{Usage: "/add ITEM", What: "add an item to the agenda", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: text},
-	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo; --seats=2 TITLE | A | B drafts an election", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
-	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft, with the switches of /draft", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
+	{Usage: "/draft NUMBER TITLE [| TEXT]", What: "draft a motion for item 2, or an amendment to motion 2.1; also --mover=Ana --seconder=Bo --majority=two-thirds; --seats=2 TITLE | A | B drafts an election", cardType: chat.CardAgenda, do: chat.DoAdd, parseArgument: pointWithText},
+	{Usage: "/revise NUMBER TITLE [| TEXT]", What: "correct an item or a draft, with the switches of /draft; 0 is the title of the agenda", cardType: chat.CardAgenda, do: chat.DoRevise, parseArgument: pointWithText},
 	{Usage: "/propose NUMBER TITLE [| TEXT]", What: "suggest a motion for an item, an amendment to a motion, or a candidate in an election", cardType: chat.CardAgenda, do: chat.DoPropose, parseArgument: pointWithText},
 	{Usage: "/admit NUMBER", What: "accept a proposal; /drop declines it", cardType: chat.CardAgenda, do: chat.DoAdmit, parseArgument: point},
 	{Usage: "/note NUMBER TEXT", What: "set an item's note for the minutes; /note 2 none removes it", cardType: chat.CardAgenda, do: chat.DoNote, parseArgument: pointWithNote},

@@ -14,8 +14,8 @@ func init() {
 		emoji: "📋", open: newAgenda, table: agendaTable, meeting: true,
 		text: func(o *Opening) string { return numberedLines(o.Terms.Items) },
 		Moves: map[chat.Action]Fields{
-			chat.DoAdd: {Needs: "text", Takes: "item mover seconder seats"}, chat.DoRevise: {Needs: "item text", Takes: "mover seconder seats"},
-			chat.DoNote: {Needs: "item", Takes: "text"}, chat.DoPropose: {Needs: "item text", anybody: true}, chat.DoAdmit: {Needs: "item"},
+			chat.DoAdd: {Needs: "text", Takes: "item mover seconder majority seats"}, chat.DoRevise: {Needs: "item text", Takes: "mover seconder majority seats"},
+			chat.DoNote: {Needs: "item", Takes: "text"}, chat.DoPropose: {Needs: "item text", anybody: true}, chat.DoAdmit: {Needs: "item", Takes: "seconder"},
 			chat.DoDrop: {Needs: "item"}, chat.DoRaise: {Needs: "item"},
 			chat.DoBegin: {Takes: "item"}, chat.DoShow: {Takes: "item"},
 		},
@@ -32,13 +32,14 @@ const (
 // that slice.
 type agenda struct {
 	journal *undoLog
+	title   string
 	points  []point
 	current string // the id of the current item, or ""
 	shown   string // see chat.DoShow
 }
 
 func newAgenda(o *Opening, j *undoLog) (rules, error) {
-	a := &agenda{journal: j}
+	a := &agenda{journal: j, title: o.Title}
 	if len(o.Terms.Items) > chat.MaxAgendaItems {
 		return nil, errFull
 	}
@@ -69,6 +70,12 @@ func (a *agenda) play(m *Played) error {
 		return a.begin(a.next(), m.Time)
 	case m.Do == chat.DoAdd && m.Item == "":
 		return a.add(m, nil)
+	case m.Do == chat.DoRevise && m.Item == chat.AgendaTitle:
+		err := checkText(m.Text, chat.MaxCardText)
+		if err == nil {
+			set(a.journal, &a.title, m.Text)
+		}
+		return err
 	case i < 0:
 		return errNoSuchItem
 	case m.Do == chat.DoAdd || m.Do == chat.DoPropose:
@@ -88,16 +95,18 @@ func (a *agenda) edited(m *Played, i int) ([]point, error) {
 	points := slices.Clone(a.points)
 	switch p := &points[i]; {
 	case m.Do == chat.DoRevise:
-		p.text, p.mover, p.seconder, p.seats = m.Text, m.Details.Mover, m.Details.Seconder, m.Details.Seats
+		d := &m.Details
+		p.text, p.mover, p.seconder, p.majority, p.seats = m.Text, d.Mover, d.Seconder, d.Majority, d.Seats
 		return points, p.check()
 	case m.Do == chat.DoNote && p.of == chat.PointItem:
-		p.note = m.Text
+		p.note, p.noted = m.Text, m.Time
 		return points, cmp.Or(p.check(), checkAllNotes(points))
 	case m.Do == chat.DoAdmit && p.of == chat.PointNomination:
 		err := points[a.find(p.parent)].addCandidate(p.text)
 		return slices.Delete(points, i, i+1), err
 	case m.Do == chat.DoAdmit && p.proposer != nil:
-		p.proposer = nil
+		p.proposer, p.seconder = nil, m.Details.Seconder
+		return points, p.check()
 	case m.Do == chat.DoDrop:
 		gone := map[string]bool{m.Item: true}
 		for _, p := range a.outline() {
@@ -190,12 +199,12 @@ func (a *agenda) outline() []point {
 }
 
 func (a *agenda) show(c *chat.Card, to *Reader) {
-	c.Shown = a.shown
+	c.Title, c.Shown = a.title, a.shown
 	number := 0
 	for _, p := range a.outline() {
 		item := chat.CardItem{
 			ID: p.id, Parent: p.parent, Point: p.of, Text: p.text, Time: p.began, Now: p.id == a.current && !c.Closed,
-			Note: p.note, Mover: p.mover, Seconder: p.seconder, Seats: p.seats,
+			Note: p.note, NotedAt: p.noted, Mover: p.mover, Seconder: p.seconder, Majority: p.majority, Seats: p.seats,
 		}
 		if by := p.proposer; by != nil {
 			item.Proposed, item.By, item.Own = true, to.Person(*by), by.Key == to.Key

@@ -68,7 +68,7 @@ const (
 // MoveOf converts a [chat.Move] to its stored form, leaving Counter and the entries of a roll unset.
 func MoveOf(m *chat.Move) Move {
 	move := Move{Do: m.Do, Choices: m.Choices, Item: m.Item, Text: strings.TrimSpace(m.Text), Seconds: m.Seconds}
-	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast, Seats: m.Seats}
+	move.Details = Details{For: m.For, Abstain: m.Abstain, Totals: m.Totals, Cast: m.Cast, Majority: m.Majority, Seats: m.Seats}
 	move.Details.Mover, move.Details.Seconder = strings.TrimSpace(m.Mover), strings.TrimSpace(m.Seconder)
 	if m.Do == chat.DoVote || m.Do == chat.DoHand {
 		move.Item = ""

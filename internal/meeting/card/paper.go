@@ -48,6 +48,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	if len(b.Roll) == 0 {
 		limit = chat.MaxWeight
 	}
+	errOverRoll := chat.Errorf(chat.CodeInvalid, "These totals need more than the %s ballots that could have been cast.", limit).WithHint("The list was fixed when the vote began.")
 	if slices.Max(d.Totals) > limit || d.Cast > limit {
 		return 0, errOverRoll
 	}
@@ -72,10 +73,7 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	return max(d.Cast, least), nil
 }
 
-var (
-	errOverRoll   = chat.Errorf(chat.CodeInvalid, "The count has more votes than could have been cast.").WithHint("The list was fixed when the vote began.")
-	errNotEntered = chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
-)
+var errNotEntered = chat.Errorf(chat.CodeInvalid, "The chair has not entered the count yet.")
 
 // tally replaces the totals. The tellers must confirm them again.
 func (b *ballotBox) tally(m *Played) error {

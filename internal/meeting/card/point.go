@@ -16,23 +16,25 @@ type point struct {
 
 	began time.Time // when an item first became current
 	note  string    // of an item
+	noted time.Time // when the note last changed
 
-	mover, seconder string // of a motion or an amendment
-	seats           int    // of an election
-	proposer        *Voter // nil unless the point awaits the chair's admission
+	mover, seconder string        // of a motion or an amendment
+	majority        chat.Majority // of a motion or an amendment; may be empty
+	seats           int           // of an election
+	proposer        *Voter        // nil unless the point awaits the chair's admission
 }
 
 // newPoint returns the point that m adds or proposes below parent. The type of the parent determines that of the point, and
 // a nil parent makes it an item.
 func newPoint(m *Played, parent *point) (point, error) {
 	d := &m.Details
-	p := point{id: d.ID, parent: m.Item, text: m.Text, mover: d.Mover, seconder: d.Seconder, seats: d.Seats}
+	p := point{id: d.ID, parent: m.Item, text: m.Text, mover: d.Mover, seconder: d.Seconder, majority: d.Majority, seats: d.Seats}
 	proposed := m.Do == chat.DoPropose
 	if proposed {
-		p.mover, p.seconder, p.seats, p.proposer = m.By.Name, "", 0, &m.By
+		p = point{id: p.id, parent: p.parent, text: p.text, mover: m.By.Name, proposer: &m.By}
 	}
 	switch {
-	case p.id == "" || len(p.id) > maxPointID:
+	case p.id == "" || p.id == chat.AgendaTitle || len(p.id) > maxPointID:
 		return p, errNoSuchMove
 	case parent == nil:
 		p.of = chat.PointItem
@@ -58,8 +60,8 @@ func newPoint(m *Played, parent *point) (point, error) {
 func (p *point) check() error {
 	isMotion := p.of == chat.PointMotion || p.of == chat.PointAmendment
 	switch {
-	case p.mover+p.seconder != "" && !isMotion:
-		return chat.Errorf(chat.CodeInvalid, "Only a motion or an amendment has a mover and a seconder.")
+	case p.mover+p.seconder+string(p.majority) != "" && !isMotion:
+		return chat.Errorf(chat.CodeInvalid, "Only a motion or an amendment has a mover, a seconder and a majority.")
 	case (p.seats != 0) != (p.of == chat.PointElection) || p.seats < 0 || p.seats > chat.MaxCandidates:
 		return chat.Errorf(chat.CodeInvalid, "An election has 1 to %d seats, and nothing else on an agenda has any.", chat.MaxCandidates)
 	case p.note != "" && checkText(p.note, chat.MaxNoteText) != nil:
@@ -74,7 +76,7 @@ func (p *point) check() error {
 		return err
 	}
 	if isMotion {
-		return checkMovers(p.mover, p.seconder)
+		return cmp.Or(checkMovers(p.mover, p.seconder), checkMajority(cmp.Or(p.majority, chat.MajoritySimple)))
 	}
 	// The draft may have fewer candidates than seats, because more can be nominated.
 	candidates := CandidatesIn(wording)

@@ -73,9 +73,10 @@ type Details struct {
 	Cast    chat.Weight   `json:"cast,omitempty"`
 	Void    bool          `json:"void,omitempty"` // a closing move also voids the vote, for the reason Move.Text
 
-	Mover    string `json:"mover,omitempty"`
-	Seconder string `json:"seconder,omitempty"`
-	Seats    int    `json:"seats,omitempty"`
+	Mover    string        `json:"mover,omitempty"`
+	Seconder string        `json:"seconder,omitempty"`
+	Majority chat.Majority `json:"majority,omitempty"`
+	Seats    int           `json:"seats,omitempty"`
 
 	malformed bool
 }

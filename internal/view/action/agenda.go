@@ -110,15 +110,25 @@ func (m agendaActions) nextItem() Action {
 	return a
 }
 
-// putAtOnce opens the vote on a motion with one click. An election and an amended motion need the chair's review first.
+// putAtOnce opens the vote on a motion with one click. An election and an amended motion need the chair's review first,
+// and so do the proposals that would change the draft.
 func (m agendaActions) putAtOnce(p *chat.CardItem) Action {
+	if waiting := m.pointsWhere(func(other *chat.CardItem) bool { return other.Proposed && other.Parent == p.ID }); len(waiting) > 0 {
+		a := m.proposal("decide "+waiting[0].ID, waiting[0])
+		a.Label, a.Below = m.tr(phrase.ChairDecideProposal), joined(a.Label, a.Below)
+		return a
+	}
 	a := m.put("put "+p.ID, p)
 	if a.Below = titleOf(p); p.Point == chat.PointElection || len(m.carriedAmendments(p)) > 0 {
 		return a
 	}
+	once := newOnce()
 	return Action{
-		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(phrase.MajoritySimple)), Icon: IconVote,
-		Run: m.opens(chat.CardSpec{Type: chat.CardMotion, Draft: p.ID}), More: new(m.put("options "+p.ID, p)),
+		ID: a.ID, Label: m.tr(phrase.ChairPut), Below: joined(a.Below, m.tr(cardview.Majorities[cmp.Or(p.Majority, chat.MajoritySimple)])), Icon: IconVote,
+		Run: effect(func(ctx context.Context) error {
+			return m.votes.start(ctx, once, chat.CardSpec{Type: chat.CardMotion, Draft: p.ID})
+		}),
+		More: new(m.put("options "+p.ID, p)),
 	}
 }
 
@@ -154,7 +164,7 @@ func (m agendaActions) begin(id, label string, item *chat.CardItem) Action {
 	})}
 }
 
-// points returns a line for each point that is not a proposal, and the action that adds an item or a new agenda.
+// points returns a line for each point that is not a proposal, and the actions for the whole agenda.
 func (m agendaActions) points() (list []Action) {
 	if m.card == nil {
 		return []Action{m.newAgenda()}
@@ -173,11 +183,12 @@ func (m agendaActions) points() (list []Action) {
 		}
 		list = append(list, a)
 	}
-	return append(list, m.pointForm("add", phrase.ChairAddItem, chat.DoAdd, &chat.CardItem{Point: chat.PointItem}))
+	title := &chat.CardItem{ID: chat.AgendaTitle, Point: chat.PointItem, Text: m.card.Title}
+	return append(list, m.pointForm("add", phrase.ChairAddItem, chat.DoAdd, &chat.CardItem{Point: chat.PointItem}), m.pointForm("rename", phrase.ChairRename, chat.DoRevise, title))
 }
 
 func (m agendaActions) newAgenda() Action {
-	fields := []Field{m.field("title", Text, phrase.MeetTitle, m.tr(phrase.CardAgenda)), m.field("items", Lines, phrase.ChairItems, "")}
+	fields := []Field{m.field("title", Text, phrase.ChairMeetingName, ""), m.field("items", Lines, phrase.ChairItems, "")}
 	if m.usedRoll != nil {
 		reset := m.check("reset", phrase.ChairReset, true)
 		reset.About = m.tr(phrase.ChairResetSure)
@@ -188,28 +199,12 @@ func (m agendaActions) newAgenda() Action {
 		if len(items) == 0 {
 			return m.invalid(phrase.ChairNeedsItems)
 		}
-		err := m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: v.Get("title"), Options: items})
+		err := m.open(ctx, v, chat.CardSpec{Type: chat.CardAgenda, Title: cmp.Or(strings.TrimSpace(v.Get("title")), m.tr(phrase.CardAgenda)), Options: items})
 		if err != nil || m.usedRoll == nil || v.Get("reset") != Checked {
 			return err
 		}
 		return m.play(ctx, nil, m.usedRoll, chat.Move{Do: chat.DoAbsent})
 	})
-}
-
-// proposals returns a line for each point that a member has proposed, which opens the chair's decision on it.
-func (m agendaActions) proposals() (list []Action) {
-	for _, p := range m.pointsWhere(func(p *chat.CardItem) bool { return p.Proposed }) {
-		parent := cmp.Or(m.pointsWhere(func(other *chat.CardItem) bool { return other.ID == p.Parent })...)
-		about := joined(cardview.DraftState(p, m.Lang), titleOf(parent))
-		_, wording := card.SplitMotion(p.Text)
-		decline := m.move("decline", phrase.ChairDecline, IconTrash, m.card, chat.Move{Do: chat.DoDrop, Item: p.ID})
-		decline.Danger = true
-		list = append(list, Action{ID: "proposal " + p.ID, Label: titleOf(p), Below: about, Icon: IconPeople, Dialog: &Dialog{
-			Title: titleOf(p), Text: markup.Visible(wording), Notes: []string{about},
-			Items: []Action{primary(m.move("admit", phrase.ChairAdmit, IconTick, m.card, chat.Move{Do: chat.DoAdmit, Item: p.ID})), decline},
-		}})
-	}
-	return list
 }
 
 // menu returns the actions for the point p.
@@ -264,7 +259,7 @@ func (m agendaActions) pointForm(id, label string, do chat.Action, p *chat.CardI
 	switch p.Point {
 	case chat.PointMotion, chat.PointAmendment:
 		fields = append(fields, m.field("wording", Lines, phrase.ChairWording, wording),
-			m.field("mover", Text, phrase.ChairMover, p.Mover), m.field("seconder", Text, phrase.ChairSeconder, p.Seconder))
+			m.field("mover", Text, phrase.ChairMover, p.Mover), m.field("seconder", Text, phrase.ChairSeconder, p.Seconder), m.majorityField(p.Majority))
 	case chat.PointElection:
 		fields = append(fields, m.field("wording", Lines, phrase.ChairCandidates, wording), m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(p.Seats)))
 	case chat.PointItem, chat.PointNomination:
@@ -277,7 +272,7 @@ func (m agendaActions) pointForm(id, label string, do chat.Action, p *chat.CardI
 			return m.invalid(phrase.ChairNeedsTitle)
 		}
 		move := chat.Move{Do: do, Item: p.ID, Text: draftText(v.Get("title"), v.Get("wording")), Mover: v.Get("mover"), Seconder: v.Get("seconder")}
-		if p.Point == chat.PointElection {
+		if move.Majority = chat.Majority(v.Get("majority")); p.Point == chat.PointElection {
 			if move.Seats, err = m.parseSeats(v.Get("seats")); err != nil {
 				return err
 			}

@@ -13,6 +13,7 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
+	"tertulia/internal/view/cardview"
 )
 
 // cardForms builds the forms and buttons that open cards and make moves in one room.
@@ -69,9 +70,12 @@ func (f cardForms) play(ctx context.Context, v Values, c *chat.Card, move chat.M
 	return err
 }
 
+// newOnce returns values that have only a new idempotency key.
+func newOnce() Values { return Values{onceField: {rand.Text()}} }
+
 // opens returns the effect of a button that opens a card without a form.
 func (f cardForms) opens(spec chat.CardSpec) func(context.Context, Values) (Result, error) {
-	v := Values{onceField: {rand.Text()}}
+	v := newOnce()
 	return effect(func(ctx context.Context) error { return f.open(ctx, v, spec) })
 }
 
@@ -126,6 +130,14 @@ func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 	}
 	slices.SortStableFunc(list, func(a, b chat.Person) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return list, err
+}
+
+func (f cardForms) majorityField(chosen chat.Majority) Field {
+	field := f.field("majority", One, phrase.MeetMajority, "")
+	for _, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
+		field.Options = append(field.Options, Option{Key: string(key), Label: f.tr(cardview.Majorities[key]), Chosen: key == cmp.Or(chosen, chat.MajoritySimple)})
+	}
+	return field
 }
 
 // parseSeats reads the number of seats of an election.

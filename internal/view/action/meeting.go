@@ -87,7 +87,9 @@ func (m *meeting) newest(t chat.CardType) *chat.Card {
 
 func (m *meeting) rollActions() rollActions { return rollActions{m.cardForms, m.members} }
 
-func (m *meeting) voteActions() voteActions { return voteActions{m.cardForms, m.members, m.agenda} }
+func (m *meeting) voteActions() voteActions {
+	return voteActions{m.cardForms, m.members, m.agenda, m.speakers}
+}
 
 func (m *meeting) agendaActions(c *chat.Card) agendaActions {
 	a := agendaActions{cardForms: m.cardForms, votes: m.voteActions(), card: c, speakers: m.speakers}
@@ -108,7 +110,7 @@ func (s Set) MeetingMenu(room string) Action {
 			m.section(phrase.ChairNow, m.now()...),
 			m.section(phrase.ChairNotes, m.lateNotes()...),
 			m.section(phrase.ChairProposals, agenda.proposals()...),
-			m.section(phrase.ChairSpeakers, m.nextSpeaker()),
+			m.section(phrase.ChairSpeakers, m.nextSpeaker(), m.nextQuestion()),
 			m.section(phrase.CardRoll, m.rollActions().attendance(m.roll)...),
 			m.section(phrase.ChairProjector, m.projector()),
 			m.section(phrase.CardAgenda, append(agenda.points(), m.voteActions().newElection(), m.minutes("minutes"), m.end("end"))...),

@@ -285,10 +285,10 @@ func TestAProposalWaitsUntilTheChairAdmitsIt(t *testing.T) {
 	c.proposes("Roof", "Mend it\nBy May.")
 	c.proposes("Roof", "Sell it")
 	c.reads(c.picks("Begin the meeting"), "*End the meeting", "Mend it: Motion · proposed by Bo · 1. Roof")
-	c.picks("Sell it", "Decline")
-	c.reads(c.picks("Mend it", "Put on the agenda"), "*Put to the vote: Mend it")
+	c.fills(c.picks("Sell it", "Decline"))
+	c.reads(c.fills(c.picks("Mend it"), "seconder", "Cy"), "*Put to the vote: Mend it")
 	c.picks("Put to the vote")
-	if got := c.newest(); got.Text != "By May." || got.Tally.Mover != "Bo" || len(c.cards()[0].Items) != 2 {
+	if got := c.newest(); got.Text != "By May." || got.Tally.Mover != "Bo" || got.Tally.Seconder != "Cy" || len(c.cards()[0].Items) != 2 {
 		t.Errorf("the vote is %+v", got)
 	}
 }
@@ -298,12 +298,12 @@ func TestAPreparedElectionTakesNominationsAndCanBeRepeated(t *testing.T) {
 	c.fills(c.picks("Write the agenda"), "items", "Officers")
 	c.fills(c.picks("1. Officers", "Add an election"), "title", "Board", "wording", "Di", "seats", "2")
 	c.proposes("Board", "Ed")
-	c.picks("Ed", "Put on the agenda")
-	c.reads(c.picks("Begin the meeting"), "*Open the election…: Board")
-	c.reads(c.fills(c.picks("Open the election"), "hide", Checked), "Board: Election · 2 seats · the vote is open")
+	c.reads(c.picks("Begin the meeting"), "*Decide on a proposal first: Ed")
+	c.reads(c.fills(c.picks("Decide on")), "*Open the election…: Board")
+	c.reads(c.fills(c.picks("Open the election")), "Board: Election · 2 seats · the vote is open")
 	c.reads(c.fills(c.picks("Board", "Void"), "reason", "Too early"), "*Repeat the election")
 	c.fills(c.picks("Repeat the election"))
-	if got := c.newest(); got.Closed || !got.HideCounts || got.Seats != 2 || !slices.Equal(got.Options, []string{"Di", "Ed"}) || got.Topic != "1. Officers" {
+	if got := c.newest(); got.Closed || !got.HideCounts || !got.HideNames || got.Seats != 2 || !slices.Equal(got.Options, []string{"Di", "Ed"}) || got.Topic != "1. Officers" {
 		t.Errorf("the election is %+v", got)
 	}
 	c.fills(c.picks("Board", "Void"), "reason", "Still too early")
@@ -316,7 +316,7 @@ func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {
 	c.enrols("names", "Cy\nDi")
 	c.picks("Present or", "Cy")
 	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed\nFay")
-	c.reads(c.fills(c.picks("Ballots of people", "Cy"), "choices", "2"), "Cy: Fay")
+	c.reads(c.picks("Ballots of people", "Cy", "Fay"), "Cy: Fay")
 	c.reads(c.picks("Close the vote"), "Elected: Fay")
 
 	c.fills(c.picks("New election"), "title", "Auditor", "candidates", "Ed\nFay", "hands", Checked)
@@ -341,14 +341,20 @@ func TestTheEndClosesTheListsAndLeadsToNotesAndMinutes(t *testing.T) {
 	c := newChair(t)
 	c.fills(c.picks("Write the agenda"), "items", "Roof")
 	c.picks("Begin the meeting")
+	c.fills(c.picks("Rename"), "title", "Spring meeting")
 	c.picks("Open a list")
 	c.fills(c.picks("New election"), "title", "Board", "candidates", "Di")
 	c.reads(c.picks("End the meeting"), "“Board” is still open")
 	c.fills(c.picks("Close the vote"))
 	c.reads(c.fills(c.picks("End the meeting")), "*Draw up the minutes")
-	c.reads(c.fills(c.picks("1. Roof"), "note", "It leaks."), "1. Roof: It leaks.")
 	if slices.ContainsFunc(c.cards(), func(c chat.Card) bool { return !c.Closed }) {
 		t.Errorf("the cards are %+v", c.cards())
+	}
+	c.fills(c.picks("Draw up"), "place", "Shed")
+	c.reads(c.fills(c.picks("1. Roof"), "note", "It leaks."), "1. Roof: It leaks.", "*Draw up the minutes: The notes have changed")
+	c.fills(c.picks("Draw up"))
+	if got := c.newest(); got.Title != "Garden: Spring meeting" || got.Place != "Shed" || got.ChairName != "Ana" {
+		t.Errorf("the minutes are %+v", got)
 	}
 }
 
@@ -359,4 +365,24 @@ func TestTheNextMeetingBeginsWithoutTheLastAttendance(t *testing.T) {
 	c.reads(c.fills(c.picks("Write the agenda"), "items", "Roof"), "2 of 2")
 	c.fills(c.picks("End the meeting"))
 	c.reads(c.fills(c.picks("Write the agenda"), "items", "Board"), "0 of 2")
+}
+
+func TestAVoteHasTheMajorityOfItsDraftAndEndsTheSpeakersTurn(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Rules")
+	c.fills(c.picks("1. Rules", "Add a motion"), "title", "Change them", "majority", "two-thirds")
+	c.picks("Begin the meeting")
+	c.picks("Open a list")
+	c.plays("Bo", chat.Move{Do: chat.DoHand})
+	c.picks("Call Bo")
+	c.reads(c.picks("Put to the vote"), "No hand is up")
+	if got := c.newest().Majority; got != chat.MajorityTwoThirds {
+		t.Errorf("the majority is %q", got)
+	}
+}
+
+func TestANameOnTheRollMatchesWithoutItsAccents(t *testing.T) {
+	c := newChair(t)
+	c.enrols("names", "Bó\nCy")
+	c.reads(c.picks("Mark all"), "1 of 2")
 }

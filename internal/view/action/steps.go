@@ -1,6 +1,7 @@
 package action
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -65,6 +66,10 @@ func (m *meeting) nextStep() Action {
 	}
 	if ended, minutes := m.justEnded(), m.newest(chat.CardMinutes); ended != nil && (minutes == nil || minutes.Time.Before(ended.ClosedAt)) {
 		return m.minutes("finish")
+	} else if ended != nil && slices.ContainsFunc(ended.Items, func(item chat.CardItem) bool { return item.NotedAt.After(minutes.Time) }) {
+		again := m.minutes("finish")
+		again.Below = m.tr(phrase.ChairNotesChanged)
+		return again
 	}
 	return Action{}
 }
@@ -121,9 +126,16 @@ func (m *meeting) end(id string) Action {
 
 // minutes asks for the heading of new minutes. The fields begin with the values of the previous minutes.
 func (m *meeting) minutes(id string) Action {
-	before := chat.CardSpec{Title: m.room.Name}
-	if c := m.newest(chat.CardMinutes); c != nil {
-		before = c.CardSpec
+	before, agenda := chat.CardSpec{Title: m.room.Name}, m.newest(chat.CardAgenda)
+	last := m.newest(chat.CardMinutes)
+	if last != nil {
+		before = last.CardSpec
+	}
+	if agenda != nil && (last == nil || last.Time.Before(agenda.Time)) { // these are the first minutes of that meeting
+		before.Title, before.ChairName = m.room.Name, cmp.Or(before.ChairName, agenda.Author.Name)
+		if agenda.Title != m.tr(phrase.CardAgenda) {
+			before.Title += ": " + agenda.Title
+		}
 	}
 	fields := []Field{
 		m.field("title", Text, phrase.MeetTitle, before.Title), m.field("place", Text, phrase.MeetPlace, before.Place),
@@ -141,26 +153,5 @@ func (m *meeting) minutes(id string) Action {
 		all = append(all, *c)
 	}
 	a.Dialog.Text, a.Dialog.Notes = cardview.OpenVoteWarning(all, m.Lang), []string{m.tr(phrase.MeetEvidence)}
-	return a
-}
-
-// nextSpeaker returns the button that calls the next speaker, ends the last turn, or opens a list of speakers.
-func (m *meeting) nextSpeaker() Action {
-	c := m.speakers
-	if c == nil {
-		spec := chat.CardSpec{Type: chat.CardSpeakers, Title: m.tr(phrase.SpeakTopic)}
-		return Action{ID: "speakers", Label: m.tr(phrase.ChairOpenSpeakers), Icon: IconAdd, Run: m.opens(spec)}
-	}
-	a := Action{ID: "speakers", Label: m.tr(phrase.SpeakNobody)}
-	for i := range c.Items {
-		switch s := &c.Items[i]; {
-		case s.Now:
-			a = m.move("lower "+s.ID, phrase.SpeakEndTurn, IconTick, c, chat.Move{Do: chat.DoLower, Item: s.ID})
-			a.Below = m.tr(phrase.SpeakSpeaks, named(s.By.Called()))
-		case !s.Done:
-			label := m.tr(phrase.SpeakNext, named(s.By.Called()))
-			return Action{ID: "call " + s.ID, Label: label, Below: a.Below, Icon: IconForward, Run: m.plays(c, chat.Move{Do: chat.DoNext, Item: s.ID})}
-		}
-	}
 	return a
 }

@@ -11,7 +11,6 @@ import (
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/text/markup"
-	"tertulia/internal/view/cardview"
 )
 
 // This file has the forms that open motions and elections.
@@ -37,12 +36,14 @@ func (m voteActions) openVote(id string, form voteForm) Action {
 		hands, paper := m.check("hands", phrase.ChairHands, like.ByHands), m.check("paper", phrase.ChairPaper, len(like.Tally.Tellers) > 0)
 		tellers := m.field("tellers", Many, phrase.ChairTellers, "")
 		hands.About, paper.About, tellers.Needs = m.tr(phrase.ChairHandsAbout), m.tr(phrase.ChairPaperAbout), paper.ID
+		unnamed := m.check("unnamed", phrase.MeetHideNames, like.HideNames)
+		unnamed.About = m.tr(phrase.ChairUnnamedAbout)
 		people, err := m.people(ctx)
 		for _, p := range people {
 			chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
 			tellers.Options = append(tellers.Options, Option{Key: p.ID, Label: markup.VisibleLine(p.Called()), Chosen: chosen})
 		}
-		all := append(slices.Clip(form.fields), m.check("hide", phrase.MeetHideCounts, like.HideCounts), hands, paper, tellers)
+		all := append(slices.Clip(form.fields), m.check("hide", phrase.MeetHideCounts, like.HideCounts), unnamed, hands, paper, tellers)
 		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, all, func(ctx context.Context, v Values) error {
 			onPaper := v.Get("paper") == Checked
 			if onPaper && len(v["tellers"]) == 0 {
@@ -52,22 +53,29 @@ func (m voteActions) openVote(id string, form voteForm) Action {
 			if err != nil {
 				return err
 			}
-			if spec.HideCounts, spec.ByHands = v.Get("hide") == Checked, v.Get("hands") == Checked; onPaper {
+			spec.HideCounts, spec.HideNames, spec.ByHands = v.Get("hide") == Checked, v.Get("unnamed") == Checked, v.Get("hands") == Checked
+			if onPaper {
 				spec.Tellers = v["tellers"]
 			}
-			return m.open(ctx, v, spec)
+			return m.start(ctx, v, spec)
 		}).Dialog
 		d.Text = form.text
 		return d, err
 	}}
 }
 
+// start opens a vote, and then ends the turn of the current speaker.
+func (m voteActions) start(ctx context.Context, v Values, spec chat.CardSpec) error {
+	err := m.open(ctx, v, spec)
+	if c := m.speakers; err == nil && c != nil && len(c.Items) > 0 && c.Items[0].Now {
+		_ = m.play(ctx, nil, c, chat.Move{Do: chat.DoLower, Item: c.Items[0].ID}) // the speaker may just have finished, and the vote is open anyway
+	}
+	return err
+}
+
 // putMotion asks how the draft p is voted on. If amendments were carried, the chair also works them into its wording.
 func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.CardItem) Action {
-	majority := m.field("majority", One, phrase.MeetMajority, "")
-	for i, key := range []chat.Majority{chat.MajoritySimple, chat.MajorityTwoThirds, chat.MajorityAbsolute, chat.MajorityUnanimous} {
-		majority.Options = append(majority.Options, Option{Key: string(key), Label: m.tr(cardview.Majorities[key]), Chosen: i == 0})
-	}
+	majority := m.majorityField(p.Majority)
 	title, wording := card.SplitMotion(p.Text)
 	form := voteForm{label: phrase.ChairPutHow, text: titleOf(p), fields: []Field{majority}}
 	if len(carried) > 0 {
@@ -80,21 +88,24 @@ func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.Card
 	}
 	form.spec = func(ctx context.Context, v Values) (_ chat.CardSpec, err error) {
 		if text := draftText(title, v.Get("wording")); len(carried) > 0 && text != p.Text {
-			err = m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: text, Mover: p.Mover, Seconder: p.Seconder})
+			err = m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: text, Mover: p.Mover, Seconder: p.Seconder, Majority: p.Majority})
 		}
 		return chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority"))}, err
 	}
 	return m.openVote(id, form)
 }
 
+// discreet has the default settings of an election, because a vote on people is not usually followed live or printed by name.
+var discreet = &chat.Card{CardSpec: chat.CardSpec{HideCounts: true, HideNames: true}, Tally: &chat.Tally{}}
+
 func (m voteActions) newElection() Action {
-	return m.election("election", phrase.ChairElection, chat.CardSpec{Seats: 1}, nil)
+	return m.election("election", phrase.ChairElection, chat.CardSpec{Seats: 1}, discreet)
 }
 
 // putElection lets the chair review the draft p of an election, and opens it.
 func (m voteActions) putElection(id string, p *chat.CardItem) Action {
 	title, wording := card.SplitMotion(p.Text)
-	return m.election(id, phrase.ChairPutElection, chat.CardSpec{Title: title, Options: card.CandidatesIn(wording), Seats: p.Seats, Draft: p.ID}, nil)
+	return m.election(id, phrase.ChairPutElection, chat.CardSpec{Title: title, Options: card.CandidatesIn(wording), Seats: p.Seats, Draft: p.ID}, discreet)
 }
 
 // runOff opens an election between the tied candidates of c, for the seats that are left. If c is void or missed the quorum, it repeats c.

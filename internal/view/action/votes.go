@@ -18,8 +18,8 @@ import (
 // voteActions creates the chair's actions for motions and elections.
 type voteActions struct {
 	cardForms
-	members []chat.Member
-	agenda  *chat.Card // nil if the room has none
+	members          []chat.Member
+	agenda, speakers *chat.Card // nil if the room has none
 }
 
 var verdicts = map[chat.Verdict]string{
@@ -136,6 +136,8 @@ func (m voteActions) tally(id string, c *chat.Card) Action {
 	}
 	if c.Seats > 1 {
 		ask("cast", m.tr(phrase.ChairCast), c.Tally.Cast)
+	} else if !c.ByHands {
+		fields = append(fields, m.field("cast", Text, phrase.ChairCastSpoiled, ""))
 	}
 	a := m.form(id, phrase.ChairTally, IconEdit, phrase.Save, fields, func(ctx context.Context, v Values) (err error) {
 		totals := make([]chat.Weight, len(c.Items)+1) // the last one is the number of ballots
@@ -168,32 +170,32 @@ func (m voteActions) deviceless(id string, c *chat.Card) Action {
 	return Action{ID: id, Label: d.Title, Below: below, Icon: IconEdit, Dialog: d}
 }
 
-// enterBallot asks for the choices of the ballot b. The last option of every vote is the abstention.
+// enterBallot asks for the choices of the ballot b. A single choice takes one click, and none is made in advance.
 func (m voteActions) enterBallot(c *chat.Card, b chat.Ballot) Action {
-	choice, abstention := Field{ID: "choices", Kind: One, Label: markup.VisibleLine(c.Title)}, c.Items[len(c.Items)-1].ID
-	if c.Several {
-		choice.Kind = Many
+	abstention := len(c.Items) // the last option of every vote
+	vote := func(numbers ...int) chat.Move {
+		choices := slices.DeleteFunc(slices.Clone(numbers), func(n int) bool { return n == abstention })
+		return chat.Move{Do: chat.DoVote, For: b.For, Choices: choices, Abstain: len(choices) < len(numbers)}
 	}
+	ticks, d := Field{ID: "choices", Kind: Many}, &Dialog{OneOf: true}
 	var chosen []string
 	for i := range c.Items {
-		o := Option{Key: c.Items[i].ID, Label: markup.VisibleLine(c.Items[i].Text), Chosen: slices.Contains(b.Choices, i+1)}
-		if o.Chosen = o.Chosen || b.Abstained && o.Key == abstention; o.Chosen {
+		o := Option{Key: c.Items[i].ID, Label: markup.VisibleLine(c.Items[i].Text), Chosen: slices.Contains(b.Choices, i+1) || b.Abstained && i+1 == abstention}
+		if ticks.Options = append(ticks.Options, o); o.Chosen {
 			chosen = append(chosen, o.Label)
 		}
-		choice.Options = append(choice.Options, o)
+		d.Items = append(d.Items, Action{ID: o.Key, Label: o.Label, On: &o.Chosen, Run: m.plays(c, vote(i+1))})
 	}
-	a := m.form("ballot "+b.For, phrase.ChairDeviceless, IconVote, phrase.Save, []Field{choice}, func(ctx context.Context, v Values) error {
-		move := chat.Move{Do: chat.DoVote, For: b.For}
-		for _, key := range v[choice.ID] {
-			if number, _ := strconv.Atoi(key); key != abstention {
-				move.Choices = append(move.Choices, number)
-			} else {
-				move.Abstain = true
+	if c.Several {
+		d = m.form("", phrase.Save, "", phrase.Save, []Field{ticks}, func(ctx context.Context, v Values) error {
+			var numbers []int
+			for _, key := range v[ticks.ID] {
+				number, _ := strconv.Atoi(key) // the id of an option is its number
+				numbers = append(numbers, number)
 			}
-		}
-		return m.play(ctx, v, c, move)
-	})
-	a.Label, a.Below = markup.VisibleLine(b.For), cmp.Or(strings.Join(chosen, ", "), m.tr(phrase.ChairNoBallot))
-	a.Dialog.Title = a.Label
-	return a
+			return m.play(ctx, v, c, vote(numbers...))
+		}).Dialog
+	}
+	d.Title, d.Text = markup.VisibleLine(b.For), markup.VisibleLine(c.Title)
+	return Action{ID: "ballot " + b.For, Label: d.Title, Below: cmp.Or(strings.Join(chosen, ", "), m.tr(phrase.ChairNoBallot)), Icon: IconVote, Dialog: d}
 }

@@ -2,7 +2,6 @@ package cardview
 
 import (
 	"slices"
-	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -21,12 +20,16 @@ func init() {
 func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 	v.Kind, v.Status, v.Docked = r.tr(phrase.CardAgenda), r.tr(phrase.AgendaNotBegun), !c.Closed && !c.Unofficial
 	var next *Item
+	inCurrentItem := false
 	depths := map[string]int{"": -1}
 	for i := range c.Items {
 		point := &c.Items[i]
 		depths[point.ID] = depths[point.Parent] + 1
 		item := Item{ID: point.ID, Indent: depths[point.ID], Strong: point.Now, Faint: point.Done && point.Parent == "" || point.Proposed}
-		if propose := proposeBelow(point, r); open && !c.Chair && propose != nil {
+		if point.Parent == "" {
+			inCurrentItem = point.Now
+		}
+		if propose := proposeBelow(point, inCurrentItem, r); open && !c.Chair && propose != nil {
 			item.More = []Action{*propose}
 		}
 		if point.Parent != "" {
@@ -48,19 +51,23 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 		drawWording(v, item, point.Note, r)
 	}
 	drawUnofficial(v, c, r)
+	label := r.tr(phrase.AgendaNext)
+	if !card.HasBegun(c) && v.Current == "" {
+		label = r.tr(phrase.ChairFirstItem)
+	}
 	switch {
 	case !open || !c.Chair:
 	case r.Owner:
 		v.Actions = []Action{{Label: r.tr(phrase.Edit), Needs: NeedsDialog}}
 		if next != nil {
-			begin := Action{Label: r.tr(phrase.AgendaNext), Needs: NeedsDialog, Path: []string{"next"}, Primary: true}
+			begin := Action{Label: label, Needs: NeedsDialog, Path: []string{"next"}, Primary: true}
 			v.Actions = append([]Action{begin}, v.Actions...)
 		}
-		if !c.Unofficial {
+		if !c.Unofficial && card.HasBegun(c) {
 			v.More = []Action{{Label: r.tr(phrase.ChairEnd), Needs: NeedsDialog, Path: []string{"end"}}}
 		}
 	case next != nil:
-		v.Actions = []Action{{Label: r.tr(phrase.AgendaNext), Do: chat.DoBegin, Item: next.ID, Sure: r.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Text}), Primary: true}}
+		v.Actions = []Action{{Label: label, Do: chat.DoBegin, Item: next.ID, Sure: r.tr(phrase.AgendaNextSure, locale.Args{"Title": next.Text}), Primary: true}}
 	}
 }
 
@@ -68,11 +75,14 @@ func drawAgenda(v *View, c *chat.Card, r Reader, open bool) {
 func drawDraft(v *View, item Item, point *chat.CardItem, r Reader) {
 	title, wording := card.SplitMotion(point.Text)
 	item.Text, item.Detail = markup.VisibleLine(title), DraftState(point, r.Lang)
+	if r.allNames {
+		item.Detail = join(item.Detail, Movers(point.Mover, point.Seconder, r.Lang))
+	}
 	if point.Own && r.Plays {
 		item.Detail, item.More = r.tr(phrase.AgendaAwaitsChair), []Action{{Label: r.tr(phrase.ProposeWithdraw), Do: chat.DoDrop, Item: point.ID}}
 	}
 	v.Items = append(v.Items, item)
-	drawWording(v, item, strings.TrimSpace(wording+"\n\n"+Movers(point.Mover, point.Seconder, r.Lang)), r)
+	drawWording(v, item, wording, r)
 }
 
 // drawWording adds a row with the long text of a point. A short view offers a button for reading instead.
@@ -90,7 +100,7 @@ func drawWording(v *View, point Item, text string, r Reader) {
 const wordingSuffix = " wording"
 
 // proposeBelow returns the action with which a member proposes something below a point, or nil if it is too late for that.
-func proposeBelow(point *chat.CardItem, r Reader) *Action {
+func proposeBelow(point *chat.CardItem, inCurrentItem bool, r Reader) *Action {
 	label, about := "", phrase.ProposeAbout
 	switch point.Point {
 	case chat.PointItem:
@@ -104,7 +114,11 @@ func proposeBelow(point *chat.CardItem, r Reader) *Action {
 	if label == "" || point.Done || point.Card != "" || point.Proposed {
 		return nil
 	}
-	return &Action{Label: r.tr(label), Do: chat.DoPropose, Item: point.ID, Needs: NeedsText, Sure: r.tr(about)}
+	a := &Action{Label: r.tr(label), Do: chat.DoPropose, Item: point.ID, Needs: NeedsText, Sure: r.tr(about)}
+	if point.Point == chat.PointMotion && inCurrentItem { // quoting all motions would make the view too large for a phone
+		a.Sure = "“" + Excerpt(markup.Visible(point.Text)) + "”\n\n" + a.Sure
+	}
+	return a
 }
 
 var pointNames = map[chat.PointType]string{
@@ -117,6 +131,9 @@ func DraftState(point *chat.CardItem, lang locale.Language) string {
 	kind := r.tr(pointNames[point.Point])
 	if point.Seats > 0 {
 		kind = join(kind, r.count(phrase.PluralSeats, point.Seats))
+	}
+	if point.Majority != "" && point.Majority != chat.MajoritySimple {
+		kind = join(kind, r.tr(Majorities[point.Majority]))
 	}
 	switch {
 	case point.Proposed:

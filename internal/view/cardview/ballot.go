@@ -117,6 +117,20 @@ func drawElection(v *View, c *chat.Card, r Reader, open bool) {
 	}
 }
 
+// withoutHeldRunOff returns the view v of c without its button for a run-off, if one of the later cards is that run-off.
+func withoutHeldRunOff(v *View, c *chat.Card, later []chat.Card) *View {
+	if v == nil || len(v.Actions) == 0 || c.Tally == nil || len(c.Tally.Tied) == 0 {
+		return v
+	}
+	tied := c.Options[c.Tally.Tied[0]-1]
+	if !slices.ContainsFunc(later, func(other chat.Card) bool { return other.Type == chat.CardElection && slices.Contains(other.Options, tied) }) {
+		return v
+	}
+	without := *v
+	without.Actions = nil // a closed election has no other button
+	return &without
+}
+
 // drawTally fills in what motions and elections share.
 func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 	t, paper := c.Tally, c.IsEntered()

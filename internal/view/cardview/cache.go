@@ -110,7 +110,7 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 	}
 	for i := len(s.cards) - 1; i >= 0; i-- {
 		c := &s.cards[i]
-		add(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }))
+		add(withoutHeldRunOff(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }), c, s.cards[i+1:]))
 	}
 	sharer, shares := node.(Sharer)
 	for i := range messages {

@@ -57,6 +57,6 @@ func drawQuestions(v *View, c *chat.Card, r Reader, open bool) {
 		v.Notes = []string{r.tr(phrase.AskNotSecret)}
 	}
 	if open {
-		v.Actions = []Action{{Label: r.tr(phrase.AskAsk), Do: chat.DoAsk, Needs: NeedsText, Primary: true}}
+		v.Actions = []Action{{Label: r.tr(phrase.AskAsk), Do: chat.DoAsk, Needs: NeedsText, Primary: !c.Chair}}
 	}
 }

@@ -60,7 +60,7 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 	}
 	t := &o.Terms
 	o.Title, t.Text = card.SplitMotion(draft.Text)
-	t.Mover, t.Seconder = draft.Mover, draft.Seconder
+	t.Mover, t.Seconder, t.Majority = draft.Mover, draft.Seconder, cmp.Or(t.Majority, draft.Majority)
 	if motion := m.point(draft.Parent); motion != nil {
 		if isDecided(motion) || isBeingVotedOn(motion) {
 			return errVoted(motion)

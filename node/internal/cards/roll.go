@@ -7,6 +7,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
+	"tertulia/internal/text/fold"
 	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
 	"tertulia/storage"
@@ -68,7 +69,7 @@ type rollEditor struct {
 	by      card.Voter
 	entries []card.Entry
 	changed []int                         // indexes into entries
-	free    map[string]ordering.PersonKey // the people without an entry, by their name in lower case; zero if several share it
+	free    map[string]ordering.PersonKey // the people without an entry, by their name without case and accents; zero if several share it
 }
 
 func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEditor {
@@ -80,7 +81,7 @@ func newRollEditor(v *roomview.View, by card.Voter, stored []card.Entry) *rollEd
 		}
 	}
 	for _, person := range everybody(v, by) {
-		name := strings.ToLower(person.Name)
+		name := fold.String(person.Name)
 		if _, shared := e.free[name]; shared || listed[card.Key(person.Key)] {
 			person.Key = ordering.PersonKey{}
 		}
@@ -110,7 +111,7 @@ func (e *rollEditor) update(i int, change func(*card.Entry)) {
 
 // keyOf returns the key of an entry, or else that of the person in the room who has its name.
 func (e *rollEditor) keyOf(entry *card.Entry) card.Key {
-	return cmp.Or(entry.Key, card.Key(e.free[strings.ToLower(entry.Name)]))
+	return cmp.Or(entry.Key, card.Key(e.free[fold.String(entry.Name)]))
 }
 
 // link links entry i to the person with the name or id ref. Without ref, it uses keyOf.
