@@ -52,7 +52,7 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 
 	far := h.village.laptop(2)
 	bia := far.browser("chromium").joins(h.address, "Bia")
-	bia.taps(dock.with(button("Vote")), named("dialog", "Poll").with(choice("radio", "Soup")))
+	bia.taps(dock.with(button("Show ballot")), named("dialog", "Poll").with(choice("radio", "Soup")))
 	wall.sees(wording("1 vote"))
 	bia.taps(button("Close"))
 	far.plug(false)
@@ -67,14 +67,15 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	bia.picture("late")
 	notice := saying("alert", "Lunch?")
 	bia.sees(notice.with(wording("came too late")))
-	bia.taps(notice.with(button("Close")))
-	bia.do("holds", `!document.querySelector(".missed")`)
 
 	saved := filepath.Join(t.TempDir(), "result")
 	bia.taps(button("More: Lunch?"))
 	if name := ask[string](bia, "download", button("Save as CSV"), saved); !strings.HasSuffix(name, ".csv") || !strings.Contains(string(contents(t, saved)), "Soup") {
 		t.Errorf("%s has %q", name, contents(t, saved))
 	}
+	bia.sees(notice.with(button("Close")))
+	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
+	bia.do("holds", `!document.querySelector(".missed")`)
 }
 
 func TestAPhoneVotesWithEachTickAndCountsDownToTheClose(t *testing.T) {
@@ -130,6 +131,9 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(choice("button", "Upvote: What will"))
 	chair.starts("List of speakers", "Title", "Debate")
 	chair.taps(button("Create"))
+	wall.sees(wording("No hand is up"))
+	wall.do("holds", `document.querySelector(".vacant").offsetHeight < innerHeight / 6`)
+	wall.picture("wall-empty")
 	bia.taps(dock.with(button("Raise hand")))
 	chair.taps(button("More: Debate"), button("Speaking time"), button("2 minutes"), dock.with(button("Call Bia")), button("Raise hand"))
 	bia.sees(saying("alert", "It is your turn"))
@@ -139,7 +143,7 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	chair.taps(named("checkbox", "Who may vote: Everybody"), named("checkbox", "Bia"), named("checkbox", "Caio"))
 	chair.isAccessible("the form of a decision")
 	chair.taps(button("Create"), choice("radio", "For"))
-	bia.sees(dock.with(button("Vote")), dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
+	bia.sees(dock.with(button("Show ballot")), dock.with(wording("It is your turn")), dock.with(saying("timer", ":")))
 	bia.picture("floor")
 	for _, size := range [][2]int{{600, 360}, {360, 640}} {
 		bia.do("resize", size[0], size[1])
@@ -234,7 +238,7 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	guest.sees(wording("You can talk, but not vote"))
 	ballot := named("dialog", "Meeting")
 	tick := func(letter string) part { return ballot.with(choice("checkbox", "Candidate "+letter)) }
-	bia.taps(dock.with(button("Vote")), tick("A"), tick("B"))
+	bia.taps(messageList.with(choice("checkbox", "Candidate A")), dock.with(button("Show ballot")), tick("B")) // both places share the ticks
 	bia.sees(ballot.with(wording("2 of 2 chosen")))
 	bia.do("holds", `document.querySelectorAll('.sheet [role="checkbox"][aria-disabled="true"]').length === 18`)
 	bia.isAccessible("an election")

@@ -41,8 +41,8 @@ func TestAVoteThatOpensComesIntoSightInTheSheet(t *testing.T) {
 	poll.ID, poll.Until = "new", time.Now().Add(time.Minute)
 	s.node.change(func() { s.node.cards = append(s.node.cards, poll) })
 	s.Until("the vote", func() bool { return len(sheetstest.OnTop[*cards.Widget](s)) == 3 })
-	face := sheetstest.OnTop[*cards.Widget](s)[2]
-	if top := s.win.app.Driver().AbsolutePositionForObject(face).Y; top <= 0 || top+face.Size().Height > c.Size().Height {
+	face := sheetstest.OnTop[*cards.Widget](s)[0]
+	if top := s.win.app.Driver().AbsolutePositionForObject(face).Y; face.View.ID != poll.ID || top <= 0 || top+face.Size().Height > c.Size().Height {
 		t.Errorf("the vote begins at %v in a window of %v", top, c.Size())
 	}
 	if os.Getenv("TERTULIA_SHOTS") != "" {

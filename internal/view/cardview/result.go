@@ -43,7 +43,7 @@ func Summary(m *chat.Message, lang locale.Language) string {
 		return text
 	}
 	title, _, _ := strings.Cut(text, "\n")
-	if v := resultOf(m, Reader{Lang: lang}); v != nil {
+	if v := resultOf(m, Reader{Lang: lang}); v != nil && v.Type.IsVote() {
 		return join(title, strings.ReplaceAll(v.Verdict, "\n", " · "), v.Status)
 	}
 	return title
@@ -52,17 +52,25 @@ func Summary(m *chat.Message, lang locale.Language) string {
 // ResultHeading returns the two lines that lead from a posted result to its card.
 func ResultHeading(c *chat.Card, lang locale.Language) (kind, title string) {
 	kind = lang.Tr(phrase.MeetResult)
+	if list := TypeSpecs[c.Type].List; list != nil {
+		kind = join(lang.Tr(list.Name), lang.Tr(phrase.CardClosed))
+	}
 	if c.Unofficial && (c.Verdict != "" || c.Tally != nil) {
 		kind = join(kind, lang.Tr(phrase.CardUnofficialKind))
 	}
 	return kind, markup.VisibleLine(c.Title)
 }
 
-// resultOf returns the view of a message that posts the result of a closed vote, or nil for any other message. The view
-// has the id of that message, and only the outcome. The title is in the [ResultHeading], and the counts are on the card.
+// resultOf returns the view of a message that posts the result of a closed vote or list, or nil for any other message.
+// The view has the id of that message, and only the outcome. The title is in the [ResultHeading], and the counts are on the card.
 func resultOf(m *chat.Message, r Reader) *View {
 	c := m.Result
-	if c == nil || !c.Type.IsVote() || !c.Closed {
+	switch {
+	case c == nil || !c.Closed:
+		return nil
+	case c.Type == chat.CardSpeakers, c.Type == chat.CardQuestions:
+		return &View{ID: m.ID, Type: c.Type, Status: listOutcome(c, r), Closed: true, Final: c.State == chat.Final}
+	case !c.Type.IsVote():
 		return nil
 	}
 	r.Plays = false
@@ -87,4 +95,23 @@ func resultOf(m *chat.Message, r Reader) *View {
 		v.Notes = append(v.Notes, note)
 	}
 	return v
+}
+
+// listOutcome sums up a closed list of speakers or questions in one line.
+func listOutcome(c *chat.Card, r Reader) string {
+	var done []chat.Person
+	for i := range c.Items {
+		if item := &c.Items[i]; item.Done || item.Now {
+			done = append(done, item.By)
+		}
+	}
+	switch {
+	case c.Type == chat.CardSpeakers && len(done) == 0:
+		return r.tr(phrase.ListNoSpeakers)
+	case c.Type == chat.CardSpeakers:
+		return r.tr(phrase.SpeakSpoke, locale.Args{"Names": r.names(done, len(done))})
+	case len(c.Items) == 0:
+		return r.tr(phrase.ListNoQuestions)
+	}
+	return r.tr(phrase.ListAnswered, locale.Args{"Some": r.number(len(done)), "All": r.number(len(c.Items))})
 }

@@ -41,3 +41,18 @@ func TestTheTextOfADecisionHasItsChoicesInTheReadersLanguage(t *testing.T) {
 		}
 	}
 }
+
+func TestThePostedResultOfAListIsOneLine(t *testing.T) {
+	items := []chat.CardItem{{Text: "When?", By: chat.Person{Name: "Ana"}, Done: true}, {Text: "Why?", By: chat.Person{Name: "Bo"}}}
+	for want, c := range map[string]chat.Card{
+		"Nobody has spoken":          {CardSpec: chat.CardSpec{Type: chat.CardSpeakers}},
+		"Have spoken: Ana":           {CardSpec: chat.CardSpec{Type: chat.CardSpeakers}, Items: items},
+		"No questions were asked":    {CardSpec: chat.CardSpec{Type: chat.CardQuestions}},
+		"Questions answered: 1 of 2": {CardSpec: chat.CardSpec{Type: chat.CardQuestions}, Items: items},
+	} {
+		c.Closed = true
+		if v := resultOf(&chat.Message{Result: &c}, Reader{Lang: locale.English}); v == nil || v.Status != want || v.Items != nil {
+			t.Errorf("got %+v, want %q", v, want)
+		}
+	}
+}

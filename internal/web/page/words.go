@@ -216,6 +216,7 @@ var commonWords = map[string]string{
 	"MeetQuorum":        phrase.MeetQuorum,
 	"MeetQuorumHint":    phrase.MeetQuorumHint,
 	"MeetSeveral":       phrase.MeetSeveral,
+	"BallotShow":        phrase.BallotShow,
 	"MeetShowAll":       phrase.MeetShowAll,
 	"MeetSignFinal":     phrase.MeetSignFinal,
 	"MeetTitle":         phrase.MeetTitle,

@@ -129,7 +129,7 @@ func (b *Bar) set(docked []*cardview.View) bool {
 	}
 	b.view, b.count = v, len(docked)
 	a := firstAction(v)
-	label, primary := kit.Tr(phrase.PollVote), true // by default, open the card so that the user can pick an option
+	label, primary := kit.Tr(phrase.BallotShow), true // by default, open the card so that the user can pick an option
 	b.Action.OnTapped = func() { b.controller.showDue(v) }
 	if a != nil {
 		label, primary, b.Action.OnTapped = a.Label, a.Primary, func() {

@@ -22,6 +22,7 @@ import (
 const (
 	maxChoices = 10
 	maxItems   = 5
+	minFolded  = 3 // the fewest items that are worth hiding behind a link
 )
 
 // Sizes in points.
@@ -142,11 +143,12 @@ func Draw(v *cardview.View, width float32, look LocalState) *Drawing {
 
 func (d *Drawing) items() {
 	items, most := d.view.Items, maxItems
+	first := max(slices.IndexFunc(items, func(item cardview.Item) bool { return item.Strong }), 0) // a folded list shows its current item
 	if len(items) > 0 && (items[0].Bar || items[0].Mark == cardview.MarkRadio || items[0].Mark == cardview.MarkCheck) {
-		most = maxChoices
+		most, first = maxChoices, 0
 	}
-	if !d.look.whole && d.view.Seats == 0 && len(items) > most+1 { // the "show all" link takes as much space as one item, and must hide no candidate
-		items = items[:most]
+	if !d.look.whole && d.view.Seats == 0 && len(items) >= most+minFolded { // an election must hide no candidate
+		items = items[min(first, len(items)-most):][:most]
 	}
 	for i := range items {
 		d.item(&items[i], 1<<i)

@@ -16,12 +16,13 @@ import (
 )
 
 // panel is a dialog that shows a room's cards and updates them live. A card that closes while the dialog is
-// open stays visible with its result.
+// open stays visible with its result. A vote that becomes due moves to the top.
 type panel struct {
 	*kit.Sheet
 	controller *Controller
 	room       string
-	only       string // ID of the only card to show; "" for all open cards
+	only       string           // ID of the card to show; "" for all open cards
+	due        []*cardview.View // the votes that were due at the last update
 	widgets    []*Widget
 	body       *fyne.Container
 	none       *widget.RichText
@@ -41,6 +42,7 @@ func (d *Controller) Show(id string) {
 	}
 	p := &panel{controller: d, room: d.shown.Room, only: id, body: kit.Column(gap), none: kit.Small(kit.Tr(phrase.MeetNone))}
 	p.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Meeting), kit.Tr(phrase.Close), "", p.body, nil)
+	p.due = dueVotes(d.shown.Cards.Docked)
 	kit.SetVisible(p.Title, id == "")
 	if room, _ := d.shown.OpenedRoom(); id == "" && d.Offered(&room) {
 		more := kit.NewMenuButton(d.NewItems)
@@ -71,13 +73,17 @@ func (p *panel) update() {
 	p.widgets = slices.DeleteFunc(p.widgets, func(f *Widget) bool { return shown.Cards.ByID[f.View.ID] == nil })
 	changed := len(p.widgets) != before || len(p.body.Objects) == 0
 	var due *Widget
-	for _, v := range views { // a new card comes last, so that no button moves under the pointer
+	for _, v := range views { // a new card that is not due comes last, so that no button moves under the pointer
 		if !slices.ContainsFunc(p.widgets, func(f *Widget) bool { return f.View.ID == v.ID }) {
 			p.widgets, changed = append(p.widgets, newWidget(p.controller, p.Sheet, v, p.only != "")), true
 			if due == nil && (v.Due || voting(v)) {
 				due = p.widgets[len(p.widgets)-1]
 			}
 		}
+	}
+	if raised := p.raiseDue(); raised != nil {
+		due, changed = raised, true
+		p.Notice.Hide() // it was about an earlier vote
 	}
 	p.body.Objects = nil
 	for _, f := range p.widgets {
@@ -95,6 +101,29 @@ func (p *panel) update() {
 		p.Reveal(due, 0, due.Min.Height)
 		p.Reveal(due, 0, 0) // prefer the card's top if it does not fit
 	}
+}
+
+func dueVotes(docked []*cardview.View) []*cardview.View {
+	return slices.DeleteFunc(slices.Clone(docked), func(v *cardview.View) bool { return !v.Due || !v.Type.IsVote() })
+}
+
+// raiseDue puts the votes that have become due at the top. It returns the widget of the first, or nil.
+func (p *panel) raiseDue() (top *Widget) {
+	was := p.due
+	p.due = dueVotes(p.controller.shown.Cards.Docked)
+	for _, v := range slices.Backward(p.due) {
+		if slices.ContainsFunc(was, func(old *cardview.View) bool { return old.ID == v.ID }) {
+			continue
+		}
+		if at := slices.IndexFunc(p.widgets, func(f *Widget) bool { return f.View.ID == v.ID }); at >= 0 {
+			top = p.widgets[at]
+			p.widgets = slices.Delete(p.widgets, at, at+1)
+		} else {
+			top = newWidget(p.controller, p.Sheet, v, true)
+		}
+		p.widgets = slices.Insert(p.widgets, 0, top)
+	}
+	return top
 }
 
 // widgetPad is the space around the drawing in a Widget, in points.

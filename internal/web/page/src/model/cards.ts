@@ -9,6 +9,21 @@ import { state, update } from "./state";
 export const cardOf = (id: string) =>
   state.rows.find((row) => row.card?.id === id)?.card ?? state.docked.find((card) => card.id === id);
 
+const maxUnsent = 100;
+/** The ticks that have not been sent, by card and ballot. All places that draw a card share them. */
+const unsent = new Map<string, string[]>();
+const ballotKey = (card: Card, at: number) => `${card.id} ${card.ballots?.[at]?.for ?? ""}`;
+
+export const ticksOn = (card: Card, at: number) => unsent.get(ballotKey(card, at));
+
+/** Replaces the unsent ticks of a ballot, or forgets them. */
+export function setTicksOn(card: Card, at: number, ticks?: string[]): void {
+  unsent.delete(ballotKey(card, at));
+  if (ticks) unsent.set(ballotKey(card, at), ticks);
+  for (const key of [...unsent.keys()].slice(0, -maxUnsent)) unsent.delete(key);
+  update();
+}
+
 export function play(room: string, card: string, move: Move): Promise<boolean> {
   update({ refused: { ...state.refused, [card]: undefined } });
   forgetMissed(card);

@@ -109,6 +109,9 @@ export function update(change?: Partial<State>): void {
   });
 }
 
+export const openVotes = () =>
+  state.docked.filter(({ closed, type }) => !closed && ["poll", "motion", "election"].includes(type));
+
 let toastTimer = 0;
 
 export function toast(text: string): void {

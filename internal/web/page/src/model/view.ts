@@ -4,7 +4,7 @@ import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
 import { savedText } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
-import { miss } from "./missed";
+import { expireMissed, miss } from "./missed";
 import { flush, settle } from "./outbox";
 import { saved } from "./saved";
 import { reason, state, toast, update } from "./state";
@@ -39,12 +39,14 @@ function applyChanges(view: View) {
     const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
-    for (const { card } of rows) if (card?.late) miss(state.head.room ?? "", card.id, card.warning ?? "", card.title);
   }
   if (view.docked)
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
   update({ online: true, rooms: view.rooms ? (view.rooms.list ?? []) : state.rooms });
   update({ aim: view.aim ?? state.aim, read: view.read ?? state.read });
+  if (view.rows)
+    for (const { card } of state.rows) if (card?.late) miss(state.head.room ?? "", card.id, card.warning ?? "", card.title);
+  expireMissed();
   settle();
   flush();
   noteView(view);

@@ -1,6 +1,6 @@
 // Renders a card of any type from the description that the node sends.
 import { useEffect, useState } from "preact/hooks";
-import { chosenIn } from "../model/cards";
+import { chosenIn, setTicksOn, ticksOn } from "../model/cards";
 import { waitsOn } from "../model/outbox";
 import { onEachUpdate, state } from "../model/state";
 import type { Action, Card, CardItem } from "../protocol";
@@ -10,6 +10,8 @@ import { stepFocus } from "./sheet";
 
 /** How many items of a growing list, such as speakers or questions, a card shows inside a message row. */
 const rowItems = 5;
+/** The fewest items that are worth hiding behind a button. */
+const minFolded = 3;
 /** How long before a card closes its countdown appears. Matches `Countdown` in internal/view/cardview. */
 const countdownMs = 600_000;
 
@@ -20,6 +22,21 @@ export function useUpdates(): void {
     setCount(1);
     return onEachUpdate(() => setCount((count) => count + 1));
   }, []);
+}
+
+/** Returns the items that a message row shows. They include the current item and those that follow it. */
+function folded(items: CardItem[]): CardItem[] {
+  if (items.length < rowItems + minFolded) return items;
+  const current = items.findIndex((item) => item.strong);
+  const first = Math.min(Math.max(current, 0), items.length - rowItems);
+  return items.slice(first, first + rowItems);
+}
+
+/** Returns the ballot to show first: one that is being filled in, or else the next one to cast. */
+function firstBallot(card: Card): number {
+  const { ballots = [] } = card;
+  const begun = ballots.findIndex((_, i) => ticksOn(card, i)?.length);
+  return Math.max(begun < 0 ? ballots.findIndex((ballot) => !ballot.chosen) : begun, 0);
 }
 
 export interface CardProps {
@@ -38,12 +55,10 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   useUpdates();
   const [menu, setMenu] = useState<string>();
   const { items = [], more = [], ballots, seats } = card;
-  // The ballot on screen is at first the next one to cast. It never changes by itself, so a double tap cannot cast another.
-  const [at, setAt] = useState(Math.max(ballots?.findIndex((ballot) => !ballot.chosen) ?? 0, 0));
-  /** The ticks of an election that have not been sent, for each ballot. */
-  const [unsent, setUnsent] = useState<Record<number, string[] | undefined>>({});
-  const ticks = unsent[at];
-  const setTicks = (next?: string[]) => setUnsent({ ...unsent, [at]: next });
+  // The ballot on screen never changes by itself, so a double tap cannot cast another.
+  const [at, setAt] = useState(() => firstBallot(card));
+  const ticks = ticksOn(card, at);
+  const setTicks = (next?: string[]) => setTicksOn(card, at, next);
   const tabIndex = inRow ? -1 : undefined;
   // In a poll, toggling a checkbox votes immediately, so the action that submits the choices needs no button.
   const vote = card.actions?.find((action) => action.needs === "choices");
@@ -53,7 +68,9 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const ticked = items.filter((item) => item.mark === "check" && chosen.includes(item.id)).map((item) => item.id);
   const options = items.some(({ mark, bar }) => bar || mark === "radio" || mark === "check");
   const waits = waitsOn(card.id);
-  const shown = inRow && !options ? items.slice(0, rowItems) : items;
+  const shown = inRow && !options ? folded(items) : items;
+  // With the tabs of proxies, the question fits on a small screen only without the counts' small print. The dialog has it all.
+  const brief = inRow && ballots && !card.closed;
   const run = (action: Action) => {
     onAction(action, action.do === "vote" ? ballots?.[at]?.for : undefined);
     if (action.do === "vote") setTicks(undefined);
@@ -130,7 +147,13 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
           <div key={item.id}>
             {item.heading && <small class="heading">{item.heading}</small>}
             <div class="listed">
-              <Item item={item} stable={!seats} chosen={chosen.includes(item.id)} tap={tapOf(item)} tabIndex={tabIndex} />
+              <Item
+                item={brief ? { ...item, detail: undefined } : item}
+                stable={!seats && !brief}
+                chosen={chosen.includes(item.id)}
+                tap={tapOf(item)}
+                tabIndex={tabIndex}
+              />
               {item.more && opener(item.id, item.text)}
             </div>
             {menu === item.id && item.more && <div class="buttons">{buttons(item.more)}</div>}
@@ -163,7 +186,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
           {waits ? t("PageWaits") : sent.length > 0 && !card.warning && !(vote && seats) && t("PollYouVoted")}
         </p>
       )}
-      <Outcome card={card} />
+      {brief ? card.notes?.includes(t("PollNotSecret")) && <small>{t("PollNotSecret")}</small> : <Outcome card={card} />}
       <p class="warning" role="status">
         {state.refused[card.id] ?? card.warning ?? (!options && !state.online && waits && t("PageWaits"))}
       </p>

@@ -1,9 +1,9 @@
 // The dialogs for card actions, and the dock that shows open cards above the conversation.
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { cardOf, play, submit } from "../model/cards";
 import { dismiss, missedIn } from "../model/missed";
 import { newId } from "../model/outbox";
-import { reason, state, toast } from "../model/state";
+import { openVotes, reason, state, toast } from "../model/state";
 import { line, offline } from "../net/calls";
 import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
@@ -60,7 +60,8 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
           <Choice icon="close" label={t("AnyTimes")} run={() => move({ seconds: 0 })} />
         </Sheet>,
       ),
-    reading: () => openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} ownKey={<OwnKey />} />),
+    reading: () =>
+      openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} ownKey={<OwnKey />} />),
     names: () => openSheet(<Names room={room} id={id} title={label} />),
     dialog: () => openMenu({ menu: "card", room, key: id }, { path }),
     csv: () => save("csv", room, id),
@@ -106,17 +107,28 @@ function Names({ room, id, title }: { room: string; id: string; title: string })
 
 const openCards = (room: string, ids: string[]) => openSheet(<Cards room={room} ids={ids} />);
 
-/** Shows cards in a dialog. A card that closes while the dialog is open stays visible with its result. */
+/**
+ * Shows cards in a dialog. A card that closes while the dialog is open stays visible with its result. A vote that becomes
+ * due moves to the top, and stays there after the user has voted.
+ */
 function Cards({ room, ids }: { room: string; ids: string[] }) {
   useUpdates();
-  const cards = ids.flatMap((id) => cardOf(id) ?? []);
-  const title = useRef(ids.length > 1 ? t("Meeting") : (cards[0]?.kind ?? ""));
+  const due = openVotes().flatMap((card) => (card.due ? card.id : []));
+  const last = useRef({ ids, due });
+  const fresh = due.filter((id) => !last.current.due.includes(id));
+  last.current = { ids: [...new Set([...fresh, ...last.current.ids])].filter(cardOf), due };
+  const cards = last.current.ids.flatMap((id) => cardOf(id) ?? []);
+  const kind = useRef(cards[0]?.kind ?? "");
+  const box = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (fresh.length > 0) box.current?.scrollTo(0, 0);
+  });
   useEffect(() => {
     if (cards.length === 0) closeSheet();
   }, [cards.length]);
   return (
-    <Sheet title={title.current}>
-      <div class="scrolls">
+    <Sheet title={cards.length > 1 || cards[0]?.id !== ids[0] ? t("Meeting") : kind.current}>
+      <div class="scrolls" ref={box}>
         {cards.map((card) => (
           <CardView key={card.id} room={room} card={card} />
         ))}
@@ -166,7 +178,8 @@ export function Dock({ room }: { room: string }) {
       [...new Set([card, ...docked])].map(({ id }) => id),
     );
   const primary = card.actions?.find((action) => action.primary && (card.due || direct(action)));
-  const label = (primary ?? (card.due ? card.items?.[0]?.tap : undefined))?.label;
+  const action = primary?.needs === "choices" ? undefined : primary;
+  const label = action?.label ?? (card.due && t("BallotShow"));
   const ends = speakerOf(card)?.ends;
   const floor = docked.find((other) => other !== card && speakerOf(other));
   const floorEnds = floor && speakerOf(floor)?.ends;
@@ -196,11 +209,7 @@ export function Dock({ room }: { room: string }) {
           {docked.length > 1 && <span class="badge quiet">+{docked.length - 1}</span>}
         </button>
         {label && (
-          <button
-            type="button"
-            class="button primary"
-            onClick={primary && primary.needs !== "choices" ? () => perform(room, card, primary) : open}
-          >
+          <button type="button" class="button primary" onClick={action ? () => perform(room, card, action) : open}>
             <span>{label}</span>
           </button>
         )}

@@ -20,6 +20,7 @@ export function WallView({ wall }: { wall: Wall }) {
   const corner = main.length > 0 && !wall.early;
   return (
     <main class={corner ? "wall corner" : main.length > 0 ? "wall" : "wall idle"}>
+      <link rel="stylesheet" href="wall.css" />
       <header>
         <h1 dir="auto">{wall.room}</h1>
         {wall.topic && (
@@ -76,7 +77,7 @@ function Column({ cards, narrow, children }: { cards: Card[]; narrow?: boolean; 
       {cards.map((card) => (
         <section
           key={card.id}
-          class={card === state.wall?.poll ? `card poll ${card.type}` : "card"}
+          class={card === state.wall?.poll ? `card poll ${card.type}` : card.items || card.verdict ? "card" : "card vacant"}
           aria-label={card.title || card.kind}
         >
           <Heading card={{ ...card, topic: card.topic === state.wall?.topic ? "" : card.topic }} />

@@ -1,0 +1,50 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestASmallPhoneKeepsTheCurrentBusinessInSight(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	bia := h.joins(h.address, "Bia")
+	bia.do("resize", 360, 640)
+	order := func(format string, args ...any) { fmt.Fprintf(h.ana.stdin, format+"\n", args...) }
+	opens := func(title, format string) string {
+		order(format, title)
+		return h.ana.expect(title, 1, func(l line) bool { return l.Event == "message" && strings.Contains(l.Text, title) }).ID
+	}
+	roll := opens("Members", `{"roll":%q,"voters":["Bia","Caio","Dora"],"quorum":2}`)
+	order(`{"present":%q}`, roll)
+	order(`{"proxy":%q,"item":"Dora","holder":"Bia"}`, roll)
+	agenda := opens("Annual meeting", `{"agenda":%q,"items":["Apologies","b","c","d","e","f","Roof","h"]}`)
+	for range 7 {
+		order(`{"begin":%q}`, agenda)
+	}
+	bia.sees(messageList.with(wording("Now: 7. Roof")), button("Show all 8"))
+	bia.do("holds", `document.querySelector(".card .strong").textContent.includes("Roof")`)
+
+	first := opens("Mend the roof", `{"motion":%q,"wording":"The roof of the hall is mended before the winter, and the board asks three firms for an offer."}`)
+	bia.sees(button("Proxy for Dora"))
+	bia.picture("proxy")
+	inSight := `[...document.querySelectorAll(".ballots button, .card:has(.ballots) .title, .card:has(.ballots) .option")].every((e) => {
+		const { left, top, bottom } = e.getBoundingClientRect();
+		return [top + 2, bottom - 2].every((y) => e.contains(document.elementFromPoint(left + 20, y)));
+	})`
+	bia.do("holds", inSight)
+	bia.taps(choice("radio", "For"))
+	bia.sees(wording("1 ballot left"))
+	bia.picture("proxy-voted")
+	bia.do("holds", inSight)
+
+	bia.taps(dock.with(button("Show ballot")))
+	bia.picture("proxy-sheet")
+	order(`{"close":%q}`, first)
+	bia.sees(openDialog.with(wording("Final result")))
+	opens("Paint the door", `{"motion":%q}`)
+	bia.do("holds", `document.querySelector(".sheet .title").textContent === "Paint the door" && !document.querySelector(".sheet .scrolls").scrollTop`)
+}
