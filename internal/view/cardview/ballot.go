@@ -123,7 +123,9 @@ func withoutHeldRunOff(v *View, c *chat.Card, later []chat.Card) *View {
 		return v
 	}
 	tied := c.Options[c.Tally.Tied[0]-1]
-	if !slices.ContainsFunc(later, func(other chat.Card) bool { return other.Type == chat.CardElection && slices.Contains(other.Options, tied) }) {
+	if !slices.ContainsFunc(later, func(other chat.Card) bool {
+		return other.Type == chat.CardElection && slices.Contains(other.Options, tied)
+	}) {
 		return v
 	}
 	without := *v
