@@ -49,7 +49,7 @@ func TestAChairHoldsAFormalMeetingInTheTerminal(t *testing.T) {
 		"2. Building ← now", "2.1 Mend the attic", "For 9,000.", "2.1.1 Use clay")
 	n1.pipes("Ana", "/put 2.1.1\n/void Opened too early", "Opened too early")
 	n1.pipes("Ana", "/drop 2.1.1\n/put 2.1 --majority=two-thirds\n/vote against\n/vote for | josé\n/close", "For — 2.5", "Carried")
-	n1.pipes("Ana", "/elect Board --seats=2 --quorum=1 | A | B | C\n/vote 1,2\n/vote abstain | José")
+	n1.pipes("Ana", "/elect Board --live --seats=2 --quorum=1 | A | B | C\n/vote 1,2\n/vote abstain | José")
 	n1.pipes("Bob", "/vote A, C")
 	n1.pipes("Ana", "/close", "Elected: A", "Tie for the last seat: B, C")
 	n1.pipes("Ana", "/runoff --tellers=Bob\n/tally 3.5 1 0", "1. B — 3.5", "/attest")

@@ -224,9 +224,9 @@ func (w *Watch) Answer(a *Asked) (Answer, error) {
 		return Answer{}, chat.Errorf(chat.CodeForbidden, "Nobody here can close it: %s has left, and there is no administrator.", c.Author.Called())
 	}
 	if a.opens != nil {
-		spec, rest, err := withSwitches(chat.CardMotion, a.argument)
-		if err == nil {
-			err = a.opens(spec, c, rest)
+		spec, err := a.derived(c, chat.CardMotion)
+		if err == nil && spec.Type == chat.CardElection && c.Type == chat.CardAgenda { // only the draft tells which defaults apply
+			spec, err = a.derived(c, chat.CardElection)
 		}
 		return Answer{Draft: &chat.Draft{Card: spec}}, err
 	}

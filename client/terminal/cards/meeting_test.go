@@ -78,3 +78,13 @@ func TestPeopleAreToldOfANewItemACountAndAVoidVote(t *testing.T) {
 	e.Verdict, e.Tally.VoidReason = chat.Voided, "Miscounted"
 	told(e, "Miscounted", 1)
 }
+
+func TestAnElectionHidesItsCountsUnlessItIsLive(t *testing.T) {
+	prepared := agenda()
+	prepared.Items = append(prepared.Items, chat.CardItem{ID: "x", Parent: "b", Point: chat.PointElection, Text: "Board\nEva"})
+	for line, hidden := range map[string]bool{"/elect Board | Eva": true, "/elect --live Board | Eva": false, "/put 2.2": true, "/put 2.2 --live": false, "/put 2.1": false} {
+		if a, err := (shelf{prepared}).run(t, watch(), line); err != nil || a.Draft.Card.HideCounts != hidden || a.Draft.Card.HideNames != hidden {
+			t.Errorf("%s: %+v, %v", line, a.Draft, err)
+		}
+	}
+}

@@ -15,7 +15,7 @@ import (
 
 const (
 	anySwitch   = `--[^\s=|]*(?:="[^"]*"|=[^\s|]*)?`
-	knownSwitch = `--(?:several|hide-counts|hide-names|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
+	knownSwitch = `--(?:several|hide-counts|hide-names|live|by-hands|conversation|majority|answer|closes-in|quorum|seats|tellers|place|chair|secretary)`
 	lastSwitch  = `\s(` + knownSwitch + `(?:="[^"]*"|=[^\s|]*)?)\s*`
 )
 
@@ -34,9 +34,19 @@ func (a *Asked) spec() (*chat.CardSpec, error) {
 	return s, err
 }
 
-// withSwitches returns a card with the settings of the switches in text, and the remaining text.
+// derived returns the card that a command derives from c. It begins with the default settings of the type of.
+func (a *Asked) derived(c *chat.Card, of chat.CardType) (*chat.CardSpec, error) {
+	s, rest, err := withSwitches(of, a.argument)
+	if err == nil {
+		err = a.opens(s, c, rest)
+	}
+	return s, err
+}
+
+// withSwitches returns a card with the settings of the switches in text, and the remaining text. An election hides its
+// counts and names unless it has --live.
 func withSwitches(of chat.CardType, text string) (s *chat.CardSpec, rest string, err error) {
-	s = &chat.CardSpec{Type: of}
+	s = &chat.CardSpec{Type: of, HideCounts: of == chat.CardElection, HideNames: of == chat.CardElection}
 	for _, place := range switchPlaces {
 		for at := place.FindStringSubmatchIndex(text); at != nil; at = place.FindStringSubmatchIndex(text) {
 			if err := setSwitch(s, text[at[2]:at[3]]); err != nil {
@@ -59,6 +69,8 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 	switch number, notNumber := strconv.Atoi(value); {
 	case flags[word] != nil:
 		*flags[word] = true
+	case word == "--live":
+		s.HideCounts, s.HideNames = false, false
 	case value != "" && name == "--quorum" && notNumber == nil && s.Type == chat.CardPoll: // a rule would make a decision a motion
 		s.Quorum = number
 	case value != "" && texts[name] != nil:
@@ -74,7 +86,7 @@ func setSwitch(s *chat.CardSpec, word string) (err error) {
 	case name == "--seats" && number > 0:
 		s.Seats = number
 	default:
-		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("There are --several, --hide-counts, --hide-names, --answer=2, --closes-in=5m, " +
+		return chat.Errorf(chat.CodeInvalid, "%s cannot be used.", word).WithHint("There are --several, --hide-counts, --hide-names, --live, --answer=2, --closes-in=5m, " +
 			`--quorum=5, --majority=two-thirds, --seats=2, --tellers=Ana,Bo, --by-hands, --place="Town hall", --chair=Ana, --secretary=Bo and --conversation.`)
 	}
 	return err

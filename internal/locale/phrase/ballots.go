@@ -82,4 +82,10 @@ const (
 	ProposeCandidateAbout = "Write one name. The chair decides whether it goes on the ballot."
 	ProposeWithdraw       = "Withdraw the proposal"
 	ProposedBy            = "proposed by {{.Name}}"
+	BallotHeads           = "The count has only {{.Some}} of {{.All}} votes. Did you count heads instead of their weights?"
+	BallotMissingNames    = "Missing: {{.Names}}."
+	BallotMissingWeight   = "Missing, with a weight of {{.Count}}: {{.Names}}."
+	MotionShare           = "{{.Count}}% of the votes for and against are in favour"
+	MotionShareOfAll      = "{{.Count}}% of all eligible votes are in favour"
+	QuorumOfPresent       = "{{.Text}}, with {{.Count}} present or represented"
 )

@@ -89,7 +89,8 @@ func (b *ballotBox) entryOf(person ordering.PersonKey, proxyFor string) (int, er
 		}
 	}
 	if proxyFor != "" {
-		return 0, chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).WithHint("The list was fixed when the vote began.")
+		return 0, chat.Errorf(chat.CodeForbidden, "You cast no ballot for %q in this vote.", proxyFor).
+			WithHint("That needs their proxy. The chair can also enter the ballot of somebody who was present without a device when the vote began.")
 	}
 	return 0, errNotListed
 }

@@ -130,7 +130,7 @@ func (t *table) readHeader(l *layout, header row) error {
 		case weightHeading.MatchString(heading):
 			return chat.Errorf(chat.CodeInvalid, "Row %d names two columns of votes: %q and %q.", header.number, header.cells[l.weight], cell).WithHint("Rename or remove one of them.")
 		case l.weight < 0 && !otherHeading.MatchString(heading) && t.numbersIn(column) != nil:
-			return t.unclear(column)
+			return chat.Errorf(chat.CodeInvalid, "It is not clear whether the column %q holds votes.", cell).WithHint("If it does, call it Votes. If not, call it ID.")
 		}
 	}
 	return nil

@@ -50,7 +50,7 @@ func TestADoubtfulWeightIsAnErrorThatNamesItsRow(t *testing.T) {
 	for text, want := range map[string]string{
 		"\nAna\t101\nBo\t102":         `"101" in row 2 is a number`,
 		"Ana,1,5\nBo,1,5":             `"5" in row 1 is a number`,
-		"Name,Power\nAna,3":           `"3" in row 2 is a number`,
+		"Name,Power\nAna,3":           `the column "Power"`,
 		"Name,Votes\nAna,1,5":         "Row 2 has more cells",
 		"Name,Votes,Shares\nAna,1,5":  "Row 1 names two",
 		"Name;Votes\nAna;2\nBo;1.250": `"1.250" in row 3 has decimals or thousands`,

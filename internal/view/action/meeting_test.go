@@ -197,12 +197,15 @@ func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
 	c.picks("Put to the vote")
 	c.plays("Ana", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
 	question := c.picks("Close the vote")
-	c.reads(question, "Not voted yet: 1 of 2")
+	c.reads(question, "Not voted yet: 1 of 2. Missing: Bo.")
 	c.plays("Bo", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
 	c.reads(c.fills(question), "In slate: Carried", "*Put to the vote as amended…: Mend it")
 
 	amended := c.picks("Put to the vote as")
 	c.reads(amended, "In slate")
+	if _, err := c.try(amended); err == nil {
+		t.Error("the amendment is not worked in, and nobody is asked")
+	}
 	c.fills(amended, "majority", "unanimous", "wording", "By May, in slate.")
 	if got := c.newest().Text; got != "By May, in slate." {
 		t.Errorf("the wording is %q", got)
@@ -385,4 +388,14 @@ func TestANameOnTheRollMatchesWithoutItsAccents(t *testing.T) {
 	c := newChair(t)
 	c.enrols("names", "Bó\nCy")
 	c.reads(c.picks("Mark all"), "1 of 2")
+}
+
+func TestAWeightedShowOfHandsThatCountsHeadsIsQuestioned(t *testing.T) {
+	c := newChair(t)
+	c.enrols("names", "Name,Votes\nCy,40\nDi,25")
+	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed", "hands", Checked)
+	count := c.picks("Enter the count")
+	c.reads(count, "Cy (40) · Di (25)")
+	c.fills(count, "1", "2")
+	c.reads(c.picks("Close the vote"), "only 2 of 65 votes")
 }

@@ -84,10 +84,14 @@ func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.Card
 			lines = append(lines, markup.Visible(amendment.Text))
 		}
 		form.label, form.text = phrase.ChairPutAmended, strings.Join(lines, "\n\n")
-		form.fields = []Field{m.field("wording", Lines, phrase.ChairAmendedWording, wording), majority}
+		form.fields = []Field{m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, false), majority}
 	}
 	form.spec = func(ctx context.Context, v Values) (_ chat.CardSpec, err error) {
-		if text := draftText(title, v.Get("wording")); len(carried) > 0 && text != p.Text {
+		switch text := draftText(title, v.Get("wording")); {
+		case len(carried) == 0:
+		case text == p.Text && v.Get("unchanged") != Checked:
+			err = m.invalid(phrase.ChairSameWording)
+		case text != p.Text:
 			err = m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: text, Mover: p.Mover, Seconder: p.Seconder, Majority: p.Majority})
 		}
 		return chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority"))}, err

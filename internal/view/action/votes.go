@@ -97,7 +97,7 @@ func (m voteActions) finish(c *chat.Card) Action {
 	id := "close " + c.ID
 	return Action{ID: id, Label: m.tr(phrase.PollEnd), Icon: IconTick, Run: func(ctx context.Context, v Values) (Result, error) {
 		closes := m.plays(c, chat.Move{Do: chat.DoClose})
-		if v.Get("sure") != "" || c.IsEntered() || c.Listed > 0 && c.Voted == c.Listed {
+		if v.Get("sure") != "" || c.IsEntered() && !cardview.LooksLikeHeads(c) || c.Listed > 0 && c.Voted == c.Listed {
 			return closes(ctx, nil)
 		}
 		// The question's button has the same ID, so that it still works after the last vote has arrived.
@@ -152,9 +152,24 @@ func (m voteActions) tally(id string, c *chat.Card) Action {
 		a.Dialog.Text = m.tr(phrase.ChairTallyAbout)
 	}
 	if c.Roll.Weighted {
-		a.Dialog.Notes = []string{m.tr(phrase.ChairTallyWeights)}
+		a.Dialog.Text = strings.TrimSpace(a.Dialog.Text + " " + m.tr(phrase.ChairTallyWeights))
+		a.Dialog.Notes = []string{m.weightsOf(c.Roll)}
 	}
 	return a
+}
+
+// weightsOf lists the weights of the first entries of a roll that take part in a vote.
+func (m voteActions) weightsOf(roll *chat.Roll) string {
+	var list []string
+	for _, e := range roll.Entries {
+		if roll.Attending == 0 || e.Present || e.Proxy != "" {
+			list = append(list, markup.VisibleLine(e.Name)+" ("+m.weight(e.Weight)+")")
+		}
+	}
+	if more := len(list) - maxPreviewed; more > 0 {
+		list = append(list[:maxPreviewed], m.tr(phrase.MeetMore, locale.Args{"Count": more}))
+	}
+	return joined(list...)
 }
 
 // deviceless lists those who attend a vote without a device. The chair enters their ballots.

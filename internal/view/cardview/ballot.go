@@ -2,6 +2,7 @@ package cardview
 
 import (
 	"cmp"
+	"math/bits"
 	"slices"
 	"strconv"
 	"strings"
@@ -162,11 +163,32 @@ func drawTally(v *View, c *chat.Card, r Reader, open bool) {
 		for _, line := range card.Outcome(c, string(r.Lang)) {
 			lines = append(lines, markup.VisibleLine(line))
 		}
+		if share := shareInFavour(c, r); share != "" {
+			v.Notes = append([]string{share}, v.Notes...)
+		}
 		v.Verdict, v.Carried = strings.Join(lines, "\n"), c.Verdict == chat.Carried || c.Verdict == "" && len(t.Elected) > 0
 	}
 	if r.chairs(c) && c.Verdict != chat.Voided {
 		v.More = append(v.More, Action{Label: r.tr(phrase.BallotVoid), Needs: NeedsDialog, Path: []string{"void"}})
 	}
+}
+
+// shareInFavour states the percentage that the majority rule of a decided motion looks at, rounded down to a tenth.
+func shareInFavour(c *chat.Card, r Reader) string {
+	if c.Verdict != chat.Carried && c.Verdict != chat.NotCarried {
+		return ""
+	}
+	inFavour := c.Items[chat.VoteFor-1].Weight
+	text, base := phrase.MotionShare, inFavour+c.Items[chat.VoteAgainst-1].Weight
+	if c.Majority == chat.MajorityAbsolute {
+		text, base = phrase.MotionShareOfAll, c.Roll.Eligible()
+	}
+	if base == 0 {
+		return ""
+	}
+	high, low := bits.Mul64(uint64(inFavour), 1000) // the product can exceed 64 bits
+	tenths, _ := bits.Div64(high, low, uint64(base))
+	return r.tr(text, locale.Args{"Count": r.weight(chat.Weight(tenths) * chat.OneVote / 10)})
 }
 
 func weightedOption(c *chat.Card, i int, r Reader, votes bool) Item {
@@ -213,6 +235,9 @@ func totalsNote(c *chat.Card, r Reader) string {
 	}
 	if counted {
 		quorum = r.quorum(c.Roll, c.Roll.Turnout(c.Tally.Cast))
+	}
+	if quorum != "" && c.Roll.Attending > 0 { // the quorum then depends on the attendance, not on the votes cast
+		quorum = r.tr(phrase.QuorumOfPresent, locale.Args{"Count": r.weight(c.Roll.Attending), "Text": quorum})
 	}
 	return join(cast, quorum)
 }

@@ -152,3 +152,11 @@ func TestAMemberSeesOnlyTheirOwnProposalsAndCanMakeMore(t *testing.T) {
 		t.Error("a motion can be amended during its vote")
 	}
 }
+
+func TestADecidedMotionStatesTheShareThatItsMajorityLooksAt(t *testing.T) {
+	c := tallied(chat.CardMotion, 2, 1, 5)
+	c.Closed, c.Verdict, c.Majority = true, chat.Carried, chat.MajorityTwoThirds
+	if got := Of(&c, member).Notes[0]; got != "66.6% of the votes for and against are in favour" {
+		t.Errorf("the note is %q", got)
+	}
+}
