@@ -70,9 +70,9 @@ func TestMinutesUseTheNamesOnTheRoll(t *testing.T) {
 }
 
 func TestAVoteWithHiddenNamesHasOnlyTotals(t *testing.T) {
-	r := club()
-	r.elect(4, card.Opening{HideNames: true})
-	wantInOrder(t, r.text(t), "  Xavier: 1\n  Yara: 0\n  Abstain: 0\n  Did not vote: 3\n")
+	r, roll := club(), []card.Entry{{Name: "Ana", Weight: chat.OneVote, Key: card.Key(ana.voter().Key)}, {Name: "Eve", Weight: chat.OneVote, Key: card.Key(eve.voter().Key)}}
+	r.move(ana, r.official(card.Opening{Type: chat.CardMotion, Title: "Levy", HideNames: true, Terms: card.Terms{Majority: chat.MajoritySimple, Roll: roll}}), vote(1))
+	wantInOrder(t, r.text(t), "  For: 1\n  Against: 0\n  Abstain: 0\n  Did not vote: 1\n")
 }
 
 func TestTheTitleInTheFooterStaysText(t *testing.T) {

@@ -286,12 +286,12 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	label := cmp.Or(when(c.Unofficial, m.addedWords().vote), when(c.Type == chat.CardElection, x.election), when(t.Amends != "", x.amendment), x.motion)
 	var amended []string
 	for _, amendment := range t.Amended {
-		amended = append(amended, "“"+amendment+"”")
+		amended = append(amended, quoted(amendment))
 	}
 	list := slices.DeleteFunc([]block{
 		{shape: subject, label: label + when(c.Verdict == chat.Voided, " · "+x.void), text: c.Title},
 		{shape: paragraph, text: sentences(
-			when(t.Amends != "", fmt.Sprintf(x.amends, t.Amends)), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
+			when(t.Amends != "", fmt.Sprintf(x.amends, quoted(t.Amends))), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
 		)},
 		{shape: remark, text: when(len(amended) > 0, sentences(fmt.Sprintf(x.amended, strings.Join(amended, ", ")), when(c.Text != "", x.overrides)))},
 		{shape: wording, text: c.Text},
@@ -302,13 +302,12 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	latecomers := slices.Concat(late.uncounted, late.changed)
 	list = append(list, block{shape: paragraph, text: sentences(
 		when(c.Seats > 0, fmt.Sprintf(x.seats, c.Seats)),
-		fmt.Sprintf(x.cast, m.weight(t.Cast)+when(c.Listed > 0, fmt.Sprintf(x.of, m.weight(c.Roll.Eligible())))),
-		when(c.Roll.Quorum > 0, fmt.Sprintf(x.quorum, m.quorum(c.Roll))),
+		m.turnout(c), m.share(c),
 		when(c.Majority != "", fmt.Sprintf(w.needs, w.majorities[c.Majority])),
 		when(t.ByChair > 0, fmt.Sprintf(x.byChair, t.ByChair)),
 		state,
 		when(c.HideCounts && !c.Closed, w.hidden),
-		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(!c.HideNames, m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
+		when(len(latecomers) > 0, fmt.Sprintf(x.late, cmp.Or(when(namesVoters(c), m.displayNames(latecomers...)), fmt.Sprint(len(latecomers))))),
 		when(c.Verdict == chat.Voided, fmt.Sprintf(x.voidedBy, m.displayNames(t.VoidedBy))),
 	)})
 	if len(t.Tellers) > 0 {
@@ -333,6 +332,9 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 	return list
 }
 
+// namesVoters reports whether the record of a motion or an election says who voted how.
+func namesVoters(c *chat.Card) bool { return !c.HideNames && c.Type != chat.CardElection }
+
 // ballotCounts returns a row for each option of a motion or an election. Candidates are sorted by their votes.
 func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 	x := m.meetingWords()
@@ -345,7 +347,7 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 		for _, p := range people {
 			names = append(names, annotated(p.Name, proxies[p.Name]))
 		}
-		return when(!c.HideNames, joined(names))
+		return when(namesVoters(c), joined(names))
 	}
 	items := slices.Clone(c.Items)
 	if c.Type == chat.CardElection {
@@ -354,10 +356,12 @@ func (m *Minutes) ballotCounts(w *words, c *chat.Card) (rows []block) {
 	}
 	counted := (c.Closed || !c.HideCounts) && (!c.IsEntered() || c.Tally.Entered)
 	for i, item := range items {
+		var ballots string
 		if c.Type == chat.CardMotion {
 			item.Text = w.choices[i]
+			ballots = when(c.Roll.Weighted && !c.IsEntered() && item.Count > 0, cmp.Or(when(item.Count == 1, x.oneBallot), fmt.Sprintf(x.ballots, item.Count)))
 		}
-		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: voters(item.People)})
+		rows = append(rows, block{shape: count, label: item.Text, text: when(counted, m.weight(item.Weight)), note: notes(ballots, voters(item.People))})
 	}
 	if len(c.Missing) > 0 {
 		rows = append(rows, block{shape: count, label: w.missing, text: m.weight(c.Roll.Eligible() - c.Tally.Cast), note: voters(c.Missing)})

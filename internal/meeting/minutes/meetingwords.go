@@ -20,6 +20,8 @@ type meetingWords struct {
 	signedBy, unsigned, verification, signersKeys            string
 	arrived, arrivedDuring, arrivedBy                        string
 	overrides, carriedAmended, ended, recordEnds             string
+	attended, soMet, soNotMet, unmarked                      string
+	ofDecided, ofEligible, oneBallot, ballots                string
 	paper, unconfirmed                                       string
 
 	proves                        []string
@@ -39,8 +41,11 @@ var meetingEnglish = meetingWords{
 	votes: "%s votes", unrecorded: "No attendance was recorded on the roll.",
 	outside: "Outside the agenda", business: "Votes and lists", notReached: "not taken up",
 	unshown: "Entries left out: %d. They cannot be read, or belong to a vote or list that was deleted while open.",
-	motion:  "Motion", amendment: "Amendment", election: "Election", void: "void", amends: "Amends the motion “%s”.", amended: "Put to the vote as amended by %s.",
+	motion:  "Motion", amendment: "Amendment", election: "Election", void: "void", amends: "Amends the motion %s.", amended: "Put to the vote as amended by %s.",
 	seats: "Seats: %d.", cast: "Votes cast: %s.", of: " of %s", quorum: "Quorum: %s.", moreThan: "more than %s", late: "Ballots that came after the close do not count: %s.", voidedBy: "Voided by %s.",
+	attended: "Present or represented: %s of %s%s.", soMet: ", so the quorum of %s was met", soNotMet: ", so the quorum of %s was not met",
+	unmarked:  "Nobody was marked as present, so the quorum is measured against the votes cast.",
+	ofDecided: "In favour: %s%% of the votes for and against.", ofEligible: "In favour: %s%% of the eligible votes.", oneBallot: "1 ballot", ballots: "%d ballots",
 	paper: "Counted on paper. Tellers: %s.", unconfirmed: "has not confirmed the count",
 	moved: "Moved by %s.", seconded: "Seconded by %s.", byHands: "Counted by a show of hands.", byChair: "Ballots that the chair entered for people without a device: %d.",
 	informal: "Informal votes", informalAre: "The chair did not call these votes, so they are not decisions of the meeting.",
@@ -70,8 +75,11 @@ var meetingPortuguese = meetingWords{
 	votes: "%s votos", unrecorded: "Nenhuma presença foi registrada na lista de votantes.",
 	outside: "Fora da pauta", business: "Votações e listas", notReached: "não tratado",
 	unshown: "Registros omitidos: %d. Eles não podem ser lidos ou pertencem a uma votação ou lista apagada enquanto estava aberta.",
-	motion:  "Proposta", amendment: "Emenda", election: "Eleição", void: "anulada", amends: "Emenda à proposta “%s”.", amended: "Votada com as alterações de %s.",
+	motion:  "Proposta", amendment: "Emenda", election: "Eleição", void: "anulada", amends: "Emenda à proposta %s.", amended: "Votada com as alterações de %s.",
 	seats: "Vagas: %d.", cast: "Votos dados: %s.", of: " de %s", quorum: "Quórum: %s.", moreThan: "mais de %s", late: "Votos que chegaram após o encerramento não contam: %s.", voidedBy: "Anulada por %s.",
+	attended: "Presentes ou representados: %s de %s%s.", soMet: ", portanto o quórum de %s foi atingido", soNotMet: ", portanto o quórum de %s não foi atingido",
+	unmarked:  "Ninguém foi marcado como presente, por isso o quórum é medido pelos votos dados.",
+	ofDecided: "A favor: %s%% dos votos a favor e contra.", ofEligible: "A favor: %s%% dos votos possíveis.", oneBallot: "1 cédula", ballots: "%d cédulas",
 	paper: "Apurada em papel. Escrutinadores: %s.", unconfirmed: "não confirmou a contagem",
 	moved: "Apresentada por %s.", seconded: "Apoiada por %s.", byHands: "Apurada por mãos levantadas.", byChair: "Votos registrados pela mesa para pessoas sem dispositivo: %d.",
 	informal: "Votações informais", informalAre: "Estas votações não foram abertas pela mesa e não são deliberações da reunião.",

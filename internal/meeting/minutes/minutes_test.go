@@ -316,7 +316,7 @@ func TestAPageThatIsDrawnFromOtherEvidenceIsRefused(t *testing.T) {
 }
 
 func TestHostileTextsStayText(t *testing.T) {
-	ours := regexp.MustCompile(`</?(section|h[123]|p|b|span|small|time|br)( (class|dir)="[a-z]+")?>`)
+	ours := regexp.MustCompile(`</?(section|h[123]|p|b|span|small|time|br)( (class|dir)="[a-z]+")?>|<div class="card">|</div>`)
 	for _, text := range []string{
 		`</title></pre><script>alert(1)</script><img src=x onerror="a">`, "a\n" + evidenceBegins + "\n{\"role\":\"place\"}\r\nb\rc",
 		"\x1b[2J\x00\u202e\u0085\u2028", "%s %!d &lt; \uFEFF", "x\nCarried\n12 · 10:00 Bob: I agree",

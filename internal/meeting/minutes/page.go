@@ -65,12 +65,14 @@ code { font-family: ui-monospace, monospace; font-size: .92em }
 // meetingStyle is the part of the style sheet that version 3 adds.
 const meetingStyle = `h2 { display: flex; justify-content: space-between; align-items: baseline; gap: 1em; margin-top: 1.5em; border-bottom-width: 1px }
 h2 small { flex: none; font-size: .75em; font-weight: 400 }
-h2:not(:has(+ h3, + p)) { break-after: auto }
+h2:not(:has(+ div, + p)) { break-after: auto }
 .fact, .group { display: grid; grid-template-columns: 11em auto 1fr; column-gap: 1em; align-items: baseline }
 .heading .fact { margin: .15em 0 }
 .heading small { white-space: nowrap }
 .heading .fact span:last-child, .group span { grid-column: 2 / 4 }
 .group b { font-weight: 400; color: #555 }
+@media (min-width: 30em) { .attendance .group { grid-template-columns: 15em auto 1fr } }
+.card:not(:has(> :nth-child(16))) { break-inside: avoid }
 .wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap; orphans: 4; widows: 4 }
 h3 + .text, .others h2 + .text, .decisions h2, .closing { break-after: avoid }
 h3 + .text, .count + .text, .wording, .remark, .decisions .group { break-inside: avoid }
@@ -79,7 +81,7 @@ h3 + .text, .count + .text, .wording, .remark, .decisions .group { break-inside:
 .decisions .group { grid-template-columns: 1fr 1fr 0 }
 .decisions .group b { color: inherit }
 .decisions .group span { font-weight: 700 }
-.count { grid-template-columns: 30% minmax(3em, max-content) 1fr; padding: .15em 0 }
+.count { grid-template-columns: 30% minmax(min(7em, 20%), max-content) 1fr; padding: .15em 0 }
 .count:has(span:empty) { grid-template-columns: 3fr 0 2fr }
 .count + .text { margin-top: .5em; font-size: .88em; color: #444 }
 .remark { font-weight: 700; break-before: avoid }
@@ -109,14 +111,14 @@ func (m *Minutes) footerStyle() string {
 	if len(name) > maxFooterTitle {
 		name = append(name[:maxFooterTitle], '…')
 	}
-	var quoted strings.Builder
+	var escapes strings.Builder
 	for _, r := range name {
-		fmt.Fprintf(&quoted, `\%x`, r)
+		fmt.Fprintf(&escapes, `\%x`, r)
 	}
 	const font = "font: 8pt system-ui, sans-serif; color: #555"
 	opened, _ := m.Held()
 	return fmt.Sprintf(`@page { @bottom-left { content: "%s"; %s } @bottom-right { content: "%s · " counter(page) " / " counter(pages); %[2]s } }`+"\n",
-		quoted.String(), font, m.meetingWords().date(opened))
+		escapes.String(), font, m.meetingWords().date(opened))
 }
 
 // line is a line of the HTML source, with the message or section to report if it fails verification.
@@ -146,8 +148,10 @@ func (m *Minutes) pageLines() (lines []line) {
 			continue
 		}
 		lines = append(lines, line{text: `<section class="` + p.name + `">`, part: p.name})
-		for _, b := range p.blocks {
-			lines = append(lines, line{b.html(), b.index, p.name})
+		for i, b := range p.blocks {
+			boxed := m.version() >= 3 && b.index != 0 && p.name != "conversation" // browsers do not always obey break-before
+			first, last := i == 0 || p.blocks[i-1].index != b.index, i == len(p.blocks)-1 || p.blocks[i+1].index != b.index
+			lines = append(lines, line{when(boxed && first, `<div class="card">`) + b.html() + when(boxed && last, "</div>"), b.index, p.name})
 		}
 		lines = append(lines, line{text: "</section>", part: p.name})
 	}
