@@ -38,6 +38,7 @@ func TestASmallPhoneKeepsTheCurrentBusinessInSight(t *testing.T) {
 	bia.do("holds", inSight)
 	bia.taps(choice("radio", "For"))
 	bia.sees(wording("1 ballot left"))
+	bia.do("holds", `document.querySelector(".ballots [aria-pressed=true]").textContent === "Proxy for Dora"`)
 	bia.picture("proxy-voted")
 	bia.do("holds", inSight)
 
@@ -47,4 +48,11 @@ func TestASmallPhoneKeepsTheCurrentBusinessInSight(t *testing.T) {
 	bia.sees(openDialog.with(wording("Final result")))
 	opens("Paint the door", `{"motion":%q}`)
 	bia.do("holds", `document.querySelector(".sheet .title").textContent === "Paint the door" && !document.querySelector(".sheet .scrolls").scrollTop`)
+
+	bia.taps(openDialog.with(button("Close")))
+	opens("Board", `{"election":%q,"seats":2,"candidates":["A","B","C","D","E","F","G","H"]}`)
+	bia.do("holds", `[...document.querySelectorAll(".card.ticking .title")].some((e) => {
+		const { left, top } = e.getBoundingClientRect();
+		return e.contains(document.elementFromPoint(left + 5, top + 5));
+	})`)
 }

@@ -62,7 +62,7 @@ func ResultHeading(c *chat.Card, lang locale.Language) (kind, title string) {
 }
 
 // resultOf returns the view of a message that posts the result of a closed vote or list, or nil for any other message.
-// The view has the id of that message, and only the outcome. The title is in the [ResultHeading], and the counts are on the card.
+// The view has the id of that message, and only the outcome, with the figures of a motion. The title is in the [ResultHeading].
 func resultOf(m *chat.Message, r Reader) *View {
 	c := m.Result
 	switch {
@@ -88,8 +88,19 @@ func resultOf(m *chat.Message, r Reader) *View {
 	if v.Verdict == "" || !v.Final {
 		v.Status = whole.Status
 	}
+	if c.Majority != "" && (c.Verdict == chat.Carried || c.Verdict == chat.NotCarried) {
+		var figures []string
+		for _, item := range whole.Items {
+			if item.Bar && item.Count != "" {
+				figures = append(figures, item.Text+" "+item.Count)
+			}
+		}
+		if len(figures) > 0 {
+			v.Notes = []string{join(figures...)}
+		}
+	}
 	if c.Unofficial && whole.Verdict != "" {
-		v.Notes = []string{r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)})}
+		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
 	if note := senderNote(m, r.Lang); note != "" {
 		v.Notes = append(v.Notes, note)

@@ -56,3 +56,13 @@ func TestThePostedResultOfAListIsOneLine(t *testing.T) {
 		}
 	}
 }
+
+func TestThePostedResultOfAMotionHasItsFigures(t *testing.T) {
+	c := chat.Card{
+		CardSpec: chat.CardSpec{Type: chat.CardPoll, Majority: chat.MajoritySimple}, Closed: true, State: chat.Final, Verdict: chat.Carried, Voted: 6,
+		Items: []chat.CardItem{{ID: "1", Text: "For", Count: 3}, {ID: "2", Text: "Against", Count: 2}, {ID: "3", Text: "Abstain", Count: 1}},
+	}
+	if notes := resultOf(&chat.Message{Result: &c}, Reader{Lang: locale.English}).Notes; !slices.Equal(notes, []string{"For 3 · Against 2 · Abstain 1"}) {
+		t.Errorf("the result has the notes %q", notes)
+	}
+}

@@ -170,6 +170,10 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 			bare.Items[i].Text, _ = card.SplitMotion(bare.Items[i].Text)
 		}
 	}
+	if c.Tally != nil {
+		tally := *c.Tally
+		tally.Mover, tally.Seconder, bare.Tally = "", "", &tally
+	}
 	v := cardview.WithAllNames(&bare, r)
 	if v == nil {
 		return nil
@@ -189,6 +193,7 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	if v.Items = cutOff(v.Items, lines, r); !c.Type.IsVote() {
 		v.Notes = nil
 	}
+	v.Notes = v.Notes[:min(len(v.Notes), 1)] // more small print would crowd the result
 	if c.Unofficial {
 		v.Kind += " · " + markup.VisibleLine(c.Author.Called())
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/meeting/card"
 	"tertulia/internal/view/cardview"
@@ -55,5 +56,22 @@ func TestARefusalGoesByItself(t *testing.T) {
 	}
 	if expire(); d.Notice.Root.Visible() {
 		t.Error("the refusal stays over the cards")
+	}
+}
+
+func TestTheNextBallotAppearsAfterAPauseThatOutlastsADoubleClick(t *testing.T) {
+	s := sheetstest.New(t, locale.English)
+	v := &cardview.View{ID: "c", Ballots: []cardview.Ballot{{}, {For: "Dora"}}}
+	s.Shown.Cards.ByID = map[string]*cardview.View{"c": v}
+	var givers []string
+	d, pass := New(s.Host, s.Node, &s.Shown, func(m chat.Draft) bool { givers = append(givers, m.Move.For); return true }), func() {}
+	d.later = func(_ time.Duration, do func()) { pass = do }
+	vote := &cardview.Action{Do: chat.DoVote, Choices: []int{1}}
+	d.do(v, vote)
+	d.do(v, vote)
+	pass()
+	d.do(v, vote)
+	if got := strings.Join(givers, ","); got != ",,Dora" {
+		t.Errorf("the ballots were cast for %q", got)
 	}
 }

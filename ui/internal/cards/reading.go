@@ -34,7 +34,7 @@ func (d *Controller) read(v *cardview.View, a *cardview.Action, move chat.Draft)
 		}
 	})
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, v.Title, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
+	s = kit.NewSheet(d.Win, v.Kind, kit.Tr(phrase.Close), a.Submit, board, func() { d.submit(s, move, nil) })
 	s.Widen(min(d.Win.Canvas().Size().Width-50, 680))
 	back, on := kit.NewIconButton(kit.Tr(phrase.Back), theme.NavigateBackIcon(), nil), kit.NewIconButton(kit.Tr(phrase.More), theme.NavigateNextIcon(), nil)
 	place := kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false)

@@ -2,7 +2,9 @@
 const all: Record<string, Record<string, string>> = JSON.parse(document.getElementById("words")?.textContent ?? "{}");
 
 const preferred = [...navigator.languages, navigator.language].find((tag) => /^(pt|en)\b/i.test(tag));
-export const lang = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
+const wanted = preferred?.toLowerCase().startsWith("pt") ? "pt-BR" : "en";
+/** The language of the page. If the HTML lacks the wanted one, it is the language that the HTML has. */
+export const lang = wanted in all ? wanted : (Object.keys(all)[0] ?? wanted);
 
 /** Keeps a right-to-left name from reordering the sentence around it. */
 const isolate = (text: string) => (/[\u0590-\u08ff\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text);

@@ -29,7 +29,7 @@ interface Note {
 
 const { registration } = self;
 const page = new URL(".", location.href).pathname;
-const shell = ["", "page.js", "page.css", "icon.svg"].map((name) => page + name);
+const shell = ["", "page.js", "page.css", "later.css", "icon.svg"].map((name) => page + name);
 
 async function store() {
   if (registration.scope === `${location.origin}/`) {

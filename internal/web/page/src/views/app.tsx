@@ -29,6 +29,7 @@ export function App() {
         {stage === "in" && head.room && panelShown() && <Panel key={head.room} room={head.room} />}
       </div>
       {sheet}
+      {(stage === "in" || sheet) && <link rel="stylesheet" href="later.css" />}
       <div class="toast" role="status">
         {state.toast && <p dir="auto">{state.toast}</p>}
       </div>

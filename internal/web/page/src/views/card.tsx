@@ -1,5 +1,5 @@
 // Renders a card of any type from the description that the node sends.
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { chosenIn, setTicksOn, ticksOn } from "../model/cards";
 import { waitsOn } from "../model/outbox";
 import { onEachUpdate, state } from "../model/state";
@@ -14,6 +14,8 @@ const rowItems = 5;
 const minFolded = 3;
 /** How long before a card closes its countdown appears. Matches `Countdown` in internal/view/cardview. */
 const countdownMs = 600_000;
+/** How long a ballot stays on screen after it was cast. The second tap of a double tap still lands on it. */
+const castPauseMs = 900;
 
 /** Re-renders the component on every state update, even if its row or dialog has not changed. */
 export function useUpdates(): void {
@@ -39,6 +41,21 @@ function firstBallot(card: Card): number {
   return Math.max(begun < 0 ? ballots.findIndex((ballot) => !ballot.chosen) : begun, 0);
 }
 
+/** Shows the top of a new card that is taller than the message list. When the card is no longer `due`, the list returns to its end. */
+function useTopInSight(due?: boolean) {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const card = box.current;
+    const list = card?.closest(".scrolls");
+    if (!due || !card || !list) return;
+    const cut = () => list.getBoundingClientRect().top - card.getBoundingClientRect().top;
+    if (cut() <= 0 || cut() > card.offsetHeight / 2) return;
+    list.scrollTop -= cut();
+    return () => void (card.isConnected && Math.abs(cut()) < card.offsetHeight && list.scrollTo(0, list.scrollHeight));
+  }, [due]);
+  return box;
+}
+
 export interface CardProps {
   card: Card;
   /** The card is inside the message list, which is a single tab stop. */
@@ -55,8 +72,14 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   useUpdates();
   const [menu, setMenu] = useState<string>();
   const { items = [], more = [], ballots, seats } = card;
-  // The ballot on screen never changes by itself, so a double tap cannot cast another.
   const [at, setAt] = useState(() => firstBallot(card));
+  // Each tap that casts a ballot restarts the pause, after which the next ballot appears.
+  const [next, setNext] = useState<{ at: number }>();
+  useEffect(() => {
+    const timer = next && setTimeout(() => setAt(next.at), castPauseMs);
+    return () => clearTimeout(timer);
+  }, [next]);
+  const box = useTopInSight(inRow && !!seats && card.due);
   const ticks = ticksOn(card, at);
   const setTicks = (next?: string[]) => setTicksOn(card, at, next);
   const tabIndex = inRow ? -1 : undefined;
@@ -74,6 +97,9 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const run = (action: Action) => {
     onAction(action, action.do === "vote" ? ballots?.[at]?.for : undefined);
     if (action.do === "vote") setTicks(undefined);
+    const uncast = ballots?.findIndex((_, i) => i !== at && !chosenIn(card, i).length) ?? -1;
+    const casts = action.do === "vote" && !action.sure && (action.abstain || action.choices?.length) && (seats || !vote);
+    setNext(casts && uncast >= 0 ? { at: uncast } : undefined);
     setMenu(undefined);
   };
   // Read the current choices again, because a second tap may arrive before the first is rendered.
@@ -111,7 +137,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
     />
   );
   return (
-    <div class={vote ? "card ticking" : "card"}>
+    <div class={vote ? "card ticking" : "card"} ref={box}>
       <div class="listed" hidden={!card.title && !card.kind}>
         <Heading card={card} />
         {more.length > 0 && opener("", card.title || card.kind)}
@@ -128,7 +154,10 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
               class={i === at ? "button primary" : "button"}
               aria-pressed={i === at}
               tabIndex={tabIndex}
-              onClick={() => setAt(i)}
+              onClick={() => {
+                setNext(undefined);
+                setAt(i);
+              }}
             >
               {chosenIn(card, i).length > 0 && "✓ "}
               {label}
@@ -140,6 +169,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
       <div
         role={items[0]?.mark === "radio" ? "radiogroup" : "group"}
         aria-label={card.title || card.kind}
+        class={next?.at === at ? "turned" : undefined}
         hidden={!items.length}
         onKeyDown={stepOptions}
       >

@@ -55,7 +55,7 @@ export function Reading({ room, card, submit, sign, ownKey }: ReadingProps) {
     sign();
   };
   return (
-    <Sheet title={card.title || card.kind} kind="tall">
+    <Sheet title={card.kind} kind="tall">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys scroll it */}
       <div class="scrolls reading" role="region" aria-label={card.kind} tabIndex={0}>
         {read.blocks?.map(drawBlock) ?? read.error ?? <div class="spinner" />}

@@ -13,8 +13,8 @@ const [largest, smallest, step] = [150, 30, 5];
 
 export function WallView({ wall }: { wall: Wall }) {
   const { poll, lists = [], address } = wall;
-  // Hide the QR code while offline, because the node may have stopped or changed its address.
-  const qr = state.online ? wall.qr : undefined;
+  // Hide the QR code while offline, because the node may have stopped or changed its address, and after the meeting.
+  const qr = state.online && poll?.type !== "ended" ? wall.qr : undefined;
   const main = [poll ?? [], lists].flat();
   const side = main.splice(poll ? 1 : 2);
   const corner = main.length > 0 && !wall.early;
