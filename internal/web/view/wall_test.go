@@ -98,7 +98,7 @@ func TestTheWallFollowsTheAgendaAndItsChair(t *testing.T) {
 		t.Errorf("the missing card is %q", id)
 	}
 	cards[0].Items[1].Card = "vote"
-	cards = append(cards, chat.Card{ID: "vote", CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Closed: true, Verdict: chat.Carried, Roll: &chat.Roll{}, Tally: &chat.Tally{}})
+	cards = append(cards, chat.Card{ID: "vote", CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Closed: true, Verdict: chat.Carried, Roll: &chat.Roll{}, Tally: &chat.Tally{}, Items: make([]chat.CardItem, 3)})
 	shows("draft", "1. Roof", "vote")
 	shows("", "1. Roof", "vote")
 	cards[0].Items[0].Now, cards[0].Items[2].Now = false, true
@@ -126,10 +126,10 @@ func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
 	}
 	vote := func(id string, point int) {
 		points[point].Card = id
-		cards = append(cards, chat.Card{ID: id, CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Roll: &chat.Roll{}, Tally: &chat.Tally{}})
-		shows(id, 0, 0)
+		cards = append(cards, chat.Card{ID: id, CardSpec: chat.CardSpec{Type: chat.CardMotion}, Topic: "1. Roof", Roll: &chat.Roll{}, Tally: &chat.Tally{}, Items: make([]chat.CardItem, 3)})
+		shows(id, 3, 0)
 		cards[len(cards)-1].Closed, cards[len(cards)-1].Verdict = true, chat.Carried
-		shows(id, 0, 0)
+		shows(id, 3, 0)
 	}
 	shows("agenda", 5, 0)
 	points[0].Now, points[0].Time = true, r.Now
