@@ -75,7 +75,7 @@ type CardSpec struct {
 	Entries    []RollEntry // the first entries of a roll; not set in a returned Card
 	QuorumRule string      // as for DoQuorum; a vote has the quorum of the roll unless this or Quorum is set
 	Text       string      // the wording of a motion
-	Draft      string      // the id of a draft on the agenda, which supplies Title and Text, or else Title, Options and Seats
+	Draft      string      // the id of a draft on the agenda, which supplies what is left out. Only an amended motion can have its own Title and Text
 	Seats      int         // of an election
 	// Tellers makes a motion or an election a paper ballot, and names those who confirm its count. It is not set in a
 	// returned Card.

@@ -116,6 +116,8 @@ type Tally struct {
 	Amends  string   // for an amendment, the title of its motion
 	Amended []string // the title and wording of each amendment that was carried before this motion was opened
 
+	Original string // the title and wording of a motion's draft, if the chair has worked the amendments into them
+
 	Mover, Seconder string // of a motion, if its draft names them
 
 	// Elected and Tied hold the numbers of candidates, counting from 1, once an election is closed. The tied candidates

@@ -73,7 +73,7 @@ func TestTheOwnerChairsAMeetingFromThePage(t *testing.T) {
 	s.picks("Chair the meeting", "New election")
 	fills("Title", "Board")
 	fills("Candidates, one on each line", "Di\nEd")
-	s.taps(choice("checkbox", "Secret vote on paper"))
+	s.taps(choice("radio", "Secret vote on paper"))
 	s.picks("Open the vote")
 	s.sees(saying("alert", "Choose"))
 	s.taps(named("checkbox", "Bruno"))

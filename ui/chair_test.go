@@ -181,7 +181,7 @@ func TestInASmallWindowTheChairFindsOneOf500AndOpensAPaperBallot(t *testing.T) {
 	s.shows(phrase.ChairSeats)
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("Board")
 	sheetstest.OnTop[*kit.LinesEntry](s)[0].SetText("Di\nEd")
-	sheetstest.OnTop[*kit.Toggle](s)[3].SetChecked(true)
+	sheetstest.OnTop[*kit.Dropdown](s)[0].SetSelectedIndex(2)
 	s.Press(phrase.ChairOpenVote)
 	s.shows(phrase.ChairNeedsTellers)
 	s.pictureIfWanted("chair-small-election")

@@ -47,7 +47,7 @@ func tally(t *chat.Tally) *pb.Tally {
 	return &pb.Tally{
 		Cast: int64(t.Cast), Amends: t.Amends, Amended: t.Amended, Elected: numbers[int64](t.Elected), Tied: numbers[int64](t.Tied),
 		Entered: t.Entered, VoidReason: t.VoidReason, VoidedBy: optionalPerson(t.VoidedBy),
-		Ballots: each(t.Ballots, ballot), Deviceless: each(t.Deviceless, ballot), ByChair: int64(t.ByChair), Mover: t.Mover, Seconder: t.Seconder,
+		Ballots: each(t.Ballots, ballot), Deviceless: each(t.Deviceless, ballot), ByChair: int64(t.ByChair), Original: t.Original, Mover: t.Mover, Seconder: t.Seconder,
 		Tellers: each(t.Tellers, func(x chat.Teller) *pb.Teller {
 			return &pb.Teller{Person: person(x.Person), Confirmed: x.Confirmed, Own: x.Own}
 		}),
@@ -61,7 +61,7 @@ func chatTally(t *pb.Tally) *chat.Tally {
 	return &chat.Tally{
 		Cast: chat.Weight(t.GetCast()), Amends: t.GetAmends(), Amended: t.GetAmended(), Elected: numbers[int](t.GetElected()), Tied: numbers[int](t.GetTied()),
 		Entered: t.GetEntered(), VoidReason: t.GetVoidReason(), VoidedBy: chatPerson(t.GetVoidedBy()),
-		Ballots: each(t.GetBallots(), chatBallot), Deviceless: each(t.GetDeviceless(), chatBallot), ByChair: int(t.GetByChair()), Mover: t.GetMover(), Seconder: t.GetSeconder(),
+		Ballots: each(t.GetBallots(), chatBallot), Deviceless: each(t.GetDeviceless(), chatBallot), ByChair: int(t.GetByChair()), Original: t.GetOriginal(), Mover: t.GetMover(), Seconder: t.GetSeconder(),
 		Tellers: each(t.GetTellers(), func(x *pb.Teller) chat.Teller {
 			return chat.Teller{Person: chatPerson(x.GetPerson()), Confirmed: x.GetConfirmed(), Own: x.GetOwn()}
 		}),

@@ -12579,7 +12579,9 @@ type Tally struct {
 	// The ballots of those who attend without a device. Set only for the chair who opened the vote and enters them.
 	Deviceless []*Ballot `protobuf:"bytes,13,rep,name=deviceless,proto3" json:"deviceless,omitempty"`
 	// The number of those ballots that have been entered.
-	ByChair       int64 `protobuf:"varint,14,opt,name=by_chair,json=byChair,proto3" json:"by_chair,omitempty"`
+	ByChair int64 `protobuf:"varint,14,opt,name=by_chair,json=byChair,proto3" json:"by_chair,omitempty"`
+	// The title and wording of a motion's draft, if the chair has worked the amendments into them.
+	Original      string `protobuf:"bytes,15,opt,name=original,proto3" json:"original,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -12710,6 +12712,13 @@ func (x *Tally) GetByChair() int64 {
 		return x.ByChair
 	}
 	return 0
+}
+
+func (x *Tally) GetOriginal() string {
+	if x != nil {
+		return x.Original
+	}
+	return ""
 }
 
 // Ballot is a vote that the reader may cast.
@@ -15942,7 +15951,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\vquorum_rule\x18\x05 \x01(\tR\n" +
 	"quorumRule\x12\x1a\n" +
 	"\bweighted\x18\x06 \x01(\bR\bweighted\x12\x16\n" +
-	"\x06holder\x18\a \x01(\tR\x06holder\"\xc8\x03\n" +
+	"\x06holder\x18\a \x01(\tR\x06holder\"\xe4\x03\n" +
 	"\x05Tally\x12\x12\n" +
 	"\x04cast\x18\x01 \x01(\x03R\x04cast\x12-\n" +
 	"\aballots\x18\x02 \x03(\v2\x13.tertulia.v1.BallotR\aballots\x12\x16\n" +
@@ -15961,7 +15970,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\n" +
 	"deviceless\x18\r \x03(\v2\x13.tertulia.v1.BallotR\n" +
 	"deviceless\x12\x19\n" +
-	"\bby_chair\x18\x0e \x01(\x03R\abyChair\"u\n" +
+	"\bby_chair\x18\x0e \x01(\x03R\abyChair\x12\x1a\n" +
+	"\boriginal\x18\x0f \x01(\tR\boriginal\"u\n" +
 	"\x06Ballot\x12\x1b\n" +
 	"\tproxy_for\x18\x01 \x01(\tR\bproxyFor\x12\x16\n" +
 	"\x06weight\x18\x02 \x01(\x03R\x06weight\x12\x18\n" +

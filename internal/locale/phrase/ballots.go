@@ -38,7 +38,6 @@ const (
 	PaperTellers   = "Tellers: {{.Names}}"
 	PaperConfirmed = "Tellers who have confirmed: {{.Some}} of {{.All}}"
 	PaperConfirm   = "Confirm the count"
-	PaperSure      = "Are these the totals that you counted?"
 	PaperEnter     = "Enter the count…"
 )
 
@@ -64,7 +63,6 @@ const (
 	MeetSecretary         = "Secretary"
 	MeetConversation      = "Include the conversation"
 	BallotGuest           = "You can talk, but not vote. If your name is on the voter roll, ask the chair to mark you as present."
-	BallotBarred          = "You can talk, but not vote on this: when it began, you were not on the voter roll, or not marked as present."
 	CardNomination        = "Nomination"
 	MotionMover           = "Moved by {{.Name}}"
 	MotionSeconder        = "Seconded by {{.Name}}"
@@ -88,4 +86,6 @@ const (
 	MotionShare           = "{{.Count}}% of the votes for and against are in favour"
 	MotionShareOfAll      = "{{.Count}}% of all eligible votes are in favour"
 	QuorumOfPresent       = "{{.Text}}, with {{.Count}} present or represented"
+	PaperSure             = "Are these the totals that you counted? If not, cancel and tell the chair."
+	BallotBarred          = "You can talk, but not vote on this: when it began, you were not marked as present on the voter roll. If you belong on it, tell the chair before the next vote."
 )

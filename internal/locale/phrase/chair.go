@@ -124,4 +124,7 @@ const (
 	ChairSameWording     = "The wording is unchanged. Work the amendments in, or tick that it needs no change."
 	ChairKeepWording     = "The wording needs no change"
 	ChairUnnamedAbout    = "Screens and printed minutes show only totals. This is no secret vote: the members' computers and the file of the minutes keep the signed ballots, and different weights can reveal who voted how."
+	ChairWay             = "How people vote"
+	ChairDevices         = "On their phones and computers"
+	ChairTellerRuns      = "{{.Name}} is a candidate. Choose another teller."
 )

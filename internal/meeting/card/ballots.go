@@ -157,7 +157,7 @@ func (b *ballotBox) showOptions(c *chat.Card, to *Reader, options []string) {
 	if summary.Holder = to.holder(b.Roll); to.Names {
 		summary.Entries = to.Shown(b.Roll)
 	}
-	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Mover: b.Mover, Seconder: b.Seconder}
+	c.Roll, c.Tally = &summary, &chat.Tally{Cast: b.cast, Amends: b.Amends, Amended: b.Amended, Original: b.Original, Mover: b.Mover, Seconder: b.Seconder}
 	c.Draft = b.Draft
 	c.HideCounts, c.Voted, c.Listed, c.Barred = b.HideCounts, b.voted, len(b.eligible), len(own) == 0 || b.isEntered()
 	counted := c.Closed || !b.HideCounts || b.isEntered()

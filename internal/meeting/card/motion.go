@@ -26,8 +26,10 @@ func newMotion(o *Opening, j *undoLog) (rules, error) {
 	if err := checkMajority(t.Majority); err != nil {
 		return nil, err
 	}
-	if len(t.Text) > chat.MaxMotionText {
-		return nil, checkText(t.Text, chat.MaxMotionText)
+	for _, text := range []string{t.Text, t.Original} {
+		if len(text) > chat.MaxMotionText {
+			return nil, checkText(text, chat.MaxMotionText)
+		}
 	}
 	if len(t.Items)+t.Seats != 0 || len(t.Amended) > chat.MaxAgendaItems {
 		return nil, errNoOptions

@@ -65,10 +65,10 @@ func (b *ballotBox) castOf(d *Details) (chat.Weight, error) {
 	switch {
 	case d.Cast == 0 && b.seats > 1 && least > 0:
 		return 0, chat.Errorf(chat.CodeInvalid, "With several seats, a count must also say how many ballots were cast.")
-	case least > limit:
-		return 0, errOverRoll
 	case d.Cast != 0 && d.Cast < least:
 		return 0, chat.Errorf(chat.CodeInvalid, "These totals need at least %s ballots, not %s.", least, d.Cast)
+	case least > limit:
+		return 0, errOverRoll
 	}
 	return max(d.Cast, least), nil
 }

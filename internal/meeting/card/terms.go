@@ -26,6 +26,7 @@ type Terms struct {
 	Draft      string        `json:"draft,omitempty"` // the id of the vote's draft on the agenda
 	Amends     string        `json:"amends,omitempty"`
 	Amended    []string      `json:"amended,omitempty"`
+	Original   string        `json:"original,omitempty"` // see chat.Tally
 	Seats      int           `json:"seats,omitempty"`
 	HideCounts bool          `json:"hide_counts,omitempty"`
 	Tellers    []Voter       `json:"tellers,omitempty"` // if set, the vote is counted on paper

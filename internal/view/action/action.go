@@ -7,6 +7,7 @@
 package action
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -132,8 +133,14 @@ type Field struct {
 	About   string
 	Value   string // the initial text; for Check, Checked or ""
 	Options []Option
-	// Needs is the ID of the Check field directly before this one, if this field applies only while that is ticked.
-	Needs string
+	// Needs is the ID of an earlier field, if this field applies only while that Check field is ticked, or while that One field
+	// has the option NeedsKey.
+	Needs, NeedsKey string
+}
+
+// Applies reports whether f applies to a form that has the values v.
+func (f *Field) Applies(v Values) bool {
+	return f.Needs == "" || v.Get(f.Needs) == cmp.Or(f.NeedsKey, Checked)
 }
 
 // FieldKind is the type of a field.

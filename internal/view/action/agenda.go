@@ -231,14 +231,15 @@ func (m agendaActions) menu(p *chat.CardItem) *Dialog {
 	offer(!voted(p), m.pointForm("revise", phrase.ChairCorrect, chat.DoRevise, p))
 	vote := m.CardMenu(m.room.ID, p.Card)
 	vote.Label, vote.Icon = m.tr(phrase.ChairItsVote), IconVote
-	offer(p.Card != "", vote)
+	offer(p.Card != "" && p.Point == chat.PointElection, vote) // its menu also has the run-off
+	offer(p.Card != "", m.votes.void(&chat.Card{ID: p.Card, CardSpec: chat.CardSpec{Title: d.Title}, Verdict: p.Verdict}))
 	siblings := m.children(p.Parent)
 	at := slices.Index(siblings, p)
 	offer(at > 0, m.move("up", phrase.SpeakUp, IconUp, m.card, chat.Move{Do: chat.DoRaise, Item: p.ID}))
 	if at+1 < len(siblings) {
 		offer(true, m.move("down", phrase.ChairDown, IconDown, m.card, chat.Move{Do: chat.DoRaise, Item: siblings[at+1].ID}))
 	}
-	offer(true, m.askMove("drop", phrase.ChairDrop, m.tr(phrase.ChairDropSure, named(d.Title)), m.card, chat.Move{Do: chat.DoDrop, Item: p.ID}))
+	offer(!voted(p), m.askMove("drop", phrase.ChairDrop, m.tr(phrase.ChairDropSure, named(d.Title)), m.card, chat.Move{Do: chat.DoDrop, Item: p.ID}))
 	return d
 }
 

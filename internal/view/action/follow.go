@@ -78,7 +78,7 @@ func (s Set) run(ctx context.Context, d *Dialog, a Action, values Values) (Resul
 		return Result{}, s.apply(ctx, a.Change)
 	}
 	for i := range d.Fields {
-		if needs := d.Fields[i].Needs; needs != "" && values.Get(needs) != Checked {
+		if !d.Fields[i].Applies(values) {
 			continue
 		}
 		if err := s.checkChoice(&d.Fields[i], values[d.Fields[i].ID]); err != nil {

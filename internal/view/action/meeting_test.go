@@ -206,14 +206,14 @@ func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
 	if _, err := c.try(amended); err == nil {
 		t.Error("the amendment is not worked in, and nobody is asked")
 	}
-	c.fills(amended, "majority", "unanimous", "wording", "By May, in slate.")
-	if got := c.newest().Text; got != "By May, in slate." {
-		t.Errorf("the wording is %q", got)
+	c.fills(amended, "majority", "unanimous", "title", "Mend it in slate", "wording", "By May, in slate.")
+	if got := c.newest(); got.Title != "Mend it in slate" || got.Text != "By May, in slate." || got.Tally.Original != "Mend it\nBy May." {
+		t.Errorf("the motion is %+v", got)
 	}
 	c.plays("Ana", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteFor}})
 	c.plays("Bo", chat.Move{Do: chat.DoVote, Choices: []int{chat.VoteAgainst}})
-	c.reads(c.picks("Close the vote"), "Mend it: Not carried", "*Next item: 2. Accounts")
-	c.reads(c.fills(c.picks("Mend it", "Void"), "reason", "Wrong majority"), "Mend it: Void", "*Put to the vote as amended…: Mend it")
+	c.reads(c.picks("Close the vote"), "Mend it in slate: Not carried", "Mend it in slate: Motion", "*Next item: 2. Accounts")
+	c.reads(c.fills(c.picks("Mend it", "Void"), "reason", "Wrong majority"), "Mend it in slate: Void", "*Put to the vote as amended…: Mend it")
 	c.fills(c.picks("1. Roof", "Take off"))
 	c.picks("Begin the meeting")
 
@@ -224,7 +224,10 @@ func TestEachStepOfAMeetingIsOneClick(t *testing.T) {
 
 func TestATieOnPaperOffersARunOffWithTheSameTellers(t *testing.T) {
 	c := newChair(t)
-	c.fills(c.picks("New election"), "title", "Board", "candidates", "Di\nEd\nFay", "seats", "2", "paper", Checked, "tellers", c.idOf("Bo"))
+	if _, err := c.try(c.picks("New election"), "title", "Board", "candidates", "bo", "way", "paper", "tellers", c.idOf("Bo")); err == nil {
+		t.Error("a candidate counts the votes")
+	}
+	c.fills(c.picks("New election"), "title", "Board", "candidates", "Di\nEd\nFay", "seats", "2", "way", "paper", "tellers", c.idOf("Bo"))
 	c.reads(c.fills(c.picks("Enter the count"), "1", "4", "2", "2", "3", "2", "cast", "4"), "Not confirmed yet by Bo")
 	c.plays("Bo", chat.Move{Do: chat.DoAttest, Totals: []chat.Weight{4 * chat.OneVote, 2 * chat.OneVote, 2 * chat.OneVote, 0}, Cast: 4 * chat.OneVote})
 	c.reads(c.picks("Close the vote"), "Elected: Di · Tied: Ed, Fay", "*Hold a run-off")
@@ -322,7 +325,7 @@ func TestPeopleWithoutADeviceVoteThroughTheChairOrByHand(t *testing.T) {
 	c.reads(c.picks("Ballots of people", "Cy", "Fay"), "Cy: Fay")
 	c.reads(c.picks("Close the vote"), "Elected: Fay")
 
-	c.fills(c.picks("New election"), "title", "Auditor", "candidates", "Ed\nFay", "hands", Checked)
+	c.fills(c.picks("New election"), "title", "Auditor", "candidates", "Ed\nFay", "way", "hands")
 	c.fills(c.picks("Enter the count"), "1", "1")
 	c.reads(c.picks("Close the vote"), "Elected: Ed")
 }
@@ -393,7 +396,7 @@ func TestANameOnTheRollMatchesWithoutItsAccents(t *testing.T) {
 func TestAWeightedShowOfHandsThatCountsHeadsIsQuestioned(t *testing.T) {
 	c := newChair(t)
 	c.enrols("names", "Name,Votes\nCy,40\nDi,25")
-	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed", "hands", Checked)
+	c.fills(c.picks("New election"), "title", "Board", "candidates", "Ed", "way", "hands")
 	count := c.picks("Enter the count")
 	c.reads(count, "Cy (40) · Di (25)")
 	c.fills(count, "1", "2")

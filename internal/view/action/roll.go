@@ -33,7 +33,11 @@ func (m rollActions) attendance(c *chat.Card) []Action {
 	label, below := m.quorum(c.Roll)
 	list := m.CardMenu(m.room.ID, c.ID)
 	list.ID, list.Label, list.Below, list.Icon = "roll", label, below, IconPeople
-	return []Action{list, m.arrivals(c), m.markOnline(c)}
+	arrivals := m.arrivals(c)
+	if c.Roll.Attending > 0 && !arrivals.Offered() { // nobody is left to mark
+		return []Action{list}
+	}
+	return []Action{list, arrivals, m.markOnline(c)}
 }
 
 // quorum describes the attendance of r, and whether it is enough.

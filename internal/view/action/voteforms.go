@@ -1,6 +1,7 @@
 package action
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/meeting/card"
+	"tertulia/internal/text/fold"
 	"tertulia/internal/text/markup"
 )
 
@@ -23,45 +25,74 @@ type voteForm struct {
 	// like is an earlier vote, whose way of counting is chosen in advance. It may be nil.
 	like *chat.Card
 	// spec returns the vote that the values of fields describe.
-	spec func(context.Context, Values) (chat.CardSpec, error)
+	spec func(Values) (chat.CardSpec, error)
 }
+
+// The ways of counting a vote, as keys of the field "way".
+const (
+	wayDevices = "devices"
+	wayHands   = "hands"
+	wayPaper   = "paper"
+)
 
 // openVote returns an action that shows form, together with the choice of how the votes are counted.
 func (m voteActions) openVote(id string, form voteForm) Action {
-	like := form.like
-	if like == nil {
-		like = &chat.Card{Tally: &chat.Tally{}}
-	}
 	return Action{ID: id, Label: m.tr(form.label), Icon: IconVote, Load: func(ctx context.Context) (*Dialog, error) {
-		hands, paper := m.check("hands", phrase.ChairHands, like.ByHands), m.check("paper", phrase.ChairPaper, len(like.Tally.Tellers) > 0)
-		tellers := m.field("tellers", Many, phrase.ChairTellers, "")
-		hands.About, paper.About, tellers.Needs = m.tr(phrase.ChairHandsAbout), m.tr(phrase.ChairPaperAbout), paper.ID
-		unnamed := m.check("unnamed", phrase.MeetHideNames, like.HideNames)
-		unnamed.About = m.tr(phrase.ChairUnnamedAbout)
 		people, err := m.people(ctx)
-		for _, p := range people {
-			chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
-			tellers.Options = append(tellers.Options, Option{Key: p.ID, Label: markup.VisibleLine(p.Called()), Chosen: chosen})
-		}
-		all := append(slices.Clip(form.fields), m.check("hide", phrase.MeetHideCounts, like.HideCounts), unnamed, hands, paper, tellers)
-		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, all, func(ctx context.Context, v Values) error {
-			onPaper := v.Get("paper") == Checked
-			if onPaper && len(v["tellers"]) == 0 {
-				return m.invalid(phrase.ChairNeedsTellers)
+		fields := slices.Concat(form.fields, m.wayFields(cmp.Or(form.like, &chat.Card{Tally: &chat.Tally{}}), people))
+		d := m.form(id, form.label, IconVote, phrase.ChairOpenVote, fields, func(ctx context.Context, v Values) error {
+			spec, err := form.spec(v)
+			switch v.Get("way") {
+			case wayHands:
+				spec.ByHands = true
+			case wayPaper:
+				spec.Tellers = v["tellers"]
+				err = cmp.Or(err, m.checkTellers(&spec, people))
+			default:
+				spec.HideCounts, spec.HideNames = v.Get("hide") == Checked, v.Get("unnamed") == Checked
 			}
-			spec, err := form.spec(ctx, v)
 			if err != nil {
 				return err
-			}
-			spec.HideCounts, spec.HideNames, spec.ByHands = v.Get("hide") == Checked, v.Get("unnamed") == Checked, v.Get("hands") == Checked
-			if onPaper {
-				spec.Tellers = v["tellers"]
 			}
 			return m.start(ctx, v, spec)
 		}).Dialog
 		d.Text = form.text
 		return d, err
 	}}
+}
+
+// wayFields asks how a vote is counted, and for the settings of each way. Those of the vote like are chosen in advance.
+func (m voteActions) wayFields(like *chat.Card, people []chat.Person) []Field {
+	way := m.field("way", One, phrase.ChairWay, "")
+	way.Options = []Option{
+		{Key: wayDevices, Label: m.tr(phrase.ChairDevices), Chosen: !like.IsEntered()},
+		{Key: wayHands, Label: m.tr(phrase.ChairHands), Below: m.tr(phrase.ChairHandsAbout), Chosen: like.ByHands},
+		{Key: wayPaper, Label: m.tr(phrase.ChairPaper), Below: m.tr(phrase.ChairPaperAbout), Chosen: len(like.Tally.Tellers) > 0},
+	}
+	hide, unnamed := m.check("hide", phrase.MeetHideCounts, like.HideCounts), m.check("unnamed", phrase.MeetHideNames, like.HideNames)
+	tellers := m.field("tellers", Many, phrase.ChairTellers, "")
+	for _, p := range people {
+		chosen := slices.ContainsFunc(like.Tally.Tellers, func(t chat.Teller) bool { return t.Person.ID == p.ID })
+		tellers.Options = append(tellers.Options, Option{Key: p.ID, Label: markup.VisibleLine(p.Called()), Chosen: chosen})
+	}
+	unnamed.About = m.tr(phrase.ChairUnnamedAbout)
+	hide.Needs, hide.NeedsKey = way.ID, wayDevices
+	unnamed.Needs, unnamed.NeedsKey = way.ID, wayDevices
+	tellers.Needs, tellers.NeedsKey = way.ID, wayPaper
+	return []Field{way, hide, unnamed, tellers}
+}
+
+// checkTellers refuses a paper ballot without tellers, or with a teller who has the name of a candidate.
+func (m voteActions) checkTellers(spec *chat.CardSpec, people []chat.Person) error {
+	if len(spec.Tellers) == 0 {
+		return m.invalid(phrase.ChairNeedsTellers)
+	}
+	for _, p := range people {
+		if slices.Contains(spec.Tellers, p.ID) && slices.ContainsFunc(spec.Options, func(name string) bool { return fold.String(name) == fold.String(p.Name) }) {
+			return m.invalid(phrase.ChairTellerRuns, named(p.Called()))
+		}
+	}
+	return nil
 }
 
 // start opens a vote, and then ends the turn of the current speaker.
@@ -84,17 +115,16 @@ func (m voteActions) putMotion(id string, p *chat.CardItem, carried []*chat.Card
 			lines = append(lines, markup.Visible(amendment.Text))
 		}
 		form.label, form.text = phrase.ChairPutAmended, strings.Join(lines, "\n\n")
-		form.fields = []Field{m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, false), majority}
-	}
-	form.spec = func(ctx context.Context, v Values) (_ chat.CardSpec, err error) {
-		switch text := draftText(title, v.Get("wording")); {
-		case len(carried) == 0:
-		case text == p.Text && v.Get("unchanged") != Checked:
-			err = m.invalid(phrase.ChairSameWording)
-		case text != p.Text:
-			err = m.play(ctx, nil, m.agenda, chat.Move{Do: chat.DoRevise, Item: p.ID, Text: text, Mover: p.Mover, Seconder: p.Seconder, Majority: p.Majority})
+		form.fields = []Field{
+			m.field("title", Text, phrase.MeetTitle, title), m.field("wording", Lines, phrase.ChairAmendedWording, wording), m.check("unchanged", phrase.ChairKeepWording, false), majority,
 		}
-		return chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority"))}, err
+	}
+	form.spec = func(v Values) (chat.CardSpec, error) {
+		spec := chat.CardSpec{Type: chat.CardMotion, Draft: p.ID, Majority: chat.Majority(v.Get("majority")), Title: v.Get("title"), Text: draftText(v.Get("wording"), "")}
+		if len(carried) > 0 && draftText(spec.Title, spec.Text) == p.Text && v.Get("unchanged") != Checked {
+			return spec, m.invalid(phrase.ChairSameWording)
+		}
+		return spec, nil
 	}
 	return m.openVote(id, form)
 }
@@ -131,7 +161,7 @@ func (m voteActions) election(id, label string, spec chat.CardSpec, like *chat.C
 		m.field("title", Text, phrase.MeetTitle, spec.Title), m.field("candidates", Lines, phrase.ChairCandidates, strings.Join(spec.Options, "\n")),
 		m.field("seats", Text, phrase.ChairSeats, strconv.Itoa(spec.Seats)),
 	}
-	return m.openVote(id, voteForm{label: label, fields: fields, like: like, spec: func(_ context.Context, v Values) (chat.CardSpec, error) {
+	return m.openVote(id, voteForm{label: label, fields: fields, like: like, spec: func(v Values) (chat.CardSpec, error) {
 		seats, err := m.parseSeats(v.Get("seats"))
 		return chat.CardSpec{Type: chat.CardElection, Title: v.Get("title"), Options: linesOf(v.Get("candidates")), Seats: seats, Draft: spec.Draft}, err
 	}})

@@ -71,7 +71,7 @@ func drawMotion(v *View, c *chat.Card, r Reader, open bool) {
 	if c.Tally.Amends != "" {
 		v.Kind = r.tr(phrase.MotionAmends, locale.Args{"Title": markup.VisibleLine(c.Tally.Amends)})
 	}
-	if len(c.Tally.Amended) > 0 {
+	if len(c.Tally.Amended) > 0 && c.Tally.Original == "" { // otherwise the wording has the amendments
 		titles := Excerpt(markup.VisibleLine(strings.Join(c.Tally.Amended, "; ")))
 		v.Text = strings.TrimSpace(v.Text + "\n\n" + r.tr(phrase.MotionAmended, locale.Args{"Titles": titles}))
 	}

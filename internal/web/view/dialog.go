@@ -30,13 +30,14 @@ type Code struct {
 
 // Field is an [action.Field].
 type Field struct {
-	ID      string           `json:"id"`
-	Kind    action.FieldKind `json:"kind"`
-	Label   string           `json:"label"`
-	About   string           `json:"about,omitempty"`
-	Value   string           `json:"value,omitempty"`
-	Needs   string           `json:"needs,omitempty"`
-	Options []Choice         `json:"options,omitempty"`
+	ID       string           `json:"id"`
+	Kind     action.FieldKind `json:"kind"`
+	Label    string           `json:"label"`
+	About    string           `json:"about,omitempty"`
+	Value    string           `json:"value,omitempty"`
+	Needs    string           `json:"needs,omitempty"`
+	NeedsKey string           `json:"needs_key,omitempty"`
+	Options  []Choice         `json:"options,omitempty"`
 }
 
 // Choice is an [action.Action] or an [action.Option]. ID is empty if the line cannot be chosen.
@@ -63,7 +64,7 @@ func DialogOf(d *action.Dialog) *Dialog {
 		out.Code = &Code{Text: c.Text, Caption: c.Caption, Lines: c.Lines, Copy: c.Copy, Open: c.Open}
 	}
 	for _, f := range d.Fields {
-		field := Field{ID: f.ID, Kind: f.Kind, Label: f.Label, About: f.About, Value: f.Value, Needs: f.Needs}
+		field := Field{ID: f.ID, Kind: f.Kind, Label: f.Label, About: f.About, Value: f.Value, Needs: f.Needs, NeedsKey: f.NeedsKey}
 		for _, o := range f.Options {
 			option := Choice{ID: o.Key, Label: o.Label, Below: o.Below}
 			if o.Chosen {

@@ -59,7 +59,6 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		return errVoted(draft)
 	}
 	t := &o.Terms
-	o.Title, t.Text = card.SplitMotion(draft.Text)
 	t.Mover, t.Seconder, t.Majority = draft.Mover, draft.Seconder, cmp.Or(t.Majority, draft.Majority)
 	if motion := m.point(draft.Parent); motion != nil {
 		if isDecided(motion) || isBeingVotedOn(motion) {
@@ -77,6 +76,13 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 			name, wording := card.SplitMotion(amendment.Text)
 			t.Amended = append(t.Amended, strings.TrimSuffix(name+": "+strings.Join(strings.Fields(wording), " "), ": "))
 		}
+	}
+	title, wording := card.SplitMotion(draft.Text)
+	if len(t.Amended) == 0 {
+		o.Title, t.Text = "", ""
+	}
+	if o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording); o.Title != title || t.Text != wording {
+		t.Original = draft.Text
 	}
 	return nil
 }

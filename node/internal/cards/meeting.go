@@ -47,7 +47,8 @@ func (t *roomCards) newestOfficial(ctx context.Context, of chat.CardType) (*boar
 	return nil, err
 }
 
-// addVotes sets the newest official vote, and its verdict, on each draft of an agenda.
+// addVotes sets the newest official vote, and its verdict, on each draft of an agenda. An amended motion gets the
+// wording that was put to the vote.
 func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
 	frames, err := t.listed(ctx)
 	for _, frame := range frames {
@@ -64,6 +65,9 @@ func (t *roomCards) addVotes(ctx context.Context, agenda *chat.Card) error {
 		}
 		if c := b.show(t.room, card.Reader{}); !c.Unofficial {
 			agenda.Items[i].Card, agenda.Items[i].Verdict, agenda.Items[i].Done = c.ID, c.Verdict, c.Closed
+			if c.Tally.Original != "" && c.Verdict != chat.Voided && c.Verdict != chat.NoQuorum {
+				agenda.Items[i].Text = c.Title + "\n" + c.Text
+			}
 		}
 	}
 	return err

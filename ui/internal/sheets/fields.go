@@ -21,12 +21,12 @@ type form struct {
 	changed func() // called after any input
 	fit     func() // called when the height of a field changes
 
-	dependents map[string][]fyne.CanvasObject // by action.Field.Needs
+	dependents map[*action.Field]fyne.CanvasObject // the fields that have action.Field.Needs
 }
 
 // add appends the fields of a dialog to body.
 func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
-	m.dependents = map[string][]fyne.CanvasObject{}
+	m.dependents = map[*action.Field]fyne.CanvasObject{}
 	for _, f := range dialog.Fields {
 		m.values[f.ID] = []string{f.Value}
 		o := m.field(f, dialog.Submit.Danger)
@@ -34,8 +34,8 @@ func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
 			continue
 		}
 		if body.Add(o); f.Needs != "" {
-			m.dependents[f.Needs] = append(m.dependents[f.Needs], o)
-			kit.SetVisible(o, m.values.Get(f.Needs) == action.Checked)
+			m.dependents[&f] = o
+			kit.SetVisible(o, f.Applies(m.values))
 		}
 	}
 }
@@ -44,6 +44,12 @@ func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
 func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 	set := func(value string) {
 		m.values[f.ID] = []string{value}
+		for dependent, o := range m.dependents {
+			if dependent.Needs == f.ID {
+				kit.SetVisible(o, dependent.Applies(m.values))
+				m.fit()
+			}
+		}
 		m.changed()
 	}
 	typed := func(e fyne.Focusable, o fyne.CanvasObject) fyne.CanvasObject {
@@ -76,10 +82,6 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 		tick.OnChanged = func(on bool) {
 			if set(""); on {
 				set(action.Checked)
-			}
-			for _, o := range m.dependents[f.ID] {
-				kit.SetVisible(o, on)
-				m.fit()
 			}
 		}
 		if f.About == "" {

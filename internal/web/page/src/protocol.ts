@@ -156,6 +156,7 @@ export interface Field {
   value?: string;
   /** The id of the checkbox directly before this field, if the field applies only while that is ticked. */
   needs?: string;
+  needs_key?: string;
   /** Those that are `on` are chosen in advance. */
   options?: MenuItem[];
 }

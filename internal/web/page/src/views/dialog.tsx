@@ -86,6 +86,17 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
     else show({ of, path, back: depth > path.length || live ? () => openMenu(of, way) : back }, answer);
     if (backup instanceof File) saveFile(backup, backup.name); // last, because its warning must replace the notice
   };
+  const [edited, setEdited] = useState<FormData>();
+  const onInput = (event: Event) => {
+    if (status.error) setStatus({});
+    if (fields?.some((field) => field.needs)) setEdited(new FormData(event.currentTarget as HTMLFormElement));
+  };
+  /** Whether a field is shown: the field that it needs must be ticked, or have the given option. */
+  const applies = ({ needs, needs_key = "on" }: Field) => {
+    const needed = fields?.find((field) => field.id === needs);
+    const initial = needed?.options?.find((option) => option.on)?.id ?? needed?.value;
+    return !needed || (edited ? edited.get(needed.id) : initial) === needs_key;
+  };
   const onSubmit = (event: Event) => {
     event.preventDefault();
     void choose(submit?.id ?? "", new FormData(event.currentTarget as HTMLFormElement));
@@ -126,9 +137,11 @@ function DialogView({ way, first }: { way: Way; first: Dialog }) {
         </p>
       ))}
       <Items dialog={dialog} choose={choose} />
-      <form onSubmit={onSubmit} onInput={() => status.error && setStatus({})} aria-busy={status.busy}>
+      <form onSubmit={onSubmit} onInput={onInput} aria-busy={status.busy}>
         {fields?.map((field, i) => (
-          <Input key={field.id} field={field} focus={i === 0} />
+          <div key={field.id} style={{ display: applies(field) ? "contents" : "none" }}>
+            <Input field={field} focus={i === 0} />
+          </div>
         ))}
         <p class="error" role="alert">
           {status.error}
@@ -246,14 +259,14 @@ function Input({ field, focus }: { field: Field; focus: boolean }) {
   );
 }
 
-function Options({ field: { id, kind, label, needs, options = [] } }: { field: Field }) {
+function Options({ field: { id, kind, label, options = [] } }: { field: Field }) {
   const [text, setText] = useState("");
   const [chosen, setChosen] = useState(options.filter((option) => option.on));
   const found = options.filter((option) => matches(option, text)).slice(0, maxOptions);
   const toggle = (option: MenuItem) =>
     setChosen(chosen.includes(option) ? chosen.filter((o) => o !== option) : kind === "one" ? [option] : [...chosen, option]);
   return (
-    <fieldset class={needs ? "picks dependent" : "picks"}>
+    <fieldset class="picks">
       <legend>{label}</legend>
       {options.length > fewOptions && <SearchField label={t("Search")} text={text} setText={setText} found={found.length} />}
       <div class="scrolls">
@@ -264,7 +277,7 @@ function Options({ field: { id, kind, label, needs, options = [] } }: { field: F
               name={id}
               value={option.id}
               checked={chosen.includes(option)}
-              onChange={() => toggle(option)}
+              onInput={() => toggle(option)}
             />
             <Lines label={option.label} below={option.below} />
           </label>
