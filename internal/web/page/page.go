@@ -17,6 +17,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"tertulia/internal/locale"
 )
 
 //go:embed bundle static
@@ -48,6 +50,30 @@ type file struct {
 	zipped func() []byte
 }
 
+func newFile(data []byte) file { return file{data, sync.OnceValue(func() []byte { return zip(data) })} }
+
+// translated returns index.html with the labels of a single language, by the first part of the language's tag.
+var translated = sync.OnceValue(func() map[string]file {
+	data, _ := embedded.ReadFile("static/index.html") // the file is embedded
+	return map[string]file{"en": newFile(withWords(data, locale.English)), "pt": newFile(withWords(data, locale.Portuguese))}
+})
+
+// indexFor returns index.html in the browser's language, which keeps the first load small. The service worker does not ask
+// for text/html, so its offline copy has all languages and still fits after the person changes the language.
+func indexFor(r *http.Request) file {
+	if strings.Contains(r.Header.Get("Accept"), "text/html") {
+		for tag := range strings.SplitSeq(strings.ToLower(r.Header.Get("Accept-Language")), ",") { // browsers sort by preference
+			tag, _, _ = strings.Cut(strings.TrimSpace(tag), ";")
+			tag, _, _ = strings.Cut(tag, "-")
+			if f, ok := translated()[tag]; ok {
+				return f
+			}
+		}
+		return translated()["en"]
+	}
+	return site()["index.html"]
+}
+
 // site returns the page's files by name. They are prepared on first use.
 var site = sync.OnceValue(func() map[string]file {
 	files := map[string]file{}
@@ -55,9 +81,9 @@ var site = sync.OnceValue(func() map[string]file {
 	for _, name := range names {
 		data, _ := embedded.ReadFile(name) // Glob has just found the file
 		if path.Ext(name) == ".html" {
-			data = withWords(data)
+			data = withWords(data, locale.English, locale.Portuguese)
 		}
-		files[path.Base(name)] = file{data, sync.OnceValue(func() []byte { return zip(data) })}
+		files[path.Base(name)] = newFile(data)
 	}
 	return files
 })
@@ -116,6 +142,10 @@ func send(w http.ResponseWriter, r *http.Request, name string, f file) {
 	h.Set("Content-Type", types[path.Ext(name)])
 	h.Set("Cache-Control", "max-age=31536000, immutable")
 	h.Set("Vary", "Accept-Encoding")
+	if name == "index.html" {
+		h.Set("Vary", "Accept-Encoding, Accept, Accept-Language")
+		f = indexFor(r)
+	}
 	if name == "worker.js" {
 		h.Set("Service-Worker-Allowed", "/")
 	}

@@ -24,6 +24,15 @@ func get(path, encoding string) *httptest.ResponseRecorder {
 	return w
 }
 
+// navigate requests the page as the address bar of a browser does.
+func navigate(languages, encoding string) *httptest.ResponseRecorder {
+	r := httptest.NewRequest(http.MethodGet, Path(), nil)
+	r.Header = http.Header{"Accept": {"text/html,*/*;q=0.8"}, "Accept-Language": {languages}, "Accept-Encoding": {encoding}}
+	w := httptest.NewRecorder()
+	Handler().ServeHTTP(w, r)
+	return w
+}
+
 // source returns all that is in src.
 func source(t *testing.T) string {
 	t.Helper()
@@ -76,8 +85,8 @@ func TestEveryFileHasATypeAndThePolicyAndMayBeKept(t *testing.T) {
 }
 
 func TestTheFirstLoadIsUnder80kB(t *testing.T) {
-	size := get(Path(), "gzip").Body.Len()
-	for _, named := range regexp.MustCompile(`(?:src|href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
+	size := max(navigate("en", "gzip").Body.Len(), navigate("pt", "gzip").Body.Len())
+	for _, named := range regexp.MustCompile(`(?:src|rel="(?:icon|stylesheet)" href)="([^"]+)"`).FindAllStringSubmatch(get(Path(), "").Body.String(), -1) {
 		w := get(Path()+named[1], "gzip")
 		if w.Code != http.StatusOK {
 			t.Errorf("%s: status %d", named[1], w.Code)
@@ -105,7 +114,20 @@ func TestTheScriptAndTheTableNameTheSameLabels(t *testing.T) {
 	}
 }
 
-func TestThePageHasItsLabelsInBothLanguagesWithTheirBlanks(t *testing.T) {
+func TestABrowserLoadsOnlyTheLabelsOfItsLanguage(t *testing.T) {
+	for languages, portuguese := range map[string]bool{"": false, "de": false, "en-GB,pt;q=0.9": false, "pt-PT,en;q=0.9": true, "es, PT;q=0.8": true} {
+		w := navigate(languages, "")
+		page := w.Body.String()
+		if strings.Contains(page, "Você é {Name}.") != portuguese || strings.Contains(page, "You are {Name}.") == portuguese {
+			t.Errorf("%q gets the wrong labels", languages)
+		}
+		if vary := w.Header().Get("Vary"); !strings.Contains(vary, "Accept, Accept-Language") {
+			t.Errorf("the page varies by %q", vary)
+		}
+	}
+}
+
+func TestTheOfflineCopyHasItsLabelsInBothLanguagesWithTheirBlanks(t *testing.T) {
 	_, rest, _ := strings.Cut(get(Path(), "").Body.String(), `id="words">`)
 	data, _, _ := strings.Cut(rest, "</script>")
 	var all map[string]map[string]string

@@ -23,13 +23,13 @@ type list struct {
 	Unnamed string        `json:"unnamed,omitempty"`
 }
 
-// withWords inserts the labels and card list types of all languages into the HTML. A placeholder such as
+// withWords inserts the labels and card list types of the given languages into the HTML. A placeholder such as
 // {{.Name}} becomes {Name}.
-func withWords(page []byte) []byte {
+func withWords(page []byte, languages ...locale.Language) []byte {
 	all := map[locale.Language]map[string]string{}
 	lists := map[locale.Language][]list{}
 	var noScript []string
-	for _, lang := range []locale.Language{locale.English, locale.Portuguese} {
+	for _, lang := range languages {
 		all[lang] = map[string]string{}
 		for name, text := range words {
 			blanks := locale.Args{}
