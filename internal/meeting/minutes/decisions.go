@@ -2,11 +2,16 @@ package minutes
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
 )
+
+// maxSummaryWording is the number of bytes of an adopted wording that the summary shows.
+const maxSummaryWording = 300
 
 // decisions returns the summary of version 3: a line for each official motion, and one for all rounds of an election.
 func (m *Minutes) decisions(w *words, x *meetingWords) []block {
@@ -25,6 +30,7 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 	if len(decided) == 0 {
 		return nil
 	}
+	slices.SortStableFunc(decided, func(a, b chat.Card) int { return cmp.Compare(uint(m.itemOf(&a)), uint(m.itemOf(&b))) }) // -1 sorts last
 	list := []block{{shape: section, text: w.decisions}}
 	for _, c := range decided {
 		outcome := cmp.Or(when(c.Verdict == chat.Carried && c.Tally != nil && len(c.Tally.Amended) > 0, x.carriedAmended), w.verdicts[c.Verdict])
@@ -37,7 +43,15 @@ func (m *Minutes) decisions(w *words, x *meetingWords) []block {
 			}
 			outcome = notes(lines...)
 		}
-		list = append(list, block{shape: group, label: c.Title, text: outcome})
+		item, voided := m.itemOf(&c)+1, slices.Contains(m.earlierVerdicts(&c), chat.Voided)
+		list = append(list, block{shape: group, label: notes(when(item > 0, fmt.Sprintf(x.item, item)), c.Title), text: outcome, note: when(voided, x.afterVoid)})
+		if c.Verdict == chat.Carried && c.Tally != nil && c.Text != "" {
+			text := sentences(when(c.Tally.Original == "", x.amendments(&c)), c.Text)
+			if len(text) > maxSummaryWording {
+				text = strings.ToValidUTF8(text[:maxSummaryWording], "") + "…"
+			}
+			list = append(list, block{shape: wording, text: text})
+		}
 	}
 	return list
 }

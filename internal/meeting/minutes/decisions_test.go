@@ -33,10 +33,11 @@ func (r *room) elect(attending int, o card.Opening) {
 func TestTheSummaryHasEachMotionAndJoinsTheRoundsOfAnElection(t *testing.T) {
 	wantInOrder(t, cooperative("en").text(t), "ATTENDANCE", `
 DECISIONS
-  Approve the accounts for 2025: Carried
-  Discharge the board: Carried
-  Renew the roof: Carried as amended
-  Board: Elected: Dora Lima, Helen Okafor
+  Item 2 · Approve the accounts for 2025: Carried
+  Item 2 · Discharge the board: Carried
+  Item 3 · Renew the roof: Carried as amended
+  > Put to the vote as amended by “Use clay tiles”. The amendments take precedence over this wording: The board`, `
+  Item 4 · Board: Elected: Dora Lima, Helen Okafor
 
 1. WELCOME`)
 	for draft, lines := range map[string]int{"": 2, "treasurer": 1} {
@@ -47,6 +48,42 @@ DECISIONS
 	}
 }
 
+// motion opens a motion on which only Ana may vote, and casts her vote for it.
+func (r *room) motion(title string, terms card.Terms) *ordering.EntryID {
+	terms.Majority, terms.Roll = chat.MajoritySimple, []card.Entry{{Name: "Ana", Weight: chat.OneVote, Key: card.Key(ana.voter().Key), Present: true}}
+	id := r.official(card.Opening{Type: chat.CardMotion, Title: title, Terms: terms})
+	r.move(ana, id, vote(chat.VoteFor))
+	return id
+}
+
+func TestARewordedMotionHasBothWordings(t *testing.T) {
+	r, long := club(), "x"+strings.Repeat("é", 200)
+	r.move(ana, r.motion("Levy of 90", card.Terms{Text: long, Amended: []string{"Less"}, Original: "Levy of 120\nIt is 120."}), card.Move{Do: chat.DoClose})
+	wantInOrder(t, r.text(t), "Levy of 90: Carried as amended\n  > "+long[:299]+"…\n",
+		"by “Less”.\nOriginal wording:\n  > Levy of 120\n  > It is 120.\nWording as amended:\n  > Levy of 90\n  > "+long+"\n")
+}
+
+func TestTheSummaryFollowsTheAgendaAndARepeatIsMarked(t *testing.T) {
+	r, done := club(), card.Move{Do: chat.DoClose}
+	r.move(ana, r.motion("Adjourn", card.Terms{}), done)
+	r.begin("Party")
+	r.move(ana, r.motion("Caterer", card.Terms{Draft: "caterer"}), card.Move{Do: chat.DoClose, Text: "A partner voted.", Details: card.Details{Void: true}})
+	r.begin("Board")
+	r.elect(4, card.Opening{})
+	agenda := r.terms.Agenda
+	r.terms.Agenda = agenda[:1]
+	r.move(ana, r.motion("Caterer", card.Terms{Draft: "caterer"}), done)
+	r.terms.Agenda = agenda
+	wantInOrder(t, r.text(t), "DECISIONS\n  Item 1 · Caterer: Carried (an earlier vote was voided)\n  Item 2 · Treasurer: Elected: Xavier\n  Adjourn: Carried\n",
+		"Motion · void: Caterer", "Voting ended at ", "Motion · repeated vote: Caterer", "Voting ended at ", "Election: Treasurer", "Voting ended at ")
+}
+
+func TestTellersAreNotSaidToHaveConfirmedBeforeTheyDo(t *testing.T) {
+	r := club()
+	r.motion("Levy", card.Terms{Tellers: []card.Voter{bob.voter(), cid.voter()}})
+	wantInOrder(t, r.text(t), "Secret ballot on paper. Tellers: Bob (has not confirmed the count)")
+}
+
 func TestMinutesNameWhoArrivedLate(t *testing.T) {
 	r := club()
 	r.begin("First")
@@ -54,7 +91,7 @@ func TestMinutesNameWhoArrivedLate(t *testing.T) {
 	r.elect(2, card.Opening{})
 	r.begin("Second")
 	r.elect(3, card.Opening{})
-	wantInOrder(t, r.text(t), "Present (4)", "Eve\n  Arrived during item 1 (1): Robert Hale\n  Arrived by item 2 (1): Ćíd\n  Arrived late (1): Eve\n")
+	wantInOrder(t, r.text(t), "Present (4)", "Eve\n  Arrived during item 1: Robert Hale\n  Arrived by item 2: Ćíd\n  Arrived late: Eve\n")
 }
 
 func TestMinutesUseTheNamesOnTheRoll(t *testing.T) {

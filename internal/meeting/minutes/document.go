@@ -266,11 +266,12 @@ func (m *Minutes) result(w *words, s *recordedMessage, c *chat.Card) []block {
 	if m.version() >= 2 {
 		state = fmt.Sprintf(m.addedWords().openedBy, m.displayNames(c.Author)) + " " + state
 	}
+	ended := when(m.version() >= 3 && !s.closed.IsZero(), fmt.Sprintf(m.meetingWords().closedAt, s.closed.Format("15:04")))
 	if c.Tally != nil {
-		return m.ballot(w, s, c, when(c.Unofficial || !c.Closed || !c.Until.IsZero(), state)) // the chair's routine goes without saying
+		return m.ballot(w, s, c, sentences(when(c.Unofficial || !c.Closed || !c.Until.IsZero(), state), ended)) // the chair's routine goes without saying
 	}
 	if c.Type == chat.CardPoll {
-		return m.poll(w, c, state, lateOn(s))
+		return m.poll(w, c, sentences(state, ended), lateOn(s))
 	}
 	heading, lines := card.Types[c.Type].Record(c, card.In(w.language), m.displayNames)
 	list := []block{{shape: subject, label: heading, text: c.Title}}

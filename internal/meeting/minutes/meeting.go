@@ -116,7 +116,7 @@ func (m *Minutes) attendance(w *words, x *meetingWords) []block {
 	add(x.represented, represented)
 	labels, late := m.arrivals(x)
 	for _, label := range labels {
-		add(label, late[label])
+		list = append(list, block{shape: group, label: label, text: joined(late[label])})
 	}
 	add(x.partly, partly)
 	add(x.absent, absent)
@@ -284,17 +284,18 @@ func (m *Minutes) itemOf(c *chat.Card) int {
 func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state string) []block {
 	x, t := m.meetingWords(), c.Tally
 	label := cmp.Or(when(c.Unofficial, m.addedWords().vote), when(c.Type == chat.CardElection, x.election), when(t.Amends != "", x.amendment), x.motion)
-	var amended []string
-	for _, amendment := range t.Amended {
-		amended = append(amended, quoted(amendment))
-	}
+	earlier := m.earlierVerdicts(c)
+	repeat := len(earlier) > 0 && slices.Contains([]chat.Verdict{chat.Voided, chat.NoQuorum}, earlier[len(earlier)-1])
 	list := slices.DeleteFunc([]block{
-		{shape: subject, label: label + when(c.Verdict == chat.Voided, " · "+x.void), text: c.Title},
+		{shape: subject, label: notes(label, when(repeat, x.repeat), when(c.Verdict == chat.Voided, x.void)), text: c.Title},
 		{shape: paragraph, text: sentences(
 			when(t.Amends != "", fmt.Sprintf(x.amends, quoted(t.Amends))), when(t.Mover != "", fmt.Sprintf(x.moved, t.Mover)), when(t.Seconder != "", fmt.Sprintf(x.seconded, t.Seconder)),
 		)},
-		{shape: remark, text: when(len(amended) > 0, sentences(fmt.Sprintf(x.amended, strings.Join(amended, ", ")), when(c.Text != "", x.overrides)))},
-		{shape: wording, text: c.Text},
+		{shape: remark, text: x.amendments(c)},
+		{shape: remark, text: when(t.Original != "", x.original)},
+		{shape: wording, text: t.Original},
+		{shape: remark, text: when(t.Original != "", x.asAmended)},
+		{shape: wording, text: when(t.Original != "", c.Title+when(c.Text != "", "\n")) + c.Text},
 	}, func(b block) bool { return b.text == "" })
 	list = append(list, m.ballotCounts(w, c)...)
 
@@ -315,7 +316,8 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 		for _, teller := range t.Tellers {
 			tellers = append(tellers, annotated(m.displayNames(teller.Person), when(!teller.Confirmed, x.unconfirmed)))
 		}
-		list = append(list, block{shape: remark, text: fmt.Sprintf(x.paper, joined(tellers))})
+		pending := slices.ContainsFunc(t.Tellers, func(teller chat.Teller) bool { return !teller.Confirmed })
+		list = append(list, block{shape: remark, text: sentences(x.paper, fmt.Sprintf(cmp.Or(when(pending, x.tellers), x.confirmed), joined(tellers)))})
 	} else if c.ByHands {
 		list = append(list, block{shape: remark, text: x.byHands})
 	}
@@ -330,6 +332,25 @@ func (m *Minutes) ballot(w *words, s *recordedMessage, c *chat.Card, state strin
 		list = append(list, block{shape: verdict, text: line})
 	}
 	return list
+}
+
+// amendments names the carried amendments of a motion. They take precedence over a wording that the chair left as it was.
+func (x *meetingWords) amendments(c *chat.Card) string {
+	var names []string
+	for _, amendment := range c.Tally.Amended {
+		names = append(names, quoted(amendment))
+	}
+	return when(len(names) > 0, sentences(fmt.Sprintf(x.amended, strings.Join(names, ", ")), when(c.Text != "" && c.Tally.Original == "", x.overrides)))
+}
+
+// earlierVerdicts returns the verdicts of the official votes on the draft of c that were opened before it.
+func (m *Minutes) earlierVerdicts(c *chat.Card) (verdicts []chat.Verdict) {
+	for i := 0; c.Draft != "" && !c.Unofficial && m.Cards[i].ID != c.ID; i++ {
+		if d := &m.Cards[i]; d.Draft == c.Draft && !d.Unofficial {
+			verdicts = append(verdicts, d.Verdict)
+		}
+	}
+	return verdicts
 }
 
 // namesVoters reports whether the record of a motion or an election says who voted how.

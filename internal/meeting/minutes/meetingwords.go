@@ -22,7 +22,8 @@ type meetingWords struct {
 	overrides, carriedAmended, ended, recordEnds             string
 	attended, soMet, soNotMet, unmarked                      string
 	ofDecided, ofEligible, oneBallot, ballots                string
-	paper, unconfirmed                                       string
+	original, asAmended, repeat, afterVoid, closedAt, item   string
+	paper, tellers, confirmed, unconfirmed, digest           string
 
 	proves                        []string
 	withMessages, withoutMessages string
@@ -46,7 +47,9 @@ var meetingEnglish = meetingWords{
 	attended: "Present or represented: %s of %s%s.", soMet: ", so the quorum of %s was met", soNotMet: ", so the quorum of %s was not met",
 	unmarked:  "Nobody was marked as present, so the quorum is measured against the votes cast.",
 	ofDecided: "In favour: %s%% of the votes for and against.", ofEligible: "In favour: %s%% of the eligible votes.", oneBallot: "1 ballot", ballots: "%d ballots",
-	paper: "Counted on paper. Tellers: %s.", unconfirmed: "has not confirmed the count",
+	original: "Original wording:", asAmended: "Wording as amended:", item: "Item %d", digest: "Digest",
+	repeat: "repeated vote", afterVoid: "an earlier vote was voided", closedAt: "Voting ended at %s.",
+	paper: "Secret ballot on paper.", tellers: "Tellers: %s.", confirmed: "The tellers confirmed the count: %s.", unconfirmed: "has not confirmed the count",
 	moved: "Moved by %s.", seconded: "Seconded by %s.", byHands: "Counted by a show of hands.", byChair: "Ballots that the chair entered for people without a device: %d.",
 	informal: "Informal votes", informalAre: "The chair did not call these votes, so they are not decisions of the meeting.",
 	signedBy: "Signed electronically by %s.", unsigned: "Nobody has signed these minutes electronically.", verification: "Verification", signersKeys: "Keys of the signers",
@@ -80,7 +83,9 @@ var meetingPortuguese = meetingWords{
 	attended: "Presentes ou representados: %s de %s%s.", soMet: ", portanto o quórum de %s foi atingido", soNotMet: ", portanto o quórum de %s não foi atingido",
 	unmarked:  "Ninguém foi marcado como presente, por isso o quórum é medido pelos votos dados.",
 	ofDecided: "A favor: %s%% dos votos a favor e contra.", ofEligible: "A favor: %s%% dos votos possíveis.", oneBallot: "1 cédula", ballots: "%d cédulas",
-	paper: "Apurada em papel. Escrutinadores: %s.", unconfirmed: "não confirmou a contagem",
+	original: "Redação original:", asAmended: "Redação com as emendas:", item: "Item %d", digest: "Código de verificação",
+	repeat: "votação repetida", afterVoid: "uma votação anterior foi anulada", closedAt: "A votação terminou às %s.",
+	paper: "Escrutínio secreto, em cédulas de papel.", tellers: "Escrutinadores: %s.", confirmed: "Os escrutinadores confirmaram a contagem: %s.", unconfirmed: "não confirmou a contagem",
 	moved: "Apresentada por %s.", seconded: "Apoiada por %s.", byHands: "Apurada por mãos levantadas.", byChair: "Votos registrados pela mesa para pessoas sem dispositivo: %d.",
 	informal: "Votações informais", informalAre: "Estas votações não foram abertas pela mesa e não são deliberações da reunião.",
 	signedBy: "Assinada eletronicamente por %s.", unsigned: "Ninguém assinou esta ata eletronicamente.", verification: "Verificação", signersKeys: "Chaves de quem assinou",

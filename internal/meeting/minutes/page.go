@@ -76,6 +76,7 @@ h2:not(:has(+ div, + p)) { break-after: auto }
 .wording { margin: .4em 0 .6em; padding-left: .9em; border-left: 2px solid #999; white-space: pre-wrap; orphans: 4; widows: 4 }
 h3 + .text, .others h2 + .text, .decisions h2, .closing { break-after: avoid }
 h3 + .text, .count + .text, .wording, .remark, .decisions .group { break-inside: avoid }
+.agenda > p:has(+ div, + p + div) { break-inside: avoid; break-after: avoid }
 .wording, .closing { break-before: avoid }
 .closing { margin-top: 1.5em }
 .decisions .group { grid-template-columns: 1fr 1fr 0 }

@@ -21,7 +21,7 @@ func (m *Minutes) meetingClosingParts(w *words) []part {
 		{shape: fact, label: w.room, text: s.Room},
 		{shape: fact, label: w.author, text: m.nameOf(m.Author) + " " + Digits(m.Author.Key)},
 		{shape: fact, label: x.signersKeys, text: joined(keys)},
-		{shape: fact, label: w.digest, text: m.Digest},
+		{shape: fact, label: x.digest, text: m.Digest},
 	}, func(b block) bool { return b.text == "" })
 	proof := []block{{shape: section, text: w.proof}}
 	for _, text := range append(slices.Clip(x.proves[footerParagraphs:]), cmp.Or(when(HasConversation(m.Opening), x.withMessages), x.withoutMessages)) {

@@ -73,7 +73,7 @@ func (m *Minutes) digestTerms(h io.Writer) {
 			continue
 		}
 		fmt.Fprintf(h, "tally %s %d %d %d %x\n", c.ID, int64(c.Tally.Cast), c.Tally.Elected, c.Tally.Tied, c.Tally.VoidReason)
-		fmt.Fprintf(h, "%x %x %t %d\n", c.Tally.Mover, c.Tally.Seconder, c.ByHands, c.Tally.ByChair)
+		fmt.Fprintf(h, "%x %x %x %t %d\n", c.Tally.Mover, c.Tally.Seconder, c.Tally.Original, c.ByHands, c.Tally.ByChair)
 		for _, item := range c.Items {
 			fmt.Fprintf(h, "%d\n", int64(item.Weight))
 		}

@@ -139,7 +139,7 @@ func TestPagesOfVersion3StayAsTheyAre(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "9d7a72f690387a97bd96fb87110c38cea6a0e110403842152553b4b3c0d93b20" {
+	if got := fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, meetingEnglish, meetingPortuguese))); got != "dbda068dfda720a1f1f435652208060ef0d7fa09695cabf5955650a98bd36989" {
 		t.Errorf("the words have the hash %s", got)
 	}
 }
@@ -150,12 +150,12 @@ func TestMinutesFollowTheAgenda(t *testing.T) {
 		"Date: 21 September 2026, 11:18 – 12:28 ", "Place: Community hall", "Chair: Ana Ribeiro", "Secretary: Cid Moreira", "Present (9): Ana Ribeiro, ", "Elias Novak (2.5 votes)", "By proxy (2): Júlia Prado (by Bob Hale)",
 		"Absent (1): Lena Costa", "Also took part (1): Eve\n", "12.5 of 13.5. The quorum of more than 6.75 was met.",
 		"\n2. ANNUAL ACCOUNTS", "4,210.\n  | The auditors", "Speakers: Dora Lima, Helen Okafor\n", "Moved by Dora Lima. Seconded by Gil Santos.", "For: 11.5",
-		"without a device: 1.\nCarried\n", "For: 10.5\n", "Counted by a show of hands.\nCarried\n",
+		"without a device: 1. Voting ended at ", ".\nCarried\n", "For: 10.5\n", "Counted by a show of hands.\nCarried\n",
 		"\n3. THE ROOF", "Speakers: Bob Hale, Elias Novak, Fátima Rocha\n", "Amendment · void: Use clay tiles", "Against: 2 (2 ballots · Bob Hale, Dora Lima)", "Voided by Ana Ribeiro.", "\nVoid: The wording had not",
 		"Amendment: Use clay tiles", "Motion: Renew the roof", "as amended by “Use clay tiles”", "this wording:\n  > The board", "reserve.\n  > It obtains", "Against: 2 (2 ballots · Fátima Rocha, Júlia Prado (by Bob Hale))", "do not count: Ivo Martins.",
 		"\n4. ELECTIONS", "Dora Lima: 9.5\n", "\nElected: Dora Lima\nTie for the last seat: Gil Santos, Helen Okafor\n",
-		"Helen Okafor: 7.5\n", "Counted on paper. Tellers: Bob Hale, Fátima Rocha.\nElected: Helen Okafor\n",
-		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "INFORMAL VOTES", "Vote: Free coffee", "Closed by Eve.\nThe meeting ended on 21 September 2026 at 12:28.\n\nSIGNATURES")
+		"Helen Okafor: 7.5\n", "Secret ballot on paper. The tellers confirmed the count: Bob Hale, Fátima Rocha.\nElected: Helen Okafor\n",
+		"5. ANY OTHER BUSINESS (not taken up)", "OUTSIDE THE AGENDA", "Poll: Soup", "INFORMAL VOTES", "Vote: Free coffee", "Closed by Eve. Voting ended at ", ".\nThe meeting ended on 21 September 2026 at 12:28.\n\nSIGNATURES")
 	if strings.Contains(text, "umbrella") {
 		t.Error("the minutes have the conversation")
 	}
