@@ -37,7 +37,7 @@ func TestVerifyCountsMinutesAgainAndNamesAChangedLine(t *testing.T) {
 		{[]string{changed}, command.ExitFailed, ", message 12: It says"},
 		{[]string{changed, "--json"}, command.ExitFailed, `{"sound":false,"line":`},
 		{[]string{"../../../internal/meeting/minutes/testdata/v2.en.html", "--json"}, 0, `"majority":"simple","author":{"name":"Eve"`},
-		{[]string{meeting}, 0, "Counted on paper. Tellers: Bob Hale, Fátima Rocha.\nElected: Helen Okafor"},
+		{[]string{meeting}, 0, "Secret ballot on paper. The tellers confirmed the count: Bob Hale, Fátima Rocha.\nElected: Helen Okafor"},
 		{[]string{meeting, "--json"}, 0, `"weights":[4,9.5,4,2,1],"cast":12.5,"seats":2,"elected":[2],"tied":[1,3]`},
 		{[]string{meeting, "--json"}, 0, `{"name":"Júlia Prado","weight":1,"present":false,"proxy":"Bob Hale"}`},
 		{[]string{meeting, "--json"}, 0, `"mover":"Dora Lima","seconder":"Gil Santos","by_chair":1`},
