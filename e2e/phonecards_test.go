@@ -100,7 +100,7 @@ func TestAPhoneVotesWithEachTickAndCountsDownToTheClose(t *testing.T) {
 	p.do("holds", `!document.querySelector(".dock .primary") && window.places === `+places)
 	far.plug(false)
 	p.taps(choice("checkbox", "Salad"), choice("checkbox", "Soup"))
-	p.sees(wording("Waiting to be sent"))
+	p.sees(wording("Not sent yet"))
 	far.plug(true)
 	wall.sees(wording("Soup 1 100%"), wording("Salad 0 0%"))
 }
@@ -236,9 +236,14 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	}
 	election := opens("Our board", `{"election":"Our board","candidates":[%s],"seats":2}`, strings.Join(candidates, ","))
 	guest.sees(wording("You can talk, but not vote"))
-	ballot := named("dialog", "Meeting")
+	ballot := dueBallot
 	tick := func(letter string) part { return ballot.with(choice("checkbox", "Candidate "+letter)) }
-	bia.taps(messageList.with(choice("checkbox", "Candidate A")), dock.with(button("Show ballot")), tick("B")) // both places share the ticks
+	guest.do("lacks", ballot)
+	bia.taps(tick("A"), ballot.with(button("Close")))
+	bia.sees(messageList.with(wording("1 of 2 chosen"))) // both places share the ticks
+	bia.taps(dock.with(button("Show ballot")))
+	ballot = named("dialog", "Meeting")
+	bia.taps(tick("B"))
 	bia.sees(ballot.with(wording("2 of 2 chosen")))
 	bia.do("holds", `document.querySelectorAll('.sheet [role="checkbox"][aria-disabled="true"]').length === 18`)
 	bia.isAccessible("an election")
@@ -249,12 +254,16 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	bia.taps(ballot.with(button("Proxy for Dora")), tick("A"), tick("T"), ballot.with(button("Vote")))
 	wall.sees(wording("2 of 3 have voted"))
 	bia.taps(button("Close"))
-	caio.taps(choice("radio", "Abstain"))
+	caio.taps(dueBallot.with(choice("radio", "Abstain")))
+	caio.sees(dueBallot.with(wording("Your vote is counted")))
+	caio.picture("election-counted")
 	wall.sees(wording("3 of 3 have voted"))
 	order(`{"close":%q}`, election)
 	for _, p := range []*webPage{wall, bia} {
 		p.sees(wording("Tie for the last seat: Candidate B, Candidate T"), wording("Candidate A · elected"), wording("Final result"))
 	}
+	caio.sees(dueBallot.with(wording("Candidate A · elected")))
+	caio.picture("election-result")
 	bia.picture("elected")
 	wall.picture("wall-elected")
 	wall.do("holds", `[...document.querySelectorAll(".column")].every((c) => c.scrollHeight <= c.clientHeight)`)

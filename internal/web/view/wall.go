@@ -193,11 +193,24 @@ func onWall(c *chat.Card, r cardview.Reader, lines int) *cardview.View {
 	if v.Items = cutOff(v.Items, lines, r); !c.Type.IsVote() {
 		v.Notes = nil
 	}
-	v.Notes = v.Notes[:min(len(v.Notes), 1)] // more small print would crowd the result
+	v.Notes = mainNotes(v.Notes, c, r)
 	if c.Unofficial {
 		v.Kind += " · " + markup.VisibleLine(c.Author.Called())
 	}
 	return v
+}
+
+// mainNotes returns the first of the notes of c, and the note that the quorum is not met. More small print would crowd the result.
+func mainNotes(notes []string, c *chat.Card, r cardview.Reader) []string {
+	kept := notes[:min(len(notes), 1)]
+	if c.Roll == nil {
+		return kept
+	}
+	missed := r.Lang.Tr(phrase.QuorumMissed, locale.Args{"Count": cardview.QuorumText(r.Lang, c.Roll)})
+	if i := slices.IndexFunc(notes, func(note string) bool { return strings.Contains(note, missed) }); i > 0 {
+		return append(kept, notes[i])
+	}
+	return kept
 }
 
 // cutOff returns at most lines of items, followed by the number of those that are left out.

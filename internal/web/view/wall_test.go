@@ -133,7 +133,7 @@ func TestTheWallFollowsADebateFromBeforeTheMeetingToItsEnd(t *testing.T) {
 	}
 	shows("agenda", 5, 0)
 	points[0].Now, points[0].Time = true, r.Now
-	if shows("motion", 1, 0); w.Poll.Text != "With slate." || w.Poll.Items[0].Text != "Tiles: Use tiles." {
+	if shows("motion", 1, 0); w.Poll.Text != "With slate." || w.Poll.Items[0].Text != "Tiles: Use tiles." || w.Poll.Items[0].Heading != "Amendment" {
 		t.Errorf("the motion is %+v", w.Poll)
 	}
 	vote("first", 3)

@@ -154,8 +154,13 @@ func pointOnWall(agenda *chat.Card, id string, r cardview.Reader) *cardview.View
 			for _, name := range card.CandidatesIn(wording) {
 				v.Items = append(v.Items, cardview.Item{ID: name, Text: markup.VisibleLine(name)})
 			}
-		} else if i := slices.IndexFunc(v.Items, func(item cardview.Item) bool { return item.ID == p.ID }); i >= 0 && p.Point == chat.PointAmendment && wording != "" {
-			v.Items[i].Text += ": " + cardview.Excerpt(markup.VisibleLine(wording))
+		} else if i := slices.IndexFunc(v.Items, func(item cardview.Item) bool { return item.ID == p.ID }); i >= 0 && p.Point == chat.PointAmendment {
+			if v.Items[i].Heading = r.Lang.Tr(phrase.CardAmendment); p.Verdict != "" {
+				v.Items[i].Heading = v.Items[i].Detail // also says how the vote went
+			}
+			if wording != "" {
+				v.Items[i].Text += ": " + cardview.Excerpt(markup.VisibleLine(wording))
+			}
 		}
 	}
 	return v

@@ -1,13 +1,31 @@
 // Looks up cards (polls and similar) and tracks the user's pending moves on them, such as votes.
 import { ask, temporary } from "../net/calls";
 import type { Card, Draft, Move, Refusal } from "../protocol";
+import { t } from "../words";
 import { forgetMissed } from "./missed";
-import { movesOn, post } from "./outbox";
+import { movesOn, post, waitsOn } from "./outbox";
+import { saved } from "./saved";
 import { state, update } from "./state";
 
 /** Finds a card in the loaded rows, or else in the dock above the conversation. */
 export const cardOf = (id: string) =>
   state.rows.find((row) => row.card?.id === id)?.card ?? state.docked.find((card) => card.id === id);
+
+/** Reports whether a card is a motion or an election, unlike a quick poll. */
+export const isFormal = ({ type }: Card) => type === "motion" || type === "election";
+
+const maxOpened = 50;
+const opened = () => saved.get<string[]>("ballots") ?? [];
+
+export const markOpened = (id: string) => saved.set("ballots", [...opened(), id].slice(-maxOpened));
+
+/** Returns the id of an official vote that a guest has yet to cast, and whose ballot has never opened by itself. */
+export function unopenedBallot(): string | undefined {
+  if (!state.online || state.door?.mine) return;
+  // A count on paper is due for its tellers, and has nothing to mark.
+  const due = state.docked.filter((card) => card.due && isFormal(card) && card.items?.[0]?.mark);
+  return due.find(({ id, kind }) => !kind.includes(t("CardUnofficialKind")) && !waitsOn(id) && !opened().includes(id))?.id;
+}
 
 const maxUnsent = 100;
 /** The ticks that have not been sent, by card and ballot. All places that draw a card share them. */

@@ -1,6 +1,6 @@
 // Renders a card of any type from the description that the node sends.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { chosenIn, setTicksOn, ticksOn } from "../model/cards";
+import { chosenIn, isFormal, setTicksOn, ticksOn } from "../model/cards";
 import { waitsOn } from "../model/outbox";
 import { onEachUpdate, state } from "../model/state";
 import type { Action, Card, CardItem } from "../protocol";
@@ -91,6 +91,9 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const ticked = items.filter((item) => item.mark === "check" && chosen.includes(item.id)).map((item) => item.id);
   const options = items.some(({ mark, bar }) => bar || mark === "radio" || mark === "check");
   const waits = waitsOn(card.id);
+  const voted = sent.length > 0 && !card.warning && !state.refused[card.id];
+  // A formal vote counts only once the node has stopped asking for it.
+  const receipt = isFormal(card) ? !card.due && !ticks && t("VotingCounted") : t("PollYouVoted");
   const shown = inRow && !options ? folded(items) : items;
   // With the tabs of proxies, the question fits on a small screen only without the counts' small print. The dialog has it all.
   const brief = inRow && ballots && !card.closed;
@@ -137,7 +140,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
     />
   );
   return (
-    <div class={vote ? "card ticking" : "card"} ref={box}>
+    <div class={`card ${vote ? "ticking" : ""} ${waits && !card.closed ? "unsent" : ""}`} ref={box}>
       <div class="listed" hidden={!card.title && !card.kind}>
         <Heading card={card} />
         {more.length > 0 && opener("", card.title || card.kind)}
@@ -212,8 +215,8 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
         </div>
       )}
       {options && !card.closed && (
-        <p class={waits ? "own muted" : "own accent"} aria-live="polite">
-          {waits ? t("PageWaits") : sent.length > 0 && !card.warning && !(vote && seats) && t("PollYouVoted")}
+        <p class="own" aria-live="polite">
+          {waits ? t("VotingUnsent") : voted && receipt}
         </p>
       )}
       {brief ? card.notes?.includes(t("PollNotSecret")) && <small>{t("PollNotSecret")}</small> : <Outcome card={card} />}

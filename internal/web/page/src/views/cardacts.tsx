@@ -9,6 +9,7 @@ import { download } from "../net/transfer";
 import type { Action, Card, Move } from "../protocol";
 import { t } from "../words";
 import { CardBody, type CardProps, Closing, Countdown, useUpdates } from "./card";
+import { useDueBallot } from "./cardballot";
 import { openMenu } from "./dialog";
 import { IconButton } from "./icons";
 import { Reading } from "./reading";
@@ -62,7 +63,10 @@ function perform(room: string, card: Card, action: Action, giver?: string): void
       ),
     reading: () =>
       openSheet(<Reading room={room} card={card} submit={action.do && action.submit} sign={move} ownKey={<OwnKey />} />),
-    names: () => openSheet(<Names room={room} id={id} title={label} />),
+    names: () => {
+      const from = state.sheet;
+      openSheet(<Names room={room} id={id} title={label} back={from && (() => openSheet(from))} />);
+    },
     dialog: () => openMenu({ menu: "card", room, key: id }, { path }),
     csv: () => save("csv", room, id),
     page: () => save("html", room, id),
@@ -95,10 +99,10 @@ export function OwnKey() {
   return digits ? <p>{t("PageKey", { Digits: digits.replace(/ /g, "\u00a0") })}</p> : null;
 }
 
-function Names({ room, id, title }: { room: string; id: string; title: string }) {
+function Names({ room, id, title, back }: { room: string; id: string; title: string; back?: () => void }) {
   const { card, error } = useAnswer({ call: "names", room, key: id }) ?? {};
   return (
-    <Sheet title={title}>
+    <Sheet title={title} back={back}>
       {error && <p role="alert">{reason(error)}</p>}
       {card && <CardView room={room} card={{ ...card, id: "" }} />}
     </Sheet>
@@ -169,6 +173,7 @@ function Alert({ text }: { text: string }) {
 
 /** Shows the most urgent card that needs or allows an action by the user. A tap opens all docked cards. */
 export function Dock({ room }: { room: string }) {
+  useDueBallot((card) => <CardView room={room} card={card} />);
   const { docked } = state;
   const card = docked.find((card) => card.due || card.actions?.some(direct)) ?? docked[0];
   if (!card) return null;
