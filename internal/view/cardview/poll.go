@@ -153,7 +153,7 @@ func drawVoters(v *View, c *chat.Card, r Reader) {
 // drawUnofficial marks a card that no administrator opened.
 func drawUnofficial(v *View, c *chat.Card, r Reader) {
 	if c.Unofficial {
-		v.Kind = join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
+		v.Unofficial, v.Kind = true, join(v.Kind, r.tr(phrase.CardUnofficialKind)) // also in Kind, because card lists omit the notes
 		v.Notes = append(v.Notes, r.tr(phrase.CardUnofficial, locale.Args{"Name": nameOf(&c.Author)}))
 	}
 }

@@ -33,11 +33,12 @@ type View struct {
 	Actions []Action      `json:"actions,omitempty"` // buttons
 	More    []Action      `json:"more,omitempty"`    // overflow menu
 
-	Closed bool `json:"closed,omitempty"`
-	Final  bool `json:"final,omitempty"`
-	Docked bool `json:"docked,omitempty"` // pinned in a bar above the conversation
-	Due    bool `json:"due,omitempty"`    // the reader is expected to act
-	Late   bool `json:"late,omitempty"`   // the reader's last vote definitely came too late; see Warning
+	Unofficial bool `json:"unofficial,omitempty"` // no administrator opened the card
+	Closed     bool `json:"closed,omitempty"`
+	Final      bool `json:"final,omitempty"`
+	Docked     bool `json:"docked,omitempty"` // pinned in a bar above the conversation
+	Due        bool `json:"due,omitempty"`    // the reader is expected to act
+	Late       bool `json:"late,omitempty"`   // the reader's last vote definitely came too late; see Warning
 
 	// Seats is the most items that one ballot of an election may tick. Such ticks are sent only with the button, so that
 	// an unfinished ballot never counts.

@@ -4,14 +4,13 @@ import "tertulia/internal/locale/phrase"
 
 // cardWords are the labels for the cards of a formal meeting.
 var cardWords = map[string]string{
-	"CardUnofficialKind": phrase.CardUnofficialKind,
-	"ElectionChosen":     phrase.ElectionChosen,
-	"MeetChair":          phrase.MeetChair,
-	"MeetConversation":   phrase.MeetConversation,
-	"MeetMenu":           phrase.MeetMenu,
-	"MeetPlace":          phrase.MeetPlace,
-	"MeetSecretary":      phrase.MeetSecretary,
-	"VotingCounted":      phrase.VotingCounted,
-	"VotingTitle":        phrase.VotingTitle,
-	"VotingUnsent":       phrase.VotingUnsent,
+	"ElectionChosen":   phrase.ElectionChosen,
+	"MeetChair":        phrase.MeetChair,
+	"MeetConversation": phrase.MeetConversation,
+	"MeetMenu":         phrase.MeetMenu,
+	"MeetPlace":        phrase.MeetPlace,
+	"MeetSecretary":    phrase.MeetSecretary,
+	"VotingCounted":    phrase.VotingCounted,
+	"VotingTitle":      phrase.VotingTitle,
+	"VotingUnsent":     phrase.VotingUnsent,
 }

@@ -530,6 +530,7 @@ export interface Card {
   more?: Action[];
   closed?: boolean;
   due?: boolean;
+  unofficial?: boolean;
   late?: boolean;
   closes?: number;
   topic?: string;

@@ -1,7 +1,6 @@
 // Looks up cards (polls and similar) and tracks the user's pending moves on them, such as votes.
 import { ask, temporary } from "../net/calls";
 import type { Card, Draft, Move, Refusal } from "../protocol";
-import { t } from "../words";
 import { forgetMissed } from "./missed";
 import { movesOn, post, waitsOn } from "./outbox";
 import { saved } from "./saved";
@@ -24,7 +23,7 @@ export function unopenedBallot(): string | undefined {
   if (!state.online || state.door?.mine) return;
   // A count on paper is due for its tellers, and has nothing to mark.
   const due = state.docked.filter((card) => card.due && isFormal(card) && card.items?.[0]?.mark);
-  return due.find(({ id, kind }) => !kind.includes(t("CardUnofficialKind")) && !waitsOn(id) && !opened().includes(id))?.id;
+  return due.find(({ id, unofficial }) => !unofficial && !waitsOn(id) && !opened().includes(id))?.id;
 }
 
 const maxUnsent = 100;
