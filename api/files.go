@@ -45,7 +45,7 @@ func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.Im
 
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
 	return receiveFile(s, stream, (*pb.AddFileRequest).GetData, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
-		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Uncleaned: new(chat.Uncleaned)}
+		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Voice: first.GetVoice(), Uncleaned: new(chat.Uncleaned)}
 		file, err := s.node(ctx).AddFile(ctx, first.GetName(), r, o)
 		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
 	})

@@ -1,5 +1,7 @@
 package chat
 
+import "time"
+
 // File is a message attachment.
 type File struct {
 	Name  string // a valid file name on every operating system
@@ -22,6 +24,11 @@ type File struct {
 	// Width and Height are a picture's display size in pixels, as claimed by the sender, or zero if unknown.
 	Width, Height int
 	Blur          string // the sender's blurred preview, if any; see package picture
+
+	// Duration and Waveform are set for a voice message, as claimed by the sender. Each byte of Waveform is the loudness of one of the equal parts of the
+	// recording, from 0 to 255.
+	Duration time.Duration
+	Waveform string
 }
 
 // FileState is the download state of a file.
@@ -48,6 +55,7 @@ const (
 // FileOptions configures how a file is sent.
 type FileOptions struct {
 	KeepMetadata bool // keep the location, time and camera data of a photo or video
+	Voice        bool // send a WAV or Ogg Opus file as a voice message
 
 	// Uncleaned, if not nil, receives the reason why metadata could not be removed once the file is added. It
 	// stays "" with KeepMetadata.

@@ -39,7 +39,7 @@ func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o cha
 		return "", err
 	}
 	resp, err := upload(ctx, c.service.AddFile, file, func(part []byte) *pb.AddFileRequest {
-		return &pb.AddFileRequest{Name: name, Data: part, KeepMetadata: o.KeepMetadata}
+		return &pb.AddFileRequest{Name: name, Data: part, KeepMetadata: o.KeepMetadata, Voice: o.Voice}
 	})
 	if o.Uncleaned != nil {
 		*o.Uncleaned = chat.Uncleaned(resp.GetUncleaned())

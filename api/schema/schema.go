@@ -57,7 +57,8 @@ func Message(m chat.Message) *pb.Message {
 		Card:          string(m.Card),
 	}
 	if f := m.File; f != nil {
-		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur}
+		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur,
+			DurationMs: f.Duration.Milliseconds(), Waveform: []byte(f.Waveform)}
 	}
 	if m.Result != nil {
 		sent.Result = card(*m.Result)
@@ -75,7 +76,8 @@ func Message(m chat.Message) *pb.Message {
 func ChatMessage(m *pb.Message) chat.Message {
 	var file *chat.File
 	if f := m.GetFile(); f != nil {
-		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Unfetched: f.GetUnfetched(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur()}
+		file = &chat.File{Name: f.GetName(), Type: f.GetType(), Size: f.GetSize(), ID: f.GetId(), State: chat.FileState(f.GetState()), Here: f.GetHere(), Failure: chat.FileFailure(f.GetFailure()), Arriving: f.GetArriving(), Unfetched: f.GetUnfetched(), Width: int(f.GetWidth()), Height: int(f.GetHeight()), Blur: f.GetBlur(),
+			Duration: time.Duration(f.GetDurationMs()) * time.Millisecond, Waveform: string(f.GetWaveform())}
 	}
 	return chat.Message{
 		File:       file,

@@ -117,6 +117,8 @@ type file struct {
 	Width  int    `json:"width,omitempty"`
 	Height int    `json:"height,omitempty"`
 	Blur   string `json:"blur,omitempty"`
+
+	Duration float64 `json:"duration,omitempty"` // of a voice message, in seconds
 }
 
 type reaction struct {
@@ -159,7 +161,7 @@ func MessageOf(m chat.Message) Message {
 		l.Result = new(CardOf(m.Result, m.Room))
 	}
 	if f := m.File; f != nil {
-		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur}, m.Album
+		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur, f.Duration.Seconds()}, m.Album
 	}
 	for _, r := range m.Reactions {
 		line := reaction{Emoji: r.Emoji}

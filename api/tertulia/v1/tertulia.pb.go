@@ -611,7 +611,11 @@ type File struct {
 	Width  int64 `protobuf:"varint,9,opt,name=width,proto3" json:"width,omitempty"`
 	Height int64 `protobuf:"varint,10,opt,name=height,proto3" json:"height,omitempty"`
 	// A blurred preview of the picture, as a BlurHash. It accompanies width and height.
-	Blur          string `protobuf:"bytes,11,opt,name=blur,proto3" json:"blur,omitempty"`
+	Blur string `protobuf:"bytes,11,opt,name=blur,proto3" json:"blur,omitempty"`
+	// The length of a voice message, as claimed by the sender, or 0 for any other file.
+	DurationMs int64 `protobuf:"varint,13,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
+	// The loudness of equal parts of a voice message, from 0 to 255.
+	Waveform      []byte `protobuf:"bytes,14,opt,name=waveform,proto3" json:"waveform,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -730,13 +734,29 @@ func (x *File) GetBlur() string {
 	return ""
 }
 
+func (x *File) GetDurationMs() int64 {
+	if x != nil {
+		return x.DurationMs
+	}
+	return 0
+}
+
+func (x *File) GetWaveform() []byte {
+	if x != nil {
+		return x.Waveform
+	}
+	return nil
+}
+
 type AddFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The file name. Set only in the first request.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	Data []byte `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
 	// Do not strip the location, time and camera from a photo. Set only in the first request.
-	KeepMetadata  bool `protobuf:"varint,3,opt,name=keep_metadata,json=keepMetadata,proto3" json:"keep_metadata,omitempty"`
+	KeepMetadata bool `protobuf:"varint,3,opt,name=keep_metadata,json=keepMetadata,proto3" json:"keep_metadata,omitempty"`
+	// Sends a WAV or Ogg Opus file as a voice message. Only the first request counts.
+	Voice         bool `protobuf:"varint,4,opt,name=voice,proto3" json:"voice,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -788,6 +808,13 @@ func (x *AddFileRequest) GetData() []byte {
 func (x *AddFileRequest) GetKeepMetadata() bool {
 	if x != nil {
 		return x.KeepMetadata
+	}
+	return false
+}
+
+func (x *AddFileRequest) GetVoice() bool {
+	if x != nil {
+		return x.Voice
 	}
 	return false
 }
@@ -15102,7 +15129,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05album\x18' \x01(\tR\x05album\x12\x12\n" +
 	"\x04card\x18( \x01(\tR\x04card\x12)\n" +
 	"\x06result\x182 \x01(\v2\x11.tertulia.v1.CardR\x06result\x12\x16\n" +
-	"\x06mailed\x18) \x01(\bR\x06mailed\"\x92\x02\n" +
+	"\x06mailed\x18) \x01(\bR\x06mailed\"\xcf\x02\n" +
 	"\x04File\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\tR\x04type\x12\x12\n" +
@@ -15116,11 +15143,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x05width\x18\t \x01(\x03R\x05width\x12\x16\n" +
 	"\x06height\x18\n" +
 	" \x01(\x03R\x06height\x12\x12\n" +
-	"\x04blur\x18\v \x01(\tR\x04blur\"]\n" +
+	"\x04blur\x18\v \x01(\tR\x04blur\x12\x1f\n" +
+	"\vduration_ms\x18\r \x01(\x03R\n" +
+	"durationMs\x12\x1a\n" +
+	"\bwaveform\x18\x0e \x01(\fR\bwaveform\"s\n" +
 	"\x0eAddFileRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12#\n" +
-	"\rkeep_metadata\x18\x03 \x01(\bR\fkeepMetadata\"C\n" +
+	"\rkeep_metadata\x18\x03 \x01(\bR\fkeepMetadata\x12\x14\n" +
+	"\x05voice\x18\x04 \x01(\bR\x05voice\"C\n" +
 	"\x0fAddFileResponse\x12\x12\n" +
 	"\x04file\x18\x01 \x01(\tR\x04file\x12\x1c\n" +
 	"\tuncleaned\x18\x02 \x01(\tR\tuncleaned\"6\n" +
