@@ -181,7 +181,10 @@ func spansOf(line string, at int) []Span {
 			s.mark(i, n)
 			i += n
 		default:
-			n, address := weblink.At(line, i)
+			n, address := weblink.MailAt(line, i)
+			if address == "" {
+				n, address = weblink.At(line, i)
+			}
 			if address != "" {
 				s.add(i, Span{Text: line[i : i+n], At: at + i, Manner: MannerLink, Link: address}, i+n)
 			}

@@ -111,6 +111,8 @@ var commonWords = map[string]string{
 	"NewMessages":       phrase.NewMessages,
 	"NewRoom":           phrase.NewRoom,
 	"NoMessages":        phrase.NoMessages,
+	"OnlyUnread":        phrase.OnlyUnread,
+	"NothingUnread":     phrase.NothingUnread,
 	"NoRoomsYet":        phrase.NoRoomsYet,
 	"NodeSeeking":       phrase.NodeSeeking,
 	"Nothing":           phrase.Nothing,

@@ -208,7 +208,7 @@ func spanOf(s markup.Span) Span {
 	if present.IsInvite(s.Link) {
 		span.Invite = s.Link
 	} else if s.Link != "" {
-		if to, err := weblink.ForBrowser(s.Link); err == nil {
+		if to, err := weblink.ToOpen(s.Link); err == nil {
 			span.Link = to.String()
 		}
 	}

@@ -263,7 +263,7 @@ func (c *View) OpenLink(link string) {
 		c.OnInvite(link)
 		return
 	}
-	to, err := weblink.ForBrowser(link)
+	to, err := weblink.ToOpen(link)
 	if err == nil {
 		err = c.App.OpenURL(to)
 	}

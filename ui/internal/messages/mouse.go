@@ -229,7 +229,7 @@ func (l *List) MouseMoved(e *desktop.MouseEvent) {
 // Address returns a link's host, and the full URL as passed to the browser. Non-ASCII characters are escaped
 // in the URL, to expose lookalike letters.
 func Address(link string) (host, whole string) {
-	to, err := weblink.ForBrowser(link)
+	to, err := weblink.ToOpen(link)
 	if err != nil {
 		return "", markup.VisibleLine(link)
 	}

@@ -12,6 +12,7 @@ import (
 var (
 	// ArchiveIcon is a box.
 	ArchiveIcon = kit.PathIcon("archive", "M3 4h18v4H3zM4 9.500h16V20H4zM9 12v2h6v-2z")
+	filterIcon  = kit.PathIcon("filter", "M3 6h18v2H3zM6 11h12v2H6zM10 16h4v2h-4z")
 	pinIcon     = kit.PathIcon("pinned", "M7 2h10v2h-1v6l3 3v2h-6v6l-1 1l-1-1v-6H5v-2l3-3V4H7z")
 )
 

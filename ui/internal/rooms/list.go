@@ -38,19 +38,22 @@ type List struct {
 	Root    *fyne.Container
 	Search  *kit.Picker
 	List    *kit.Choices
+	Unread  *kit.Button // turns the filter for unread rooms on and off
 	Network *network.StatusLine
 	empty   *fyne.Container
+	none    *widget.RichText  // says why the list is empty
 	body    *fyne.Container   // shows either the rooms or search results
 	results fyne.CanvasObject // results of the in-room search; may be nil
 
-	Rooms   []chat.Room // in display order, without the "Archived" row
-	all     []chat.Room
-	archive archiveRow
-	first   int               // index in List of the first room
-	opened  string            // the room that the session has open
-	lifted  string            // see Lift
-	open    string            // the room highlighted as open
-	drafts  map[string]string // draft text by room ID, except for the open room
+	Rooms      []chat.Room // in display order, without the "Archived" row
+	all        []chat.Room
+	archive    archiveRow
+	unreadOnly bool
+	first      int               // index in List of the first room
+	opened     string            // the room that the session has open
+	lifted     string            // see Lift
+	open       string            // the room highlighted as open
+	drafts     map[string]string // draft text by room ID, except for the open room
 }
 
 // NewList returns an empty list.
@@ -83,8 +86,9 @@ func NewList() *List {
 	title := kit.ParagraphNoWrap(kit.Tr(phrase.Rooms), theme.SizeNameSubHeadingText, theme.ColorNameForeground, true)
 	top := kit.Padded(9, 9, kit.PadEdge-8, 8, container.NewHBox(title, layout.NewSpacer(), container.NewCenter(notes), container.NewCenter(settings), container.NewCenter(create)))
 	bottom := kit.Column(0, kit.Padded(6, 6, kit.PadEdge-4, kit.PadEdge-4, join), l.Network.Root)
-	none := kit.Paragraph(kit.Tr(phrase.NoRoomsYet), theme.SizeNameText, kit.ColorMuted, false)
-	l.empty = container.NewVBox(kit.Padded(0, 0, kit.PadEdge-8, 8, none))
+	l.none = kit.Paragraph(kit.Tr(phrase.NoRoomsYet), theme.SizeNameText, kit.ColorMuted, false)
+	l.empty = container.NewVBox(kit.Padded(0, 0, kit.PadEdge-8, 8, l.none))
+	l.Unread = kit.NewIconButton(kit.Tr(phrase.OnlyUnread), filterIcon, func() { l.ShowUnreadOnly(!l.unreadOnly) })
 	rooms := container.NewStack(l.empty, l.List, kit.NewWheel(&l.List.List))
 	p := l.Search
 	p.Root = container.NewBorder(p.None, nil, nil, nil, p.Box)
@@ -99,7 +103,7 @@ func NewList() *List {
 		}
 	}
 	p.OnSize()
-	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, kit.PadEdge-4, field))
+	top = kit.Column(0, top, kit.Padded(0, 8, kit.PadEdge-4, 8, container.NewBorder(nil, nil, nil, l.Unread, field)))
 	l.Root = container.NewStack(kit.NewBackground(kit.ColorSidebar, 0),
 		container.NewBorder(nil, nil, nil, widget.NewSeparator(),
 			container.NewBorder(top, bottom, nil, nil, kit.Padded(0, 0, 6, 6, l.body))))
@@ -166,18 +170,39 @@ func (l *List) arrange(marked string) {
 	if l.Rooms, l.first = listed, min(len(archived), 1); l.archive.inside {
 		l.Rooms = archived
 	}
-	kit.SetVisible(l.empty, len(l.all) == 0)
+	why := phrase.NoRoomsYet
+	if l.unreadOnly { // the open room stays, because reading it would otherwise remove it under the pointer
+		l.Rooms = slices.DeleteFunc(slices.Concat(listed, archived), func(r chat.Room) bool { return !present.IsUnread(&r) && r.ID != l.open })
+		l.first, why = 0, phrase.NothingUnread
+	}
+	kit.SetParagraph(l.none, kit.Tr(why))
+	kit.SetVisible(l.empty, l.first+len(l.Rooms) == 0 && (l.unreadOnly || len(l.all) == 0))
 	l.List.Refresh()
 	if i := l.index(marked); i >= 0 {
 		l.List.Highlight(i)
 	}
 }
 
-// ShowArchived switches between the archived and the normal rooms, and reports whether the view changed.
+// ShowUnreadOnly turns the filter for unread rooms on or off, and reports whether that changed it.
+func (l *List) ShowUnreadOnly(on bool) bool {
+	if l.unreadOnly == on {
+		return false
+	}
+	l.unreadOnly, l.archive.inside, l.Unread.Importance = on, false, widget.LowImportance
+	if on {
+		l.Unread.Importance = widget.HighImportance
+	}
+	l.Unread.Refresh()
+	l.arrange(l.open)
+	return true
+}
+
+// ShowArchived switches between the archived and the normal rooms, and reports whether the view changed. The normal
+// rooms are shown without the filter.
 func (l *List) ShowArchived(on bool) bool {
 	was := l.archive.inside
 	if was == on {
-		return false
+		return l.ShowUnreadOnly(false)
 	}
 	l.archive.inside = on
 	l.arrange("")

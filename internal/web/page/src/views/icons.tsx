@@ -15,6 +15,7 @@ const paths = {
   down: "m5 9 7 7 7-7",
   edit: "m4 20 1-5L16 4l4 4L9 19zM14 6l4 4",
   file: "M6 3h8l5 5v13H6zm7 0v6h6",
+  filter: "M3 7h18M6 12h12m-8 5h4",
   forward: "m15 5 6 6-6 6m6-6H11c-5 0-8 3-8 8",
   info: "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18m0 8v6m0-9.5V8",
   join: "M14 4h6v16h-6M3 12h11m-4-4 4 4-4 4",

@@ -24,8 +24,12 @@ export function Rooms() {
   const call = wanted ? ({ call: "search", text } as const) : undefined;
   const answer = useAnswer(call);
   const hits = answer?.hits ?? [];
-  const rooms = state.rooms.filter((room) => room.title.toLowerCase().includes(wanted));
-  const archived = wanted ? [] : rooms.filter((room) => room.archived);
+  const [unreadOnly, setUnreadOnly] = useState(false);
+  // The open room stays, because reading it would otherwise remove it under the pointer.
+  const passes = (room: Room) =>
+    wanted || !unreadOnly || room.unread || room.marked || (wide.matches && room.id === state.head.room);
+  const rooms = state.rooms.filter((room) => passes(room) && room.title.toLowerCase().includes(wanted));
+  const archived = wanted || unreadOnly ? [] : rooms.filter((room) => room.archived);
   const viewOf = (room: Room) => <RoomView key={room.id} room={room} onOpen={() => setText("")} />;
   const nav = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
@@ -38,6 +42,7 @@ export function Rooms() {
     <nav ref={nav} tabIndex={-1} class="rooms" aria-label={t("Rooms")}>
       <div class="bar">
         <h1 class="grows">{state.online ? t("Rooms") : t("NodeSeeking")}</h1>
+        <IconButton icon="filter" label={t("OnlyUnread")} aria-pressed={unreadOnly} onClick={() => setUnreadOnly(!unreadOnly)} />
         <IconButton icon="plus" label={t("NewRoom")} onClick={askToCreate} />
         <IconButton icon="more" label={t("Settings")} onClick={(event) => openSheet(<MainMenu at={below(event)} general />)} />
       </div>
@@ -61,7 +66,9 @@ export function Rooms() {
         )}
         {rooms.filter((room) => !archived.includes(room)).map(viewOf)}
         <Hits call={call} answer={answer} />
-        {state.online && state.rooms.length === 0 && <li class="facts">{t("NoRoomsYet")}</li>}
+        {state.online && !wanted && rooms.length === 0 && (
+          <li class="facts">{unreadOnly ? t("NothingUnread") : t("NoRoomsYet")}</li>
+        )}
       </ul>
       <button type="button" class="button" onClick={() => askToJoin()}>
         <Icon name="join" />
