@@ -27,7 +27,7 @@ func TestAPersonHoldsAVoteAndRaisesAHandWithTheMouse(t *testing.T) {
 	w.read("Close it for everybody?")
 	w.clickOn(phrase.PollEnd)
 	eventually(t, "the verdict at the other member", func() bool { return strings.Contains(witness.command("history"), phrase.NotCarried) })
-	w.read(phrase.MeetResult + " · " + phrase.CardDecision)
+	w.read("For 0 · Against 1 · Abstain 0")
 
 	w.choose(phrase.MeetMenu, leftButton, phrase.MeetNewPoll)
 	w.read(phrase.MeetOptions)
