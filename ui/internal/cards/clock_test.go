@@ -16,6 +16,7 @@ import (
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
+	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
 )
 
@@ -89,5 +90,13 @@ func TestOnlyAVoteFillsATickedBox(t *testing.T) {
 		if filled != voted {
 			t.Errorf("voted: %t, filled: %t", voted, filled)
 		}
+	}
+}
+
+func TestNoLineIsLeftBlankBelowTheOptionsOfAnOpenPoll(t *testing.T) {
+	sheetstest.New(t, locale.English)
+	v := severalAnswers(0)
+	if high, most := Draw(v, Width(), LocalState{}).Spots[0].Size.Height, 2*kit.TextHeight(kit.TextSizeBody); high > most {
+		t.Errorf("an option is %v high, want at most %v", high, most)
 	}
 }

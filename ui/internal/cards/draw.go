@@ -34,6 +34,7 @@ const (
 	radius     float32 = 8
 
 	maxMenuHead float32 = 220
+	minNames    float32 = 40 // the least width in which voters are named
 )
 
 // Width returns the preferred width of a card in a message bubble.
@@ -220,7 +221,13 @@ func (d *Drawing) item(item *cardview.Item, bit uint64) {
 	if len(item.More) > 0 {
 		right -= sizeMenu + gap
 	}
-	d.Prose(item.Text, ink, left, right-left-d.figure(item, ink, right))
+	detail, end := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, right-d.figure(item, ink, right)
+	// The voters' names take what the option leaves of its line, so that votes change no row's height. The menu lists them in full.
+	inline := item.Bar && item.Mark != "" && d.view.Seats == 0 && voting(d.view)
+	if room := end - left - typeset.TextWidth(item.Text, ink.Size, fyne.TextStyle{Bold: ink.Bold}) - 2*gap; inline && item.Detail != "" && room >= minNames {
+		d.Label(item.Detail, detail, end-room, d.Y+ink.Height()-detail.Height()-1, room)
+	}
+	d.Prose(item.Text, ink, left, end-left)
 	if item.Bar {
 		d.Y += 2
 		d.patch(theme.ColorNamePressed, 2.5, left, d.Y, right-left, 5)
@@ -229,11 +236,7 @@ func (d *Drawing) item(item *cardview.Item, bit uint64) {
 		}
 		d.Y += 7
 	}
-	detail := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}
-	if item.Bar && item.Mark != "" && d.view.Seats == 0 && voting(d.view) && !slices.Contains(d.view.Notes, kit.Tr(phrase.PollNotSecret)) { // reserve exactly one line for the voters' names
-		d.Label(item.Detail, detail, left, d.Y, right-left)
-		d.Y += detail.Height()
-	} else if item.Detail != "" {
+	if item.Detail != "" && !inline {
 		d.Prose(item.Detail, detail, left, right-left)
 	}
 	d.Y = max(d.Y, least) + gap*2/3
