@@ -65,13 +65,21 @@ func New(now func() time.Time, languages func() []*fyne.MenuItem) *Page {
 		o.Language.SetText(kit.Tr(phrase.Portuguese))
 	}
 	settings := kit.NewButton(kit.Tr(phrase.Settings), theme.SettingsIcon(), func() { o.OnSettings() })
-	for _, b := range []*kit.Button{o.Return, o.Language, settings} {
+	for _, b := range []*kit.Button{o.Import, o.Return, o.Language, settings} {
 		b.Importance = widget.LowImportance
 	}
-	body := kit.Column(10, picture, o.Naming, o.Starting, kit.Column(0, o.Return, container.NewCenter(container.NewHBox(o.Language, settings))))
+	body := kit.Column(10, picture, o.Naming, o.Starting, kit.Column(0, container.NewCenter(o.Import), container.NewCenter(o.Return), container.NewCenter(container.NewHBox(o.Language, settings))))
 	form := kit.NewScroll(container.New(kit.Centered{}, container.New(kit.FixedWidth(kit.SizeForm), kit.Padded(12, 12, 0, 0, body))))
 	o.Root = container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), container.NewBorder(nil, o.network.Root, nil, nil, form))
 	return o
+}
+
+// header centres a title and its explanation, to line them up with the icon above and the links below.
+func header(title, about *widget.RichText) fyne.CanvasObject {
+	for _, t := range []*widget.RichText{title, about} {
+		t.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
+	}
+	return kit.Column(-10, title, about)
 }
 
 func (o *Page) buildNaming() fyne.CanvasObject {
@@ -85,7 +93,7 @@ func (o *Page) buildNaming() fyne.CanvasObject {
 	}
 	o.Next = kit.NewButton(kit.Tr(phrase.Continue), nil, o.Name.Submit)
 	o.Next.Importance = widget.HighImportance
-	return kit.Column(8, title, about, o.Name.Root, o.Next)
+	return kit.Column(8, header(title, about), o.Name.Root, o.Next)
 }
 
 func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
@@ -115,9 +123,10 @@ func (o *Page) buildStarting(now func() time.Time) *fyne.Container {
 	for _, r := range []*kit.Remark{o.Name.Remark, o.Room.Remark, o.Invite.Remark} {
 		r.OnSize = func() { o.Root.Refresh() }
 	}
-	return kit.Column(6, o.greeting, about, o.Near.Root,
-		kit.FormField(kit.Tr(phrase.NewRoom), o.Room.Entry, o.Create, o.Room.Remark), kit.FormField(kit.Tr(phrase.JoinRoom), o.Invite.Entry, o.Join, o.Invite.Remark),
-		kit.Padded(8, 0, 0, 0, o.Import))
+	wide := kit.FixedWidth(max(o.Create.MinSize().Width, o.Join.MinSize().Width)) // so that both fields end at the same place
+	return kit.Column(6, header(o.greeting, about), o.Near.Root,
+		kit.FormField(kit.Tr(phrase.NewRoom), o.Room.Entry, container.New(wide, o.Create), o.Room.Remark),
+		kit.FormField(kit.Tr(phrase.JoinRoom), o.Invite.Entry, container.New(wide, o.Join), o.Invite.Remark))
 }
 
 // Set shows the step that s calls for, and focuses its first field when the step appears.
@@ -128,6 +137,7 @@ func (o *Page) Set(s *present.Snapshot) {
 	o.Root.Show()
 	if v.Username == "" {
 		o.Starting.Hide()
+		o.Import.Hide()
 		o.Naming.Show()
 		o.Root.Refresh()
 		if first {
@@ -141,6 +151,7 @@ func (o *Page) Set(s *present.Snapshot) {
 	kit.SetParagraph(o.greeting, kit.Tr(phrase.Greeting, locale.Args{"Name": markup.VisibleLine(v.Username)}))
 	o.Naming.Hide()
 	o.Starting.Show()
+	o.Import.Show()
 	o.Root.Refresh()
 }
 
