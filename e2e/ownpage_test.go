@@ -284,7 +284,7 @@ func TestTheOwnerAddsAndRemovesAMailboxFromThePage(t *testing.T) {
 	s.inRoomMenu("Mailbox")
 	add()
 	s.bruno.untilRoom("lobby", "the mailbox settles the order", func(r chat.Room) bool { return len(r.Mailboxes) == 1 && r.Mailboxes[0].Votes })
-	s.sees(openDialog.with(saying("button", "online · settles the order")))
+	s.sees(openDialog.with(saying("button", "online · marked as always on")))
 	s.looks("mailboxes")
 	s.picks(box.name, "Remove")
 	s.confirms("Remove "+box.name+"?", "Remove")

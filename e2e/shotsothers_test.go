@@ -61,7 +61,9 @@ func (o shoot) ofTheRoom() {
 	o.view("phones-wall", 2, phrase.PhonesEnlarge)
 	o.view("pins", 1, phrase.AllPins)
 	o.view("phone-mine", 1, phrase.Settings, phrase.MyPhoneUse)
-	o.view("about", 1, phrase.Settings, phrase.AboutProgram)
+	o.view("settings-top", 0, phrase.Settings)
+	o.strike("End")
+	o.view("about", 1, phrase.AboutProgram)
 }
 
 func (o shoot) ofTheList() {

@@ -104,7 +104,7 @@ func TestAFreshWindowUsesANodeElsewhereAndGoesBack(t *testing.T) {
 	}
 
 	s.win.showSettings()
-	if s.Reads(kit.Tr(phrase.Rename)) || s.Reads(kit.Tr(phrase.Backup)) {
+	if s.Button(phrase.YourName) != nil || s.Button(phrase.BackupMake) != nil {
 		t.Error("the settings offer what only this computer has")
 	}
 	s.Press(kit.Tr(phrase.OwnNode))
@@ -201,7 +201,7 @@ func TestAFurtherLinkIsAddedWhileTheNodeIsSilent(t *testing.T) {
 	s.win.room.Editor.Send("waiting")
 	s.Until("the message is in the list", func() bool { return len(s.rowsThatSay("waiting")) == 1 })
 	s.win.showSettings()
-	s.Press(kit.Tr(phrase.Switch))
+	s.Press(kit.Tr(phrase.Elsewhere))
 	sheetstest.OnTop[*kit.Entry](s)[0].Append(invite.Attach{Secret: "another", Username: "Ana"}.String())
 	s.Press(kit.Tr(phrase.ElsewhereUse))
 	s.Until("the next node has the message", func() bool {

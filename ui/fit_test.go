@@ -51,7 +51,7 @@ func (s *stage) rareSheets(n *fakenode.Node) map[string]func() {
 		"storage":        d.settings.ShowSpace,
 		"a backup":       d.settings.AskBackup,
 		"restoring":      d.settings.AskRestore,
-		"the passphrase": then(w.showSettings, phrase.PassphraseSet),
+		"the passphrase": then(w.showSettings, phrase.Passphrase),
 		"importing":      d.archive.AskImport,
 		"exporting":      func() { d.archive.AskExport(room) },
 		"deleting":       func() { d.messages.AskDelete(room, "Ana", w.shown.Messages[:1], func() {}) },

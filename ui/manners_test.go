@@ -219,27 +219,32 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	s.win.room.List.Jump(20)
 	at := s.win.room.List.Place()
 	s.win.showSettings()
-	pick := func(i int, value string) {
+	pick := func(row, value string) {
 		t.Helper()
-		s.Selects()[i].SetSelected(value)
+		s.Press(kit.Tr(row))
+		at := slices.IndexFunc(s.win.Words(), func(w Word) bool { return w.Text == value })
+		for range at + 1 {
+			press(s.win.win.Canvas().Focused(), fyne.KeyDown)
+		}
+		press(s.win.win.Canvas().Focused(), fyne.KeyReturn)
 	}
-	pick(0, "Português (Brasil)")
+	pick(phrase.Language, "Português (Brasil)")
 	s.Until("rows in Portuguese", func() bool {
 		return slices.ContainsFunc(s.win.room.List.Rows, func(r present.Row) bool { return r.Kind == present.RowDay && strings.Contains(r.Text, "novembro") })
 	})
 	if s.win.room.Editor.Field.PlaceHolder != "Escreva uma mensagem…" || s.win.room.Editor.Field.Text != "half written" || s.win.room.List.Place() != at {
 		t.Errorf("after the change: %q, %q, at %v, want %v", s.win.room.Editor.Field.PlaceHolder, s.win.room.Editor.Field.Text, s.win.room.List.Place(), at)
 	}
-	pick(1, "Escuro")
-	pick(2, "Muito grande")
+	pick(phrase.Theme, "Escuro")
+	pick(phrase.TextSize, "Muito grande")
 	if kit.TextSizeBody != 19 || !kit.Dark() {
 		t.Errorf("text of %.0f, dark %t", kit.TextSizeBody, kit.Dark())
 	}
-	pick(3, "Só menções")
+	pick(phrase.Notify, "Só menções")
 	if s.win.session.Alert() != chat.NotifyMentions {
 		t.Errorf("told of %q", s.win.session.Alert())
 	}
-	pick(0, "English")
+	pick(phrase.Language, "English")
 	if s.win.room.Editor.Field.PlaceHolder != "Write a message…" {
 		t.Errorf("back in English the composer says %q", s.win.room.Editor.Field.PlaceHolder)
 	}
@@ -255,7 +260,7 @@ func TestOnesOwnNameIsChangedInTheSettings(t *testing.T) {
 	if !strings.Contains(s.Words(), "Ana") {
 		t.Errorf("the settings say %q", s.Words())
 	}
-	s.Press(phrase.Rename)
+	s.Press(phrase.YourName)
 	name := s.win.win.Canvas().Focused().(*kit.Entry)
 	test.Type(name, "Ana Maria")
 	press(name, fyne.KeyReturn)

@@ -41,14 +41,14 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 		}
 		s.Press(kit.Tr(phrase.Save))
 	}
-	s.Press(kit.Tr(phrase.PassphraseSet))
+	s.Press(kit.Tr(phrase.Passphrase))
 	enter("first", "frist")
 	if s.Button(kit.Tr(phrase.Save)) == nil || opens != "" {
 		t.Errorf("the data opens with %q after two that differ", opens)
 	}
 	enter("first", "first")
 	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseSaved)) })
-	s.Press(kit.Tr(phrase.Switch))
+	s.Press(kit.Tr(phrase.Passphrase))
 	enter("wrong", "second", "second")
 	s.Until("the answer", func() bool { return s.Reads("This is not the passphrase of the data in /data.") })
 	if s.win.win.Canvas().Focused() != sheetstest.OnTop[*kit.Entry](s)[0] || opens != "first" {
@@ -64,7 +64,7 @@ func TestAPassphraseIsSetAndChangedInTheSettings(t *testing.T) {
 func TestEnterRemovesNoPassphrase(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.Press(kit.Tr(phrase.Switch))
+	s.Press(kit.Tr(phrase.Passphrase))
 	fields := sheetstest.OnTop[*kit.Entry](s)
 	fields[0].SetText("first")
 	for i := range fields {
@@ -81,7 +81,7 @@ func TestEnterRemovesNoPassphrase(t *testing.T) {
 func TestAPassphraseIsRemovedByItsOwnButton(t *testing.T) {
 	opens := "first"
 	s := underLock(t, &opens)
-	s.Press(kit.Tr(phrase.Switch))
+	s.Press(kit.Tr(phrase.Passphrase))
 	s.Press(kit.Tr(phrase.PassphraseRemove))
 	if !s.Reads(kit.Tr(phrase.PassphraseRemoveSure)) {
 		t.Error("nothing says what it means")
@@ -89,7 +89,7 @@ func TestAPassphraseIsRemovedByItsOwnButton(t *testing.T) {
 	sheetstest.OnTop[*kit.Entry](s)[0].SetText("first")
 	s.Press(kit.Tr(phrase.Remove))
 	s.Until("the settings say so", func() bool { return s.Reads(kit.Tr(phrase.PassphraseRemoved)) })
-	if opens != "" || s.Button(kit.Tr(phrase.PassphraseSet)) == nil {
+	if opens != "" || s.Button(kit.Tr(phrase.Passphrase)) == nil {
 		t.Errorf("the data opens with %q", opens)
 	}
 }

@@ -20,7 +20,7 @@ func TestTheFirstScreenChangesItsLanguageAndKeepsWhatWasTyped(t *testing.T) {
 		t.Errorf("the screen says %q", drawtest.WordsIn(o.Root))
 	}
 	s.win.onboarding.OnSettings()
-	if !s.Reads(kit.Tr(phrase.TextSize)) || s.Button(kit.Tr(phrase.DevicesShow)) != nil {
+	if !s.Reads(kit.Tr(phrase.TextSize)) || s.Button(kit.Tr(phrase.Devices)) != nil {
 		t.Errorf("the settings of nobody say %q", s.Words())
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -22,89 +21,120 @@ import (
 
 // show opens the settings dialog. Each change takes effect immediately.
 func (p *preferences) show() {
-	var s *kit.Sheet
+	body := kit.Column(4)
+	p.sheet = kit.NewSheet(p.dialogs.Win, kit.Tr(phrase.Settings), kit.Tr(phrase.Close), "", body, nil)
+	if p.shown.View.Username != "" { // the first screen asks for the name
+		body.Add(p.profile())
+	}
+	body.Objects = append(body.Objects, p.appearance(), p.general(), p.data(), p.advanced())
+	p.sheet.Fit() // the rows need their width before their height is known
+	p.sheet.Show()
+}
+
+// opens returns a row that replaces the settings by another dialog.
+func (p *preferences) opens(icon fyne.Resource, title string, open func()) *kit.Row {
+	return kit.NewStepRow(icon, kit.Tr(title), "", func() {
+		p.sheet.Hide()
+		open()
+	})
+}
+
+func titled(icon fyne.Resource, title string) kit.RowWords {
+	return kit.RowWords{Icon: icon, Title: kit.Tr(title)}
+}
+
+func (p *preferences) profile() fyne.CanvasObject {
+	d, name := p.dialogs, titled(theme.AccountIcon(), phrase.YourName)
+	name.Value = typeset.CutLine(markup.VisibleLine(p.shown.View.Username), 12*kit.TextSizeBody, kit.TextSizeBody, false)
+	rename := func() {
+		p.sheet.Hide()
+		d.AskName(kit.Tr(phrase.YourName), kit.Tr(phrase.NameHint), p.shown.View.Username, p.setName)
+	}
+	if p.shown.Link.Elsewhere { // the attach link sets the name
+		rename = nil
+	}
+	rows := kit.Section(kit.Tr(phrase.SectionProfile), kit.NewRow(name, rename), d.settings.PortraitSetting(p.sheet.Notice),
+		p.opens(theme.ComputerIcon(), phrase.Devices, d.settings.ShowDevices))
+	if d.phones != nil {
+		rows.Add(p.opens(kit.PhoneIcon, phrase.MyPhoneUse, d.phones.ShowMine))
+	}
+	if d.mailboxes != nil {
+		rows.Add(p.opens(theme.MailComposeIcon(), phrase.Mailbox, d.mailboxes.ShowMine))
+	}
+	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
+		rows.Add(p.opens(theme.VisibilityOffIcon(), phrase.BlockedPeople, func() { d.members.ShowBlocked(blocked) }))
+	}
+	return rows
+}
+
+var (
+	languageIcon = kit.PathIcon("language", `M4 3h16a2 2 0 0 1 2 2v10a2 2 0 0 1-2 2h-11l-5 4v-4a2 2 0 0 1-2-2v-10a2 2 0 0 1 2-2z M6 7v2h12v-2z M6 11v2h8v-2z`)
+	textSizeIcon = kit.PathIcon("text-size", `M2 4h14v3h-5.5v13h-3v-13h-5.5z M13 10h9v2.5h-3.2v7.5h-2.6v-7.5h-3.2z`)
+	bellIcon     = kit.PathIcon("bell", `M12 2.4c-3.8 0-6.2 2.7-6.2 6.4v4.8l-2.2 3.8h16.8l-2.2-3.8v-4.8c0-3.7-2.4-6.4-6.2-6.4z M9.4 18.9h5.2a2.6 2.6 0 0 1-5.2 0z`)
+)
+
+func (p *preferences) appearance() fyne.CanvasObject {
 	again := func(change func(*Settings)) {
-		s.Hide()
+		p.sheet.Hide()
 		p.OnChange(change)
 		p.OnRebuild()
 	}
 	now := p.settings
-	language := kit.Selection(allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) })
-	look := kit.Selection(allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) })
-	size := kit.Selection(allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) })
 	accent := newSwatches(now.Accent, func(a Accent) { p.OnChange(func(s *Settings) { s.Accent = a }) })
-	alert := kit.Selection(allAlerts, now.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) })
-	hide := func() { s.Hide() }
-	opens := func(label, name string, open func()) fyne.CanvasObject {
-		return kit.Setting(kit.Tr(label), kit.NewButton(kit.Tr(name), nil, func() {
-			hide()
-			open()
-		}))
-	}
-	// The settings form three groups: profile, window and data.
-	person := kit.Column(4,
-		kit.Setting(kit.Tr(phrase.YourName), p.nameSetting(hide)),
-		kit.Setting(kit.Tr(phrase.Portrait), p.dialogs.settings.PortraitSetting(func() *kit.Notice { return s.Notice })),
-		opens(phrase.Devices, phrase.DevicesShow, p.dialogs.settings.ShowDevices))
-	if p.dialogs.phones != nil {
-		person.Add(opens(phrase.MyPhone, phrase.MyPhoneUse, p.dialogs.phones.ShowMine))
-	}
-	if p.dialogs.mailboxes != nil {
-		person.Add(opens(phrase.Mailbox, phrase.MailboxShow, p.dialogs.mailboxes.ShowMine))
-	}
-	if blocked := p.shown.View.Blocked; len(blocked) > 0 {
-		person.Add(opens(phrase.BlockedPeople, phrase.Reveal, func() { p.dialogs.members.ShowBlocked(blocked) }))
-	}
-	person.Add(kit.Padded(2, 2, 0, 0, widget.NewSeparator()))
-	kit.SetVisible(person, p.shown.View.Username != "") // the first screen asks for the name
-	body := kit.Column(4, person,
-		kit.Setting(kit.Tr(phrase.Language), language), kit.Setting(kit.Tr(phrase.Look), look), kit.Setting(kit.Tr(phrase.TextSize), size),
-		kit.Setting(kit.Tr(phrase.Accent), accent), kit.Setting(kit.Tr(phrase.Notify), kit.Column(-6, alert, kit.Small(kit.Tr(phrase.AlertAbout)))),
-		kit.Setting(kit.Tr(phrase.Tray), p.traySetting()))
+	return kit.Section(kit.Tr(phrase.Look),
+		kit.NewChoiceRow(titled(languageIcon, phrase.Language), allLanguages, now.Language, nameOf, func(l Language) { again(func(s *Settings) { s.Language = l }) }),
+		kit.NewChoiceRow(titled(theme.VisibilityIcon(), phrase.Theme), allLooks, now.Look, nameOf, func(l Look) { p.OnChange(func(s *Settings) { s.Look = l }) }),
+		kit.NewChoiceRow(titled(textSizeIcon, phrase.TextSize), allTextSizes, now.TextSize, nameOf, func(t TextSize) { again(func(s *Settings) { s.TextSize = t }) }),
+		container.NewBorder(nil, nil, nil, accent, kit.NewRow(titled(theme.ColorPaletteIcon(), phrase.Accent), nil)))
+}
+
+func (p *preferences) general() fyne.CanvasObject {
+	alert := titled(bellIcon, phrase.Notify)
+	alert.Below = kit.Tr(phrase.AlertAbout)
+	rows := kit.Section(kit.Tr(phrase.SectionGeneral),
+		kit.NewChoiceRow(alert, allAlerts, p.settings.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) }), p.traySetting())
 	if p.config.SetAutostart != nil {
-		body.Add(kit.Setting(kit.Tr(phrase.Autostart), p.autostartSetting(func() *kit.Notice { return s.Notice })))
+		rows.Add(p.autostartSetting())
 	}
-	body.Add(kit.Padded(2, 2, 0, 0, widget.NewSeparator()))
-	body.Add(opens(phrase.Space, phrase.SpaceManage, p.dialogs.settings.ShowSpace))
+	return rows
+}
+
+func (p *preferences) data() fyne.CanvasObject {
+	d, local := p.dialogs, !p.shown.Link.Elsewhere
+	rows := kit.Section(kit.Tr(phrase.SectionData), p.opens(theme.StorageIcon(), phrase.Space, d.settings.ShowSpace))
+	if p.config.SetPassphrase != nil && local {
+		rows.Add(d.settings.PassphraseSetting())
+	}
+	if p.config.Backup != nil && local {
+		rows.Add(kit.NewStepRow(theme.DocumentSaveIcon(), kit.Tr(phrase.BackupMake), "", d.settings.AskBackup))
+	}
+	rows.Add(p.opens(theme.HistoryIcon(), phrase.Import, d.archive.AskImport))
+	return rows
+}
+
+func (p *preferences) advanced() fyne.CanvasObject {
+	rows := kit.Section(kit.Tr(phrase.Advanced))
 	if p.config.Use != nil {
-		body.Add(kit.Setting(kit.Tr(phrase.Node), p.sourceSetting(hide)))
+		remote := p.opens(kit.NetworkIcon, phrase.Elsewhere, p.dialogs.settings.AskRemoteNode)
+		if rows.Add(remote); p.shown.Link.Elsewhere {
+			remote.Words.Below = kit.Tr(phrase.Node) + ": " + markup.VisibleLine(p.shown.View.NodeID)
+			remote.Set(remote.Words)
+			rows.Add(p.opens(theme.HomeIcon(), phrase.OwnNode, p.OnOwnNode))
+		}
 	}
-	if p.config.SetPassphrase != nil && !p.shown.Link.Elsewhere { // the passphrase protects only local data
-		body.Add(kit.Setting(kit.Tr(phrase.Passphrase), p.dialogs.settings.PassphraseSetting()))
-	}
-	if p.config.Backup != nil && !p.shown.Link.Elsewhere {
-		body.Add(kit.Setting(kit.Tr(phrase.Backup), kit.NewButton(kit.Tr(phrase.BackupMake), nil, p.dialogs.settings.AskBackup)))
-	}
-	body.Add(opens(phrase.Archive, phrase.Import, p.dialogs.archive.AskImport))
 	if p.config.OpenLab != nil {
-		body.Add(kit.Setting(kit.Tr(phrase.Lab), kit.NewButton(kit.Tr(phrase.LabOpen), nil, func() { p.openLab(s.Notice) })))
+		rows.Add(kit.NewStepRow(theme.HelpIcon(), kit.Tr(phrase.Lab), kit.Tr(phrase.LabOpen), func() { p.openLab(p.sheet.Notice) }))
 	}
-	s = kit.NewSheet(p.dialogs.Win, kit.Tr(phrase.Settings), kit.Tr(phrase.Close), kit.Tr(phrase.AboutProgram), body, func() {
-		s.Hide()
-		p.dialogs.settings.ShowAbout()
-	})
-	s.Action.Importance = widget.MediumImportance
-	s.First = s.Dismiss
-	s.Show()
+	rows.Add(p.opens(theme.InfoIcon(), phrase.AboutProgram, p.dialogs.settings.ShowAbout))
+	return rows
 }
 
-// nameSetting shows the user's name and a rename button. With a remote node there is no button, because the
-// attach link sets the name.
-func (p *preferences) nameSetting(hide func()) fyne.CanvasObject {
-	name := kit.Paragraph(markup.VisibleLine(p.shown.View.Username), theme.SizeNameText, theme.ColorNameForeground, true)
-	if p.shown.Link.Elsewhere {
-		return name
-	}
-	return container.NewBorder(nil, nil, nil, kit.NewButton(kit.Tr(phrase.Rename), nil, func() {
-		hide()
-		p.dialogs.AskName(kit.Tr(phrase.YourName), kit.Tr(phrase.NameHint), p.shown.View.Username, p.setName)
-	}), name)
-}
-
-// traySetting returns the selector for what closing the window does, or a note if there is no tray.
+// traySetting returns the row for what closing the window does. Without a tray there is no choice.
 func (p *preferences) traySetting() fyne.CanvasObject {
+	words := titled(theme.LogoutIcon(), phrase.Tray)
 	if !p.hasTray() {
-		return kit.Small(kit.Tr(phrase.TrayMissing))
+		words.Below = kit.Tr(phrase.TrayMissing)
+		return kit.NewRow(words, nil)
 	}
 	name := func(keep bool) string {
 		if keep {
@@ -112,29 +142,31 @@ func (p *preferences) traySetting() fyne.CanvasObject {
 		}
 		return kit.Tr(phrase.TrayQuit)
 	}
-	return kit.Selection([]bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
+	return kit.NewChoiceRow(words, []bool{true, false}, p.settings.CloseToTray, name, func(keep bool) {
 		p.OnChange(func(s *Settings) { s.CloseToTray = keep })
 	})
 }
 
-// autostartSetting returns the toggle for starting at login. The value is stored by the desktop, not in
+// autostartSetting returns the switch for starting at login. The value is stored by the desktop, not in
 // Settings.
-func (p *preferences) autostartSetting(bar func() *kit.Notice) fyne.CanvasObject {
-	label := phrase.AutostartOpen
+func (p *preferences) autostartSetting() fyne.CanvasObject {
+	on := p.config.Autostarts()
+	words := kit.RowWords{Icon: theme.LoginIcon(), Title: kit.Tr(phrase.AutostartOpen), Below: kit.Tr(phrase.Autostart), End: kit.SwitchIcon(on)}
 	if p.hasTray() {
-		label = phrase.AutostartTray
+		words.Title = kit.Tr(phrase.AutostartTray)
 	}
-	box := kit.NewToggle(kit.Tr(label), p.config.Autostarts())
-	box.OnChanged = func(on bool) {
-		p.dialogs.Calls.Do(func(context.Context) error { return p.config.SetAutostart(on) }, func(err error) {
-			box.Checked = p.config.Autostarts()
-			box.Refresh()
-			if err != nil {
-				bar().Info(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
+	var row *kit.Row
+	row = kit.NewRow(words, func() {
+		to := !on
+		p.dialogs.Calls.Do(func(context.Context) error { return p.config.SetAutostart(to) }, func(err error) {
+			on = p.config.Autostarts()
+			words.End = kit.SwitchIcon(on)
+			if row.Set(words); err != nil {
+				p.sheet.Notice.Info(kit.Tr(phrase.AutostartFailed), markup.VisibleLine(err.Error()))
 			}
 		})
-	}
-	return container.NewHBox(box)
+	})
+	return row
 }
 
 // openLab shows the lab in the browser, and reports a failure in notice.
@@ -292,6 +324,7 @@ func (s *swatches) TypedKey(e *fyne.KeyEvent) {
 
 // preferences is the settings dialog. It is in this package because Settings is.
 type preferences struct {
+	sheet    *kit.Sheet
 	dialogs  *dialogs
 	config   *Config
 	settings *Settings         // the current settings
@@ -319,25 +352,6 @@ func (w *Window) showSettings() {
 
 // isRemote reports whether the window shows the conversations of a node on another computer.
 func (w *Window) isRemote() bool { return w.session.source.Hold != nil }
-
-// sourceSetting shows which node the window uses, with buttons to switch to another.
-func (p *preferences) sourceSetting(hide func()) fyne.CanvasObject {
-	if !p.shown.Link.Elsewhere {
-		return kit.NewButton(kit.Tr(phrase.Elsewhere), nil, func() {
-			hide()
-			p.dialogs.settings.AskRemoteNode()
-		})
-	}
-	change := kit.NewButton(kit.Tr(phrase.Switch), nil, func() {
-		hide()
-		p.dialogs.settings.AskRemoteNode()
-	})
-	back := kit.NewButton(kit.Tr(phrase.OwnNode), nil, func() {
-		hide()
-		p.OnOwnNode()
-	})
-	return container.NewBorder(nil, nil, nil, container.NewHBox(change, back), kit.Paragraph(markup.VisibleLine(p.shown.View.NodeID), theme.SizeNameText, theme.ColorNameForeground, true))
-}
 
 // useLocalNode switches back to the local node.
 func (w *Window) useLocalNode() {

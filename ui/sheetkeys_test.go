@@ -46,20 +46,18 @@ func TestKeysScrollASheet(t *testing.T) {
 	}
 }
 
-func TestADropdownOfTheSettingsObeysTheKeys(t *testing.T) {
+func TestAChoiceOfTheSettingsObeysTheKeys(t *testing.T) {
 	_, s := inRooms(t)
 	s.win.showSettings()
 	c, sheet := s.win.win.Canvas(), s.Top()
-	lists := s.Selects()
-	look := lists[slices.IndexFunc(lists, func(d *kit.Dropdown) bool { return slices.Contains(d.Options, phrase.Dark) })]
-	c.Focus(look)
+	c.Focus(s.Button(phrase.Theme))
 	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyEscape, fyne.KeyReturn, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn} {
 		if press(c.Focused(), key); key == fyne.KeyEscape && s.Top() != sheet {
 			t.Fatal("Escape does not lead back to the settings")
 		}
 	}
-	if look.SelectedIndex() != 1 {
-		t.Errorf("%q is chosen", look.Selected)
+	if s.win.settings.Look != LookLight || !s.Reads(phrase.Light) || c.Focused() != s.Button(phrase.Theme) {
+		t.Errorf("%q is chosen, and the focus is in %T", s.win.settings.Look, c.Focused())
 	}
 }
 

@@ -183,6 +183,7 @@ func (s *stage) closeSheets() {
 			s.t.Fatal("Escape closes nothing")
 		}
 		s.escape()
+		s.Discard()
 	}
 }
 

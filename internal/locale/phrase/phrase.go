@@ -554,7 +554,6 @@ const (
 	PassphraseAgain      = "Repeat it"
 	PassphraseAbout      = "Tertulia asks for it when it starts. Without it nobody can read your messages, not even you."
 	PassphraseNeeded     = "Enter a passphrase."
-	PassphraseSet        = "Set"
 	PassphraseSaved      = "Saved"
 	PassphraseRemoved    = "Removed"
 	PassphraseRemove     = "Remove passphrase"
@@ -632,7 +631,6 @@ const (
 	KeepAbout   = "The texts of older messages are erased from your copy of the conversation. This cannot be undone. Other members may keep theirs."
 
 	Space          = "Storage"
-	SpaceManage    = "Manage storage"
 	SpaceUsed      = "{{.Used}} used · {{.Free}} free"
 	SpaceConverts  = "Converting older messages to take less space: {{.Percent}}% done."
 	SpaceRoom      = "Files {{.Files}} · messages {{.Messages}}"
@@ -780,7 +778,6 @@ const (
 	InstallersAt      = "Laptops get the installers in {{.Folder}} at this address, which needs no code: {{.Address}}"
 	InstallersNone    = "This folder has no installers yet. Put the downloaded files there, with their names unchanged."
 
-	MyPhone         = "Phone"
 	MyPhoneUse      = "Use on my phone"
 	MyPhoneSecret   = "Whoever scans this code reads all your conversations and writes as you. Show it to nobody else."
 	MyPhoneStopSure = "It stops working, and all browsers that came by it are disconnected."

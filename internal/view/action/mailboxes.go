@@ -112,7 +112,7 @@ func (s Set) OfMailbox(v *chat.View, room string, b chat.Mailbox) []Action {
 }
 
 func (s Set) addMailbox(node chat.Mailboxes, room string) *Dialog {
-	d := &Dialog{Title: s.Lang.Tr(phrase.MailboxAdd), Fields: []Field{
+	d := &Dialog{Title: s.Lang.Tr(phrase.MailboxAdd), Notes: []string{s.Lang.Tr(phrase.MailboxHow)}, Fields: []Field{
 		{ID: "link", Kind: Text, Label: s.Lang.Tr(phrase.MailboxLink), About: s.Lang.Tr(phrase.MailboxHint)},
 		{ID: "settle", Kind: Check, Label: s.Lang.Tr(phrase.Settle), About: s.Lang.Tr(phrase.SettleCost), Value: Checked},
 	}}

@@ -82,7 +82,7 @@ func (s Set) Block(p *chat.Person) Action {
 		return Action{ID: "unblock", Label: s.Lang.Tr(phrase.Unblock), Icon: IconBlock, Run: effect(set)}
 	}
 	return Action{
-		ID: "block", Label: s.Lang.Tr(phrase.Block), Icon: IconBlock,
+		ID: "block", Label: s.Lang.Tr(phrase.Block), Icon: IconBlock, Danger: true,
 		Dialog: s.confirm(s.Lang.Tr(phrase.BlockTitle, named(p.Called())), s.Lang.Tr(phrase.BlockAbout), phrase.Block, set),
 	}
 }

@@ -19,7 +19,7 @@ func TestTheLineOfAMovedMailboxSaysThatItsAddressChanged(t *testing.T) {
 func TestDecisionsAboutMailboxesAreSystemLines(t *testing.T) {
 	for kind, want := range map[chat.Kind]string{
 		chat.KindMailboxAdded: "Ana added the mailbox attic", chat.KindMailboxRemoved: "Ana removed the mailbox attic",
-		chat.KindSettles: "Ana let attic settle the order", chat.KindUnsettled: "Ana stopped attic from settling the order",
+		chat.KindSettles: "Ana marked attic as always on", chat.KindUnsettled: "Ana removed the always-on mark from attic",
 	} {
 		if r := (MessageRange{lang: locale.English}).row(&chat.Message{Kind: kind, Change: chat.Change{By: "Ana", Who: "attic"}}); r.Kind != RowSystem || r.Text != want {
 			t.Errorf("%s reads %q", kind, r.Text)

@@ -28,7 +28,7 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 		if next == nil {
 			return
 		}
-		ways.Add(kit.NewNavButton(icon, kit.Tr(title), kit.Tr(about), func() {
+		ways.Add(kit.NewStepRow(icon, kit.Tr(title), kit.Tr(about), func() {
 			s.Hide()
 			next(room)
 		}))

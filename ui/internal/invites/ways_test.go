@@ -19,8 +19,8 @@ func TestInvitingBeginsWithTheWaysAndOpensNoneUnasked(t *testing.T) {
 	s.dialogs.OnPeople, s.dialogs.OnPhones = func(chat.Room) { chosen = "people" }, func(chat.Room) { chosen = "phones" }
 	s.dialogs.ShowInvite(*s.Room("a"))
 	var titles []string
-	for _, w := range sheetstest.OnTop[*kit.NavButton](s) {
-		titles = append(titles, w.Title.String())
+	for _, w := range sheetstest.OnTop[*kit.Row](s) {
+		titles = append(titles, w.Words.Title)
 	}
 	if want := []string{phrase.ByPeople, phrase.ByNetwork, phrase.ByPhone, phrase.ByLink}; !slices.Equal(titles, want) {
 		t.Errorf("the ways are %q, want %q", titles, want)

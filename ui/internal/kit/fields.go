@@ -136,6 +136,8 @@ type Button struct {
 	ring  *canvas.Rectangle
 	Label string // tooltip text
 	Tip   *Tip   // the tooltip that displays Label
+
+	modest bool // shows its focus only by a thin grey ring, so that it does not outshine the main action
 }
 
 // NewButton returns a button. icon may be nil.
@@ -165,7 +167,11 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 // FocusGained implements fyne.Focusable.
 func (b *Button) FocusGained() {
 	b.mark(true)
-	b.Button.FocusGained()
+	if b.modest {
+		b.Refresh()
+	} else {
+		b.Button.FocusGained()
+	}
 	followFocus(b, 0)
 }
 
@@ -182,6 +188,9 @@ func (b *Button) mark(focused bool) {
 	b.ring.StrokeColor = theme.Color(theme.ColorNamePrimary)
 	if b.Importance == widget.HighImportance || b.Importance == widget.DangerImportance {
 		b.ring.StrokeColor = theme.Color(theme.ColorNameForegroundOnPrimary)
+	}
+	if b.modest {
+		b.ring.StrokeColor, b.ring.StrokeWidth = theme.Color(theme.ColorNameInputBorder), 1
 	}
 	b.ring.CornerRadius = theme.Size(theme.SizeNameButtonRadius) - ringInset
 	b.ring.Hidden = !focused
@@ -364,6 +373,7 @@ type CardWords struct {
 type Card struct {
 	Paint
 	CardWords
+	OnDark bool // drawn on ColorViewer
 }
 
 // NewCard returns a card with the given content.
@@ -390,6 +400,9 @@ func cardHeight() float32 {
 func (c *Card) draw(size fyne.Size) []fyne.CanvasObject {
 	const left = SizeAvatar + 12
 	title, muted := Ink{TextSizeBody, ColorText, true}, Ink{Size: TextSizeSmall, Color: ColorMuted}
+	if c.OnDark {
+		title.Color, muted.Color = ColorToastText, ColorViewerMuted
+	}
 	high := title.Height()
 	top := (size.Height - high - muted.Height()) / 2
 	s := &Sketch{}

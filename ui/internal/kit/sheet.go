@@ -12,10 +12,12 @@ import (
 )
 
 // Sheet is a modal dialog inside the window, with a title, a body, buttons and its own error notice. Enter
-// presses Action, and Escape closes the topmost dialog. A dialog is not drawn while another one covers it.
+// presses Action, and Escape closes the topmost dialog, after a question if text would be lost. A dialog is not drawn while another one covers it.
 type Sheet struct {
-	width  float32
-	OnHide func() // called after the dialog closes; may be nil
+	win     fyne.Window
+	initial map[fyne.CanvasObject]string // the texts of the fields when the dialog opened
+	width   float32
+	OnHide  func() // called after the dialog closes; may be nil
 
 	Title          *widget.RichText
 	Notice         *Notice
@@ -71,8 +73,9 @@ func NewSheet(win fyne.Window, title, dismiss, act string, body fyne.CanvasObjec
 	body = Padded(0, 0, 2, 2+barWidth, body) // leave room for focus outlines
 	const around = 44                        // the dialog's padding plus a margin
 	width := max(SizeForm, min(forText(SizeForm), win.Canvas().Size().Width-around))
-	s := &Sheet{width: width, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
+	s := &Sheet{win: win, width: width, Notice: NewNotice(), Canvas: win.Canvas(), body: body, scroll: NewScroll(body)}
 	s.Dismiss = NewButton(dismiss, nil, s.Hide)
+	s.Dismiss.Importance, s.Dismiss.modest = widget.LowImportance, true
 	s.First = s.Dismiss
 	s.Buttons = container.NewHBox(layout.NewSpacer(), s.Dismiss)
 	if act != "" {
@@ -110,6 +113,7 @@ func (s *Sheet) PinBeside(e *CaptionEntry) {
 // Show opens the dialog, which receives the window's key events until it is closed.
 func (s *Sheet) Show() {
 	s.Fit()
+	s.initial = s.texts()
 	coverTop(s.Canvas, true)
 	s.Popup.Show()
 	s.Popup.layer = s.Canvas.Overlays().Top()
@@ -211,7 +215,7 @@ func (s *Sheet) typed(e *fyne.KeyEvent) {
 	}
 	switch e.Name {
 	case fyne.KeyEscape:
-		s.Hide()
+		s.escape()
 	case fyne.KeyReturn, fyne.KeyEnter:
 		if s.Action != nil && !s.Action.Disabled() {
 			s.Action.OnTapped()

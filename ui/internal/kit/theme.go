@@ -36,6 +36,8 @@ const (
 	ColorCrown          fyne.ThemeColorName = "tertuliaCrown" // marks the leader
 	ColorAlarm          fyne.ThemeColorName = "tertuliaAlarm" // for faults that should never happen
 	ColorAlarmText      fyne.ThemeColorName = "tertuliaAlarmText"
+	ColorViewer         fyne.ThemeColorName = "tertuliaViewer" // behind a viewed picture; dark in both themes
+	ColorViewerMuted    fyne.ThemeColorName = "tertuliaViewerMuted"
 	ColorCodeKeyword    fyne.ThemeColorName = "tertuliaCodeKeyword"
 	ColorCodeString     fyne.ThemeColorName = "tertuliaCodeString"
 	ColorCodeNumber     fyne.ThemeColorName = "tertuliaCodeNumber"
@@ -144,6 +146,8 @@ var lightPalette, darkPalette = palettes(map[fyne.ThemeColorName]shade{
 	ColorCrown:          {rgb(0xb07d05), rgb(0xf0c04a)},
 	ColorAlarm:          {rgb(0xfbdfdb), rgb(0x4f211d)},
 	ColorAlarmText:      {rgb(0x7d150b), rgb(0xffd0c8)},
+	ColorViewer:         {rgb(0x0b0e0f), rgb(0x0b0e0f)},
+	ColorViewerMuted:    {rgb(0xa7b2af), rgb(0xa7b2af)},
 	ColorCodeKeyword:    {rgb(0x7a2fb0), rgb(0xdcb8ff)},
 	ColorCodeString:     {rgb(0x17622a), rgb(0xa5e0a0)},
 	ColorCodeNumber:     {rgb(0x9a3f00), rgb(0xffc48a)},

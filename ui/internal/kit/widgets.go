@@ -1,7 +1,7 @@
 // Package kit provides the theme and the general-purpose widgets of the window. It does not depend on rooms,
 // messages or nodes.
 //
-// [Sheet] is a modal dialog, [Notice] a banner for results and errors, [Picker] a search field with a list of
+// [Sheet] is a modal dialog, [Row] and [Section] are its parts, [Notice] is a banner for results and errors, [Picker] a search field with a list of
 // matches, and [Area] a multi-line text input. Custom widgets embed [Paint] and build their canvas objects
 // with a [Sketch]. [Tr] translates text into the current language.
 //

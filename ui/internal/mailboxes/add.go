@@ -83,6 +83,9 @@ func (d *Dialogs) askLink(link string, room *string, more ...fyne.CanvasObject) 
 	}
 	field.OnChanged, field.OnSubmitted = func(string) { check() }, func(string) { submit() }
 	body := kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)), kit.FormField(kit.Tr(phrase.MailboxLink), field, nil, remark))
+	if link == "" {
+		body.Add(kit.Small(kit.Tr(phrase.MailboxHow)))
+	}
 	body.Objects = append(append(body.Objects, more...), settle, kit.Padded(-10, 0, 28, 0, kit.Small(kit.Tr(phrase.SettleCost))))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MailboxAdd), kit.Tr(phrase.Cancel), kit.Tr(phrase.MailboxAddNow), body, submit)
 	if s.First = field; link != "" {

@@ -80,6 +80,9 @@ func (d *Dialogs) ShowMine() {
 			kit.Column(4, kit.Small(kit.Tr(phrase.MailboxAbout)+" "+kit.Tr(phrase.MailboxMine)), list), func() { d.AskAdd("").OnHide = look })
 		draw := func() {
 			list.Objects = d.rows("", shown, true, look)
+			if len(shown) == 0 {
+				list.Add(kit.Small(kit.Tr(phrase.MailboxHow)))
+			}
 			list.Refresh()
 			s.ShowAction(len(shown) < chat.MaxMailboxes)
 			s.Fit()

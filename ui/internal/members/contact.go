@@ -4,16 +4,15 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
-	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
+	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
 )
-
-// Direct conversations and notes.
 
 // OpenDirect opens the direct chat with the person who has the given ID, or the user's notes if the ID is
 // empty.
@@ -21,17 +20,34 @@ func (d *Dialogs) OpenDirect(person string, done func(error)) {
 	d.Run(d.Actions().Write(person), nil, done)
 }
 
-// offerContact adds buttons to message and to block m's owner, below the member's card in the dialog s.
-func (d *Dialogs) offerContact(s *kit.Sheet, body *fyne.Container, room *chat.Room, m *chat.Member) {
-	buttons := container.NewHBox()
-	for _, a := range d.Actions().Contact(room, m) {
-		b := d.Button(s, a)
-		if a.Icon == action.IconWrite {
-			b.Icon, b.Importance, b.OnTapped = theme.MailComposeIcon(), widget.HighImportance, func() { d.Run(a, nil, s.Fail) }
+// addActions adds a member's rows to the body of the dialog s. The action that writes to the member comes first, as the primary
+// action, then identify, and the destructive actions come last.
+func (d *Dialogs) addActions(s *kit.Sheet, body *fyne.Container, identify *kit.Row, all []action.Action) {
+	usual, destructive := []fyne.CanvasObject{identify}, []fyne.CanvasObject{}
+	for _, a := range all {
+		switch {
+		case a.Icon == action.IconWrite:
+			a.Primary = true
+			body.Add(kit.Padded(2, 6, 0, 0, kit.NewRow(sheets.RowWords(a), func() { d.Run(a, nil, s.Fail) })))
+		case a.Danger:
+			destructive = append(destructive, d.Row(s, a))
+		default:
+			usual = append(usual, d.Row(s, a))
 		}
-		buttons.Add(b)
 	}
-	if len(buttons.Objects) > 0 {
-		body.Objects = slices.Insert(body.Objects, 1, kit.Padded(0, 4, 8, 0, buttons))
+	body.Objects = slices.Concat(body.Objects, usual, destructive)
+}
+
+// advanced returns the closed section of the dialog s in which an admin decides whether m settles the order of room.
+func (d *Dialogs) advanced(s *kit.Sheet, room chat.Room, m *chat.Member) fyne.CanvasObject {
+	label := phrase.Settle
+	if present.Settles(&room, m) {
+		label = phrase.SettleStop
 	}
+	fold := kit.NewFold(kit.Tr(phrase.Advanced), kit.NewStepRow(theme.ComputerIcon(), kit.Tr(label), kit.Tr(phrase.SettleAbout), func() {
+		s.Hide()
+		d.OnSettle(room, m)
+	}))
+	fold.OnSize = s.Fit
+	return fold.Root
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"slices"
 
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -18,7 +17,6 @@ import (
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
-	"tertulia/ui/internal/typeset"
 )
 
 // WithMembers fetches a room's members in the background and passes them to use.
@@ -127,7 +125,7 @@ func (d *Dialogs) ShowAuthor(room chat.Room, id, name string) {
 func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Member, remark string) {
 	m = present.WithoutPhones(m)
 	card := kit.NewCard(memberWords(m))
-	body := kit.Column(6, kit.Padded(0, 0, 8, 0, card))
+	body := kit.Column(0, kit.Padded(0, 6, 8, 0, card))
 	if m.LetInBy != "" {
 		body.Add(kit.Small(kit.Tr(phrase.LetInBy, locale.Args{"Name": markup.VisibleLine(m.LetInBy)})))
 	}
@@ -135,39 +133,22 @@ func (d *Dialogs) ShowPerson(room chat.Room, members []chat.Member, m *chat.Memb
 	if remark != "" {
 		body.Add(kit.Paragraph(remark, theme.SizeNameText, theme.ColorNameForeground, false))
 	}
-	identify, icon := func() action.Action { return d.Actions().Identify(room.ID, m) }, theme.AccountIcon()
-	if identify().Icon == action.IconComputer {
-		icon = theme.ComputerIcon()
-	}
-	sure := kit.NewNavButton(icon, identify().Label, identify().Below, func() { d.Do(identify()) })
-	body.Add(sure)
-	d.offerContact(s, body, &room, m)
+	identify := func() action.Action { return d.Actions().Identify(room.ID, m) }
+	sure := kit.NewRow(sheets.RowWords(identify()), func() { d.Do(identify()) })
 	whole := *m // m may describe only a guest on that device
 	if i := slices.IndexFunc(members, func(o chat.Member) bool { return o.PeerID == m.PeerID }); i >= 0 {
 		whole = members[i]
 	}
-	offer := func(b *kit.Button) { body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(b))) }
+	d.addActions(s, body, sure, append(d.Actions().Contact(&room, m), d.Actions().Manage(&room, members, &whole)...))
 	if d.OnSettle != nil && present.IsAdmin(members) && present.MayWrite(&room) && !room.Private() {
-		label := phrase.SettleMember
-		if present.Settles(&room, m) {
-			label = phrase.SettleStop
-		} else if m.Self {
-			label = phrase.SettleSelf
-		}
-		name := typeset.CutLine(markup.VisibleLine(m.Title), 5*kit.TextSizeBody, kit.TextSizeBody, true) // a button does not wrap
-		offer(kit.NewButton(kit.Tr(label, locale.Args{"Name": name}), nil, func() {
-			s.Hide()
-			d.OnSettle(room, &whole)
-		}))
-	}
-	for _, a := range d.Actions().Manage(&room, members, &whole) {
-		offer(d.Button(s, a))
+		body.Add(d.advanced(s, room, &whole))
 	}
 	d.Follow(s, room.ID, func(members []chat.Member) {
 		if i := slices.IndexFunc(members, func(now chat.Member) bool { return now.PeerID == m.PeerID }); i >= 0 {
 			*m = asNow(*m, &members[i])
 			card.Set(memberWords(m))
-			if kit.SetParagraph(sure.About, identify().Below) {
+			if words := sheets.RowWords(identify()); words != sure.Words {
+				sure.Set(words)
 				s.Fit()
 			}
 		}

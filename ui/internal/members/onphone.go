@@ -3,7 +3,6 @@ package members
 import (
 	"slices"
 
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
@@ -21,11 +20,11 @@ func (d *Dialogs) showOnPhone(room chat.Room, members []chat.Member, id string) 
 		return false
 	}
 	p := &all[i]
-	buttons := kit.Column(4)
+	rows := kit.Column(0)
 	s := kit.NewSheet(d.Win, kit.Tr(phrase.Member), kit.Tr(phrase.Close), "", kit.Column(6, kit.Padded(0, 0, 8, 0, kit.NewCard(cardWords(p.Card(kit.Lang())))),
-		kit.Paragraph(d.Actions().PhoneText(p), theme.SizeNameText, theme.ColorNameForeground, false), kit.Padded(0, 0, 8, 0, buttons)), nil)
+		kit.Paragraph(d.Actions().PhoneText(p), theme.SizeNameText, theme.ColorNameForeground, false), rows), nil)
 	for _, a := range d.Actions().OfPhone(&room, members, p) {
-		buttons.Add(container.NewHBox(d.Button(s, a)))
+		rows.Add(d.Row(s, a))
 	}
 	s.Show()
 	return true

@@ -13,24 +13,21 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// PassphraseSetting returns a control that shows whether a passphrase is set, with a button to change it.
+var lockIcon = kit.PathIcon("lock", `M7 10v-3a5 5 0 0 1 10 0v3h2v11h-14v-11z M9 10h6v-3a3 3 0 0 0-6 0z`)
+
+// PassphraseSetting returns a row that shows whether a passphrase is set, and changes it.
 func (d *Dialogs) PassphraseSetting() fyne.CanvasObject {
-	now := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
-	change := kit.NewButton("", nil, nil)
-	tell := func(set, none string) {
-		if d.HasPassphrase() {
-			kit.SetParagraph(now, set)
-			change.SetText(kit.Tr(phrase.Switch))
-		} else {
-			kit.SetParagraph(now, none)
-			change.SetText(kit.Tr(phrase.PassphraseSet))
+	words := func(set, none string) kit.RowWords {
+		if !d.HasPassphrase() {
+			set = none
 		}
+		return kit.RowWords{Icon: lockIcon, Title: kit.Tr(phrase.Passphrase), Value: set}
 	}
-	tell("••••••", kit.Tr(phrase.None))
-	change.OnTapped = func() {
-		d.askPassphrase(func() { tell(kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.PassphraseRemoved)) })
-	}
-	return container.NewBorder(nil, nil, nil, change, now)
+	var row *kit.Row
+	row = kit.NewRow(words("••••••", kit.Tr(phrase.None)), func() {
+		d.askPassphrase(func() { row.Set(words(kit.Tr(phrase.PassphraseSaved), kit.Tr(phrase.PassphraseRemoved))) })
+	})
+	return row
 }
 
 // askPassphrase asks for a new passphrase, and for the current one if set. It calls changed after the

@@ -18,9 +18,9 @@ import (
 	"tertulia/ui/internal/sheets"
 )
 
-// PortraitSetting returns a control with the user's profile picture and buttons to choose or remove it.
+// PortraitSetting returns a row that chooses the user's profile picture, with the picture and a button that removes it.
 // Errors are shown in notice.
-func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
+func (d *Dialogs) PortraitSetting(notice *kit.Notice) fyne.CanvasObject {
 	node, name := d.Node, d.Shown.View.Username
 	var remove *kit.Button
 	set := func(path string) {
@@ -33,23 +33,24 @@ func (d *Dialogs) PortraitSetting(notice func() *kit.Notice) fyne.CanvasObject {
 		}, func(err error) {
 			switch {
 			case pictures.IsNoPicture(err):
-				notice().Info(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
+				notice.Info(kit.Tr(phrase.BadPicture), kit.Tr(phrase.PortraitHint))
 			case err != nil:
-				notice().Fail(sheets.ReadError(err))
+				notice.Fail(sheets.ReadError(err))
 			default:
-				notice().Hide()
+				notice.Hide()
 				kit.SetEnabled(remove, path != "")
 			}
 		})
 	}
-	remove = kit.NewIconButton("", theme.DeleteIcon(), func() { set("") })
+	remove = kit.NewIconButton(kit.Tr(phrase.Remove), theme.DeleteIcon(), func() { set("") })
 	kit.SetEnabled(remove, pictures.Portraits.Own() != "")
 	shown := &kit.Paint{Min: fyne.NewSquareSize(kit.SizeAvatar), Place: func(size fyne.Size) []fyne.CanvasObject {
 		p := cmp.Or(pictures.Portraits.Of(pictures.Portraits.Own(), kit.SizeAvatar), canvas.NewImageFromResource(theme.NewDisabledResource(theme.AccountIcon())))
 		return []fyne.CanvasObject{kit.Put(p, 0, (size.Height-kit.SizeAvatar)/2, kit.SizeAvatar, kit.SizeAvatar)}
 	}}
 	shown.ExtendBaseWidget(shown)
-	return container.NewHBox(shown, kit.NewButton(kit.Tr(phrase.FileChoose), nil, func() { kit.AskFile(d.Win, set) }), remove)
+	row := kit.NewRow(kit.RowWords{Icon: theme.MediaPhotoIcon(), Title: kit.Tr(phrase.Portrait)}, func() { kit.AskFile(d.Win, set) })
+	return container.NewBorder(nil, nil, nil, container.NewHBox(shown, remove), row)
 }
 
 // portraitFrom converts an image file into a profile picture. It returns nil for an empty path.

@@ -72,13 +72,9 @@ func Fail(n *kit.Notice, err error) {
 	n.Fail(err)
 }
 
-// Button returns a button that closes the dialog s and takes the action a.
-func (d *Host) Button(s *kit.Sheet, a action.Action) *kit.Button {
-	var icon fyne.Resource
-	if a.Icon == action.IconTrash {
-		icon = theme.DeleteIcon()
-	}
-	return kit.NewButton(a.Label, icon, func() {
+// Row returns a row that closes the dialog s and takes the action a.
+func (d *Host) Row(s *kit.Sheet, a action.Action) *kit.Row {
+	return kit.NewRow(RowWords(a), func() {
 		s.Hide()
 		d.Do(a)
 	})

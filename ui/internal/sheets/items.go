@@ -17,6 +17,7 @@ var icons = map[action.Icon]fyne.ThemeIconName{
 	action.IconClock: theme.IconNameHistory, action.IconDown: theme.IconNameMoveDown, action.IconEdit: theme.IconNameDocumentCreate, action.IconForward: theme.IconNameNavigateNext,
 	action.IconPeople: theme.IconNameAccount, action.IconPrint: theme.IconNameDocument,
 	action.IconTick: theme.IconNameConfirm, action.IconTrash: theme.IconNameDelete, action.IconUp: theme.IconNameMoveUp, action.IconVote: theme.IconNameList,
+	action.IconShield: theme.IconNameConfirm, action.IconWrite: theme.IconNameMailCompose, action.IconLink: theme.IconNameLogin,
 }
 
 // Items draws the text and the items of a dialog as a column. It reuses its widgets, so an update keeps the focus. A long list is
@@ -90,64 +91,55 @@ func (l *Items) fill() {
 	l.OnSize()
 }
 
-// line is an action in a list: its texts over a button, below an optional heading.
+// line is an action in a list: a row below an optional heading.
 type line struct {
-	action                action.Action
-	face                  face
-	root                  *fyne.Container
-	button, more          *kit.Button
-	icon                  *widget.Icon
-	heading, label, below *widget.RichText
+	action  action.Action
+	face    face
+	root    *fyne.Container
+	row     *kit.Row
+	more    *kit.Button
+	heading *widget.RichText
 }
 
 // face is what a line shows.
 type face struct {
-	heading, label, below         string
-	icon                          fyne.ThemeIconName
-	primary, danger, enabled, has bool // has: the action has More
+	kit.RowWords
+	heading      string
+	enabled, has bool // has: the action has More
 }
 
 func newLine(l *Items) *line {
-	x := &line{
-		icon: widget.NewIcon(nil), heading: kit.Paragraph("", theme.SizeNameCaptionText, kit.ColorMuted, true),
-		label: kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), below: kit.Small(""),
-	}
-	x.button = kit.NewButton("", nil, func() { l.OnChoose(x.action) })
+	x := &line{heading: kit.Heading("")}
+	x.row = kit.NewRow(kit.RowWords{}, func() { l.OnChoose(x.action) })
 	x.more = kit.NewIconButton(kit.Tr(phrase.More), theme.MoreVerticalIcon(), func() { l.OnChoose(*x.action.More) })
-	words := container.NewBorder(nil, nil, kit.Padded(0, 0, 8, 0, x.icon), nil, kit.Column(-2*theme.InnerPadding(), x.label, x.below))
-	x.root = kit.Column(-4, x.heading, container.NewBorder(nil, nil, nil, x.more, container.NewStack(x.button, words)))
+	x.root = kit.Column(-4, x.heading, container.NewBorder(nil, nil, nil, x.more, x.row))
 	return x
 }
 
+// RowWords returns the content of the row for a.
+func RowWords(a action.Action) kit.RowWords {
+	words := kit.RowWords{Title: a.Label, Below: a.Below, Primary: a.Primary, Danger: a.Danger}
+	if name, ok := icons[a.Icon]; ok {
+		words.Icon = theme.Icon(name)
+	}
+	return words
+}
+
 func (x *line) set(a action.Action, oneOf bool) {
-	f := face{a.Heading, a.Label, a.Below, icons[a.Icon], a.Primary, a.Danger, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
+	f := face{RowWords(a), a.Heading, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
 	if a.On != nil && oneOf {
-		f.icon = map[bool]fyne.ThemeIconName{false: theme.IconNameRadioButton, true: theme.IconNameRadioButtonChecked}[*a.On]
+		f.Icon = map[bool]fyne.Resource{false: theme.RadioButtonIcon(), true: theme.RadioButtonCheckedIcon()}[*a.On]
 	} else if a.On != nil {
-		f.icon = map[bool]fyne.ThemeIconName{false: theme.IconNameCheckButton, true: theme.IconNameCheckButtonChecked}[*a.On]
+		f.Icon = map[bool]fyne.Resource{false: theme.CheckButtonIcon(), true: theme.CheckButtonCheckedIcon()}[*a.On]
 	}
 	if x.action = a; f == x.face {
 		return
 	}
-	x.face, x.button.Importance = f, widget.LowImportance
-	strong, weak := kit.ColorText, kit.ColorMuted
-	if f.primary {
-		x.button.Importance, strong, weak = widget.HighImportance, theme.ColorNameForegroundOnPrimary, theme.ColorNameForegroundOnPrimary
-	} else if f.danger {
-		strong = theme.ColorNameError
-	}
-	write := func(t *widget.RichText, text string, color fyne.ThemeColorName) {
-		t.Segments[0].(*widget.TextSegment).Style.ColorName = color
-		kit.SetParagraph(t, text)
-		kit.SetVisible(t, text != "")
-	}
-	write(x.heading, f.heading, kit.ColorMuted)
-	write(x.label, f.label, strong)
-	write(x.below, f.below, weak)
-	if x.icon.Resource = nil; f.icon != "" {
-		x.icon.Resource = theme.NewColoredResource(theme.Icon(f.icon), weak)
-	}
-	kit.SetVisible(x.button, f.enabled)
+	x.face = f
+	x.row.Set(f.RowWords)
+	kit.SetParagraph(x.heading, f.heading)
+	kit.SetVisible(x.heading, f.heading != "")
+	kit.SetVisible(x.row.Button, f.enabled)
 	kit.SetVisible(x.more, f.has)
 	x.root.Refresh()
 }

@@ -15,6 +15,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/drawtest"
@@ -85,12 +86,19 @@ func (s *Screen) Button(text string) *kit.Button {
 			return b
 		}
 	}
-	for _, w := range OnTop[*kit.NavButton](s) {
-		if w.Title.String() == text {
+	for _, w := range OnTop[*kit.Row](s) {
+		if w.Words.Title == text && w.Button.Visible() {
 			return w.Button
 		}
 	}
 	return nil
+}
+
+// Discard agrees to discard a form, if the topmost dialog asks that.
+func (s *Screen) Discard() {
+	if b := s.Button(kit.Tr(phrase.Discard)); b != nil {
+		test.Tap(b)
+	}
 }
 
 // SheetOpen reports whether a dialog or menu is open.
@@ -173,9 +181,10 @@ func (s *Stage) Room(id string) *chat.Room {
 	return &r
 }
 
-// CloseSheets presses Escape until no dialog is open.
+// CloseSheets presses Escape until no dialog is open. It discards what was written.
 func (s *Stage) CloseSheets() {
 	for s.SheetOpen() {
 		s.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
+		s.Discard()
 	}
 }

@@ -20,7 +20,7 @@ func (w ReturnOptions) Show(win fyne.Window) {
 	s := kit.NewSheet(win, kit.Tr(phrase.DeviceHave), kit.Tr(phrase.Close), "", list, nil)
 	offer := func(icon fyne.Resource, title, about string, next func()) {
 		if next != nil {
-			list.Add(kit.NewNavButton(icon, kit.Tr(title), kit.Tr(about), func() {
+			list.Add(kit.NewStepRow(icon, kit.Tr(title), kit.Tr(about), func() {
 				s.Hide()
 				next()
 			}))
