@@ -53,9 +53,10 @@ func (d *Downloads) showPicture(m *chat.Message) {
 	c := d.Win.Canvas()
 	v := &viewer{
 		from: d, room: d.Shown.Room, stop: func() {}, below: c.OnTypedKey(),
-		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorMuted, false), notice: kit.NewNotice(),
+		Zoom: kit.NewZoom(), title: kit.NewCard(kit.CardWords{}), status: kit.ParagraphNoWrap("", theme.SizeNameText, kit.ColorViewerMuted, false), notice: kit.NewNotice(),
 	}
-	v.caption = kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
+	v.title.OnDark = true
+	v.caption = kit.Paragraph("", theme.SizeNameText, kit.ColorToastText, false)
 	v.caption.Segments[0].(*widget.TextSegment).Style.Alignment = fyne.TextAlignCenter
 	v.Zoom.OnBeside, v.Zoom.OnKey, v.Zoom.OnShortcut = v.close, v.typed, v.shortcut
 	v.Player = pictures.Players{Calls: d.Calls, Node: d.Node, Watched: func() bool { return !d.away }, OnFrame: v.showFrame}
@@ -73,7 +74,9 @@ func (v *viewer) build() {
 			v.from.Win.Canvas().Focus(v.Zoom)
 			do()
 		})
-		b.Importance = widget.LowImportance
+		if text == "" { // a label has the theme's text colour, so it needs the button's background
+			b.Importance, b.Icon = widget.LowImportance, theme.NewColoredResource(icon, kit.ColorToastText)
+		}
 		return b
 	}
 	v.previous, v.next = tool("", theme.NavigateBackIcon(), func() { v.step(v.previous) }), tool("", theme.NavigateNextIcon(), func() { v.step(v.next) })
@@ -84,14 +87,14 @@ func (v *viewer) build() {
 		tools.Add(tool(kit.Tr(phrase.PictureCopy), theme.ContentCopyIcon(), v.copy))
 	}
 	bar := func(content fyne.CanvasObject) fyne.CanvasObject {
-		return container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
+		return container.NewStack(kit.NewBackground(kit.ColorViewer, 0), kit.Padded(6, 6, kit.PadEdge, kit.PadEdge, content))
 	}
 	clip := container.NewClip(v.Zoom)
 	clip.ExtendBaseWidget(clip)
 	v.root = container.New(kit.Frame{},
 		bar(container.NewBorder(nil, nil, nil, container.NewCenter(tool("", theme.CancelIcon(), v.close)), v.title)),
-		container.NewStack(kit.NewBackground(theme.ColorNameBackground, 0), clip, container.NewCenter(v.status)),
-		kit.Column(0, v.notice.Root, bar(kit.Column(0, v.caption, container.NewCenter(tools)))))
+		container.NewStack(kit.NewBackground(kit.ColorViewer, 0), clip, container.NewCenter(v.status)),
+		kit.Column(0, container.NewStack(kit.NewBackground(kit.ColorViewer, 0), v.notice.Root), bar(kit.Column(0, v.caption, container.NewCenter(tools)))))
 	v.notice.OnSize = func() { kit.Relayout(v.root) }
 }
 
