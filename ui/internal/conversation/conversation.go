@@ -94,8 +94,9 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	top := kit.Column(0, c.head, c.Cards.Bar.Root, c.Pins.Root, c.Waiting.Root, c.Door.Root, c.Claims.Root, c.Advice.Root, c.Search.InRoom.Root)
-	c.Root = container.New(kit.Frame{}, top, middle, bottom)
+	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root, c.Waiting.Root, c.Pins.Root, c.Advice.Root)
+	top := kit.Column(0, c.head, bars.root, c.Search.InRoom.Root)
+	c.Root = container.New(bars, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
 	c.List.Covered = func() bool { return c.Win.Canvas().Overlays().Top() != nil }
 	c.connect()
