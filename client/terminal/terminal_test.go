@@ -342,16 +342,19 @@ func TestTheQueueIsBoundedAndUnsentLinesAreNamed(t *testing.T) {
 	v := talk(t, apitest.Serve(t, n), terminal.Config{JSON: true})
 	v.until("attached")
 	// 1,000 in the queue and with the worker, one with the reader.
-	wrote := make(chan int)
+	wrote, full := make(chan int), make(chan struct{})
 	go func() {
 		for i := range 2000 {
 			if _, err := fmt.Fprintf(v.stdin, "line %d\n", i); err != nil {
 				wrote <- i
 				return
+			} else if i == 1000 {
+				close(full)
 			}
 		}
 		wrote <- 2000
 	}()
+	<-full
 	select {
 	case i := <-wrote:
 		t.Fatalf("%d lines were taken", i)
