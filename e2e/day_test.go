@@ -77,8 +77,9 @@ func (d *day) begins() {
 // The invite is copied from its sheet, and pasted.
 func (d *day) invitesTwo() {
 	t, w := d.t, d.w
+	w.read(label(t, "textAlone"))
 	w.opens("the invite", func() {
-		w.back(6)
+		w.back(1) // the button below the hint
 		w.keys("Return")
 	})
 	w.clickOn(label(t, "textByLink"))

@@ -20,3 +20,20 @@ func TestANewConversationOffersToInvite(t *testing.T) {
 	test.Tap(view.Invite)
 	s.Until("the sheet", s.SheetOpen)
 }
+
+func TestTheOfferToInviteStaysUntilSomethingIsSaid(t *testing.T) {
+	s := newAssembly(t, 600, 360)
+	room, err := s.node.CreateRoom(t.Context(), "Choir", chat.Lamport)
+	if err != nil {
+		t.Fatal(err)
+	}
+	offer := s.win.room.Invite
+	s.Until("the room in the list", func() bool { return len(s.win.shown.View.Rooms) == 2 })
+	s.win.openRoom(room.ID)
+	if s.Until("the line of the creator", func() bool { return s.win.shown.Room == room.ID && len(s.win.shown.Messages) == 1 }); !offer.Visible() {
+		t.Fatal("the line hides the offer")
+	}
+	s.pictureIfWanted("alone")
+	s.win.room.Editor.Send("hello")
+	s.Until("no offer", func() bool { return !offer.Visible() })
+}

@@ -282,7 +282,8 @@ func (w *Window) show(s *present.Snapshot) {
 	w.pages.shared.Reload()
 	w.room.UpdateUnreadCounts(&room)
 	w.room.SetAtEnd(w.room.List.Stuck)
-	w.room.ShowHint(&room, len(s.Rows) == 0)
+	onlyCreated := len(s.Rows) <= 2 && len(s.Messages) == 1 && s.Messages[0].Kind == chat.KindJoined && room.Members == 1 // a day, and "You created…"
+	w.room.ShowHint(&room, len(s.Rows) == 0 || onlyCreated)
 	if _, searches := w.win.Canvas().Focused().(*kit.PickerEntry); writesAgain && !searches {
 		w.win.Canvas().Focus(w.room.Editor.Field)
 	}
