@@ -115,6 +115,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		OpenFile:     desktop.OpenFile,
 		ShowInFolder: desktop.ShowInFolder,
 		OpenLab:      cli.LabOpener(),
+		Dictionaries: desktop.DictionaryFolders(),
 	}
 	if runtime.GOOS != "darwin" {
 		config.Paste = clipboard.Paste

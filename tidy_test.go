@@ -48,7 +48,7 @@ var reserved = []struct {
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},
 	{"the session bus", []string{"github.com/godbus/"}, []string{"desktop", "bench/jami"}},
-	{"Objective-C", []string{"github.com/ebitengine/purego"}, []string{"internal/shell"}},
+	{"calling system libraries without cgo", []string{"github.com/ebitengine/purego"}, []string{"internal/shell", "ui/internal/spelling"}},
 	{"X11", []string{"github.com/jezek/xgb"}, []string{"desktop", "desktop/desktoptest", "desktop/clipboard"}},
 }
 

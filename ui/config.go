@@ -66,6 +66,10 @@ type Config struct {
 	// Links returns the attach links that were used last, "" if there are none.
 	Links func() string
 
+	// Dictionaries lists the folders that are searched for Hunspell dictionaries. If it is nil, there is no
+	// spell check.
+	Dictionaries []string
+
 	Version string // the program's version
 	Commit  string
 	Dir     string // the data directory
@@ -152,6 +156,8 @@ type Settings struct {
 	// ToldOfTray records that the user was notified that closing the window leaves the program running in the
 	// tray.
 	ToldOfTray bool `toml:"told_of_tray,omitempty"`
+
+	NoSpellCheck bool `toml:"no_spell_check,omitempty"`
 }
 
 // DefaultSettings returns the settings of a new installation.
@@ -189,6 +195,8 @@ type State struct {
 	Emoji  []string             `toml:"emoji"` // recently used emoji, newest first
 
 	ListWidth float32 `toml:"list_width,omitempty"` // width of the room list; 0 = default
+
+	Words []string `toml:"words,omitempty"` // added to the spelling dictionary, oldest first
 }
 
 // RoomState is the saved state of one room's view.

@@ -96,6 +96,9 @@ func (p *preferences) general() fyne.CanvasObject {
 	if p.config.SetAutostart != nil {
 		rows.Add(p.autostartSetting())
 	}
+	if p.config.Dictionaries != nil {
+		rows.Add(p.spellingSetting())
+	}
 	return rows
 }
 
@@ -332,6 +335,8 @@ type preferences struct {
 	hasTray  func() bool
 	setName  func(ctx context.Context, name string) error
 
+	spellingSetting func() *kit.Row
+
 	OnChange  func(change func(*Settings))
 	OnRebuild func() // recreates all widgets, including this dialog
 	OnOwnNode func()
@@ -342,6 +347,7 @@ func (w *Window) showSettings() {
 	p := &preferences{
 		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
 		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.changeSettings, OnOwnNode: w.useLocalNode,
+		spellingSetting: w.spellingSetting,
 		OnRebuild: func() {
 			w.rebuild()
 			w.showSettings()

@@ -88,6 +88,7 @@ func (w *Window) buildChat() {
 	d, node := w.dialogs, w.session.source.Node
 	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.viewState.work)
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.saveState, w.listRooms, w.restoreFocus
+	w.setUpSpelling(e)
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
 	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)
@@ -128,6 +129,9 @@ func (w *Window) buildChat() {
 	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
 	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
 	e.Field.OnPage = func(k *fyne.KeyEvent) {
+		if e.Field.CorrectionKey(k) {
+			return
+		}
 		if k.Name == fyne.KeyF3 {
 			w.typedKey(k)
 			return

@@ -129,6 +129,8 @@ func (e *Editor) StartReply(m *chat.Message) {
 type UnsentWork struct {
 	Drafts    map[string]Draft // drafts of rooms that are not open, by room ID
 	LastEmoji []string         // recently used emoji, newest first
+
+	AddedWords []string // words that the user added to the dictionary, in lower case; replace it, do not modify it
 }
 
 // Editor is the view for writing, replying to and editing messages. It keeps a draft for each room.
@@ -140,7 +142,7 @@ type Editor struct {
 	enqueue func(chat.Draft) bool // queues a message; false if the queue is full
 
 	InSight      func() bool // reports whether nothing covers the editor
-	OnChange     func()      // the draft or the last used emoji have changed
+	OnChange     func()      // the draft, the last used emoji or the added words have changed
 	OnOtherDraft func()      // the draft of another room has changed
 	OnResize     func()      // the editor's height has changed
 	OnSent       func()      // a new message was queued
@@ -154,7 +156,8 @@ type Editor struct {
 	Reply  *ReplyBar
 	Left   *counter
 
-	before string // the draft to restore after an edit
+	before  string   // the draft to restore after an edit
+	speller *speller // nil if the spell check is off
 }
 
 // Node is the part of a node that the editor uses.
@@ -181,6 +184,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 		e.Notice.Warn(kit.Tr(phrase.TooLong), kit.Tr(phrase.TooLongHint, locale.Args{"Size": kit.Lang().Size(MaxComposerBytes)}))
 	}
 	e.Field.OnChanged = func() {
+		e.speller.textChanged()
 		left := MaxComposerBytes - len(e.Field.Text)
 		if left > nearComposerEnd {
 			left = -1

@@ -27,6 +27,10 @@ type Area struct {
 	MoreItems func() []*fyne.MenuItem // extra context menu items; they go first, so that a submenu fits
 	Modifiers func() fyne.KeyModifier
 
+	// Corrections passes the spelling menu for the word at an offset to show, perhaps later. It may be nil as
+	// long as no word is misspelt.
+	Corrections func(at int, show func([]*fyne.MenuItem))
+
 	buffer            *textedit.Buffer
 	minRows, maxRows  int // bounds of Rows
 	focused, disabled bool
@@ -35,6 +39,7 @@ type Area struct {
 	top               int     // the first visible line
 	pointer           areaPointer
 	swapped           swap // the last emoticon replacement; zero after any other edit or move
+	misspelt          []Range
 
 	ruler     *typeset.Ruler
 	draft     *typeset.Draft
@@ -93,6 +98,9 @@ func (a *Area) edited(whole bool) {
 	was := a.Text
 	a.swapped = swap{}
 	a.Text, a.behind, a.column = a.buffer.Text(), true, -1
+	if a.Text != was {
+		a.misspelt = nil
+	}
 	a.show()
 	if a.Text != was {
 		a.OnChanged()
@@ -196,8 +204,9 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	if a.Text == "" {
 		s.Label(a.PlaceHolder, hint, pad+hintGap, pad, size.Width-2*pad-hintGap)
 	}
+	underlined := a.Underlined()
 	for i := a.top; i < min(a.top+a.Rows, len(d.Lines)); i++ {
-		a.drawLine(s, &d.Lines[i], pad, pad+float32(i-a.top)*high)
+		a.drawLine(s, &d.Lines[i], underlined, pad, pad+float32(i-a.top)*high)
 	}
 	if line, x := a.caret(); active && line >= a.top && line < a.top+a.Rows {
 		s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), pad+x-caretWidth/2, pad+float32(line-a.top)*high, caretWidth, high)
@@ -211,7 +220,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	return s.Objects
 }
 
-func (a *Area) drawLine(s *Sketch, l *typeset.Line, x, y float32) {
+func (a *Area) drawLine(s *Sketch, l *typeset.Line, underlined []Range, x, y float32) {
 	size, base := fyne.CurrentApp().Driver().RenderedTextSize("M", TextSizeBody, fyne.TextStyle{}, nil)
 	from, to := a.Selection()
 	for i := range l.Runs {
@@ -225,6 +234,7 @@ func (a *Area) drawLine(s *Sketch, l *typeset.Line, x, y float32) {
 		t := SetText(NewText(TextSizeBody), r.Shown(), a.ink(r))
 		t.TextStyle = r.Style()
 		s.Add(t, x+r.X, y+base-r.Base, r.Width, r.Height)
+		a.underline(s, r, underlined, x, y+base)
 	}
 }
 

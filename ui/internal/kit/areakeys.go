@@ -21,7 +21,7 @@ func (a *Area) TypedRune(r rune) {
 
 // TypedKey implements fyne.Focusable.
 func (a *Area) TypedKey(e *fyne.KeyEvent) {
-	if e.Name == fyne.KeyBackspace && a.swapBack() {
+	if e.Name == fyne.KeyBackspace && a.swapBack() || a.CorrectionKey(e) {
 		return
 	}
 	a.press(e.Name, a.Modifiers()&Shift != 0, a.buffer.Previous, a.buffer.Next)

@@ -2,6 +2,7 @@ package kit
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -112,7 +113,18 @@ func (a *Area) TappedSecondary(e *fyne.PointEvent) {
 		item(phrase.EditPaste, &fyne.ShortcutPaste{Clipboard: app.Clipboard()}, writable),
 		item(phrase.EditSelectAll, &fyne.ShortcutSelectAll{}, a.Text != ""),
 	}
-	if c := app.Driver().CanvasForObject(a.Self); c != nil {
-		PopMenu(c, e.AbsolutePosition, append(a.MoreItems(), items...)...)
+	at := e.AbsolutePosition
+	show := func(corrections []*fyne.MenuItem) {
+		if len(corrections) > 0 {
+			corrections = append(corrections, fyne.NewMenuItemSeparator())
+		}
+		if c := app.Driver().CanvasForObject(a.Self); c != nil {
+			PopMenu(c, at, slices.Concat(corrections, a.MoreItems(), items)...)
+		}
 	}
+	if a.Corrections == nil || a.disabled {
+		show(nil)
+		return
+	}
+	a.Corrections(a.under(e.Position).At, show)
 }

@@ -22,6 +22,7 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+Shift+X", phrase.FormatStruck},
 	{"Ctrl+Shift+M", phrase.FormatCode},
 	{"Ctrl+Shift+P", phrase.FormatSpoiler},
+	{"F7", phrase.KeySpelling},
 	{"Ctrl+O", phrase.SendFile},
 	{"@", phrase.KeyMention},
 	{"Ctrl+E  :smile", phrase.Emoji},

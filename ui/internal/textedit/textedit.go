@@ -94,6 +94,9 @@ func (b *Buffer) restore(s state) {
 	b.boundaries = append(markup.Characters(s.text), len(s.text))
 }
 
+// Typing reports whether the last change was typed or erased, and the caret has not moved since.
+func (b *Buffer) Typing() bool { return b.last != Other }
+
 // CanUndo reports whether Undo would change something.
 func (b *Buffer) CanUndo() bool { return len(b.undo) > 0 }
 

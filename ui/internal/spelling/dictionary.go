@@ -1,0 +1,86 @@
+package spelling
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/language"
+)
+
+// scripts maps ISO 15924 codes to letters. It omits the scripts that put no spaces between words.
+var scripts = map[string]*unicode.RangeTable{
+	"Latn": unicode.Latin, "Cyrl": unicode.Cyrillic, "Grek": unicode.Greek, "Hebr": unicode.Hebrew, "Arab": unicode.Arabic,
+	"Armn": unicode.Armenian, "Geor": unicode.Georgian, "Deva": unicode.Devanagari, "Beng": unicode.Bengali, "Kore": unicode.Hangul,
+}
+
+// Dictionary is the Hunspell dictionary of a language.
+type Dictionary struct {
+	Language, Region string // such as "pt" and "BR"; Region may be ""
+
+	path   string // of both files, without ".aff" or ".dic"; "" if they were not found
+	script *unicode.RangeTable
+}
+
+// Installed reports whether the dictionary's files were found.
+func (d Dictionary) Installed() bool { return d.path != "" }
+
+// Package returns the usual name of the dictionary's package in Debian and Ubuntu.
+func (d Dictionary) Package() string {
+	if slices.Contains([]string{"en", "pt", "de"}, d.Language) {
+		return strings.ToLower("hunspell-" + d.Language + "-" + d.Region)
+	}
+	return "hunspell-" + d.Language
+}
+
+// covers reports whether all letters of word belong to the dictionary's script.
+func (d Dictionary) covers(word string) bool {
+	return !strings.ContainsFunc(word, func(r rune) bool { return unicode.IsLetter(r) && !unicode.Is(d.script, r) })
+}
+
+// find returns one dictionary for each language. Another region's dictionary replaces a missing one.
+func find(folders, languages []string) (all []Dictionary) {
+	for _, name := range languages {
+		name, _, _ = strings.Cut(strings.ReplaceAll(name, "@", "."), ".") // "de_DE.UTF-8", "de_DE@euro"
+		tag, err := language.Parse(name)
+		base, _ := tag.Base()
+		region, _ := tag.Region()
+		script, _ := tag.Script()
+		d := Dictionary{Language: base.String(), Region: region.String(), script: scripts[script.String()]}
+		if err != nil || d.script == nil || slices.ContainsFunc(all, func(o Dictionary) bool { return o.Language == d.Language }) {
+			continue
+		}
+		usual, _ := language.Make(d.Language).Region()
+		if d.path = firstIn(folders, d.Language+"_"+d.Region, d.Language, d.Language+"_"+usual.String(), d.Language+"_??"); d.Installed() {
+			_, d.Region, _ = strings.Cut(filepath.Base(d.path), "_")
+		}
+		all = append(all, d)
+	}
+	return all
+}
+
+// firstIn returns the path of the first dictionary that matches one of the patterns, or "". It skips
+// unreadable files, because Hunspell would silently reject every word.
+func firstIn(folders []string, patterns ...string) string {
+	for _, pattern := range patterns {
+		for _, folder := range folders {
+			files, _ := filepath.Glob(filepath.Join(folder, pattern+".dic")) // a malformed pattern matches nothing
+			for _, file := range files {
+				if path := strings.TrimSuffix(file, ".dic"); readable(file) && readable(path+".aff") {
+					return path
+				}
+			}
+		}
+	}
+	return ""
+}
+
+func readable(file string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return false
+	}
+	f, err := os.Open(file)
+	return err == nil && f.Close() == nil
+}

@@ -1,0 +1,5 @@
+//go:build !linux
+
+package spelling
+
+func loadLibrary() *api { return nil }
