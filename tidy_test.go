@@ -41,6 +41,8 @@ var reserved = []struct {
 	{"libp2p", []string{"github.com/libp2p/", "github.com/multiformats/", "github.com/ipfs/"}, []string{"p2p/..."}},
 	{"SQLite", []string{"github.com/ncruces/go-sqlite3"}, []string{"storage", "storage/internal/..."}},
 	{"age", []string{"filippo.io/age"}, []string{"storage/backup"}},
+	{"Opus", []string{"github.com/thesyncim/gopus", "github.com/pion/opus"}, []string{"internal/audio"}},
+	{"miniaudio", []string{"github.com/gen2brain/malgo"}, []string{"internal/audio/device"}},
 	{"ACME", []string{"github.com/caddyserver/", "github.com/mholt/acmez"}, []string{"internal/autotls"}},
 	{"the system's keyring", []string{"github.com/zalando/go-keyring"}, []string{"storage/datakey"}},
 	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client"}},

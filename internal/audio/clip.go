@@ -1,0 +1,173 @@
+// Package audio converts, records and plays voice messages, which are Ogg Opus files (RFC 7845).
+//
+// Samples are mono float32 values from -1 to 1, at [Rate]. Received audio is decoded by pion/opus, which has neither
+// assembly nor unsafe code. The encoder, gopus, has both, and is given only samples.
+package audio
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/binary"
+	"io"
+	"time"
+
+	"tertulia/chat"
+)
+
+// The format and the limits of voice messages.
+const (
+	Rate        = 48000 // samples per second
+	MediaType   = "audio/ogg"
+	MaxDuration = 30 * time.Minute
+	MaxBytes    = 32_000_000 // of an Ogg file
+
+	maxSamples       = int(MaxDuration/time.Second) * Rate
+	maxPacketSamples = Rate * 120 / 1000 // set by RFC 6716
+	maxPacketBytes   = 61440             // set by RFC 7845
+	headBytes        = 19                // of an identification header for one or two channels
+)
+
+// The errors for files that cannot be voice messages.
+var (
+	ErrDamaged error = chat.Errorf(chat.CodeInvalid, "The recording is damaged.")
+	ErrEmpty   error = chat.Errorf(chat.CodeInvalid, "The recording is empty.")
+	ErrFormat  error = chat.Errorf(chat.CodeInvalid, "A voice message must be an uncompressed WAV file or an Ogg Opus file.").WithHint("Send it as a file instead.")
+	ErrTooLong error = chat.Errorf(chat.CodeInvalid, "A voice message can last 30 minutes and take 32 MB at most.").WithHint("Send it as a file instead.")
+
+	ErrWAVRange error = chat.Errorf(chat.CodeInvalid, "A WAV file must have 1 to 8 channels at 8 to 192 kHz.").WithHint("Send it as a file instead.")
+)
+
+// Clip is compressed audio in memory. It is safe for concurrent use.
+type Clip struct {
+	head    []byte // the identification header
+	packets []packet
+	skip    int // samples of the encoder's delay, which precede the audio
+	samples int // samples after those
+}
+
+type packet struct {
+	data []byte
+	end  int // samples in this packet and all earlier ones
+}
+
+// Duration returns the length of the audio.
+func (c *Clip) Duration() time.Duration { return durationOf(c.samples) }
+
+func durationOf(samples int) time.Duration { return time.Duration(samples) * time.Second / Rate }
+
+// startOf returns the number of samples in the packets before the ith.
+func (c *Clip) startOf(i int) int {
+	if i == 0 {
+		return 0
+	}
+	return c.packets[i-1].end
+}
+
+// Convert reads a WAV or Ogg Opus file. Errors of r are returned unchanged.
+func Convert(r io.Reader) (*Clip, error) {
+	in := bufio.NewReader(r)
+	magic, err := in.Peek(4)
+	switch string(magic) {
+	case "RIFF", "RF64":
+		return encodeWAV(in)
+	case pageMagic:
+		return Load(func(w io.Writer) error {
+			_, err := in.WriteTo(w)
+			return err
+		})
+	}
+	return nil, ifEnded(err, ErrFormat)
+}
+
+// Load parses the Ogg Opus file that write produces. It verifies the checksums, but does not decode the audio.
+func Load(write func(io.Writer) error) (*Clip, error) {
+	var file limitedBuffer
+	if err := write(&file); err != nil {
+		return nil, err
+	}
+	c, tagged := &Clip{}, false
+	end, err := readOgg(file, func(data []byte) error {
+		switch {
+		case c.head == nil:
+			return c.setHead(data)
+		case !tagged: // the comment header is dropped, because it can name people and places
+			tagged = true
+			return nil
+		}
+		return c.add(data)
+	})
+	if err != nil {
+		return nil, err
+	}
+	c.samples = int(min(end, int64(c.startOf(len(c.packets))))) - c.skip
+	return c.checked()
+}
+
+func (c *Clip) checked() (*Clip, error) {
+	switch {
+	case c.samples < Rate/1000:
+		return nil, ErrEmpty
+	case c.samples > maxSamples:
+		return nil, ErrTooLong
+	}
+	return c, nil
+}
+
+func (c *Clip) setHead(b []byte) error {
+	if len(b) < headBytes || !bytes.HasPrefix(b, []byte("OpusHead")) {
+		return ErrFormat
+	}
+	if version, channels, mapping := b[8], b[9], b[18]; version > 15 || channels < 1 || channels > 2 || mapping != 0 {
+		return ErrFormat
+	}
+	c.head, c.skip = b[:headBytes], int(binary.LittleEndian.Uint16(b[10:]))
+	return nil
+}
+
+// add appends an audio packet.
+func (c *Clip) add(data []byte) error {
+	n := samplesIn(data)
+	if n == 0 || n > maxPacketSamples || len(data) > maxPacketBytes {
+		return ErrDamaged
+	}
+	end := c.startOf(len(c.packets)) + n
+	if end > c.skip+maxSamples+maxPacketSamples {
+		return ErrTooLong
+	}
+	c.packets = append(c.packets, packet{data, end})
+	return nil
+}
+
+// samplesIn returns the length that a packet declares (RFC 6716, section 3.1), or 0 if it declares none.
+func samplesIn(p []byte) int {
+	if len(p) == 0 {
+		return 0
+	}
+	config := p[0] >> 3
+	frame := 120 << (config & 3) // CELT
+	if config < 12 {
+		frame = [...]int{480, 960, 1920, 2880}[config&3] // SILK
+	} else if config < 16 {
+		frame = 480 << (config & 1) // hybrid
+	}
+	switch code := p[0] & 3; {
+	case code == 0:
+		return frame
+	case code < 3:
+		return 2 * frame
+	case len(p) < 2:
+		return 0
+	}
+	return int(p[1]&63) * frame
+}
+
+// limitedBuffer collects at most MaxBytes.
+type limitedBuffer []byte
+
+func (b *limitedBuffer) Write(p []byte) (int, error) {
+	if len(*b)+len(p) > MaxBytes {
+		return 0, ErrTooLong
+	}
+	*b = append(*b, p...)
+	return len(p), nil
+}

@@ -1,0 +1,8 @@
+//go:build !cgo || ci
+
+package device
+
+import "tertulia/internal/audio"
+
+// System returns nil, because this build has no access to audio devices.
+func System() audio.Device { return nil }

@@ -1,0 +1,56 @@
+package audio
+
+import "math"
+
+const (
+	hopSamples    = Rate * 20 / 1000
+	searchSamples = Rate * 14 / 1000 // one period of the lowest voices
+	searchStride  = 4                // only every fourth sample is compared
+)
+
+// faster speeds up a source by a factor from 1 to 2, and keeps its pitch. It uses WSOLA: each block of output fades
+// from the continuation of the previous block to the most similar input near the position that the speed requires.
+func faster(next source, speed float64) source {
+	if speed == 1 {
+		return next
+	}
+	var in, continuation []float32
+	out := make([]float32, hopSamples)
+	return func() ([]float32, error) {
+		for len(in) < searchSamples+2*hopSamples {
+			block, err := next()
+			if len(block) == 0 {
+				rest := continuation
+				continuation = nil
+				return rest, err
+			}
+			in = append(in, block...)
+		}
+		if continuation == nil {
+			continuation = append(continuation, in[:hopSamples]...)
+		}
+		match := in[mostSimilar(in, continuation):]
+		for i, v := range continuation {
+			out[i] = v + (match[i]-v)*float32(i)/hopSamples
+		}
+		copy(continuation, match[hopSamples:])
+		in = append(in[:0], in[int(speed*hopSamples):]...)
+		return out, nil
+	}
+}
+
+// mostSimilar returns the offset in in, below searchSamples, that correlates best with pattern.
+func mostSimilar(in, pattern []float32) (offset int) {
+	best := math.Inf(-1)
+	for at := 0; at < searchSamples; at += searchStride {
+		var product, energy float32
+		for i := 0; i < len(pattern); i += searchStride {
+			product += in[at+i] * pattern[i]
+			energy += in[at+i] * in[at+i]
+		}
+		if score := float64(product) / math.Sqrt(float64(energy)+1e-9); score > best {
+			best, offset = score, at
+		}
+	}
+	return offset
+}

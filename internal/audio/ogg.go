@@ -1,0 +1,120 @@
+package audio
+
+import (
+	"bytes"
+	"encoding/binary"
+	"hash/crc32"
+	"math/bits"
+	"slices"
+)
+
+// The layout of an Ogg page (RFC 3533, section 6).
+const (
+	pageMagic    = "OggS"
+	atFlags      = 5
+	atGranule    = 6
+	atSerial     = 14
+	atSequence   = 18
+	atChecksum   = 22
+	pageHeader   = 27 // bytes before the table of segment sizes
+	firstPage    = 2  // a flag
+	lastPage     = 4  // a flag
+	maxSegments  = 255
+	segmentBytes = 255 // a shorter segment ends its packet
+)
+
+// checksum returns the CRC of a page, whose own checksum counts as zero. Ogg uses the IEEE polynomial with the
+// opposite bit order, and without inversions.
+func checksum(page []byte) uint32 {
+	mirrored := make([]byte, len(page))
+	for i, b := range page {
+		mirrored[i] = bits.Reverse8(b)
+	}
+	clear(mirrored[atChecksum : atChecksum+4])
+	return bits.Reverse32(^crc32.Update(^uint32(0), crc32.IEEETable, mirrored))
+}
+
+// readOgg calls each for every packet of a file with one stream, and returns the granule position of the last page.
+func readOgg(file []byte, each func(packet []byte) error) (int64, error) {
+	le := binary.LittleEndian
+	var packet []byte
+	for n := uint32(0); ; n++ {
+		if len(file) < pageHeader || !bytes.HasPrefix(file, []byte(pageMagic)) || len(file) < pageHeader+int(file[pageHeader-1]) {
+			return 0, ErrDamaged
+		}
+		sizes := file[pageHeader:][:file[pageHeader-1]]
+		at := pageHeader + len(sizes)
+		end := at
+		for _, size := range sizes {
+			end += int(size)
+		}
+		if end > len(file) || checksum(file[:end]) != le.Uint32(file[atChecksum:]) || le.Uint32(file[atSequence:]) != n {
+			return 0, ErrDamaged
+		}
+		for _, size := range sizes {
+			packet, at = append(packet, file[at:][:size]...), at+int(size)
+			if size == segmentBytes {
+				continue
+			}
+			if err := each(packet); err != nil {
+				return 0, err
+			}
+			packet = nil
+		}
+		if file[atFlags]&lastPage == 0 {
+			file = file[end:]
+			continue
+		}
+		if end < len(file) { // playing only the first of several chained streams would lose the others
+			return 0, ErrFormat
+		}
+		return int64(le.Uint64(file[atGranule:]) & (1<<62 - 1)), nil //nolint:gosec // masked
+	}
+}
+
+// Ogg returns the clip as an Ogg Opus file. A page holds a second of audio, so page headers add about 1%.
+func (c *Clip) Ogg() []byte {
+	var w oggWriter
+	w.add(c.head)
+	w.flush(firstPage, 0)
+	w.add([]byte("OpusTags\x08\x00\x00\x00Tertulia\x00\x00\x00\x00"))
+	w.flush(0, 0)
+	pageStart, end := 0, c.skip+c.samples
+	for i, p := range c.packets {
+		start := c.startOf(i)
+		if start >= end {
+			break
+		}
+		if p.end-pageStart > Rate || len(w.sizes)+len(p.data)/segmentBytes >= maxSegments {
+			w.flush(0, start)
+			pageStart = start
+		}
+		w.add(p.data)
+	}
+	w.flush(lastPage, end)
+	return w.file
+}
+
+type oggWriter struct {
+	file        []byte
+	pages       uint32
+	sizes, body []byte // of the unfinished page
+}
+
+func (w *oggWriter) add(packet []byte) {
+	w.sizes = append(w.sizes, bytes.Repeat([]byte{segmentBytes}, len(packet)/segmentBytes)...)
+	w.sizes = append(w.sizes, byte(len(packet)%segmentBytes)) //nolint:gosec // a remainder
+	w.body = append(w.body, packet...)
+}
+
+func (w *oggWriter) flush(flags byte, granule int) {
+	le, page := binary.LittleEndian, make([]byte, pageHeader)
+	copy(page, pageMagic)
+	page[atFlags], page[pageHeader-1] = flags, byte(len(w.sizes)) //nolint:gosec // at most maxSegments
+	le.PutUint64(page[atGranule:], uint64(granule))               //nolint:gosec // not negative
+	le.PutUint32(page[atSerial:], 1)
+	le.PutUint32(page[atSequence:], w.pages)
+	page = slices.Concat(page, w.sizes, w.body)
+	le.PutUint32(page[atChecksum:], checksum(page))
+	w.file, w.pages, w.sizes, w.body = append(w.file, page...), w.pages+1, w.sizes[:0], w.body[:0]
+}
