@@ -160,6 +160,7 @@ type File struct {
 	Key  [32]byte
 
 	Picture Picture // zero, and not encoded, unless the file is a picture
+	Voice   Voice   // zero, and not encoded, unless the file is a voice message
 }
 
 // Picture is author-supplied metadata that lets a picture be laid out before it is downloaded.
@@ -174,6 +175,7 @@ func (f *File) Encode() []byte {
 	e := body()
 	e.file(f)
 	e.picture(f.Picture)
+	e.voice(f.Voice)
 	return e.B
 }
 
@@ -211,6 +213,7 @@ func DecodeFile(b []byte) (*File, error) {
 	d := openBody(b)
 	f := d.file()
 	f.Picture = d.picture()
+	f.Voice = d.voice()
 	return f, d.End()
 }
 
@@ -412,10 +415,11 @@ func (p Payload) Encode() []byte {
 	}
 	e.Str(p.Text)
 	var picture Picture
+	var voice Voice
 	if p.File != nil {
-		picture = p.File.Picture
+		picture, voice = p.File.Picture, p.File.Voice
 	}
-	releases := len(p.Releases) > 0 || picture != Picture{} || len(p.Later) > 0
+	releases := len(p.Releases) > 0 || picture != Picture{} || voice.DurationMS > 0 || len(p.Later) > 0
 	more := p.From != "" || releases
 	// Omit unused optional fields, so that a resent message has the same bytes as in versions that lack them.
 	if p.Bot || p.File != nil || more {
@@ -434,6 +438,7 @@ func (p Payload) Encode() []byte {
 		e.releases(p.Releases)
 	}
 	e.picture(picture) // cannot follow the file: older versions expect From there
+	e.voice(voice)
 	e.Raw(p.Later)
 	return e.B
 }
@@ -463,6 +468,7 @@ func DecodePayload(b []byte) (p Payload, err error) {
 	}
 	if p.File != nil {
 		p.File.Picture = d.picture()
+		p.File.Voice = d.voice()
 	}
 	if len(d.B) > 0 {
 		p.Later = d.B

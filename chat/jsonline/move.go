@@ -168,7 +168,7 @@ func (o object) opening(name string, of chat.CardType, now time.Time) (*chat.Dra
 // message field nor one of those.
 func (o object) verbs() (names []string) {
 	var later []string
-	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file get hide cancel"), func(name string) bool { return o[name] != nil })
+	says := slices.ContainsFunc(strings.Fields("text edit delete react pin forward file voice get hide cancel"), func(name string) bool { return o[name] != nil })
 	for _, name := range slices.Sorted(maps.Keys(o)) {
 		_, known := verbs[name]
 		foreign := says && (o[name][0] != '"' || string(o[name]) == `""` || name == "time" && o["seconds"] == nil)

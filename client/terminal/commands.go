@@ -41,6 +41,7 @@ var builtinHelp = []helpLine{
 	{"/react MESSAGE [EMOJI]", "put an emoji under a message, or take it away"},
 	{"/file PATH", "send a file of this computer"},
 	{"/original PATH", "the same, but a photo keeps its place and camera"},
+	{"/voice PATH", "send a WAV or Ogg Opus file as a voice message"},
 	{"/get MESSAGE [PATH]", "save the file that comes with a message"},
 	{"/cancel MESSAGE", "stop fetching that file"},
 	{"/history [N]", "the last messages"},

@@ -59,11 +59,11 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	}
 	content := bufio.NewReader(io.TeeReader(file, t.meter(in)))
 	var uncleaned chat.Uncleaned
-	o := chat.FileOptions{KeepMetadata: in.command == "/original", Uncleaned: new(chat.Uncleaned)}
+	o := chat.FileOptions{KeepMetadata: in.command == "/original", Voice: in.command == "/voice", Uncleaned: new(chat.Uncleaned)}
 	head, _ := content.Peek(picture.HeadBytes) // any error recurs on Read
 	// Detect formats with unremovable metadata here. That saves waiting for the upload, and older nodes do
 	// not report them.
-	if picture.KeepsPlace(head) && !o.KeepMetadata {
+	if picture.KeepsPlace(head) && !o.KeepMetadata && !o.Voice {
 		uncleaned = chat.UncleanedFormat
 	}
 	if uncleaned != "" && !t.print.JSON {

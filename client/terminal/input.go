@@ -68,6 +68,7 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 			Get  string `json:"get"`  // the id of a message, whose file is written to the path To
 			Hide string `json:"hide"` // the id of a message to delete on this node only
 
+			Voice        any    `json:"voice"`  // a path; other values are fields of the program that wrote the line
 			Cancel       string `json:"cancel"` // the id of a message whose download to cancel
 			KeepMetadata bool   `json:"keep_metadata"`
 		}
@@ -83,7 +84,8 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 		if in, ok := parseCard(line, &said.Said); ok {
 			return in, true
 		}
-		actions := []string{said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
+		voice, _ := said.Voice.(string)
+		actions := []string{voice, said.Hide, said.Forward, said.File, said.Cancel, said.Get, said.Edit, said.Delete, said.React, said.Pin}
 		switch {
 		case len(slices.DeleteFunc(actions, func(id string) bool { return id == "" })) > 1:
 			return input{text: quote(line), clientID: said.ClientID, problem: chat.Errorf(chat.CodeInvalid, "A JSON line asks for several things, and none was done.").
@@ -98,6 +100,8 @@ func parse(line string, jsonMode bool) (in input, ok bool) {
 				command = "/original"
 			}
 			return input{command: command, argument: said.File, exact: true, album: said.Album, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
+		case voice != "":
+			return input{command: "/voice", argument: voice, exact: true, text: said.Text, replyTo: said.ReplyTo, clientID: said.ClientID}, true
 		case said.Cancel != "":
 			return input{command: "/cancel", argument: said.Cancel, clientID: said.ClientID}, true
 		case said.Get != "":

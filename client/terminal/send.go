@@ -51,7 +51,7 @@ func (s *session) enqueue(in input) {
 		in.clientID = uuid.NewString()
 	}
 	in.written = time.Now()
-	if in.command == "/get" || in.command == "/file" || in.command == "/original" {
+	if in.command == "/get" || in.command == "/file" || in.command == "/original" || in.command == "/voice" {
 		in.transfer = new(transfer)
 	}
 	if !s.switchPending() && s.refuseAfterFailedSwitch(in) {
@@ -155,7 +155,7 @@ func (s *session) command(in input, room chat.Room) (show func(), err error) {
 	switch in.command {
 	case "/forward":
 		return s.forward(in, room)
-	case "/file", "/original":
+	case "/file", "/original", "/voice":
 		return s.transfers.send(in, s.draft(in, room), s.commandSent)
 	case "/cancel":
 		return s.transfers.cancelFile(strings.TrimSpace(in.argument), room)

@@ -50,6 +50,9 @@ func (c *Cache) keep(ctx context.Context, name string, r io.Reader, o chat.FileO
 	if err := userfile.MaySendFrom(naming.OfFile(name), r); err != nil {
 		return nil, err
 	}
+	if o.Voice {
+		return c.keepVoice(ctx, name, r)
+	}
 	f := addedFile{store: c.Store}
 	err := f.add(ctx, r)
 	if err == nil {

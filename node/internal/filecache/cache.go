@@ -75,6 +75,7 @@ func New(h *host.Host, p *people.People, rooms *registry.Registry, s *files.Stor
 func (c *Cache) FileOf(f *ordering.File) *chat.File {
 	file := &chat.File{Name: naming.OfFile(f.Name), Type: f.Type, Size: int64(min(f.Size, files.MaxSize)), ID: f.ID.String(), State: chat.FileElsewhere} //nolint:gosec // within the limit
 	showPicture(file, f)
+	showVoice(file, f)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if x := c.fetches[files.ID(f.ID)]; x != nil {

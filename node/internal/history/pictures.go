@@ -10,10 +10,10 @@ import (
 )
 
 // FileOf returns a line's attachment, or nil. An older version stored pictures without dimensions, blur and
-// album, so FileOf recovers those from the encrypted entry.
+// album, and voice messages without duration and waveform, so FileOf recovers those from the encrypted entry.
 func (h *History) FileOf(ctx context.Context, r *replica.Room, row *storage.Row) *ordering.File {
 	f := row.Line.File
-	if f == nil || f.Picture != (ordering.Picture{}) || !filecache.IsPicture(f) || r.IsArchive() {
+	if f == nil || !filecache.MayLackDetails(f) || r.IsArchive() {
 		return f
 	}
 	e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID)

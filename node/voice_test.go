@@ -1,0 +1,41 @@
+package node
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/audio"
+)
+
+func TestAVoiceMessageKeepsItsDurationAndWaveformWhenReceivedAndForwarded(t *testing.T) {
+	t.Parallel()
+	all := party(t, "n1", "n2")
+	a, b := all[0], all[1]
+	noise := make([]byte, 12000)
+	_, _ = rand.NewChaCha8([32]byte{}).Read(noise)
+	wav := "RIFF\x00\x00\x00\x00WAVEfmt \x10\x00\x00\x00\x01\x00\x01\x00\x40\x1f\x00\x00\x40\x1f\x00\x00\x01\x00\x08\x00data\x00\x00\x00\x00" + string(noise)
+	file := must(a.AddFile(t.Context(), "hello.wav", strings.NewReader(wav), chat.FileOptions{Voice: true}))(t)
+	id := must(a.Send(t.Context(), chat.Draft{Room: lobby, File: file}))(t).ID
+	b.until("the message arrives", func() bool {
+		_, err := b.Info(t.Context(), lobby, id)
+		return err == nil
+	})
+	var ogg bytes.Buffer
+	if err := b.ReadFile(t.Context(), lobby, id, &ogg); err != nil {
+		t.Fatal(err)
+	}
+	waveform := must(must(audio.Convert(&ogg))(t).Waveform())(t)
+	again := must(b.Send(t.Context(), chat.Draft{Room: lobby, Forward: chat.Source{Room: lobby, ID: id}}))(t).ID
+	for _, f := range []*chat.File{a.shown(id).File, b.shown(id).File, b.shown(again).File} {
+		if f.Name != "hello.ogg" || f.Type != "audio/ogg" || f.Duration != 1500*time.Millisecond || f.Waveform != waveform {
+			t.Errorf("the file is %+v", f)
+		}
+	}
+	if _, err := a.AddFile(t.Context(), "x.wav", strings.NewReader(wav[:30]), chat.FileOptions{Voice: true}); chat.CodeOf(err) != chat.CodeInvalid {
+		t.Errorf("a damaged file gives %v", err)
+	}
+}
