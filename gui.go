@@ -24,6 +24,7 @@ import (
 	"tertulia/client"
 	"tertulia/desktop"
 	"tertulia/desktop/clipboard"
+	"tertulia/internal/audio/device"
 	"tertulia/internal/shell"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
@@ -114,6 +115,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 
 		OpenFile:     desktop.OpenFile,
 		ShowInFolder: desktop.ShowInFolder,
+		Audio:        device.System(),
 		OpenLab:      cli.LabOpener(),
 		Dictionaries: desktop.DictionaryFolders(),
 	}

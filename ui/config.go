@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tertulia/chat"
+	"tertulia/internal/audio"
 	"tertulia/internal/text/markup"
 	"tertulia/ui/internal/composer"
 )
@@ -43,6 +44,8 @@ type Config struct {
 	// OpenFile opens a file in its default application, and ShowInFolder shows it in the file manager. Both
 	// may block.
 	OpenFile, ShowInFolder func(ctx context.Context, path string) error
+
+	Audio audio.Device // opens the microphone or the speaker; it may block
 
 	// OpenLab shows the lab, a simulator of the ordering algorithms, in the browser. It may block. If only the
 	// browser fails, it returns the address along with the error.

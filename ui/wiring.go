@@ -23,6 +23,7 @@ import (
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/settings"
 	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/voice"
 )
 
 // dialogs groups the dialogs of all views.
@@ -102,6 +103,7 @@ func (w *Window) buildChat() {
 		}
 		d.invites.AskJoin(link)
 	}
+	previous := w.room
 	w.room = c
 	w.uploads = &files.Uploads{
 		Host: d.Host, Node: node, Draft: c.Caption, ChooseFiles: w.config.ChooseFiles, ReadClipboard: w.config.Paste,
@@ -138,6 +140,7 @@ func (w *Window) buildChat() {
 		}
 		c.Paging(k)
 	}
+	w.addVoice(previous)
 	c.Pins.Pages = &w.posters
 	c.Pins.All.OnTapped = func() { c.Pins.ShowAll(w.win, w.session.Now()) }
 	w.rooms.OnAgain = func(r chat.Room) {
@@ -145,4 +148,20 @@ func (w *Window) buildChat() {
 			d.Settings.Change(r.ID, func(s *chat.RoomSettings) { s.MarkedUnread = false }, w.notice.Fail)
 		}
 	}
+}
+
+// addVoice lets the open room play and record voice messages. previous is the view that it replaces, or nil.
+func (w *Window) addVoice(previous *conversation.View) {
+	if w.config.Audio == nil {
+		return
+	}
+	var r *voice.Recorder
+	if previous != nil {
+		r = previous.Downloads.Voice
+	}
+	c := w.room
+	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.source.Node, &w.shown, c.List.ShowPlayback, r)
+	r.Draft, r.Hidden = c.Caption, func() bool { return w.hidden || !w.roomShown() }
+	c.Downloads.Voice, c.List.Player = r, r.Player
+	c.Editor.AddRecorder(r)
 }

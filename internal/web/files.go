@@ -64,7 +64,7 @@ func (t *transfers) upload(ctx context.Context, c *sealed.Conn, u *upload) error
 	if err := t.spend(cost); err != nil {
 		return err
 	}
-	file, err := t.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{})
+	file, err := t.node.AddFile(ctx, u.Name, io.LimitReader(c, u.Size), chat.FileOptions{Voice: u.Draft.Voice})
 	if err != nil {
 		return err
 	}
@@ -99,6 +99,9 @@ func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) e
 			return err
 		}
 		return read(c)
+	}
+	if d.As == "ogg" || d.As == "wav" {
+		return sendVoice(c, d.As == "wav", read)
 	}
 	p, err := t.pictures.get(f, d.As == "picture", read)
 	if err != nil {

@@ -39,6 +39,7 @@ type upload struct {
 type draft struct {
 	ClientID, Room, Kind, Text, ReplyTo, Album string
 	Written                                    int64
+	Voice                                      bool // the uploaded file is a voice message
 	Card                                       *chat.CardSpec
 	Move                                       *chat.Move
 }

@@ -21,8 +21,8 @@ rpm:
 overrides:
   deb:
     depends: ["libc6 (>= ${GLIBC})", libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, libxrandr2, libxrender1, libxxf86vm1]
-    recommends: [xdg-utils, fonts-noto-core, "fonts-noto-cjk | fonts-wqy-microhei"]
-    suggests: [xwayland]
+    recommends: [xdg-utils, fonts-noto-core, "fonts-noto-cjk | fonts-wqy-microhei", "libpulse0 | libasound2", libhunspell-1.7-0, hunspell-en-us]
+    suggests: [xwayland, hunspell-pt-br]
   rpm:
     depends:
       - libc.so.6(GLIBC_${GLIBC})(64bit)

@@ -2,9 +2,11 @@ package present
 
 import (
 	"errors"
+	"fmt"
 	"image/jpeg"
 	"image/png"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
@@ -56,4 +58,20 @@ func BadPictureText(lang locale.Language, f *chat.File, err error) string {
 		return lang.Tr(phrase.DamagedPicture)
 	}
 	return lang.Tr(phrase.BadPicture)
+}
+
+// IsVoice reports whether f is a voice message.
+func IsVoice(f *chat.File) bool { return f != nil && f.Duration > 0 }
+
+// FileLabel returns what stands for a file in a line of text: its name, or "Voice message".
+func FileLabel(lang locale.Language, f *chat.File) string {
+	if IsVoice(f) {
+		return lang.Tr(phrase.VoiceMessage)
+	}
+	return f.Name
+}
+
+// VoiceClock formats a length or a position in a voice message, such as "1:05".
+func VoiceClock(d time.Duration) string {
+	return fmt.Sprintf("%d:%02d", d/time.Minute, d%time.Minute/time.Second)
 }

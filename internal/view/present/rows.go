@@ -316,7 +316,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 	case chat.KindText:
 		r.Body, r.Reactions = cardview.TextOf(m, lang), reactionsOf(lang, m)
 		if m.File != nil {
-			r.File, r.Body = RowFile{*m.File, m.RoomID, m.Text == ""}, cmp.Or(m.Text, m.File.Name)
+			r.File, r.Body = RowFile{*m.File, m.RoomID, m.Text == ""}, cmp.Or(m.Text, FileLabel(lang, m.File))
 		}
 		switch {
 		case m.Deleted() && m.DeletedBy.ID != m.SenderID:

@@ -29,7 +29,7 @@ const prefix = "/p/"
 
 // policy is the Content-Security-Policy. The page may load only its own files, and may contact other hosts
 // only on the paths of the encrypted channel.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; " +
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; media-src blob:; " +
 	"connect-src 'self' http://*:*/tertulia/v1/ https://*:*/tertulia/v1/; manifest-src 'self'; worker-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types worker"
 

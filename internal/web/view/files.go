@@ -17,6 +17,9 @@ type File struct {
 	Blur    bool    `json:"blur,omitempty"`
 	Width   float32 `json:"width,omitempty"`
 	Height  float32 `json:"height,omitempty"`
+
+	Seconds  float64 `json:"seconds,omitempty"` // set for a voice message
+	Waveform []byte  `json:"waveform,omitempty"`
 }
 
 // Album is a group of pictures that were sent together and share one row.
@@ -36,6 +39,9 @@ type Tile struct {
 
 func (sc *Screen) fileOf(f *chat.File) *File {
 	file := &File{Name: markup.VisibleLine(f.Name), Status: present.FileStatus(sc.Lang, f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
+	if present.IsVoice(f) {
+		file.Name, file.Seconds, file.Waveform = present.FileLabel(sc.Lang, f), f.Duration.Seconds(), []byte(f.Waveform)
+	}
 	if file.Picture && f.Width > 0 {
 		box := present.PictureBox(f.Width, f.Height, present.MaxPictureSide)
 		file.Width, file.Height, file.Blur = box.Width, box.Height, f.Blur != ""

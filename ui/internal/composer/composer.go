@@ -42,6 +42,8 @@ type Field struct {
 	OnLink func()
 
 	Completion *completion
+
+	sendRecording func() bool // sends the room's voice recording, if it has one; may be nil
 }
 
 // newField returns an empty field.
@@ -129,6 +131,9 @@ func (c *Field) Fill(text string) {
 
 func (c *Field) send() {
 	c.EndWord()
+	if c.sendRecording != nil && !c.Disabled() && c.sendRecording() {
+		return
+	}
 	text := strings.TrimSpace(c.Text)
 	if text == "" || c.Disabled() {
 		return

@@ -153,8 +153,11 @@ type Editor struct {
 	Clip   *kit.Button // sends a file
 	Cards  *kit.Button // creates a poll or another card; initially hidden
 	Smiley *kit.Button // opens the emoji picker
+	Submit *kit.Button // sends the message
 	Reply  *ReplyBar
 	Left   *counter
+
+	Buttons *fyne.Container // the buttons after the field
 
 	before  string   // the draft to restore after an edit
 	speller *speller // nil if the spell check is off
@@ -174,7 +177,8 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Cards = kit.NewIconButton(kit.Tr(phrase.MeetMenu), kit.PollIcon, nil)
 	e.Cards.Hide()
 	e.Smiley = kit.NewIconButton(kit.Tr(phrase.Emoji), smileyIcon, nil)
-	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), container.NewHBox(e.Smiley, send)), e.Field)
+	e.Submit, e.Buttons = send, container.NewHBox(e.Smiley, send)
+	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), e.Buttons), e.Field)
 	e.Root = kit.Column(6, e.Reply.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }

@@ -13,6 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/voice"
 )
 
 // OpenFile handles a click on an attachment.
@@ -46,6 +47,13 @@ func (d *Downloads) FileItems(m *chat.Message) (items []*fyne.MenuItem) {
 	}
 	f := pictures.FileRef{Room: d.Shown.Room, ID: m.ID}
 	add := func(label string, do func()) { items = append(items, fyne.NewMenuItem(label, do)) }
+	if d.Voice != nil && present.IsVoice(m.File) {
+		player, label := d.Voice.Player, phrase.VoicePlay
+		if player.Playback(m.ID).Playing {
+			label = phrase.VoicePause
+		}
+		add(kit.Tr(label), func() { player.Toggle(player.Message(f.Room, m.ID)) })
+	}
 	if present.HasFileHere(*m) && present.IsPicture(m.File) {
 		add(kit.Tr(phrase.PictureShow), func() { d.showPicture(m) })
 		if d.WriteClipboard != nil {
@@ -95,6 +103,8 @@ type Downloads struct {
 	// either is nil, the toolkit opens the URL of the file or folder instead.
 	Open, Reveal func(ctx context.Context, path string) error
 
+	Voice *voice.Recorder // nil without audio devices
+
 	saved  savedFiles
 	away   bool    // the window is hidden, or has no focus
 	Viewer *viewer // the picture viewer; nil unless open
@@ -107,8 +117,11 @@ func (d *Downloads) SetFront(front bool) {
 	}
 }
 
-// FollowViewer closes the picture viewer if its message was deleted.
+// FollowViewer closes the picture viewer, and stops a voice message, if its message was deleted.
 func (d *Downloads) FollowViewer() {
+	if d.Voice != nil {
+		d.Voice.Follow()
+	}
 	if d.Viewer != nil {
 		d.Viewer.follow()
 	}

@@ -1,7 +1,10 @@
 package files
 
 import (
+	"cmp"
 	"path"
+	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -32,6 +35,34 @@ var FileActions = map[chat.FileState]struct {
 	chat.FileComing:    {theme.IconNameCancel, phrase.FileCancel},
 	chat.FileFailed:    {theme.IconNameViewRefresh, phrase.FileAgain},
 	chat.FileHere:      {theme.IconNameFile, phrase.Open},
+}
+
+// typeSigns maps the first part of a media type to its icon.
+var typeSigns = map[string]fyne.ThemeIconName{
+	"audio": theme.IconNameMediaMusic, "video": theme.IconNameMediaVideo, "image": theme.IconNameMediaPhoto, "text": theme.IconNameDocument,
+}
+
+// extensionSigns has icons for the files whose media type, which is detected from their content, says too little.
+var extensionSigns = map[fyne.ThemeIconName]string{
+	theme.IconNameDocument:   ".pdf .doc .docx .odt .rtf .epub",
+	theme.IconNameGrid:       ".csv .xls .xlsx .ods",
+	theme.IconNameFolder:     ".zip .7z .rar .tar .gz .xz .zst",
+	theme.IconNameMediaMusic: ".mp3 .m4a .flac .ogg .opus",
+	theme.IconNameMediaVideo: ".mkv .mov",
+}
+
+// SignOf returns the icon of a file: its download action or, once it is here, its type.
+func SignOf(f *chat.File) fyne.ThemeIconName {
+	if f.State != chat.FileHere {
+		return FileActions[f.State].Sign
+	}
+	for sign, extensions := range extensionSigns {
+		if slices.Contains(strings.Fields(extensions), strings.ToLower(path.Ext(f.Name))) {
+			return sign
+		}
+	}
+	kind, _, _ := strings.Cut(f.Type, "/")
+	return cmp.Or(typeSigns[kind], theme.IconNameFile)
 }
 
 // FitFileName truncates a file name to fit width in bold text. It keeps the extension, which determines what

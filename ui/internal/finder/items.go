@@ -16,7 +16,7 @@ import (
 func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 	whole := present.PlainLine(kit.Lang(), cardview.TextOf(m, kit.Lang()))
 	if m.File != nil {
-		whole = "📎 " + markup.VisibleLine(m.File.Name) + "  " + whole
+		whole = "📎 " + markup.VisibleLine(present.FileLabel(kit.Lang(), m.File)) + "  " + whole
 	}
 	return kit.PickItem{Title: title, Who: m.SenderID, Face: true, When: kit.Lang().ShortTime(zone.Local(m.Time), now), Text: typeset.Around(whole, text), Query: text}
 }

@@ -42,6 +42,7 @@ func (l *List) draw(top, end int, y float32) {
 		state := rowState{width: width, left: s.Top.X, themeVersion: l.themeVersion, open: s.open, uncovered: l.uncovered[s.row.Key], found: l.found, avatar: l.hasAvatar(i, end)}
 		state.colors = [2]int{kit.Seating.Color(s.row.Who), kit.Seating.Color(s.row.Quote.Who)}
 		state.card = l.Cards.LocalState(s.row.Card)
+		state.voice = l.Player.Playback(s.row.Key)
 		if s.row.Has(l.Lit) {
 			state.lit = l.Lit
 		}

@@ -52,6 +52,8 @@ func (s *Shape) onCard(at fyne.Position, m Metrics) bool {
 func (v *rowView) bindFile(s *Shape, m Metrics) {
 	if f := &s.row.File.File; s.tiles != nil {
 		v.bindPictures(s, m)
+	} else if s.fileHeight > 0 && present.IsVoice(f) {
+		v.bindVoice(f, s.FileCorner(m), s.file, m)
 	} else if s.fileHeight > 0 {
 		v.bindCard(f, present.FileStatus(kit.Lang(), f), s.FileCorner(m), s.file, m)
 	}
@@ -65,7 +67,7 @@ func (v *rowView) bindDisc(f *chat.File, at fyne.Position) {
 		ground = theme.ColorNameError
 	}
 	v.show(v.patch(ground, files.SizeFileDisc/2), at.X, at.Y, files.SizeFileDisc, files.SizeFileDisc)
-	sign := theme.NewColoredResource(theme.Icon(files.FileActions[f.State].Sign), theme.ColorNameForegroundOnPrimary)
+	sign := theme.NewColoredResource(theme.Icon(files.SignOf(f)), theme.ColorNameForegroundOnPrimary)
 	v.show(canvas.NewImageFromResource(sign), at.X+inset, at.Y+inset, files.SizeFileSign, files.SizeFileSign)
 	if f.State == chat.FileComing {
 		degrees := max(360*float32(f.Here)/float32(max(f.Size, 1)), 12)

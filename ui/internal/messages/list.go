@@ -20,6 +20,7 @@ import (
 	"tertulia/ui/internal/caches"
 	"tertulia/ui/internal/cards"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/voice"
 )
 
 // Limits of the message list.
@@ -89,6 +90,8 @@ type List struct {
 	Covered func() bool
 	// Cards handles clicks on cards. It may be nil if no row has a card.
 	Cards *cards.Controller
+	// Player plays voice messages. If it is nil, a click opens them like other files.
+	Player *voice.Player
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows

@@ -110,6 +110,9 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		}
 	}
 	what, link, i, y := l.SpotAt(e.Position)
+	if what == SpotFile && l.tapVoice(i, e.Position.SubtractXY(0, y)) {
+		return
+	}
 	if s := &l.Selection; s.unit != unitCharacter {
 		if s.unit == unitWord && s.blank && i >= 0 && l.MayAnswer != nil && l.MayAnswer(l.Rows[i].Key) {
 			l.OnReply(l.Rows[i].Key)

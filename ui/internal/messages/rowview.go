@@ -13,6 +13,7 @@ import (
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/typeset"
+	"tertulia/ui/internal/voice"
 )
 
 // rowView draws one row. Views are recycled by calling bind with another row.
@@ -58,6 +59,7 @@ type rowState struct {
 	colors       [2]int  // colours of the author and the quoted author
 	found        string  // the search query to highlight
 	card         cards.LocalState
+	voice        voice.Playback
 }
 
 func newRowView() *rowView {

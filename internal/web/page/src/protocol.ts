@@ -36,9 +36,9 @@ export interface Enter {
 export interface Transfer {
   /** `Entered.ticket` of a channel that is still open at the same node. */
   ticket: string;
-  /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. */
+  /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. ogg and wav are forms of a voice message. */
   download?: {
-    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "blocks" | "backup";
+    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "blocks" | "backup" | "ogg" | "wav";
     room?: string;
     id: string;
   };
@@ -57,6 +57,8 @@ export interface Draft {
   move?: Move;
   text?: string;
   replyTo?: string;
+  /** The uploaded file is a recording, to be sent as a voice message. */
+  voice?: boolean;
   /** An id shared by pictures that are sent together. */
   album?: string;
   /** Unix time in ms. */
@@ -453,6 +455,9 @@ export interface Attachment {
   /** The node has the file. Otherwise a download waits for it to arrive, but a `blur` preview may be available. */
   here?: boolean;
   blur?: boolean;
+  /** The length of a voice message, and the loudness of its parts as bytes in base64. */
+  seconds?: number;
+  waveform?: string;
   /** The display size of a picture in px, if its dimensions are known. */
   width?: number;
   height?: number;

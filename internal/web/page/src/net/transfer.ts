@@ -46,7 +46,7 @@ async function transfer<T>(
 
 /** Downloads a file. The result has an image MIME type only if the node has validated the picture. */
 export function download(what: NonNullable<Transfer["download"]>, signal: AbortSignal, progress?: Progress) {
-  return transfer(signal, what.as === "file" || what.as === "picture", async (channel, ticket) => {
+  return transfer(signal, ["file", "picture", "ogg", "wav"].includes(what.as), async (channel, ticket) => {
     channel.send({ ticket, download: what });
     const blobs: Blob[] = [];
     const pieces: BlobPart[] = [];

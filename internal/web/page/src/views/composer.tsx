@@ -11,6 +11,7 @@ import { MeetingMenu } from "./cardform";
 import { answering, fits, summary } from "./draft";
 import { IconButton } from "./icons";
 import { toEnd } from "./list";
+import { mayRecord, Recorder, startRecording, takes } from "./recorder";
 import { useAnswer } from "./search";
 import { below, openSheet } from "./sheet";
 
@@ -49,6 +50,7 @@ export function Composer({ room }: { room: string }) {
       maxNames,
     ) ?? [];
   const active = chosen % names.length;
+  const take = about?.edit ? undefined : takes.get(room);
 
   useLayoutEffect(() => {
     if (!touch || state.arrived) field.current?.focus();
@@ -123,40 +125,54 @@ export function Composer({ room }: { room: string }) {
           />
         </div>
       )}
-      <div class="write">
-        <IconButton icon="clip" label={t("SendFile")} onClick={(event) => openSheet(<AttachMenu at={below(event)} />)} />
-        {!text && (
-          <IconButton
-            icon="poll"
-            label={t("MeetMenu")}
-            onClick={(event) => openSheet(<MeetingMenu room={room} at={below(event)} />)}
-          />
-        )}
-        <div class="field grows" data-text={text}>
-          <textarea
-            ref={field}
-            rows={1}
-            dir="auto"
-            aria-label={t("Write")}
-            aria-describedby={about && "about"}
-            aria-autocomplete="list"
-            aria-controls={names.length > 0 ? "names" : undefined}
-            aria-activedescendant={names.length > 0 ? `name${active}` : undefined}
-            placeholder={t("Message")}
-            value={text}
-            onInput={onInput}
-            onKeyDown={onKey}
-            onClick={() => setCaret(0)}
-          />
+      {take ? (
+        <Recorder key={room} room={room} take={take} />
+      ) : (
+        <div class="write">
+          <IconButton icon="clip" label={t("SendFile")} onClick={(event) => openSheet(<AttachMenu at={below(event)} />)} />
+          {!text && (
+            <IconButton
+              icon="poll"
+              label={t("MeetMenu")}
+              onClick={(event) => openSheet(<MeetingMenu room={room} at={below(event)} />)}
+            />
+          )}
+          <div class="field grows" data-text={text}>
+            <textarea
+              ref={field}
+              rows={1}
+              dir="auto"
+              aria-label={t("Write")}
+              aria-describedby={about && "about"}
+              aria-autocomplete="list"
+              aria-controls={names.length > 0 ? "names" : undefined}
+              aria-activedescendant={names.length > 0 ? `name${active}` : undefined}
+              placeholder={t("Message")}
+              value={text}
+              onInput={onInput}
+              onKeyDown={onKey}
+              onClick={() => setCaret(0)}
+            />
+          </div>
+          {mayRecord && !text && !about?.edit ? (
+            <IconButton
+              key="record"
+              icon="M9 6a3 3 0 0 1 6 0v5a3 3 0 0 1-6 0zm-4 5a7 7 0 0 0 14 0m-7 7v3"
+              class="primary"
+              label={t("VoiceRecord")}
+              onClick={() => startRecording(room)}
+            />
+          ) : (
+            <IconButton
+              icon={about?.edit ? "tick" : "send"}
+              class="primary"
+              type="submit"
+              label={t("Send")}
+              onMouseDown={keepFocus}
+            />
+          )}
         </div>
-        <IconButton
-          icon={about?.edit ? "tick" : "send"}
-          class="primary"
-          type="submit"
-          label={t("Send")}
-          onMouseDown={keepFocus}
-        />
-      </div>
+      )}
     </form>
   );
 }

@@ -10,6 +10,7 @@ import { usePicture } from "./face";
 import { Icon, IconButton } from "./icons";
 import { saveFile } from "./save";
 import { openSheet, Sheet } from "./sheet";
+import { Voice } from "./voice";
 
 interface Props {
   room: string;
@@ -55,7 +56,8 @@ const Lines = ({ file, share }: { file: Props["file"]; share?: number }) => (
   </span>
 );
 
-export const FileView = (props: Props) => (props.file.picture ? <Thumbnail {...props} /> : <Document {...props} />);
+export const FileView = (props: Props) =>
+  props.file.picture ? <Thumbnail {...props} /> : props.file.seconds ? <Voice {...props} /> : <Document {...props} />;
 
 function Document(props: Props) {
   const { share, toggle } = useSave(props);

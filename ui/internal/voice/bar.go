@@ -1,0 +1,117 @@
+package voice
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+)
+
+// MicrophoneIcon is the icon of the button that starts a recording.
+var MicrophoneIcon = kit.PathIcon("microphone", `M9 5a3 3 0 0 1 6 0v6a3 3 0 0 1-6 0zM5 11h2a5 5 0 0 0 10 0h2a7 7 0 0 1-6 6.9V22h-2v-4.1A7 7 0 0 1 5 11z`)
+
+// Sizes of a waveform, in points.
+const (
+	BarWidth   = 2
+	WaveHeight = 22
+	barPitch   = 4
+	clockWidth = 52 // before the waveform of a recording
+)
+
+// EachBar calls draw for each bar of a waveform of the given width, with its position and height, and with whether it
+// lies within the played share, which is from 0 to 1.
+func EachBar(waveform string, width, played float32, draw func(x, y, height float32, played bool)) {
+	n := int(width / barPitch)
+	for i := range n {
+		var level byte
+		from := i * len(waveform) / n
+		for j := from; j < min(max((i+1)*len(waveform)/n, from+1), len(waveform)); j++ {
+			level = max(level, waveform[j])
+		}
+		height := BarWidth + (WaveHeight-BarWidth)*float32(level)/255
+		draw(float32(i*barPitch), (WaveHeight-height)/2, height, float32(i) < played*float32(n))
+	}
+}
+
+// Bar shows the open room's recording above the composer.
+type Bar struct {
+	Root                       *fyne.Container
+	discard, stop, play, pause *kit.Button
+	wave                       *wave
+}
+
+// wave draws the length and the waveform of a recording. A click seeks.
+type wave struct {
+	kit.Paint
+
+	waveform   string
+	length, at time.Duration
+	recording  bool
+	onSeek     func(share float32)
+}
+
+func newBar(r *Recorder) *Bar {
+	toggle := func() { r.listen(-1) }
+	b := &Bar{
+		discard: kit.NewIconButton(kit.Tr(phrase.VoiceDiscard), theme.DeleteIcon(), r.discard),
+		stop:    kit.NewIconButton(kit.Tr(phrase.VoiceStop), theme.MediaStopIcon(), func() { r.Finish() }),
+		play:    kit.NewIconButton(kit.Tr(phrase.VoicePlay), theme.MediaPlayIcon(), toggle),
+		pause:   kit.NewIconButton(kit.Tr(phrase.VoicePause), theme.MediaPauseIcon(), toggle),
+		wave:    &wave{onSeek: r.listen},
+	}
+	b.wave.Min, b.wave.Place = fyne.NewSize(120, 36), b.wave.place
+	b.wave.ExtendBaseWidget(b.wave)
+	b.Root = container.NewBorder(nil, nil, container.NewStack(b.stop, b.play, b.pause), b.discard, b.wave)
+	b.Root.Hide()
+	return b
+}
+
+// set shows t, or hides the bar if t is nil. It reports whether the visibility changed.
+func (b *Bar) set(t *take, p Playback) bool {
+	was := b.Root.Visible()
+	if t == nil {
+		kit.SetVisible(b.Root, false)
+		return was
+	}
+	w := b.wave
+	w.waveform, w.length, w.at, w.recording = t.waveform, t.length, p.At, t.stop != nil
+	kit.SetVisible(b.stop, w.recording)
+	kit.SetVisible(b.play, !w.recording && !p.Playing)
+	kit.SetVisible(b.pause, p.Playing)
+	kit.SetVisible(b.Root, true)
+	w.Refresh()
+	return !was
+}
+
+func (w *wave) place(size fyne.Size) []fyne.CanvasObject {
+	waveform, width, shown := w.waveform, size.Width-clockWidth, w.length
+	clock, ahead := theme.Color(kit.ColorText), theme.Color(kit.ColorClock)
+	if w.recording { // the newest levels enter from the right
+		clock, ahead = theme.Color(theme.ColorNameError), theme.Color(theme.ColorNameError)
+		n := max(int(width/barPitch), 0)
+		waveform = (string(make([]byte, n)) + waveform)[len(waveform):]
+	} else if w.at > 0 {
+		shown = w.at
+	}
+	text := kit.SetText(kit.NewText(kit.TextSizeBody), present.VoiceClock(shown), clock)
+	objects := []fyne.CanvasObject{kit.Put(text, 4, 0, clockWidth-4, size.Height)}
+	EachBar(waveform, width, float32(w.at)/float32(max(w.length, 1)), func(x, y, height float32, played bool) {
+		bar := canvas.NewRectangle(ahead)
+		if played {
+			bar.FillColor = theme.Color(theme.ColorNamePrimary)
+		}
+		objects = append(objects, kit.Put(bar, clockWidth+x, y+(size.Height-WaveHeight)/2, BarWidth, height))
+	})
+	return objects
+}
+
+// Tapped implements fyne.Tappable.
+func (w *wave) Tapped(e *fyne.PointEvent) {
+	w.onSeek(max(e.Position.X-clockWidth, 0) / max(w.Size().Width-clockWidth, 1))
+}

@@ -1,0 +1,220 @@
+package voice
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"io"
+	"strings"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/audio"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/sheets"
+)
+
+const (
+	maxTakes  = 32      // rooms with an unsent recording
+	maxLevels = 256     // recent levels that are kept for drawing while recording
+	takeKey   = "take " // followed by a room's ID, the key of its unsent recording
+)
+
+// take is a recording that has not been sent.
+type take struct {
+	length   time.Duration
+	waveform string
+	clip     *audio.Clip // nil until the recording is finished
+	stop     func()      // nil unless the microphone is open
+	sending  bool        // the take is being sent, or is sent as soon as it is finished
+	clientID string      // keeps a second attempt to send from making a second message
+	draft    chat.Draft
+	sent     func()
+}
+
+// Node is the part of a node that voice messages need.
+type Node interface {
+	Files
+	AddFile(ctx context.Context, name string, file io.Reader, o chat.FileOptions) (string, error)
+	Send(ctx context.Context, d chat.Draft) (chat.Sent, error)
+}
+
+// Recorder records voice messages, and keeps an unsent recording for each room.
+type Recorder struct {
+	*sheets.Host
+	Player *Player
+	Bar    *Bar
+
+	// Draft returns the message to send the recording with, and a function to call once it is sent.
+	Draft func() (d chat.Draft, sent func())
+	// Hidden reports whether the window is hidden, which ends a recording.
+	Hidden func() bool
+	// OnChange is called when the open room gains or loses its recording.
+	OnChange func()
+
+	node  Node
+	shown *present.Snapshot
+	takes map[string]*take // by room ID
+}
+
+// NewRecorder returns a recorder and its player. The caller must set the exported callbacks of the recorder. If the
+// window is being rebuilt, previous is its earlier recorder, which hands over the unsent recordings.
+func NewRecorder(h *sheets.Host, device audio.Device, node Node, shown *present.Snapshot, redraw func(), previous *Recorder) *Recorder {
+	r := previous
+	if r == nil {
+		r = &Recorder{takes: map[string]*take{}}
+	} else {
+		r.Player.Stop()
+		r.finishAll("")
+	}
+	r.Host, r.node, r.shown, r.Bar = h, node, shown, newBar(r)
+	r.Player = &Player{Host: h, Device: device, Node: node, OnStart: func() { r.finishAll("") }, OnChange: func() {
+		redraw()
+		r.show()
+	}}
+	return r
+}
+
+// Active reports whether the open room has a recording, finished or not.
+func (r *Recorder) Active() bool { return r.takes[r.shown.Room] != nil }
+
+// Follow updates the recorder and the player after the shown snapshot has changed.
+func (r *Recorder) Follow() {
+	r.Player.follow(r.shown)
+	if room, _ := r.shown.OpenedRoom(); present.MayWrite(&room) {
+		r.finishAll(r.shown.Room)
+	} else {
+		r.finishAll("")
+	}
+	r.show()
+}
+
+func (r *Recorder) show() {
+	if r.Bar.set(r.takes[r.shown.Room], r.Player.Playback(takeKey+r.shown.Room)) {
+		r.OnChange()
+	}
+}
+
+// Start begins a recording in the open room.
+func (r *Recorder) Start() {
+	if r.Active() || len(r.takes) >= maxTakes {
+		r.Notice.Fail(present.Busy())
+		return
+	}
+	r.Player.Pause()
+	stopped, stop := context.WithCancel(context.Background())
+	room, t, calls, device := r.shown.Room, &take{stop: stop, clientID: rand.Text()}, r.Calls, r.Player.Device
+	r.takes[room] = t
+	r.show()
+	var clip *audio.Clip
+	var waveform string
+	calls.Do(func(ctx context.Context) (err error) {
+		defer context.AfterFunc(ctx, stop)()
+		clip, err = device.Record(stopped, func(length time.Duration, peak float32) {
+			calls.Post(func() { r.progress(t, length, peak) })
+		})
+		if clip != nil {
+			waveform, _ = clip.Waveform() // a failure recurs, and is reported, when the clip is played or sent
+		}
+		return err
+	}, func(err error) {
+		if stop(); r.takes[room] != t {
+			return // discarded
+		}
+		t.stop, t.clip, t.waveform, t.sending = nil, clip, waveform, t.sending && err == nil
+		if r.Notice.Fail(err); clip == nil {
+			delete(r.takes, room)
+		} else if t.length = clip.Duration(); t.sending {
+			r.send(t)
+		}
+		r.show()
+	})
+}
+
+func (r *Recorder) progress(t *take, length time.Duration, peak float32) {
+	t.length, t.waveform = length, t.waveform[max(len(t.waveform)-maxLevels, 0):]+string([]byte{byte(255 * peak)})
+	if r.Hidden() {
+		r.finishAll("")
+	}
+	r.show()
+}
+
+// finishAll closes the microphone, unless it records for the given room. It reports whether the microphone was open.
+func (r *Recorder) finishAll(except string) (was bool) {
+	for room, t := range r.takes {
+		if t.stop != nil && room != except {
+			t.stop()
+			t.stop, was = nil, true
+		}
+	}
+	return was
+}
+
+// Finish ends the recording in progress, which can then be heard, sent or discarded. It reports whether there was one.
+func (r *Recorder) Finish() bool {
+	defer r.show()
+	return r.finishAll("")
+}
+
+func (r *Recorder) discard() {
+	r.finishAll("")
+	r.stopListening(r.shown.Room)
+	delete(r.takes, r.shown.Room)
+	r.show()
+}
+
+func (r *Recorder) stopListening(room string) {
+	if r.Player.key == takeKey+room {
+		r.Player.Stop()
+	}
+}
+
+// listen plays or pauses the open room's finished recording. With a share from 0 to 1, it plays from there.
+func (r *Recorder) listen(share float32) {
+	t := r.takes[r.shown.Room]
+	if t == nil || t.clip == nil || t.sending {
+		return
+	}
+	track := Track{takeKey + r.shown.Room, func(context.Context) (*audio.Clip, error) { return t.clip, nil }}
+	if share < 0 {
+		r.Player.Toggle(track)
+	} else {
+		r.Player.PlayFrom(track, time.Duration(share*float32(t.length)))
+	}
+}
+
+// Send finishes and sends the open room's recording, and reports whether there is one. After a failure it is kept.
+func (r *Recorder) Send() bool {
+	t := r.takes[r.shown.Room]
+	if t == nil || t.sending {
+		return t != nil
+	}
+	t.sending = true
+	t.draft, t.sent = r.Draft()
+	r.stopListening(r.shown.Room)
+	if r.Finish(); t.clip != nil {
+		r.send(t)
+	}
+	return true
+}
+
+func (r *Recorder) send(t *take) {
+	d, node, name := t.draft, r.node, zone.Local(r.Calls.Now()).Format("2006-01-02 15.04.05")+".ogg"
+	d.ClientID, d.Text = t.clientID, strings.TrimSpace(d.Text)
+	r.Calls.Do(func(ctx context.Context) (err error) {
+		if d.File, err = node.AddFile(ctx, name, bytes.NewReader(t.clip.Ogg()), chat.FileOptions{Voice: true}); err == nil {
+			_, err = node.Send(ctx, d)
+		}
+		return err
+	}, func(err error) {
+		if t.sending = false; err == nil {
+			if r.takes[d.Room] == t {
+				delete(r.takes, d.Room)
+			}
+			t.sent()
+		}
+		r.Notice.Fail(err)
+		r.show()
+	})
+}
