@@ -28,6 +28,7 @@ const (
 	KindDemoted  Kind = "demoted"  // a person is no longer an administrator
 	KindRevoked  Kind = "revoked"  // an administrator revoked an invite
 	KindRule     Kind = "rule"     // a Rule was turned on or off
+	KindTimer    Kind = "timer"    // the timer of disappearing messages changed; see [Change.Timer]
 	KindPortrait Kind = "picture"  // a profile picture changed; never in a Page
 	KindNotice   Kind = "notice"   // an imported system message of another program, in Text
 	KindUnknown  Kind = "unknown"
@@ -153,7 +154,7 @@ type Change struct {
 	Who string // who joined, left, or was removed, promoted, demoted or renamed
 	By  string // the acting administrator; "" for the creator or if none was needed
 	Old string // previous name or Order, if known, or the Rule turned off
-	New string // new name or Order, or the Rule turned on
+	New string // new name or Order, the Rule turned on, or the new timer in seconds
 	At  string // KindJoined: whose computer the person uses; "" for their own
 	// Overruled reports that the change has no effect, because a conflicting decision by another
 	// administrator won, or because only administrators may pin.

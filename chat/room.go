@@ -50,6 +50,9 @@ type Room struct {
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int
 
+	// Timer is the time after which new messages disappear for everybody, or 0; see [Timers].
+	Timer time.Duration
+
 	Rules     []Rule
 	Claims    []Claim    // new browsers that ask to continue as a phone user; set only for administrators
 	Newcomers []Newcomer // join requests awaiting approval; set only for administrators

@@ -39,6 +39,7 @@ type Client struct {
 	files        tertuliav1connect.ChatServiceClient
 	phones       tertuliav1connect.PhoneServiceClient
 	claims       tertuliav1connect.ClaimServiceClient
+	timers       tertuliav1connect.TimerServiceClient
 	cards        tertuliav1connect.CardServiceClient
 	mailboxes    tertuliav1connect.MailboxServiceClient
 	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
@@ -76,6 +77,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		service:      service(options...),
 		files:        service(uncompressed),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
+		timers:       tertuliav1connect.NewTimerServiceClient(calls, base, limit),
 		claims:       tertuliav1connect.NewClaimServiceClient(calls, base, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
 		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),

@@ -322,6 +322,7 @@ func (n *Node) Run(ctx context.Context) error {
 	rooms.Go(func() error { return n.desk.Run(roomsCtx) })
 	rooms.Go(func() error { return n.watchClocks(roomsCtx) })
 	rooms.Go(func() error { return n.eraser.Run(roomsCtx, n.ready) })
+	rooms.Go(func() error { return n.eraser.RunExpiry(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.cache.EnforceLimits(roomsCtx) })
 	rooms.Go(func() error { return n.mailbox.Run(roomsCtx, n.ready) })
 	rooms.Go(func() error { return n.courier.Run(roomsCtx) })

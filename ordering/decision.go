@@ -43,6 +43,8 @@ type Decision struct {
 	Rule   Rule      // for Restrict
 	On     bool      // for Restrict, Mailbox and Settle
 
+	Seconds uint32 // for SetTimer
+
 	Message  EntryID   // for Delete
 	Releases []Release // for Delete; signed by the author's device
 	Addrs    []string  // for Mailbox: up to MaxMailboxAddrs multiaddrs, without peer id
@@ -90,6 +92,8 @@ func (d Decision) Encode() []byte {
 	case Restrict:
 		e.U8(uint8(d.Rule))
 		e.Flag(d.On)
+	case SetTimer:
+		e.U32(d.Seconds)
 	case Delete:
 		if e.ID(d.Message); len(d.Releases) > 0 {
 			e.releases(d.Releases)
@@ -129,6 +133,9 @@ func DecodeDecision(b []byte) (d Decision, err error) {
 		if d.Rule != Class && d.Rule != Ask {
 			return d, fmt.Errorf("%w: rule %d", ErrUnknown, d.Rule)
 		}
+	case SetTimer:
+		d.Seconds = r.U32()
+		r.Check(d.Seconds == 0 || d.Seconds >= MinTimer && d.Seconds <= MaxTimer)
 	case Delete:
 		d.Message = r.ID()
 		rest := Decoder{B: r.B} // as in older versions, malformed trailing bytes are not an error

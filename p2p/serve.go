@@ -30,6 +30,7 @@ func newServer(b *base, p *peers) *server {
 	for _, id := range []protocol.ID{protocolPeer, protocolMove, protocolJoin, protocolDirect, protocolFetch, protocolFinals, protocolKeys, protocolDevice, protocolFile, protocolMail, protocolTunnel, protocolNearby, protocolAttach} {
 		s.gates[id] = gate.New()
 	}
+	b.host.SetStreamHandler(protocolTimer, func(s network.Stream) { _ = s.Reset() })
 	s.gates[protocolJoin].Seldom, s.gates[protocolNearby].Seldom = true, true
 	s.gates[protocolDevice].Seldom, s.gates[protocolDirect].Seldom = true, true
 	return s

@@ -153,6 +153,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 		FinalIndex: r.FinalIndex,
 
 		UndeliveredFiles: int64(r.UndeliveredFiles),
+		DisappearSeconds: TimerSeconds(r.Timer),
 
 		Waiting:     waiting(r.Waiting),
 		FirstUnread: r.FirstUnread,
@@ -210,6 +211,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 		FinalIndex: r.GetFinalIndex(),
 
 		UndeliveredFiles: int(r.GetUndeliveredFiles()),
+		Timer:            time.Duration(r.GetDisappearSeconds()) * time.Second,
 
 		Waiting:     chatWaiting(r.GetWaiting()),
 		FirstUnread: r.GetFirstUnread(),
@@ -581,7 +583,7 @@ func ChatTime(ms int64) time.Time {
 func kindOf(name string) chat.Kind {
 	switch k := chat.Kind(name); k {
 	case chat.KindText, chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice, chat.KindUnknown,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson,
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindTimer,
 		chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 		return k
 	}

@@ -74,6 +74,8 @@ type Message struct {
 	Forwarded string `json:"forwarded_from,omitempty"`
 	Hidden    bool   `json:"hidden,omitempty"`
 
+	DisappearSeconds *int `json:"disappear_seconds,omitempty"` // the new timer in a line of the kind timer; 0 is off
+
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 	Album     string     `json:"album,omitempty"`
@@ -178,6 +180,9 @@ func MessageOf(m chat.Message) Message {
 		}
 		l.Event, l.Kind, l.Text, l.Phone = "system", string(m.Kind), ChangeWords(&m), m.Change.Phone
 	}
+	if m.Kind == chat.KindTimer {
+		l.DisappearSeconds = new(int(m.Change.Timer().Seconds()))
+	}
 	if m.State == chat.Final {
 		l.Index, l.OrderHash, l.Epoch, l.Late = &m.Index, m.Hash, &m.Epoch, &m.Late
 		if m.Leader != "" {
@@ -272,6 +277,11 @@ func changed(m *chat.Message) string {
 		return m.Text
 	case chat.KindRevoked:
 		return by + " revoked an invite"
+	case chat.KindTimer:
+		if c.Timer() == 0 {
+			return by + " turned off disappearing messages"
+		}
+		return by + " set new messages to disappear after " + TimerWords(c.Timer())
 	case chat.KindRule:
 		if words := ruleWords[chat.Rule(c.New)]; words.on != "" {
 			return by + " decided: " + words.on

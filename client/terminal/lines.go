@@ -220,6 +220,8 @@ type RoomLine struct {
 
 	Rules []chat.Rule `json:"rules,omitempty"` // "ask" or "class"
 
+	DisappearSeconds int `json:"disappear_seconds,omitempty"` // the timer of new messages
+
 	Phones     int `json:"phones,omitempty"`      // phone users across all members
 	PhonesHere int `json:"phones_here,omitempty"` // phone users connected to this node
 
@@ -235,7 +237,7 @@ func RoomLines(rs []chat.Room) []RoomLine {
 	for i, r := range rs {
 		lines[i] = RoomLine{Room: r.Name, RoomID: r.ID, Ordering: string(r.Order), State: string(r.State), Members: r.Members, Online: r.Online, Unread: r.Unread, Total: r.Total, FinalIndex: r.FinalIndex, Rules: r.Rules}
 		lines[i].Kind, lines[i].WithID, lines[i].Request, lines[i].Outsiders = r.Kind, r.With.ID, r.Waiting.Reason == chat.WaitRequest, r.Outsiders
-		lines[i].Phones, lines[i].PhonesHere = r.Phones, r.PhonesHere
+		lines[i].Phones, lines[i].PhonesHere, lines[i].DisappearSeconds = r.Phones, r.PhonesHere, int(r.Timer.Seconds())
 		if r.State != chat.Archived {
 			lines[i].Waiting = words.ForPrograms(words.RoomWaiting(&r))
 		}

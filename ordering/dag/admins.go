@@ -81,7 +81,7 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 	if f.consented { // removal by consent needs no admin rights, just like leaving
 		return f.device != f.author && m.isMember(seen, f.author) && m.isMember(seen, f.device)
 	}
-	if m.pair && f.changesRoles() { // in a direct conversation, either person may manage mailboxes
+	if m.pair && (f.changesRoles() || f.setsTimer()) { // in a direct conversation, either person may manage mailboxes and the timer
 		may = m.isMember(seen, f.author)
 	} else {
 		f.appointment, may = m.appointmentOf(seen, f.author)
@@ -90,9 +90,9 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 		return false
 	}
 	made := 0
-	// Count mailbox decisions separately, because older versions do not count them.
+	// Count mailbox and timer decisions separately, because older versions do not count them.
 	for range m.where(seen, func(g *fact) bool {
-		return g.action != 0 && g.author == f.author && g.changesRoles() == f.changesRoles()
+		return g.action != 0 && g.author == f.author && g.changesRoles() == f.changesRoles() && g.setsTimer() == f.setsTimer()
 	}) {
 		made++
 	}
@@ -112,7 +112,7 @@ func (m *membership) mayDecide(seen *facts, f *fact) (may bool) {
 		return invite >= 0 && !m.ended(seen, invite)
 	case ordering.Mailbox, ordering.Settle:
 		return m.mayChangeRoles(seen, f)
-	case ordering.Rename, ordering.Reorder, ordering.Restrict, ordering.Delete:
+	case ordering.Rename, ordering.Reorder, ordering.Restrict, ordering.Delete, ordering.SetTimer:
 	}
 	return true
 }

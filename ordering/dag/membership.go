@@ -45,6 +45,7 @@ type fact struct {
 	action      ordering.AdminAction // for LineDecision
 	rule        ordering.Rule        // for Restrict
 	on          bool                 // for Restrict, Mailbox and Settle
+	seconds     uint32               // for SetTimer
 	addrs       []string             // for Mailbox
 	endsInvites bool                 // invalidates earlier invites
 	name        string
@@ -192,7 +193,7 @@ func (m *membership) read(seen *facts, e *ordering.Entry) (fact, bool) {
 		var d ordering.Decision
 		d, err = ordering.DecodeDecision(e.Body)
 		f.action, f.device, f.invite.Key, f.rule, f.on = d.Deed, d.Device, d.Invite, d.Rule, d.On
-		f.name, f.addrs = d.Name, d.Addrs
+		f.name, f.addrs, f.seconds = d.Name, d.Addrs, d.Seconds
 		f.consented = e.Consented() || m.mutantAnyConsent() && d.Consent != ordering.Consent{}
 		f.endsInvites = d.Deed == ordering.Expel || d.Rule == ordering.Class && d.On
 	}

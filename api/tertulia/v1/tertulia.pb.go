@@ -181,8 +181,8 @@ type Message struct {
 	Room   string `protobuf:"bytes,2,opt,name=room,proto3" json:"room,omitempty"`
 	RoomId string `protobuf:"bytes,3,opt,name=room_id,json=roomId,proto3" json:"room_id,omitempty"`
 	// One of: text, joined, left, renamed, removed, ordering, title, promoted, demoted, revoked, rule,
-	// notice, mailbox-added, mailbox-removed, settles, unsettled, same-person, unknown. These further kinds modify the
-	// message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
+	// notice, mailbox-added, mailbox-removed, settles, unsettled, same-person, timer, unknown. These further kinds modify
+	// the message reply_to: edited, deleted, reacted, unreacted, pinned, unpinned, move.
 	Kind string `protobuf:"bytes,4,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The node that wrote it.
 	Origin string `protobuf:"bytes,5,opt,name=origin,proto3" json:"origin,omitempty"`
@@ -2286,9 +2286,11 @@ type RoomInfo struct {
 	// Display names of the designated voters; see MailboxService.Settle.
 	Settlers []string `protobuf:"bytes,35,rep,name=settlers,proto3" json:"settlers,omitempty"`
 	// New browsers that ask to continue as a phone user. Set only for administrators; see ClaimService.
-	Claims        []*Claim `protobuf:"bytes,37,rep,name=claims,proto3" json:"claims,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Claims []*Claim `protobuf:"bytes,37,rep,name=claims,proto3" json:"claims,omitempty"`
+	// The time after which new messages disappear for everybody, or 0; see TimerService.
+	DisappearSeconds uint32 `protobuf:"varint,38,opt,name=disappear_seconds,json=disappearSeconds,proto3" json:"disappear_seconds,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *RoomInfo) Reset() {
@@ -2578,6 +2580,13 @@ func (x *RoomInfo) GetClaims() []*Claim {
 		return x.Claims
 	}
 	return nil
+}
+
+func (x *RoomInfo) GetDisappearSeconds() uint32 {
+	if x != nil {
+		return x.DisappearSeconds
+	}
+	return 0
 }
 
 type Newcomer struct {
@@ -7861,6 +7870,182 @@ func (*SetRuleResponse) Descriptor() ([]byte, []int) {
 	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{116}
 }
 
+type SetTimerRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	Seconds       uint32                 `protobuf:"varint,2,opt,name=seconds,proto3" json:"seconds,omitempty"` // from 5 seconds to 365 days; 0 turns the timer off
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetTimerRequest) Reset() {
+	*x = SetTimerRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetTimerRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetTimerRequest) ProtoMessage() {}
+
+func (x *SetTimerRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetTimerRequest.ProtoReflect.Descriptor instead.
+func (*SetTimerRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+}
+
+func (x *SetTimerRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+func (x *SetTimerRequest) GetSeconds() uint32 {
+	if x != nil {
+		return x.Seconds
+	}
+	return 0
+}
+
+type SetTimerResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *SetTimerResponse) Reset() {
+	*x = SetTimerResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *SetTimerResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*SetTimerResponse) ProtoMessage() {}
+
+func (x *SetTimerResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use SetTimerResponse.ProtoReflect.Descriptor instead.
+func (*SetTimerResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+}
+
+type IgnoringTimerRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IgnoringTimerRequest) Reset() {
+	*x = IgnoringTimerRequest{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IgnoringTimerRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IgnoringTimerRequest) ProtoMessage() {}
+
+func (x *IgnoringTimerRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IgnoringTimerRequest.ProtoReflect.Descriptor instead.
+func (*IgnoringTimerRequest) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+}
+
+func (x *IgnoringTimerRequest) GetRoom() string {
+	if x != nil {
+		return x.Room
+	}
+	return ""
+}
+
+type IgnoringTimerResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Members       []string               `protobuf:"bytes,1,rep,name=members,proto3" json:"members,omitempty"` // display names, sorted
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *IgnoringTimerResponse) Reset() {
+	*x = IgnoringTimerResponse{}
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *IgnoringTimerResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*IgnoringTimerResponse) ProtoMessage() {}
+
+func (x *IgnoringTimerResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use IgnoringTimerResponse.ProtoReflect.Descriptor instead.
+func (*IgnoringTimerResponse) Descriptor() ([]byte, []int) {
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+}
+
+func (x *IgnoringTimerResponse) GetMembers() []string {
+	if x != nil {
+		return x.Members
+	}
+	return nil
+}
+
 type SwitchRoomRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Room          string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
@@ -7871,7 +8056,7 @@ type SwitchRoomRequest struct {
 
 func (x *SwitchRoomRequest) Reset() {
 	*x = SwitchRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7883,7 +8068,7 @@ func (x *SwitchRoomRequest) String() string {
 func (*SwitchRoomRequest) ProtoMessage() {}
 
 func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[117]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7896,7 +8081,7 @@ func (x *SwitchRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomRequest.ProtoReflect.Descriptor instead.
 func (*SwitchRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{117}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
 }
 
 func (x *SwitchRoomRequest) GetRoom() string {
@@ -7921,7 +8106,7 @@ type SwitchRoomResponse struct {
 
 func (x *SwitchRoomResponse) Reset() {
 	*x = SwitchRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7933,7 +8118,7 @@ func (x *SwitchRoomResponse) String() string {
 func (*SwitchRoomResponse) ProtoMessage() {}
 
 func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[118]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7946,7 +8131,7 @@ func (x *SwitchRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchRoomResponse.ProtoReflect.Descriptor instead.
 func (*SwitchRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{118}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
 }
 
 type RecoverRoomRequest struct {
@@ -7958,7 +8143,7 @@ type RecoverRoomRequest struct {
 
 func (x *RecoverRoomRequest) Reset() {
 	*x = RecoverRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7970,7 +8155,7 @@ func (x *RecoverRoomRequest) String() string {
 func (*RecoverRoomRequest) ProtoMessage() {}
 
 func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[119]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7983,7 +8168,7 @@ func (x *RecoverRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomRequest.ProtoReflect.Descriptor instead.
 func (*RecoverRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{119}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
 }
 
 func (x *RecoverRoomRequest) GetRoom() string {
@@ -8001,7 +8186,7 @@ type RecoverRoomResponse struct {
 
 func (x *RecoverRoomResponse) Reset() {
 	*x = RecoverRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8013,7 +8198,7 @@ func (x *RecoverRoomResponse) String() string {
 func (*RecoverRoomResponse) ProtoMessage() {}
 
 func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[120]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8026,7 +8211,7 @@ func (x *RecoverRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecoverRoomResponse.ProtoReflect.Descriptor instead.
 func (*RecoverRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{120}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
 }
 
 type InviteRequest struct {
@@ -8042,7 +8227,7 @@ type InviteRequest struct {
 
 func (x *InviteRequest) Reset() {
 	*x = InviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8054,7 +8239,7 @@ func (x *InviteRequest) String() string {
 func (*InviteRequest) ProtoMessage() {}
 
 func (x *InviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[121]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8067,7 +8252,7 @@ func (x *InviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteRequest.ProtoReflect.Descriptor instead.
 func (*InviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{121}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
 }
 
 func (x *InviteRequest) GetRoom() string {
@@ -8100,7 +8285,7 @@ type InviteResponse struct {
 
 func (x *InviteResponse) Reset() {
 	*x = InviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8112,7 +8297,7 @@ func (x *InviteResponse) String() string {
 func (*InviteResponse) ProtoMessage() {}
 
 func (x *InviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[122]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8125,7 +8310,7 @@ func (x *InviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use InviteResponse.ProtoReflect.Descriptor instead.
 func (*InviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{122}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
 }
 
 func (x *InviteResponse) GetInvite() string {
@@ -8156,7 +8341,7 @@ type OpenInvite struct {
 
 func (x *OpenInvite) Reset() {
 	*x = OpenInvite{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8168,7 +8353,7 @@ func (x *OpenInvite) String() string {
 func (*OpenInvite) ProtoMessage() {}
 
 func (x *OpenInvite) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[123]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8181,7 +8366,7 @@ func (x *OpenInvite) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenInvite.ProtoReflect.Descriptor instead.
 func (*OpenInvite) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{123}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
 }
 
 func (x *OpenInvite) GetId() string {
@@ -8242,7 +8427,7 @@ type ListInvitesRequest struct {
 
 func (x *ListInvitesRequest) Reset() {
 	*x = ListInvitesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8254,7 +8439,7 @@ func (x *ListInvitesRequest) String() string {
 func (*ListInvitesRequest) ProtoMessage() {}
 
 func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[124]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8267,7 +8452,7 @@ func (x *ListInvitesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesRequest.ProtoReflect.Descriptor instead.
 func (*ListInvitesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{124}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
 }
 
 func (x *ListInvitesRequest) GetRoom() string {
@@ -8286,7 +8471,7 @@ type ListInvitesResponse struct {
 
 func (x *ListInvitesResponse) Reset() {
 	*x = ListInvitesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8298,7 +8483,7 @@ func (x *ListInvitesResponse) String() string {
 func (*ListInvitesResponse) ProtoMessage() {}
 
 func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[125]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8311,7 +8496,7 @@ func (x *ListInvitesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListInvitesResponse.ProtoReflect.Descriptor instead.
 func (*ListInvitesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{125}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
 }
 
 func (x *ListInvitesResponse) GetInvites() []*OpenInvite {
@@ -8331,7 +8516,7 @@ type RevokeInviteRequest struct {
 
 func (x *RevokeInviteRequest) Reset() {
 	*x = RevokeInviteRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8343,7 +8528,7 @@ func (x *RevokeInviteRequest) String() string {
 func (*RevokeInviteRequest) ProtoMessage() {}
 
 func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[126]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8356,7 +8541,7 @@ func (x *RevokeInviteRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteRequest.ProtoReflect.Descriptor instead.
 func (*RevokeInviteRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{126}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
 }
 
 func (x *RevokeInviteRequest) GetRoom() string {
@@ -8381,7 +8566,7 @@ type RevokeInviteResponse struct {
 
 func (x *RevokeInviteResponse) Reset() {
 	*x = RevokeInviteResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8393,7 +8578,7 @@ func (x *RevokeInviteResponse) String() string {
 func (*RevokeInviteResponse) ProtoMessage() {}
 
 func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[127]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8406,7 +8591,7 @@ func (x *RevokeInviteResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeInviteResponse.ProtoReflect.Descriptor instead.
 func (*RevokeInviteResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{127}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
 }
 
 type Device struct {
@@ -8424,7 +8609,7 @@ type Device struct {
 
 func (x *Device) Reset() {
 	*x = Device{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8436,7 +8621,7 @@ func (x *Device) String() string {
 func (*Device) ProtoMessage() {}
 
 func (x *Device) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[128]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8449,7 +8634,7 @@ func (x *Device) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Device.ProtoReflect.Descriptor instead.
 func (*Device) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{128}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
 }
 
 func (x *Device) GetName() string {
@@ -8495,7 +8680,7 @@ type DevicesRequest struct {
 
 func (x *DevicesRequest) Reset() {
 	*x = DevicesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8507,7 +8692,7 @@ func (x *DevicesRequest) String() string {
 func (*DevicesRequest) ProtoMessage() {}
 
 func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[129]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8520,7 +8705,7 @@ func (x *DevicesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesRequest.ProtoReflect.Descriptor instead.
 func (*DevicesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{129}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
 }
 
 type DevicesResponse struct {
@@ -8532,7 +8717,7 @@ type DevicesResponse struct {
 
 func (x *DevicesResponse) Reset() {
 	*x = DevicesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8544,7 +8729,7 @@ func (x *DevicesResponse) String() string {
 func (*DevicesResponse) ProtoMessage() {}
 
 func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[130]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8557,7 +8742,7 @@ func (x *DevicesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DevicesResponse.ProtoReflect.Descriptor instead.
 func (*DevicesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{130}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
 }
 
 func (x *DevicesResponse) GetDevices() []*Device {
@@ -8577,7 +8762,7 @@ type LinkCodeRequest struct {
 
 func (x *LinkCodeRequest) Reset() {
 	*x = LinkCodeRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8589,7 +8774,7 @@ func (x *LinkCodeRequest) String() string {
 func (*LinkCodeRequest) ProtoMessage() {}
 
 func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[131]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8602,7 +8787,7 @@ func (x *LinkCodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeRequest.ProtoReflect.Descriptor instead.
 func (*LinkCodeRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{131}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
 }
 
 func (x *LinkCodeRequest) GetUsername() string {
@@ -8621,7 +8806,7 @@ type LinkCodeResponse struct {
 
 func (x *LinkCodeResponse) Reset() {
 	*x = LinkCodeResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8633,7 +8818,7 @@ func (x *LinkCodeResponse) String() string {
 func (*LinkCodeResponse) ProtoMessage() {}
 
 func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[132]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8646,7 +8831,7 @@ func (x *LinkCodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkCodeResponse.ProtoReflect.Descriptor instead.
 func (*LinkCodeResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{132}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
 }
 
 func (x *LinkCodeResponse) GetCode() string {
@@ -8665,7 +8850,7 @@ type LinkDeviceRequest struct {
 
 func (x *LinkDeviceRequest) Reset() {
 	*x = LinkDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8677,7 +8862,7 @@ func (x *LinkDeviceRequest) String() string {
 func (*LinkDeviceRequest) ProtoMessage() {}
 
 func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[133]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8690,7 +8875,7 @@ func (x *LinkDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceRequest.ProtoReflect.Descriptor instead.
 func (*LinkDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{133}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
 }
 
 func (x *LinkDeviceRequest) GetCode() string {
@@ -8708,7 +8893,7 @@ type LinkDeviceResponse struct {
 
 func (x *LinkDeviceResponse) Reset() {
 	*x = LinkDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8720,7 +8905,7 @@ func (x *LinkDeviceResponse) String() string {
 func (*LinkDeviceResponse) ProtoMessage() {}
 
 func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[134]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8733,7 +8918,7 @@ func (x *LinkDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LinkDeviceResponse.ProtoReflect.Descriptor instead.
 func (*LinkDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{134}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
 }
 
 type RemoveDeviceRequest struct {
@@ -8746,7 +8931,7 @@ type RemoveDeviceRequest struct {
 
 func (x *RemoveDeviceRequest) Reset() {
 	*x = RemoveDeviceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8758,7 +8943,7 @@ func (x *RemoveDeviceRequest) String() string {
 func (*RemoveDeviceRequest) ProtoMessage() {}
 
 func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[135]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8771,7 +8956,7 @@ func (x *RemoveDeviceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceRequest.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{135}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
 }
 
 func (x *RemoveDeviceRequest) GetDevice() string {
@@ -8789,7 +8974,7 @@ type RemoveDeviceResponse struct {
 
 func (x *RemoveDeviceResponse) Reset() {
 	*x = RemoveDeviceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8801,7 +8986,7 @@ func (x *RemoveDeviceResponse) String() string {
 func (*RemoveDeviceResponse) ProtoMessage() {}
 
 func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[136]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8814,7 +8999,7 @@ func (x *RemoveDeviceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveDeviceResponse.ProtoReflect.Descriptor instead.
 func (*RemoveDeviceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{136}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
 }
 
 type OpenGrant struct {
@@ -8839,7 +9024,7 @@ type OpenGrant struct {
 
 func (x *OpenGrant) Reset() {
 	*x = OpenGrant{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8851,7 +9036,7 @@ func (x *OpenGrant) String() string {
 func (*OpenGrant) ProtoMessage() {}
 
 func (x *OpenGrant) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[137]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8864,7 +9049,7 @@ func (x *OpenGrant) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenGrant.ProtoReflect.Descriptor instead.
 func (*OpenGrant) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{137}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
 }
 
 func (x *OpenGrant) GetId() string {
@@ -8931,7 +9116,7 @@ type GrantRequest struct {
 
 func (x *GrantRequest) Reset() {
 	*x = GrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -8943,7 +9128,7 @@ func (x *GrantRequest) String() string {
 func (*GrantRequest) ProtoMessage() {}
 
 func (x *GrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[138]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -8956,7 +9141,7 @@ func (x *GrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantRequest.ProtoReflect.Descriptor instead.
 func (*GrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{138}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
 }
 
 func (x *GrantRequest) GetKind() string {
@@ -9005,7 +9190,7 @@ type GrantResponse struct {
 
 func (x *GrantResponse) Reset() {
 	*x = GrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9017,7 +9202,7 @@ func (x *GrantResponse) String() string {
 func (*GrantResponse) ProtoMessage() {}
 
 func (x *GrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[139]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9030,7 +9215,7 @@ func (x *GrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GrantResponse.ProtoReflect.Descriptor instead.
 func (*GrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{139}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
 }
 
 func (x *GrantResponse) GetGrant() *OpenGrant {
@@ -9056,7 +9241,7 @@ type ListGrantsRequest struct {
 
 func (x *ListGrantsRequest) Reset() {
 	*x = ListGrantsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9068,7 +9253,7 @@ func (x *ListGrantsRequest) String() string {
 func (*ListGrantsRequest) ProtoMessage() {}
 
 func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[140]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9081,7 +9266,7 @@ func (x *ListGrantsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsRequest.ProtoReflect.Descriptor instead.
 func (*ListGrantsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{140}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
 }
 
 func (x *ListGrantsRequest) GetKind() string {
@@ -9101,7 +9286,7 @@ type ListGrantsResponse struct {
 
 func (x *ListGrantsResponse) Reset() {
 	*x = ListGrantsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9113,7 +9298,7 @@ func (x *ListGrantsResponse) String() string {
 func (*ListGrantsResponse) ProtoMessage() {}
 
 func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[141]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9126,7 +9311,7 @@ func (x *ListGrantsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListGrantsResponse.ProtoReflect.Descriptor instead.
 func (*ListGrantsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{141}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
 }
 
 func (x *ListGrantsResponse) GetGrants() []*OpenGrant {
@@ -9145,7 +9330,7 @@ type RevokeGrantRequest struct {
 
 func (x *RevokeGrantRequest) Reset() {
 	*x = RevokeGrantRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9157,7 +9342,7 @@ func (x *RevokeGrantRequest) String() string {
 func (*RevokeGrantRequest) ProtoMessage() {}
 
 func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[142]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9170,7 +9355,7 @@ func (x *RevokeGrantRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantRequest.ProtoReflect.Descriptor instead.
 func (*RevokeGrantRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{142}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
 }
 
 func (x *RevokeGrantRequest) GetId() string {
@@ -9188,7 +9373,7 @@ type RevokeGrantResponse struct {
 
 func (x *RevokeGrantResponse) Reset() {
 	*x = RevokeGrantResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9200,7 +9385,7 @@ func (x *RevokeGrantResponse) String() string {
 func (*RevokeGrantResponse) ProtoMessage() {}
 
 func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[143]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9213,7 +9398,7 @@ func (x *RevokeGrantResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeGrantResponse.ProtoReflect.Descriptor instead.
 func (*RevokeGrantResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{143}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
 }
 
 type StatusRequest struct {
@@ -9224,7 +9409,7 @@ type StatusRequest struct {
 
 func (x *StatusRequest) Reset() {
 	*x = StatusRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9236,7 +9421,7 @@ func (x *StatusRequest) String() string {
 func (*StatusRequest) ProtoMessage() {}
 
 func (x *StatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[144]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9249,7 +9434,7 @@ func (x *StatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusRequest.ProtoReflect.Descriptor instead.
 func (*StatusRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{144}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
 }
 
 type StatusResponse struct {
@@ -9282,7 +9467,7 @@ type StatusResponse struct {
 
 func (x *StatusResponse) Reset() {
 	*x = StatusResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9294,7 +9479,7 @@ func (x *StatusResponse) String() string {
 func (*StatusResponse) ProtoMessage() {}
 
 func (x *StatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[145]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9307,7 +9492,7 @@ func (x *StatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StatusResponse.ProtoReflect.Descriptor instead.
 func (*StatusResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{145}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
 }
 
 func (x *StatusResponse) GetNodeId() string {
@@ -9468,7 +9653,7 @@ type Warning struct {
 
 func (x *Warning) Reset() {
 	*x = Warning{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9480,7 +9665,7 @@ func (x *Warning) String() string {
 func (*Warning) ProtoMessage() {}
 
 func (x *Warning) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[146]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9493,7 +9678,7 @@ func (x *Warning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Warning.ProtoReflect.Descriptor instead.
 func (*Warning) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{146}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
 }
 
 func (x *Warning) GetKind() string {
@@ -9651,7 +9836,7 @@ type ViewRequest struct {
 
 func (x *ViewRequest) Reset() {
 	*x = ViewRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9663,7 +9848,7 @@ func (x *ViewRequest) String() string {
 func (*ViewRequest) ProtoMessage() {}
 
 func (x *ViewRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[147]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9676,7 +9861,7 @@ func (x *ViewRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewRequest.ProtoReflect.Descriptor instead.
 func (*ViewRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{147}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
 }
 
 type ViewResponse struct {
@@ -9704,7 +9889,7 @@ type ViewResponse struct {
 
 func (x *ViewResponse) Reset() {
 	*x = ViewResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9716,7 +9901,7 @@ func (x *ViewResponse) String() string {
 func (*ViewResponse) ProtoMessage() {}
 
 func (x *ViewResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[148]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9729,7 +9914,7 @@ func (x *ViewResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ViewResponse.ProtoReflect.Descriptor instead.
 func (*ViewResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{148}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
 }
 
 func (x *ViewResponse) GetNodeId() string {
@@ -9817,7 +10002,7 @@ type ChangesRequest struct {
 
 func (x *ChangesRequest) Reset() {
 	*x = ChangesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9829,7 +10014,7 @@ func (x *ChangesRequest) String() string {
 func (*ChangesRequest) ProtoMessage() {}
 
 func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[149]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9842,7 +10027,7 @@ func (x *ChangesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesRequest.ProtoReflect.Descriptor instead.
 func (*ChangesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{149}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
 }
 
 type ChangesResponse struct {
@@ -9860,7 +10045,7 @@ type ChangesResponse struct {
 
 func (x *ChangesResponse) Reset() {
 	*x = ChangesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9872,7 +10057,7 @@ func (x *ChangesResponse) String() string {
 func (*ChangesResponse) ProtoMessage() {}
 
 func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[150]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9885,7 +10070,7 @@ func (x *ChangesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangesResponse.ProtoReflect.Descriptor instead.
 func (*ChangesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{150}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
 }
 
 func (x *ChangesResponse) GetAll() bool {
@@ -9926,7 +10111,7 @@ type PageRequest struct {
 
 func (x *PageRequest) Reset() {
 	*x = PageRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -9938,7 +10123,7 @@ func (x *PageRequest) String() string {
 func (*PageRequest) ProtoMessage() {}
 
 func (x *PageRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[151]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -9951,7 +10136,7 @@ func (x *PageRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageRequest.ProtoReflect.Descriptor instead.
 func (*PageRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{151}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
 }
 
 func (x *PageRequest) GetRoom() string {
@@ -10008,7 +10193,7 @@ type PageResponse struct {
 
 func (x *PageResponse) Reset() {
 	*x = PageResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10020,7 +10205,7 @@ func (x *PageResponse) String() string {
 func (*PageResponse) ProtoMessage() {}
 
 func (x *PageResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[152]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10033,7 +10218,7 @@ func (x *PageResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PageResponse.ProtoReflect.Descriptor instead.
 func (*PageResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{152}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
 }
 
 func (x *PageResponse) GetMessages() []*Message {
@@ -10075,7 +10260,7 @@ type SinceRequest struct {
 
 func (x *SinceRequest) Reset() {
 	*x = SinceRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10087,7 +10272,7 @@ func (x *SinceRequest) String() string {
 func (*SinceRequest) ProtoMessage() {}
 
 func (x *SinceRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[153]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10100,7 +10285,7 @@ func (x *SinceRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceRequest.ProtoReflect.Descriptor instead.
 func (*SinceRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{153}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
 }
 
 func (x *SinceRequest) GetRoom() string {
@@ -10133,7 +10318,7 @@ type SinceResponse struct {
 
 func (x *SinceResponse) Reset() {
 	*x = SinceResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10145,7 +10330,7 @@ func (x *SinceResponse) String() string {
 func (*SinceResponse) ProtoMessage() {}
 
 func (x *SinceResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[154]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10158,7 +10343,7 @@ func (x *SinceResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SinceResponse.ProtoReflect.Descriptor instead.
 func (*SinceResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{154}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
 }
 
 func (x *SinceResponse) GetMessages() []*Message {
@@ -10180,7 +10365,7 @@ type FinalsRequest struct {
 
 func (x *FinalsRequest) Reset() {
 	*x = FinalsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10192,7 +10377,7 @@ func (x *FinalsRequest) String() string {
 func (*FinalsRequest) ProtoMessage() {}
 
 func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[155]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10205,7 +10390,7 @@ func (x *FinalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsRequest.ProtoReflect.Descriptor instead.
 func (*FinalsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{155}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
 }
 
 func (x *FinalsRequest) GetRoom() string {
@@ -10238,7 +10423,7 @@ type FinalsResponse struct {
 
 func (x *FinalsResponse) Reset() {
 	*x = FinalsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10250,7 +10435,7 @@ func (x *FinalsResponse) String() string {
 func (*FinalsResponse) ProtoMessage() {}
 
 func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[156]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10263,7 +10448,7 @@ func (x *FinalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FinalsResponse.ProtoReflect.Descriptor instead.
 func (*FinalsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{156}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
 }
 
 func (x *FinalsResponse) GetMessages() []*Message {
@@ -10282,7 +10467,7 @@ type SetUsernameRequest struct {
 
 func (x *SetUsernameRequest) Reset() {
 	*x = SetUsernameRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10294,7 +10479,7 @@ func (x *SetUsernameRequest) String() string {
 func (*SetUsernameRequest) ProtoMessage() {}
 
 func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[157]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10307,7 +10492,7 @@ func (x *SetUsernameRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameRequest.ProtoReflect.Descriptor instead.
 func (*SetUsernameRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{157}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
 }
 
 func (x *SetUsernameRequest) GetUsername() string {
@@ -10325,7 +10510,7 @@ type SetUsernameResponse struct {
 
 func (x *SetUsernameResponse) Reset() {
 	*x = SetUsernameResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10337,7 +10522,7 @@ func (x *SetUsernameResponse) String() string {
 func (*SetUsernameResponse) ProtoMessage() {}
 
 func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[158]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10350,7 +10535,7 @@ func (x *SetUsernameResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetUsernameResponse.ProtoReflect.Descriptor instead.
 func (*SetUsernameResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{158}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
 }
 
 type SetPortraitRequest struct {
@@ -10364,7 +10549,7 @@ type SetPortraitRequest struct {
 
 func (x *SetPortraitRequest) Reset() {
 	*x = SetPortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10376,7 +10561,7 @@ func (x *SetPortraitRequest) String() string {
 func (*SetPortraitRequest) ProtoMessage() {}
 
 func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[159]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10389,7 +10574,7 @@ func (x *SetPortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitRequest.ProtoReflect.Descriptor instead.
 func (*SetPortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{159}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
 }
 
 func (x *SetPortraitRequest) GetUsername() string {
@@ -10414,7 +10599,7 @@ type SetPortraitResponse struct {
 
 func (x *SetPortraitResponse) Reset() {
 	*x = SetPortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10426,7 +10611,7 @@ func (x *SetPortraitResponse) String() string {
 func (*SetPortraitResponse) ProtoMessage() {}
 
 func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[160]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10439,7 +10624,7 @@ func (x *SetPortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetPortraitResponse.ProtoReflect.Descriptor instead.
 func (*SetPortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{160}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
 }
 
 type PortraitRequest struct {
@@ -10452,7 +10637,7 @@ type PortraitRequest struct {
 
 func (x *PortraitRequest) Reset() {
 	*x = PortraitRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10464,7 +10649,7 @@ func (x *PortraitRequest) String() string {
 func (*PortraitRequest) ProtoMessage() {}
 
 func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[161]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10477,7 +10662,7 @@ func (x *PortraitRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitRequest.ProtoReflect.Descriptor instead.
 func (*PortraitRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{161}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
 }
 
 func (x *PortraitRequest) GetPerson() string {
@@ -10496,7 +10681,7 @@ type PortraitResponse struct {
 
 func (x *PortraitResponse) Reset() {
 	*x = PortraitResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10508,7 +10693,7 @@ func (x *PortraitResponse) String() string {
 func (*PortraitResponse) ProtoMessage() {}
 
 func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[162]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10521,7 +10706,7 @@ func (x *PortraitResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitResponse.ProtoReflect.Descriptor instead.
 func (*PortraitResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{162}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
 }
 
 func (x *PortraitResponse) GetJpeg() []byte {
@@ -10546,7 +10731,7 @@ type PortraitInfo struct {
 
 func (x *PortraitInfo) Reset() {
 	*x = PortraitInfo{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10558,7 +10743,7 @@ func (x *PortraitInfo) String() string {
 func (*PortraitInfo) ProtoMessage() {}
 
 func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[163]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10571,7 +10756,7 @@ func (x *PortraitInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PortraitInfo.ProtoReflect.Descriptor instead.
 func (*PortraitInfo) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{163}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
 }
 
 func (x *PortraitInfo) GetPerson() string {
@@ -10605,7 +10790,7 @@ type MarkReadRequest struct {
 
 func (x *MarkReadRequest) Reset() {
 	*x = MarkReadRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10617,7 +10802,7 @@ func (x *MarkReadRequest) String() string {
 func (*MarkReadRequest) ProtoMessage() {}
 
 func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[164]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10630,7 +10815,7 @@ func (x *MarkReadRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadRequest.ProtoReflect.Descriptor instead.
 func (*MarkReadRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{164}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
 }
 
 func (x *MarkReadRequest) GetRoom() string {
@@ -10655,7 +10840,7 @@ type MarkReadResponse struct {
 
 func (x *MarkReadResponse) Reset() {
 	*x = MarkReadResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10667,7 +10852,7 @@ func (x *MarkReadResponse) String() string {
 func (*MarkReadResponse) ProtoMessage() {}
 
 func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[165]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10680,7 +10865,7 @@ func (x *MarkReadResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MarkReadResponse.ProtoReflect.Descriptor instead.
 func (*MarkReadResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{165}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
 }
 
 type ExportRequest struct {
@@ -10694,7 +10879,7 @@ type ExportRequest struct {
 
 func (x *ExportRequest) Reset() {
 	*x = ExportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10706,7 +10891,7 @@ func (x *ExportRequest) String() string {
 func (*ExportRequest) ProtoMessage() {}
 
 func (x *ExportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[166]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10719,7 +10904,7 @@ func (x *ExportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportRequest.ProtoReflect.Descriptor instead.
 func (*ExportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{166}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
 }
 
 func (x *ExportRequest) GetRoom() string {
@@ -10746,7 +10931,7 @@ type ExportResponse struct {
 
 func (x *ExportResponse) Reset() {
 	*x = ExportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10758,7 +10943,7 @@ func (x *ExportResponse) String() string {
 func (*ExportResponse) ProtoMessage() {}
 
 func (x *ExportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[167]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10771,7 +10956,7 @@ func (x *ExportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExportResponse.ProtoReflect.Descriptor instead.
 func (*ExportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{167}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
 }
 
 func (x *ExportResponse) GetMessages() []string {
@@ -10793,7 +10978,7 @@ type ImportRequest struct {
 
 func (x *ImportRequest) Reset() {
 	*x = ImportRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10805,7 +10990,7 @@ func (x *ImportRequest) String() string {
 func (*ImportRequest) ProtoMessage() {}
 
 func (x *ImportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[168]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10818,7 +11003,7 @@ func (x *ImportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportRequest.ProtoReflect.Descriptor instead.
 func (*ImportRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{168}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
 }
 
 func (x *ImportRequest) GetName() string {
@@ -10846,7 +11031,7 @@ type ImportResponse struct {
 
 func (x *ImportResponse) Reset() {
 	*x = ImportResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10858,7 +11043,7 @@ func (x *ImportResponse) String() string {
 func (*ImportResponse) ProtoMessage() {}
 
 func (x *ImportResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[169]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10871,7 +11056,7 @@ func (x *ImportResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ImportResponse.ProtoReflect.Descriptor instead.
 func (*ImportResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{169}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
 }
 
 func (x *ImportResponse) GetRoom() *RoomInfo {
@@ -10896,7 +11081,7 @@ type EventsRequest struct {
 
 func (x *EventsRequest) Reset() {
 	*x = EventsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10908,7 +11093,7 @@ func (x *EventsRequest) String() string {
 func (*EventsRequest) ProtoMessage() {}
 
 func (x *EventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[170]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10921,7 +11106,7 @@ func (x *EventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsRequest.ProtoReflect.Descriptor instead.
 func (*EventsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{170}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
 }
 
 type EventsResponse struct {
@@ -10952,7 +11137,7 @@ type EventsResponse struct {
 
 func (x *EventsResponse) Reset() {
 	*x = EventsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -10964,7 +11149,7 @@ func (x *EventsResponse) String() string {
 func (*EventsResponse) ProtoMessage() {}
 
 func (x *EventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[171]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -10977,7 +11162,7 @@ func (x *EventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EventsResponse.ProtoReflect.Descriptor instead.
 func (*EventsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{171}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
 }
 
 func (x *EventsResponse) GetType() string {
@@ -11096,7 +11281,7 @@ type BackupRequest struct {
 
 func (x *BackupRequest) Reset() {
 	*x = BackupRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11108,7 +11293,7 @@ func (x *BackupRequest) String() string {
 func (*BackupRequest) ProtoMessage() {}
 
 func (x *BackupRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[172]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11121,7 +11306,7 @@ func (x *BackupRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupRequest.ProtoReflect.Descriptor instead.
 func (*BackupRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{172}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
 }
 
 func (x *BackupRequest) GetKeyFile() string {
@@ -11140,7 +11325,7 @@ type BackupResponse struct {
 
 func (x *BackupResponse) Reset() {
 	*x = BackupResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11152,7 +11337,7 @@ func (x *BackupResponse) String() string {
 func (*BackupResponse) ProtoMessage() {}
 
 func (x *BackupResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[173]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11165,7 +11350,7 @@ func (x *BackupResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BackupResponse.ProtoReflect.Descriptor instead.
 func (*BackupResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{173}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
 }
 
 func (x *BackupResponse) GetData() []byte {
@@ -11209,7 +11394,7 @@ type PhoneAddress struct {
 
 func (x *PhoneAddress) Reset() {
 	*x = PhoneAddress{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11221,7 +11406,7 @@ func (x *PhoneAddress) String() string {
 func (*PhoneAddress) ProtoMessage() {}
 
 func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[174]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11234,7 +11419,7 @@ func (x *PhoneAddress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PhoneAddress.ProtoReflect.Descriptor instead.
 func (*PhoneAddress) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{174}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
 }
 
 func (x *PhoneAddress) GetId() string {
@@ -11351,7 +11536,7 @@ type Visitor struct {
 
 func (x *Visitor) Reset() {
 	*x = Visitor{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11363,7 +11548,7 @@ func (x *Visitor) String() string {
 func (*Visitor) ProtoMessage() {}
 
 func (x *Visitor) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[175]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11376,7 +11561,7 @@ func (x *Visitor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Visitor.ProtoReflect.Descriptor instead.
 func (*Visitor) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{175}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
 }
 
 func (x *Visitor) GetPerson() *Person {
@@ -11430,7 +11615,7 @@ type OpenPhonesRequest struct {
 
 func (x *OpenPhonesRequest) Reset() {
 	*x = OpenPhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11442,7 +11627,7 @@ func (x *OpenPhonesRequest) String() string {
 func (*OpenPhonesRequest) ProtoMessage() {}
 
 func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[176]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11455,7 +11640,7 @@ func (x *OpenPhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesRequest.ProtoReflect.Descriptor instead.
 func (*OpenPhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{176}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
 }
 
 func (x *OpenPhonesRequest) GetRoom() string {
@@ -11509,7 +11694,7 @@ type OpenPhonesResponse struct {
 
 func (x *OpenPhonesResponse) Reset() {
 	*x = OpenPhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11521,7 +11706,7 @@ func (x *OpenPhonesResponse) String() string {
 func (*OpenPhonesResponse) ProtoMessage() {}
 
 func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[177]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11534,7 +11719,7 @@ func (x *OpenPhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenPhonesResponse.ProtoReflect.Descriptor instead.
 func (*OpenPhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{177}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
 }
 
 func (x *OpenPhonesResponse) GetAddress() *PhoneAddress {
@@ -11552,7 +11737,7 @@ type ListPhoneAddressesRequest struct {
 
 func (x *ListPhoneAddressesRequest) Reset() {
 	*x = ListPhoneAddressesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11564,7 +11749,7 @@ func (x *ListPhoneAddressesRequest) String() string {
 func (*ListPhoneAddressesRequest) ProtoMessage() {}
 
 func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[178]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11577,7 +11762,7 @@ func (x *ListPhoneAddressesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesRequest.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{178}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
 }
 
 type ListPhoneAddressesResponse struct {
@@ -11589,7 +11774,7 @@ type ListPhoneAddressesResponse struct {
 
 func (x *ListPhoneAddressesResponse) Reset() {
 	*x = ListPhoneAddressesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11601,7 +11786,7 @@ func (x *ListPhoneAddressesResponse) String() string {
 func (*ListPhoneAddressesResponse) ProtoMessage() {}
 
 func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[179]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11614,7 +11799,7 @@ func (x *ListPhoneAddressesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListPhoneAddressesResponse.ProtoReflect.Descriptor instead.
 func (*ListPhoneAddressesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{179}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
 }
 
 func (x *ListPhoneAddressesResponse) GetAddresses() []*PhoneAddress {
@@ -11633,7 +11818,7 @@ type RevokePhonesRequest struct {
 
 func (x *RevokePhonesRequest) Reset() {
 	*x = RevokePhonesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11645,7 +11830,7 @@ func (x *RevokePhonesRequest) String() string {
 func (*RevokePhonesRequest) ProtoMessage() {}
 
 func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[180]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11658,7 +11843,7 @@ func (x *RevokePhonesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesRequest.ProtoReflect.Descriptor instead.
 func (*RevokePhonesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{180}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
 }
 
 func (x *RevokePhonesRequest) GetId() string {
@@ -11676,7 +11861,7 @@ type RevokePhonesResponse struct {
 
 func (x *RevokePhonesResponse) Reset() {
 	*x = RevokePhonesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11688,7 +11873,7 @@ func (x *RevokePhonesResponse) String() string {
 func (*RevokePhonesResponse) ProtoMessage() {}
 
 func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[181]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11701,7 +11886,7 @@ func (x *RevokePhonesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokePhonesResponse.ProtoReflect.Descriptor instead.
 func (*RevokePhonesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{181}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
 }
 
 // Claim reports that a new browser asks to continue as a phone user.
@@ -11717,7 +11902,7 @@ type Claim struct {
 
 func (x *Claim) Reset() {
 	*x = Claim{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11729,7 +11914,7 @@ func (x *Claim) String() string {
 func (*Claim) ProtoMessage() {}
 
 func (x *Claim) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[182]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11742,7 +11927,7 @@ func (x *Claim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Claim.ProtoReflect.Descriptor instead.
 func (*Claim) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{182}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
 }
 
 func (x *Claim) GetName() string {
@@ -11778,7 +11963,7 @@ type ConfirmClaimRequest struct {
 
 func (x *ConfirmClaimRequest) Reset() {
 	*x = ConfirmClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11790,7 +11975,7 @@ func (x *ConfirmClaimRequest) String() string {
 func (*ConfirmClaimRequest) ProtoMessage() {}
 
 func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[183]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11803,7 +11988,7 @@ func (x *ConfirmClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimRequest.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{183}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
 }
 
 func (x *ConfirmClaimRequest) GetRoom() string {
@@ -11835,7 +12020,7 @@ type ConfirmClaimResponse struct {
 
 func (x *ConfirmClaimResponse) Reset() {
 	*x = ConfirmClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11847,7 +12032,7 @@ func (x *ConfirmClaimResponse) String() string {
 func (*ConfirmClaimResponse) ProtoMessage() {}
 
 func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[184]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11860,7 +12045,7 @@ func (x *ConfirmClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfirmClaimResponse.ProtoReflect.Descriptor instead.
 func (*ConfirmClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{184}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
 }
 
 type RefuseClaimRequest struct {
@@ -11873,7 +12058,7 @@ type RefuseClaimRequest struct {
 
 func (x *RefuseClaimRequest) Reset() {
 	*x = RefuseClaimRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11885,7 +12070,7 @@ func (x *RefuseClaimRequest) String() string {
 func (*RefuseClaimRequest) ProtoMessage() {}
 
 func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[185]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11898,7 +12083,7 @@ func (x *RefuseClaimRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimRequest.ProtoReflect.Descriptor instead.
 func (*RefuseClaimRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{185}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
 }
 
 func (x *RefuseClaimRequest) GetRoom() string {
@@ -11923,7 +12108,7 @@ type RefuseClaimResponse struct {
 
 func (x *RefuseClaimResponse) Reset() {
 	*x = RefuseClaimResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11935,7 +12120,7 @@ func (x *RefuseClaimResponse) String() string {
 func (*RefuseClaimResponse) ProtoMessage() {}
 
 func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[186]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11948,7 +12133,7 @@ func (x *RefuseClaimResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefuseClaimResponse.ProtoReflect.Descriptor instead.
 func (*RefuseClaimResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{186}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
 }
 
 type MergePeopleRequest struct {
@@ -11964,7 +12149,7 @@ type MergePeopleRequest struct {
 
 func (x *MergePeopleRequest) Reset() {
 	*x = MergePeopleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -11976,7 +12161,7 @@ func (x *MergePeopleRequest) String() string {
 func (*MergePeopleRequest) ProtoMessage() {}
 
 func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[187]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -11989,7 +12174,7 @@ func (x *MergePeopleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleRequest.ProtoReflect.Descriptor instead.
 func (*MergePeopleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{187}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
 }
 
 func (x *MergePeopleRequest) GetRoom() string {
@@ -12021,7 +12206,7 @@ type MergePeopleResponse struct {
 
 func (x *MergePeopleResponse) Reset() {
 	*x = MergePeopleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12033,7 +12218,7 @@ func (x *MergePeopleResponse) String() string {
 func (*MergePeopleResponse) ProtoMessage() {}
 
 func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[188]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12046,7 +12231,7 @@ func (x *MergePeopleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MergePeopleResponse.ProtoReflect.Descriptor instead.
 func (*MergePeopleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{188}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
 }
 
 type OfferInstallersRequest struct {
@@ -12059,7 +12244,7 @@ type OfferInstallersRequest struct {
 
 func (x *OfferInstallersRequest) Reset() {
 	*x = OfferInstallersRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12071,7 +12256,7 @@ func (x *OfferInstallersRequest) String() string {
 func (*OfferInstallersRequest) ProtoMessage() {}
 
 func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[189]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12084,7 +12269,7 @@ func (x *OfferInstallersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersRequest.ProtoReflect.Descriptor instead.
 func (*OfferInstallersRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{189}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
 }
 
 func (x *OfferInstallersRequest) GetFolder() string {
@@ -12104,7 +12289,7 @@ type OfferInstallersResponse struct {
 
 func (x *OfferInstallersResponse) Reset() {
 	*x = OfferInstallersResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12116,7 +12301,7 @@ func (x *OfferInstallersResponse) String() string {
 func (*OfferInstallersResponse) ProtoMessage() {}
 
 func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[190]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12129,7 +12314,7 @@ func (x *OfferInstallersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OfferInstallersResponse.ProtoReflect.Descriptor instead.
 func (*OfferInstallersResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{190}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
 }
 
 func (x *OfferInstallersResponse) GetNames() []string {
@@ -12199,7 +12384,7 @@ type CardSpec struct {
 
 func (x *CardSpec) Reset() {
 	*x = CardSpec{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12211,7 +12396,7 @@ func (x *CardSpec) String() string {
 func (*CardSpec) ProtoMessage() {}
 
 func (x *CardSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[191]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12224,7 +12409,7 @@ func (x *CardSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardSpec.ProtoReflect.Descriptor instead.
 func (*CardSpec) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{191}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
 }
 
 func (x *CardSpec) GetType() string {
@@ -12419,7 +12604,7 @@ type RollEntry struct {
 
 func (x *RollEntry) Reset() {
 	*x = RollEntry{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12431,7 +12616,7 @@ func (x *RollEntry) String() string {
 func (*RollEntry) ProtoMessage() {}
 
 func (x *RollEntry) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[192]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12444,7 +12629,7 @@ func (x *RollEntry) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RollEntry.ProtoReflect.Descriptor instead.
 func (*RollEntry) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{192}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
 }
 
 func (x *RollEntry) GetName() string {
@@ -12503,7 +12688,7 @@ type Roll struct {
 
 func (x *Roll) Reset() {
 	*x = Roll{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12515,7 +12700,7 @@ func (x *Roll) String() string {
 func (*Roll) ProtoMessage() {}
 
 func (x *Roll) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[193]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12528,7 +12713,7 @@ func (x *Roll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Roll.ProtoReflect.Descriptor instead.
 func (*Roll) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{193}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
 }
 
 func (x *Roll) GetEntries() []*RollEntry {
@@ -12615,7 +12800,7 @@ type Tally struct {
 
 func (x *Tally) Reset() {
 	*x = Tally{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12627,7 +12812,7 @@ func (x *Tally) String() string {
 func (*Tally) ProtoMessage() {}
 
 func (x *Tally) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[194]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12640,7 +12825,7 @@ func (x *Tally) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Tally.ProtoReflect.Descriptor instead.
 func (*Tally) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{194}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
 }
 
 func (x *Tally) GetCast() int64 {
@@ -12762,7 +12947,7 @@ type Ballot struct {
 
 func (x *Ballot) Reset() {
 	*x = Ballot{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12774,7 +12959,7 @@ func (x *Ballot) String() string {
 func (*Ballot) ProtoMessage() {}
 
 func (x *Ballot) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[195]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12787,7 +12972,7 @@ func (x *Ballot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Ballot.ProtoReflect.Descriptor instead.
 func (*Ballot) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{195}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
 }
 
 func (x *Ballot) GetProxyFor() string {
@@ -12832,7 +13017,7 @@ type Teller struct {
 
 func (x *Teller) Reset() {
 	*x = Teller{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12844,7 +13029,7 @@ func (x *Teller) String() string {
 func (*Teller) ProtoMessage() {}
 
 func (x *Teller) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[196]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12857,7 +13042,7 @@ func (x *Teller) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Teller.ProtoReflect.Descriptor instead.
 func (*Teller) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{196}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
 }
 
 func (x *Teller) GetPerson() *Person {
@@ -12922,7 +13107,7 @@ type Move struct {
 
 func (x *Move) Reset() {
 	*x = Move{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -12934,7 +13119,7 @@ func (x *Move) String() string {
 func (*Move) ProtoMessage() {}
 
 func (x *Move) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[197]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -12947,7 +13132,7 @@ func (x *Move) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Move.ProtoReflect.Descriptor instead.
 func (*Move) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{197}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
 }
 
 func (x *Move) GetDo() string {
@@ -13107,7 +13292,7 @@ type Card struct {
 
 func (x *Card) Reset() {
 	*x = Card{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13119,7 +13304,7 @@ func (x *Card) String() string {
 func (*Card) ProtoMessage() {}
 
 func (x *Card) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[198]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13132,7 +13317,7 @@ func (x *Card) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Card.ProtoReflect.Descriptor instead.
 func (*Card) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{198}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
 }
 
 func (x *Card) GetId() string {
@@ -13383,7 +13568,7 @@ type CardItem struct {
 
 func (x *CardItem) Reset() {
 	*x = CardItem{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13395,7 +13580,7 @@ func (x *CardItem) String() string {
 func (*CardItem) ProtoMessage() {}
 
 func (x *CardItem) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[199]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13408,7 +13593,7 @@ func (x *CardItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardItem.ProtoReflect.Descriptor instead.
 func (*CardItem) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{199}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
 }
 
 func (x *CardItem) GetId() string {
@@ -13595,7 +13780,7 @@ type CardsRequest struct {
 
 func (x *CardsRequest) Reset() {
 	*x = CardsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13607,7 +13792,7 @@ func (x *CardsRequest) String() string {
 func (*CardsRequest) ProtoMessage() {}
 
 func (x *CardsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[200]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13620,7 +13805,7 @@ func (x *CardsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsRequest.ProtoReflect.Descriptor instead.
 func (*CardsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{200}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
 }
 
 func (x *CardsRequest) GetRoom() string {
@@ -13688,7 +13873,7 @@ type CardsResponse struct {
 
 func (x *CardsResponse) Reset() {
 	*x = CardsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13700,7 +13885,7 @@ func (x *CardsResponse) String() string {
 func (*CardsResponse) ProtoMessage() {}
 
 func (x *CardsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[201]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13713,7 +13898,7 @@ func (x *CardsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CardsResponse.ProtoReflect.Descriptor instead.
 func (*CardsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{201}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
 }
 
 func (x *CardsResponse) GetCards() []*Card {
@@ -13736,7 +13921,7 @@ type MinutesRequest struct {
 
 func (x *MinutesRequest) Reset() {
 	*x = MinutesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13748,7 +13933,7 @@ func (x *MinutesRequest) String() string {
 func (*MinutesRequest) ProtoMessage() {}
 
 func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[202]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13761,7 +13946,7 @@ func (x *MinutesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesRequest.ProtoReflect.Descriptor instead.
 func (*MinutesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{202}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
 }
 
 func (x *MinutesRequest) GetRoom() string {
@@ -13794,7 +13979,7 @@ type MinutesResponse struct {
 
 func (x *MinutesResponse) Reset() {
 	*x = MinutesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13806,7 +13991,7 @@ func (x *MinutesResponse) String() string {
 func (*MinutesResponse) ProtoMessage() {}
 
 func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[203]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13819,7 +14004,7 @@ func (x *MinutesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinutesResponse.ProtoReflect.Descriptor instead.
 func (*MinutesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{203}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
 }
 
 func (x *MinutesResponse) GetData() []byte {
@@ -13847,7 +14032,7 @@ type Mailbox struct {
 
 func (x *Mailbox) Reset() {
 	*x = Mailbox{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13859,7 +14044,7 @@ func (x *Mailbox) String() string {
 func (*Mailbox) ProtoMessage() {}
 
 func (x *Mailbox) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[204]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13872,7 +14057,7 @@ func (x *Mailbox) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Mailbox.ProtoReflect.Descriptor instead.
 func (*Mailbox) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{204}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
 }
 
 func (x *Mailbox) GetName() string {
@@ -13930,7 +14115,7 @@ type AddMailboxRequest struct {
 
 func (x *AddMailboxRequest) Reset() {
 	*x = AddMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -13942,7 +14127,7 @@ func (x *AddMailboxRequest) String() string {
 func (*AddMailboxRequest) ProtoMessage() {}
 
 func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[205]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -13955,7 +14140,7 @@ func (x *AddMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxRequest.ProtoReflect.Descriptor instead.
 func (*AddMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{205}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
 }
 
 func (x *AddMailboxRequest) GetLink() string {
@@ -13995,7 +14180,7 @@ type AddMailboxResponse struct {
 
 func (x *AddMailboxResponse) Reset() {
 	*x = AddMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14007,7 +14192,7 @@ func (x *AddMailboxResponse) String() string {
 func (*AddMailboxResponse) ProtoMessage() {}
 
 func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[206]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14020,7 +14205,7 @@ func (x *AddMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddMailboxResponse.ProtoReflect.Descriptor instead.
 func (*AddMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{206}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
 }
 
 func (x *AddMailboxResponse) GetMailbox() *Mailbox {
@@ -14039,7 +14224,7 @@ type ListMailboxesRequest struct {
 
 func (x *ListMailboxesRequest) Reset() {
 	*x = ListMailboxesRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14051,7 +14236,7 @@ func (x *ListMailboxesRequest) String() string {
 func (*ListMailboxesRequest) ProtoMessage() {}
 
 func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[207]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14064,7 +14249,7 @@ func (x *ListMailboxesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxesRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{207}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
 }
 
 func (x *ListMailboxesRequest) GetRoom() string {
@@ -14083,7 +14268,7 @@ type ListMailboxesResponse struct {
 
 func (x *ListMailboxesResponse) Reset() {
 	*x = ListMailboxesResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14095,7 +14280,7 @@ func (x *ListMailboxesResponse) String() string {
 func (*ListMailboxesResponse) ProtoMessage() {}
 
 func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[208]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14108,7 +14293,7 @@ func (x *ListMailboxesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxesResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxesResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{208}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
 }
 
 func (x *ListMailboxesResponse) GetMailboxes() []*Mailbox {
@@ -14129,7 +14314,7 @@ type RemoveMailboxRequest struct {
 
 func (x *RemoveMailboxRequest) Reset() {
 	*x = RemoveMailboxRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14141,7 +14326,7 @@ func (x *RemoveMailboxRequest) String() string {
 func (*RemoveMailboxRequest) ProtoMessage() {}
 
 func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[209]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14154,7 +14339,7 @@ func (x *RemoveMailboxRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxRequest.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{209}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
 }
 
 func (x *RemoveMailboxRequest) GetRoom() string {
@@ -14179,7 +14364,7 @@ type RemoveMailboxResponse struct {
 
 func (x *RemoveMailboxResponse) Reset() {
 	*x = RemoveMailboxResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14191,7 +14376,7 @@ func (x *RemoveMailboxResponse) String() string {
 func (*RemoveMailboxResponse) ProtoMessage() {}
 
 func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[210]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14204,7 +14389,7 @@ func (x *RemoveMailboxResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveMailboxResponse.ProtoReflect.Descriptor instead.
 func (*RemoveMailboxResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{210}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
 }
 
 type SettleRequest struct {
@@ -14222,7 +14407,7 @@ type SettleRequest struct {
 
 func (x *SettleRequest) Reset() {
 	*x = SettleRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14234,7 +14419,7 @@ func (x *SettleRequest) String() string {
 func (*SettleRequest) ProtoMessage() {}
 
 func (x *SettleRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[211]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14247,7 +14432,7 @@ func (x *SettleRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleRequest.ProtoReflect.Descriptor instead.
 func (*SettleRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{211}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
 }
 
 func (x *SettleRequest) GetRoom() string {
@@ -14286,7 +14471,7 @@ type SettleResponse struct {
 
 func (x *SettleResponse) Reset() {
 	*x = SettleResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14298,7 +14483,7 @@ func (x *SettleResponse) String() string {
 func (*SettleResponse) ProtoMessage() {}
 
 func (x *SettleResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[212]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14311,7 +14496,7 @@ func (x *SettleResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SettleResponse.ProtoReflect.Descriptor instead.
 func (*SettleResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{212}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
 }
 
 // MailboxLink lets people use a mailbox.
@@ -14330,7 +14515,7 @@ type MailboxLink struct {
 
 func (x *MailboxLink) Reset() {
 	*x = MailboxLink{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14342,7 +14527,7 @@ func (x *MailboxLink) String() string {
 func (*MailboxLink) ProtoMessage() {}
 
 func (x *MailboxLink) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[213]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14355,7 +14540,7 @@ func (x *MailboxLink) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLink.ProtoReflect.Descriptor instead.
 func (*MailboxLink) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{213}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
 }
 
 func (x *MailboxLink) GetId() string {
@@ -14406,7 +14591,7 @@ type MailboxLimits struct {
 
 func (x *MailboxLimits) Reset() {
 	*x = MailboxLimits{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14418,7 +14603,7 @@ func (x *MailboxLimits) String() string {
 func (*MailboxLimits) ProtoMessage() {}
 
 func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[214]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14431,7 +14616,7 @@ func (x *MailboxLimits) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxLimits.ProtoReflect.Descriptor instead.
 func (*MailboxLimits) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{214}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
 }
 
 func (x *MailboxLimits) GetBytes() int64 {
@@ -14460,7 +14645,7 @@ type MailboxStatus struct {
 
 func (x *MailboxStatus) Reset() {
 	*x = MailboxStatus{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14472,7 +14657,7 @@ func (x *MailboxStatus) String() string {
 func (*MailboxStatus) ProtoMessage() {}
 
 func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[215]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14485,7 +14670,7 @@ func (x *MailboxStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MailboxStatus.ProtoReflect.Descriptor instead.
 func (*MailboxStatus) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{215}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
 }
 
 func (x *MailboxStatus) GetLimits() *MailboxLimits {
@@ -14529,7 +14714,7 @@ type KeptRoom struct {
 
 func (x *KeptRoom) Reset() {
 	*x = KeptRoom{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14541,7 +14726,7 @@ func (x *KeptRoom) String() string {
 func (*KeptRoom) ProtoMessage() {}
 
 func (x *KeptRoom) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[216]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14554,7 +14739,7 @@ func (x *KeptRoom) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KeptRoom.ProtoReflect.Descriptor instead.
 func (*KeptRoom) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{216}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
 }
 
 func (x *KeptRoom) GetId() string {
@@ -14657,7 +14842,7 @@ type NewMailboxLinkRequest struct {
 
 func (x *NewMailboxLinkRequest) Reset() {
 	*x = NewMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14669,7 +14854,7 @@ func (x *NewMailboxLinkRequest) String() string {
 func (*NewMailboxLinkRequest) ProtoMessage() {}
 
 func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[217]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14682,7 +14867,7 @@ func (x *NewMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{217}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
 }
 
 func (x *NewMailboxLinkRequest) GetLabel() string {
@@ -14701,7 +14886,7 @@ type NewMailboxLinkResponse struct {
 
 func (x *NewMailboxLinkResponse) Reset() {
 	*x = NewMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14713,7 +14898,7 @@ func (x *NewMailboxLinkResponse) String() string {
 func (*NewMailboxLinkResponse) ProtoMessage() {}
 
 func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[218]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14726,7 +14911,7 @@ func (x *NewMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NewMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*NewMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{218}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
 }
 
 func (x *NewMailboxLinkResponse) GetLink() *MailboxLink {
@@ -14744,7 +14929,7 @@ type ListMailboxLinksRequest struct {
 
 func (x *ListMailboxLinksRequest) Reset() {
 	*x = ListMailboxLinksRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14756,7 +14941,7 @@ func (x *ListMailboxLinksRequest) String() string {
 func (*ListMailboxLinksRequest) ProtoMessage() {}
 
 func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[219]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14769,7 +14954,7 @@ func (x *ListMailboxLinksRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksRequest.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{219}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
 }
 
 type ListMailboxLinksResponse struct {
@@ -14781,7 +14966,7 @@ type ListMailboxLinksResponse struct {
 
 func (x *ListMailboxLinksResponse) Reset() {
 	*x = ListMailboxLinksResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14793,7 +14978,7 @@ func (x *ListMailboxLinksResponse) String() string {
 func (*ListMailboxLinksResponse) ProtoMessage() {}
 
 func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[220]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14806,7 +14991,7 @@ func (x *ListMailboxLinksResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMailboxLinksResponse.ProtoReflect.Descriptor instead.
 func (*ListMailboxLinksResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{220}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
 }
 
 func (x *ListMailboxLinksResponse) GetLinks() []*MailboxLink {
@@ -14825,7 +15010,7 @@ type RevokeMailboxLinkRequest struct {
 
 func (x *RevokeMailboxLinkRequest) Reset() {
 	*x = RevokeMailboxLinkRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14837,7 +15022,7 @@ func (x *RevokeMailboxLinkRequest) String() string {
 func (*RevokeMailboxLinkRequest) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[221]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14850,7 +15035,7 @@ func (x *RevokeMailboxLinkRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkRequest.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{221}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
 }
 
 func (x *RevokeMailboxLinkRequest) GetId() string {
@@ -14868,7 +15053,7 @@ type RevokeMailboxLinkResponse struct {
 
 func (x *RevokeMailboxLinkResponse) Reset() {
 	*x = RevokeMailboxLinkResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14880,7 +15065,7 @@ func (x *RevokeMailboxLinkResponse) String() string {
 func (*RevokeMailboxLinkResponse) ProtoMessage() {}
 
 func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[222]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14893,7 +15078,7 @@ func (x *RevokeMailboxLinkResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RevokeMailboxLinkResponse.ProtoReflect.Descriptor instead.
 func (*RevokeMailboxLinkResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{222}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
 }
 
 type SetMailboxLimitsRequest struct {
@@ -14907,7 +15092,7 @@ type SetMailboxLimitsRequest struct {
 
 func (x *SetMailboxLimitsRequest) Reset() {
 	*x = SetMailboxLimitsRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14919,7 +15104,7 @@ func (x *SetMailboxLimitsRequest) String() string {
 func (*SetMailboxLimitsRequest) ProtoMessage() {}
 
 func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[223]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[227]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14932,7 +15117,7 @@ func (x *SetMailboxLimitsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsRequest.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{223}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{227}
 }
 
 func (x *SetMailboxLimitsRequest) GetRoom() string {
@@ -14957,7 +15142,7 @@ type SetMailboxLimitsResponse struct {
 
 func (x *SetMailboxLimitsResponse) Reset() {
 	*x = SetMailboxLimitsResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -14969,7 +15154,7 @@ func (x *SetMailboxLimitsResponse) String() string {
 func (*SetMailboxLimitsResponse) ProtoMessage() {}
 
 func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[224]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[228]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -14982,7 +15167,7 @@ func (x *SetMailboxLimitsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SetMailboxLimitsResponse.ProtoReflect.Descriptor instead.
 func (*SetMailboxLimitsResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{224}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{228}
 }
 
 type DropKeptRoomRequest struct {
@@ -14994,7 +15179,7 @@ type DropKeptRoomRequest struct {
 
 func (x *DropKeptRoomRequest) Reset() {
 	*x = DropKeptRoomRequest{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15006,7 +15191,7 @@ func (x *DropKeptRoomRequest) String() string {
 func (*DropKeptRoomRequest) ProtoMessage() {}
 
 func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[225]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[229]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15019,7 +15204,7 @@ func (x *DropKeptRoomRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomRequest.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomRequest) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{225}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{229}
 }
 
 func (x *DropKeptRoomRequest) GetRoom() string {
@@ -15037,7 +15222,7 @@ type DropKeptRoomResponse struct {
 
 func (x *DropKeptRoomResponse) Reset() {
 	*x = DropKeptRoomResponse{}
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -15049,7 +15234,7 @@ func (x *DropKeptRoomResponse) String() string {
 func (*DropKeptRoomResponse) ProtoMessage() {}
 
 func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_tertulia_v1_tertulia_proto_msgTypes[226]
+	mi := &file_tertulia_v1_tertulia_proto_msgTypes[230]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -15062,7 +15247,7 @@ func (x *DropKeptRoomResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DropKeptRoomResponse.ProtoReflect.Descriptor instead.
 func (*DropKeptRoomResponse) Descriptor() ([]byte, []int) {
-	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{226}
+	return file_tertulia_v1_tertulia_proto_rawDescGZIP(), []int{230}
 }
 
 var File_tertulia_v1_tertulia_proto protoreflect.FileDescriptor
@@ -15239,7 +15424,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\brestored\x18\a \x01(\bR\brestored\"2\n" +
 	"\bProgress\x12\x12\n" +
 	"\x04have\x18\x01 \x01(\x04R\x04have\x12\x12\n" +
-	"\x04want\x18\x02 \x01(\x04R\x04want\"\xde\t\n" +
+	"\x04want\x18\x02 \x01(\x04R\x04want\"\x8b\n" +
+	"\n" +
 	"\bRoomInfo\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x1a\n" +
@@ -15281,7 +15467,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\aseen_ms\x18! \x01(\x03R\x06seenMs\x122\n" +
 	"\tmailboxes\x18\" \x03(\v2\x14.tertulia.v1.MailboxR\tmailboxes\x12\x1a\n" +
 	"\bsettlers\x18# \x03(\tR\bsettlers\x12*\n" +
-	"\x06claims\x18% \x03(\v2\x12.tertulia.v1.ClaimR\x06claims\"\xdf\x01\n" +
+	"\x06claims\x18% \x03(\v2\x12.tertulia.v1.ClaimR\x06claims\x12+\n" +
+	"\x11disappear_seconds\x18& \x01(\rR\x10disappearSeconds\"\xdf\x01\n" +
 	"\bNewcomer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x17\n" +
 	"\anode_id\x18\x02 \x01(\tR\x06nodeId\x12\x17\n" +
@@ -15651,7 +15838,15 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
 	"\x04rule\x18\x02 \x01(\tR\x04rule\x12\x0e\n" +
 	"\x02on\x18\x03 \x01(\bR\x02on\"\x11\n" +
-	"\x0fSetRuleResponse\"C\n" +
+	"\x0fSetRuleResponse\"?\n" +
+	"\x0fSetTimerRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\x12\x18\n" +
+	"\aseconds\x18\x02 \x01(\rR\aseconds\"\x12\n" +
+	"\x10SetTimerResponse\"*\n" +
+	"\x14IgnoringTimerRequest\x12\x12\n" +
+	"\x04room\x18\x01 \x01(\tR\x04room\"1\n" +
+	"\x15IgnoringTimerResponse\x12\x18\n" +
+	"\amembers\x18\x01 \x03(\tR\amembers\"C\n" +
 	"\x11SwitchRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x1a\n" +
 	"\bordering\x18\x02 \x01(\tR\bordering\"\x14\n" +
@@ -16267,7 +16462,10 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fClaimService\x12S\n" +
 	"\fConfirmClaim\x12 .tertulia.v1.ConfirmClaimRequest\x1a!.tertulia.v1.ConfirmClaimResponse\x12P\n" +
 	"\vRefuseClaim\x12\x1f.tertulia.v1.RefuseClaimRequest\x1a .tertulia.v1.RefuseClaimResponse\x12P\n" +
-	"\vMergePeople\x12\x1f.tertulia.v1.MergePeopleRequest\x1a .tertulia.v1.MergePeopleResponse2\x95\x01\n" +
+	"\vMergePeople\x12\x1f.tertulia.v1.MergePeopleRequest\x1a .tertulia.v1.MergePeopleResponse2\xaf\x01\n" +
+	"\fTimerService\x12G\n" +
+	"\bSetTimer\x12\x1c.tertulia.v1.SetTimerRequest\x1a\x1d.tertulia.v1.SetTimerResponse\x12V\n" +
+	"\rIgnoringTimer\x12!.tertulia.v1.IgnoringTimerRequest\x1a\".tertulia.v1.IgnoringTimerResponse2\x95\x01\n" +
 	"\vCardService\x12>\n" +
 	"\x05Cards\x12\x19.tertulia.v1.CardsRequest\x1a\x1a.tertulia.v1.CardsResponse\x12F\n" +
 	"\aMinutes\x12\x1b.tertulia.v1.MinutesRequest\x1a\x1c.tertulia.v1.MinutesResponse0\x012\xd2\x02\n" +
@@ -16296,7 +16494,7 @@ func file_tertulia_v1_tertulia_proto_rawDescGZIP() []byte {
 	return file_tertulia_v1_tertulia_proto_rawDescData
 }
 
-var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 231)
+var file_tertulia_v1_tertulia_proto_msgTypes = make([]protoimpl.MessageInfo, 235)
 var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*Error)(nil),                      // 0: tertulia.v1.Error
 	(*Phrase)(nil),                     // 1: tertulia.v1.Phrase
@@ -16415,120 +16613,124 @@ var file_tertulia_v1_tertulia_proto_goTypes = []any{
 	(*RefuseNewcomerResponse)(nil),     // 114: tertulia.v1.RefuseNewcomerResponse
 	(*SetRuleRequest)(nil),             // 115: tertulia.v1.SetRuleRequest
 	(*SetRuleResponse)(nil),            // 116: tertulia.v1.SetRuleResponse
-	(*SwitchRoomRequest)(nil),          // 117: tertulia.v1.SwitchRoomRequest
-	(*SwitchRoomResponse)(nil),         // 118: tertulia.v1.SwitchRoomResponse
-	(*RecoverRoomRequest)(nil),         // 119: tertulia.v1.RecoverRoomRequest
-	(*RecoverRoomResponse)(nil),        // 120: tertulia.v1.RecoverRoomResponse
-	(*InviteRequest)(nil),              // 121: tertulia.v1.InviteRequest
-	(*InviteResponse)(nil),             // 122: tertulia.v1.InviteResponse
-	(*OpenInvite)(nil),                 // 123: tertulia.v1.OpenInvite
-	(*ListInvitesRequest)(nil),         // 124: tertulia.v1.ListInvitesRequest
-	(*ListInvitesResponse)(nil),        // 125: tertulia.v1.ListInvitesResponse
-	(*RevokeInviteRequest)(nil),        // 126: tertulia.v1.RevokeInviteRequest
-	(*RevokeInviteResponse)(nil),       // 127: tertulia.v1.RevokeInviteResponse
-	(*Device)(nil),                     // 128: tertulia.v1.Device
-	(*DevicesRequest)(nil),             // 129: tertulia.v1.DevicesRequest
-	(*DevicesResponse)(nil),            // 130: tertulia.v1.DevicesResponse
-	(*LinkCodeRequest)(nil),            // 131: tertulia.v1.LinkCodeRequest
-	(*LinkCodeResponse)(nil),           // 132: tertulia.v1.LinkCodeResponse
-	(*LinkDeviceRequest)(nil),          // 133: tertulia.v1.LinkDeviceRequest
-	(*LinkDeviceResponse)(nil),         // 134: tertulia.v1.LinkDeviceResponse
-	(*RemoveDeviceRequest)(nil),        // 135: tertulia.v1.RemoveDeviceRequest
-	(*RemoveDeviceResponse)(nil),       // 136: tertulia.v1.RemoveDeviceResponse
-	(*OpenGrant)(nil),                  // 137: tertulia.v1.OpenGrant
-	(*GrantRequest)(nil),               // 138: tertulia.v1.GrantRequest
-	(*GrantResponse)(nil),              // 139: tertulia.v1.GrantResponse
-	(*ListGrantsRequest)(nil),          // 140: tertulia.v1.ListGrantsRequest
-	(*ListGrantsResponse)(nil),         // 141: tertulia.v1.ListGrantsResponse
-	(*RevokeGrantRequest)(nil),         // 142: tertulia.v1.RevokeGrantRequest
-	(*RevokeGrantResponse)(nil),        // 143: tertulia.v1.RevokeGrantResponse
-	(*StatusRequest)(nil),              // 144: tertulia.v1.StatusRequest
-	(*StatusResponse)(nil),             // 145: tertulia.v1.StatusResponse
-	(*Warning)(nil),                    // 146: tertulia.v1.Warning
-	(*ViewRequest)(nil),                // 147: tertulia.v1.ViewRequest
-	(*ViewResponse)(nil),               // 148: tertulia.v1.ViewResponse
-	(*ChangesRequest)(nil),             // 149: tertulia.v1.ChangesRequest
-	(*ChangesResponse)(nil),            // 150: tertulia.v1.ChangesResponse
-	(*PageRequest)(nil),                // 151: tertulia.v1.PageRequest
-	(*PageResponse)(nil),               // 152: tertulia.v1.PageResponse
-	(*SinceRequest)(nil),               // 153: tertulia.v1.SinceRequest
-	(*SinceResponse)(nil),              // 154: tertulia.v1.SinceResponse
-	(*FinalsRequest)(nil),              // 155: tertulia.v1.FinalsRequest
-	(*FinalsResponse)(nil),             // 156: tertulia.v1.FinalsResponse
-	(*SetUsernameRequest)(nil),         // 157: tertulia.v1.SetUsernameRequest
-	(*SetUsernameResponse)(nil),        // 158: tertulia.v1.SetUsernameResponse
-	(*SetPortraitRequest)(nil),         // 159: tertulia.v1.SetPortraitRequest
-	(*SetPortraitResponse)(nil),        // 160: tertulia.v1.SetPortraitResponse
-	(*PortraitRequest)(nil),            // 161: tertulia.v1.PortraitRequest
-	(*PortraitResponse)(nil),           // 162: tertulia.v1.PortraitResponse
-	(*PortraitInfo)(nil),               // 163: tertulia.v1.PortraitInfo
-	(*MarkReadRequest)(nil),            // 164: tertulia.v1.MarkReadRequest
-	(*MarkReadResponse)(nil),           // 165: tertulia.v1.MarkReadResponse
-	(*ExportRequest)(nil),              // 166: tertulia.v1.ExportRequest
-	(*ExportResponse)(nil),             // 167: tertulia.v1.ExportResponse
-	(*ImportRequest)(nil),              // 168: tertulia.v1.ImportRequest
-	(*ImportResponse)(nil),             // 169: tertulia.v1.ImportResponse
-	(*EventsRequest)(nil),              // 170: tertulia.v1.EventsRequest
-	(*EventsResponse)(nil),             // 171: tertulia.v1.EventsResponse
-	(*BackupRequest)(nil),              // 172: tertulia.v1.BackupRequest
-	(*BackupResponse)(nil),             // 173: tertulia.v1.BackupResponse
-	(*PhoneAddress)(nil),               // 174: tertulia.v1.PhoneAddress
-	(*Visitor)(nil),                    // 175: tertulia.v1.Visitor
-	(*OpenPhonesRequest)(nil),          // 176: tertulia.v1.OpenPhonesRequest
-	(*OpenPhonesResponse)(nil),         // 177: tertulia.v1.OpenPhonesResponse
-	(*ListPhoneAddressesRequest)(nil),  // 178: tertulia.v1.ListPhoneAddressesRequest
-	(*ListPhoneAddressesResponse)(nil), // 179: tertulia.v1.ListPhoneAddressesResponse
-	(*RevokePhonesRequest)(nil),        // 180: tertulia.v1.RevokePhonesRequest
-	(*RevokePhonesResponse)(nil),       // 181: tertulia.v1.RevokePhonesResponse
-	(*Claim)(nil),                      // 182: tertulia.v1.Claim
-	(*ConfirmClaimRequest)(nil),        // 183: tertulia.v1.ConfirmClaimRequest
-	(*ConfirmClaimResponse)(nil),       // 184: tertulia.v1.ConfirmClaimResponse
-	(*RefuseClaimRequest)(nil),         // 185: tertulia.v1.RefuseClaimRequest
-	(*RefuseClaimResponse)(nil),        // 186: tertulia.v1.RefuseClaimResponse
-	(*MergePeopleRequest)(nil),         // 187: tertulia.v1.MergePeopleRequest
-	(*MergePeopleResponse)(nil),        // 188: tertulia.v1.MergePeopleResponse
-	(*OfferInstallersRequest)(nil),     // 189: tertulia.v1.OfferInstallersRequest
-	(*OfferInstallersResponse)(nil),    // 190: tertulia.v1.OfferInstallersResponse
-	(*CardSpec)(nil),                   // 191: tertulia.v1.CardSpec
-	(*RollEntry)(nil),                  // 192: tertulia.v1.RollEntry
-	(*Roll)(nil),                       // 193: tertulia.v1.Roll
-	(*Tally)(nil),                      // 194: tertulia.v1.Tally
-	(*Ballot)(nil),                     // 195: tertulia.v1.Ballot
-	(*Teller)(nil),                     // 196: tertulia.v1.Teller
-	(*Move)(nil),                       // 197: tertulia.v1.Move
-	(*Card)(nil),                       // 198: tertulia.v1.Card
-	(*CardItem)(nil),                   // 199: tertulia.v1.CardItem
-	(*CardsRequest)(nil),               // 200: tertulia.v1.CardsRequest
-	(*CardsResponse)(nil),              // 201: tertulia.v1.CardsResponse
-	(*MinutesRequest)(nil),             // 202: tertulia.v1.MinutesRequest
-	(*MinutesResponse)(nil),            // 203: tertulia.v1.MinutesResponse
-	(*Mailbox)(nil),                    // 204: tertulia.v1.Mailbox
-	(*AddMailboxRequest)(nil),          // 205: tertulia.v1.AddMailboxRequest
-	(*AddMailboxResponse)(nil),         // 206: tertulia.v1.AddMailboxResponse
-	(*ListMailboxesRequest)(nil),       // 207: tertulia.v1.ListMailboxesRequest
-	(*ListMailboxesResponse)(nil),      // 208: tertulia.v1.ListMailboxesResponse
-	(*RemoveMailboxRequest)(nil),       // 209: tertulia.v1.RemoveMailboxRequest
-	(*RemoveMailboxResponse)(nil),      // 210: tertulia.v1.RemoveMailboxResponse
-	(*SettleRequest)(nil),              // 211: tertulia.v1.SettleRequest
-	(*SettleResponse)(nil),             // 212: tertulia.v1.SettleResponse
-	(*MailboxLink)(nil),                // 213: tertulia.v1.MailboxLink
-	(*MailboxLimits)(nil),              // 214: tertulia.v1.MailboxLimits
-	(*MailboxStatus)(nil),              // 215: tertulia.v1.MailboxStatus
-	(*KeptRoom)(nil),                   // 216: tertulia.v1.KeptRoom
-	(*NewMailboxLinkRequest)(nil),      // 217: tertulia.v1.NewMailboxLinkRequest
-	(*NewMailboxLinkResponse)(nil),     // 218: tertulia.v1.NewMailboxLinkResponse
-	(*ListMailboxLinksRequest)(nil),    // 219: tertulia.v1.ListMailboxLinksRequest
-	(*ListMailboxLinksResponse)(nil),   // 220: tertulia.v1.ListMailboxLinksResponse
-	(*RevokeMailboxLinkRequest)(nil),   // 221: tertulia.v1.RevokeMailboxLinkRequest
-	(*RevokeMailboxLinkResponse)(nil),  // 222: tertulia.v1.RevokeMailboxLinkResponse
-	(*SetMailboxLimitsRequest)(nil),    // 223: tertulia.v1.SetMailboxLimitsRequest
-	(*SetMailboxLimitsResponse)(nil),   // 224: tertulia.v1.SetMailboxLimitsResponse
-	(*DropKeptRoomRequest)(nil),        // 225: tertulia.v1.DropKeptRoomRequest
-	(*DropKeptRoomResponse)(nil),       // 226: tertulia.v1.DropKeptRoomResponse
-	nil,                                // 227: tertulia.v1.RoomStatus.ClocksEntry
-	nil,                                // 228: tertulia.v1.RoomStatus.TitlesEntry
-	nil,                                // 229: tertulia.v1.StatusResponse.RefusedEntry
-	nil,                                // 230: tertulia.v1.ChangesResponse.RoomsEntry
+	(*SetTimerRequest)(nil),            // 117: tertulia.v1.SetTimerRequest
+	(*SetTimerResponse)(nil),           // 118: tertulia.v1.SetTimerResponse
+	(*IgnoringTimerRequest)(nil),       // 119: tertulia.v1.IgnoringTimerRequest
+	(*IgnoringTimerResponse)(nil),      // 120: tertulia.v1.IgnoringTimerResponse
+	(*SwitchRoomRequest)(nil),          // 121: tertulia.v1.SwitchRoomRequest
+	(*SwitchRoomResponse)(nil),         // 122: tertulia.v1.SwitchRoomResponse
+	(*RecoverRoomRequest)(nil),         // 123: tertulia.v1.RecoverRoomRequest
+	(*RecoverRoomResponse)(nil),        // 124: tertulia.v1.RecoverRoomResponse
+	(*InviteRequest)(nil),              // 125: tertulia.v1.InviteRequest
+	(*InviteResponse)(nil),             // 126: tertulia.v1.InviteResponse
+	(*OpenInvite)(nil),                 // 127: tertulia.v1.OpenInvite
+	(*ListInvitesRequest)(nil),         // 128: tertulia.v1.ListInvitesRequest
+	(*ListInvitesResponse)(nil),        // 129: tertulia.v1.ListInvitesResponse
+	(*RevokeInviteRequest)(nil),        // 130: tertulia.v1.RevokeInviteRequest
+	(*RevokeInviteResponse)(nil),       // 131: tertulia.v1.RevokeInviteResponse
+	(*Device)(nil),                     // 132: tertulia.v1.Device
+	(*DevicesRequest)(nil),             // 133: tertulia.v1.DevicesRequest
+	(*DevicesResponse)(nil),            // 134: tertulia.v1.DevicesResponse
+	(*LinkCodeRequest)(nil),            // 135: tertulia.v1.LinkCodeRequest
+	(*LinkCodeResponse)(nil),           // 136: tertulia.v1.LinkCodeResponse
+	(*LinkDeviceRequest)(nil),          // 137: tertulia.v1.LinkDeviceRequest
+	(*LinkDeviceResponse)(nil),         // 138: tertulia.v1.LinkDeviceResponse
+	(*RemoveDeviceRequest)(nil),        // 139: tertulia.v1.RemoveDeviceRequest
+	(*RemoveDeviceResponse)(nil),       // 140: tertulia.v1.RemoveDeviceResponse
+	(*OpenGrant)(nil),                  // 141: tertulia.v1.OpenGrant
+	(*GrantRequest)(nil),               // 142: tertulia.v1.GrantRequest
+	(*GrantResponse)(nil),              // 143: tertulia.v1.GrantResponse
+	(*ListGrantsRequest)(nil),          // 144: tertulia.v1.ListGrantsRequest
+	(*ListGrantsResponse)(nil),         // 145: tertulia.v1.ListGrantsResponse
+	(*RevokeGrantRequest)(nil),         // 146: tertulia.v1.RevokeGrantRequest
+	(*RevokeGrantResponse)(nil),        // 147: tertulia.v1.RevokeGrantResponse
+	(*StatusRequest)(nil),              // 148: tertulia.v1.StatusRequest
+	(*StatusResponse)(nil),             // 149: tertulia.v1.StatusResponse
+	(*Warning)(nil),                    // 150: tertulia.v1.Warning
+	(*ViewRequest)(nil),                // 151: tertulia.v1.ViewRequest
+	(*ViewResponse)(nil),               // 152: tertulia.v1.ViewResponse
+	(*ChangesRequest)(nil),             // 153: tertulia.v1.ChangesRequest
+	(*ChangesResponse)(nil),            // 154: tertulia.v1.ChangesResponse
+	(*PageRequest)(nil),                // 155: tertulia.v1.PageRequest
+	(*PageResponse)(nil),               // 156: tertulia.v1.PageResponse
+	(*SinceRequest)(nil),               // 157: tertulia.v1.SinceRequest
+	(*SinceResponse)(nil),              // 158: tertulia.v1.SinceResponse
+	(*FinalsRequest)(nil),              // 159: tertulia.v1.FinalsRequest
+	(*FinalsResponse)(nil),             // 160: tertulia.v1.FinalsResponse
+	(*SetUsernameRequest)(nil),         // 161: tertulia.v1.SetUsernameRequest
+	(*SetUsernameResponse)(nil),        // 162: tertulia.v1.SetUsernameResponse
+	(*SetPortraitRequest)(nil),         // 163: tertulia.v1.SetPortraitRequest
+	(*SetPortraitResponse)(nil),        // 164: tertulia.v1.SetPortraitResponse
+	(*PortraitRequest)(nil),            // 165: tertulia.v1.PortraitRequest
+	(*PortraitResponse)(nil),           // 166: tertulia.v1.PortraitResponse
+	(*PortraitInfo)(nil),               // 167: tertulia.v1.PortraitInfo
+	(*MarkReadRequest)(nil),            // 168: tertulia.v1.MarkReadRequest
+	(*MarkReadResponse)(nil),           // 169: tertulia.v1.MarkReadResponse
+	(*ExportRequest)(nil),              // 170: tertulia.v1.ExportRequest
+	(*ExportResponse)(nil),             // 171: tertulia.v1.ExportResponse
+	(*ImportRequest)(nil),              // 172: tertulia.v1.ImportRequest
+	(*ImportResponse)(nil),             // 173: tertulia.v1.ImportResponse
+	(*EventsRequest)(nil),              // 174: tertulia.v1.EventsRequest
+	(*EventsResponse)(nil),             // 175: tertulia.v1.EventsResponse
+	(*BackupRequest)(nil),              // 176: tertulia.v1.BackupRequest
+	(*BackupResponse)(nil),             // 177: tertulia.v1.BackupResponse
+	(*PhoneAddress)(nil),               // 178: tertulia.v1.PhoneAddress
+	(*Visitor)(nil),                    // 179: tertulia.v1.Visitor
+	(*OpenPhonesRequest)(nil),          // 180: tertulia.v1.OpenPhonesRequest
+	(*OpenPhonesResponse)(nil),         // 181: tertulia.v1.OpenPhonesResponse
+	(*ListPhoneAddressesRequest)(nil),  // 182: tertulia.v1.ListPhoneAddressesRequest
+	(*ListPhoneAddressesResponse)(nil), // 183: tertulia.v1.ListPhoneAddressesResponse
+	(*RevokePhonesRequest)(nil),        // 184: tertulia.v1.RevokePhonesRequest
+	(*RevokePhonesResponse)(nil),       // 185: tertulia.v1.RevokePhonesResponse
+	(*Claim)(nil),                      // 186: tertulia.v1.Claim
+	(*ConfirmClaimRequest)(nil),        // 187: tertulia.v1.ConfirmClaimRequest
+	(*ConfirmClaimResponse)(nil),       // 188: tertulia.v1.ConfirmClaimResponse
+	(*RefuseClaimRequest)(nil),         // 189: tertulia.v1.RefuseClaimRequest
+	(*RefuseClaimResponse)(nil),        // 190: tertulia.v1.RefuseClaimResponse
+	(*MergePeopleRequest)(nil),         // 191: tertulia.v1.MergePeopleRequest
+	(*MergePeopleResponse)(nil),        // 192: tertulia.v1.MergePeopleResponse
+	(*OfferInstallersRequest)(nil),     // 193: tertulia.v1.OfferInstallersRequest
+	(*OfferInstallersResponse)(nil),    // 194: tertulia.v1.OfferInstallersResponse
+	(*CardSpec)(nil),                   // 195: tertulia.v1.CardSpec
+	(*RollEntry)(nil),                  // 196: tertulia.v1.RollEntry
+	(*Roll)(nil),                       // 197: tertulia.v1.Roll
+	(*Tally)(nil),                      // 198: tertulia.v1.Tally
+	(*Ballot)(nil),                     // 199: tertulia.v1.Ballot
+	(*Teller)(nil),                     // 200: tertulia.v1.Teller
+	(*Move)(nil),                       // 201: tertulia.v1.Move
+	(*Card)(nil),                       // 202: tertulia.v1.Card
+	(*CardItem)(nil),                   // 203: tertulia.v1.CardItem
+	(*CardsRequest)(nil),               // 204: tertulia.v1.CardsRequest
+	(*CardsResponse)(nil),              // 205: tertulia.v1.CardsResponse
+	(*MinutesRequest)(nil),             // 206: tertulia.v1.MinutesRequest
+	(*MinutesResponse)(nil),            // 207: tertulia.v1.MinutesResponse
+	(*Mailbox)(nil),                    // 208: tertulia.v1.Mailbox
+	(*AddMailboxRequest)(nil),          // 209: tertulia.v1.AddMailboxRequest
+	(*AddMailboxResponse)(nil),         // 210: tertulia.v1.AddMailboxResponse
+	(*ListMailboxesRequest)(nil),       // 211: tertulia.v1.ListMailboxesRequest
+	(*ListMailboxesResponse)(nil),      // 212: tertulia.v1.ListMailboxesResponse
+	(*RemoveMailboxRequest)(nil),       // 213: tertulia.v1.RemoveMailboxRequest
+	(*RemoveMailboxResponse)(nil),      // 214: tertulia.v1.RemoveMailboxResponse
+	(*SettleRequest)(nil),              // 215: tertulia.v1.SettleRequest
+	(*SettleResponse)(nil),             // 216: tertulia.v1.SettleResponse
+	(*MailboxLink)(nil),                // 217: tertulia.v1.MailboxLink
+	(*MailboxLimits)(nil),              // 218: tertulia.v1.MailboxLimits
+	(*MailboxStatus)(nil),              // 219: tertulia.v1.MailboxStatus
+	(*KeptRoom)(nil),                   // 220: tertulia.v1.KeptRoom
+	(*NewMailboxLinkRequest)(nil),      // 221: tertulia.v1.NewMailboxLinkRequest
+	(*NewMailboxLinkResponse)(nil),     // 222: tertulia.v1.NewMailboxLinkResponse
+	(*ListMailboxLinksRequest)(nil),    // 223: tertulia.v1.ListMailboxLinksRequest
+	(*ListMailboxLinksResponse)(nil),   // 224: tertulia.v1.ListMailboxLinksResponse
+	(*RevokeMailboxLinkRequest)(nil),   // 225: tertulia.v1.RevokeMailboxLinkRequest
+	(*RevokeMailboxLinkResponse)(nil),  // 226: tertulia.v1.RevokeMailboxLinkResponse
+	(*SetMailboxLimitsRequest)(nil),    // 227: tertulia.v1.SetMailboxLimitsRequest
+	(*SetMailboxLimitsResponse)(nil),   // 228: tertulia.v1.SetMailboxLimitsResponse
+	(*DropKeptRoomRequest)(nil),        // 229: tertulia.v1.DropKeptRoomRequest
+	(*DropKeptRoomResponse)(nil),       // 230: tertulia.v1.DropKeptRoomResponse
+	nil,                                // 231: tertulia.v1.RoomStatus.ClocksEntry
+	nil,                                // 232: tertulia.v1.RoomStatus.TitlesEntry
+	nil,                                // 233: tertulia.v1.StatusResponse.RefusedEntry
+	nil,                                // 234: tertulia.v1.ChangesResponse.RoomsEntry
 }
 var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	1,   // 0: tertulia.v1.Error.message_phrase:type_name -> tertulia.v1.Phrase
@@ -16538,7 +16740,7 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	24,  // 4: tertulia.v1.Message.reactions:type_name -> tertulia.v1.Reaction
 	3,   // 5: tertulia.v1.Message.file:type_name -> tertulia.v1.File
 	31,  // 6: tertulia.v1.Message.pinned_by:type_name -> tertulia.v1.Person
-	198, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
+	202, // 7: tertulia.v1.Message.result:type_name -> tertulia.v1.Card
 	14,  // 8: tertulia.v1.SpaceResponse.rooms:type_name -> tertulia.v1.RoomSpace
 	15,  // 9: tertulia.v1.SpaceResponse.largest:type_name -> tertulia.v1.KeptFile
 	16,  // 10: tertulia.v1.SpaceResponse.limits:type_name -> tertulia.v1.FileLimits
@@ -16556,17 +16758,17 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	30,  // 22: tertulia.v1.RoomInfo.newcomers:type_name -> tertulia.v1.Newcomer
 	30,  // 23: tertulia.v1.RoomInfo.refused:type_name -> tertulia.v1.Newcomer
 	31,  // 24: tertulia.v1.RoomInfo.with:type_name -> tertulia.v1.Person
-	204, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
-	182, // 26: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
+	208, // 25: tertulia.v1.RoomInfo.mailboxes:type_name -> tertulia.v1.Mailbox
+	186, // 26: tertulia.v1.RoomInfo.claims:type_name -> tertulia.v1.Claim
 	31,  // 27: tertulia.v1.Reader.person:type_name -> tertulia.v1.Person
 	31,  // 28: tertulia.v1.Member.people:type_name -> tertulia.v1.Person
-	227, // 29: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
+	231, // 29: tertulia.v1.RoomStatus.clocks:type_name -> tertulia.v1.RoomStatus.ClocksEntry
 	40,  // 30: tertulia.v1.RoomStatus.replicas:type_name -> tertulia.v1.Replica
 	35,  // 31: tertulia.v1.RoomStatus.links:type_name -> tertulia.v1.Link
 	36,  // 32: tertulia.v1.RoomStatus.turns:type_name -> tertulia.v1.Turn
-	228, // 33: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
-	191, // 34: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
-	197, // 35: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
+	232, // 33: tertulia.v1.RoomStatus.titles:type_name -> tertulia.v1.RoomStatus.TitlesEntry
+	195, // 34: tertulia.v1.SendMessageRequest.card:type_name -> tertulia.v1.CardSpec
+	201, // 35: tertulia.v1.SendMessageRequest.move:type_name -> tertulia.v1.Move
 	44,  // 36: tertulia.v1.SendMessagesRequest.messages:type_name -> tertulia.v1.SendMessageRequest
 	48,  // 37: tertulia.v1.SendMessagesResponse.outcomes:type_name -> tertulia.v1.Outcome
 	45,  // 38: tertulia.v1.Outcome.sent:type_name -> tertulia.v1.SendMessageResponse
@@ -16597,58 +16799,58 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	29,  // 63: tertulia.v1.RoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	29,  // 64: tertulia.v1.CreateRoomResponse.room:type_name -> tertulia.v1.RoomInfo
 	29,  // 65: tertulia.v1.JoinRoomResponse.room:type_name -> tertulia.v1.RoomInfo
-	123, // 66: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
-	128, // 67: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
-	137, // 68: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
-	137, // 69: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
+	127, // 66: tertulia.v1.ListInvitesResponse.invites:type_name -> tertulia.v1.OpenInvite
+	132, // 67: tertulia.v1.DevicesResponse.devices:type_name -> tertulia.v1.Device
+	141, // 68: tertulia.v1.GrantResponse.grant:type_name -> tertulia.v1.OpenGrant
+	141, // 69: tertulia.v1.ListGrantsResponse.grants:type_name -> tertulia.v1.OpenGrant
 	38,  // 70: tertulia.v1.StatusResponse.peers:type_name -> tertulia.v1.Peer
 	41,  // 71: tertulia.v1.StatusResponse.rooms:type_name -> tertulia.v1.RoomStatus
-	229, // 72: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
+	233, // 72: tertulia.v1.StatusResponse.refused:type_name -> tertulia.v1.StatusResponse.RefusedEntry
 	39,  // 73: tertulia.v1.StatusResponse.relay:type_name -> tertulia.v1.Relaying
-	146, // 74: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
-	215, // 75: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
+	150, // 74: tertulia.v1.StatusResponse.warnings:type_name -> tertulia.v1.Warning
+	219, // 75: tertulia.v1.StatusResponse.mailbox:type_name -> tertulia.v1.MailboxStatus
 	29,  // 76: tertulia.v1.ViewResponse.rooms:type_name -> tertulia.v1.RoomInfo
 	38,  // 77: tertulia.v1.ViewResponse.peers:type_name -> tertulia.v1.Peer
-	163, // 78: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
+	167, // 78: tertulia.v1.ViewResponse.portraits:type_name -> tertulia.v1.PortraitInfo
 	31,  // 79: tertulia.v1.ViewResponse.blocked:type_name -> tertulia.v1.Person
-	146, // 80: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
-	230, // 81: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
+	150, // 80: tertulia.v1.ViewResponse.warnings:type_name -> tertulia.v1.Warning
+	234, // 81: tertulia.v1.ChangesResponse.rooms:type_name -> tertulia.v1.ChangesResponse.RoomsEntry
 	2,   // 82: tertulia.v1.PageResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 83: tertulia.v1.SinceResponse.messages:type_name -> tertulia.v1.Message
 	2,   // 84: tertulia.v1.FinalsResponse.messages:type_name -> tertulia.v1.Message
 	29,  // 85: tertulia.v1.ImportResponse.room:type_name -> tertulia.v1.RoomInfo
 	27,  // 86: tertulia.v1.EventsResponse.waiting:type_name -> tertulia.v1.Waiting
-	175, // 87: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
+	179, // 87: tertulia.v1.PhoneAddress.people:type_name -> tertulia.v1.Visitor
 	31,  // 88: tertulia.v1.Visitor.person:type_name -> tertulia.v1.Person
-	174, // 89: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
-	174, // 90: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
-	192, // 91: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
+	178, // 89: tertulia.v1.OpenPhonesResponse.address:type_name -> tertulia.v1.PhoneAddress
+	178, // 90: tertulia.v1.ListPhoneAddressesResponse.addresses:type_name -> tertulia.v1.PhoneAddress
+	196, // 91: tertulia.v1.CardSpec.entries:type_name -> tertulia.v1.RollEntry
 	31,  // 92: tertulia.v1.RollEntry.person:type_name -> tertulia.v1.Person
-	192, // 93: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
-	195, // 94: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
-	196, // 95: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
+	196, // 93: tertulia.v1.Roll.entries:type_name -> tertulia.v1.RollEntry
+	199, // 94: tertulia.v1.Tally.ballots:type_name -> tertulia.v1.Ballot
+	200, // 95: tertulia.v1.Tally.tellers:type_name -> tertulia.v1.Teller
 	31,  // 96: tertulia.v1.Tally.voided_by:type_name -> tertulia.v1.Person
-	195, // 97: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
+	199, // 97: tertulia.v1.Tally.deviceless:type_name -> tertulia.v1.Ballot
 	31,  // 98: tertulia.v1.Teller.person:type_name -> tertulia.v1.Person
-	192, // 99: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
-	191, // 100: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
+	196, // 99: tertulia.v1.Move.roll:type_name -> tertulia.v1.RollEntry
+	195, // 100: tertulia.v1.Card.spec:type_name -> tertulia.v1.CardSpec
 	31,  // 101: tertulia.v1.Card.author:type_name -> tertulia.v1.Person
-	199, // 102: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
+	203, // 102: tertulia.v1.Card.items:type_name -> tertulia.v1.CardItem
 	31,  // 103: tertulia.v1.Card.closed_by:type_name -> tertulia.v1.Person
 	31,  // 104: tertulia.v1.Card.missing:type_name -> tertulia.v1.Person
-	193, // 105: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
-	194, // 106: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
+	197, // 105: tertulia.v1.Card.roll:type_name -> tertulia.v1.Roll
+	198, // 106: tertulia.v1.Card.tally:type_name -> tertulia.v1.Tally
 	31,  // 107: tertulia.v1.CardItem.by:type_name -> tertulia.v1.Person
 	31,  // 108: tertulia.v1.CardItem.people:type_name -> tertulia.v1.Person
-	198, // 109: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
-	204, // 110: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
-	204, // 111: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
-	214, // 112: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
-	216, // 113: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
-	214, // 114: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
-	213, // 115: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
-	213, // 116: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
-	214, // 117: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
+	202, // 109: tertulia.v1.CardsResponse.cards:type_name -> tertulia.v1.Card
+	208, // 110: tertulia.v1.AddMailboxResponse.mailbox:type_name -> tertulia.v1.Mailbox
+	208, // 111: tertulia.v1.ListMailboxesResponse.mailboxes:type_name -> tertulia.v1.Mailbox
+	218, // 112: tertulia.v1.MailboxStatus.limits:type_name -> tertulia.v1.MailboxLimits
+	220, // 113: tertulia.v1.MailboxStatus.rooms:type_name -> tertulia.v1.KeptRoom
+	218, // 114: tertulia.v1.KeptRoom.limits:type_name -> tertulia.v1.MailboxLimits
+	217, // 115: tertulia.v1.NewMailboxLinkResponse.link:type_name -> tertulia.v1.MailboxLink
+	217, // 116: tertulia.v1.ListMailboxLinksResponse.links:type_name -> tertulia.v1.MailboxLink
+	218, // 117: tertulia.v1.SetMailboxLimitsRequest.limits:type_name -> tertulia.v1.MailboxLimits
 	42,  // 118: tertulia.v1.ChatService.JoinUser:input_type -> tertulia.v1.JoinUserRequest
 	44,  // 119: tertulia.v1.ChatService.SendMessage:input_type -> tertulia.v1.SendMessageRequest
 	46,  // 120: tertulia.v1.ChatService.SendMessages:input_type -> tertulia.v1.SendMessagesRequest
@@ -16684,28 +16886,28 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	111, // 150: tertulia.v1.ChatService.AcceptNewcomer:input_type -> tertulia.v1.AcceptNewcomerRequest
 	113, // 151: tertulia.v1.ChatService.RefuseNewcomer:input_type -> tertulia.v1.RefuseNewcomerRequest
 	115, // 152: tertulia.v1.ChatService.SetRule:input_type -> tertulia.v1.SetRuleRequest
-	117, // 153: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
-	119, // 154: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
-	121, // 155: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
-	124, // 156: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
-	126, // 157: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
-	129, // 158: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
-	131, // 159: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
-	133, // 160: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
-	135, // 161: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
-	138, // 162: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
-	140, // 163: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
-	142, // 164: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
-	144, // 165: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
-	147, // 166: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
-	149, // 167: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
-	151, // 168: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
-	153, // 169: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
-	155, // 170: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
-	157, // 171: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
-	159, // 172: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
-	161, // 173: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
-	164, // 174: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
+	121, // 153: tertulia.v1.ChatService.SwitchRoom:input_type -> tertulia.v1.SwitchRoomRequest
+	123, // 154: tertulia.v1.ChatService.RecoverRoom:input_type -> tertulia.v1.RecoverRoomRequest
+	125, // 155: tertulia.v1.ChatService.Invite:input_type -> tertulia.v1.InviteRequest
+	128, // 156: tertulia.v1.ChatService.ListInvites:input_type -> tertulia.v1.ListInvitesRequest
+	130, // 157: tertulia.v1.ChatService.RevokeInvite:input_type -> tertulia.v1.RevokeInviteRequest
+	133, // 158: tertulia.v1.ChatService.Devices:input_type -> tertulia.v1.DevicesRequest
+	135, // 159: tertulia.v1.ChatService.LinkCode:input_type -> tertulia.v1.LinkCodeRequest
+	137, // 160: tertulia.v1.ChatService.LinkDevice:input_type -> tertulia.v1.LinkDeviceRequest
+	139, // 161: tertulia.v1.ChatService.RemoveDevice:input_type -> tertulia.v1.RemoveDeviceRequest
+	142, // 162: tertulia.v1.ChatService.Grant:input_type -> tertulia.v1.GrantRequest
+	144, // 163: tertulia.v1.ChatService.ListGrants:input_type -> tertulia.v1.ListGrantsRequest
+	146, // 164: tertulia.v1.ChatService.RevokeGrant:input_type -> tertulia.v1.RevokeGrantRequest
+	148, // 165: tertulia.v1.ChatService.Status:input_type -> tertulia.v1.StatusRequest
+	151, // 166: tertulia.v1.ChatService.View:input_type -> tertulia.v1.ViewRequest
+	153, // 167: tertulia.v1.ChatService.Changes:input_type -> tertulia.v1.ChangesRequest
+	155, // 168: tertulia.v1.ChatService.Page:input_type -> tertulia.v1.PageRequest
+	157, // 169: tertulia.v1.ChatService.Since:input_type -> tertulia.v1.SinceRequest
+	159, // 170: tertulia.v1.ChatService.Finals:input_type -> tertulia.v1.FinalsRequest
+	161, // 171: tertulia.v1.ChatService.SetUsername:input_type -> tertulia.v1.SetUsernameRequest
+	163, // 172: tertulia.v1.ChatService.SetPortrait:input_type -> tertulia.v1.SetPortraitRequest
+	165, // 173: tertulia.v1.ChatService.Portrait:input_type -> tertulia.v1.PortraitRequest
+	168, // 174: tertulia.v1.ChatService.MarkRead:input_type -> tertulia.v1.MarkReadRequest
 	70,  // 175: tertulia.v1.ChatService.Info:input_type -> tertulia.v1.InfoRequest
 	66,  // 176: tertulia.v1.ChatService.Pins:input_type -> tertulia.v1.PinsRequest
 	68,  // 177: tertulia.v1.ChatService.Hide:input_type -> tertulia.v1.HideRequest
@@ -16713,116 +16915,120 @@ var file_tertulia_v1_tertulia_proto_depIdxs = []int32{
 	74,  // 179: tertulia.v1.ChatService.SetRoomSettings:input_type -> tertulia.v1.SetRoomSettingsRequest
 	76,  // 180: tertulia.v1.ChatService.Typing:input_type -> tertulia.v1.TypingRequest
 	79,  // 181: tertulia.v1.ChatService.Nearby:input_type -> tertulia.v1.NearbyRequest
-	172, // 182: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
-	166, // 183: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
-	168, // 184: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
-	170, // 185: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
-	176, // 186: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
-	178, // 187: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
-	180, // 188: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
-	189, // 189: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
-	183, // 190: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
-	185, // 191: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
-	187, // 192: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
-	200, // 193: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
-	202, // 194: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
-	205, // 195: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
-	207, // 196: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
-	209, // 197: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
-	211, // 198: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
-	217, // 199: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
-	219, // 200: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
-	221, // 201: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
-	223, // 202: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
-	225, // 203: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
-	43,  // 204: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
-	45,  // 205: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
-	47,  // 206: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
-	5,   // 207: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
-	7,   // 208: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
-	9,   // 209: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
-	23,  // 210: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
-	53,  // 211: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
-	55,  // 212: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
-	57,  // 213: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
-	59,  // 214: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
-	62,  // 215: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
-	64,  // 216: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
-	82,  // 217: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
-	94,  // 218: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
-	84,  // 219: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
-	92,  // 220: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
-	86,  // 221: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
-	88,  // 222: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
-	90,  // 223: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
-	96,  // 224: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
-	98,  // 225: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
-	100, // 226: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
-	102, // 227: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
-	104, // 228: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
-	11,  // 229: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
-	13,  // 230: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
-	19,  // 231: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
-	21,  // 232: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
-	106, // 233: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
-	108, // 234: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
-	110, // 235: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
-	112, // 236: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
-	114, // 237: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
-	116, // 238: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
-	118, // 239: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
-	120, // 240: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
-	122, // 241: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
-	125, // 242: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
-	127, // 243: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
-	130, // 244: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
-	132, // 245: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
-	134, // 246: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
-	136, // 247: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
-	139, // 248: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
-	141, // 249: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
-	143, // 250: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
-	145, // 251: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
-	148, // 252: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
-	150, // 253: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
-	152, // 254: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
-	154, // 255: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
-	156, // 256: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
-	158, // 257: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
-	160, // 258: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
-	162, // 259: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
-	165, // 260: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
-	71,  // 261: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
-	67,  // 262: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
-	69,  // 263: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
-	73,  // 264: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
-	75,  // 265: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
-	77,  // 266: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
-	80,  // 267: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
-	173, // 268: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
-	167, // 269: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
-	169, // 270: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
-	171, // 271: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
-	177, // 272: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
-	179, // 273: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
-	181, // 274: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
-	190, // 275: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
-	184, // 276: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
-	186, // 277: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
-	188, // 278: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
-	201, // 279: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
-	203, // 280: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
-	206, // 281: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
-	208, // 282: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
-	210, // 283: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
-	212, // 284: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
-	218, // 285: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
-	220, // 286: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
-	222, // 287: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
-	224, // 288: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
-	226, // 289: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
-	204, // [204:290] is the sub-list for method output_type
-	118, // [118:204] is the sub-list for method input_type
+	176, // 182: tertulia.v1.ChatService.Backup:input_type -> tertulia.v1.BackupRequest
+	170, // 183: tertulia.v1.ChatService.Export:input_type -> tertulia.v1.ExportRequest
+	172, // 184: tertulia.v1.ChatService.Import:input_type -> tertulia.v1.ImportRequest
+	174, // 185: tertulia.v1.ChatService.Events:input_type -> tertulia.v1.EventsRequest
+	180, // 186: tertulia.v1.PhoneService.OpenPhones:input_type -> tertulia.v1.OpenPhonesRequest
+	182, // 187: tertulia.v1.PhoneService.ListPhoneAddresses:input_type -> tertulia.v1.ListPhoneAddressesRequest
+	184, // 188: tertulia.v1.PhoneService.RevokePhones:input_type -> tertulia.v1.RevokePhonesRequest
+	193, // 189: tertulia.v1.PhoneService.OfferInstallers:input_type -> tertulia.v1.OfferInstallersRequest
+	187, // 190: tertulia.v1.ClaimService.ConfirmClaim:input_type -> tertulia.v1.ConfirmClaimRequest
+	189, // 191: tertulia.v1.ClaimService.RefuseClaim:input_type -> tertulia.v1.RefuseClaimRequest
+	191, // 192: tertulia.v1.ClaimService.MergePeople:input_type -> tertulia.v1.MergePeopleRequest
+	117, // 193: tertulia.v1.TimerService.SetTimer:input_type -> tertulia.v1.SetTimerRequest
+	119, // 194: tertulia.v1.TimerService.IgnoringTimer:input_type -> tertulia.v1.IgnoringTimerRequest
+	204, // 195: tertulia.v1.CardService.Cards:input_type -> tertulia.v1.CardsRequest
+	206, // 196: tertulia.v1.CardService.Minutes:input_type -> tertulia.v1.MinutesRequest
+	209, // 197: tertulia.v1.MailboxService.AddMailbox:input_type -> tertulia.v1.AddMailboxRequest
+	211, // 198: tertulia.v1.MailboxService.ListMailboxes:input_type -> tertulia.v1.ListMailboxesRequest
+	213, // 199: tertulia.v1.MailboxService.RemoveMailbox:input_type -> tertulia.v1.RemoveMailboxRequest
+	215, // 200: tertulia.v1.MailboxService.Settle:input_type -> tertulia.v1.SettleRequest
+	221, // 201: tertulia.v1.MailboxAdminService.NewMailboxLink:input_type -> tertulia.v1.NewMailboxLinkRequest
+	223, // 202: tertulia.v1.MailboxAdminService.ListMailboxLinks:input_type -> tertulia.v1.ListMailboxLinksRequest
+	225, // 203: tertulia.v1.MailboxAdminService.RevokeMailboxLink:input_type -> tertulia.v1.RevokeMailboxLinkRequest
+	227, // 204: tertulia.v1.MailboxAdminService.SetMailboxLimits:input_type -> tertulia.v1.SetMailboxLimitsRequest
+	229, // 205: tertulia.v1.MailboxAdminService.DropKeptRoom:input_type -> tertulia.v1.DropKeptRoomRequest
+	43,  // 206: tertulia.v1.ChatService.JoinUser:output_type -> tertulia.v1.JoinUserResponse
+	45,  // 207: tertulia.v1.ChatService.SendMessage:output_type -> tertulia.v1.SendMessageResponse
+	47,  // 208: tertulia.v1.ChatService.SendMessages:output_type -> tertulia.v1.SendMessagesResponse
+	5,   // 209: tertulia.v1.ChatService.AddFile:output_type -> tertulia.v1.AddFileResponse
+	7,   // 210: tertulia.v1.ChatService.FetchFile:output_type -> tertulia.v1.FetchFileResponse
+	9,   // 211: tertulia.v1.ChatService.CancelFile:output_type -> tertulia.v1.CancelFileResponse
+	23,  // 212: tertulia.v1.ChatService.ReadFile:output_type -> tertulia.v1.ReadFileResponse
+	53,  // 213: tertulia.v1.ChatService.Messages:output_type -> tertulia.v1.MessagesResponse
+	55,  // 214: tertulia.v1.ChatService.ConfirmRead:output_type -> tertulia.v1.ConfirmReadResponse
+	57,  // 215: tertulia.v1.ChatService.LeaveUser:output_type -> tertulia.v1.LeaveUserResponse
+	59,  // 216: tertulia.v1.ChatService.History:output_type -> tertulia.v1.HistoryResponse
+	62,  // 217: tertulia.v1.ChatService.Confirmations:output_type -> tertulia.v1.ConfirmationsResponse
+	64,  // 218: tertulia.v1.ChatService.Readers:output_type -> tertulia.v1.ReadersResponse
+	82,  // 219: tertulia.v1.ChatService.Search:output_type -> tertulia.v1.SearchResponse
+	94,  // 220: tertulia.v1.ChatService.Members:output_type -> tertulia.v1.MembersResponse
+	84,  // 221: tertulia.v1.ChatService.Compare:output_type -> tertulia.v1.CompareResponse
+	92,  // 222: tertulia.v1.ChatService.SetVerified:output_type -> tertulia.v1.SetVerifiedResponse
+	86,  // 223: tertulia.v1.ChatService.SetBlocked:output_type -> tertulia.v1.SetBlockedResponse
+	88,  // 224: tertulia.v1.ChatService.OpenDirect:output_type -> tertulia.v1.OpenDirectResponse
+	90,  // 225: tertulia.v1.ChatService.AnswerRequest:output_type -> tertulia.v1.AnswerRequestResponse
+	96,  // 226: tertulia.v1.ChatService.Rooms:output_type -> tertulia.v1.RoomsResponse
+	98,  // 227: tertulia.v1.ChatService.Room:output_type -> tertulia.v1.RoomResponse
+	100, // 228: tertulia.v1.ChatService.CreateRoom:output_type -> tertulia.v1.CreateRoomResponse
+	102, // 229: tertulia.v1.ChatService.JoinRoom:output_type -> tertulia.v1.JoinRoomResponse
+	104, // 230: tertulia.v1.ChatService.LeaveRoom:output_type -> tertulia.v1.LeaveRoomResponse
+	11,  // 231: tertulia.v1.ChatService.DeleteRoom:output_type -> tertulia.v1.DeleteRoomResponse
+	13,  // 232: tertulia.v1.ChatService.Space:output_type -> tertulia.v1.SpaceResponse
+	19,  // 233: tertulia.v1.ChatService.ClearFiles:output_type -> tertulia.v1.ClearFilesResponse
+	21,  // 234: tertulia.v1.ChatService.SetFileLimits:output_type -> tertulia.v1.SetFileLimitsResponse
+	106, // 235: tertulia.v1.ChatService.RemoveMember:output_type -> tertulia.v1.RemoveMemberResponse
+	108, // 236: tertulia.v1.ChatService.PromoteMember:output_type -> tertulia.v1.PromoteMemberResponse
+	110, // 237: tertulia.v1.ChatService.DemoteMember:output_type -> tertulia.v1.DemoteMemberResponse
+	112, // 238: tertulia.v1.ChatService.AcceptNewcomer:output_type -> tertulia.v1.AcceptNewcomerResponse
+	114, // 239: tertulia.v1.ChatService.RefuseNewcomer:output_type -> tertulia.v1.RefuseNewcomerResponse
+	116, // 240: tertulia.v1.ChatService.SetRule:output_type -> tertulia.v1.SetRuleResponse
+	122, // 241: tertulia.v1.ChatService.SwitchRoom:output_type -> tertulia.v1.SwitchRoomResponse
+	124, // 242: tertulia.v1.ChatService.RecoverRoom:output_type -> tertulia.v1.RecoverRoomResponse
+	126, // 243: tertulia.v1.ChatService.Invite:output_type -> tertulia.v1.InviteResponse
+	129, // 244: tertulia.v1.ChatService.ListInvites:output_type -> tertulia.v1.ListInvitesResponse
+	131, // 245: tertulia.v1.ChatService.RevokeInvite:output_type -> tertulia.v1.RevokeInviteResponse
+	134, // 246: tertulia.v1.ChatService.Devices:output_type -> tertulia.v1.DevicesResponse
+	136, // 247: tertulia.v1.ChatService.LinkCode:output_type -> tertulia.v1.LinkCodeResponse
+	138, // 248: tertulia.v1.ChatService.LinkDevice:output_type -> tertulia.v1.LinkDeviceResponse
+	140, // 249: tertulia.v1.ChatService.RemoveDevice:output_type -> tertulia.v1.RemoveDeviceResponse
+	143, // 250: tertulia.v1.ChatService.Grant:output_type -> tertulia.v1.GrantResponse
+	145, // 251: tertulia.v1.ChatService.ListGrants:output_type -> tertulia.v1.ListGrantsResponse
+	147, // 252: tertulia.v1.ChatService.RevokeGrant:output_type -> tertulia.v1.RevokeGrantResponse
+	149, // 253: tertulia.v1.ChatService.Status:output_type -> tertulia.v1.StatusResponse
+	152, // 254: tertulia.v1.ChatService.View:output_type -> tertulia.v1.ViewResponse
+	154, // 255: tertulia.v1.ChatService.Changes:output_type -> tertulia.v1.ChangesResponse
+	156, // 256: tertulia.v1.ChatService.Page:output_type -> tertulia.v1.PageResponse
+	158, // 257: tertulia.v1.ChatService.Since:output_type -> tertulia.v1.SinceResponse
+	160, // 258: tertulia.v1.ChatService.Finals:output_type -> tertulia.v1.FinalsResponse
+	162, // 259: tertulia.v1.ChatService.SetUsername:output_type -> tertulia.v1.SetUsernameResponse
+	164, // 260: tertulia.v1.ChatService.SetPortrait:output_type -> tertulia.v1.SetPortraitResponse
+	166, // 261: tertulia.v1.ChatService.Portrait:output_type -> tertulia.v1.PortraitResponse
+	169, // 262: tertulia.v1.ChatService.MarkRead:output_type -> tertulia.v1.MarkReadResponse
+	71,  // 263: tertulia.v1.ChatService.Info:output_type -> tertulia.v1.InfoResponse
+	67,  // 264: tertulia.v1.ChatService.Pins:output_type -> tertulia.v1.PinsResponse
+	69,  // 265: tertulia.v1.ChatService.Hide:output_type -> tertulia.v1.HideResponse
+	73,  // 266: tertulia.v1.ChatService.RenameRoom:output_type -> tertulia.v1.RenameRoomResponse
+	75,  // 267: tertulia.v1.ChatService.SetRoomSettings:output_type -> tertulia.v1.SetRoomSettingsResponse
+	77,  // 268: tertulia.v1.ChatService.Typing:output_type -> tertulia.v1.TypingResponse
+	80,  // 269: tertulia.v1.ChatService.Nearby:output_type -> tertulia.v1.NearbyResponse
+	177, // 270: tertulia.v1.ChatService.Backup:output_type -> tertulia.v1.BackupResponse
+	171, // 271: tertulia.v1.ChatService.Export:output_type -> tertulia.v1.ExportResponse
+	173, // 272: tertulia.v1.ChatService.Import:output_type -> tertulia.v1.ImportResponse
+	175, // 273: tertulia.v1.ChatService.Events:output_type -> tertulia.v1.EventsResponse
+	181, // 274: tertulia.v1.PhoneService.OpenPhones:output_type -> tertulia.v1.OpenPhonesResponse
+	183, // 275: tertulia.v1.PhoneService.ListPhoneAddresses:output_type -> tertulia.v1.ListPhoneAddressesResponse
+	185, // 276: tertulia.v1.PhoneService.RevokePhones:output_type -> tertulia.v1.RevokePhonesResponse
+	194, // 277: tertulia.v1.PhoneService.OfferInstallers:output_type -> tertulia.v1.OfferInstallersResponse
+	188, // 278: tertulia.v1.ClaimService.ConfirmClaim:output_type -> tertulia.v1.ConfirmClaimResponse
+	190, // 279: tertulia.v1.ClaimService.RefuseClaim:output_type -> tertulia.v1.RefuseClaimResponse
+	192, // 280: tertulia.v1.ClaimService.MergePeople:output_type -> tertulia.v1.MergePeopleResponse
+	118, // 281: tertulia.v1.TimerService.SetTimer:output_type -> tertulia.v1.SetTimerResponse
+	120, // 282: tertulia.v1.TimerService.IgnoringTimer:output_type -> tertulia.v1.IgnoringTimerResponse
+	205, // 283: tertulia.v1.CardService.Cards:output_type -> tertulia.v1.CardsResponse
+	207, // 284: tertulia.v1.CardService.Minutes:output_type -> tertulia.v1.MinutesResponse
+	210, // 285: tertulia.v1.MailboxService.AddMailbox:output_type -> tertulia.v1.AddMailboxResponse
+	212, // 286: tertulia.v1.MailboxService.ListMailboxes:output_type -> tertulia.v1.ListMailboxesResponse
+	214, // 287: tertulia.v1.MailboxService.RemoveMailbox:output_type -> tertulia.v1.RemoveMailboxResponse
+	216, // 288: tertulia.v1.MailboxService.Settle:output_type -> tertulia.v1.SettleResponse
+	222, // 289: tertulia.v1.MailboxAdminService.NewMailboxLink:output_type -> tertulia.v1.NewMailboxLinkResponse
+	224, // 290: tertulia.v1.MailboxAdminService.ListMailboxLinks:output_type -> tertulia.v1.ListMailboxLinksResponse
+	226, // 291: tertulia.v1.MailboxAdminService.RevokeMailboxLink:output_type -> tertulia.v1.RevokeMailboxLinkResponse
+	228, // 292: tertulia.v1.MailboxAdminService.SetMailboxLimits:output_type -> tertulia.v1.SetMailboxLimitsResponse
+	230, // 293: tertulia.v1.MailboxAdminService.DropKeptRoom:output_type -> tertulia.v1.DropKeptRoomResponse
+	206, // [206:294] is the sub-list for method output_type
+	118, // [118:206] is the sub-list for method input_type
 	118, // [118:118] is the sub-list for extension type_name
 	118, // [118:118] is the sub-list for extension extendee
 	0,   // [0:118] is the sub-list for field type_name
@@ -16847,9 +17053,9 @@ func file_tertulia_v1_tertulia_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_tertulia_v1_tertulia_proto_rawDesc), len(file_tertulia_v1_tertulia_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   231,
+			NumMessages:   235,
 			NumExtensions: 0,
-			NumServices:   6,
+			NumServices:   7,
 		},
 		GoTypes:           file_tertulia_v1_tertulia_proto_goTypes,
 		DependencyIndexes: file_tertulia_v1_tertulia_proto_depIdxs,

@@ -338,7 +338,7 @@ func RowOf(lang locale.Language, m *chat.Message) Row {
 			return foldBlocked(lang, &r)
 		}
 	case chat.KindJoined, chat.KindLeft, chat.KindRenamed, chat.KindRemoved, chat.KindOrdering, chat.KindTitle, chat.KindPromoted, chat.KindDemoted, chat.KindRevoked, chat.KindRule, chat.KindPortrait, chat.KindNotice,
-		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson:
+		chat.KindMailboxAdded, chat.KindMailboxRemoved, chat.KindSettles, chat.KindUnsettled, chat.KindSamePerson, chat.KindTimer:
 		if r.Kind, r.Text = RowSystem, changeText(lang, m); m.Change.Overruled {
 			r.Text = lang.Tr(phrase.Overruled, locale.Args{"Line": r.Text})
 		}
@@ -417,6 +417,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return markup.VisibleLine(m.Text)
 	case chat.KindRevoked:
 		return lang.Tr(phrase.RevokedLine, who)
+	case chat.KindTimer:
+		return timerText(lang, m, who)
 	case chat.KindRule:
 		return lang.Tr(cmp.Or(ruleTexts[chat.Rule(c.New)].on, ruleTexts[chat.Rule(c.Old)].off, phrase.Unknown), who)
 	case chat.KindTitle:

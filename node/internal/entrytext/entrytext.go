@@ -237,6 +237,8 @@ func PlainLine(e *ordering.Entry) *storage.Line {
 		}
 	case ordering.Delete:
 		l.ReplyTo, l.Changes = &d.Message, true
+	case ordering.SetTimer:
+		l.Text = strconv.FormatUint(uint64(d.Seconds), 10)
 	case ordering.EndInvite:
 	}
 	return l

@@ -60,6 +60,7 @@ var actionKinds = map[ordering.AdminAction]chat.Kind{
 	ordering.Delete:    chat.KindDeleted,
 	ordering.Mailbox:   chat.KindMailboxAdded,
 	ordering.Settle:    chat.KindSettles,
+	ordering.SetTimer:  chat.KindTimer,
 }
 
 // Rules maps the room rules, which administrators turn on and off, to their user-facing names.
@@ -113,7 +114,7 @@ func ChangeOf(k chat.Kind, l storage.Line) chat.Change {
 		return chat.Change{Who: strings.TrimSuffix(l.Text, ruleOn)}
 	case chat.KindMailboxRemoved, chat.KindUnsettled:
 		return chat.Change{Who: strings.TrimSuffix(l.Text, ruleOff)}
-	case chat.KindOrdering, chat.KindTitle:
+	case chat.KindOrdering, chat.KindTitle, chat.KindTimer:
 		return chat.Change{New: l.Text}
 	case chat.KindRule:
 		if rule, on := strings.CutSuffix(l.Text, ruleOn); on {

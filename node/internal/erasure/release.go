@@ -40,12 +40,18 @@ func (x *Eraser) EraseDeleted(ctx context.Context, r *replica.Room) error {
 // tentative. The texts are erased last, because a remaining text marks the work as unfinished.
 func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []storage.Row) (waits bool, err error) {
 	var texts []storage.Row
+	var expired []ordering.EntryID
 	released := make(ordering.Released)
 	for _, d := range deletions {
 		of, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.Line.ReplyTo.Origin), d.Line.ReplyTo.Seq)
-		switch {
-		case err != nil || !entrytext.Changes(&d, &of):
-		case d.Index == 0:
+		if err != nil || !entrytext.Changes(&d, &of) {
+			continue
+		}
+		if isExpiry(r, &d) && !of.Dismissed {
+			expired = append(expired, of.ID)
+		}
+		switch d.Index {
+		case 0:
 			waits = true
 			if err := x.host.Store.Skip(ctx, of.Arrival); err != nil { // the message is already shown as deleted
 				return false, err
@@ -64,7 +70,7 @@ func (x *Eraser) eraseBy(ctx context.Context, r *replica.Room, deletions []stora
 			}
 		}
 	}
-	if err := r.EraseBodies(ctx, released); err != nil {
+	if err := errors.Join(x.hide(ctx, r, expired), r.EraseBodies(ctx, released)); err != nil {
 		return false, err
 	}
 	if waits || len(texts) > 0 { // the unread count may have dropped

@@ -23,6 +23,7 @@ import (
 	"tertulia/node/internal/registry"
 	"tertulia/node/internal/replica"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	"tertulia/storage"
 )
 
@@ -137,6 +138,11 @@ func (h *History) messagesOf(ctx context.Context, r *replica.Room, rows []storag
 // MessageOf converts a stored line to the message that users see.
 func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Row) chat.Message {
 	v := r.View()
+	if row.Deed == ordering.SetTimer && !row.Line.Readable && slices.ContainsFunc(v.Timers, func(t dag.Timer) bool { return t.ID == row.ID }) {
+		if e, _, err := h.host.Store.Entry(ctx, r.ID, row.ID); err == nil { // an earlier version stored the line without understanding it
+			row.Line = *entrytext.PlainLine(e)
+		}
+	}
 	m := chat.Message{
 		ID: row.ID.String(), Room: v.Meta.Name, RoomID: r.ID.String(), Kind: entrytext.KindOfRow(&row),
 		Origin: v.Names[row.ID.Origin.Device], Sender: row.Line.Sender, SenderID: hex.EncodeToString(row.ClientKey[:8]),

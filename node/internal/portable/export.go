@@ -205,6 +205,9 @@ func signedText(e *ordering.Entry, p *ordering.Payload) (name, text string) {
 	if p != nil {
 		return p.Name, p.Text
 	}
+	if setsTimer(e) {
+		return "", ""
+	}
 	l := entrytext.PlainLine(e)
 	return l.Sender, l.Text
 }
@@ -214,8 +217,18 @@ func typeOf(e *ordering.Entry) string {
 	if e.Kind.Said() {
 		return archive.Chat
 	}
+	if setsTimer(e) {
+		return string(chat.KindUnknown)
+	}
 	d, _ := entrytext.DecisionIn(e)
 	return string(entrytext.KindOf(e.Kind, d.Deed))
+}
+
+// setsTimer reports whether e sets the timer of disappearing messages. Its record is the one that earlier versions
+// write, of an unknown type and without a text, so that each version can verify the exports of the other.
+func setsTimer(e *ordering.Entry) bool {
+	d, _ := entrytext.DecisionIn(e)
+	return d.Deed == ordering.SetTimer
 }
 
 // exportedChain tracks the export's progress through one origin's chain.

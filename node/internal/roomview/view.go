@@ -45,6 +45,8 @@ type View struct {
 	Strays     []ordering.DeviceKey                      // members admitted with an invite that was no longer valid
 	Founder    ordering.DeviceKey                        // the device that may recover the room
 	Rules      []chat.Rule
+	Timer      time.Duration                    // after which new messages disappear, or 0
+	Timers     []dag.Timer                      // all authorized decisions about that timer
 	Mailboxes  []dag.Mailbox                    // including former mailboxes
 	Space      map[ordering.DeviceKey]Space     // storage status last reported by each mailbox
 	Settlers   []ordering.DeviceKey             // devices designated to be the voters

@@ -39,6 +39,7 @@ var Migrations = []string{
 	mustRead("migrations/0021.sql"),
 	mustRead("migrations/0022.sql"),
 	mustRead("migrations/0023.sql"),
+	mustRead("migrations/0024.sql"),
 }
 
 func mustRead(name string) string {

@@ -83,9 +83,11 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 			ask(room)
 		}
 	}
+	if room.Admin = present.IsAdmin(members); d.Actions().Timer(&room).Offered() {
+		usual = kit.Column(2, usual, d.timerSetting(room, next(func(r chat.Room) { d.Do(d.Actions().Timer(&r)) })))
+	}
 	var mailbox []fyne.CanvasObject
 	if d.MailboxPart != nil && present.MayWrite(&room) {
-		room.Admin = present.IsAdmin(members)
 		parts := []fyne.CanvasObject{d.MailboxPart(s, room)}
 		if (room.Admin || room.Private()) && waitsForFormer(&room, members) {
 			parts = append(parts, kit.Small(kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)})),
@@ -105,7 +107,6 @@ func (d *Dialogs) roomControls(s *kit.Sheet, card *kit.Card, room chat.Room, mem
 	order := kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), kit.Paragraph(kit.Lang().OrderName(room.Order), theme.SizeNameText, theme.ColorNameForeground, false)),
 		kit.Small(present.OrderAbout(kit.Lang(), room.Order)))
 	var rename fyne.CanvasObject
-	room.Admin = present.IsAdmin(members)
 	if a := d.Actions().Rename(&room); a.Offered() {
 		rename = container.NewCenter(kit.NewButton(a.Label, nil, next(d.AskRename)))
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
@@ -133,13 +134,13 @@ func (h *Header) redraw(was headline) {
 
 // headline holds the header's displayed values, to detect when it needs redrawing.
 type headline struct {
-	id, name, state, about           string
-	muted, open, invites, emphasized bool
+	id, name, state, about                  string
+	muted, timed, open, invites, emphasized bool
 }
 
 func (h *Header) shown() headline {
 	about, _ := h.about()
-	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), present.MayWrite(&h.Room), h.Room.MayInvite(), h.emphasizesInvite()}
+	return headline{h.Room.ID, h.Room.Name, h.state(), about, h.muted(), h.Room.Timer > 0, present.MayWrite(&h.Room), h.Room.MayInvite(), h.emphasizesInvite()}
 }
 
 // emphasizesInvite reports whether the Invite button is emphasized, which it is while the user is the only member and
@@ -191,14 +192,30 @@ func (h *Header) SetPhones(rooms []string) {
 // wanted returns the title's size without truncation.
 func (h *Header) wanted() fyne.Size {
 	name := typeset.TextWidth(markup.VisibleLine(h.Room.Name), kit.TextSizeHeading, fyne.TextStyle{Bold: true})
-	if h.muted() {
-		name += 8 + kit.SizeMark
-	}
+	name += float32(len(h.marks())) * (8 + kit.SizeMark)
 	about := typeset.TextWidth(h.state(), kit.TextSizeSmall, fyne.TextStyle{}) // ignore the typing indicator, for a stable layout
 	return fyne.NewSize(headerText+max(name, about)+8, max(52, kit.TextHeight(kit.TextSizeHeading)+kit.TextHeight(kit.TextSizeSmall)+6))
 }
 
 func (h *Header) muted() bool { return h.Room.Settings.Notify == chat.NotifyNone }
+
+// marks returns the constructors of the small icons that follow the name.
+func (h *Header) marks() (marks []func() *canvas.Image) {
+	if h.Room.Timer > 0 {
+		marks = append(marks, timerMark)
+	}
+	if h.muted() {
+		marks = append(marks, kit.MuteMark)
+	}
+	return marks
+}
+
+// timerMark returns the icon for a room whose messages disappear.
+func timerMark() *canvas.Image {
+	mark := canvas.NewImageFromResource(theme.NewColoredResource(theme.HistoryIcon(), kit.ColorMuted))
+	mark.FillMode = canvas.ImageFillContain
+	return mark
+}
 
 // Place returns the objects of the title at a size.
 func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
@@ -209,11 +226,11 @@ func (h *Header) Place(size fyne.Size) []fyne.CanvasObject {
 	high := name.Height()
 	top := (size.Height - high - below.Height()) / 2
 	room := size.Width - headerText - 8
-	if h.muted() {
-		wide := s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room-8-kit.SizeMark)
-		s.Add(kit.MuteMark(), headerText+wide+8, top+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
-	} else {
-		s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room)
+	marks := h.marks()
+	x := headerText + s.Label(markup.VisibleLine(h.Room.Name), name, headerText, top, room-float32(len(marks))*(8+kit.SizeMark))
+	for _, mark := range marks {
+		s.Add(mark(), x+8, top+(high-kit.SizeMark)/2+1, kit.SizeMark, kit.SizeMark)
+		x += 8 + kit.SizeMark
 	}
 	s.Label(about, below, headerText, top+high, room)
 	return s.Objects

@@ -41,6 +41,8 @@ const (
 	PhoneServiceName = "tertulia.v1.PhoneService"
 	// ClaimServiceName is the fully-qualified name of the ClaimService service.
 	ClaimServiceName = "tertulia.v1.ClaimService"
+	// TimerServiceName is the fully-qualified name of the TimerService service.
+	TimerServiceName = "tertulia.v1.TimerService"
 	// CardServiceName is the fully-qualified name of the CardService service.
 	CardServiceName = "tertulia.v1.CardService"
 	// MailboxServiceName is the fully-qualified name of the MailboxService service.
@@ -225,6 +227,11 @@ const (
 	// ClaimServiceMergePeopleProcedure is the fully-qualified name of the ClaimService's MergePeople
 	// RPC.
 	ClaimServiceMergePeopleProcedure = "/tertulia.v1.ClaimService/MergePeople"
+	// TimerServiceSetTimerProcedure is the fully-qualified name of the TimerService's SetTimer RPC.
+	TimerServiceSetTimerProcedure = "/tertulia.v1.TimerService/SetTimer"
+	// TimerServiceIgnoringTimerProcedure is the fully-qualified name of the TimerService's
+	// IgnoringTimer RPC.
+	TimerServiceIgnoringTimerProcedure = "/tertulia.v1.TimerService/IgnoringTimer"
 	// CardServiceCardsProcedure is the fully-qualified name of the CardService's Cards RPC.
 	CardServiceCardsProcedure = "/tertulia.v1.CardService/Cards"
 	// CardServiceMinutesProcedure is the fully-qualified name of the CardService's Minutes RPC.
@@ -2535,6 +2542,108 @@ func (UnimplementedClaimServiceHandler) RefuseClaim(context.Context, *connect.Re
 
 func (UnimplementedClaimServiceHandler) MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.MergePeople is not implemented"))
+}
+
+// TimerServiceClient is a client for the tertulia.v1.TimerService service.
+type TimerServiceClient interface {
+	// SetTimer makes the messages that are written from now on disappear for everybody. It requires an administrator, or
+	// either person of a direct conversation.
+	SetTimer(context.Context, *connect.Request[v1.SetTimerRequest]) (*connect.Response[v1.SetTimerResponse], error)
+	// IgnoringTimer names the members whose version is known to lack disappearing messages.
+	IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error)
+}
+
+// NewTimerServiceClient constructs a client for the tertulia.v1.TimerService service. By default,
+// it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses, and
+// sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the connect.WithGRPC()
+// or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewTimerServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) TimerServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	timerServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("TimerService").Methods()
+	return &timerServiceClient{
+		setTimer: connect.NewClient[v1.SetTimerRequest, v1.SetTimerResponse](
+			httpClient,
+			baseURL+TimerServiceSetTimerProcedure,
+			connect.WithSchema(timerServiceMethods.ByName("SetTimer")),
+			connect.WithClientOptions(opts...),
+		),
+		ignoringTimer: connect.NewClient[v1.IgnoringTimerRequest, v1.IgnoringTimerResponse](
+			httpClient,
+			baseURL+TimerServiceIgnoringTimerProcedure,
+			connect.WithSchema(timerServiceMethods.ByName("IgnoringTimer")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// timerServiceClient implements TimerServiceClient.
+type timerServiceClient struct {
+	setTimer      *connect.Client[v1.SetTimerRequest, v1.SetTimerResponse]
+	ignoringTimer *connect.Client[v1.IgnoringTimerRequest, v1.IgnoringTimerResponse]
+}
+
+// SetTimer calls tertulia.v1.TimerService.SetTimer.
+func (c *timerServiceClient) SetTimer(ctx context.Context, req *connect.Request[v1.SetTimerRequest]) (*connect.Response[v1.SetTimerResponse], error) {
+	return c.setTimer.CallUnary(ctx, req)
+}
+
+// IgnoringTimer calls tertulia.v1.TimerService.IgnoringTimer.
+func (c *timerServiceClient) IgnoringTimer(ctx context.Context, req *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error) {
+	return c.ignoringTimer.CallUnary(ctx, req)
+}
+
+// TimerServiceHandler is an implementation of the tertulia.v1.TimerService service.
+type TimerServiceHandler interface {
+	// SetTimer makes the messages that are written from now on disappear for everybody. It requires an administrator, or
+	// either person of a direct conversation.
+	SetTimer(context.Context, *connect.Request[v1.SetTimerRequest]) (*connect.Response[v1.SetTimerResponse], error)
+	// IgnoringTimer names the members whose version is known to lack disappearing messages.
+	IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error)
+}
+
+// NewTimerServiceHandler builds an HTTP handler from the service implementation. It returns the
+// path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewTimerServiceHandler(svc TimerServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	timerServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("TimerService").Methods()
+	timerServiceSetTimerHandler := connect.NewUnaryHandler(
+		TimerServiceSetTimerProcedure,
+		svc.SetTimer,
+		connect.WithSchema(timerServiceMethods.ByName("SetTimer")),
+		connect.WithHandlerOptions(opts...),
+	)
+	timerServiceIgnoringTimerHandler := connect.NewUnaryHandler(
+		TimerServiceIgnoringTimerProcedure,
+		svc.IgnoringTimer,
+		connect.WithSchema(timerServiceMethods.ByName("IgnoringTimer")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.TimerService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case TimerServiceSetTimerProcedure:
+			timerServiceSetTimerHandler.ServeHTTP(w, r)
+		case TimerServiceIgnoringTimerProcedure:
+			timerServiceIgnoringTimerHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedTimerServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedTimerServiceHandler struct{}
+
+func (UnimplementedTimerServiceHandler) SetTimer(context.Context, *connect.Request[v1.SetTimerRequest]) (*connect.Response[v1.SetTimerResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.TimerService.SetTimer is not implemented"))
+}
+
+func (UnimplementedTimerServiceHandler) IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.TimerService.IgnoringTimer is not implemented"))
 }
 
 // CardServiceClient is a client for the tertulia.v1.CardService service.

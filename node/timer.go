@@ -1,0 +1,60 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/node/internal/host"
+	"tertulia/ordering"
+)
+
+var _ chat.Timers = (*Node)(nil)
+
+// SetTimer implements chat.Timers.
+func (n *Node) SetTimer(ctx context.Context, ref string, d time.Duration) error {
+	if !host.IsOwner(ctx) {
+		return host.ErrPhone
+	}
+	if err := chat.CheckTimer(d); err != nil {
+		return err
+	}
+	r, err := n.rooms.FindOpen(ctx, ref)
+	if err != nil {
+		return err
+	}
+	v := r.View()
+	if v.Private() {
+		err = v.MayTalk()
+	} else {
+		err = v.RequireAdmin("change its rules")
+	}
+	if err != nil || v.Timer == d {
+		return err
+	}
+	s, err := r.AdminEntry(ctx, ordering.Decision{Deed: ordering.SetTimer, Seconds: uint32(d / time.Second)}, 0, nil) //nolint:gosec // checked above
+	if err != nil {
+		return err
+	}
+	if err := r.WriteAndWait(ctx, s); err != nil {
+		return err
+	}
+	return r.Refresh(ctx) // so that the caller's next read sees the change
+}
+
+// IgnoringTimer implements chat.Timers.
+func (n *Node) IgnoringTimer(ctx context.Context, ref string) (names []string, err error) {
+	r, err := n.rooms.Find(ctx, ref)
+	if err != nil {
+		return nil, err
+	}
+	v := r.View()
+	for d := range v.Member {
+		if d != n.host.Device && n.host.Net.LacksTimers(d) {
+			names = append(names, v.TitleOf(d))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
+}

@@ -1,0 +1,73 @@
+package dag
+
+import (
+	"slices"
+
+	"tertulia/ordering"
+)
+
+// This file determines which timer of disappearing messages applies to an entry (docs/protocol.md#disappearing).
+// It uses only the causal order, and no clock.
+
+// Timer is an authorized decision that sets the timer of disappearing messages.
+type Timer struct {
+	ID      ordering.EntryID
+	Seconds uint32 // 0 turns the timer off
+}
+
+func (f *fact) setsTimer() bool { return f.action == ordering.SetTimer }
+
+func (f *fact) timer() Timer { return Timer{f.at.EntryID, f.seconds} }
+
+// newestTimers returns the timer decisions in past that are in effect according to judge, and that no other such
+// decision has replaced. There are several if they are concurrent, and seconds is then the longest of them.
+func (m *membership) newestTimers(past, judge *facts) (newest []Timer, seconds uint32) {
+	var found []*fact
+	for i := range slices.Backward(m.list) { // a fact is listed after its causal past
+		f := &m.list[i]
+		if !f.setsTimer() || !past.has(i) || !m.inEffect(judge, i) || slices.ContainsFunc(found, func(g *fact) bool { return g.past.has(i) }) {
+			continue
+		}
+		if found == nil {
+			seconds = f.seconds
+		}
+		found, newest, seconds = append(found, f), append(newest, f.timer()), ordering.LongerTimer(seconds, f.seconds)
+	}
+	return newest, seconds
+}
+
+// Timers returns the timer that a message written now would get, or 0, and all authorized timer decisions.
+func (g *Graph) Timers() (seconds uint32, all []Timer) {
+	m := &g.members
+	for _, f := range m.where(m.all, (*fact).setsTimer) {
+		all = append(all, f.timer())
+	}
+	_, seconds = m.newestTimers(m.all, m.all)
+	return seconds, all
+}
+
+// EntryTimer describes the timer under which an entry was written.
+type EntryTimer struct {
+	Seconds uint32  // 0 if there was none
+	SetBy   []Timer // the decisions from which Seconds follows
+	Unseen  []Timer // the decisions in effect that are not in the entry's causal past
+}
+
+// TimerOf returns the timer in the causal past of an accepted entry. If a decision there was overruled later, the
+// longer of the timers with and without that decision counts, because the author may have relied on it.
+func (g *Graph) TimerOf(r ordering.Ref) (t EntryTimer) {
+	m := &g.members
+	v, held := g.find(r)
+	if !held || v.past == nil {
+		return t
+	}
+	_, seen := m.newestTimers(v.past, v.past)
+	t.SetBy, t.Seconds = m.newestTimers(v.past, m.all)
+	t.Seconds = ordering.LongerTimer(t.Seconds, seen)
+	for i, f := range m.where(m.all, (*fact).setsTimer) {
+		if !v.past.has(i) && m.inEffect(m.all, i) {
+			t.Unseen = append(t.Unseen, f.timer())
+		}
+	}
+	return t
+}
