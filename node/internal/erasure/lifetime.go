@@ -77,7 +77,8 @@ func (x *Eraser) loadTimerLines(ctx context.Context, r *replica.Room, decisions 
 		}
 		row, err := x.host.Store.Find(ctx, r.ID, ordering.OriginTag(d.ID.Origin), d.ID.Seq)
 		_, arrived, unread := x.host.Store.Entry(ctx, r.ID, d.ID)
-		if err := errors.Join(err, unread); err != nil {
+		// A decision on a side branch of a fork may have no line. The zero line then counts as concurrent with every message.
+		if err := errors.Join(err, unread); err != nil && !errors.Is(err, storage.ErrNotFound) {
 			return err
 		}
 		line := timerLine{row, row.WallMS}

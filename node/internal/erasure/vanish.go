@@ -69,11 +69,12 @@ func (x *Eraser) deletionOf(ctx context.Context, r *replica.Room, m *storage.Row
 	}
 	// Every line states its author's name, so the name in the message would undo a later change of name.
 	author, known := v.AuthorAt(x.host.Device, m.ClientKey)
-	if !known {
-		return nil, nil
+	id := clientExpired + m.ID.String()
+	if _, used, err := x.host.Store.Client(ctx, r.ID, m.ClientKey, id); !known || used || err != nil { // the room would refuse a used id
+		return nil, err
 	}
 	releases, err := x.history.Releases(ctx, r, m, key, ordering.MaxReleases)
-	return r.StampedEntry(key, ordering.LineDeleted, clientExpired+m.ID.String(), ordering.Payload{Name: author.Name, ReplyTo: &m.ID, Releases: releases}), err
+	return r.StampedEntry(key, ordering.LineDeleted, id, ordering.Payload{Name: author.Name, ReplyTo: &m.ID, Releases: releases}), err
 }
 
 // isExpiry reports whether a valid deletion was written because its message expired. Such a message leaves no placeholder.
