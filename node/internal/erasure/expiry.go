@@ -13,7 +13,7 @@ import (
 	"tertulia/storage"
 )
 
-// This file runs the timers of disappearing messages (docs/protocol.md#erasure). A timer starts when its message
+// This file runs the timers of disappearing messages (docs/protocol.md#disappearing). A timer starts when its message
 // becomes final on this node and is stored, so it depends on no other node's clock and survives a restart.
 
 const (
