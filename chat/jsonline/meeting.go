@@ -106,7 +106,7 @@ type point struct {
 	Seconder   string         `json:"seconder,omitempty"`
 	Majority   chat.Majority  `json:"majority,omitempty"`
 	Seats      int            `json:"seats,omitempty"`
-	Candidates []string       `json:"candidates,omitempty"`
+	Candidates *[]string      `json:"candidates,omitempty"` // a pointer, because the released cardItem is comparable
 	Proposed   bool           `json:"proposed,omitempty"`
 }
 
@@ -116,7 +116,7 @@ func pointOf(item *chat.CardItem) point {
 		Type: item.Point, Note: item.Note, Mover: item.Mover, Seconder: item.Seconder, Majority: item.Majority, Seats: item.Seats, Proposed: item.Proposed,
 	}
 	if p.Title, p.Wording = card.SplitMotion(item.Text); item.Point == chat.PointElection {
-		p.Candidates, p.Wording = card.CandidatesIn(p.Wording), ""
+		p.Candidates, p.Wording = new(append([]string{}, card.CandidatesIn(p.Wording)...)), ""
 	}
 	return p
 }
