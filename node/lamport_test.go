@@ -129,11 +129,14 @@ func TestWhoWritesAloneStandsAtTheBottomMarkedLate(t *testing.T) {
 	c.until("it is alone", func() bool { return len(c.inner().View().Connected) == 0 })
 	const alone, others = 40, 60
 	ids := c.sayMany("alone", alone)
+	// On a slow machine, n2 and n3 can take n1 out of the view before n2 has stopped.
+	both := []string{"n1", "n2"}
+	awaited := both[len(nodes)-len(c.inner().View().Order.View):]
 	c.until("it says whom it waits for", func() bool {
 		s := c.status()
-		return slices.Equal(s.WaitingFor, []string{"n1", "n2"}) && s.Tentative >= alone
+		return slices.Equal(s.WaitingFor, awaited) && s.Tentative >= alone
 	}, nodes...)
-	if w := c.state(lobby).Waiting; w.Reason != chat.WaitNobody || !slices.Equal(w.Members, []string{"n1", "n2"}) {
+	if w := c.state(lobby).Waiting; w.Reason != chat.WaitNobody || !slices.Equal(w.Members, both) && !slices.Equal(w.Members, awaited) {
 		t.Errorf("it says %+v", w)
 	}
 	before := c.finals()
