@@ -131,7 +131,7 @@ func (w *Window) buildChat() {
 	c.List.OnEscape, c.List.OnTyped, c.List.OnShortcut = w.escape, w.typedRune, w.typedShortcut
 	e.Field.OnEscape, e.Field.OnShortcut = w.escape, w.shortcut
 	e.Field.OnPage = func(k *fyne.KeyEvent) {
-		if e.Field.CorrectionKey(k) {
+		if (c.List.Lit == "" || k.Name == fyne.KeyF7) && e.Field.CorrectionKey(k) { // the menu keys belong to a highlighted message first
 			return
 		}
 		if k.Name == fyne.KeyF3 {
