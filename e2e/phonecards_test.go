@@ -255,7 +255,7 @@ func TestPhonesElectABoardWithAProxyAndTheProjectorShowsIt(t *testing.T) {
 	wall.sees(wording("2 of 3 have voted"))
 	bia.taps(button("Close"))
 	caio.taps(dueBallot.with(choice("radio", "Abstain")))
-	caio.sees(dueBallot.with(wording("Your vote is counted")))
+	caio.sees(dueBallot.with(wording("Your vote has been sent")))
 	caio.picture("election-counted")
 	wall.sees(wording("3 of 3 have voted"))
 	order(`{"close":%q}`, election)

@@ -39,7 +39,7 @@ func TestABallotOpensByItselfAndSaysWhetherTheVoteIsCounted(t *testing.T) {
 	bia.sees(dueBallot.with(wording("Not sent yet")))
 	bia.picture("unsent")
 	far.plug(true)
-	bia.sees(dueBallot.with(wording("Your vote is counted")))
+	bia.sees(dueBallot.with(wording("Your vote has been sent")))
 	bia.picture("counted")
 	bia.isAccessible("the ballot")
 	order(`{"close":%q}`, motion)

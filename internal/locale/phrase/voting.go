@@ -2,7 +2,7 @@ package phrase
 
 // The ballot that opens by itself on a phone.
 const (
-	VotingTitle   = "Voting"
-	VotingCounted = "Your vote is counted"
-	VotingUnsent  = "Not sent yet"
+	VotingTitle  = "Voting"
+	VotingSent   = "Your vote has been sent"
+	VotingUnsent = "Not sent yet"
 )

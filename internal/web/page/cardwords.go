@@ -10,7 +10,7 @@ var cardWords = map[string]string{
 	"MeetMenu":         phrase.MeetMenu,
 	"MeetPlace":        phrase.MeetPlace,
 	"MeetSecretary":    phrase.MeetSecretary,
-	"VotingCounted":    phrase.VotingCounted,
+	"VotingSent":       phrase.VotingSent,
 	"VotingTitle":      phrase.VotingTitle,
 	"VotingUnsent":     phrase.VotingUnsent,
 }

@@ -93,7 +93,7 @@ export function CardBody({ card, inRow, onAction, onShowAll }: CardProps & Handl
   const waits = waitsOn(card.id);
   const voted = sent.length > 0 && !card.warning && !state.refused[card.id];
   // A formal vote counts only once the node has stopped asking for it.
-  const receipt = isFormal(card) ? !card.due && !ticks && t("VotingCounted") : t("PollYouVoted");
+  const receipt = isFormal(card) ? !card.due && !ticks && t("VotingSent") : t("PollYouVoted");
   const shown = inRow && !options ? folded(items) : items;
   // With the tabs of proxies, the question fits on a small screen only without the counts' small print. The dialog has it all.
   const brief = inRow && ballots && !card.closed;
