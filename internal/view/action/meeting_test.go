@@ -402,3 +402,13 @@ func TestAWeightedShowOfHandsThatCountsHeadsIsQuestioned(t *testing.T) {
 	c.fills(count, "1", "2")
 	c.reads(c.picks("Close the vote"), "only 2 of 65 votes")
 }
+
+func TestAMotionWithoutAmendmentsCannotBeOpenedWithAnotherWording(t *testing.T) {
+	c := newChair(t)
+	c.fills(c.picks("Write the agenda"), "items", "Roof")
+	c.fills(c.picks("1. Roof", "Add a motion"), "title", "Mend it", "wording", "By May.")
+	spec := chat.CardSpec{Type: chat.CardMotion, Draft: c.newest().Items[1].ID, Text: "By June."}
+	if _, err := c.Node.Send(t.Context(), chat.Draft{Room: c.id, Card: &spec}); chat.CodeOf(err) != chat.CodeInvalid {
+		t.Errorf("the other wording gives %v", err)
+	}
+}

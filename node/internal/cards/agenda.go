@@ -78,12 +78,13 @@ func (m *meeting) takeMotion(o *card.Opening, draft *chat.CardItem) error {
 		}
 	}
 	title, wording := card.SplitMotion(draft.Text)
+	if o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording); o.Title == title && t.Text == wording {
+		return nil
+	}
 	if len(t.Amended) == 0 {
-		o.Title, t.Text = "", ""
+		return chat.Errorf(chat.CodeInvalid, "Only a motion with carried amendments can differ from its draft.").WithHint("Correct its text instead.")
 	}
-	if o.Title, t.Text = cmp.Or(o.Title, title), cmp.Or(t.Text, wording); o.Title != title || t.Text != wording {
-		t.Original = draft.Text
-	}
+	t.Original = draft.Text
 	return nil
 }
 
