@@ -110,7 +110,8 @@ func (f cardForms) parseWeight(text string) (chat.Weight, error) {
 	return w, nil
 }
 
-// people returns the people in the room by name, without bots. If the reader has not written there, their name is their ID.
+// people returns the people in the room, sorted by name and without bots. A reader who has not written there has no key in the
+// room yet, so that entry has the reader's name as its ID, which the node also accepts.
 func (f cardForms) people(ctx context.Context) (list []chat.Person, err error) {
 	view, err := f.Node.View(ctx)
 	if err != nil {

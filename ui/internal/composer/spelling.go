@@ -140,7 +140,8 @@ func (s *speller) wordsItem(label string, words []string) *fyne.MenuItem {
 	})
 }
 
-// replace corrects a word of text, unless the text has changed. A caret outside the word keeps its place.
+// replace puts a correction in place of word. text is the content of the editor when the word was found; if the user has
+// typed since, replace does nothing. A caret outside the word keeps its place.
 func (s *speller) replace(text string, word spelling.Word, with string) {
 	field := s.editor.Field
 	if field.Text != text {
