@@ -21,7 +21,7 @@ type Copy struct {
 func (sc *Screen) CopyOf(s *present.Snapshot, stored []string) *Copy {
 	room, _ := s.OpenedRoom()
 	h := sc.headOf(s, &room)
-	c := &Copy{Head: Head{Room: h.Room, Title: h.Title, Face: h.Face, Closed: h.Closed}}
+	c := &Copy{Head: Head{Room: h.Room, Title: h.Title, Face: h.Face, Closed: h.Closed, Timer: h.Timer}}
 	for i := range s.Rows {
 		row := sc.rowOf(s, &s.Rows[i], foldBytes)
 		sum := fnv.New64a()

@@ -57,6 +57,7 @@ type Head struct {
 	Typing     bool   `json:"typing,omitempty"`
 	Banner     string `json:"banner,omitempty"`
 	Closed     string `json:"closed,omitempty"`
+	Timer      string `json:"timer,omitempty"` // describes the timer of disappearing messages, if there is one
 	Older      bool   `json:"older,omitempty"`
 	Newer      bool   `json:"newer,omitempty"`
 	Unread     string `json:"unread,omitempty"`
@@ -182,6 +183,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	}
 	if len(r.Mentions) > 0 {
 		h.Mention = r.Mentions[0]
+	}
+	if r.Timer > 0 {
+		h.Timer = sc.Lang.Tr(phrase.Timer) + ": " + sc.Lang.Timer(r.Timer)
 	}
 	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
 	for i := range s.Pins {

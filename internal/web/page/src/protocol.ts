@@ -328,6 +328,8 @@ export interface Aim {
 }
 
 export interface Head {
+  /** Describes the timer of disappearing messages, if there is one. */
+  timer?: string;
   /** The chair's panel is offered. `agenda` is then the id of the open agenda, if there is one. */
   chair?: boolean;
   agenda?: string;
