@@ -39,6 +39,11 @@ func EachBar(waveform string, width, played float32, draw func(x, y, height floa
 	}
 }
 
+// Position returns the time at a share of a waveform. A share outside the waveform gives its nearer end.
+func Position(share float32, length time.Duration) time.Duration {
+	return time.Duration(float64(min(max(share, 0), 1)) * float64(length))
+}
+
 // Bar shows the open room's recording above the composer.
 type Bar struct {
 	Root                       *fyne.Container
@@ -46,24 +51,23 @@ type Bar struct {
 	wave                       *wave
 }
 
-// wave draws the length and the waveform of a recording. A click seeks.
+// wave draws the length and the waveform of a recording. A click or a drag seeks.
 type wave struct {
 	kit.Paint
 
 	waveform   string
 	length, at time.Duration
 	recording  bool
-	onSeek     func(share float32)
+	recorder   *Recorder
 }
 
 func newBar(r *Recorder) *Bar {
-	toggle := func() { r.listen(-1) }
 	b := &Bar{
 		discard: kit.NewIconButton(kit.Tr(phrase.VoiceDiscard), theme.DeleteIcon(), r.discard),
 		stop:    kit.NewIconButton(kit.Tr(phrase.VoiceStop), theme.MediaStopIcon(), func() { r.Finish() }),
-		play:    kit.NewIconButton(kit.Tr(phrase.VoicePlay), theme.MediaPlayIcon(), toggle),
-		pause:   kit.NewIconButton(kit.Tr(phrase.VoicePause), theme.MediaPauseIcon(), toggle),
-		wave:    &wave{onSeek: r.listen},
+		play:    kit.NewIconButton(kit.Tr(phrase.VoicePlay), theme.MediaPlayIcon(), r.toggle),
+		pause:   kit.NewIconButton(kit.Tr(phrase.VoicePause), theme.MediaPauseIcon(), r.toggle),
+		wave:    &wave{recorder: r},
 	}
 	b.wave.Min, b.wave.Place = fyne.NewSize(120, 36), b.wave.place
 	b.wave.ExtendBaseWidget(b.wave)
@@ -111,7 +115,19 @@ func (w *wave) place(size fyne.Size) []fyne.CanvasObject {
 	return objects
 }
 
+func (w *wave) shareAt(at fyne.Position) float32 {
+	return (at.X - clockWidth) / max(w.Size().Width-clockWidth, 1)
+}
+
 // Tapped implements fyne.Tappable.
 func (w *wave) Tapped(e *fyne.PointEvent) {
-	w.onSeek(max(e.Position.X-clockWidth, 0) / max(w.Size().Width-clockWidth, 1))
+	w.recorder.seek(w.shareAt(e.Position), w.recorder.Player.PlayFrom)
 }
+
+// Dragged implements fyne.Draggable.
+func (w *wave) Dragged(e *fyne.DragEvent) {
+	w.recorder.seek(w.shareAt(e.Position), w.recorder.Player.Drag)
+}
+
+// DragEnd implements fyne.Draggable.
+func (w *wave) DragEnd() { w.recorder.Player.Drop() }

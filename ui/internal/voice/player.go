@@ -42,6 +42,8 @@ type Player struct {
 	extra float64 // the chosen speed minus 1
 	stop  func()
 	runs  int // counts starts and pauses, so that late reports are ignored
+
+	dragged *Track // nil unless the position is being dragged
 }
 
 // Message returns the track of a message.
@@ -106,8 +108,23 @@ func (p *Player) PlayFrom(t Track, at time.Duration) {
 	})
 }
 
+// Drag pauses t at a position that the user is dragging. [Player.Drop] ends the drag.
+func (p *Player) Drag(t Track, at time.Duration) {
+	p.Pause()
+	p.key, p.state, p.dragged = t.Key, Playback{at, false, 1 + p.extra}, &t
+	p.OnChange()
+}
+
+// Drop plays from the dragged position, unless the track was stopped during the drag. p may be nil.
+func (p *Player) Drop() {
+	if p != nil && p.dragged != nil {
+		p.PlayFrom(*p.dragged, p.state.At)
+	}
+}
+
 // Pause stops playing and keeps the position.
 func (p *Player) Pause() {
+	p.dragged = nil
 	if p.runs++; p.stop != nil {
 		p.stop()
 	}

@@ -170,17 +170,15 @@ func (r *Recorder) stopListening(room string) {
 	}
 }
 
-// listen plays or pauses the open room's finished recording. With a share from 0 to 1, it plays from there.
-func (r *Recorder) listen(share float32) {
-	t := r.takes[r.shown.Room]
-	if t == nil || t.clip == nil || t.sending {
-		return
-	}
-	track := Track{takeKey + r.shown.Room, func(context.Context) (*audio.Clip, error) { return t.clip, nil }}
-	if share < 0 {
-		r.Player.Toggle(track)
-	} else {
-		r.Player.PlayFrom(track, time.Duration(share*float32(t.length)))
+// toggle plays or pauses the open room's finished recording.
+func (r *Recorder) toggle() {
+	r.seek(0, func(t Track, _ time.Duration) { r.Player.Toggle(t) })
+}
+
+// seek calls to with the open room's finished recording, if there is one, and the position at a share of its length.
+func (r *Recorder) seek(share float32, to func(Track, time.Duration)) {
+	if t := r.takes[r.shown.Room]; t != nil && t.clip != nil && !t.sending {
+		to(Track{takeKey + r.shown.Room, func(context.Context) (*audio.Clip, error) { return t.clip, nil }}, Position(share, t.length))
 	}
 }
 
