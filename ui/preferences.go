@@ -70,7 +70,6 @@ func (p *preferences) profile() fyne.CanvasObject {
 var (
 	languageIcon = kit.PathIcon("language", `M4 3h16a2 2 0 0 1 2 2v10a2 2 0 0 1-2 2h-11l-5 4v-4a2 2 0 0 1-2-2v-10a2 2 0 0 1 2-2z M6 7v2h12v-2z M6 11v2h8v-2z`)
 	textSizeIcon = kit.PathIcon("text-size", `M2 4h14v3h-5.5v13h-3v-13h-5.5z M13 10h9v2.5h-3.2v7.5h-2.6v-7.5h-3.2z`)
-	bellIcon     = kit.PathIcon("bell", `M12 2.4c-3.8 0-6.2 2.7-6.2 6.4v4.8l-2.2 3.8h16.8l-2.2-3.8v-4.8c0-3.7-2.4-6.4-6.2-6.4z M9.4 18.9h5.2a2.6 2.6 0 0 1-5.2 0z`)
 )
 
 func (p *preferences) appearance() fyne.CanvasObject {
@@ -89,7 +88,7 @@ func (p *preferences) appearance() fyne.CanvasObject {
 }
 
 func (p *preferences) general() fyne.CanvasObject {
-	alert := titled(bellIcon, phrase.Notify)
+	alert := titled(kit.BellIcon, phrase.Notify)
 	alert.Below = kit.Tr(phrase.AlertAbout)
 	rows := kit.Section(kit.Tr(phrase.SectionGeneral),
 		kit.NewChoiceRow(alert, allAlerts, p.settings.Alert, nameOf, func(a Alert) { p.OnChange(func(s *Settings) { s.Alert = a }) }), p.traySetting())

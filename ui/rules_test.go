@@ -10,7 +10,6 @@ import (
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/testing/fakenode"
-	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheetstest"
 )
 
@@ -51,7 +50,7 @@ func TestWhereOnlyAdminsInviteOthersAreToldWho(t *testing.T) {
 	}) {
 		t.Error("it does not say who invites people")
 	}
-	if slices.ContainsFunc(sheetstest.OnTop[*kit.Toggle](s), func(x *kit.Toggle) bool { return x.Text == phrase.Offer }) {
+	if s.Button(phrase.WhoJoins) != nil || s.Button(phrase.Offer) != nil {
 		t.Error("the room can be offered on the network")
 	}
 	s.Press(phrase.Close)

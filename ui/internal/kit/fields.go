@@ -341,7 +341,7 @@ func NewFold(title string, body fyne.CanvasObject) *Fold {
 	f := &Fold{body: body}
 	f.head = NewButton(title, theme.MenuExpandIcon(), f.turn)
 	f.head.Importance, f.head.Alignment = widget.LowImportance, widget.ButtonAlignLeading
-	f.Root = Column(4, container.NewHBox(f.head), body)
+	f.Root = Column(0, f.head, body)
 	body.Hide()
 	return f
 }

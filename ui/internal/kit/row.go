@@ -81,17 +81,17 @@ func NewStepRow(icon fyne.Resource, title, below string, tap func()) *Row {
 	return NewRow(RowWords{Icon: icon, Title: title, Below: below, End: theme.NavigateNextIcon()}, tap)
 }
 
-// NewChoiceRow returns a row that shows the value now, and opens a menu of all values. It calls chosen when the value changes.
-func NewChoiceRow[T comparable](words RowWords, all []T, now T, name func(T) string, chosen func(T)) *Row {
+// NewChoiceRow returns a row that shows the value now, and opens a menu of all values. It calls chosen when the user changes the
+// value. The values must have different names.
+func NewChoiceRow[T any](words RowWords, all []T, now T, name func(T) string, chosen func(T)) *Row {
 	var r *Row
 	words.Value = name(now)
 	r = NewRow(words, func() {
 		items := make([]*fyne.MenuItem, len(all))
 		for i, v := range all {
-			items[i] = &fyne.MenuItem{Label: name(v), Checked: v == now, Action: func() {
-				if v != now {
-					now, words.Value = v, name(v)
-					r.Set(words)
+			items[i] = &fyne.MenuItem{Label: name(v), Checked: name(v) == r.Words.Value, Action: func() {
+				if !items[i].Checked {
+					r.SetValue(name(v))
 					chosen(v)
 				}
 			}}
@@ -100,6 +100,18 @@ func NewChoiceRow[T comparable](words RowWords, all []T, now T, name func(T) str
 		PopMenu(driver.CanvasForObject(r), driver.AbsolutePositionForObject(r).AddXY(r.Size().Width*0.6, r.Size().Height), items...)
 	})
 	return r
+}
+
+// SetValue changes only the row's value.
+func (r *Row) SetValue(value string) {
+	r.Words.Value = value
+	r.Set(r.Words)
+}
+
+// SetOn shows a switch at the end of the row.
+func (r *Row) SetOn(on bool) {
+	r.Words.End = SwitchIcon(on)
+	r.Set(r.Words)
 }
 
 // SwitchIcon returns the End of a row that switches something on or off.

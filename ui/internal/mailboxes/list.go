@@ -49,7 +49,7 @@ func (d *Dialogs) Section(s *kit.Sheet, room chat.Room) fyne.CanvasObject {
 		}
 		switch {
 		case may && len(room.Mailboxes) < chat.MaxMailboxes:
-			body.Add(kit.Padded(6, 4, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MailboxAdd), nil, func() { d.AskAdd(room.ID) }))))
+			body.Add(kit.NewStepRow(theme.ContentAddIcon(), kit.Tr(phrase.MailboxAdd), "", func() { d.AskAdd(room.ID) }))
 		case len(room.Mailboxes) == 0:
 			body.Add(kit.Small(kit.Tr(phrase.MailboxAskAdmin)))
 		}
@@ -112,8 +112,7 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 		}
 		rows = append(rows, kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, menu, kit.NewCard(words))))
 		if !b.Online {
-			paste := kit.NewButton(kit.Tr(phrase.MailboxMoved), nil, func() { d.askMoved(room, b, "").OnHide = changed })
-			rows = append(rows, kit.Padded(2, 4, 8, 0, container.NewHBox(paste)))
+			rows = append(rows, kit.NewStepRow(theme.ContentPasteIcon(), kit.Tr(phrase.MailboxMoved), "", func() { d.askMoved(room, b, "").OnHide = changed }))
 		}
 	}
 	return rows

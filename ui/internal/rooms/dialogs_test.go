@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 	"fyne.io/fyne/v2/widget"
 
@@ -30,44 +29,56 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 	return s.Node, &stage{s, &Dialogs{Host: s.Host, Node: s.Node, Members: &members.Dialogs{Host: s.Host, Node: s.Node}, Leave: s.Session.Leave}}
 }
 
+func isOn(r *kit.Row) bool { return r.Words.End.Name() == kit.SwitchIcon(true).Name() }
+
+func TestTheInfoBeginsWithItsPrimaryActionAndEndsWithLeavingInRed(t *testing.T) {
+	_, s := open(t)
+	s.dialogs.ShowRoom(*s.Room("a"))
+	s.Until("the sheet", s.SheetOpen)
+	rows := sheetstest.OnTop[*kit.Row](s)
+	for i, r := range rows {
+		if w := r.Words; w.Icon == nil || w.Primary != (i == 0) || w.Danger != (i == len(rows)-1) {
+			t.Errorf("row %d is %+v", i, w)
+		}
+	}
+	s.Press(phrase.Leave)
+	s.Until("the question", func() bool { return s.Button(phrase.LeaveConfirm) != nil })
+}
+
 func TestTextsAreErasedOnlyAfterAWarning(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
 	s.Press(phrase.Advanced)
-	keep := s.Selects()[1]
+	keep := s.Row(phrase.Keep)
 	for _, sure := range []string{phrase.Cancel, phrase.Erase} {
-		keep.SetSelectedIndex(1)
+		s.Choose(phrase.Keep, 1)
 		if !s.Reads(kit.Tr(phrase.KeepAbout)) || len(n.CallsWithPrefix("settings")) > 0 {
 			t.Error("nothing says what it means, or it is in force already")
 		}
 		s.Press(sure)
-		if kept := keep.Selected == phrase.KeepForever; kept != (sure == phrase.Cancel) {
-			t.Errorf("after %s it says %s", sure, keep.Selected)
+		if kept := keep.Words.Value == phrase.KeepForever; kept != (sure == phrase.Cancel) {
+			t.Errorf("after %s it says %s", sure, keep.Words.Value)
 		}
 	}
 	s.Until("it is saved", func() bool { return len(n.CallsWithPrefix("settings")) == 1 })
-	keep.SetSelectedIndex(0)
+	s.Choose(phrase.Keep, 0)
 	s.Until("it is saved without a question", func() bool { return len(n.CallsWithPrefix("settings")) == 2 })
 }
 
 func TestAnAdminDecidesThatNewMembersNeedApproval(t *testing.T) {
 	n, s := open(t)
-	find := func() *kit.Toggle {
+	find := func() *kit.Row {
 		s.dialogs.ShowRoom(*s.Room("a"))
 		s.Until("the sheet", s.SheetOpen)
 		s.Press(phrase.WhoJoins)
-		toggles := sheetstest.OnTop[*kit.Toggle](s)
-		if i := slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve }); i >= 0 {
-			return toggles[i]
-		}
-		return nil
+		return s.Row(phrase.Approve)
 	}
-	find().SetChecked(true)
+	test.Tap(find().Button)
 	s.WaitForCalls(n, "rule", "rule ask of a: true")
 	s.Until("it has the rule", func() bool { return len(s.Room("a").Rules) == 1 })
 	s.Press(phrase.Close)
-	if x := find(); !x.Checked {
+	if !isOn(find()) {
 		t.Error("it is forgotten")
 	}
 	s.Press(phrase.Close)
@@ -92,19 +103,19 @@ func TestAnAdminWhoEndsApprovalReadsWhoComesIn(t *testing.T) {
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
 	s.Press(phrase.WhoJoins)
-	toggles := sheetstest.OnTop[*kit.Toggle](s)
-	approve := toggles[slices.IndexFunc(toggles, func(x *kit.Toggle) bool { return x.Text == phrase.Approve })]
-	approve.SetChecked(false)
+	approve := s.Row(phrase.Approve)
+	s.Press(phrase.Approve)
 	if !slices.ContainsFunc(sheetstest.OnTop[*widget.RichText](s), func(x *widget.RichText) bool { return strings.Contains(x.String(), "“Ben” and “Carla”") }) {
 		t.Error("it does not say who waits")
 	}
 	s.Press(phrase.Cancel)
-	if !approve.Checked || len(n.CallsWithPrefix("rule")) > 0 {
-		t.Errorf("after Cancel, the toggle is %t and the node was told %q", approve.Checked, n.CallsWithPrefix("rule"))
+	if !isOn(approve) || len(n.CallsWithPrefix("rule")) > 0 {
+		t.Errorf("after Cancel, the toggle is %t and the node was told %q", isOn(approve), n.CallsWithPrefix("rule"))
 	}
-	approve.SetChecked(false)
+	s.Press(phrase.Approve)
 	s.Press(phrase.LetIn)
 	s.WaitForCalls(n, "rule", "rule ask of a: false")
+	s.Until("the switch is off", func() bool { return !isOn(approve) })
 }
 
 func TestAnAdminLetsInAfterAllWhoWasRefused(t *testing.T) {
@@ -130,17 +141,14 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	n, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the room's sheet", s.SheetOpen)
-	if len(s.Selects()) != 1 || len(sheetstest.OnTop[*kit.Toggle](s)) > 0 {
+	if s.Row(phrase.TellRead) != nil || s.Row(phrase.Offer) != nil {
 		t.Error("rare settings are not folded away")
 	}
 	s.Press(phrase.Advanced)
-	reading := sheetstest.OnTop[*kit.Toggle](s)[0]
 	s.Press(phrase.WhoJoins)
-	notify, toggles := s.Selects()[0], []*kit.Toggle{reading, sheetstest.OnTop[*kit.Toggle](s)[0]}
-	for range 2 { // past mentions, while that is being saved
-		notify.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
-	}
-	test.Tap(toggles[0])
+	s.Choose(phrase.Notify, 1)
+	s.Choose(phrase.Notify, 2) // while the first is being saved
+	s.Press(phrase.TellRead)
 	last := fmt.Sprintf("settings a %+v", chat.RoomSettings{Notify: chat.NotifyNone, HideRead: true})
 	s.Until("the last of them", func() bool {
 		said := n.CallsWithPrefix("settings")
@@ -153,9 +161,9 @@ func TestSettingsAreSavedOneAfterTheOther(t *testing.T) {
 	n.Mu.Lock()
 	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
 	n.Mu.Unlock()
-	test.Tap(toggles[1])
+	s.Press(phrase.Offer)
 	s.Until("the refusal", func() bool { return strings.Contains(s.Words(), "The disk is full.") })
-	if toggles[1].Checked || toggles[0].Checked || notify.Selected != phrase.None {
+	if isOn(s.Row(phrase.Offer)) || isOn(s.Row(phrase.TellRead)) || s.Row(phrase.Notify).Words.Value != phrase.None {
 		t.Error("the sheet shows what was not saved")
 	}
 }

@@ -103,26 +103,24 @@ func (d *ApprovalBar) ask() bool {
 
 // refusedForm lists the newcomers that were refused, so that an admin can still let them in.
 func (d *Dialogs) refusedForm(room *chat.Room, fail func(error)) fyne.CanvasObject {
-	list := kit.Column(2)
+	list := kit.Column(0)
 	for _, who := range room.Refused {
-		var in *kit.Button
-		var line *fyne.Container
+		var row *kit.Row
 		a := d.Actions().Readmit(room, who)
-		in = kit.NewButton(a.Label, nil, func() {
-			in.Disable()
+		row = kit.NewRow(kit.RowWords{Icon: InviteIcon, Title: a.Label, Below: a.Below}, func() {
+			row.Button.Disable()
 			d.Run(a, nil, func(err error) {
-				in.Enable()
-				kit.SetVisible(line, err != nil)
+				row.Button.Enable()
+				kit.SetVisible(row, err != nil)
 				fail(err)
 			})
 		})
-		line = container.NewBorder(nil, nil, nil, container.NewCenter(in), kit.Small(a.Below))
-		list.Add(line)
+		list.Add(row)
 	}
 	if len(room.Refused) > 0 {
 		list.Add(kit.Small(kit.Tr(phrase.RefusedAbout)))
 	}
-	return kit.Padded(0, 0, 20, 0, list)
+	return list
 }
 
 // LetIn admits newcomers one by one, skipping any who are no longer waiting.

@@ -2,11 +2,11 @@ package rooms
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/view/action"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 )
@@ -16,7 +16,7 @@ import (
 func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(error)) fyne.CanvasObject {
 	switch {
 	case present.IsAdmin(members):
-		return kit.Column(2, d.ruleToggle(room, chat.RuleAsk, fail), d.refusedForm(room, fail), d.ruleToggle(room, chat.RuleClass, fail))
+		return kit.Column(0, d.ruleRow(room, chat.RuleAsk, theme.ConfirmIcon(), fail), d.refusedForm(room, fail), d.ruleRow(room, chat.RuleClass, theme.AccountIcon(), fail))
 	case room.MayInvite():
 		return kit.Column(0)
 	}
@@ -29,43 +29,31 @@ func (d *Dialogs) ruleForm(room *chat.Room, members []chat.Member, fail func(err
 	return kit.Small(kit.Tr(phrase.Inviters, locale.Args{"Names": kit.Lang().Names(admins)}))
 }
 
-// ruleToggle returns a checkbox that immediately turns a room rule on or off.
-func (d *Dialogs) ruleToggle(room *chat.Room, rule chat.Rule, fail func(error)) fyne.CanvasObject {
-	now := chat.Room{ID: room.ID, Rules: room.Rules} // Rules follows the checkbox, which may be ahead of the room list
+// ruleRow returns a row that turns a room rule on or off.
+func (d *Dialogs) ruleRow(room *chat.Room, rule chat.Rule, icon fyne.Resource, fail func(error)) *kit.Row {
+	now := chat.Room{ID: room.ID, Rules: room.Rules} // Rules follows the row, which may be ahead of the room list
 	first := d.Actions().Rule(&now, rule)
-	t := kit.NewToggle(first.Label, *first.On)
-	save := func(a action.Action, on bool) {
-		t.Disable()
-		d.Run(a, nil, func(err error) {
-			t.Enable()
-			if err != nil {
-				t.SetChecked(!on)
-				fail(err)
-			} else if now.Rules = nil; on {
+	var row *kit.Row
+	row = kit.NewRow(kit.RowWords{Icon: icon, Title: first.Label, Below: first.Below, End: kit.SwitchIcon(*first.On)}, func() {
+		now.Newcomers = d.newcomers(now.ID)
+		a := d.Actions().Rule(&now, rule)
+		turned := func() {
+			if now.Rules = nil; !*a.On {
 				now.Rules = []chat.Rule{rule}
 			}
-		})
-	}
-	t.OnChanged = func(on bool) {
-		now.Newcomers = d.newcomers(now.ID)
-		switch a := d.Actions().Rule(&now, rule); {
-		case on == *a.On:
-		case a.Dialog != nil:
-			sure := false
-			d.Confirm(a.Dialog.Title, a.Dialog.Text, a.Dialog.Submit.Label, func(s *kit.Sheet) {
-				sure = true
-				s.Hide()
-				save(a.Dialog.Submit, on)
-			}).OnHide = func() {
-				if !sure {
-					t.SetChecked(!on)
-				}
-			}
-		default:
-			save(a, on)
+			row.SetOn(!*a.On)
 		}
-	}
-	return kit.Column(2, t, kit.Padded(-8, 0, 28, 0, kit.Small(first.Below)))
+		if a.Dialog != nil {
+			d.ShowThen(a.Dialog, turned)
+			return
+		}
+		d.Run(a, nil, func(err error) {
+			if fail(err); err == nil {
+				turned()
+			}
+		})
+	})
+	return row
 }
 
 // newcomers returns the people currently waiting for approval to join a room.

@@ -14,7 +14,7 @@ func TestTheTimerIsSetFromTheDetailsOfARoomAfterItsLimitsAreShown(t *testing.T) 
 	s.Host.Actor = fakenode.WithTimers{Node: n}
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
-	s.Press(phrase.TimerNever)
+	s.Press(phrase.Timer)
 	s.Until("the limits are shown", func() bool { return s.SheetOpen() && s.Reads(kit.Tr(phrase.TimerCannot)) })
 	s.Press(phrase.Save)
 	s.Until("it is saved", func() bool { return slices.Equal(n.CallsWithPrefix("timer"), []string{"timer of a: 0s"}) })

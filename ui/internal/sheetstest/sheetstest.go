@@ -86,12 +86,31 @@ func (s *Screen) Button(text string) *kit.Button {
 			return b
 		}
 	}
-	for _, w := range OnTop[*kit.Row](s) {
-		if w.Words.Title == text && w.Button.Visible() {
-			return w.Button
+	if r := s.Row(text); r != nil && r.Button.Visible() {
+		return r.Button
+	}
+	return nil
+}
+
+// Row returns the row with the given title in the topmost dialog, or nil.
+func (s *Screen) Row(title string) *kit.Row {
+	for _, r := range OnTop[*kit.Row](s) {
+		if r.Words.Title == title {
+			return r
 		}
 	}
 	return nil
+}
+
+// Choose opens the menu of the row with the given title, and activates its item number i, counting from 0.
+func (s *Screen) Choose(title string, i int) {
+	s.T.Helper()
+	s.Press(title)
+	menu := OnTop[*widget.PopUpMenu](s)[0]
+	for range i + 1 {
+		menu.ActivateNext()
+	}
+	menu.TriggerLast()
 }
 
 // Discard agrees to discard a form, if the topmost dialog asks that.

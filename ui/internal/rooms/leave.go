@@ -1,0 +1,67 @@
+package rooms
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+)
+
+// AskLeave asks for confirmation to leave a room or, if it is read-only, to remove it from the list.
+func (d *Dialogs) AskLeave(room chat.Room) {
+	if !present.MayWrite(&room) {
+		d.AskRemoveRoom(room)
+		return
+	}
+	d.Members.WithMembers(room.ID, func(members []chat.Member) {
+		d.confirmLeave(room, kit.Tr(phrase.Leave), present.LeaveText(kit.Lang(), &room, members), kit.Tr(phrase.LeaveConfirm))
+	})
+}
+
+// AskRemoveRoom removes a room in which this device does not participate from the list. It asks first if the
+// room has messages.
+func (d *Dialogs) AskRemoveRoom(room chat.Room) {
+	if room.Total == 0 { // there is nothing to lose
+		d.leave(room.ID)
+		return
+	}
+	title, act := phrase.RemoveRoom, phrase.Remove
+	if room.State == chat.Archived {
+		title, act = phrase.DeleteArchive, phrase.Delete
+	}
+	d.confirmLeave(room, kit.Tr(title), present.LeaveText(kit.Lang(), &room, nil), kit.Tr(act))
+}
+
+// confirmLeave confirms removing a room from the list, with an option to delete its data too.
+func (d *Dialogs) confirmLeave(room chat.Room, title, words, act string) {
+	erase := kit.NewToggle(kit.Tr(phrase.DeleteRoomToo), false)
+	kit.SetVisible(erase, room.State != chat.Archived) // an archive's data is always deleted
+	d.Confirm(title, words, act, func(s *kit.Sheet) {
+		s.Hide()
+		d.OnLeave()
+		d.Leave(room.ID, func(err error) {
+			if d.Notice.Fail(err); err == nil && erase.Checked {
+				d.DeleteRoom(room.ID, false, d.Notice.Fail)
+			}
+		})
+	}, erase)
+}
+
+func (d *Dialogs) leave(room string) {
+	d.OnLeave()
+	d.Leave(room, d.Notice.Fail)
+}
+
+// DeleteRoom deletes the data of a room that was left. It asks again if this may be the only copy of some
+// data.
+func (d *Dialogs) DeleteRoom(room string, force bool, done func(error)) {
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.DeleteRoom(ctx, room, force) }, func(err error) {
+		if chat.CodeOf(err) == chat.CodeConflict {
+			d.AskOnlyCopy(kit.Tr(phrase.SpaceUntold), func() { d.DeleteRoom(room, true, done) })
+			return
+		}
+		done(err)
+	})
+}

@@ -1,0 +1,85 @@
+package rooms
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+)
+
+// orderSection returns the rows about a group's ordering mode, for the dialog s.
+func (d *Dialogs) orderSection(s *kit.Sheet, room chat.Room, creator bool) fyne.CanvasObject {
+	rules := room.Admin && present.MayWrite(&room)
+	rows := kit.Section(kit.Tr(phrase.OrderLabel),
+		kit.NewRow(kit.RowWords{Icon: theme.ListIcon(), Title: kit.Lang().OrderName(room.Order), Below: present.OrderAbout(kit.Lang(), room.Order)}, nil))
+	if rules {
+		rows.Add(kit.NewStepRow(theme.ViewRefreshIcon(), kit.Tr(phrase.Switch), "", instead(s, room, d.AskSwitch)))
+	}
+	if stuck(&room) {
+		names, _ := kit.Lang().AwaitedNames(&room.Waiting)
+		rows.Add(d.recoverRow(s, room, names, rules && creator))
+	}
+	return rows
+}
+
+// recoverRow says that room waits for the named members. If may is set, it offers to go on without them.
+func (d *Dialogs) recoverRow(s *kit.Sheet, room chat.Room, names string, may bool) fyne.CanvasObject {
+	why := kit.Tr(phrase.RecoverNeeds, locale.Args{"Names": names})
+	if room.Waiting.Restored {
+		why = kit.Tr(phrase.RecoverOldNeeds)
+	}
+	if !may {
+		return kit.Small(why)
+	}
+	return kit.NewRow(kit.RowWords{Icon: theme.WarningIcon(), Title: kit.Tr(phrase.Recover), Below: why, Danger: true}, instead(s, room, d.askRecover))
+}
+
+// AskSwitch explains the other ordering mode and asks whether to switch to it.
+func (d *Dialogs) AskSwitch(room chat.Room) {
+	to := chat.Leader
+	if room.Order == chat.Leader {
+		to = chat.Lamport
+	}
+	var s *kit.Sheet
+	s = kit.NewSheet(d.Win, kit.Lang().OrderName(to), kit.Tr(phrase.Cancel), kit.Tr(phrase.Switch),
+		kit.Column(0, kit.Paragraph(present.OrderAbout(kit.Lang(), to), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(kit.Tr(phrase.SwitchAbout))),
+		func() {
+			s.Action.Disable()
+			d.Calls.Do(func(ctx context.Context) error { return d.Node.SwitchOrder(ctx, room.ID, to) }, s.Done)
+		})
+	s.First = s.Dismiss
+	s.Show()
+}
+
+// stuck reports whether no message can become final until other members return. Being alone online counts
+// only with tentative messages, since in a room of two this member may be the deciding one.
+func stuck(r *chat.Room) bool {
+	return r.Waiting.Reason == chat.WaitReturn || r.Waiting.Reason == chat.WaitNobody && r.HasTentative()
+}
+
+// waitsForFormer reports whether no message can become final until a removed mailbox hands over its votes.
+func waitsForFormer(r *chat.Room, members []chat.Member) bool {
+	return r.Waiting.Reason == chat.WaitReturn && slices.ContainsFunc(r.Waiting.Members, func(name string) bool {
+		return !slices.Contains(r.Settlers, name) && !slices.ContainsFunc(members, func(m chat.Member) bool { return m.Title == name })
+	})
+}
+
+// askRecover offers to recover the room without the members whose computers are lost, so that messages become
+// final again.
+func (d *Dialogs) askRecover(room chat.Room) {
+	about := phrase.RecoverAbout
+	if room.Waiting.Restored {
+		about = phrase.RecoverOldAbout
+	}
+	d.Confirm(kit.Tr(phrase.Recover), kit.Tr(about, locale.Args{"Names": kit.Lang().Names(room.Waiting.Members)}), kit.Tr(phrase.Recover), func(s *kit.Sheet) {
+		s.Action.Disable()
+		d.Calls.Do(func(ctx context.Context) error { return d.Node.RecoverRoom(ctx, room.ID) }, s.Done)
+	})
+}

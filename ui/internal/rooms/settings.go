@@ -1,0 +1,105 @@
+package rooms
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/sheets"
+)
+
+// notifies lists the notification levels of a room.
+var notifies = []chat.Notify{chat.NotifyAll, chat.NotifyMentions, chat.NotifyNone}
+
+// settingsRows returns the rows for a room's local settings, in three groups. Each change is saved
+// immediately. Saves are serialized, so that the last change wins.
+func (d *Dialogs) settingsRows(room *chat.Room, fail func(error)) (usual, joining, rare fyne.CanvasObject) {
+	var (
+		id            = room.ID
+		saved, wanted = room.Settings, room.Settings
+		saving        bool
+		draw, save    func()
+	)
+	change := func(set func()) {
+		set()
+		draw()
+		save()
+	}
+	notify := kit.NewChoiceRow(kit.RowWords{Icon: kit.BellIcon, Title: kit.Tr(phrase.Notify)}, notifies, wanted.Notify, kit.Lang().NotifyName,
+		func(n chat.Notify) { change(func() { wanted.Notify, wanted.MutedUntil = n, 0 }) })
+	keep := kit.NewChoiceRow(kit.RowWords{Icon: theme.StorageIcon(), Title: kit.Tr(phrase.Keep)}, sheets.KeepTimes(wanted.KeepDays), wanted.KeepDays, sheets.KeepName,
+		func(days int) {
+			keep := func() { change(func() { wanted.KeepDays = days }) }
+			if days == 0 || wanted.KeepDays > 0 && days > wanted.KeepDays {
+				keep()
+			} else {
+				d.askErase(days, keep).OnHide = draw
+			}
+		})
+	sizes := sheets.Including(wanted.FetchBelow, chat.FetchNothing, 1e6, 0, 100e6, 1e9)
+	atOnce := kit.NewChoiceRow(kit.RowWords{Icon: theme.DownloadIcon(), Title: kit.Tr(phrase.FetchAtOnce)}, sizes, wanted.FetchBelow, fetchName,
+		func(below int64) { change(func() { wanted.FetchBelow = below }) })
+	reading := kit.NewRow(kit.RowWords{Icon: theme.VisibilityIcon(), Title: kit.Tr(phrase.TellRead)},
+		func() { change(func() { wanted.HideRead = !wanted.HideRead }) })
+	nearby := kit.NewRow(kit.RowWords{Icon: kit.NetworkIcon, Title: kit.Tr(phrase.Offer), Below: kit.Tr(phrase.OfferAbout)},
+		func() { change(func() { wanted.Nearby = !wanted.Nearby }) })
+	draw = func() {
+		notify.SetValue(kit.Lang().NotifyName(wanted.Notify))
+		keep.SetValue(sheets.KeepName(wanted.KeepDays))
+		atOnce.SetValue(fetchName(wanted.FetchBelow))
+		reading.SetOn(!wanted.HideRead)
+		nearby.SetOn(wanted.Nearby)
+	}
+	save = func() {
+		if saving || wanted == saved {
+			return
+		}
+		saving = true
+		asked := wanted
+		d.saveSettings(id, asked, func(err error) {
+			saving = false
+			if err != nil {
+				wanted = saved
+				draw()
+				fail(err)
+				return
+			}
+			saved = asked
+			save()
+		})
+	}
+	draw()
+	return notify, nearby, kit.Column(0, keep, atOnce, reading)
+}
+
+// saveSettings saves s, but preserves the current pinned, archived and unread flags, which may have changed
+// since s was read.
+func (d *Dialogs) saveSettings(room string, s chat.RoomSettings, done func(error)) {
+	if now, ok := present.FindRoom(d.Rooms(), room); ok {
+		s.Pinned, s.Archived, s.MarkedUnread = now.Settings.Pinned, now.Settings.Archived, now.Settings.MarkedUnread
+	}
+	d.Calls.Do(func(ctx context.Context) error { return d.Node.SetRoomSettings(ctx, room, s) }, done)
+}
+
+// fetchName names a value of chat.RoomSettings.FetchBelow.
+func fetchName(below int64) string {
+	if below < 0 {
+		return kit.Tr(phrase.FetchNothing)
+	}
+	return kit.Tr(phrase.FetchBelow, locale.Args{"Size": kit.Lang().FileSize(cmp.Or(below, chat.DefaultFetchBelow>>20*1e6))}) // the default is shown as a round decimal size
+}
+
+// askErase asks for confirmation to shorten the retention period to days, which erases older texts.
+func (d *Dialogs) askErase(days int, erase func()) *kit.Sheet {
+	return d.Confirm(kit.Tr(phrase.Keep)+": "+sheets.KeepName(days), kit.Tr(phrase.KeepAbout), kit.Tr(phrase.Erase), func(s *kit.Sheet) {
+		erase()
+		s.Hide()
+	})
+}
