@@ -57,13 +57,14 @@ func (s *soundServer) background(name string, args ...string) (stop func()) {
 	return stop
 }
 
-func (s *soundServer) start() {
+func (s *soundServer) start() (stop func()) {
 	s.t.Helper()
-	s.background("pulseaudio", "-n", "--exit-idle-time=-1", "--disable-shm", "--realtime=no", "--high-priority=no",
+	stop = s.background("pulseaudio", "-n", "--exit-idle-time=-1", "--disable-shm", "--realtime=no", "--high-priority=no",
 		"-L", "module-null-sink sink_name=mouth norewinds=1", "-L", "module-null-sink sink_name=ear norewinds=1",
 		"-L", "module-native-protocol-unix auth-anonymous=1 socket="+strings.TrimPrefix(s.env[0], "PULSE_SERVER=unix:"))
 	eventually(s.t, "PulseAudio answers", func() bool { return s.command("pactl", "set-default-sink", "ear").Run() == nil })
 	s.run("pactl", "set-default-source", "mouth.monitor")
+	return stop
 }
 
 // idle waits until no program but pactl is connected.
@@ -94,6 +95,36 @@ func (s *soundServer) heard(by *process, text string) float64 {
 	path := by.getFile(id)
 	by.untilFile(id, "here")
 	return loudness(s.run("opusdec", "--quiet", "--rate", "48000", path, "-"))
+}
+
+// toneWAV returns a WAV file with two seconds of a tone.
+func toneWAV(t *testing.T) string {
+	path := filepath.Join(t.TempDir(), "tone.wav")
+	run(t, "", findTool(t, "sox"), "-n", "-b", "16", path, "synth", "2", "sine", "440")
+	return path
+}
+
+// savedOgg saves the file of the lobby's message with a text, checks that it is Ogg, and returns its path.
+func (m *member) savedOgg(text string) string {
+	m.t.Helper()
+	id, c := m.settles("lobby", text).ID, m.attach(m.name)
+	defer c.kill()
+	path := c.getFile(id)
+	c.untilFile(id, "here")
+	if data := string(contents(m.t, path)); !strings.HasPrefix(data, "OggS") {
+		m.t.Errorf("the file begins with %.8q", data)
+	}
+	return path
+}
+
+// hasVoice checks that m has a voice message of [toneWAV] in its place, with its duration and the bytes of ogg.
+func (m *member) hasVoice(sent line, ogg string) {
+	m.t.Helper()
+	got := m.settles("lobby", sent.Text)
+	if file, _ := got.File.(map[string]any); file["duration"] != 2.0 || got.Hash != sent.Hash {
+		m.t.Errorf("%s reads the voice message as %+v", m.name, got)
+	}
+	sameBytes(m.t, ogg, m.savedOgg(sent.Text))
 }
 
 func TestAPersonRecordsHearsAndSendsAVoiceMessage(t *testing.T) {
@@ -162,6 +193,30 @@ func TestAPersonRecordsHearsAndSendsAVoiceMessage(t *testing.T) {
 	click(-45, -12)
 	sound.idle()
 	w.rests()
+	w.close()
+}
+
+func TestARecordingSurvivesTheEndOfTheSoundServer(t *testing.T) {
+	sound, other := newSoundServer(t), newMember(t, "n1")
+	stop := sound.start()
+	w := newWindow(newDesktop(t), newMember(t, "ana"), "")
+	w.env = append(slices.Clone(sound.env), "ALSA_CONFIG_PATH=/dev/null")
+	w.open("--join", other.up("--bootstrap").Invite)
+	w.write("Ana")
+	w.keys("Return")
+	w.shows("lobby")
+	bruno, speech := other.attach("Bruno"), sound.speech(1)
+	w.clickOn(phrase.VoiceRecord)
+	w.read("0:01")
+	sound.run("paplay", "-d", "mouth", speech)
+	stop()
+	w.read("The microphone has stopped working")
+	w.write("Cut short")
+	w.clickOn(phrase.Send)
+	spoken := loudness(sound.run("sox", speech, "-r", "48000", "-t", "s16", "-"))
+	if sent := sound.heard(bruno, "Cut short"); sent < spoken/2 {
+		t.Errorf("the loudness is %.0f when spoken, and %.0f when sent", spoken, sent)
+	}
 	w.close()
 }
 

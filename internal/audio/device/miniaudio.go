@@ -4,6 +4,8 @@ package device
 
 import (
 	"runtime"
+	"sync"
+	"time"
 	"unsafe"
 
 	"github.com/gen2brain/malgo"
@@ -11,7 +13,10 @@ import (
 	"tertulia/internal/audio"
 )
 
-const periodMS = 40 // of each exchange of samples
+const (
+	periodMS       = 40              // of each exchange of samples
+	releaseTimeout = 2 * time.Second // after which a device that does not close is abandoned
+)
 
 // backends are tried in order, and loaded at run time. The default list would end with the null backend, which
 // records silence on a computer that has no microphone.
@@ -20,21 +25,57 @@ var backends = []malgo.Backend{malgo.BackendWasapi, malgo.BackendDsound, malgo.B
 // System returns the system's default devices. Nothing is connected to the sound server while no device is open.
 func System() audio.Device { return open }
 
+// open runs the device on a goroutine of its own. Closing waits for the sound server, which may hang, and the caller must
+// still be able to keep its recording.
 func open(capture bool, exchange func([]float32)) (release func(), err error) {
-	runtime.LockOSThread() // Windows initializes COM for each thread
+	var mu sync.Mutex // guards exchange, which is nil after the release
+	opened, released, closed := make(chan error), make(chan struct{}), make(chan struct{})
+	go func() {
+		defer close(closed)
+		runtime.LockOSThread() // Windows initializes COM for each thread
+		defer runtime.UnlockOSThread()
+		stop, err := start(capture, func(samples []float32) {
+			mu.Lock()
+			defer mu.Unlock()
+			if exchange != nil {
+				exchange(samples)
+			}
+		})
+		if opened <- err; err == nil {
+			<-released
+			stop()
+		}
+	}()
+	if err := <-opened; err != nil {
+		return nil, err
+	}
+	return func() {
+		mu.Lock()
+		exchange = nil
+		mu.Unlock()
+		close(released)
+		select {
+		case <-closed:
+		case <-time.After(releaseTimeout):
+		}
+	}, nil
+}
+
+func start(capture bool, exchange func([]float32)) (release func(), err error) {
 	system, err := malgo.InitContext(backends, malgo.ContextConfig{}, nil)
 	if err != nil {
-		runtime.UnlockOSThread()
 		return nil, err
 	}
 	var device *malgo.Device
 	release = func() {
 		if device != nil {
+			if runtime.GOOS == "linux" {
+				_ = device.Stop() // wakes the PulseAudio loop, for which Uninit would wait forever if the server has ended
+			}
 			device.Uninit()
 		}
 		_ = system.Uninit() // fails only for an invalid context
 		system.Free()
-		runtime.UnlockOSThread()
 	}
 	config := malgo.DefaultDeviceConfig(malgo.Playback)
 	if capture {
