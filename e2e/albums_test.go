@@ -148,6 +148,7 @@ func TestPicturesGoAsOneAlbumAndFilesOpenOnTheDesktop(t *testing.T) {
 }
 
 // A release reads the pictures of an album one by one, and passes them on whole. After its upgrade they are an album.
+// In the same way it reads a voice message, whose duration and waveform are in a payload section, as an ordinary file.
 func TestTheNodeOfAReleaseReadsAnAlbumAsPicturesUntilItsUpgrade(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, release string) {
 		old, ana, late := newMember(t, "old").with(release), newMember(t, "ana"), newMember(t, "late")
@@ -170,6 +171,12 @@ func TestTheNodeOfAReleaseReadsAnAlbumAsPicturesUntilItsUpgrade(t *testing.T) {
 		}
 		ana.saves("Ana", "lobby", first, path)
 		old.saves("Bob", "lobby", old.pictures(3)[1].ID, path)
+		ana.types("Ana", "lobby", fmt.Sprintf(`{"voice":%q,"text":"listen"}`, toneWAV(t)))
+		voice, ogg := ana.settles("lobby", "listen"), ana.savedOgg("listen")
+		if file, _ := old.settles("lobby", "listen").File.(map[string]any); !strings.HasSuffix(fmt.Sprint(file["name"]), ".ogg") {
+			t.Errorf("the release reads the voice message as %v", file)
+		}
+		old.saves("Bob", "lobby", voice.ID, ogg)
 		old.refusedNothing()
 		exported := filepath.Join(t.TempDir(), "lobby.json")
 		ana.command("export", "lobby", "--output", exported)
@@ -178,9 +185,11 @@ func TestTheNodeOfAReleaseReadsAnAlbumAsPicturesUntilItsUpgrade(t *testing.T) {
 
 		late.up("--join", strings.TrimSpace(old.command("invite", "--room", "lobby")))
 		wantAlbum(t, late.pictures(3)[1:], sizes...)
+		late.hasVoice(voice, ogg)
 		old.stop()
 		upgraded := old.with("")
 		upgraded.up()
 		wantAlbum(t, upgraded.pictures(3)[1:], sizes...)
+		upgraded.hasVoice(voice, ogg)
 	})
 }

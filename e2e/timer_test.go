@@ -3,6 +3,8 @@
 package e2e
 
 import (
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -27,6 +29,13 @@ func TestTheNodeOfAReleaseIsNamedForATimerAndObeysItsDeletions(t *testing.T) {
 			t.Error("too much has disappeared")
 		}
 		old.refusedNothing()
+		exported := filepath.Join(t.TempDir(), "lobby.json")
+		ana.command("export", "lobby", "--output", exported)
+		verifier := exec.Command(release, "verify", exported)
+		verifier.Env = cleanEnv()
+		if out, err := verifier.CombinedOutput(); err != nil {
+			t.Errorf("the release cannot verify the export: %v\n%s", err, out)
+		}
 
 		old.stop()
 		upgraded := old.with("")
