@@ -86,7 +86,7 @@ func TestThePageOpensOfflineWithItsLastMessages(t *testing.T) {
 	p.stores(`"text":"Before the break","body"`)
 
 	// The page reads old history while a message arrives and another is deleted.
-	p.taps(saying("button", "Pinned message"))
+	p.taps(nextBar, saying("button", "Pinned message"))
 	p.do("seesInView", row("Note 001"))
 	h.ana.order(map[string]string{"delete": ids[150]})
 	h.ana.writes("The last word")

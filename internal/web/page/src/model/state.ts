@@ -53,6 +53,8 @@ export interface State {
   seeksEnd?: boolean;
   /** With `Door.mine` on a narrow screen: show the conversation list instead of the open conversation. */
   listing: boolean;
+  /** The conversation list is filtered. The filter outlasts the list, which a narrow screen removes while a conversation is open. */
+  unreadOnly?: boolean;
 
   /** The composer's text, and the message that it answers or edits. */
   text: string;

@@ -1,11 +1,11 @@
 // The list of the person's own conversations, with the search in all of them.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { savedText } from "../model/compose";
-import { state, wide } from "../model/state";
+import { state, update, wide } from "../model/state";
 import { go } from "../model/view";
 import type { Room } from "../protocol";
 import { t } from "../words";
-import { Banner } from "./chat";
+import { Banner } from "./bars";
 import { openMenu } from "./dialog";
 import { Avatar } from "./face";
 import { Icon, IconButton } from "./icons";
@@ -24,7 +24,7 @@ export function Rooms() {
   const call = wanted ? ({ call: "search", text } as const) : undefined;
   const answer = useAnswer(call);
   const hits = answer?.hits ?? [];
-  const [unreadOnly, setUnreadOnly] = useState(false);
+  const { unreadOnly = false } = state;
   // The open room stays, because reading it would otherwise remove it under the pointer.
   const passes = (room: Room) =>
     wanted || !unreadOnly || room.unread || room.marked || (wide.matches && room.id === state.head.room);
@@ -42,7 +42,12 @@ export function Rooms() {
     <nav ref={nav} tabIndex={-1} class="rooms" aria-label={t("Rooms")}>
       <div class="bar">
         <h1 class="grows">{state.online ? t("Rooms") : t("NodeSeeking")}</h1>
-        <IconButton icon="filter" label={t("OnlyUnread")} aria-pressed={unreadOnly} onClick={() => setUnreadOnly(!unreadOnly)} />
+        <IconButton
+          icon="filter"
+          label={t("OnlyUnread")}
+          aria-pressed={unreadOnly}
+          onClick={() => update({ unreadOnly: !unreadOnly })}
+        />
         <IconButton icon="plus" label={t("NewRoom")} onClick={askToCreate} />
         <IconButton icon="more" label={t("Settings")} onClick={(event) => openSheet(<MainMenu at={below(event)} general />)} />
       </div>

@@ -1,0 +1,108 @@
+// The bars between the header and the messages: questions, open cards, notices and pins.
+import { useState } from "preact/hooks";
+import { missedIn } from "../model/missed";
+import { openVotes, state } from "../model/state";
+import { act, go } from "../model/view";
+import type { Head } from "../protocol";
+import { t } from "../words";
+import { Dock, Missed } from "./cardacts";
+import { ClaimBar } from "./claim";
+import { Icon } from "./icons";
+
+/**
+ * On a small screen, shows only the most urgent bar, with a button that steps to the next. The most urgent bar returns when
+ * a bar appears or goes, or a vote opens. While the user has stepped away from an open vote, the button shows the vote's icon.
+ */
+export function Bars({ room }: { room: string }) {
+  const { head, docked } = state;
+  const { claim, pins = [] } = head;
+  const newcomer = head.newcomers?.[0];
+  const notice = state.online ? head.banner : state.expired ? "" : state.notice;
+  const votes = openVotes().map(({ id }) => id);
+  const urgentFirst = [
+    missedIn(room).length > 0 && "missed",
+    docked.some((card) => card.alert) && "dock",
+    claim && "claim",
+    newcomer && "newcomer",
+    head.request && "request",
+    votes.length > 0 && "dock",
+    notice && "notice",
+    docked.length > 0 && "dock",
+    pins.length > 0 && "pins",
+  ];
+  const open = [...new Set(urgentFirst.filter(Boolean))];
+  const situation = [open, votes].join();
+  const [chosen, choose] = useState({ situation, index: 0 });
+  if (chosen.situation !== situation) choose({ situation, index: 0 });
+  const index = chosen.situation === situation ? chosen.index : 0;
+  // Covered bars stay mounted: the dock opens ballots, and screen readers announce a notice.
+  const slot = (name: string) => (name === open[index] ? undefined : "covered");
+  return (
+    <div class="bars">
+      <div class="grows">
+        <div class={slot("pins")}>
+          <Pins room={room} pins={pins} />
+        </div>
+        <div class={slot("dock")}>
+          <Dock room={room} />
+        </div>
+        <div class={slot("missed")}>
+          <Missed room={room} />
+        </div>
+        <div class={slot("notice")} role="status">
+          <Banner text={notice} />
+        </div>
+        <div class={slot("request")}>{head.request && <Question room={room} yes={t("Accept")} />}</div>
+        <div class={slot("newcomer")}>
+          {newcomer && <Question key={newcomer.key} room={room} who={newcomer.key} text={newcomer.text} yes={t("LetIn")} />}
+        </div>
+        <div class={slot("claim")}>{claim && <ClaimBar room={room} person={claim.key} text={claim.text} />}</div>
+      </div>
+      {open.length > 1 && (
+        <button type="button" class="step accent" onClick={() => choose({ situation, index: (index + 1) % open.length })}>
+          {votes.length > 0 && slot("dock") && <Icon name="poll" />}
+          <span class="unseen">{t("NextBar")} </span>
+          {index + 1}/{open.length}
+        </button>
+      )}
+    </div>
+  );
+}
+
+export const Banner = ({ text }: { text?: string }) => (text ? <p class="banner">{text}</p> : null);
+
+/** Shows a pinned message, initially the newest. A tap jumps to that message and shows the next older pin. */
+function Pins({ room, pins }: { room: string; pins: NonNullable<Head["pins"]> }) {
+  const [steps, setSteps] = useState(0);
+  const index = pins.length - 1 - (steps % pins.length);
+  const pin = pins[index];
+  if (!pin) return null;
+  const step = () => {
+    go(room, pin.key);
+    setSteps(steps + 1);
+  };
+  return (
+    <button type="button" class="pins entry" onClick={step}>
+      <span class="lines marked">
+        <b>{pins.length > 1 ? t("PinnedOf", { Some: index + 1, All: pins.length }) : t("PinnedOne")}</b>
+        <bdi>{pin.text}</bdi>
+      </span>
+      <Icon name="pin" />
+    </button>
+  );
+}
+
+function Question({ room, who, text, yes }: { room: string; who?: string; text?: string; yes: string }) {
+  const answer = (yes: boolean) => () => act({ call: "admit", room, key: who, yes });
+  return (
+    <div class="banner buttons">
+      <span class="grows">{text}</span>
+      <button type="button" class="button primary" onClick={answer(true)}>
+        {yes}
+      </button>
+      <button type="button" class="button" onClick={answer(false)}>
+        {t("Refuse")}
+      </button>
+    </div>
+  );
+}
