@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"path"
 	"slices"
+	"sort"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -65,11 +66,22 @@ func SignOf(f *chat.File) fyne.ThemeIconName {
 	return cmp.Or(typeSigns[kind], theme.IconNameFile)
 }
 
-// FitFileName truncates a file name to fit width in bold text. It keeps the extension, which determines what
-// opening the file does.
+// FileNameWidth returns the width that [FitFileName] needs to show the whole name.
+func FileNameWidth(name string) float32 {
+	return typeset.TextWidth(markup.VisibleLine(name), kit.TextSizeBody, fyne.TextStyle{Bold: true}) + 1 // allow for rounding in the layout
+}
+
+// FitFileName shortens a file name in the middle to fit width in bold text. It keeps the end, where similar names usually differ,
+// and the extension, which determines what opening the file does.
 func FitFileName(name string, width float32) string {
-	name = markup.VisibleLine(name)
+	if name = markup.VisibleLine(name); FileNameWidth(name)-1 <= width {
+		return typeset.VisualOrder(name)
+	}
 	stem := name[:len(name)-len(path.Ext(name))]
 	end := typeset.CutLine(name[len(stem):], width/2, kit.TextSizeBody, true)
-	return typeset.VisualOrder(typeset.CutLine(stem, width-typeset.TextWidth(end, kit.TextSizeBody, fyne.TextStyle{Bold: true}), kit.TextSizeBody, true) + end)
+	ends := markup.Characters(stem)
+	if i := sort.Search(len(ends), func(i int) bool { return FileNameWidth(stem[ends[i]:]+end) <= width*0.45 }); i < len(ends) {
+		stem, end = stem[:ends[i]], stem[ends[i]:]+end
+	}
+	return typeset.VisualOrder(typeset.CutLine(stem, width-FileNameWidth(end), kit.TextSizeBody, true) + end)
 }
