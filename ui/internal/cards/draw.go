@@ -222,8 +222,8 @@ func (d *Drawing) item(item *cardview.Item, bit uint64) {
 		right -= sizeMenu + gap
 	}
 	detail, end := kit.Ink{Size: kit.TextSizeTiny, Color: kit.ColorClock}, right-d.figure(item, ink, right)
-	// The voters' names take what the option leaves of its line, so that votes change no row's height. The menu lists them in full.
-	inline := item.Bar && item.Mark != "" && d.view.Seats == 0 && voting(d.view)
+	// The voters' names take what the option leaves of its line, so that all rows are equally high. The menu lists them in full.
+	inline := item.Bar && item.Mark != "" && d.view.Seats == 0 && len(d.view.More) > 0
 	if room := end - left - typeset.TextWidth(item.Text, ink.Size, fyne.TextStyle{Bold: ink.Bold}) - 2*gap; inline && item.Detail != "" && room >= minNames {
 		d.Label(item.Detail, detail, end-room, d.Y+ink.Height()-detail.Height()-1, room)
 	}
