@@ -85,10 +85,10 @@ const (
 	MailboxAway      = "You can write and read, but no message is confirmed until {{.Names}} can be reached again."
 	MailboxDropped   = "The mailbox {{.Names}} no longer keeps this conversation. Ask its owner."
 	MailboxWaits     = "{{.Names}} was probably restored or moved. Messages are confirmed when every member has been online."
-	MailboxRestored  = "{{.Names}} was restored from an older backup. You can write and read, but no message is confirmed until an admin repairs the order."
+	MailboxRestored  = "{{.Names}} was restored from an older backup. You can write and read, but no message is confirmed until an admin repairs delivery."
 	RestoredHere     = "This computer was restored or moved. It confirms messages again once it has met {{.Names}} online."
-	Repair           = "Repair the order"
+	Repair           = "Repair delivery"
 	RepairAbout      = "{{.Name}} then confirms messages again. Some messages may change places."
-	Repairing        = "Repairing the order…"
+	Repairing        = "Repairing delivery…"
 	MailboxNeeded    = "Too few people are online together to confirm messages. A mailbox that is always on solves this."
 )
