@@ -83,9 +83,9 @@ func TestNoSheetIsCutAtTheLargestTextInTheSmallestWindow(t *testing.T) {
 		for name, open := range all {
 			open()
 			s.Until(name, s.SheetOpen)
-			for _, b := range sheetstest.OnTop[*kit.Button](s) {
-				if b.Icon != nil && b.Icon.Name() == theme.MenuExpandIcon().Name() && b.Text != "" {
-					b.OnTapped() // opens a fold
+			for _, r := range sheetstest.OnTop[*kit.Row](s) {
+				if r.Words.Icon == theme.MenuExpandIcon() {
+					r.Button.OnTapped() // opens a fold
 				}
 			}
 			for _, cut := range unreadableIn(s.Top(), fyne.Position{}, 0, 600) {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/dialog"
 	"fyne.io/fyne/v2/theme"
 
@@ -54,14 +53,14 @@ func (d *Dialogs) AskImport() {
 	s := &importSheet{dialogs: d, stop: func() {}}
 	submit := func() { s.begin("") }
 	s.file = kit.NewFileField(d.Win, "", submit)
-	folder := kit.NewButton(kit.Tr(phrase.ImportFolder), nil, func() {
+	folder := kit.NewStepRow(theme.FolderIcon(), kit.Tr(phrase.ImportFolder), "", func() {
 		dialog.ShowFolderOpen(func(folder fyne.ListableURI, err error) {
 			if err == nil && folder != nil {
 				s.take(folder)
 			}
 		}, d.Win)
 	})
-	body := kit.Column(6, kit.Small(kit.Tr(phrase.ImportAbout)), s.file.Root, container.NewHBox(folder))
+	body := kit.Column(6, kit.Small(kit.Tr(phrase.ImportAbout)), s.file.Root, folder)
 	s.Sheet = kit.NewSheet(d.Win, kit.Tr(phrase.Import), kit.Tr(phrase.Cancel), kit.Tr(phrase.ImportDo), body, submit)
 	s.file.Remark.OnSize, s.First, s.OnHide = s.Fit, s.file.Entry, func() { s.stop() }
 	s.Show()

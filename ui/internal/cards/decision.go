@@ -51,9 +51,9 @@ func (d *Controller) showDecision(members []chat.Member, rollNote string) {
 		f.show()
 		return
 	}
-	f.add(kit.Padded(6, 0, 0, 0, kit.Setting(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum))), wrong.Text)
+	f.add(kit.Labelled(kit.Tr(phrase.MeetQuorum), kit.WheelPast(quorum)), wrong.Text)
 	_, start := f.voting(d.Calls.Now)
-	f.add(kit.Labelled(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))))
+	f.add(kit.Section(kit.Tr(phrase.MeetVoters), kit.Small(kit.Tr(phrase.MeetVotersWhy))))
 	if len(silent) > 0 {
 		f.add(kit.Small(kit.Tr(phrase.MeetSilent, locale.Args{"Names": kit.Lang().Names(silent)})))
 	}

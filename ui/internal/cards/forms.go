@@ -179,7 +179,7 @@ func (d *Controller) askMinutes(selected []chat.Message) {
 	}{{phrase.MeetPlace, &f.spec.Place}, {phrase.MeetChair, &f.spec.ChairName}, {phrase.MeetSecretary, &f.spec.Secretary}} {
 		entry := kit.NewEntry("")
 		entry.OnChanged, entry.OnSubmitted = func(text string) { *line.value = text }, func(string) { f.Action.OnTapped() }
-		f.add(kit.Setting(kit.Tr(line.label), kit.WheelPast(entry)))
+		f.add(kit.Labelled(kit.Tr(line.label), kit.WheelPast(entry)))
 	}
 	f.toggle(phrase.MeetConversation, "", &f.spec.Conversation)
 	f.add(kit.Paragraph(covers, theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(how+kit.Tr(phrase.MeetEvidence)))

@@ -66,7 +66,7 @@ func (d *Controller) askSeconds(a *cardview.Action, move chat.Draft) {
 	each := 2 * time.Minute
 	list := kit.Selection(speakingTimes, each, timeName, func(t time.Duration) { each = t })
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), kit.Setting(kit.Tr(phrase.MeetEach), list), func() {
+	s = kit.NewSheet(d.Win, a.Label, kit.Tr(phrase.Cancel), kit.Tr(phrase.Save), kit.Labelled(kit.Tr(phrase.MeetEach), list), func() {
 		move.Move.Seconds = int(each.Seconds())
 		d.submit(s, move, nil)
 	})

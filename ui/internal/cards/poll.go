@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
@@ -22,7 +23,7 @@ func (f *form) voting(now func() time.Time) (hide *kit.Toggle, start func()) {
 	hide = f.toggle(phrase.MeetHideCounts, "", &f.spec.HideCounts)
 	f.toggle(phrase.MeetHideNames, phrase.PollNotSecret, &f.spec.HideNames)
 	var life time.Duration
-	f.add(kit.Setting(kit.Tr(phrase.MeetCloses), kit.Selection(closingTimes, 0, timeName, func(t time.Duration) { life = t })))
+	f.add(kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.MeetCloses)}, closingTimes, 0, timeName, func(t time.Duration) { life = t }))
 	return hide, func() {
 		if f.spec.Until = (time.Time{}); life > 0 {
 			f.spec.Until = now().Add(life)

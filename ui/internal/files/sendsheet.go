@@ -62,7 +62,7 @@ func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *S
 	s.Progress.Hide()
 	s.waiting.Hide()
 	s.Pin(kit.Column(6, s.Metadata, s.Caption, s.Progress, s.waiting))
-	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(s.more))
+	s.AddButton(s.more)
 	s.First = s.Caption
 	return s
 }
@@ -137,7 +137,7 @@ func (s *SendSheet) fileRow(u *Upload) fyne.CanvasObject {
 	}
 	line := &kit.Paint{Min: fyne.NewSize(frame.Width, max(frame.Height, words.Y+high)), Place: func(size fyne.Size) []fyne.CanvasObject {
 		k := &kit.Sketch{}
-		sign := canvas.NewImageFromResource(theme.FileIcon())
+		sign := canvas.NewImageFromResource(theme.Icon(kit.FileIcon(u.Name)))
 		k.Add(&canvas.Rectangle{FillColor: theme.Color(theme.ColorNameHover), CornerRadius: pad}, pad, 0, frame.Width, frame.Height)
 		k.Add(sign, pad+(frame.Width-SizeFileSign)/2, (frame.Height-SizeFileSign)/2, SizeFileSign, SizeFileSign)
 		if present.IsPicture(&u.File) {

@@ -1,6 +1,7 @@
 package invites
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -31,10 +32,9 @@ func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	s.dialogs.ShowLink(*s.Room("a"))
 	ready := func() bool { return s.Button(phrase.CopyLink) != nil && !s.Button(phrase.CopyLink).Disabled() }
 	s.Until("a link", ready)
-	limits := s.Selects()
-	limits[0].SetSelected(phrase.Always)
+	s.Choose(phrase.InviteEnds, len(inviteLives)-1)
 	s.Until("a second link", func() bool { return len(n.CallsWithPrefix("invite")) == 2 && ready() })
-	limits[1].SetSelected("1")
+	s.Choose(phrase.InviteUses, slices.Index(inviteUses, 1))
 	s.WaitForCalls(n, "invite", "invite a 168h0m0s 0", "invite a -1ms 0", "invite a -1ms 1")
 	s.Until("a third link", ready)
 	link := sheetstest.OnTop[*widget.Label](s)[0]
@@ -48,7 +48,7 @@ func TestAnInviteIsMadeAnewWhenItsLimitsChange(t *testing.T) {
 	n.Mu.Lock()
 	n.Fail = chat.Errorf(chat.CodeDisk, "The disk is full.")
 	n.Mu.Unlock()
-	limits[1].SetSelected("10")
+	s.Choose(phrase.InviteUses, slices.Index(inviteUses, 10))
 	s.Until("the refusal", func() bool { return strings.Contains(s.Words(), "The disk is full.") })
 	if link.Text != "" || !s.Button(phrase.CopyLink).Disabled() {
 		t.Error("a link with other limits than those that are shown can be copied")

@@ -88,7 +88,7 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 	square := kit.NewFold(kit.Tr(phrase.LinkPicture), kit.Column(4, container.NewCenter(picture.Raster), trouble.Text))
 	s = kit.NewSheet(d.Win, inviteTitle(&room), kit.Tr(phrase.Close), kit.Tr(phrase.CopyLink), kit.Column(4,
 		container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), link), kit.Small(present.InviteAccess(kit.Lang(), &room)+" "+kit.Tr(phrase.PhonesOwnCode)),
-		limits, square.Root, open.fold.Root), func() {
+		kit.Column(0, limits, square.Root, open.fold.Root)), func() {
 		d.App.Clipboard().SetContent(link.Text)
 		s.Action.SetText(kit.Tr(phrase.Copied))
 	})
@@ -105,13 +105,11 @@ func (d *Dialogs) ShowLink(room chat.Room) {
 
 // inviteLimitsForm returns the selectors for an invite's lifetime and number of uses.
 func inviteLimitsForm(changed func(change func(*chat.InviteOptions))) fyne.CanvasObject {
-	lives := kit.Selection(inviteLives, usualLife, func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) {
-		changed(func(o *chat.InviteOptions) { o.Expires = l.Duration })
-	})
-	uses := kit.Selection(inviteUses, 0, usesName, func(n int) {
-		changed(func(o *chat.InviteOptions) { o.Uses = n })
-	})
-	return kit.Column(4, kit.Setting(kit.Tr(phrase.InviteEnds), lives), kit.Setting(kit.Tr(phrase.InviteUses), uses))
+	lives := kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.InviteEnds)}, inviteLives, usualLife,
+		func(l lifetime) string { return kit.Tr(l.name) }, func(l lifetime) { changed(func(o *chat.InviteOptions) { o.Expires = l.Duration }) })
+	uses := kit.NewChoiceRow(kit.RowWords{Icon: theme.AccountIcon(), Title: kit.Tr(phrase.InviteUses)}, inviteUses, 0,
+		usesName, func(n int) { changed(func(o *chat.InviteOptions) { o.Uses = n }) })
+	return kit.Column(0, lives, uses)
 }
 
 // inviteList is a collapsible list of a room's valid invites.
@@ -127,7 +125,7 @@ type inviteList struct {
 
 func (d *Dialogs) newInviteList(room string) *inviteList {
 	l := &inviteList{list: kit.Column(4), dialogs: d, room: room}
-	l.fold = kit.NewFold(kit.Tr(phrase.Invites), kit.Padded(0, 0, 0, 10, l.list)) // leave room for the scroll bar
+	l.fold = kit.NewFold(kit.Tr(phrase.Invites), l.list)
 	return l
 }
 
@@ -140,12 +138,10 @@ func (l *inviteList) load() {
 		}
 		l.list.RemoveAll()
 		for _, i := range slices.Backward(open) {
-			words := kit.Column(-10, kit.Paragraph(markup.VisibleLine(i.By), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now())))
-			var revoke fyne.CanvasObject
-			if i.Revocable {
-				revoke = container.NewCenter(kit.NewButton(kit.Tr(phrase.Revoke), nil, func() { l.revoke(i) }))
-			}
-			l.list.Add(container.NewBorder(nil, nil, nil, revoke, words))
+			words := kit.RowWords{Icon: theme.MailSendIcon(), Title: markup.VisibleLine(i.By), Below: present.InviteLimits(kit.Lang(), &i, l.dialogs.Calls.Now())}
+			revoke := kit.NewDangerButton(kit.Tr(phrase.Revoke), func() { l.revoke(i) })
+			revoke.Hidden = !i.Revocable
+			l.list.Add(kit.WithButton(kit.NewRow(words, nil), revoke))
 		}
 		l.fold.OnSize()
 	})

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
@@ -51,8 +50,8 @@ func (d *Dialogs) showNearby(room chat.Room) {
 	var s *kit.Sheet
 	state := kit.Paragraph("", theme.SizeNameText, theme.ColorNameForeground, false)
 	who := kit.Small(kit.Tr(about))
-	hide := kit.NewButton(kit.Tr(phrase.OfferStop), nil, nil) // separate from Action, so that a double click does not toggle twice
-	shown := kit.Column(2, who, kit.Padded(0, 2, 8, 0, container.NewHBox(hide)))
+	hide := kit.NewRow(kit.RowWords{Icon: theme.VisibilityOffIcon(), Title: kit.Tr(phrase.OfferStop)}, func() {}) // separate from Action, so that a double click does not toggle twice
+	shown := kit.Column(2, who, hide)
 	draw := func() {
 		words, act := offer, phrase.OfferStart
 		if room.Settings.Nearby {
@@ -80,7 +79,7 @@ func (d *Dialogs) showNearby(room chat.Room) {
 			}
 		})
 	}
-	hide.OnTapped = func() { change(false) }
+	hide.Button.OnTapped = func() { change(false) }
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.ByNetwork), kit.Tr(phrase.Close), kit.Tr(phrase.OfferStart), kit.Column(-6, state, shown), func() {
 		if room.Settings.Nearby {
 			s.Hide()

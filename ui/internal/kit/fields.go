@@ -138,6 +138,7 @@ type Button struct {
 	Tip   *Tip   // the tooltip that displays Label
 
 	modest bool // shows its focus only by a thin grey ring, so that it does not outshine the main action
+	red    bool // draws its text in red
 }
 
 // NewButton returns a button. icon may be nil.
@@ -145,6 +146,13 @@ func NewButton(text string, icon fyne.Resource, tap func()) *Button {
 	b := &Button{}
 	b.ExtendBaseWidget(b)
 	b.Text, b.Icon, b.OnTapped = text, icon, tap
+	return b
+}
+
+// NewDangerButton returns a button with red text and no background, for a destructive action beside a row or a primary action.
+func NewDangerButton(text string, tap func()) *Button {
+	b := NewButton(text, nil, tap)
+	b.Importance, b.red = widget.LowImportance, true
 	return b
 }
 
@@ -161,7 +169,17 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	b.ring = canvas.NewRectangle(color.Transparent)
 	b.ring.StrokeWidth = 2
 	b.ring.Hide()
-	return &ringed{b.Button.CreateRenderer(), b}
+	r := &ringed{WidgetRenderer: b.Button.CreateRenderer(), ring: b.ring, inset: ringInset}
+	r.restyle = func() {
+		for _, o := range r.WidgetRenderer.Objects() {
+			if label, ok := o.(*widget.RichText); ok && b.red && !b.Disabled() {
+				label.Segments[0].(*widget.TextSegment).Style.ColorName = theme.ColorNameError
+				label.Refresh()
+			}
+		}
+	}
+	r.restyle()
+	return r
 }
 
 // FocusGained implements fyne.Focusable.
@@ -198,21 +216,29 @@ func (b *Button) mark(focused bool) {
 
 const ringInset = 2
 
-// ringed is a button renderer that adds the focus ring.
+// ringed adds an outline to a renderer of the toolkit.
 type ringed struct {
 	fyne.WidgetRenderer
-	button *Button
+	ring    *canvas.Rectangle
+	inset   float32
+	restyle func() // sets the colours that differ from the toolkit's
 }
 
 // Layout implements fyne.WidgetRenderer.
 func (r *ringed) Layout(size fyne.Size) {
 	r.WidgetRenderer.Layout(size)
-	Put(r.button.ring, ringInset, ringInset, size.Width-2*ringInset, size.Height-2*ringInset)
+	Put(r.ring, r.inset, r.inset, size.Width-2*r.inset, size.Height-2*r.inset)
+}
+
+// Refresh implements fyne.WidgetRenderer.
+func (r *ringed) Refresh() {
+	r.WidgetRenderer.Refresh()
+	r.restyle()
 }
 
 // Objects implements fyne.WidgetRenderer.
 func (r *ringed) Objects() []fyne.CanvasObject {
-	return append(slices.Clone(r.WidgetRenderer.Objects()), r.button.ring)
+	return append(slices.Clone(r.WidgetRenderer.Objects()), r.ring)
 }
 
 // TypedRune implements fyne.Focusable.
@@ -307,6 +333,14 @@ func newDropdown(options []string, chosen int) *Dropdown {
 	return d
 }
 
+// CreateRenderer implements fyne.Widget. It adds the outline that text fields have.
+func (d *Dropdown) CreateRenderer() fyne.WidgetRenderer {
+	ring := &canvas.Rectangle{FillColor: color.Transparent, StrokeWidth: 1, CornerRadius: theme.Size(theme.SizeNameInputRadius)}
+	restyle := func() { ring.StrokeColor = theme.Color(theme.ColorNameInputBorder) }
+	restyle()
+	return &ringed{WidgetRenderer: d.Select.CreateRenderer(), ring: ring, restyle: restyle}
+}
+
 // TypedKey implements fyne.Focusable.
 func (d *Dropdown) TypedKey(k *fyne.KeyEvent) {
 	switch k.Name {
@@ -332,15 +366,14 @@ type Fold struct {
 	OnSize func() // called when it was opened or closed
 
 	Root *fyne.Container
-	head *Button
+	head *Row
 	body fyne.CanvasObject
 }
 
 // NewFold returns a fold that is closed.
 func NewFold(title string, body fyne.CanvasObject) *Fold {
 	f := &Fold{body: body}
-	f.head = NewButton(title, theme.MenuExpandIcon(), f.turn)
-	f.head.Importance, f.head.Alignment = widget.LowImportance, widget.ButtonAlignLeading
+	f.head = NewRow(RowWords{Icon: theme.MenuExpandIcon(), Title: title}, f.turn)
 	f.Root = Column(0, f.head, body)
 	body.Hide()
 	return f
@@ -349,11 +382,10 @@ func NewFold(title string, body fyne.CanvasObject) *Fold {
 func (f *Fold) turn() {
 	open := !f.body.Visible()
 	SetVisible(f.body, open)
-	if open {
-		f.head.SetIcon(theme.MenuDropDownIcon())
-	} else {
-		f.head.SetIcon(theme.MenuExpandIcon())
+	if f.head.Words.Icon = theme.MenuExpandIcon(); open {
+		f.head.Words.Icon = theme.MenuDropDownIcon()
 	}
+	f.head.Set(f.head.Words)
 	f.OnSize()
 }
 
@@ -576,12 +608,6 @@ func FormField(label string, e, end fyne.CanvasObject, r *Remark) fyne.CanvasObj
 func Labelled(label string, entry fyne.CanvasObject) fyne.CanvasObject {
 	t := Paragraph(label, theme.SizeNameCaptionText, theme.ColorNameForeground, true)
 	return Column(-6, t, entry)
-}
-
-// Setting lays out a control beside its label.
-func Setting(label string, control fyne.CanvasObject) fyne.CanvasObject {
-	name := container.NewVBox(Paragraph(label, theme.SizeNameText, theme.ColorNameForeground, false))
-	return container.NewBorder(nil, nil, container.New(FixedWidth(sizeSetting), name), nil, control)
 }
 
 // Selection returns a dropdown of the values in all, with now selected. It calls chosen when the selection

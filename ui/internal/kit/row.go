@@ -62,7 +62,8 @@ func (r *Row) Set(words RowWords) {
 	write(r.title, words.Title, strong)
 	write(r.below, words.Below, weak)
 	write(r.value, words.Value, theme.ColorNamePrimary)
-	if r.icon.Resource = nil; words.Icon != nil {
+	_, accented := words.Icon.(*theme.PrimaryThemedResource)
+	if r.icon.Resource = words.Icon; words.Icon != nil && !accented {
 		r.icon.Resource = theme.NewColoredResource(words.Icon, weak)
 	}
 	r.texts.Layout = layout.NewStackLayout()
@@ -120,6 +121,14 @@ func SwitchIcon(on bool) fyne.Resource {
 		return theme.NewPrimaryThemedResource(theme.CheckButtonCheckedIcon())
 	}
 	return theme.CheckButtonIcon()
+}
+
+// WithButton returns a row or a card with the button b at its end.
+func WithButton(row fyne.CanvasObject, b *Button) fyne.CanvasObject {
+	if _, ok := row.(*Card); ok { // a card has no margin of its own
+		row = Padded(0, 0, theme.InnerPadding(), 0, row)
+	}
+	return container.NewBorder(nil, nil, nil, container.NewCenter(b), row)
 }
 
 // Heading returns the title of a section.

@@ -51,8 +51,7 @@ var (
 	TextSizeTiny    float32 = 11
 	TextSizeHeading float32 = 17
 
-	sizeLabel   float32 = 140 // width of a fact's label
-	sizeSetting float32 = 150 // width of a setting's label
+	sizeLabel float32 = 140 // width of a fact's label
 )
 
 // SetTextSize makes all text "small", "large" or "largest". Any other name is the normal size.
@@ -66,7 +65,7 @@ func SetTextSize(s string) {
 	case "largest":
 		TextSizeBody, TextSizeSmall, TextSizeTiny, TextSizeHeading = 19, 16, 14, 22
 	}
-	sizeLabel, sizeSetting = forText(140), forText(150)
+	sizeLabel = forText(140)
 }
 
 // forText scales a width designed for the normal text size to the current text size. It never shrinks the

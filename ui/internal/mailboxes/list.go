@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -105,12 +105,9 @@ func (d *Dialogs) rows(room string, boxes []chat.Mailbox, may bool, changed func
 		if b.Online {
 			words.Dot = kit.ColorOnline
 		}
-		var menu fyne.CanvasObject
-		if may {
-			more := kit.NewMenuButton(func() []*fyne.MenuItem { return d.menu(room, b, changed) })
-			more.Label, menu = kit.Tr(phrase.More), container.NewCenter(more)
-		}
-		rows = append(rows, kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, menu, kit.NewCard(words))))
+		more := kit.NewMenuButton(func() []*fyne.MenuItem { return d.menu(room, b, changed) })
+		more.Label, more.Icon, more.Importance, more.Hidden = kit.Tr(phrase.More), theme.MoreVerticalIcon(), widget.LowImportance, !may
+		rows = append(rows, kit.WithButton(kit.NewCard(words), more))
 		if !b.Online {
 			rows = append(rows, kit.NewStepRow(theme.ContentPasteIcon(), kit.Tr(phrase.MailboxMoved), "", func() { d.askMoved(room, b, "").OnHide = changed }))
 		}

@@ -3,8 +3,6 @@ package members
 import (
 	"context"
 
-	"fyne.io/fyne/v2/container"
-
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -43,7 +41,7 @@ func (d *Dialogs) ShowBlocked(people []chat.Person) {
 			})
 		}
 		card := kit.NewCard(kit.CardWords{Who: p.ID, Title: markup.VisibleLine(p.Called()), Below: p.ID})
-		list.Add(kit.Padded(0, 0, 8, 0, container.NewBorder(nil, nil, nil, container.NewCenter(toggle), card)))
+		list.Add(kit.WithButton(card, toggle))
 	}
 	s.Show()
 }

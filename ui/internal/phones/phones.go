@@ -128,7 +128,7 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	limits.SetText(kit.Tr(phrase.InviteEnds))
 	v.expiry, v.advice = kit.Small(""), kit.Small("")
 	v.limit = beside(v.expiry, limits)
-	v.stop = kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), v.askStop)
+	v.stop = kit.NewDangerButton(kit.Tr(phrase.PhonesStop), v.askStop)
 	v.network, v.people = newNetwork(d, !v.mine && !d.Elsewhere), newPeople(d, room)
 
 	words, act := kit.Column(4), kit.Tr(phrase.PhonesPrint)
@@ -138,13 +138,13 @@ func (d *Dialogs) show(title string, room chat.Room) *view {
 	}
 	words.Objects = append(words.Objects, v.code.trouble.Text, v.access.Text, v.advice, v.code.address, v.limit)
 	if !v.mine {
-		words.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(kit.Tr(phrase.MeetWall), theme.ComputerIcon(), func() { d.project(room, v.network.chosen, v.Notice) }))))
+		words.Add(kit.NewStepRow(theme.ComputerIcon(), kit.Tr(phrase.MeetWall), "", func() { d.project(room, v.network.chosen, v.Notice) }))
 	}
 	v.top, v.words = container.NewStack(), words
 	v.body = kit.Padded(0, 0, 0, 10, kit.Column(4, v.top, v.network.fold.Root, v.people.root)) // leave room for the scroll bar
 	v.Sheet = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, v.body, v.print)
 	v.arrange()
-	v.Buttons.Objects = slices.Insert(v.Buttons.Objects, 0, fyne.CanvasObject(v.stop))
+	v.AddButton(v.stop)
 	v.First = v.Dismiss
 	v.network.sheet, v.network.OnChoose, v.network.fold.OnSize = v.Sheet, v.draw, v.fit
 	v.people.sheet, v.people.list.OnSize = v.Sheet, v.fit

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
@@ -58,10 +57,10 @@ func (d *Dialogs) showProjector(a *chat.PhoneAddress) {
 	address := container.NewStack(kit.NewBackground(theme.ColorNameInputBackground, 10), container.NewBorder(nil, nil, nil, container.NewCenter(copier), typed))
 	body := kit.Column(4, kit.Small(kit.Tr(phrase.MeetWallAbout)), kit.Padded(0, 0, 8, 0, address), kit.Small(kit.Tr(phrase.MeetWallWho)))
 	s = kit.NewSheet(d.Win, kit.Tr(phrase.MeetWall), kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open)
-	stop := kit.NewButton(kit.Tr(phrase.PhonesStop), theme.MediaStopIcon(), func() {
+	stop := kit.NewDangerButton(kit.Tr(phrase.PhonesStop), func() {
 		d.Calls.Do(func(ctx context.Context) error { return d.Node.RevokePhones(ctx, a.ID) }, s.Done)
 	})
-	s.Buttons.Objects = slices.Insert(s.Buttons.Objects, 0, fyne.CanvasObject(stop))
+	s.AddButton(stop)
 	s.First = s.Dismiss
 	s.Show()
 	open()

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
@@ -61,7 +61,7 @@ func (d *Dialogs) AskNewRoom() {
 	})
 	more := kit.NewFold(kit.Tr(phrase.Advanced), kit.Column(2, kit.Labelled(kit.Tr(phrase.OrderLabel), orders), about))
 	name := sheets.NewNameField(kit.Tr(phrase.RoomName), kit.Tr(phrase.RoomNameHint))
-	bring := kit.NewButton(kit.Tr(phrase.Import), nil, func() {
+	bring := kit.NewStepRow(theme.HistoryIcon(), kit.Tr(phrase.Import), "", func() {
 		s.Hide()
 		d.OnImport()
 	})
@@ -69,7 +69,7 @@ func (d *Dialogs) AskNewRoom() {
 	g := newInviteePicker(inSight)
 	known := kit.Labelled(kit.Tr(phrase.InviteKnown), g.Root)
 	known.Hide()
-	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, known, more.Root, container.NewHBox(bring)), name.Submit)
+	s = kit.NewSheet(d.Win, kit.Tr(phrase.NewRoom), kit.Tr(phrase.Cancel), kit.Tr(phrase.Start), kit.Column(6, name.Root, known, kit.Column(0, bring, more.Root)), name.Submit)
 	name.Remark.OnSize, more.OnSize = s.Fit, s.Fit
 	name.OnSubmit = func(name string) {
 		people, ok := g.people(s)

@@ -16,6 +16,7 @@ func TestTheTimerIsSetFromTheDetailsOfARoomAfterItsLimitsAreShown(t *testing.T) 
 	s.Until("the sheet", s.SheetOpen)
 	s.Press(phrase.Timer)
 	s.Until("the limits are shown", func() bool { return s.SheetOpen() && s.Reads(kit.Tr(phrase.TimerCannot)) })
+	s.Press("After 1 day")
 	s.Press(phrase.Save)
-	s.Until("it is saved", func() bool { return slices.Equal(n.CallsWithPrefix("timer"), []string{"timer of a: 0s"}) })
+	s.Until("it is saved", func() bool { return slices.Equal(n.CallsWithPrefix("timer"), []string{"timer of a: 24h0m0s"}) })
 }

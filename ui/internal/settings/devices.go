@@ -9,8 +9,6 @@ import (
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
-	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -61,11 +59,11 @@ func (d *Dialogs) ShowDevices() {
 
 func (d *Dialogs) deviceRow(device chat.Device) fyne.CanvasObject {
 	a := d.Actions().Device(device)
-	lines := kit.Column(-10, kit.Paragraph(a.Label, theme.SizeNameText, theme.ColorNameForeground, true), kit.Small(a.Below))
+	row := kit.NewRow(sheets.RowWords(a), nil)
 	if a.Dialog == nil {
-		return lines
+		return row
 	}
-	return container.NewBorder(nil, nil, nil, container.NewCenter(kit.NewButton(a.Dialog.Submit.Label, nil, func() { d.Do(a) })), lines)
+	return kit.WithButton(row, kit.NewDangerButton(a.Dialog.Submit.Label, func() { d.Do(a) }))
 }
 
 // showLinkCode shows a code for linking a new device, above the list of devices. The dialog closes once a device has been linked.

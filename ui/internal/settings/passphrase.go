@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -51,10 +50,10 @@ func (d *Dialogs) askPassphrase(changed func()) {
 	body := kit.Column(6, kit.Small(kit.Tr(phrase.PassphraseAbout)), now.Root, next.Root, again.Root)
 	first := now
 	if d.HasPassphrase() {
-		body.Add(container.NewHBox(kit.NewButton(kit.Tr(phrase.PassphraseRemove), nil, func() {
+		body.Add(kit.NewRow(kit.RowWords{Icon: theme.DeleteIcon(), Title: kit.Tr(phrase.PassphraseRemove), Danger: true}, func() {
 			s.Hide()
 			d.askRemovePassphrase(changed)
-		})))
+		}))
 	} else {
 		now.Root.Hide()
 		first = next

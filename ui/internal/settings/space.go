@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 	"fyne.io/fyne/v2/widget"
 
@@ -47,26 +46,28 @@ func (d *Dialogs) ShowSpace() {
 }
 
 func (p *spacePage) limitsForm() fyne.CanvasObject {
-	var days, bytes *kit.Dropdown
+	var days, bytes *kit.Row
 	save := func() {
-		days.Disable() // allow one change at a time, so that the last one wins
-		bytes.Disable()
+		days.Button.Disable() // allow one change at a time, so that the last one wins
+		bytes.Button.Disable()
 		l := p.limits
 		present.Fetch(p.Calls, func(ctx context.Context) (chat.Cleared, error) { return p.Node.SetFileLimits(ctx, l) }, func(_ chat.Cleared, err error) {
-			days.Enable()
-			bytes.Enable()
+			days.Button.Enable()
+			bytes.Button.Enable()
 			p.reload(err)
 		})
 	}
-	days = kit.Selection(sheets.KeepTimes(p.limits.Days), p.limits.Days, sheets.KeepName, func(n int) {
-		p.limits.Days = n
-		save()
-	})
-	bytes = kit.Selection(sheets.Including(p.limits.Bytes, 0, 50e9, 20e9, 5e9, 1e9, 200e6), p.limits.Bytes, limitName, func(n int64) {
-		p.limits.Bytes = n
-		save()
-	})
-	return kit.Column(2, kit.Setting(kit.Tr(phrase.SpaceDays), days), kit.Setting(kit.Tr(phrase.SpaceBytes), bytes), kit.Small(kit.Tr(phrase.SpaceAbout)))
+	days = kit.NewChoiceRow(kit.RowWords{Icon: theme.HistoryIcon(), Title: kit.Tr(phrase.SpaceDays)},
+		sheets.KeepTimes(p.limits.Days), p.limits.Days, sheets.KeepName, func(n int) {
+			p.limits.Days = n
+			save()
+		})
+	bytes = kit.NewChoiceRow(kit.RowWords{Icon: theme.StorageIcon(), Title: kit.Tr(phrase.SpaceBytes)},
+		sheets.Including(p.limits.Bytes, 0, 50e9, 20e9, 5e9, 1e9, 200e6), p.limits.Bytes, limitName, func(n int64) {
+			p.limits.Bytes = n
+			save()
+		})
+	return kit.Column(0, days, bytes, kit.Small(kit.Tr(phrase.SpaceAbout)))
 }
 
 func limitName(bytes int64) string {
@@ -111,7 +112,7 @@ func (p *spacePage) fill(s chat.Space) {
 		b := p.clearButton(chat.Clearing{Room: r.ID}, kit.Tr(phrase.SpaceAll, locale.Args{"Room": words.Title}))
 		kit.SetEnabled(b, r.Files > 0)
 		if r.Left {
-			words.Note, b = kit.Tr(phrase.SpaceLeft), kit.NewButton(kit.Tr(phrase.Delete), nil, func() { p.askDeleteRoom(r) })
+			words.Note, b = kit.Tr(phrase.SpaceLeft), kit.NewDangerButton(kit.Tr(phrase.Delete), func() { p.askDeleteRoom(r) })
 		}
 		p.addRow(words, b)
 	}
@@ -126,12 +127,12 @@ func (p *spacePage) fill(s chat.Space) {
 
 func (p *spacePage) addHeading(text string, rows int) {
 	if rows > 0 {
-		p.list.Add(kit.Paragraph(kit.Tr(text), theme.SizeNameCaptionText, theme.ColorNameForeground, true))
+		p.list.Add(kit.Heading(kit.Tr(text)))
 	}
 }
 
 func (p *spacePage) addRow(words kit.CardWords, b *kit.Button) {
-	p.list.Add(kit.Padded(0, 0, 8, 8, container.NewBorder(nil, nil, nil, container.NewCenter(b), kit.NewCard(words))))
+	p.list.Add(kit.WithButton(kit.NewCard(words), b))
 }
 
 // reload refreshes the disk usage after a change, and shows failed if it is not nil.
@@ -147,7 +148,7 @@ func (p *spacePage) reload(failed error) {
 }
 
 func (p *spacePage) clearButton(what chat.Clearing, name string) (b *kit.Button) {
-	b = kit.NewButton(kit.Tr(phrase.SpaceClear), nil, func() {
+	b = kit.NewDangerButton(kit.Tr(phrase.SpaceClear), func() {
 		p.Confirm(kit.Tr(phrase.SpaceSure), name, kit.Tr(phrase.SpaceClear), func(s *kit.Sheet) {
 			s.Hide()
 			b.Disable()

@@ -101,13 +101,13 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 	body := dialogBody(dialog)
 	fields.add(body, dialog)
 	for _, a := range dialog.Items {
-		body.Add(kit.Padded(0, 0, 8, 0, container.NewHBox(kit.NewButton(a.Label, nil, func() {
+		body.Add(kit.NewRow(RowWords(a), func() {
 			if a.Run == nil {
 				d.Do(a)
 				return
 			}
 			run(a)
-		}))))
+		}))
 	}
 	dismiss, act, do := phrase.Cancel, dialog.Submit.Label, func() {
 		if s.Begin() {
@@ -145,12 +145,9 @@ func (d *Host) ShowThen(dialog *action.Dialog, then func()) *kit.Sheet {
 
 // dialogBody returns the texts of a dialog.
 func dialogBody(dialog *action.Dialog) *fyne.Container {
-	body, color := kit.Column(2), theme.ColorNameForeground
-	if dialog.Submit.Danger {
-		color = kit.ColorMuted
-	}
+	body := kit.Column(2)
 	if dialog.Text != "" {
-		body.Add(kit.Paragraph(dialog.Text, theme.SizeNameText, color, false))
+		body.Add(kit.Paragraph(dialog.Text, theme.SizeNameText, kit.ColorText, false))
 	}
 	if dialog.Code != nil {
 		body.Add(codeView(dialog.Code))

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
 
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
@@ -12,6 +13,9 @@ import (
 
 // shownOptions is how many options of a field of the kind Many are visible at once.
 const shownOptions = 4
+
+// radioOptions is the most options that a dialog with a single choice lists in full.
+const radioOptions = 6
 
 // form draws the fields of a dialog, and collects their values.
 type form struct {
@@ -26,6 +30,10 @@ type form struct {
 
 // add appends the fields of a dialog to body.
 func (m *form) add(body *fyne.Container, dialog *action.Dialog) {
+	if f := dialog.Fields; len(f) == 1 && f[0].Kind == action.One && len(f[0].Options) <= radioOptions && !dialog.Submit.Danger {
+		body.Objects = slices.Insert(body.Objects, len(body.Objects)-len(dialog.Notes), m.radio(f[0]))
+		return
+	}
 	m.dependents = map[*action.Field]fyne.CanvasObject{}
 	for _, f := range dialog.Fields {
 		m.values[f.ID] = []string{f.Value}
@@ -91,6 +99,31 @@ func (m *form) field(f action.Field, dangerous bool) fyne.CanvasObject {
 	case action.Hidden:
 	}
 	return nil
+}
+
+// radio returns a row for each option of f.
+func (m *form) radio(f action.Field) fyne.CanvasObject {
+	section, rows := kit.Section(f.Label), make([]*kit.Row, len(f.Options))
+	choose := func(chosen int) {
+		m.values[f.ID] = []string{f.Options[chosen].Key}
+		for i, o := range f.Options {
+			rows[i].Set(kit.RowWords{Icon: radioIcon(i == chosen), Title: o.Label, Below: o.Below})
+		}
+		m.changed()
+	}
+	for i := range rows {
+		rows[i] = kit.NewRow(kit.RowWords{}, func() { choose(i) })
+		section.Add(rows[i])
+	}
+	choose(max(slices.IndexFunc(f.Options, func(o action.Option) bool { return o.Chosen }), 0))
+	return section
+}
+
+func radioIcon(on bool) fyne.Resource {
+	if on {
+		return theme.NewPrimaryThemedResource(theme.RadioButtonCheckedIcon())
+	}
+	return theme.RadioButtonIcon()
 }
 
 func (m *form) picker(f action.Field) fyne.CanvasObject {

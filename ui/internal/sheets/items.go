@@ -1,6 +1,8 @@
 package sheets
 
 import (
+	"reflect"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
@@ -128,11 +130,11 @@ func RowWords(a action.Action) kit.RowWords {
 func (x *line) set(a action.Action, oneOf bool) {
 	f := face{RowWords(a), a.Heading, a.Dialog != nil || a.Load != nil || a.Run != nil || a.Change != nil, a.More != nil}
 	if a.On != nil && oneOf {
-		f.Icon = map[bool]fyne.Resource{false: theme.RadioButtonIcon(), true: theme.RadioButtonCheckedIcon()}[*a.On]
+		f.Icon = radioIcon(*a.On)
 	} else if a.On != nil {
-		f.Icon = map[bool]fyne.Resource{false: theme.CheckButtonIcon(), true: theme.CheckButtonCheckedIcon()}[*a.On]
+		f.Icon = kit.SwitchIcon(*a.On)
 	}
-	if x.action = a; f == x.face {
+	if x.action = a; reflect.DeepEqual(f, x.face) {
 		return
 	}
 	x.face = f

@@ -37,7 +37,7 @@ func (d *Host) AskName(label, hint, now string, save func(ctx context.Context, n
 
 // Confirm asks for confirmation of an irreversible action.
 func (d *Host) Confirm(title, words, act string, do func(*kit.Sheet), more ...fyne.CanvasObject) *kit.Sheet {
-	body := kit.Column(2, kit.Paragraph(words, theme.SizeNameText, kit.ColorMuted, false))
+	body := kit.Column(2, kit.Paragraph(words, theme.SizeNameText, kit.ColorText, false))
 	body.Objects = append(body.Objects, more...)
 	var s *kit.Sheet
 	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Cancel), act, body, func() { do(s) })
