@@ -93,6 +93,7 @@ func TestAMemberHasOnePrimaryActionAndTheDestructiveOnesComeLast(t *testing.T) {
 		{Title: phrase.Promote},
 		{Title: phrase.Block, Danger: true},
 		{Title: phrase.RemoveMember, Danger: true},
+		{Title: phrase.Advanced},
 	}
 	if !slices.Equal(got, want) || s.Button(phrase.Close).Importance != widget.LowImportance {
 		t.Errorf("the rows are %v", got)
