@@ -37,7 +37,7 @@ type Node interface {
 }
 
 // NewHandler returns the API handler for n. It also serves [chat.Phones], [chat.Claims], [chat.Cards], [chat.Mailboxes],
-// [chat.Timers] and [chat.MailboxAdmin] if n implements them. Internal errors are written to log.
+// [chat.Timers], [chat.RoomProfiles] and [chat.MailboxAdmin] if n implements them. Internal errors are written to log.
 func NewHandler(n Node, log *slog.Logger) http.Handler {
 	limited := func(ctx context.Context) Node { return guest.Limit(n, chat.GuestOf(ctx)) }
 	s := &service{node: limited, log: log, streams: make(chan struct{}, maxStreams)}
@@ -59,6 +59,9 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux.Handle(path, transcodeJSON(calls))
 	timers, _ := n.(chat.Timers)
 	path, calls = tertuliav1connect.NewTimerServiceHandler(timerService{timers}, options)
+	mux.Handle(path, transcodeJSON(calls))
+	profiles, _ := n.(chat.RoomProfiles)
+	path, calls = tertuliav1connect.NewRoomProfileServiceHandler(roomProfileService{profiles}, options)
 	mux.Handle(path, transcodeJSON(calls))
 	admin, _ := n.(chat.MailboxAdmin)
 	path, calls = tertuliav1connect.NewMailboxAdminServiceHandler(mailboxAdminService{admin}, options)

@@ -29,7 +29,7 @@ const (
 	KindRevoked  Kind = "revoked"  // an administrator revoked an invite
 	KindRule     Kind = "rule"     // a Rule was turned on or off
 	KindTimer    Kind = "timer"    // the timer of disappearing messages changed; see [Change.Timer]
-	KindPortrait Kind = "picture"  // a profile picture changed; never in a Page
+	KindPortrait Kind = "picture"  // a profile picture changed, or the room's (see RoomPicture); never in a Page
 	KindNotice   Kind = "notice"   // an imported system message of another program, in Text
 	KindUnknown  Kind = "unknown"
 
@@ -92,6 +92,10 @@ type Message struct {
 	File  *File    // attachment, or nil
 	Album string   // shared by pictures that were sent together, else ""
 	Card  CardType // set for a card; Text is then its plain-text description
+	// LinkPreview summarizes a link in Text, or is nil. It is shared, and must not be modified.
+	LinkPreview *LinkPreview
+	// Replies is the number of messages that answer this one. Only Page sets it, and not for a card.
+	Replies int
 	// Result is set if the message announces the result of the card ReplyTo. Both Result and Text come from
 	// this node's own count.
 	Result     *Card
@@ -181,6 +185,8 @@ type Draft struct {
 	Move     *Move     // with KindMove, the action on the card ReplyTo
 	Bot      bool      // written by a program
 	ClientID string    // idempotency key, unique per person; generated if empty
+	// LinkPreview summarizes a link in Text. It excludes File and a Kind that changes a message.
+	LinkPreview *LinkPreview
 	// Written is when the message was composed, which may be long before a node accepts it. A time that is
 	// zero, in the future or more than MaxWaited ago means now.
 	Written time.Time

@@ -46,6 +46,7 @@ func (m *Message) Hide() {
 
 func (m *Message) empty() {
 	m.Text, m.File, m.Forwarded, m.Edited, m.Reactions = "", nil, "", false, nil
+	m.LinkPreview, m.Replies = nil, 0
 	m.Album, m.Card, m.Result, m.Pinned, m.PinnedBy = "", "", nil, false, Person{}
 }
 

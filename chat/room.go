@@ -50,6 +50,8 @@ type Room struct {
 	// its phones, and that no other member and no mailbox has.
 	UndeliveredFiles int
 
+	Description string // see [RoomProfiles]
+
 	// Timer is the time after which new messages disappear for everybody, or 0; see [Timers].
 	Timer time.Duration
 

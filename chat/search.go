@@ -10,6 +10,8 @@ type SearchQuery struct {
 	Since time.Time // written then or later, by the author's clock
 	Until time.Time // written before
 	Has   Content
+	// ReplyTo selects the replies to a message of Room. It may list up to MaxAlbum IDs, separated by spaces.
+	ReplyTo string
 	// Before is the paging cursor: the Arrival of the previous page's last hit. A message that matches only
 	// because of an edit has the Arrival of that edit.
 	Before uint64
@@ -18,7 +20,7 @@ type SearchQuery struct {
 
 // Empty reports whether q has no condition. Such a query finds nothing.
 func (q *SearchQuery) Empty() bool {
-	return q.Text == "" && q.From == "" && q.Since.IsZero() && q.Until.IsZero() && q.Has == ""
+	return q.Text == "" && q.From == "" && q.Since.IsZero() && q.Until.IsZero() && q.Has == "" && q.ReplyTo == ""
 }
 
 // Content is a kind of attachment or link that a search can filter by.

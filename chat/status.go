@@ -16,7 +16,7 @@ type View struct {
 	Online   int  // connected members across all rooms, excluding this node
 	Healthy  bool // the disk is writable
 
-	Portraits []Portrait // excludes people flagged as a Namesake
+	Portraits []Portrait // of people, except those flagged as a Namesake, and of rooms
 	Blocked   []Person   // sorted by name
 
 	// Warnings is the subset of Status.Warnings that explains why messages do not arrive or become final.

@@ -256,7 +256,7 @@ func (c *Client) sendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcom
 }
 
 func sendRequest(d chat.Draft) *pb.SendMessageRequest {
-	return &pb.SendMessageRequest{Room: d.Room, Username: d.Username, Kind: string(d.Kind), Text: d.Text, ReplyTo: d.ReplyTo, File: d.File, Album: d.Album, Card: schema.CardSpec(d.Card), Move: schema.Move(d.Move), ForwardRoom: d.Forward.Room, ForwardId: d.Forward.ID, ClientId: d.ClientID, Bot: d.Bot, WrittenUnixMs: schema.UnixMS(d.Written)}
+	return &pb.SendMessageRequest{Room: d.Room, Username: d.Username, Kind: string(d.Kind), Text: d.Text, ReplyTo: d.ReplyTo, File: d.File, Album: d.Album, LinkPreview: schema.LinkPreview(d.LinkPreview), Card: schema.CardSpec(d.Card), Move: schema.Move(d.Move), ForwardRoom: d.Forward.Room, ForwardId: d.Forward.ID, ClientId: d.ClientID, Bot: d.Bot, WrittenUnixMs: schema.UnixMS(d.Written)}
 }
 
 func chatSent(s *pb.SendMessageResponse) chat.Sent {

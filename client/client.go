@@ -40,6 +40,7 @@ type Client struct {
 	phones       tertuliav1connect.PhoneServiceClient
 	claims       tertuliav1connect.ClaimServiceClient
 	timers       tertuliav1connect.TimerServiceClient
+	roomProfiles tertuliav1connect.RoomProfileServiceClient
 	cards        tertuliav1connect.CardServiceClient
 	mailboxes    tertuliav1connect.MailboxServiceClient
 	mailboxAdmin tertuliav1connect.MailboxAdminServiceClient
@@ -78,6 +79,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 		files:        service(uncompressed),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
 		timers:       tertuliav1connect.NewTimerServiceClient(calls, base, limit),
+		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, base, limit),
 		claims:       tertuliav1connect.NewClaimServiceClient(calls, base, limit),
 		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
 		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),

@@ -19,19 +19,19 @@ func (c *Client) SetTimer(ctx context.Context, room string, d time.Duration) err
 		return err
 	}
 	_, err := call(ctx, c.timers.SetTimer, &pb.SetTimerRequest{Room: room, Seconds: schema.TimerSeconds(d)})
-	return orNoTimers(err)
+	return orTooOld(err, schema.ErrNoTimers)
 }
 
 // IgnoringTimer returns the names of the members whose version is known to lack disappearing messages.
 func (c *Client) IgnoringTimer(ctx context.Context, room string) ([]string, error) {
 	reply, err := call(ctx, c.timers.IgnoringTimer, &pb.IgnoringTimerRequest{Room: room})
-	return reply.GetMembers(), orNoTimers(err)
+	return reply.GetMembers(), orTooOld(err, schema.ErrNoTimers)
 }
 
-// orNoTimers returns schema.ErrNoTimers if the node is too old to implement the call, and err otherwise.
-func orNoTimers(err error) error {
+// orTooOld returns tooOld if the node is too old to implement the call, and err otherwise.
+func orTooOld(err, tooOld error) error {
 	if connect.CodeOf(err) == connect.CodeUnimplemented {
-		return schema.ErrNoTimers
+		return tooOld
 	}
 	return err
 }

@@ -61,6 +61,9 @@ const (
 // ClientPortrait is the client id prefix of profile picture entries.
 const ClientPortrait = "tertulia/portrait/"
 
+// ClientRoomProfile is the client id prefix of the entries of kind LinePortrait that set the room's picture or description.
+const ClientRoomProfile = ClientPortrait + "room/"
+
 // IsMove reports whether a line of this kind, with a client id, is a move on a card.
 func (k Kind) IsMove(clientID string) bool {
 	return k == LineMove && !strings.HasPrefix(clientID, ClientPortrait)

@@ -17,6 +17,7 @@ type Voice struct {
 const (
 	sectionsMarker = "\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff\xff"
 	voiceSection   = 1
+	linkSection    = 2
 )
 
 func (e *Encoder) voice(v Voice) {

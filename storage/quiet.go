@@ -15,3 +15,13 @@ func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ord
 		WHERE room = `+roomNum+` AND about IS NOT NULL AND hidden = 0 AND about = 0 AND about_seq IS NULL AND move = 0
 			AND readable = 1 AND `+packed.SenderKey+` = ?2 ORDER BY place DESC LIMIT ?3`, args{room[:], person[:], clampLimit(limit)}, (*Row).columns)
 }
+
+// RoomProfileLines returns each origin's last readable line that sets a field of the room's profile, for up to
+// ordering.MaxMembers origins. The client id of such a line is ordering.ClientRoomProfile, the field and a slash, followed
+// by a random id.
+func (s *Store) RoomProfileLines(ctx context.Context, room ordering.RoomID, field string) ([]Row, error) {
+	return query.All(ctx, s.stmts, "the room's profile", `SELECT `+rowColumns+` FROM entries e WHERE num IN (SELECT max(num) FROM entries INDEXED BY lines_describing
+		WHERE room = `+roomNum+` AND about = 0 AND instr(bytes, CAST('`+ordering.ClientRoomProfile+`' AS BLOB)) > 0
+			AND instr(bytes, ?2) AND readable = 1 AND hidden = 0 GROUP BY origin) ORDER BY num DESC LIMIT ?3`,
+		args{room[:], []byte(ordering.ClientRoomProfile + field + "/"), ordering.MaxMembers}, (*Row).columns)
+}

@@ -23,6 +23,7 @@ type Row struct {
 	ClientID  string
 	// ClientHash is the payload digest that the client signed.
 	ClientHash ordering.Hash
+	BodyBytes  int // size of the entry's body, which is usually encrypted
 	Line       Line
 	Changed    bool // other lines modify this one; see Store.Changes
 	Dismissed  bool // this line or the one it modifies was dismissed
@@ -88,7 +89,7 @@ func (r *Row) scanEntry(b []byte) error {
 
 // describe fills in the fields of r that come from e.
 func (r *Row) describe(e *ordering.Entry) {
-	r.ID, r.Hash, r.TS, r.WallMS, r.Kind = e.ID(), e.Hash(), e.TS, e.WallMS, e.Kind
+	r.ID, r.Hash, r.TS, r.WallMS, r.Kind, r.BodyBytes = e.ID(), e.Hash(), e.TS, e.WallMS, e.Kind, len(e.Body)
 	if e.Kind == ordering.LineDecision {
 		d, _ := ordering.DecodeDecision(e.Body) // a newer version's decision has no known action
 		r.Deed = d.Deed

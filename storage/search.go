@@ -21,6 +21,8 @@ type Hit struct {
 	Row
 }
 
+func (h *Hit) columns() []any { return append([]any{query.Array(h.Room[:])}, h.Row.columns()...) }
+
 // PersonID is a prefix of a person's key.
 type PersonID [8]byte
 
@@ -32,6 +34,8 @@ type Filter struct {
 	Since, Until time.Time
 	Has          chat.Content
 	Before       uint64 // only lines with a lower Row.Arrival
+	// RepliesTo selects the replies to these lines of Room. Of the other conditions, only Before applies then.
+	RepliesTo []ordering.EntryID
 }
 
 // The search queries take these parameters: the limit (?1), an upper bound on the arrival (?2), the room
@@ -56,6 +60,10 @@ const (
 // Search returns up to limit (at most chat.MaxPage) matching lines, most recently stored first. Edits are
 // matched only on author, words and links; the caller must check the time and file of the edited message.
 func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) {
+	before := cmp.Or(f.Before, math.MaxInt64)
+	if f.RepliesTo != nil && f.Room != nil {
+		return s.replies(ctx, *f.Room, f.RepliesTo, before, limit)
+	}
 	words := fold.ParseQuery(f.Text)
 	if words == nil && (f.Text != "" || f.Persons == nil && f.Since.IsZero() && f.Until.IsZero() && f.Has == "") {
 		return nil, nil
@@ -74,16 +82,14 @@ func (s *Store) Search(ctx context.Context, f Filter, limit int) ([]Hit, error) 
 			return nil, err
 		}
 	}
-	text, values := searchTraits, append(args{clampLimit(limit), query.Number(cmp.Or(f.Before, math.MaxInt64)), room.num}, f.traits()...)
+	text, values := searchTraits, append(args{clampLimit(limit), query.Number(before), room.num}, f.traits()...)
 	switch match := wordindex.Match(words, room.inMatch, f.Has != ""); {
 	case words != nil:
 		text, values = searchWords, append(values, match, wordindex.MatchOld(words))
 	case f.Has != "":
 		text, values = searchContent, append(values, match)
 	}
-	return query.All(ctx, now, "search", text, values, func(h *Hit) []any {
-		return append([]any{query.Array(h.Room[:])}, h.columns()...)
-	})
+	return query.All(ctx, now, "search", text, values, (*Hit).columns)
 }
 
 // Senders returns the Person and latest Name of everyone with a message in the room. It scans all messages.

@@ -170,3 +170,6 @@ func newcomer(n chat.Newcomer) *pb.Newcomer {
 func chatNewcomer(n *pb.Newcomer) chat.Newcomer {
 	return chat.Newcomer{Name: n.GetName(), NodeID: n.GetNodeId(), PeerID: n.GetPeerId(), InvitedBy: n.GetInvitedBy(), Namesake: chat.Namesake(n.GetNamesake()), RemovedBy: n.GetRemovedBy(), RefusedBy: n.GetRefusedBy(), Phone: n.GetPhone()}
 }
+
+// ErrNoRoomProfiles is the error of a node that does not implement [chat.RoomProfiles].
+var ErrNoRoomProfiles = chat.Errorf(chat.CodeInvalid, "This node cannot set a picture or a description.").WithHint("Update Tertulia on its computer.")

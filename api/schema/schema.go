@@ -54,6 +54,8 @@ func Message(m chat.Message) *pb.Message {
 		}),
 		ForwardedFrom: m.Forwarded,
 		Album:         m.Album,
+		LinkPreview:   LinkPreview(m.LinkPreview),
+		Replies:       int64(m.Replies),
 		Card:          string(m.Card),
 	}
 	if f := m.File; f != nil {
@@ -124,6 +126,8 @@ func ChatMessage(m *pb.Message) chat.Message {
 		Reactions: each(m.GetReactions(), func(r *pb.Reaction) chat.Reaction {
 			return chat.Reaction{Emoji: r.GetEmoji(), By: each(r.GetBy(), chatPerson), Mine: r.GetMine()}
 		}),
+		LinkPreview: ChatLinkPreview(m.GetLinkPreview()),
+		Replies:     int(m.GetReplies()),
 	}
 }
 
@@ -154,6 +158,7 @@ func Room(r chat.Room) *pb.RoomInfo {
 
 		UndeliveredFiles: int64(r.UndeliveredFiles),
 		DisappearSeconds: TimerSeconds(r.Timer),
+		Description:      r.Description,
 
 		Waiting:     waiting(r.Waiting),
 		FirstUnread: r.FirstUnread,
@@ -212,6 +217,7 @@ func ChatRoom(r *pb.RoomInfo) chat.Room {
 
 		UndeliveredFiles: int(r.GetUndeliveredFiles()),
 		Timer:            time.Duration(r.GetDisappearSeconds()) * time.Second,
+		Description:      r.GetDescription(),
 
 		Waiting:     chatWaiting(r.GetWaiting()),
 		FirstUnread: r.GetFirstUnread(),

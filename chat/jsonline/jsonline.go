@@ -76,6 +76,8 @@ type Message struct {
 
 	DisappearSeconds *int `json:"disappear_seconds,omitempty"` // the new timer in a line of the kind timer; 0 is off
 
+	LinkPreview *linkPreview `json:"link_preview,omitempty"`
+
 	Reactions []reaction `json:"reactions,omitempty"`
 	File      *file      `json:"file,omitempty"`
 	Album     string     `json:"album,omitempty"`
@@ -123,6 +125,12 @@ type file struct {
 	Duration float64 `json:"duration,omitempty"` // of a voice message, in seconds
 }
 
+type linkPreview struct {
+	URL         string `json:"url"`
+	Title       string `json:"title"`
+	Description string `json:"description,omitempty"`
+}
+
 type reaction struct {
 	Emoji string   `json:"emoji"`
 	By    []string `json:"by"`     // names
@@ -164,6 +172,9 @@ func MessageOf(m chat.Message) Message {
 	}
 	if f := m.File; f != nil {
 		l.File, l.Album = &file{f.Name, f.Type, f.Size, f.ID, f.Width, f.Height, f.Blur, f.Duration.Seconds()}, m.Album
+	}
+	if p := m.LinkPreview; p != nil {
+		l.LinkPreview = &linkPreview{p.URL, p.Title, p.Description}
 	}
 	for _, r := range m.Reactions {
 		line := reaction{Emoji: r.Emoji}
@@ -244,6 +255,9 @@ func changed(m *chat.Message) string {
 	case chat.KindLeft:
 		return who + " left"
 	case chat.KindPortrait:
+		if c.New != "" {
+			return who + " changed the room's " + c.New
+		}
 		return who + " changed their profile picture"
 	case chat.KindRemoved:
 		return by + " removed " + c.Who

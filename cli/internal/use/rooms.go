@@ -45,7 +45,7 @@ func roomsCommand(env command.Env) *cobra.Command {
 	flags.add(cmd)
 	list := &cobra.Command{Use: "list", Short: "List the rooms", RunE: cmd.RunE}
 	flags.add(list)
-	cmd.AddCommand(roomFetchCommand(env), roomDeleteCommand(env), roomDisappearCommand(env))
+	cmd.AddCommand(roomFetchCommand(env), roomDeleteCommand(env), roomDisappearCommand(env), roomDescribeCommand(env), roomPictureCommand(env))
 	cmd.AddCommand(list, roomCreateCommand(env), roomJoinCommand(env), roomLeaveCommand(env), roomRenameCommand(env), roomKeepCommand(env), roomSwitchCommand(env), roomAskCommand(env), roomClassCommand(env), roomRecoverCommand(env))
 	cmd.AddCommand(directCommands(env)...)
 	return cmd

@@ -89,6 +89,6 @@ func Tentative(d chat.Draft) chat.Message {
 	}
 	return chat.Message{
 		Kind: d.Kind, State: chat.Tentative, Mine: true, ClientID: d.ClientID,
-		Sender: d.Username, Bot: d.Bot, Text: d.Text, ReplyTo: d.ReplyTo, Time: d.Written,
+		Sender: d.Username, Bot: d.Bot, Text: d.Text, ReplyTo: d.ReplyTo, Time: d.Written, LinkPreview: d.LinkPreview,
 	}
 }

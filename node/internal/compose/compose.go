@@ -64,7 +64,7 @@ func (s *Sender) sendBatch(ctx context.Context, drafts []chat.Draft) []chat.Outc
 }
 
 func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft) (replica.Message, error) {
-	if err := checkDraft(&d); err != nil {
+	if err := cmp.Or(checkDraft(&d), checkLinkPreview(&d)); err != nil {
 		return replica.Message{}, err
 	}
 	name, err := r.AuthorIn(ctx, d.Username)
@@ -76,6 +76,7 @@ func (s *Sender) messageFrom(ctx context.Context, r *replica.Room, d chat.Draft)
 		return replica.Message{}, err
 	}
 	p := ordering.Payload{Name: name, Text: d.Text, Bot: d.Bot && host.PhoneOf(ctx) == nil, File: file}
+	addLinkPreview(&p, d.LinkPreview)
 	if d.Forward.ID != "" {
 		if err := s.forward(ctx, d.Forward, &p); err != nil {
 			return replica.Message{}, err

@@ -26,6 +26,7 @@ func (s *Sender) forward(ctx context.Context, from chat.Source, p *ordering.Payl
 	if m.Result != nil { // the copy is not a reply to the card, so it needs the title
 		p.Text = card.Report(m.Result, m.Result.Language)
 	}
+	addLinkPreview(p, m.LinkPreview)
 	switch {
 	case m.Deleted():
 		return chat.ErrDeleted

@@ -34,8 +34,9 @@ type History struct {
 	rooms  *registry.Registry
 	cache  *filecache.Cache
 
-	mentions mentions
-	openings *lru.Cache[ordering.Hash, chat.CardType]
+	mentions     mentions
+	openings     *lru.Cache[ordering.Hash, chat.CardType]
+	linkPreviews *lru.Cache[ordering.Hash, *chat.LinkPreview] // nil for a message without a valid preview
 
 	// Complete, if set, fills in the fields of a chat.Room that other packages own.
 	Complete func(context.Context, ordering.RoomID, *chat.Room)
@@ -47,7 +48,8 @@ type History struct {
 // New returns a History for the given rooms.
 func New(h *host.Host, p *people.People, rooms *registry.Registry, cache *filecache.Cache) *History {
 	openings, _ := lru.New[ordering.Hash, chat.CardType](maxOpenings) // fails only if the size is not positive
-	return &History{host: h, people: p, rooms: rooms, cache: cache, openings: openings}
+	linkPreviews, _ := lru.New[ordering.Hash, *chat.LinkPreview](maxLinkPreviews)
+	return &History{host: h, people: p, rooms: rooms, cache: cache, openings: openings, linkPreviews: linkPreviews}
 }
 
 // Page returns a page of a room's messages. Tentative messages appear in their predicted order.
@@ -84,7 +86,11 @@ func (h *History) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error)
 	if err != nil {
 		return chat.Page{}, err
 	}
-	return chat.Page{Messages: h.messagesOf(ctx, r, rows), Older: older, Newer: newer, Total: total}, nil
+	messages := h.messagesOf(ctx, r, rows)
+	if err := h.countReplies(ctx, r, rows, messages); err != nil {
+		return chat.Page{}, err
+	}
+	return chat.Page{Messages: messages, Older: older, Newer: newer, Total: total}, nil
 }
 
 // Since returns the messages stored after the given arrival number, in the order in which they were stored.
@@ -191,6 +197,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 		m.Text, m.Change = "", entrytext.ChangeOf(m.Kind, row.Line)
 		m.Change.OwnDevice = entrytext.IsAboutOwnDevice(row.ClientID) && m.Change.Who == m.Sender
 		m.Change.Moved = m.Kind == chat.KindMailboxAdded && strings.HasPrefix(row.ClientID, entrytext.ClientMoved)
+		if field, is := strings.CutPrefix(row.ClientID, ordering.ClientRoomProfile); is && m.Kind == chat.KindPortrait {
+			m.Change.New, _, _ = strings.Cut(field, "/")
+		}
 		m.Change.Phone = onPhone && row.Kind.Encrypted() || row.Deed == ordering.Dismiss || m.Kind == chat.KindSamePerson
 	case row.Changed:
 		h.applyChanges(ctx, r, &m, &row)
@@ -200,6 +209,9 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	if id, ok := card.ResultOf(row.ClientID); ok && m.Kind.Said() && !m.Unreadable && !m.Deleted() && !m.Hidden {
 		h.asResult(ctx, r, &m, id)
+	}
+	if m.Kind.Said() && m.Card == "" && m.Result == nil {
+		m.LinkPreview = h.linkPreviewOf(ctx, r, &row, m.Text)
 	}
 	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)

@@ -12,8 +12,13 @@ import (
 	"tertulia/storage"
 )
 
-// Portrait returns the profile picture of the person with the given ID, if Portraits lists it.
+// Portrait returns the profile picture of the person or the room with the given ID, if Portraits lists it.
 func (h *History) Portrait(ctx context.Context, person string) ([]byte, error) {
+	for _, r := range h.rooms.Readable(ctx) {
+		if v := r.View(); v.Room.ID == person && v.Profile.Picture != nil {
+			return v.Profile.Picture, nil
+		}
+	}
 	shown, err := h.shownPortraits(ctx)
 	if err != nil {
 		return nil, err
@@ -37,6 +42,11 @@ func (h *History) Portraits(ctx context.Context) (list []chat.Portrait, err erro
 	shown, err := h.shownPortraits(ctx)
 	for _, p := range shown {
 		list = append(list, chat.Portrait{Person: hex.EncodeToString(p.Person[:8]), Version: p.Version, Mine: p.Person == own.Person})
+	}
+	for _, r := range h.rooms.Readable(ctx) {
+		if v := r.View(); v.Profile.Picture != nil {
+			list = append(list, chat.Portrait{Person: v.Room.ID, Version: v.Profile.PictureVersion})
+		}
 	}
 	return list, err
 }

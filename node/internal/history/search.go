@@ -31,6 +31,14 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 		}
 		s.rooms, filter.Room = []*replica.Room{r}, &r.ID
 	}
+	if q.ReplyTo != "" {
+		if q.Room == "" {
+			return nil, chat.Errorf(chat.CodeInvalid, "A search for replies must say where to search.")
+		}
+		if filter.RepliesTo, err = h.repliedTo(ctx, s.rooms[0], q.ReplyTo); err != nil {
+			return nil, err
+		}
+	}
 	if q.From != "" {
 		if filter.Persons, err = h.personsCalled(ctx, s.rooms, q.From); err != nil {
 			return nil, err
@@ -44,7 +52,7 @@ func (h *History) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Messag
 			return nil, err
 		}
 		for i := range hits {
-			if m, ok := s.messageFor(ctx, &hits[i]); ok {
+			if m, ok := s.messageFor(ctx, &hits[i]); ok && (filter.Persons == nil || slices.Contains(filter.Persons, storage.PersonID(hits[i].ClientKey[:]))) {
 				if result, ok := s.resultFor(ctx, &hits[i], &m, filter.Persons); ok {
 					list = append(list, result)
 				}
@@ -90,7 +98,7 @@ func (s *hitFilter) messageFor(ctx context.Context, hit *storage.Hit) (m chat.Me
 	}
 	if hit.Kind != ordering.LineEdited || hit.Line.ReplyTo == nil {
 		m = s.history.MessageOf(ctx, s.rooms[i], hit.Row)
-		return m, isFindable(&m) && (!m.Edited && m.Result == nil || search.Matches(s.query, &m))
+		return m, isFindable(&m) && (!m.Edited && m.Result == nil && s.query.ReplyTo == "" || search.Matches(s.query, &m))
 	}
 	of := messageIn{s.rooms[i], *hit.Line.ReplyTo}
 	if s.known[of] == nil {

@@ -35,14 +35,15 @@ type lines struct {
 	committed func(*storage.Write) // called after each successful commit
 	keys      *keys
 
-	Authors      roomview.Authors
-	Phones       roomview.Phones
-	MergedPeople roomview.MergedPeople
-	joiners      joinerNames
-	changedFrom  string // earliest position changed since readers were last notified
-	Wanted       map[ordering.KeyID]*KeyRetry
-	AskAt        time.Time // earliest time for the next key request
-	restored     bool      // rejoining after a backup restore, so history may be unread
+	Authors              roomview.Authors
+	Phones               roomview.Phones
+	MergedPeople         roomview.MergedPeople
+	joiners              joinerNames
+	description, picture profileField
+	changedFrom          string // earliest position changed since readers were last notified
+	Wanted               map[ordering.KeyID]*KeyRetry
+	AskAt                time.Time // earliest time for the next key request
+	restored             bool      // rejoining after a backup restore, so history may be unread
 
 	portraitsDue        bool // the room may lack a local author's profile picture
 	shownMembersVersion int  // MembersVersion of the published view; -1 forces a rebuild
@@ -81,6 +82,9 @@ func (ls *lines) load(ctx context.Context) error {
 	if err := ls.loadMerges(ctx); err != nil {
 		return err
 	}
+	if err := ls.loadProfile(ctx); err != nil {
+		return err
+	}
 	known, err := ls.Host.Store.Authors(ctx, ls.ID)
 	ls.Authors = make(roomview.Authors)
 	phones, _, others := roomview.Phones{}.With(known, nil, nil)
@@ -110,7 +114,12 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 	if from != "" && ls.state.meta.State == string(chat.Joining) {
 		from = chat.BeforeAll
 	}
-	ls.changedFrom = chat.FirstOf(ls.changedFrom, from)
+	ls.changedFrom = chat.FirstOf(ls.changedFrom, chat.FirstOf(from, ls.answeredFrom(ctx, w)))
+	if changesProfile(w) {
+		if err := ls.loadProfile(ctx); err != nil {
+			ls.Log.Warn("could not read the room's profile", "err", err)
+		}
+	}
 	ls.notePortraits(w)
 	if len(w.Authors) > 0 || len(merges) > len(ls.MergedPeople) {
 		ls.Phones, ls.MergedPeople = phones, merges
@@ -119,6 +128,26 @@ func (ls *lines) commit(ctx context.Context, w *storage.Write) error {
 		ls.shownMembersVersion = -1
 	}
 	return nil
+}
+
+// maxAnswered limits how many messages answeredFrom looks up. If a commit has more replies, readers reload the whole room.
+const maxAnswered = 8
+
+// answeredFrom returns the position of the first message whose count of replies w changes, or "".
+func (ls *lines) answeredFrom(ctx context.Context, w *storage.Write) (from string) {
+	replies := 0
+	for _, x := range w.Entries {
+		if x.Line == nil || x.Line.ReplyTo == nil || x.Line.Changes {
+			continue
+		}
+		if replies++; replies > maxAnswered {
+			return chat.BeforeAll
+		}
+		if row, err := ls.Host.Store.Find(ctx, ls.ID, ordering.OriginTag(x.Line.ReplyTo.Origin), x.Line.ReplyTo.Seq); err == nil {
+			from = chat.FirstOf(from, hex.EncodeToString(row.Place()))
+		}
+	}
+	return from
 }
 
 // dismissed returns the phone users that entries in w remove. It also makes the line of each authorized

@@ -72,7 +72,7 @@ func (vs *views) publish() {
 		v.Members, v.Names, v.Member, v.Titles, v.Authors, v.NameOwners, v.Strays, v.Overruled, v.Rules = old.Members, old.Names, old.Member, old.Titles, old.Authors, old.NameOwners, old.Strays, old.Overruled, old.Rules
 		v.Mailboxes, v.Settlers, v.AskLapsed = old.Mailboxes, old.Settlers, old.AskLapsed
 		v.Firsts, v.Founder, v.Pair, v.Phones, v.Room.Phones = old.Firsts, old.Founder, old.Pair, old.Phones, old.Room.Phones
-		v.MergedPeople, v.Timer, v.Timers = old.MergedPeople, old.Timer, old.Timers
+		v.MergedPeople, v.Timer, v.Timers, v.Profile = old.MergedPeople, old.Timer, old.Timers, old.Profile
 	} else {
 		vs.fillMembers(v)
 	}
@@ -163,7 +163,7 @@ func (vs *views) fillMembers(v *roomview.View) {
 	v.Strays, v.Overruled, v.Rules = g.Strays(), g.Overruled(), entrytext.RulesOf(g)
 	seconds, timers := g.Timers()
 	v.Timer, v.Timers = time.Duration(seconds)*time.Second, timers
-	v.AskLapsed = g.RuleLapsed(ordering.Ask)
+	v.AskLapsed, v.Profile = g.RuleLapsed(ordering.Ask), vs.lines.profile()
 	vs.presence.Schedule(time.Now()) // send the known receipts to new members
 }
 
@@ -196,7 +196,7 @@ func (vs *views) fillSummary(v *roomview.View) {
 		ID: vs.ID.String(), Name: v.Meta.Name, Order: v.KnownOrder(),
 		State: chat.RoomState(v.Meta.State), Waiting: v.Waiting(), Phones: v.Room.Phones,
 		Members: len(v.Member) - len(v.Firsts), Online: v.Present() - v.OnlineTwice(), FinalIndex: v.Order.FinalIndex,
-		Settings: *vs.settings, Merges: vs.separation.Merges, Rules: v.Rules, Timer: v.Timer,
+		Settings: *vs.settings, Merges: vs.separation.Merges, Rules: v.Rules, Timer: v.Timer, Description: v.Profile.Description,
 		Forked: v.TitlesOf(slices.DeleteFunc(slices.Clone(v.Order.Forks), func(o ordering.Origin) bool { return !v.Member[o.Device] })),
 	}
 	if v.Self {

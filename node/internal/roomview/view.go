@@ -45,8 +45,9 @@ type View struct {
 	Strays     []ordering.DeviceKey                      // members admitted with an invite that was no longer valid
 	Founder    ordering.DeviceKey                        // the device that may recover the room
 	Rules      []chat.Rule
-	Timer      time.Duration                    // after which new messages disappear, or 0
-	Timers     []dag.Timer                      // all authorized decisions about that timer
+	Timer      time.Duration // after which new messages disappear, or 0
+	Timers     []dag.Timer   // all authorized decisions about that timer
+	Profile    Profile
 	Mailboxes  []dag.Mailbox                    // including former mailboxes
 	Space      map[ordering.DeviceKey]Space     // storage status last reported by each mailbox
 	Settlers   []ordering.DeviceKey             // devices designated to be the voters
@@ -280,4 +281,11 @@ func (v *View) ShownTo(ctx context.Context) bool {
 // includes all archives.
 func (v *View) HiddenFromGuests() bool {
 	return v.Private() || v.Unknown || v.Meta.State == string(chat.Archived)
+}
+
+// Profile is a group's picture and description.
+type Profile struct {
+	Description    string
+	Picture        []byte // a JPEG, or nil
+	PictureVersion int64  // changes with the picture
 }

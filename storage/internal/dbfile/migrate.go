@@ -40,6 +40,7 @@ var Migrations = []string{
 	mustRead("migrations/0022.sql"),
 	mustRead("migrations/0023.sql"),
 	mustRead("migrations/0024.sql"),
+	mustRead("migrations/0025.sql"),
 }
 
 func mustRead(name string) string {

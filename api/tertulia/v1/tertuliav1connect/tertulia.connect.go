@@ -43,6 +43,8 @@ const (
 	ClaimServiceName = "tertulia.v1.ClaimService"
 	// TimerServiceName is the fully-qualified name of the TimerService service.
 	TimerServiceName = "tertulia.v1.TimerService"
+	// RoomProfileServiceName is the fully-qualified name of the RoomProfileService service.
+	RoomProfileServiceName = "tertulia.v1.RoomProfileService"
 	// CardServiceName is the fully-qualified name of the CardService service.
 	CardServiceName = "tertulia.v1.CardService"
 	// MailboxServiceName is the fully-qualified name of the MailboxService service.
@@ -232,6 +234,12 @@ const (
 	// TimerServiceIgnoringTimerProcedure is the fully-qualified name of the TimerService's
 	// IgnoringTimer RPC.
 	TimerServiceIgnoringTimerProcedure = "/tertulia.v1.TimerService/IgnoringTimer"
+	// RoomProfileServiceSetRoomDescriptionProcedure is the fully-qualified name of the
+	// RoomProfileService's SetRoomDescription RPC.
+	RoomProfileServiceSetRoomDescriptionProcedure = "/tertulia.v1.RoomProfileService/SetRoomDescription"
+	// RoomProfileServiceSetRoomPictureProcedure is the fully-qualified name of the RoomProfileService's
+	// SetRoomPicture RPC.
+	RoomProfileServiceSetRoomPictureProcedure = "/tertulia.v1.RoomProfileService/SetRoomPicture"
 	// CardServiceCardsProcedure is the fully-qualified name of the CardService's Cards RPC.
 	CardServiceCardsProcedure = "/tertulia.v1.CardService/Cards"
 	// CardServiceMinutesProcedure is the fully-qualified name of the CardService's Minutes RPC.
@@ -2644,6 +2652,106 @@ func (UnimplementedTimerServiceHandler) SetTimer(context.Context, *connect.Reque
 
 func (UnimplementedTimerServiceHandler) IgnoringTimer(context.Context, *connect.Request[v1.IgnoringTimerRequest]) (*connect.Response[v1.IgnoringTimerResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.TimerService.IgnoringTimer is not implemented"))
+}
+
+// RoomProfileServiceClient is a client for the tertulia.v1.RoomProfileService service.
+type RoomProfileServiceClient interface {
+	// SetRoomDescription sets RoomInfo.description.
+	SetRoomDescription(context.Context, *connect.Request[v1.SetRoomDescriptionRequest]) (*connect.Response[v1.SetRoomDescriptionResponse], error)
+	// SetRoomPicture sets the picture that View lists, and Portrait returns, under the room's id.
+	SetRoomPicture(context.Context, *connect.Request[v1.SetRoomPictureRequest]) (*connect.Response[v1.SetRoomPictureResponse], error)
+}
+
+// NewRoomProfileServiceClient constructs a client for the tertulia.v1.RoomProfileService service.
+// By default, it uses the Connect protocol with the binary Protobuf Codec, asks for gzipped
+// responses, and sends uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the
+// connect.WithGRPC() or connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewRoomProfileServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) RoomProfileServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	roomProfileServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("RoomProfileService").Methods()
+	return &roomProfileServiceClient{
+		setRoomDescription: connect.NewClient[v1.SetRoomDescriptionRequest, v1.SetRoomDescriptionResponse](
+			httpClient,
+			baseURL+RoomProfileServiceSetRoomDescriptionProcedure,
+			connect.WithSchema(roomProfileServiceMethods.ByName("SetRoomDescription")),
+			connect.WithClientOptions(opts...),
+		),
+		setRoomPicture: connect.NewClient[v1.SetRoomPictureRequest, v1.SetRoomPictureResponse](
+			httpClient,
+			baseURL+RoomProfileServiceSetRoomPictureProcedure,
+			connect.WithSchema(roomProfileServiceMethods.ByName("SetRoomPicture")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// roomProfileServiceClient implements RoomProfileServiceClient.
+type roomProfileServiceClient struct {
+	setRoomDescription *connect.Client[v1.SetRoomDescriptionRequest, v1.SetRoomDescriptionResponse]
+	setRoomPicture     *connect.Client[v1.SetRoomPictureRequest, v1.SetRoomPictureResponse]
+}
+
+// SetRoomDescription calls tertulia.v1.RoomProfileService.SetRoomDescription.
+func (c *roomProfileServiceClient) SetRoomDescription(ctx context.Context, req *connect.Request[v1.SetRoomDescriptionRequest]) (*connect.Response[v1.SetRoomDescriptionResponse], error) {
+	return c.setRoomDescription.CallUnary(ctx, req)
+}
+
+// SetRoomPicture calls tertulia.v1.RoomProfileService.SetRoomPicture.
+func (c *roomProfileServiceClient) SetRoomPicture(ctx context.Context, req *connect.Request[v1.SetRoomPictureRequest]) (*connect.Response[v1.SetRoomPictureResponse], error) {
+	return c.setRoomPicture.CallUnary(ctx, req)
+}
+
+// RoomProfileServiceHandler is an implementation of the tertulia.v1.RoomProfileService service.
+type RoomProfileServiceHandler interface {
+	// SetRoomDescription sets RoomInfo.description.
+	SetRoomDescription(context.Context, *connect.Request[v1.SetRoomDescriptionRequest]) (*connect.Response[v1.SetRoomDescriptionResponse], error)
+	// SetRoomPicture sets the picture that View lists, and Portrait returns, under the room's id.
+	SetRoomPicture(context.Context, *connect.Request[v1.SetRoomPictureRequest]) (*connect.Response[v1.SetRoomPictureResponse], error)
+}
+
+// NewRoomProfileServiceHandler builds an HTTP handler from the service implementation. It returns
+// the path on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewRoomProfileServiceHandler(svc RoomProfileServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	roomProfileServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("RoomProfileService").Methods()
+	roomProfileServiceSetRoomDescriptionHandler := connect.NewUnaryHandler(
+		RoomProfileServiceSetRoomDescriptionProcedure,
+		svc.SetRoomDescription,
+		connect.WithSchema(roomProfileServiceMethods.ByName("SetRoomDescription")),
+		connect.WithHandlerOptions(opts...),
+	)
+	roomProfileServiceSetRoomPictureHandler := connect.NewUnaryHandler(
+		RoomProfileServiceSetRoomPictureProcedure,
+		svc.SetRoomPicture,
+		connect.WithSchema(roomProfileServiceMethods.ByName("SetRoomPicture")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.RoomProfileService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case RoomProfileServiceSetRoomDescriptionProcedure:
+			roomProfileServiceSetRoomDescriptionHandler.ServeHTTP(w, r)
+		case RoomProfileServiceSetRoomPictureProcedure:
+			roomProfileServiceSetRoomPictureHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedRoomProfileServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedRoomProfileServiceHandler struct{}
+
+func (UnimplementedRoomProfileServiceHandler) SetRoomDescription(context.Context, *connect.Request[v1.SetRoomDescriptionRequest]) (*connect.Response[v1.SetRoomDescriptionResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.RoomProfileService.SetRoomDescription is not implemented"))
+}
+
+func (UnimplementedRoomProfileServiceHandler) SetRoomPicture(context.Context, *connect.Request[v1.SetRoomPictureRequest]) (*connect.Response[v1.SetRoomPictureResponse], error) {
+	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.RoomProfileService.SetRoomPicture is not implemented"))
 }
 
 // CardServiceClient is a client for the tertulia.v1.CardService service.

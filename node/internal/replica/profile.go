@@ -1,0 +1,78 @@
+package replica
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/chat/picture"
+	"tertulia/node/internal/roomview"
+	"tertulia/ordering"
+	"tertulia/storage"
+)
+
+// A group's profile is its picture and its description (docs/protocol.md#profile). Each change is an encrypted line that
+// earlier versions skip. Of the lines that administrators wrote, the one with the greatest Lamport key counts.
+
+// profileField tracks the lines that set one field of the profile.
+type profileField struct {
+	lines  []storage.Row // each origin's last line, greatest Lamport key first
+	winner ordering.Hash // zero if no line counts
+	text   string        // the winner's text
+}
+
+// changesProfile reports whether w may change the room's profile.
+func changesProfile(w *storage.Write) bool {
+	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, func(x storage.Entry) bool {
+		return x.Entry.Kind == ordering.LinePortrait && x.Entry.Client != nil && strings.HasPrefix(x.Entry.Client.ID, ordering.ClientRoomProfile)
+	})
+}
+
+// loadProfile reads the lines that may determine the room's profile.
+func (ls *lines) loadProfile(ctx context.Context) (err error) {
+	for name, f := range map[string]*profileField{chat.RoomDescription: &ls.description, chat.RoomPicture: &ls.picture} {
+		if f.lines, err = ls.Host.Store.RoomProfileLines(ctx, ls.ID, name); err != nil {
+			return err
+		}
+		slices.SortFunc(f.lines, func(a, b storage.Row) int { return b.Key().Compare(a.Key()) })
+		if len(f.lines) > 0 {
+			ls.shownMembersVersion = -1
+		}
+	}
+	return nil
+}
+
+// profile returns the room's profile. The result depends on who is an administrator, so call it whenever members change.
+func (ls *lines) profile() (p roomview.Profile) {
+	if ls.state.pair != (ordering.Pair{}) {
+		return p
+	}
+	description := []rune(ls.current(&ls.description))
+	p.Description = string(description[:min(len(description), chat.MaxDescriptionRunes)])
+	if jpeg, err := base64.StdEncoding.DecodeString(ls.current(&ls.picture)); err == nil && picture.IsPortrait(jpeg) {
+		p.Picture, p.PictureVersion = jpeg, int64(binary.BigEndian.Uint32(ls.picture.winner[:]))
+	}
+	return p
+}
+
+// current returns the text of the line that counts for f.
+func (ls *lines) current(f *profileField) string {
+	i := slices.IndexFunc(f.lines, func(row storage.Row) bool {
+		return ls.state.core.Graph().ByAdministrator(ordering.Ref{EntryID: row.ID, Hash: row.Hash})
+	})
+	if i < 0 {
+		return ""
+	}
+	if row := &f.lines[i]; row.Hash != f.winner {
+		e, _, err := ls.Host.Store.Entry(ls.state.ctx, ls.ID, row.ID)
+		if err != nil {
+			ls.Log.Warn("could not read the room's profile", "err", err)
+		} else if p, err := ls.keys.Ring.Read(e); err == nil {
+			f.winner, f.text = row.Hash, p.Text
+		}
+	}
+	return f.text
+}

@@ -1,0 +1,45 @@
+package node
+
+import (
+	"strings"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/ordering"
+)
+
+func TestOnlyAdministratorsGiveARoomAPictureAndADescription(t *testing.T) {
+	t.Parallel()
+	ana, bob, _, _ := mailboxOfTwo(t, false)
+	ctx, id := t.Context(), ana.state(lobby).ID
+	has := func(r *rig, description string, side int) {
+		t.Helper()
+		r.until("it has the profile", func() bool { return r.state(lobby).Description == description && r.sideOf(id) == side })
+	}
+	wantCode(t, bob.SetRoomDescription(ctx, lobby, "mine"), chat.CodeForbidden)
+	wantCode(t, ana.SetRoomDescription(ctx, lobby, strings.Repeat("é", chat.MaxDescriptionRunes+1)), chat.CodeInvalid)
+	wantCode(t, ana.SetRoomPicture(ctx, lobby, []byte("<svg/>")), chat.CodeInvalid)
+	noError(t, ana.SetRoomDescription(ctx, lobby, "old"))
+	noError(t, ana.SetRoomDescription(ctx, lobby, " Rules:\nbe kind "))
+	noError(t, ana.SetRoomPicture(ctx, lobby, square(t, 64)))
+	has(bob, "Rules:\nbe kind", 64)
+
+	// A modified program writes the line without being an administrator.
+	name := must(bob.people.Person(ctx, ""))(t)
+	forged := bob.inner().StampedEntry(must(bob.people.ClientKey(ctx, name))(t), ordering.LinePortrait,
+		ordering.ClientRoomProfile+chat.RoomDescription+"/1", ordering.Payload{Name: name, Text: "forged"})
+	noError(t, bob.inner().WriteAndWait(ctx, forged))
+	ana.untilShown(bob.say("after").ID)
+	ana.promote(bob)
+	ana.stop()
+	ana = ana.again()
+	has(ana, "Rules:\nbe kind", 64)
+
+	bob.until("it is an administrator", func() bool { return bob.state(lobby).Admin })
+	noError(t, bob.SetRoomDescription(ctx, lobby, "new"))
+	noError(t, bob.SetRoomPicture(ctx, lobby, nil))
+	has(ana, "new", 0)
+	if unread := ana.state(lobby).Unread; unread != 1 {
+		t.Errorf("%d messages are unread", unread)
+	}
+}
