@@ -25,6 +25,7 @@ import (
 	"tertulia/desktop"
 	"tertulia/desktop/clipboard"
 	"tertulia/internal/audio/device"
+	"tertulia/internal/linkpreview"
 	"tertulia/internal/shell"
 	"tertulia/storage/backup"
 	"tertulia/storage/datakey"
@@ -117,6 +118,7 @@ func openWindow(ctx context.Context, w cli.Window) error {
 		ShowInFolder: desktop.ShowInFolder,
 		Audio:        device.System(),
 		OpenLab:      cli.LabOpener(),
+		FetchPreview: linkpreview.Fetch,
 		Dictionaries: desktop.DictionaryFolders(),
 	}
 	if runtime.GOOS != "darwin" {

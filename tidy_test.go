@@ -41,6 +41,7 @@ var reserved = []struct {
 	{"libp2p", []string{"github.com/libp2p/", "github.com/multiformats/", "github.com/ipfs/"}, []string{"p2p/..."}},
 	{"SQLite", []string{"github.com/ncruces/go-sqlite3"}, []string{"storage", "storage/internal/..."}},
 	{"age", []string{"filippo.io/age"}, []string{"storage/backup"}},
+	{"the guard against requests into private networks", []string{"code.dny.dev/ssrf"}, []string{"internal/linkpreview"}},
 	{"Opus", []string{"github.com/thesyncim/gopus", "github.com/pion/opus"}, []string{"internal/audio"}},
 	{"miniaudio", []string{"github.com/gen2brain/malgo"}, []string{"internal/audio/device"}},
 	{"ACME", []string{"github.com/caddyserver/", "github.com/mholt/acmez"}, []string{"internal/autotls"}},

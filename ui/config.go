@@ -69,6 +69,8 @@ type Config struct {
 	// Links returns the attach links that were used last, "" if there are none.
 	Links func() string
 
+	// FetchPreview makes the preview of a link. If it is nil, the window sends no previews.
+	FetchPreview func(ctx context.Context, link string) (*chat.LinkPreview, error)
 	// Dictionaries lists the folders that are searched for Hunspell dictionaries. If it is nil, there is no
 	// spell check.
 	Dictionaries []string
@@ -161,6 +163,8 @@ type Settings struct {
 	ToldOfTray bool `toml:"told_of_tray,omitempty"`
 
 	NoSpellCheck bool `toml:"no_spell_check,omitempty"`
+	// LinkPreviews is "on" or "off". While it is neither, the window asks when the user writes a link.
+	LinkPreviews string `toml:"link_previews,omitempty"`
 }
 
 // DefaultSettings returns the settings of a new installation.

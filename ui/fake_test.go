@@ -64,5 +64,5 @@ func newStageWith(t *testing.T, n Node, config Config) *stage {
 func (s *stage) stateNow() State {
 	w := s.win
 	w.viewState.places[w.shown.Room] = w.room.List.Place()
-	return w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
+	return w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 }

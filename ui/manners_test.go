@@ -248,7 +248,7 @@ func TestSettingsAreInForceAtOnceAndKept(t *testing.T) {
 	if s.win.room.Editor.Field.PlaceHolder != "Write a message…" {
 		t.Errorf("back in English the composer says %q", s.win.room.Editor.Field.PlaceHolder)
 	}
-	want := Settings{LanguageEnglish, LookDark, TextLargest, AccentTeal, AlertMentions, true, false, false}
+	want := Settings{Language: LanguageEnglish, Look: LookDark, TextSize: TextLargest, Accent: AccentTeal, Alert: AlertMentions, CloseToTray: true}
 	if d.settings != want {
 		t.Errorf("kept %+v, want %+v", d.settings, want)
 	}
@@ -407,10 +407,10 @@ func TestSheetsOfTheProgram(t *testing.T) {
 		size fyne.Size
 		tray bool
 	}{
-		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(1100, 760), true},
-		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true, false, false}, fyne.NewSize(1100, 760), false},
-		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true, false, false}, fyne.NewSize(1100, 760), true},
-		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false, false, false}, fyne.NewSize(460, 600), true},
+		{"en-light", Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760), true},
+		{"pt-dark", Settings{LanguagePortuguese, LookDark, TextNormal, AccentViolet, AlertMentions, true, false, false, ""}, fyne.NewSize(1100, 760), false},
+		{"pt-light-large", Settings{LanguagePortuguese, LookLight, TextLargest, AccentRose, AlertMentions, true, false, false, ""}, fyne.NewSize(1100, 760), true},
+		{"en-dark-narrow", Settings{LanguageEnglish, LookDark, TextNormal, AccentAmber, AlertAll, false, false, false, ""}, fyne.NewSize(460, 600), true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			n := fakenode.New()

@@ -98,6 +98,9 @@ func (p *preferences) general() fyne.CanvasObject {
 	if p.config.Dictionaries != nil {
 		rows.Add(p.spellingSetting())
 	}
+	if p.config.FetchPreview != nil {
+		rows.Add(p.previewsSetting())
+	}
 	return rows
 }
 
@@ -334,7 +337,7 @@ type preferences struct {
 	hasTray  func() bool
 	setName  func(ctx context.Context, name string) error
 
-	spellingSetting func() *kit.Row
+	spellingSetting, previewsSetting func() *kit.Row
 
 	OnChange  func(change func(*Settings))
 	OnRebuild func() // recreates all widgets, including this dialog
@@ -346,7 +349,7 @@ func (w *Window) showSettings() {
 	p := &preferences{
 		dialogs: w.dialogs, config: &w.config, settings: &w.settings, shown: &w.shown,
 		hasTray: w.tray.available, setName: w.session.source.Node.SetUsername, OnChange: w.changeSettings, OnOwnNode: w.useLocalNode,
-		spellingSetting: w.spellingSetting,
+		spellingSetting: w.spellingSetting, previewsSetting: w.previewsSetting,
 		OnRebuild: func() {
 			w.rebuild()
 			w.showSettings()

@@ -38,11 +38,11 @@ func TestPicturesOfRooms(t *testing.T) {
 		set  Settings
 		size fyne.Size
 	}{
-		"light":     {Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(1100, 760)},
-		"dark":      {Settings{LanguagePortuguese, LookDark, TextNormal, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(1100, 760)},
-		"large":     {Settings{LanguageEnglish, LookLight, TextLargest, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(600, 600)},
-		"large-pt":  {Settings{LanguagePortuguese, LookDark, TextLargest, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(600, 600)},
-		"narrow-pt": {Settings{LanguagePortuguese, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false}, fyne.NewSize(460, 600)},
+		"light":     {Settings{LanguageEnglish, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760)},
+		"dark":      {Settings{LanguagePortuguese, LookDark, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(1100, 760)},
+		"large":     {Settings{LanguageEnglish, LookLight, TextLargest, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(600, 600)},
+		"large-pt":  {Settings{LanguagePortuguese, LookDark, TextLargest, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(600, 600)},
+		"narrow-pt": {Settings{LanguagePortuguese, LookLight, TextNormal, AccentTeal, AlertAll, true, false, false, ""}, fyne.NewSize(460, 600)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := fakenode.New()

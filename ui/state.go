@@ -52,7 +52,7 @@ func (w *Window) saveState() {
 		return
 	}
 	w.viewState.places[w.shown.Room] = w.room.List.Place()
-	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Draft())
+	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 	s.ListWidth = w.panes.width
 	if was := w.session.saved.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
 		slices.Equal(s.Emoji, was.Emoji) && slices.Equal(s.Words, was.Words) {

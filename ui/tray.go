@@ -74,6 +74,7 @@ func (t *tray) build() {
 
 // quit exits the program. It asks for confirmation if messages are undelivered or phones are connected.
 func (w *Window) quit() {
+	w.room.Editor.Previews.Flush()
 	w.quitDialog.unsent = w.session.Waiting
 	if rooms, phones := w.quitDialog.atStake(); len(rooms) == 0 && phones == 0 {
 		w.end()

@@ -133,6 +133,7 @@ func (w *Window) build() {
 func (w *Window) rebuild() {
 	w.pages.closeShared()
 	w.pages.closeNetwork()
+	w.room.Editor.Previews.Flush()
 	was := w.shown
 	at := w.room.List.Place()
 	w.viewState.work.Drafts[was.Room], w.viewState.places[was.Room] = w.room.Editor.Draft(), at

@@ -90,6 +90,7 @@ func (w *Window) buildChat() {
 	e := composer.New(d.Host, node, &w.shown, w.session.Send, w.viewState.work)
 	e.InSight, e.OnChange, e.OnOtherDraft, e.OnDone = w.atRoom, w.saveState, w.listRooms, w.restoreFocus
 	w.setUpSpelling(e)
+	w.setUpPreviews(e.Previews)
 	s := finder.New(d.Host, &w.shown, node, w.rooms.Search)
 	saver := &files.Downloads{Host: d.Host, Node: node, Shown: &w.shown, WriteClipboard: w.config.CopyPicture, Open: w.config.OpenFile, Reveal: w.config.ShowInFolder}
 	desk := cards.New(d.Host, node, &w.shown, w.session.Send)

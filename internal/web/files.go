@@ -80,6 +80,9 @@ func (t *transfers) download(ctx context.Context, c *sealed.Conn, d *download) e
 		}
 		return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: jpeg})
 	}
+	if d.As == "link" {
+		return t.sendLinkPicture(ctx, c, d)
+	}
 	if d.As == "backup" {
 		return t.sendBackup(ctx, c, d.ID)
 	}
@@ -128,6 +131,18 @@ func (t *transfers) sendBlur(ctx context.Context, c *sealed.Conn, d *download) e
 		return err
 	}
 	return sendPicture(c, encodedPicture{mediaType: "image/png", data: out.Bytes()})
+}
+
+// sendLinkPicture sends the picture of a message's link preview, which the node has validated like a profile picture.
+func (t *transfers) sendLinkPicture(ctx context.Context, c *sealed.Conn, d *download) error {
+	page, err := t.node.Page(ctx, chat.PageQuery{Room: d.Room, Around: d.ID, Limit: 1})
+	if err != nil {
+		return err
+	}
+	if len(page.Messages) == 0 || page.Messages[0].LinkPreview == nil {
+		return chat.ErrDeleted
+	}
+	return sendPicture(c, encodedPicture{mediaType: "image/jpeg", data: page.Messages[0].LinkPreview.Picture})
 }
 
 func (t *transfers) fileOf(ctx context.Context, d *download) (*chat.File, error) {

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"slices"
+
 	"tertulia/chat"
 	"tertulia/chat/search"
 	"tertulia/internal/locale"
@@ -25,6 +27,9 @@ func (l *lookups) search(shown *present.Snapshot, c *call, a *answer) error {
 	q := chat.SearchQuery{Room: c.Room, Before: c.Before, Limit: maxHits}
 	if err := search.Parse(&q, c.Text, l.now()); err != nil {
 		return err
+	}
+	if i := slices.IndexFunc(shown.Rows, func(r present.Row) bool { return r.Key == c.Key }); i >= 0 {
+		q.ReplyTo = shown.Rows[i].RepliesQuery(c.Room).ReplyTo
 	}
 	hits, err := l.reader.Search(l.ctx, q)
 	for i := range hits {

@@ -351,7 +351,7 @@ func (n *Node) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
 			d.Text, m.Forwarded = first.Text, first.Sender
 		}
 		m.ID, m.ClientID, m.Text, m.Mine, m.ReplyTo = fmt.Sprintf("sent/%d", len(all)), d.ClientID, d.Text, true, d.ReplyTo
-		m.Album = d.Album
+		m.Album, m.LinkPreview = d.Album, d.LinkPreview
 		n.Messages[d.Room] = append(all, m)
 	})
 	return chat.Sent{}, err
@@ -556,7 +556,7 @@ func (n *Node) Search(_ context.Context, q chat.SearchQuery) ([]chat.Message, er
 	var hits []chat.Message
 	for room, all := range n.Messages {
 		for _, m := range slices.Backward(all) {
-			if (q.Room == "" || q.Room == room) && (q.From == "" || q.From == m.SenderID) && (q.Before == 0 || m.Arrival < q.Before) && search.Matches(&q, &m) {
+			if (q.Room == "" || q.Room == room) && (q.From == "" || q.From == m.SenderID) && (q.Before == 0 || m.Arrival < q.Before) && (q.ReplyTo == "" || q.ReplyTo == m.ReplyTo) && search.Matches(&q, &m) {
 				m.RoomID = room
 				hits = append(hits, m)
 			}

@@ -19,7 +19,7 @@ func (s Set) RoomMenu(room string) Action {
 			return nil, err
 		}
 		d := &Dialog{Title: markup.VisibleLine(r.Name), Text: present.RoomState(s.Lang, &r), Items: offered(
-			s.Archive(&r), s.Pin(&r), s.Read(&r), s.Mute(&r), s.BlockOther(&r), s.Rename(&r), s.Timer(&r),
+			s.Archive(&r), s.Pin(&r), s.Read(&r), s.Mute(&r), s.BlockOther(&r), s.Rename(&r), s.Describe(&r), s.Timer(&r),
 			s.whoJoins(&r), s.invites(&r), s.Projector(&r), s.print(&r), s.roomMailboxes(&r),
 		)}
 		if r.Kind == chat.Notes {

@@ -106,14 +106,14 @@ func (l MessageRange) album(i int, merges map[string][]chat.Merge) (pictures []*
 // first if there is no caption.
 func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 	whole, last := *pictures[0], pictures[len(pictures)-1]
-	tiles, pinned := make([]Tile, len(pictures)), false
+	tiles, pinned, replies := make([]Tile, len(pictures)), false, 0
 	for i, m := range pictures {
 		tiles[i], pinned = Tile{m.ID, *m.File, reactionsOf(l.lang, m)}, pinned || m.Pinned
-		if m.Text != "" {
+		if replies += m.Replies; m.Text != "" {
 			whole = *m
 		}
 	}
-	whole.ReplyTo, whole.Pinned = pictures[0].ReplyTo, pinned
+	whole.ReplyTo, whole.Pinned, whole.Replies = pictures[0].ReplyTo, pinned, replies
 	whole.State, whole.Index, whole.File = last.State, last.Index, new(*whole.File)
 	least := last // show the delivery status of the least delivered picture
 	for _, m := range pictures {

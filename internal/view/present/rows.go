@@ -84,6 +84,8 @@ type Row struct {
 	ids       string         // newline-separated IDs, if the row groups several messages
 	Reactions Reactions
 	Forwarded string // label that names the original author
+	Link      LinkCard
+	Replies   string // label with the number of replies, or ""
 	// Readers names the people who have read the message, if the user wrote it.
 	Readers string
 }
@@ -163,6 +165,12 @@ func (l MessageRange) row(m *chat.Message) Row {
 		r.Private = l.Room.Private()
 		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
 		r.Named = l.names.mentionedIn(m.Text, l.me)
+		if p := m.LinkPreview; p != nil && r.Note == "" && LinkToPreview(m.Text, p.URL) != "" {
+			r.Link = LinkCardOf(p)
+		}
+		if m.Replies > 0 && r.Note == "" {
+			r.Replies = RepliesText(l.lang, m.Replies)
+		}
 		if m.Card != "" || m.Result != nil {
 			r.Card = l.cards[m.ID]
 		}

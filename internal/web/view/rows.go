@@ -44,6 +44,8 @@ type Row struct {
 	Stand      int            `json:"stand,omitempty"`
 	Pinned     bool           `json:"pinned,omitempty"`
 	Forwarded  string         `json:"forwarded,omitempty"`
+	Link       *LinkCard      `json:"link,omitempty"`
+	Replies    string         `json:"replies,omitempty"`
 	Quote      *Quote         `json:"quote,omitempty"`
 	File       *File          `json:"file,omitempty"`
 	Album      *Album         `json:"album,omitempty"`
@@ -62,6 +64,15 @@ type Quote struct {
 	Name  string `json:"name,omitempty"`
 	Text  string `json:"text"`
 	Color int    `json:"color"`
+}
+
+// LinkCard is the JSON form of a [present.LinkCard]. The page downloads its picture separately.
+type LinkCard struct {
+	URL         string `json:"url"`
+	Site        string `json:"site"`
+	Title       string `json:"title"`
+	Description string `json:"description,omitempty"`
+	Picture     bool   `json:"picture,omitempty"`
 }
 
 // Reaction is the JSON form of a [present.Reaction].
@@ -146,7 +157,7 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	}
 	row.Note, row.Blocked, row.Name, row.Tag, row.Clock, row.Forwarded = r.Note, r.Blocked, r.Name, r.Tag, r.Footer, r.Forwarded
 	row.Mine, row.First, row.Last, row.Tail, row.Stand, row.Pinned = r.Mine, r.First, r.Last, r.Tentative, int(r.Delivery), m.Pinned
-	row.Tip = present.TipOf(sc.Lang, r)
+	row.Tip, row.Replies = present.TipOf(sc.Lang, r), r.Replies
 	who := FaceOf(s, r.Who, r.Name)
 	if row.Face = &who; r.Doubted {
 		who.Portrait = ""
@@ -170,6 +181,9 @@ func (sc *Screen) rowOf(s *present.Snapshot, r *present.Row, limit int) *Row {
 	}
 	if q := r.Quote; q.ID != "" {
 		row.Quote = &Quote{Key: q.ID, Name: q.Name, Text: q.Text, Color: s.AvatarColors().Color(q.Who)}
+	}
+	if to, err := weblink.ForBrowser(r.Link.URL); err == nil {
+		row.Link = &LinkCard{to.String(), r.Link.Site, r.Link.Title, r.Link.Description, r.Link.Picture != ""}
 	}
 	if !r.Album.Empty() {
 		row.Album = sc.albumOf(s, r)

@@ -48,33 +48,34 @@ var aims = map[present.ScrollKind]string{
 
 // Head holds everything that is displayed about the open room except its rows.
 type Head struct {
-	Room       string `json:"room,omitempty"`
-	Title      string `json:"title,omitempty"`
-	Host       string `json:"host,omitempty"`
-	Digits     string `json:"digits,omitempty"`
-	Face       Face   `json:"face"`
-	State      string `json:"state,omitempty"`
-	Typing     bool   `json:"typing,omitempty"`
-	Banner     string `json:"banner,omitempty"`
-	Closed     string `json:"closed,omitempty"`
-	Timer      string `json:"timer,omitempty"` // describes the timer of disappearing messages, if there is one
-	Older      bool   `json:"older,omitempty"`
-	Newer      bool   `json:"newer,omitempty"`
-	Unread     string `json:"unread,omitempty"`
-	AllUnread  string `json:"allUnread,omitempty"`
-	Mentioned  bool   `json:"mentioned,omitempty"`
-	Mention    string `json:"mention,omitempty"`
-	Skipped    bool   `json:"skipped,omitempty"`
-	Pins       []Item `json:"pins,omitempty"`
-	MayPin     bool   `json:"mayPin,omitempty"`
-	MayInvite  bool   `json:"mayInvite,omitempty"`
-	Leave      string `json:"leave,omitempty"`
-	LeaveAbout string `json:"leaveAbout,omitempty"`
-	Request    bool   `json:"request,omitempty"`
-	Newcomers  []Item `json:"newcomers,omitempty"`
-	Claim      *Item  `json:"claim,omitempty"`
-	Chair      bool   `json:"chair,omitempty"`  // the chair's panel is offered
-	Agenda     string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
+	Room        string `json:"room,omitempty"`
+	Title       string `json:"title,omitempty"`
+	Description string `json:"description,omitempty"`
+	Host        string `json:"host,omitempty"`
+	Digits      string `json:"digits,omitempty"`
+	Face        Face   `json:"face"`
+	State       string `json:"state,omitempty"`
+	Typing      bool   `json:"typing,omitempty"`
+	Banner      string `json:"banner,omitempty"`
+	Closed      string `json:"closed,omitempty"`
+	Timer       string `json:"timer,omitempty"` // describes the timer of disappearing messages, if there is one
+	Older       bool   `json:"older,omitempty"`
+	Newer       bool   `json:"newer,omitempty"`
+	Unread      string `json:"unread,omitempty"`
+	AllUnread   string `json:"allUnread,omitempty"`
+	Mentioned   bool   `json:"mentioned,omitempty"`
+	Mention     string `json:"mention,omitempty"`
+	Skipped     bool   `json:"skipped,omitempty"`
+	Pins        []Item `json:"pins,omitempty"`
+	MayPin      bool   `json:"mayPin,omitempty"`
+	MayInvite   bool   `json:"mayInvite,omitempty"`
+	Leave       string `json:"leave,omitempty"`
+	LeaveAbout  string `json:"leaveAbout,omitempty"`
+	Request     bool   `json:"request,omitempty"`
+	Newcomers   []Item `json:"newcomers,omitempty"`
+	Claim       *Item  `json:"claim,omitempty"`
+	Chair       bool   `json:"chair,omitempty"`  // the chair's panel is offered
+	Agenda      string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
 }
 
 // Item is a selectable list entry.
@@ -175,7 +176,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		return Head{}
 	}
 	h := Head{
-		Room: r.ID, Title: markup.VisibleLine(r.Name), Face: roomFace(s, r), State: present.TypingText(sc.Lang, r.Typing),
+		Room: r.ID, Title: markup.VisibleLine(r.Name), Description: markup.Visible(r.Description), Face: roomFace(s, r), State: present.TypingText(sc.Lang, r.Typing),
 		Older: s.Older, Newer: s.Newer, Skipped: s.Skipped, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
 	}
 	if h.Typing = h.State != ""; !h.Typing {

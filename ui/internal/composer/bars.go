@@ -6,8 +6,6 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
-	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/typeset"
@@ -27,31 +25,33 @@ func newCounter() *counter {
 	return c
 }
 
-// ReplyBar shows, above the composer, the message being replied to or edited.
+// ReplyBar shows, above the composer, the message being replied to or edited, or a link preview.
 type ReplyBar struct {
 	OnCancel func()
 
-	Root *fyne.Container
-	line *kit.Paint
-	To   present.Quote
+	Root  *fyne.Container
+	line  *kit.Paint
+	To    present.Quote
+	title string
 }
 
-func newReplyBar() *ReplyBar {
+// newReplyBar returns a hidden bar. cancelLabel is the phrase for its button.
+func newReplyBar(cancelLabel string) *ReplyBar {
 	b := &ReplyBar{}
 	b.line = &kit.Paint{Min: fyne.NewSize(120, 36), Place: b.place}
 	b.line.ExtendBaseWidget(b.line)
-	cancel := kit.NewIconButton(kit.Tr(phrase.CancelReply), theme.CancelIcon(), func() { b.OnCancel() })
+	cancel := kit.NewIconButton(kit.Tr(cancelLabel), theme.CancelIcon(), func() { b.OnCancel() })
 	b.Root = container.NewBorder(nil, nil, nil, cancel, b.line)
 	b.Root.Hide()
 	return b
 }
 
-// set shows the quote and reports whether the bar's visibility changed.
-func (b *ReplyBar) set(to present.Quote) bool {
+// set shows the quote below a title, and reports whether the bar's visibility changed.
+func (b *ReplyBar) set(to present.Quote, title string) bool {
 	if b.To == to {
 		return false
 	}
-	b.To = to
+	b.To, b.title = to, title
 	b.line.Refresh()
 	was := b.Root.Visible()
 	kit.SetVisible(b.Root, to.ID != "")
@@ -63,11 +63,7 @@ func (b *ReplyBar) place(size fyne.Size) []fyne.CanvasObject {
 	bar.CornerRadius = 1.5
 	name := kit.NewText(kit.TextSizeSmall)
 	name.TextStyle.Bold = true
-	about := kit.Tr(phrase.ReplyTo, locale.Args{"Name": b.To.Name})
-	if b.To.Edits {
-		about = kit.Tr(phrase.Editing)
-	}
-	kit.SetText(name, typeset.FitLine(about, size.Width-16, kit.TextSizeSmall, true), kit.AuthorColor(b.To.Who))
+	kit.SetText(name, typeset.FitLine(b.title, size.Width-16, kit.TextSizeSmall, true), kit.AuthorColor(b.To.Who))
 	text := kit.SetText(kit.NewText(kit.TextSizeSmall), typeset.FitLine(b.To.Text, size.Width-16, kit.TextSizeSmall, false), theme.Color(kit.ColorMuted))
 	h := name.MinSize().Height
 	return []fyne.CanvasObject{

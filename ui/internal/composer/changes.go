@@ -23,6 +23,7 @@ func (e *Editor) React(id, emoji string) {
 
 // Change sends a draft that modifies a message in the open room, such as a reaction.
 func (e *Editor) Change(d chat.Draft) {
+	e.Previews.Flush()
 	d.Room, d.Username = e.shown.Room, e.shown.View.Username
 	if !e.enqueue(d) {
 		e.RestoreUnsent(d, present.Busy())

@@ -44,6 +44,7 @@ type Field struct {
 	Completion *completion
 
 	sendRecording func() bool // sends the room's voice recording, if it has one; may be nil
+	sending       bool        // the text is being removed in order to be sent
 }
 
 // newField returns an empty field.
@@ -138,6 +139,8 @@ func (c *Field) send() {
 	if text == "" || c.Disabled() {
 		return
 	}
+	c.sending = true
 	c.SetText("")
+	c.sending = false
 	c.OnSend(text)
 }

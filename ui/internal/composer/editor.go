@@ -29,6 +29,7 @@ type Draft struct {
 
 // SwapDraft saves the current draft for the room from and loads the draft of the room to.
 func (e *Editor) SwapDraft(from, to string) {
+	e.Previews.Flush()
 	e.Drafts[from] = e.Draft()
 	e.before = ""
 	e.SetReply(e.Drafts[to].Reply)
@@ -40,6 +41,15 @@ func (e *Editor) SwapDraft(from, to string) {
 
 // Draft returns the open room's current draft.
 func (e *Editor) Draft() Draft { return Draft{e.Field.Text, e.Reply.To, e.before} }
+
+// Unsent is like Draft, but includes a message that waits for its link preview, so that a crash does not lose it.
+func (e *Editor) Unsent() Draft {
+	d := e.Draft()
+	if held := e.Previews.held; held != nil {
+		d.Text = strings.TrimSpace(held.Text + "\n" + d.Text)
+	}
+	return d
+}
 
 // findReply fetches the message that a restored draft replies to, since only its ID is saved across restarts.
 func (e *Editor) findReply() {
@@ -65,6 +75,15 @@ func (e *Editor) Send(text string) {
 		d.Kind = chat.KindEdited
 	}
 	e.SetReply(present.Quote{})
+	if d.Kind.Changes() {
+		e.queue(d)
+		return
+	}
+	e.Previews.send(&d)
+}
+
+// queue hands a message or an edit to the session.
+func (e *Editor) queue(d chat.Draft) {
 	if !e.enqueue(d) {
 		e.RestoreUnsent(d, present.Busy())
 		return
@@ -109,7 +128,11 @@ func (e *Editor) RestoreUnsent(d chat.Draft, err error) {
 // earlier draft is restored.
 func (e *Editor) SetReply(to present.Quote) {
 	edited := e.Reply.To.Edits && !to.Edits
-	if e.Reply.set(to) {
+	title := kit.Tr(phrase.ReplyTo, locale.Args{"Name": to.Name})
+	if to.Edits {
+		title = kit.Tr(phrase.Editing)
+	}
+	if e.Reply.set(to, title) {
 		e.OnResize()
 	}
 	if edited {
@@ -157,6 +180,8 @@ type Editor struct {
 	Reply  *ReplyBar
 	Left   *counter
 
+	Previews *Previews
+
 	Buttons *fyne.Container // the buttons after the field
 
 	before  string   // the draft to restore after an edit
@@ -170,7 +195,7 @@ type Node interface {
 
 // New returns an editor for the room that is open in shown. The caller must set its callbacks.
 func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft) bool, work *UnsentWork) *Editor {
-	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, enqueue: say, Field: newField(), Reply: newReplyBar(), Left: newCounter()}
+	e := &Editor{Host: h, UnsentWork: work, node: node, shown: shown, enqueue: say, Field: newField(), Reply: newReplyBar(phrase.CancelReply), Left: newCounter()}
 	send := kit.NewIconButton(kit.Tr(phrase.Send), theme.MailSendIcon(), e.Field.send)
 	send.Importance = widget.HighImportance
 	e.Clip = kit.NewIconButton(kit.Tr(phrase.SendFile), theme.MailAttachmentIcon(), nil)
@@ -179,7 +204,8 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	e.Smiley = kit.NewIconButton(kit.Tr(phrase.Emoji), smileyIcon, nil)
 	e.Submit, e.Buttons = send, container.NewHBox(e.Smiley, send)
 	write := container.NewBorder(nil, nil, container.NewVBox(layout.NewSpacer(), container.New(layout.NewCustomPaddedHBoxLayout(0), e.Clip, e.Cards)), container.NewVBox(layout.NewSpacer(), e.Buttons), e.Field)
-	e.Root = kit.Column(6, e.Reply.Root, write, e.Left.Root)
+	e.Previews = newPreviews(e)
+	e.Root = kit.Column(6, e.Reply.Root, e.Previews.Root, write, e.Left.Root)
 
 	e.Reply.OnCancel = func() { e.SetReply(present.Quote{}) }
 	e.Field.OnSend, e.Field.OnEditLast, e.Field.OnLink = e.Send, e.editLast, e.askLink
@@ -189,6 +215,7 @@ func New(h *sheets.Host, node Node, shown *present.Snapshot, say func(chat.Draft
 	}
 	e.Field.OnChanged = func() {
 		e.speller.textChanged()
+		e.Previews.follow()
 		left := MaxComposerBytes - len(e.Field.Text)
 		if left > nearComposerEnd {
 			left = -1

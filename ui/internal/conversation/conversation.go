@@ -145,6 +145,7 @@ func (c *View) connect() {
 		m := c.shown.Message(id)
 		return m != nil && c.MayAnswer(m)
 	}
+	c.List.OnReplies = c.showReplies
 	c.List.OnReply = func(id string) { c.reply(c.shown.Message(id)) }
 	c.List.OnAllReactions = func(id string, at fyne.Position) {
 		c.menuAt = at

@@ -45,6 +45,17 @@ func (c *View) reply(m *chat.Message) {
 	c.Editor.StartReply(&quoted)
 }
 
+// showReplies lists the replies to the row that has the message id.
+func (c *View) showReplies(id string) {
+	var reply func()
+	if m := c.shown.Message(id); m != nil && c.MayAnswer(m) {
+		reply = func() { c.reply(m) }
+	}
+	if i := c.List.Find(id); i >= 0 {
+		c.dialogs.ShowReplies(c.shown, &c.List.Rows[i], reply)
+	}
+}
+
 // MessageMenu opens a message's context menu at the given position. link is the URL under the pointer, or "".
 func (c *View) MessageMenu(id, link string, at fyne.Position) { c.popMenu(id, link, at, false) }
 
@@ -63,6 +74,7 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 		}
 	}
 	add(c.MayAnswer(m), phrase.Reply, theme.MailReplyIcon(), func() { c.reply(m) })
+	add(m.Replies > 0, phrase.RepliesShow, theme.MailReplyAllIcon(), func() { c.showReplies(id) })
 	add(c.MayAnswer(m) && byKeys, phrase.React, kit.ReactIcon, func() { c.AskReaction(id) })
 	items = append(items, c.ChangeItems(m)...)
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })

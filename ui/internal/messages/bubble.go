@@ -48,6 +48,7 @@ func (v *rowView) bindMessage(s Shape, m Metrics) {
 	}
 	v.bindFile(&s, m)
 	v.bindInvite(&s, m)
+	v.bindLink(&s, m)
 	v.bindRowCard(&s, m)
 	v.bindChips(&s, m)
 	v.bindClock(s, m)

@@ -56,6 +56,8 @@ type List struct {
 	OnNamedLink func(link string)
 	// OnQuote is called for a click on the quote in a reply, with the key of the quoted message.
 	OnQuote func(key string)
+	// OnReplies is called when the number of replies to a message is clicked.
+	OnReplies func(id string)
 	// OnReact is called for a click on an existing or suggested reaction.
 	OnReact func(key, emoji string)
 	// OnAllReactions is called to open the full emoji picker at a window position.
@@ -92,6 +94,7 @@ type List struct {
 	Cards *cards.Controller
 	// Player plays voice messages. If it is nil, a click opens them like other files.
 	Player *voice.Player
+	scrub  func(x float32) // nil unless the last press was on a waveform
 
 	Rows         []present.Row
 	Older, newer bool   // there is more beyond the loaded rows

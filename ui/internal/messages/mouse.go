@@ -20,6 +20,7 @@ const barWidth = 16
 // MouseDown implements desktop.Mouseable. It detects double clicks itself, because Fyne's detection would
 // delay every single click.
 func (l *List) MouseDown(e *desktop.MouseEvent) {
+	l.scrub = nil
 	if e.Button != desktop.MouseButtonPrimary || e.Position.X >= l.Size().Width-barWidth && !l.hoverBar.has(e.Position) {
 		return
 	}
@@ -37,6 +38,9 @@ func (l *List) MouseDown(e *desktop.MouseEvent) {
 			s.blank = shape.runAt(e.Position.SubtractXY(0, y), l.Metrics) == nil
 		}
 	}
+	if what == SpotFile && l.grabVoice(i, e.Position.SubtractXY(0, y)) {
+		return
+	}
 	if what == SpotQuickReaction || what == SpotCard || s.blank && s.unit != unitCharacter {
 		return
 	}
@@ -52,9 +56,13 @@ func (l *List) focus() {
 	}
 }
 
-// Dragged implements fyne.Draggable. A drag either selects text or moves the scroll bar, which spans the
-// room's whole history.
+// Dragged implements fyne.Draggable. A drag seeks in a voice message, selects text, or moves the scroll bar, which
+// spans the room's whole history.
 func (l *List) Dragged(e *fyne.DragEvent) {
+	if l.scrub != nil {
+		l.scrub(e.Position.X)
+		return
+	}
 	if l.Selection.dragging {
 		l.hoverBar.hide()
 		l.extendSelection(e.Position)
@@ -87,6 +95,7 @@ func (l *List) Dragged(e *fyne.DragEvent) {
 
 // DragEnd implements fyne.Draggable.
 func (l *List) DragEnd() {
+	l.Player.Drop()
 	if !l.barDrag {
 		l.focus() // releasing the button outside the list drops the focus
 	}
@@ -128,6 +137,8 @@ func (l *List) Tapped(e *fyne.PointEvent) {
 		tell(l.OnNamedLink, link)
 	case SpotQuote:
 		tell(l.OnQuote, l.Rows[i].Quote.ID)
+	case SpotReplies:
+		tell(l.OnReplies, l.Rows[i].Key)
 	case SpotFile:
 		tell(l.OnFile, link)
 	case SpotDay:

@@ -45,7 +45,8 @@ type tile struct {
 func (s *Shape) layPictures(room float32) float32 {
 	r := &s.row
 	width := min(room+2*kit.PadBubbleSide, present.MaxPictureSide)
-	if s.bare = r.File.Alone && r.Reactions.Empty() && !s.hasHead(); !s.bare {
+	alone := r.File.Alone && r.Reactions.Empty() && r.Replies == ""
+	if s.bare = alone && !s.hasHead(); !s.bare {
 		s.rim = pictureRim
 	}
 	if r.Album.Empty() {
@@ -63,7 +64,7 @@ func (s *Shape) layPictures(room float32) float32 {
 		s.lift = 2
 	}
 	below := float32(5)
-	if s.overlaid = r.File.Alone && r.Reactions.Empty(); s.overlaid {
+	if s.overlaid = alone; s.overlaid {
 		below = s.rim - kit.PadBubbleTop
 	}
 	s.fileHeight = s.lift + s.file.Height + below

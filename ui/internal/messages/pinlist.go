@@ -58,14 +58,8 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
 			kit.SetVisible(unpin, b.Unpin.Visible())
 			m := &b.whole[i]
-			who := kit.NewCardButton(kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}, show)
-			text := &kit.Tappable{OnTap: show}
-			drawn := drawPin(m, ruler, width-edges-2*pinPad)
-			text.Min.Height, text.Place = drawn.Y, func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }
-			text.ExtendBaseWidget(text)
-			frame := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNameSeparator), StrokeWidth: 1, CornerRadius: 8}
-			head := container.NewBorder(nil, nil, nil, container.NewCenter(unpin), who)
-			list.Objects = append(list.Objects, container.NewStack(frame, kit.Column(0, kit.Padded(4, 0, 4, pinPad, head), kit.Padded(0, 8, pinPad, pinPad, text))))
+			who := kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}
+			list.Objects = append(list.Objects, framedMessage(m, who, container.NewCenter(unpin), ruler, width-edges, show))
 		}
 		list.Refresh()
 		if s.Fit(); len(b.Pins) == 0 {
@@ -75,6 +69,16 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 	s.OnHide = func() { b.relist = nil }
 	b.relist()
 	s.Show()
+}
+
+// framedMessage returns a message as an item of a dialog's list. button is drawn beside its author, and may be nil.
+func framedMessage(m *chat.Message, who kit.CardWords, button fyne.CanvasObject, ruler *typeset.Ruler, width float32, tap func()) fyne.CanvasObject {
+	text, drawn := &kit.Tappable{OnTap: tap}, drawPin(m, ruler, width-2*pinPad)
+	text.Min.Height, text.Place = drawn.Y, func(fyne.Size) []fyne.CanvasObject { return drawn.Objects }
+	text.ExtendBaseWidget(text)
+	frame := &canvas.Rectangle{StrokeColor: theme.Color(theme.ColorNameSeparator), StrokeWidth: 1, CornerRadius: 8}
+	head := container.NewBorder(nil, nil, nil, button, kit.NewCardButton(who, tap))
+	return container.NewStack(frame, kit.Column(0, kit.Padded(4, 0, 4, pinPad, head), kit.Padded(0, 8, pinPad, pinPad, text)))
 }
 
 // drawPin draws a message's attachment name and formatted text.

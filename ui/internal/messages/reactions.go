@@ -11,7 +11,7 @@ import (
 )
 
 // Reactions are drawn below a message's text as chips, each with an emoji and a count. Clicking a chip
-// toggles the user's reaction.
+// toggles the user's reaction. A last chip counts the replies, and lists them.
 
 const (
 	chipPad float32 = 7 // between the edge of a reaction and its content
@@ -23,6 +23,7 @@ type Chip struct {
 	Emoji, text string
 	names       string
 	mine        bool
+	Replies     bool          // the chip counts the replies
 	At          fyne.Position // relative to the bottom of the text
 	width       float32
 }
@@ -33,6 +34,9 @@ func (s *Shape) layChips(room float32, m Metrics) (widest, last float32) {
 	s.Chips = nil
 	for r := range s.row.Reactions.All() {
 		s.Chips = append(s.Chips, Chip{Emoji: r.Emoji, text: r.Emoji + " " + r.Count, mine: r.Mine, names: r.Names})
+	}
+	if s.row.Replies != "" {
+		s.Chips = append(s.Chips, Chip{text: s.row.Replies, Replies: true})
 	}
 	if s.Chips == nil {
 		return 0, 0
@@ -82,6 +86,8 @@ func (v *rowView) bindChips(s *Shape, m Metrics) {
 		ground, ink := theme.ColorNameHover, kit.ColorText
 		if c.mine {
 			ground, ink = theme.ColorNamePrimary, theme.ColorNameForegroundOnPrimary
+		} else if c.Replies {
+			ink = theme.ColorNameHyperlink
 		}
 		v.show(v.patch(ground, height/2), x+c.At.X, y+c.At.Y, c.width, height)
 		v.show(v.word(c.text, kit.TextSizeSmall, theme.Color(ink), fyne.TextStyle{}), x+c.At.X+chipPad, y+c.At.Y+3, c.width-2*chipPad, m.small)

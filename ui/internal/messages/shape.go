@@ -39,7 +39,9 @@ type Shape struct {
 	overlaid bool    // the time is drawn on top of the pictures
 
 	invite present.Invite
-	card   float32 // height of the invite or meeting card, including gaps; 0 = none
+	card   float32 // height of the invite, link preview or meeting card, including gaps; 0 = none
+
+	linkLines []linkLine // nil unless a link preview is drawn
 
 	cardWidth float32 // width of the meeting card; 0 = none
 	cardSpots []cards.Spot
@@ -116,7 +118,7 @@ func (s *Shape) measureMessage(width float32, m Metrics, open bool) {
 		widest = s.layFile(room, m)
 	}
 	widest = max(widest, s.layText(room, m, open))
-	widest = max(widest, s.layInvite(room, m))
+	widest = max(widest, s.layInvite(room, m), s.layLink(room, m))
 	clock := clockGap + typeset.TextWidth(r.Footer, kit.TextSizeTiny, fyne.TextStyle{})
 	if r.Delivery != present.DeliveryNone {
 		clock += tickWidth + 4

@@ -1,6 +1,8 @@
 package messages
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"tertulia/internal/text/markup"
@@ -27,6 +29,7 @@ const (
 	SpotQuickReaction // a cell of the quick reaction bar
 	SpotCopy          // the copy button of a code block
 	SpotCard          // a control of a card
+	SpotReplies       // the number of replies
 )
 
 // SpotAt returns the clickable element at a point, with its row's index i (-1 if none) and top y. Depending
@@ -64,7 +67,9 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 	if s.row.Kind != present.RowMessage {
 		return SpotNone, "", i, y
 	}
-	if c := s.chipAt(in, l.Metrics); c != nil {
+	if c := s.chipAt(in, l.Metrics); c != nil && c.Replies {
+		return SpotReplies, "", i, y
+	} else if c != nil {
 		return SpotReaction, c.Emoji, i, y
 	}
 	quote, text := s.QuoteTop(l.Metrics), s.textTop(l.Metrics)
@@ -79,8 +84,8 @@ func (l *List) SpotAt(at fyne.Position) (what Spot, link string, i int, y float3
 		what = SpotFold
 	case s.cardSpotAt(in, l.Metrics) != nil:
 		what = SpotCard
-	case s.invite.Link != "" && in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
-		what, link = SpotLink, s.invite.Link
+	case (s.invite.Link != "" || s.linkLines != nil) && in.Y >= s.ChipsTop(l.Metrics)-s.card && in.Y < s.ChipsTop(l.Metrics):
+		what, link = SpotLink, cmp.Or(s.invite.Link, s.row.Link.URL)
 	case s.copyAt(in, l.Metrics) >= 0:
 		what = SpotCopy
 	case run == nil:

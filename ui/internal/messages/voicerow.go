@@ -82,5 +82,18 @@ func (l *List) tapVoice(i int, at fyne.Position) bool {
 	return true
 }
 
+// grabVoice reports whether a press at a point in row i is on a playable waveform. If so, a drag then seeks.
+func (l *List) grabVoice(i int, at fyne.Position) bool {
+	s := l.Shape(i)
+	f, corner := &s.row.File, s.FileCorner(l.Metrics)
+	left, width := corner.X+waveLeft, s.file.Width-waveLeft
+	if l.Player == nil || !playable(&f.File) || at.X < left || at.Y-corner.Y >= s.file.Height-l.Metrics.small {
+		return false
+	}
+	track := l.Player.Message(f.Room, s.row.Key)
+	l.scrub = func(x float32) { l.Player.Drag(track, voice.Position((x-left)/width, f.Duration)) }
+	return true
+}
+
 // ShowPlayback redraws the rows whose playback has changed.
 func (l *List) ShowPlayback() { l.relayout() }

@@ -85,6 +85,11 @@ func (b *PortraitCache) Of(who string, size float32) *canvas.Image {
 	return nil
 }
 
+// Has reports whether the person or the room with the given ID has a picture.
+func (b *PortraitCache) Has(id string) bool {
+	return slices.ContainsFunc(b.known, func(p chat.Portrait) bool { return p.Person == id })
+}
+
 // Own returns the user's ID if the user has a profile picture, and "" otherwise.
 func (b *PortraitCache) Own() string {
 	if i := slices.IndexFunc(b.known, func(p chat.Portrait) bool { return p.Mine }); i >= 0 {

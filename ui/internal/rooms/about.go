@@ -26,13 +26,17 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
 		card := kit.NewCard(kit.CardWords{Who: room.ID})
 		controls, heading, list := kit.Column(0), kit.Heading(""), kit.NewCardList()
-		body := kit.Column(0, kit.Padded(0, 6, 8, 0, card), controls, heading, list.Root)
+		description := kit.Paragraph("", theme.SizeNameText, kit.ColorText, false)
+		body := kit.Column(0, kit.Padded(0, 6, 8, 0, card), description, controls, heading, list.Root)
 		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", body, nil)
 		leave := kit.NewRow(kit.RowWords{Icon: theme.LogoutIcon(), Danger: true}, func() { instead(s, d.roomNow(room, members), d.AskLeave)() })
 		body.Add(kit.Padded(6, 0, 0, 0, leave))
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
 			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+			if kit.SetVisible(description, room.Description != ""); kit.SetParagraph(description, markup.Visible(room.Description)) {
+				s.Fit()
+			}
 			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite()}); len(controls.Objects) == 0 || now != drawn {
 				drawn, controls.Objects = now, d.roomControls(s, room, members)
 				leave.Words.Title = present.LeaveLabel(kit.Lang(), &room)
@@ -99,6 +103,13 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	if a := d.Actions().Rename(&room); a.Offered() {
 		add(kit.NewRow(sheets.RowWords(a), instead(s, room, d.AskRename)))
+	}
+	if a := d.Actions().Describe(&room); a.Offered() {
+		node := d.Actor.(chat.RoomProfiles) // the action is offered only by such a node
+		add(d.Row(s, a))
+		add(d.PictureRow(kit.Tr(phrase.RoomPicture), func() string { return room.ID }, s.Notice, func(ctx context.Context, jpeg []byte) error {
+			return node.SetRoomPicture(ctx, room.ID, jpeg)
+		}))
 	}
 	switch {
 	case present.MayInvite(&room):

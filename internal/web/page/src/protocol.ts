@@ -38,7 +38,20 @@ export interface Transfer {
   ticket: string;
   /** The node replies with `file`, the bytes and `done`, or with `ended` at any time. csv, html and text export a card. ogg and wav are forms of a voice message. */
   download?: {
-    as: "blur" | "thumbnail" | "picture" | "file" | "portrait" | "csv" | "html" | "text" | "blocks" | "backup" | "ogg" | "wav";
+    as:
+      | "blur"
+      | "thumbnail"
+      | "picture"
+      | "file"
+      | "portrait"
+      | "link"
+      | "csv"
+      | "html"
+      | "text"
+      | "blocks"
+      | "backup"
+      | "ogg"
+      | "wav";
     room?: string;
     id: string;
   };
@@ -84,7 +97,8 @@ export type Call = { id?: number } & (
   /** Returns `row`: a message of the open room with its untruncated text. */
   | { call: "whole"; key: string }
   /** Returns `hits`, from all rooms if `room` is omitted. Pass the answer's `before`, if any, to get the next page. */
-  | { call: "search"; room?: string; text: string; before?: number }
+  /** With `key`, the hits are the replies to that row. */
+  | { call: "search"; room?: string; text: string; key?: string; before?: number }
   /** Returns the `members` with a word in their name that starts with `text`. The answer's `text` notes if there are more. */
   | { call: "members"; room: string; watch?: boolean; text?: string }
   /** Returns `words`: the names that complete an @-mention of `text`, or the emoji that match it. */
@@ -328,6 +342,7 @@ export interface Aim {
 }
 
 export interface Head {
+  description?: string;
   /** Describes the timer of disappearing messages, if there is one. */
   timer?: string;
   /** The chair's panel is offered. `agenda` is then the id of the open agenda, if there is one. */
@@ -433,6 +448,10 @@ export interface Row {
   stand?: number;
   pinned?: boolean;
   forwarded?: string;
+  /** The preview of a link in the text. If it has a picture, the message's key downloads that as "link". */
+  link?: { url: string; site: string; title: string; description?: string; picture?: boolean };
+  /** A label with the number of replies. */
+  replies?: string;
   quote?: { key: string; name?: string; text: string; color?: number };
   /** In place of `body`. */
   card?: Card;

@@ -19,6 +19,11 @@ export function Members({ room }: { room: string }) {
   const open = (key: string) => openMenu({ menu: "member", room, key }, { back: () => openSheet(<Members room={room} />) });
   return (
     <Sheet title={t("Members")} kind="tall">
+      {state.head.description && (
+        <p class="description" dir="auto">
+          {state.head.description}
+        </p>
+      )}
       <SearchField label={t("Search")} text={text} setText={setText} answer={answer} found={members.length} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys must be able to scroll it */}
       <ul class="scrolls" tabIndex={0} aria-label={t("Members")}>

@@ -7,11 +7,12 @@ import type { Row } from "../protocol";
 import { t } from "../words";
 import { MessageMenu, react, reply } from "./actions";
 import { CardView } from "./cardacts";
-import { Avatar, useLocalPicture } from "./face";
+import { Avatar, useLocalPicture, usePicture } from "./face";
 import { Album, boxOf, FileView, Upload } from "./file";
 import { gestures } from "./gestures";
 import { Icon, IconButton } from "./icons";
-import { below, openSheet, type Point } from "./sheet";
+import { Hits, useAnswer } from "./search";
+import { below, openSheet, type Point, Sheet } from "./sheet";
 import { Body } from "./text";
 
 interface Props {
@@ -67,11 +68,12 @@ function Message({ room, row: given, item, onGrow }: Props) {
   const note = revealed && row.blocked ? undefined : row.note;
   const body = note ? [{ spans: [{ text: note, italic: true }] }] : (row.body ?? []);
   const { quote, reactions = [] } = row;
-  const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && reactions.length === 0;
+  const chips = reactions.length > 0 || !!row.replies;
+  const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && !chips && !row.link;
   const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
   const { text = "" } = row;
   const large = !note && !row.file && !row.album && !row.card && text.length <= maxEmojiChars && fewEmoji.test(text);
-  const bare = !text && !quote && !row.forwarded && reactions.length === 0;
+  const bare = !text && !quote && !row.forwarded && !chips;
   const picture = !note && (row.album ?? (row.file?.picture && row.file));
   const shape = picture ? `pictured ${bare ? "bare" : ""}` : large ? "emojis" : "";
   return (
@@ -108,6 +110,7 @@ function Message({ room, row: given, item, onGrow }: Props) {
             {note ? t("Reveal") : row.more}
           </button>
         )}
+        {row.link && <LinkCard room={room} id={row.key} link={row.link} />}
         {!inline && (
           <div class="foot">
             {reactions.map(({ emoji, count, names, mine }) => (
@@ -123,6 +126,11 @@ function Message({ room, row: given, item, onGrow }: Props) {
                 {emoji} {count}
               </button>
             ))}
+            {row.replies && (
+              <button type="button" class="reaction" onClick={() => openSheet(<Replies room={room} row={row} />)}>
+                {row.replies}
+              </button>
+            )}
             <Meta row={row} />
           </div>
         )}
@@ -135,6 +143,32 @@ function Message({ room, row: given, item, onGrow }: Props) {
         onClick={(event) => menu(below(event))}
       />
     </li>
+  );
+}
+
+function LinkCard({ room, id, link }: { room: string; id: string; link: NonNullable<Row["link"]> }) {
+  const { box, url } = usePicture<HTMLAnchorElement>(link.picture ? { as: "link", room, id } : undefined);
+  return (
+    <a ref={box} class="quote site marked" href={link.url} target="_blank" rel="noopener noreferrer" tabIndex={-1}>
+      <span>
+        <bdi class="accent">{link.site}</bdi>
+        <b dir="auto">{link.title}</b>
+        <bdi>{link.description}</bdi>
+      </span>
+      {link.picture && <img src={url || undefined} alt="" />}
+    </a>
+  );
+}
+
+/** Lists the replies to a row, newest first. */
+function Replies({ room, row }: { room: string; row: Row }) {
+  const call = { call: "search", room, text: "", key: row.key } as const;
+  return (
+    <Sheet title={row.replies ?? ""}>
+      <ul class="scrolls">
+        <Hits call={call} answer={useAnswer(call)} />
+      </ul>
+    </Sheet>
   );
 }
 

@@ -1,0 +1,27 @@
+package action
+
+import (
+	"context"
+
+	"tertulia/chat"
+	"tertulia/internal/locale/phrase"
+)
+
+// Describe asks for the description of r.
+func (s Set) Describe(r *chat.Room) Action {
+	node, ok := s.Node.(chat.RoomProfiles)
+	if !ok || !mayGovern(r) {
+		return Action{}
+	}
+	room, label := r.ID, phrase.DescriptionEdit
+	if r.Description == "" {
+		label = phrase.DescriptionAdd
+	}
+	field := Field{ID: "description", Kind: Lines, Label: s.Lang.Tr(phrase.DescriptionField), Value: r.Description}
+	return Action{ID: "describe", Label: s.Lang.Tr(label), Icon: IconPrint, Dialog: &Dialog{
+		Title: s.Lang.Tr(phrase.Description), Fields: []Field{field},
+		Submit: s.submit(phrase.Save, func(ctx context.Context, v Values) (Result, error) {
+			return Result{}, node.SetRoomDescription(ctx, room, v.Get(field.ID))
+		}),
+	}}
+}

@@ -1,0 +1,58 @@
+package messages
+
+import (
+	"context"
+	"slices"
+
+	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
+	"tertulia/internal/locale/zone"
+	"tertulia/internal/text/markup"
+	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/typeset"
+)
+
+// Limits of the dialog that lists replies.
+const (
+	maxReplies           = 100
+	repliesWidth float32 = 480
+)
+
+// ShowReplies opens a dialog with the replies to the row to, oldest first. A click on a reply goes to it. If reply is not
+// nil, the dialog has a button that calls it.
+func (d *Dialogs) ShowReplies(shown *present.Snapshot, to *present.Row, reply func()) {
+	q, title, quote := to.RepliesQuery(shown.Room), to.Replies, present.QuoteOf(kit.Lang(), to.Key, shown.Message(to.Key))
+	q.Limit = maxReplies + 1
+	present.Fetch(d.Calls, func(ctx context.Context) ([]chat.Message, error) { return d.Node.Search(ctx, q) }, func(replies []chat.Message, err error) {
+		if err != nil {
+			d.Notice.Fail(err)
+			return
+		}
+		const around, edges = 60, 4 // margin around the dialog; padding of its body
+		width, ruler := max(min(repliesWidth, d.Win.Canvas().Size().Width-around), kit.SizeForm), typeset.NewRuler(kit.TextSizeBody)
+		list, act := kit.Column(8, kit.Small(quote.Name+": "+quote.Text)), ""
+		if reply != nil {
+			act = kit.Tr(phrase.Reply)
+		}
+		var s *kit.Sheet
+		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), act, list, func() {
+			s.Hide()
+			reply()
+		})
+		if s.Widen(width); len(replies) > maxReplies {
+			replies = replies[:maxReplies]
+			list.Add(kit.Small(kit.Tr(phrase.RepliesNewest, locale.Args{"Count": maxReplies})))
+		}
+		for _, m := range slices.Backward(shown.Names.Of(replies)) {
+			who := kit.CardWords{Who: m.SenderID, Title: markup.VisibleLine(m.Author()), Below: kit.Lang().ShortTime(zone.Local(m.Time), d.Calls.Now())}
+			list.Objects = append(list.Objects, framedMessage(&m, who, nil, ruler, width-edges, func() {
+				s.Hide()
+				d.OnMessage(m.ID)
+			}))
+		}
+		s.Fit()
+		s.Show()
+	})
+}
