@@ -197,7 +197,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	if active {
 		box.StrokeColor = theme.Color(theme.ColorNamePrimary)
 	}
-	s.Add(box, box.StrokeWidth/2, box.StrokeWidth/2, size.Width-box.StrokeWidth-0.5, size.Height-box.StrokeWidth-0.5) // as in a Fyne entry
+	s.Add(box, box.StrokeWidth/2, box.StrokeWidth/2, size.Width-box.StrokeWidth, size.Height-box.StrokeWidth)
 	if a.disabled {
 		hint.Color = theme.ColorNameDisabled
 	}
