@@ -3,7 +3,6 @@ package files
 import (
 	"cmp"
 	"path"
-	"slices"
 	"sort"
 	"strings"
 
@@ -43,24 +42,13 @@ var typeSigns = map[string]fyne.ThemeIconName{
 	"audio": theme.IconNameMediaMusic, "video": theme.IconNameMediaVideo, "image": theme.IconNameMediaPhoto, "text": theme.IconNameDocument,
 }
 
-// extensionSigns has icons for the files whose media type, which is detected from their content, says too little.
-var extensionSigns = map[fyne.ThemeIconName]string{
-	theme.IconNameDocument:   ".pdf .doc .docx .odt .rtf .epub",
-	theme.IconNameGrid:       ".csv .xls .xlsx .ods",
-	theme.IconNameFolder:     ".zip .7z .rar .tar .gz .xz .zst",
-	theme.IconNameMediaMusic: ".mp3 .m4a .flac .ogg .opus",
-	theme.IconNameMediaVideo: ".mkv .mov",
-}
-
 // SignOf returns the icon of a file: its download action or, once it is here, its type.
 func SignOf(f *chat.File) fyne.ThemeIconName {
 	if f.State != chat.FileHere {
 		return FileActions[f.State].Sign
 	}
-	for sign, extensions := range extensionSigns {
-		if slices.Contains(strings.Fields(extensions), strings.ToLower(path.Ext(f.Name))) {
-			return sign
-		}
+	if sign := kit.FileIcon(f.Name); sign != theme.IconNameFile { // the media type is detected from the content, and often says less
+		return sign
 	}
 	kind, _, _ := strings.Cut(f.Type, "/")
 	return cmp.Or(typeSigns[kind], theme.IconNameFile)

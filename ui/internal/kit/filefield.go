@@ -7,6 +7,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -107,8 +108,22 @@ func FreeName(what string, day time.Time, extension string) string {
 	}
 }
 
+// extensionIcons lists the extensions that each icon stands for.
+var extensionIcons = map[fyne.ThemeIconName]string{
+	theme.IconNameDocument:   ".pdf .doc .docx .odt .rtf .epub",
+	theme.IconNameGrid:       ".csv .xls .xlsx .ods",
+	theme.IconNameFolder:     ".zip .7z .rar .tar .gz .xz .zst",
+	theme.IconNameMediaMusic: ".mp3 .m4a .flac .ogg .opus",
+	theme.IconNameMediaVideo: ".mkv .mov",
+}
+
 // FileIcon returns the icon for a file, based on its extension.
 func FileIcon(name string) fyne.ThemeIconName {
+	for icon, extensions := range extensionIcons {
+		if slices.Contains(strings.Fields(extensions), strings.ToLower(path.Ext(name))) {
+			return icon
+		}
+	}
 	if strings.HasPrefix(mime.TypeByExtension(path.Ext(name)), "image/") {
 		return theme.IconNameMediaPhoto
 	}
