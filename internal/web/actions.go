@@ -25,6 +25,8 @@ type ownerMenus struct {
 	session *present.Session
 	stale   *staleWatch
 	backup  *backupOffer
+
+	stopPreview func() // cancels the latest fetch of a link preview; may be nil
 }
 
 func (m *ownerMenus) actions() action.Set {

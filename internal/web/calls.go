@@ -37,6 +37,10 @@ func (v *pageSession) serveCalls() error {
 			v.menus.startAction(&c)
 			continue
 		}
+		if c.Call == "preview" && v.Mine {
+			v.menus.startPreview(&c)
+			continue
+		}
 		a := answer{ID: c.ID}
 		if err := v.serveCall(&c, &a); err != nil {
 			a = answer{ID: c.ID, Error: v.explain(err)}
@@ -116,8 +120,11 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 	if d.Card != nil {
 		d.Card.Language = string(s.lang)
 	}
+	if p := d.Preview; p != nil && present.LinkToPreview(d.Text, p.URL) == "" { // the text changed just before it was sent
+		d.Preview = nil
+	}
 	_, err := s.node.Send(s.ctx, chat.Draft{
-		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move,
+		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move, LinkPreview: d.Preview,
 		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
 	if err == nil && !kind.Changes() {

@@ -15,6 +15,9 @@ import (
 // size returns the number of bytes of user-supplied text in d.
 func (d *draft) size() int {
 	n := len(d.Text)
+	if p := d.Preview; p != nil {
+		n += len(p.URL) + len(p.Title) + len(p.Description) + len(p.Picture)
+	}
 	if d.Move != nil {
 		n += len(d.Move.Text) + entriesSize(d.Move.Roll)
 	}

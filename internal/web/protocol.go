@@ -42,6 +42,7 @@ type draft struct {
 	Voice                                      bool // the uploaded file is a voice message
 	Card                                       *chat.CardSpec
 	Move                                       *chat.Move
+	Preview                                    *chat.LinkPreview
 }
 
 type call struct {
@@ -158,6 +159,8 @@ type answer struct {
 	Dialog  *view.Dialog   `json:"dialog,omitempty"`
 	Path    []string       `json:"path,omitempty"`
 	Backup  string         `json:"backup,omitempty"`
+
+	Preview *chat.LinkPreview `json:"preview,omitempty"`
 }
 
 type notification struct {

@@ -17,4 +17,5 @@ const (
 	DescriptionEdit    = "Edit the description"
 	DescriptionField   = "What is this conversation for?"
 	RoomPicture        = "Choose a picture"
+	LinkPreviewsStop   = "Stop adding previews"
 )

@@ -49,7 +49,7 @@ func withWords(page []byte, languages ...locale.Language) []byte {
 }
 
 // words maps the keys of the function t in src/words.ts to phrases.
-var words = joined(commonWords, ownWords, barWords, cardWords, chairWords, claimWords, limitWords, notifyWords, voiceWords)
+var words = joined(commonWords, ownWords, barWords, cardWords, chairWords, claimWords, limitWords, notifyWords, previewWords, voiceWords)
 
 func joined(parts ...map[string]string) map[string]string {
 	all := map[string]string{}

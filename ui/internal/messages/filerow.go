@@ -12,14 +12,15 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-const cardWidth = 280 // points
+const cardWidth, maxCardWidth = 280, 430 // points; a card grows to show the file's name
 
 // layFile measures the card of a non-picture attachment and returns its width.
 func (s *Shape) layFile(room float32, m Metrics) float32 {
 	if s.row.File == (present.RowFile{}) {
 		return 0
 	}
-	s.file = fyne.NewSize(min(cardWidth, room), max(files.SizeFileDisc, m.body+m.small))
+	wanted := max(cardWidth, files.SizeFileDisc+10+files.FileNameWidth(s.row.File.Name))
+	s.file = fyne.NewSize(min(wanted, maxCardWidth, room), max(files.SizeFileDisc, m.body+m.small))
 	s.lift, s.fileHeight = files.FileGap, s.file.Height+2*files.FileGap
 	return s.file.Width
 }

@@ -59,7 +59,14 @@ export interface Transfer {
   upload?: { name: string; size: number; draft: Draft };
 }
 
+/** A link preview as the node made it. The page passes it back unchanged. */
+export interface LinkPreview {
+  URL: string;
+  Title: string;
+}
+
 export interface Draft {
+  preview?: LinkPreview;
   /** A random id of at most 40 characters, by which nodes deduplicate drafts. */
   clientId: string;
   room: string;
@@ -99,6 +106,8 @@ export type Call = { id?: number } & (
   /** Returns `hits`, from all rooms if `room` is omitted. Pass the answer's `before`, if any, to get the next page. */
   /** With `key`, the hits are the replies to that row. */
   | { call: "search"; room?: string; text: string; key?: string; before?: number }
+  /** Only for the owner. Returns the `preview` of the first link in `text`, if that has one. */
+  | { call: "preview"; text: string }
   /** Returns the `members` with a word in their name that starts with `text`. The answer's `text` notes if there are more. */
   | { call: "members"; room: string; watch?: boolean; text?: string }
   /** Returns `words`: the names that complete an @-mention of `text`, or the emoji that match it. */
@@ -285,6 +294,7 @@ export interface Server {
 }
 
 export interface Answer {
+  preview?: LinkPreview;
   id: number;
   error?: Refusal;
   text?: string;

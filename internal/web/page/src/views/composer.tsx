@@ -4,6 +4,7 @@ import { giveBack, setAbout, setText } from "../model/compose";
 import { post } from "../model/outbox";
 import { state, touch, update } from "../model/state";
 import { tell } from "../net/calls";
+import type { LinkPreview } from "../protocol";
 import { t } from "../words";
 import { edit } from "./actions";
 import { AttachMenu } from "./attach";
@@ -11,6 +12,7 @@ import { MeetingMenu } from "./cardform";
 import { answering, fits, summary } from "./draft";
 import { IconButton } from "./icons";
 import { toEnd } from "./list";
+import { usePreview } from "./preview";
 import { mayRecord, Recorder, startRecording, takes } from "./recorder";
 import { useAnswer } from "./search";
 import { below, openSheet } from "./sheet";
@@ -18,7 +20,7 @@ import { below, openSheet } from "./sheet";
 const typingMs = 2000;
 const maxNames = 5;
 
-async function send(room: string) {
+async function send(room: string, preview?: LinkPreview) {
   const { about } = state;
   const text = state.text.replace(/^\s*\n/, "").trimEnd();
   if ((!text && !(about?.edit && about.row.file)) || !fits(text)) return;
@@ -27,7 +29,8 @@ async function send(room: string) {
   setAbout();
   if (about?.edit && text === about.row.text) return;
   if (!about?.edit) toEnd();
-  if (!(await post({ room, kind: about?.edit ? "edited" : "text", text, replyTo: about?.row.key }, quote))) giveBack(room, text);
+  if (!(await post({ room, kind: about?.edit ? "edited" : "text", text, replyTo: about?.row.key, preview }, quote)))
+    giveBack(room, text);
 }
 
 /** A mousedown handler that stops a button from taking the focus, so that the phone's keyboard stays open. */
@@ -50,6 +53,7 @@ export function Composer({ room }: { room: string }) {
       maxNames,
     ) ?? [];
   const active = chosen % names.length;
+  const { preview, bar } = usePreview();
   const take = about?.edit ? undefined : takes.get(room);
 
   useLayoutEffect(() => {
@@ -74,7 +78,7 @@ export function Composer({ room }: { room: string }) {
   const submit = (event: Event) => {
     event.preventDefault();
     typed.current = 0;
-    void send(room);
+    void send(room, preview);
   };
   const onKey = (event: KeyboardEvent) => {
     const { key } = event;
@@ -125,6 +129,7 @@ export function Composer({ room }: { room: string }) {
           />
         </div>
       )}
+      {bar}
       {take ? (
         <Recorder key={room} room={room} take={take} />
       ) : (

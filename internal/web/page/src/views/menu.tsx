@@ -11,6 +11,7 @@ import { invite } from "./invite";
 import { Members } from "./members";
 import { NotifyChoices, offerMailbox } from "./notify";
 import { openPanel } from "./panel";
+import { allowPreviews, wantsPreviews } from "./preview";
 import { Choice, confirm, openSheet, type Point, Prompt, Sheet } from "./sheet";
 
 function rename() {
@@ -24,6 +25,7 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;
   const host = head.host || state.host;
+  const previews = wantsPreviews();
   const installers = useInstallers(true);
   const offer = () =>
     openSheet(
@@ -58,6 +60,13 @@ export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
       <Choice icon="edit" label={t("PageRename")} run={rename} />
       {anywhere() && <Choice icon="link" label={t("AnywhereMove")} run={() => offerMailbox()} />}
       {!door?.mine && <Choice icon="phone" label={t("ClaimConfirm")} run={confirmBrowser} />}
+      {door?.mine && previews !== undefined && (
+        <Choice
+          icon="link"
+          label={previews ? t("LinkPreviewsStop") : t("LinkPreviewsYes")}
+          run={() => allowPreviews(!previews)}
+        />
+      )}
       <NotifyChoices />
       {room && door?.mine && head.leave && (
         <Choice icon="leave" label={head.leave} danger run={() => leave(room, head.leave ?? "")} />
