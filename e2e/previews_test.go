@@ -141,7 +141,7 @@ func TestTheOwnersPageMakesAPreviewAndAPhoneShowsItWithRepliesAndTheDescription(
 	go server.Serve(listenIn(t, s.host.namespace, ":80"))
 	t.Cleanup(func() { server.Close() })
 
-	s.do("fill", field, seedSwap)
+	s.do("fill", named("textbox", phrase.Write), seedSwap)
 	if s.sees(button(phrase.LinkPreviewsYes)); site.requests.Load() > 0 {
 		t.Error("the site was contacted before the answer")
 	}
