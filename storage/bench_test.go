@@ -94,6 +94,21 @@ func BenchmarkPage(b *testing.B) {
 	b.ReportMetric(float64(b.N*rows)/b.Elapsed().Seconds(), "rows/s")
 }
 
+// BenchmarkPageAfterVanishing reads the newest page of a room in which all but ten of 100,000 messages have disappeared.
+func BenchmarkPageAfterVanishing(b *testing.B) {
+	s, room := filledFinal(b, 100_000)
+	err := s.do(b.Context(), "dismiss", func(t *writer) {
+		t.Exec(`INSERT INTO dismissed SELECT room, origin, seq FROM entries WHERE place IS NOT NULL ORDER BY place DESC LIMIT -1 OFFSET 10`)
+		t.extendGap(t.room(room), FinalPlace(99_990))
+	})
+	for b.Loop() {
+		got, _, _, failed := s.Page(b.Context(), room, Query{Limit: 50})
+		if err != nil || failed != nil || len(got) != 10 {
+			b.Fatal(len(got), err, failed)
+		}
+	}
+}
+
 func BenchmarkRestore(b *testing.B) {
 	const rows = 100_000
 	s, room := filled(b, rows)

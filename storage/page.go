@@ -32,11 +32,13 @@ func (s *Store) Page(ctx context.Context, room ordering.RoomID, q Query) (rows [
 		return nil, false, false, err
 	}
 	defer end()
-	previews, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`)`, args{room[:]}, query.OneColumn[bool])
+	p, err := query.First(ctx, now, "previews", `SELECT EXISTS (SELECT 1 FROM previews WHERE room = `+roomNum+`), EXISTS (SELECT 1 FROM gaps WHERE room = `+roomNum+`)`,
+		args{room[:]}, func(p *pager) []any { return []any{&p.previews, &p.gaps} })
 	if err != nil {
 		return nil, false, false, err
 	}
-	return (&pager{now, room, previews}).page(ctx, q)
+	p.now, p.room = now, room
+	return p.page(ctx, q)
 }
 
 // pager reads the pages of a room from one snapshot.
@@ -44,6 +46,7 @@ type pager struct {
 	now      query.Reader
 	room     ordering.RoomID
 	previews bool // whether the room has previews
+	gaps     bool // whether the room has gaps
 }
 
 func (p *pager) page(ctx context.Context, q Query) (rows []Row, older, newer bool, err error) {
@@ -156,34 +159,51 @@ func bisect(low, high uint64, before func(uint64) (bool, error)) (uint64, error)
 }
 
 // side holds the SQL queries for the lines before or after a place.
-type side struct{ lines, withPreviews string }
+type side struct {
+	lines, withPreviews string
+	gap                 string // selects the nearest gap that has places on this side of ?2
+	end                 []byte // lies beyond all places
+	backward            bool
+}
 
 var (
-	before = newSide(`<`, `DESC`)
-	after  = newSide(`>=`, `ASC`) // includes the line at the place
+	before = newSide(`place < ?2 AND place >= ?4`, `low < ?2`, `DESC`, FinalPlace(0))
+	after  = newSide(`place >= ?2 AND place < ?4`, `high > ?2`, `ASC`, pastAll) // includes the line at the place
 )
 
-// newSide builds queries for up to ?3 lines, starting with the one nearest to the place ?2.
-func newSide(compare, order string) side {
-	near := ` AND place ` + compare + ` ?2 ORDER BY place ` + order + ` LIMIT ?3`
+// newSide builds queries for up to ?3 lines between the places ?2 and ?4, starting with the one nearest to ?2.
+func newSide(lines, gaps, order string, end []byte) side {
+	near := ` AND ` + lines + ` ORDER BY place ` + order + ` LIMIT ?3`
 	return side{
 		lines: `SELECT ` + rowColumns + fromPaged + near,
 		withPreviews: `SELECT ` + rowNames + ` FROM (
 			SELECT * FROM (SELECT ` + rowColumns + `, place` + fromPaged + near + `)
 			UNION ALL SELECT * FROM (SELECT ` + previewColumns + `, place FROM previews WHERE room = ` + roomNum + near + `)
 			) ORDER BY place ` + order + ` LIMIT ?3`,
+		gap: `SELECT low, high FROM gaps WHERE room = ` + roomNum + ` AND ` + gaps + ` ORDER BY low ` + order + ` LIMIT 1`,
+		end: end, backward: order == `DESC`,
 	}
 }
 
 // read returns up to limit rows on one side of a place, the nearest first, and whether
 // there are more.
-func (p *pager) read(ctx context.Context, s side, place []byte, limit int) ([]Row, bool, error) {
+func (p *pager) read(ctx context.Context, s side, place []byte, limit int) (rows []Row, more bool, err error) {
 	text := s.lines
 	if p.previews {
 		text = s.withPreviews
 	}
-	rows, err := query.All(ctx, p.now, "page", text, args{p.room[:], place, limit + 1}, (*Row).columns)
-	return rows[:min(len(rows), limit)], len(rows) > limit, err
+	for place != nil && len(rows) <= limit {
+		stop, resume, err := p.nextGap(ctx, s, place)
+		if err != nil {
+			return nil, false, err
+		}
+		some, err := query.All(ctx, p.now, "page", text, args{p.room[:], place, limit + 1 - len(rows), stop}, (*Row).columns)
+		if err != nil {
+			return nil, false, err
+		}
+		rows, place = append(rows, some...), resume
+	}
+	return rows[:min(len(rows), limit)], len(rows) > limit, nil
 }
 
 // clampLimit clamps limit to the range from 1 to chat.MaxPage.

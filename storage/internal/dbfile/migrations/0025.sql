@@ -4,3 +4,14 @@ CREATE INDEX lines_replying ON entries (room, reply) WHERE reply IS NOT NULL AND
 
 -- The text is ordering.ClientRoomProfile. Packed and unpacked entries both contain such a client id verbatim.
 CREATE INDEX lines_describing ON entries (room, origin) WHERE about = 0 AND instr(bytes, CAST('tertulia/portrait/room/' AS BLOB)) > 0;
+
+-- A version that did not know these moves stored them as ordinary ones, although they determine whether a card is open.
+UPDATE entries INDEXED BY lines_changing SET move = -1 WHERE about IS NOT NULL AND hidden = 0 AND move = 1
+  AND (instr(text, '"do":"void"') OR instr(text, '"do":"tally"') OR instr(text, '"do":"attest"'));
+
+CREATE TABLE gaps ( -- see storage/gaps.go
+  room INTEGER NOT NULL,
+  low  BLOB NOT NULL,
+  high BLOB NOT NULL,
+  PRIMARY KEY (room, low)
+) WITHOUT ROWID;
