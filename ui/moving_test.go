@@ -126,7 +126,7 @@ func TestWhatIsFoundHasHeadings(t *testing.T) {
 		for _, item := range p.Items {
 			got += item.Heading
 		}
-		return got == phrase.Rooms+phrase.FoundPeople+phrase.PageMessages
+		return strings.HasPrefix(got, phrase.Rooms+phrase.FoundPeople+phrase.PageMessages+" · ") && strings.Contains(got, " result")
 	})
 	s.pictureIfAsked("headings")
 }

@@ -97,8 +97,8 @@ func (s Set) ForwardText(messages []chat.Message) string {
 	if len(messages) > 1 {
 		return s.Lang.Tr(phrase.ForwardMany, locale.Args{"Count": len(messages)})
 	}
-	who, text := present.Preview(s.Lang, &messages[0])
-	return s.Lang.Tr(phrase.ForwardOne, locale.Args{"First": who + text})
+	_, text := present.Preview(s.Lang, &messages[0])
+	return s.Lang.Tr(phrase.ForwardOne, locale.Args{"First": text})
 }
 
 // ForwardedText confirms that messages were forwarded to the recipients with the given names.

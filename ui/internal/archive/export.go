@@ -50,7 +50,7 @@ func (d *Dialogs) AskExport(room chat.Room) {
 		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, node) }, func(err error) {
 			done(err)
 			if err == nil {
-				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.summary())
+				d.ShowSaved(kit.Tr(phrase.ExportMade), x.path, x.summary(), x.format.ForPeople())
 			}
 		})
 	})

@@ -45,6 +45,7 @@ func showEmojiPicker(c fyne.Canvas, corner fyne.Position, last []string, pick fu
 	p.popup.Resize(size)
 	corner = fyne.NewPos(min(corner.X, c.Size().Width-air), min(corner.Y, c.Size().Height-air))
 	p.popup.ShowAtPosition(fyne.NewPos(max(corner.X-size.Width, air), max(corner.Y-size.Height, air)))
+	kit.Outline(p.popup)
 	c.Focus(p)
 }
 

@@ -26,6 +26,7 @@ import (
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
+	"tertulia/ui/internal/typeset"
 )
 
 // View is the open room: its header, its messages and the editor.
@@ -66,6 +67,8 @@ type View struct {
 	Listed  string        // ID of the room in List; briefly lags behind shown.Room
 	away    bool          // the window is hidden or unfocused
 	deleted int           // number of deleted messages in the snapshot
+
+	boxesExplained bool // the notice about a missing font has been shown
 }
 
 // New assembles the view of the room that is open in shown. The caller must set its callbacks.
@@ -75,6 +78,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Claims: rooms.NewClaimBar(d.Host), Advice: kit.NewAdviceBar(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(),
 	}
+	typeset.MissingLetter = 0
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
 	c.Invite = kit.NewButton(kit.Tr(phrase.Invite), nil, func() { c.Header.OnInvite() })
@@ -120,6 +124,7 @@ func (c *View) connect() {
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
+	c.Pins.IsMe = func(p chat.Person) bool { return p.Name == c.shown.View.Username && p.Tag == "" } // namesakes of the user have a tag
 	c.Search.OnHit, c.dialogs.OnMessage = c.GoTo, c.GoTo
 	c.buildMultiSelect()
 	c.List.Cards, c.Cards.OnRedraw, c.Cards.OnOpened = c.Cards, c.List.Redraw, c.sent
@@ -176,6 +181,11 @@ func (c *View) Caption() (d chat.Draft, sent func()) {
 	}
 	return d, func() {
 		if c.shown.Room != d.Room {
+			if kept := c.Editor.Drafts[d.Room]; !was.Reply.Edits && !kept.Reply.Edits && kept.Text == was.Text {
+				delete(c.Editor.Drafts, d.Room)
+				c.Editor.OnOtherDraft()
+				c.Editor.OnChange()
+			}
 			return
 		}
 		if !was.Reply.Edits && c.Editor.Field.Text == was.Text {

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -16,12 +17,16 @@ import (
 // highlightTime is how long a message stays highlighted after a jump to it.
 const highlightTime = 3 * time.Second
 
-// StepMessage moves the highlight and the reply target to the next (1) or previous (-1) message.
+// StepMessage moves the highlight and the reply target to the next (1) or previous (-1) message. After a
+// jump, the first step back takes the message that the jump highlighted.
 func (c *View) StepMessage(by int) {
 	if !c.InSight() {
 		return
 	}
-	m := c.shown.Message(c.List.Step(by))
+	m := c.shown.Message(c.List.Lit)
+	if by > 0 || m == nil || !c.MayAnswer(m) || m.ID == c.Editor.Reply.To.ID || !slices.Contains(c.session.IdsInView(), m.ID) {
+		m = c.shown.Message(c.List.Step(by))
+	}
 	if m == nil || !c.MayAnswer(m) {
 		c.Editor.SetReply(present.Quote{})
 		return

@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"cmp"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -36,13 +37,28 @@ func (c *View) react(id, emoji string) {
 	c.Editor.React(id, emoji)
 }
 
-// reply starts a reply to m. A picture in an album is quoted with the album's caption.
-func (c *View) reply(m *chat.Message) {
+// captioned returns a copy of m. If m is a picture in an album, the copy has the album's caption.
+func (c *View) captioned(m *chat.Message) *chat.Message {
 	quoted := *m
 	if i := c.List.Find(m.ID); i >= 0 && !c.List.Rows[i].Album.Empty() && !c.List.Rows[i].File.Alone {
 		quoted.Text = c.List.Rows[i].Body
 	}
-	c.Editor.StartReply(&quoted)
+	return &quoted
+}
+
+// reply starts a reply to m.
+func (c *View) reply(m *chat.Message) { c.Editor.StartReply(c.captioned(m)) }
+
+// quote starts a reply to m. If text of m is selected, the reply begins with that text as a quotation.
+func (c *View) quote(m *chat.Message) {
+	selected, text := c.List.IsSelected(m.ID), strings.TrimSpace(c.List.SelectedText())
+	if c.reply(m); !selected || text == "" {
+		return
+	}
+	c.List.Unselect()
+	field := c.Editor.Field
+	field.Replace(0, 0, "> "+strings.ReplaceAll(text, "\n", "\n> ")+"\n")
+	field.Select(len(field.Text), len(field.Text))
 }
 
 // showReplies lists the replies to the row that has the message id.
@@ -73,12 +89,14 @@ func (c *View) popMenu(id, link string, at fyne.Position, byKeys bool) {
 			items = append(items, kit.Item(kit.Tr(label), icon, do))
 		}
 	}
-	add(c.MayAnswer(m), phrase.Reply, theme.MailReplyIcon(), func() { c.reply(m) })
+	add(c.MayAnswer(m), phrase.Reply, theme.MailReplyIcon(), func() { c.quote(m) })
+	add(c.MayAnswer(m) && c.List.IsSelected(id), phrase.QuotePart, kit.QuoteIcon, func() { c.quote(m) })
 	add(m.Replies > 0, phrase.RepliesShow, theme.MailReplyAllIcon(), func() { c.showReplies(id) })
 	add(c.MayAnswer(m) && byKeys, phrase.React, kit.ReactIcon, func() { c.AskReaction(id) })
 	items = append(items, c.ChangeItems(m)...)
 	add(c.List.IsSelected(id), phrase.CopyPart, theme.ContentCopyIcon(), func() { c.List.Copy(c.App.Clipboard()) })
-	add(present.CanRead(m) && m.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(cardview.TextOf(m, kit.Lang())) })
+	whole := c.captioned(m)
+	add(present.CanRead(m) && whole.Text != "", phrase.Copy, theme.ContentCopyIcon(), func() { c.App.Clipboard().SetContent(cardview.TextOf(whole, kit.Lang())) })
 	add(link != "", phrase.CopyLink, theme.MailAttachmentIcon(), func() { c.App.Clipboard().SetContent(link) })
 	items = append(items, c.fileItems(m)...)
 	var selected []chat.Message

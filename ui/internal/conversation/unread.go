@@ -5,7 +5,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
-	"fyne.io/fyne/v2/layout"
 	"fyne.io/fyne/v2/theme"
 
 	"tertulia/chat"
@@ -29,7 +28,32 @@ type navButtons struct {
 func (c *View) buildNavButtons() {
 	c.Newest, c.Skipped, c.Mention = kit.NewRound(theme.MoveDownIcon(), c.toNew), kit.NewRound(theme.MoveUpIcon(), c.toSkipped), kit.NewRound(nil, c.ToMention)
 	c.Newest.Label = kit.Tr(phrase.NewMessages)
-	c.corner = kit.Padded(0, 10, 0, 16, container.NewHBox(layout.NewSpacer(), kit.Column(2, layout.NewSpacer(), c.Mention, c.Skipped, c.Newest)))
+	c.corner = container.New(cornerLayout{}, c.Mention, c.Skipped, c.Newest)
+}
+
+// cornerLayout stacks buttons in the bottom right corner, the last one lowest. Buttons that would reach above the
+// top begin a new column to the left.
+type cornerLayout struct{}
+
+// MinSize implements fyne.Layout.
+func (cornerLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
+
+// Layout implements fyne.Layout.
+func (cornerLayout) Layout(buttons []fyne.CanvasObject, area fyne.Size) {
+	const margin, gap = 10, 2
+	right, bottom := area.Width-kit.PadEdge, area.Height-margin
+	y := bottom
+	for _, b := range slices.Backward(buttons) {
+		if !b.Visible() {
+			continue
+		}
+		size := b.MinSize()
+		if y < size.Height && y < bottom {
+			right, y = right-size.Width-margin, bottom
+		}
+		kit.Put(b, right-size.Width, max(y-size.Height, 0), size.Width, size.Height)
+		y -= size.Height + gap
+	}
 }
 
 // UpdateUnreadCounts updates the buttons' counts of unread messages and mentions.
@@ -87,6 +111,7 @@ func (c *View) viewed(keys []string) {
 	if c.isSteady() {
 		c.session.SetInView(c.Listed, keys)
 	}
+	c.explainBoxes()
 	c.OnChange()
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"log/slog"
+	"path/filepath"
 	"strings"
 	"unicode/utf8"
 
@@ -25,7 +26,7 @@ func (a *Uploads) ChooseFile() {
 		return
 	}
 	if a.ChooseFiles == nil {
-		ShowChooser(a.Win, a.Calls, a.AttachPaths)
+		a.showChooser()
 		return
 	}
 	var paths []string
@@ -37,11 +38,20 @@ func (a *Uploads) ChooseFile() {
 		return err
 	}, func(err error) {
 		if wait.Hide(); err != nil {
-			ShowChooser(a.Win, a.Calls, a.AttachPaths)
+			a.showChooser()
 			return
 		}
 		a.AttachPaths(paths)
 	})
+}
+
+// showChooser opens the built-in chooser in the folder where it was last closed.
+func (a *Uploads) showChooser() {
+	c := ShowChooser(a.Win, a.Calls, a.AttachPaths)
+	c.OnHide = func() { a.lastFolder, _ = filepath.Split(c.Picker.Entry.Text) }
+	if a.lastFolder != "" {
+		c.Enter(a.lastFolder)
+	}
 }
 
 // Dropped attaches the files that were dropped on the window.
@@ -146,6 +156,8 @@ type Uploads struct {
 	ReadClipboard func() (paths []string, picture []byte, err error)
 
 	Sending *SendSheet // the send dialog; nil unless open
+
+	lastFolder string // of the built-in chooser
 }
 
 // Node is the part of a node used to send and save files.

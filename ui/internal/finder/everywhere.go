@@ -27,6 +27,7 @@ type globalSearch struct {
 func newGlobalSearch(s *Search) *globalSearch {
 	e := &globalSearch{Search: s}
 	e.hits = s.newHits(e.fill)
+	e.hits.Counts = true
 	p := s.Everywhere
 	p.OnType, p.OnMore, p.OnPick = e.typed, e.hits.More, func(i int) { e.picks[i]() }
 	return e
@@ -53,23 +54,24 @@ func (e *globalSearch) fill() {
 	under := ""
 	add := func(heading string, item kit.PickItem, pick func()) {
 		if heading != under {
-			under, item.Heading = heading, kit.Tr(heading)
+			under, item.Heading = heading, heading
 		}
 		items, e.picks = append(items, item), append(e.picks, pick)
 	}
 	for _, r := range slices.Concat(present.Arrange(e.shown.View.Rooms)) {
 		if e.text != "" && kit.Matches(r.Name, e.text) {
-			add(phrase.Rooms, rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
+			add(kit.Tr(phrase.Rooms), rooms.RoomItem(&r, e.contacts), func() { e.OnRoom(r.ID) })
 		}
 	}
 	for _, c := range e.contacts {
 		if e.text != "" && !e.reading && c.Direct == "" && kit.Matches(c.Called(), e.text) {
-			add(phrase.FoundPeople, rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
+			add(kit.Tr(phrase.FoundPeople), rooms.ContactItem(&c), func() { e.OnPerson(c.ID) })
 		}
 	}
 	if !e.reading { // wait for contacts, which would shift the messages under the pointer
+		heading := kit.Tr(phrase.PageMessages) + " · " + e.hits.Count(kit.Lang())
 		for _, m := range e.shown.Names.Of(e.hits.Listed()) {
-			add(phrase.PageMessages, hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
+			add(heading, hitItem(&m, e.hits.Query.Text, e.titleOf(&m), e.Calls.Now()), func() {
 				e.mark(e.hits.Query.Text)
 				e.OnMessage(m.RoomID, m.ID)
 			})

@@ -40,6 +40,7 @@ type Area struct {
 	pointer           areaPointer
 	swapped           swap // the last emoticon replacement; zero after any other edit or move
 	misspelt          []Range
+	dialog            *Popup // the last dialog that opened while the area had the focus
 
 	ruler     *typeset.Ruler
 	draft     *typeset.Draft
@@ -181,6 +182,12 @@ func (a *Area) Disable() { a.set(&a.disabled, true) }
 // Disabled implements fyne.Disableable.
 func (a *Area) Disabled() bool { return a.disabled }
 
+// coverWith hides the caret and the focus ring while the dialog p is open, or shows them again if p is nil.
+func (a *Area) coverWith(p *Popup) {
+	a.dialog = p
+	a.Refresh()
+}
+
 func (a *Area) set(flag *bool, to bool) {
 	if *flag != to {
 		*flag = to
@@ -193,7 +200,7 @@ func (a *Area) draw(size fyne.Size) []fyne.CanvasObject {
 	s, d, pad, high := &Sketch{}, a.lines(), theme.InnerPadding(), TextHeight(TextSizeBody)
 	box := canvas.NewRectangle(theme.Color(theme.ColorNameInputBackground))
 	box.CornerRadius, box.StrokeWidth, box.StrokeColor = theme.Size(theme.SizeNameInputRadius), theme.InputBorderSize(), theme.Color(theme.ColorNameInputBorder)
-	active, hint := a.focused && !a.disabled, Ink{Size: TextSizeBody, Color: theme.ColorNamePlaceHolder}
+	active, hint := a.focused && !a.disabled && (a.dialog == nil || !a.dialog.Visible()), Ink{Size: TextSizeBody, Color: theme.ColorNamePlaceHolder}
 	if active {
 		box.StrokeColor = theme.Color(theme.ColorNamePrimary)
 	}

@@ -60,7 +60,23 @@ func PopMenuBelow(c fyne.Canvas, at fyne.Position, head fyne.CanvasObject, items
 	menu.Resize(menu.MinSize())
 	room := c.Size().Subtract(menu.MinSize())
 	menu.ShowAtPosition(fyne.NewPos(max(min(at.X, room.Width-air), 0), max(min(at.Y, room.Height-air), 0)))
+	Outline(menu)
 	return menu
+}
+
+// Outline draws a line around a visible menu or pop-up in the dark theme, where its shadow cannot be seen.
+func Outline(popup fyne.CanvasObject) {
+	if !Dark() {
+		return
+	}
+	walkVisible(popup, func(o fyne.CanvasObject, _, _ fyne.Position, _ fyne.Size) bool {
+		background, ok := o.(*canvas.Rectangle)
+		if ok {
+			background.StrokeColor, background.StrokeWidth = theme.Color(theme.ColorNameInputBorder), 1
+			background.Refresh()
+		}
+		return ok
+	}, nil)
 }
 
 // splitItem splits a menu item into the part that Fyne draws and an overlay with any red label and shortcut
@@ -107,5 +123,6 @@ var (
 	PinIcon   = PathIcon("menu-pin", `M7 3h10v2h-1.5v6l2.5 3v2h-5v5l-1 1l-1-1v-5h-5v-2l2.5-3v-6h-1.5z`)
 	BellIcon  = PathIcon("bell", `M12 2.4c-3.8 0-6.2 2.7-6.2 6.4v4.8l-2.2 3.8h16.8l-2.2-3.8v-4.8c0-3.7-2.4-6.4-6.2-6.4z M9.4 18.9h5.2a2.6 2.6 0 0 1-5.2 0z`)
 	PollIcon  = PathIcon("menu-poll", `M4 11h4v9H4z M10 4h4v16h-4z M16 14h4v6h-4z`)
+	QuoteIcon = PathIcon("menu-quote", `M4 6h7v7l-3 5H5l2.5-5H4z M13 6h7v7l-3 5h-3l2.5-5H13z`)
 	ReactIcon = PathIcon("menu-react", `M12 21l-7.6-7.8a5.2 5.2 0 0 1 7.6-7.1a5.2 5.2 0 0 1 7.6 7.1z`)
 )

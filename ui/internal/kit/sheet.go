@@ -31,7 +31,11 @@ type Sheet struct {
 	Buttons        *fyne.Container
 	Canvas         fyne.Canvas
 	prevKeyHandler func(*fyne.KeyEvent) // the key handler to restore on close
+	behind         coverable            // the text area that had the focus before the dialog opened; may be nil
 }
+
+// coverable is a widget that embeds an Area. Fyne does not tell it when a dialog takes over the keyboard.
+type coverable interface{ coverWith(*Popup) }
 
 // Popup is the pop-up widget that contains a Sheet.
 type Popup struct {
@@ -115,7 +119,10 @@ func (s *Sheet) Show() {
 	s.Fit()
 	s.initial = s.texts()
 	coverTop(s.Canvas, true)
-	s.Popup.Show()
+	s.behind, _ = s.Canvas.Focused().(coverable)
+	if s.Popup.Show(); s.behind != nil {
+		s.behind.coverWith(s.Popup)
+	}
 	s.Popup.layer = s.Canvas.Overlays().Top()
 	s.prevKeyHandler = s.Canvas.OnTypedKey()
 	s.Canvas.SetOnTypedKey(s.typed)
@@ -267,6 +274,9 @@ func (s *Sheet) Hide() {
 	}
 	s.Popup.covered = false
 	s.Popup.Hide()
+	if s.behind != nil {
+		s.behind.coverWith(nil)
+	}
 	delete(popupIn, s.Popup.layer)
 	coverTop(s.Canvas, false)
 	s.Canvas.SetOnTypedKey(s.prevKeyHandler)

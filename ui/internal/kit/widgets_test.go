@@ -54,7 +54,7 @@ func TestWrapLosesNothingAndStaysWithinTheWidth(t *testing.T) {
 			t.Errorf("widest line of %.20q is %.1f", text, widest)
 		}
 		squeeze := strings.NewReplacer(" ", "", "\n", "")
-		if got, want := squeeze.Replace(strings.Join(lines, "")), squeeze.Replace(text); got != want {
+		if got, want := squeeze.Replace(strings.Join(lines, "")), squeeze.Replace(typeset.VisualOrder(text)); got != want {
 			t.Errorf("wrap(%.20q) lost text", text)
 		}
 	}

@@ -98,7 +98,8 @@ func (l *List) namelessRun() (i int, y float32) {
 	return -1, 0
 }
 
-// drawName shows the nameplate if the topmost author's name has scrolled out of view.
+// drawName shows the nameplate if the topmost author's name has scrolled out of view, unless the top edge
+// would cut the nameplate.
 func (l *List) drawName() {
 	p := l.plate
 	i, y := l.namelessRun()
@@ -110,7 +111,9 @@ func (l *List) drawName() {
 	if r.Tag != "" {
 		height += line
 	}
-	kit.Put(p.root, 0, l.avatarTop(i, y)-height-2, BubbleLeft, height)
+	top := l.avatarTop(i, y) - height - 2
+	p.root.Hidden = top < 0
+	kit.Put(p.root, 0, top, BubbleLeft, height)
 	words := plateWords{r.Name, r.Tag, kit.Seating.Color(r.Who), l.themeVersion}
 	if words == p.shows {
 		return

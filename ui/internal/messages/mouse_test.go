@@ -121,7 +121,11 @@ func TestNameAndFaceStayInViewInALongRun(t *testing.T) {
 	for l.Anchor > 0 {
 		l.ScrollBy(17)
 		top, low := &l.Rows[l.Anchor], &l.Rows[l.Last-1]
-		if top.IsMessage() && !top.First && (l.plate.root.Hidden || l.plate.text.Text != top.Name) {
+		cut := l.plate.root.Position().Y < 0
+		if cut && !l.plate.root.Hidden {
+			t.Fatal("the top edge cuts the plate")
+		}
+		if top.IsMessage() && !top.First && (l.plate.root.Hidden && !cut || l.plate.text.Text != top.Name) {
 			t.Fatalf("above a message of %s, the plate reads %q", top.Name, l.plate.text.Text)
 		}
 		if low.First || l.Rows[l.Last-2].First {

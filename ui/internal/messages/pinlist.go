@@ -11,7 +11,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/convert/transcript"
-	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
@@ -58,7 +57,7 @@ func (b *PinBar) ShowAll(win fyne.Window, now time.Time) {
 			unpin := kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(p.Quote) })
 			kit.SetVisible(unpin, b.Unpin.Visible())
 			m := &b.whole[i]
-			who := kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: kit.Tr(phrase.PinnedBy, locale.Args{"Name": p.pinner})}
+			who := kit.CardWords{Who: p.Who, Title: p.Name, Note: kit.Lang().ShortTime(zone.Local(m.Time), now), Below: p.by(phrase.PinnedBy, phrase.PinnedByYou)}
 			list.Objects = append(list.Objects, framedMessage(m, who, container.NewCenter(unpin), ruler, width-edges, show))
 		}
 		list.Refresh()

@@ -23,6 +23,7 @@ import (
 type PinBar struct {
 	OnGo    func(id string)
 	OnUnpin func(present.Quote)
+	IsMe    func(chat.Person) bool
 	Pages   *poster.Files // stores the page for printing
 
 	Root   *fyne.Container
@@ -41,11 +42,20 @@ type pin struct {
 	present.Quote
 	pinner string
 	text   string // the full text, to detect edits
+	mine   bool   // the reader pinned it
+}
+
+// by translates other with the name of the person who pinned p, or own if that is the reader.
+func (p *pin) by(other, own string) string {
+	if p.mine {
+		return kit.Tr(own)
+	}
+	return kit.Tr(other, locale.Args{"Name": p.pinner})
 }
 
 // NewPinBar returns a bar that is hidden.
 func NewPinBar() *PinBar {
-	b := &PinBar{Pages: &poster.Files{}}
+	b := &PinBar{Pages: &poster.Files{}, IsMe: func(chat.Person) bool { return false }}
 	b.Line = &kit.Tappable{Paint: kit.Paint{Min: fyne.NewSize(120, 2*kit.TextHeight(kit.TextSizeSmall)+10), Place: b.place}, OnTap: b.Next}
 	b.Line.ExtendBaseWidget(b.Line)
 	b.Unpin = kit.NewIconButton(kit.Tr(phrase.Unpin), theme.CancelIcon(), func() { b.OnUnpin(b.Pins[b.at].Quote) })
@@ -60,7 +70,7 @@ func NewPinBar() *PinBar {
 func (b *PinBar) Set(messages []chat.Message, mayUnpin bool) bool {
 	pins := make([]pin, len(messages))
 	for i := range messages {
-		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called()), messages[i].Text}
+		pins[i] = pin{present.QuoteOf(kit.Lang(), messages[i].ID, &messages[i]), markup.VisibleLine(messages[i].PinnedBy.Called()), messages[i].Text, b.IsMe(messages[i].PinnedBy)}
 	}
 	b.whole = messages
 	if slices.Equal(pins, b.Pins) && mayUnpin == b.Unpin.Visible() {
@@ -102,8 +112,8 @@ func (b *PinBar) place(size fyne.Size) []fyne.CanvasObject {
 	s, high := &kit.Sketch{}, kit.TextHeight(kit.TextSizeSmall)
 	top := size.Height/2 - high
 	s.Add(canvas.NewRectangle(theme.Color(theme.ColorNamePrimary)), 0, top, quoteBar, 2*high)
-	end := quoteInset + s.Label(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 8
-	s.Label(kit.Tr(phrase.PinnedBy, locale.Args{"Name": b.Pins[b.at].pinner}), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
+	end := quoteInset + s.Label(title, kit.Ink{Size: kit.TextSizeSmall, Color: theme.ColorNameHyperlink, Bold: true}, quoteInset, top, size.Width-quoteInset) + 4
+	s.Label(b.Pins[b.at].by(phrase.PinBarBy, phrase.PinBarByYou), kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorMuted}, end, top, max(size.Width-end, 0))
 	s.Label(b.Pins[b.at].Text, kit.Ink{Size: kit.TextSizeSmall, Color: kit.ColorText}, quoteInset, top+high, size.Width-quoteInset)
 	return s.Objects
 }

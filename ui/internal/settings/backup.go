@@ -34,7 +34,7 @@ func (d *Dialogs) AskBackup() {
 					s.Done(err)
 				}
 				if err == nil {
-					d.ShowSaved(kit.Tr(phrase.BackupMade), path, action.BackupNotice(kit.Lang(), passphrase))
+					d.ShowSaved(kit.Tr(phrase.BackupMade), path, action.BackupNotice(kit.Lang(), passphrase), false)
 				}
 			})
 		}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"path/filepath"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -53,14 +54,18 @@ func (d *Host) AskFileBelow(above func(*kit.FileField) fyne.CanvasObject, title,
 	s.Show()
 }
 
-// ShowSaved shows the path of a saved file with the note about, and offers to open its folder.
-func (d *Host) ShowSaved(title, path, about string) {
+// ShowSaved shows the path of a saved file with the note about, and offers to open its folder. If the file is
+// readable, the main action opens the file itself.
+func (d *Host) ShowSaved(title, path, about string, readable bool) {
 	var s *kit.Sheet
-	s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.OpenFolder), kit.Column(2, kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(about)), func() {
-		if err := d.App.OpenURL(kit.FileURL(filepath.Dir(path))); err != nil {
-			s.Fail(err)
-		}
-	})
+	open := func(path string) func() { return func() { s.Fail(d.App.OpenURL(kit.FileURL(path))) } }
+	body := kit.Column(2, kit.Paragraph(markup.VisibleLine(kit.ToHome(path)), theme.SizeNameText, theme.ColorNameForeground, false), kit.Small(about))
+	if readable {
+		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.Open), body, open(path))
+		s.Buttons.Objects = slices.Insert(s.Buttons.Objects, len(s.Buttons.Objects)-1, fyne.CanvasObject(kit.NewButton(kit.Tr(phrase.OpenFolder), nil, open(filepath.Dir(path)))))
+	} else {
+		s = kit.NewSheet(d.Win, title, kit.Tr(phrase.Close), kit.Tr(phrase.OpenFolder), body, open(filepath.Dir(path)))
+	}
 	s.Show()
 }
 

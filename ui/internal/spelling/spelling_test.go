@@ -35,7 +35,7 @@ func folderWith(t *testing.T, files map[string]string) []string {
 
 func TestAWordIsRightIfAnyDictionaryHasIt(t *testing.T) {
 	c := debian(t, "en_US.UTF-8", "pt-BR")
-	for word := range strings.FieldsSeq("received Walking doesn't doesn’t well-known corações falávamos dá-lo Escolha-os ex-presidente VOCÊ voce\u0302 привет שלום 你好") {
+	for word := range strings.FieldsSeq("ok Ok received Walking doesn't doesn’t well-known corações falávamos dá-lo Escolha-os ex-presidente VOCÊ voce\u0302 привет שלום 你好") {
 		if c.Misspelt(word) {
 			t.Errorf("%q is taken for misspelt", word)
 		}

@@ -62,9 +62,9 @@ func (r *Run) Shown() string {
 	case r.item:
 		return strings.NewReplacer("-", "•", "*", "•").Replace(r.Text)
 	case r.Level.Right():
-		return RightMark + r.Text
+		return RightMark + drawable(r.Text)
 	}
-	return r.Text
+	return drawable(r.Text)
 }
 
 // Style returns the text style of r. Right-to-left text is never italic.
@@ -437,7 +437,7 @@ func VisualRuns(who, line, query string) []Run {
 func VisualOrder(line string) string {
 	levels, _ := levelsOf(line)
 	if levels == nil {
-		return line
+		return drawable(line)
 	}
 	var b strings.Builder
 	for _, r := range arranged([]Run{{Span: markup.Span{Text: line}}}, 0, levels) {
@@ -503,7 +503,7 @@ func styleOf(s *markup.Span) fyne.TextStyle {
 
 // TextWidth returns the width of one line.
 func TextWidth(s string, size float32, style fyne.TextStyle) float32 {
-	return fyne.MeasureText(s, size, style).Width
+	return fyne.MeasureText(drawable(s), size, style).Width
 }
 
 // Wrap breaks text into lines no wider than width: at line breaks, else between
