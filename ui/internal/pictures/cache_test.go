@@ -1,4 +1,4 @@
-package pictures
+package pictures_test
 
 import (
 	"context"
@@ -8,13 +8,14 @@ import (
 
 	"tertulia/chat/picture"
 	"tertulia/internal/locale"
+	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/sheetstest"
 )
 
 func TestAnAlbumKeepsTheLastPicturesAndRemembersBrokenOnes(t *testing.T) {
 	s := sheetstest.New(t, locale.English)
 	var read []string
-	a := &Cache[string]{Calls: s.Host.Calls, Most: 2, OnRead: func(key string) { read = append(read, key) }}
+	a := &pictures.Cache[string]{Calls: s.Host.Calls, Most: 2, OnRead: func(key string) { read = append(read, key) }}
 	a.Read = func(_ context.Context, key string) (image.Image, error) {
 		if key == "broken" {
 			return nil, picture.ErrBroken
