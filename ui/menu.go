@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
 
+	"tertulia/assets"
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/action"
@@ -58,9 +59,9 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 			items = append(items, kit.Item(a.Label, icon, func() { m.take(a, icon) }))
 		}
 	}
-	sound := theme.VolumeMuteIcon()
+	sound := fyne.Resource(theme.NewThemedResource(fyne.NewStaticResource("muted.svg", assets.MutedSVG)))
 	if room.Settings.Notify == chat.NotifyNone {
-		sound = theme.VolumeUpIcon()
+		sound = kit.BellIcon
 	}
 	if room.Admin = rules; listed {
 		shared(actions.Archive(&room), rooms.ArchiveIcon)
