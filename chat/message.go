@@ -124,7 +124,7 @@ type Message struct {
 	// from 1.
 	Arrival uint64
 	// Received is how many of Room.Members are known to have the message and its complete file, including
-	// this node. It is set only for Mine messages and for removals made by this node.
+	// this node. It stays at 2 if the only other holder is a former member. It is set only for Mine messages.
 	Received int
 	// Mailed reports that a mailbox is known to have the message. It is set for the same messages as
 	// Received.

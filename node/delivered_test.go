@@ -94,3 +94,29 @@ func TestReceiptsAreSavedWithoutAShutdown(t *testing.T) {
 		})
 	}
 }
+
+func TestAMessageStaysDeliveredWhenItsOnlyHolderIsRemoved(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "n2", "n3")
+	a, b := nodes[0], nodes[1]
+	nodes[2].stop()
+	id := a.say("only n2 gets this").ID
+	data := randomBytes(1000)
+	file := b.untilShown(a.sends("film", data, "").ID).ID
+	b.receives(file, data)
+	a.until("n2 has both", func() bool { return a.shown(id).Received == 2 && a.shown(file).Received == 2 })
+	a.expel(b, a)
+	b.until("it is told", func() bool { return !b.inner().View().Self })
+	check := func(when string) {
+		if n, f := a.untilShown(id).Received, a.shown(file).Received; n != 2 || f != 2 {
+			t.Errorf("%s, %d have the text and %d the file", when, n, f)
+		}
+		if last := a.state(lobby).Last; last.Kind != chat.KindRemoved || !last.Mine || last.Received != 1 {
+			t.Errorf("%s, the removal is not ours and undelivered: %+v", when, last)
+		}
+	}
+	check("at once")
+	a.stop()
+	a = a.again()
+	check("after a restart")
+}

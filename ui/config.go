@@ -216,7 +216,8 @@ type RoomState struct {
 	Bottom  float32 `toml:"bottom"`   // pixels from the header to the lower edge of Top
 	Advised bool    `toml:"advised"`  // the advice to name a second admin was dismissed
 
-	Mentions string `toml:"mentions,omitempty"` // space-separated IDs of unseen mentions of the user
+	Mentions     string `toml:"mentions,omitempty"`      // space-separated IDs of unseen mentions of the user
+	SeenMentions string `toml:"seen_mentions,omitempty"` // likewise, of seen mentions among the unread messages
 
 	AdvisedClass bool `toml:"advised_class"` // the advice to restrict inviting was dismissed
 

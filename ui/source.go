@@ -72,6 +72,7 @@ func (w *Window) connect(s Source) {
 	l.OpenFirst(s.State.Room, w.viewState.places[s.State.Room])
 	for id, r := range s.State.Rooms {
 		l.RestoreUnseenMentions(id, strings.Fields(r.Mentions))
+		l.RestoreSeenMentions(id, strings.Fields(r.SeenMentions))
 	}
 	l.saved.Store(&s.State)
 }

@@ -80,6 +80,11 @@ func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing co
 		r.Mentions = strings.Join(passed, " ")
 		s.Rooms[id] = r
 	}
+	for id, visited := range shown.Visited {
+		r := s.Rooms[id]
+		r.SeenMentions = strings.Join(visited, " ")
+		s.Rooms[id] = r
+	}
 	note := func(id string, d composer.Draft) {
 		r := s.Rooms[id]
 		r.Draft, r.ReplyTo, r.Edits, r.Before = d.Text, d.Reply.ID, d.Reply.Edits, d.Before

@@ -361,7 +361,7 @@ func (w *Window) restoreFocus() {
 func (w *Window) entered(room string) {
 	w.panes.showRoomPane()
 	w.rooms.Lift(room)
-	w.session.OpenRoom(room, present.Place{})
+	w.session.OpenRoom(room, w.viewState.places[room]) // a former member has a place
 }
 
 // forOpen returns a function that calls show with the open room, if there is one.

@@ -34,7 +34,9 @@ func lastUndelivered(r *chat.Room) bool {
 
 // waitsForOthers reports whether the person's messages cannot be delivered now.
 func waitsForOthers(r *chat.Room) bool {
-	return (r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
+	// The node reports no waiting reason when the other person of a direct conversation is offline.
+	apart := r.Kind == chat.Direct && r.Waiting.Reason == "" && !OthersOnline(r) && !slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online })
+	return (apart || r.Waiting.Reason == chat.WaitNobody || r.Waiting.Reason == chat.WaitConsent) && lastUndelivered(r) && r.PhonesHere == 0 && !WaitsAtMailbox(r)
 }
 
 // undeliveredText returns the banner for undelivered messages. It says who must come online, and that the

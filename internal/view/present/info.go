@@ -57,6 +57,8 @@ func InfoFacts(lang locale.Language, info *chat.Info, now time.Time) (plain, det
 		held = lang.Tr(phrase.SomeOfAll, locale.Args{"Some": lang.Number(uint64(n)), "All": lang.Number(uint64(n + len(info.Missing)))}) + ": " + strings.Join(others, ", ")
 	} else if m.Mailed {
 		held = lang.Tr(phrase.Mailbox)
+	} else if len(info.Missing) > 0 && delivered(m) { // to a former member, or before the node's last start
+		held = lang.Tr(phrase.InfoSomebody)
 	} else if len(info.Missing) > 0 && len(info.Readers) == 0 { // someone who read the message may have left since
 		held = lang.Tr(phrase.InfoNobody)
 	}

@@ -38,10 +38,10 @@ func TestATakenNameStaysWhereItWasUsed(t *testing.T) {
 func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
 	ms := fakenode.Messages(4)
 	for i := range ms {
-		ms[i].Sender, ms[i].Tag = "Helga", "44c1 2d13"
+		ms[i].Sender, ms[i].Tag, ms[i].Mine = "Helga", "44c1 2d13", false
 	}
 	ms[0].Kind, ms[0].Change = chat.KindRemoved, chat.Change{Who: "root", By: "Helga"}
-	ms[1].Kind, ms[1].Mine, ms[1].Change = chat.KindJoined, false, chat.Change{Who: "Helga"}
+	ms[1].Kind, ms[1].Change = chat.KindJoined, chat.Change{Who: "Helga"}
 	ms[2].Kind, ms[2].Change = chat.KindRenamed, chat.Change{Who: "Helga", Old: "Eva", New: "Helga"}
 	var got []string
 	for _, r := range rowsOf(ms) {

@@ -107,6 +107,12 @@ func finals(messages []chat.Message) (newest uint64) {
 // a message arrives or moves, because only the node can determine which messages count as unread.
 func (s *Session) markRead(ctx context.Context) bool {
 	f, room := &s.feed, s.room(s.feed.room)
+	if room.State == chat.Joining {
+		// The node reports no unread messages during a join, but a former member may still have some. Whether
+		// they were skipped is decided below, once the join has ended.
+		s.read.skipped = true
+		return false
+	}
 	if s.read.skipped {
 		top := f.index(s.top())
 		s.read.skipped = room.FirstUnread != "" && (top < 0 || top > f.index(room.FirstUnread))

@@ -43,6 +43,11 @@ func (s *Session) RestoreUnseenMentions(room string, mentions []string) {
 	s.mentions.keep(chat.Room{ID: room, Mentions: mentions}, func(string) bool { return true })
 }
 
+// RestoreSeenMentions restores the mentions that an earlier session reported in Snapshot.Visited. Call it before Run.
+func (s *Session) RestoreSeenMentions(room string, mentions []string) {
+	s.mentions.see(chat.Room{ID: room, Mentions: mentions}, mentions)
+}
+
 // SetPageSize overrides PageMessages, the number of messages per request. Call it before Run.
 func (s *Session) SetPageSize(messages int) { s.feed.size = messages }
 

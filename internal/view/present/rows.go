@@ -108,6 +108,7 @@ type MessageRange struct {
 	names    NameBook
 	cards    map[string]*cardview.View
 	me       string          // the reader's name
+	reader   string          // the reader's person id, or "" if it is unknown
 	admins   map[string]bool // ids of the people whose messages get the admin badge
 }
 
@@ -157,7 +158,7 @@ func (l MessageRange) Rows() []Row {
 
 // row extends [RowOf] with details that depend on the room, such as the quote, mentions and receipts.
 func (l MessageRange) row(m *chat.Message) Row {
-	r := RowOf(l.lang, m)
+	r := rowFor(l.lang, m, l.reader)
 	if r.Kind == RowMessage {
 		if l.admins[m.SenderID] && !m.Bot {
 			r.Tag = strings.TrimSpace(l.lang.Tr(phrase.Admin) + " " + r.Tag)
@@ -259,7 +260,7 @@ func (l MessageRange) receipts(r *Row, m *chat.Message) {
 }
 
 // deserted reports whether the last other member has left since m was written. In that case m has no pending
-// recipient, and the node has no record of whether it was delivered.
+// recipient.
 func (l MessageRange) deserted(m *chat.Message) bool {
 	if l.Room.Members != 1 || m.State != chat.Final {
 		return false
@@ -371,76 +372,73 @@ func TipOf(lang locale.Language, r *Row) string {
 // changeText returns the text of a system line.
 func changeText(lang locale.Language, m *chat.Message) string {
 	c := &m.Change
+	tr := func(text string, args locale.Args) string {
+		if Own(m) {
+			text = cmp.Or(ownTexts[text], text)
+		}
+		return lang.Tr(text, args)
+	}
 	author := markup.VisibleLine(chat.Called(c.Who, m.Tag))
 	who := locale.Args{"Name": markup.VisibleLine(c.Who), "By": markup.VisibleLine(chat.Called(cmp.Or(c.By, lang.Tr(phrase.AnAdmin)), m.Tag))} // older versions do not name the admin
 	if m.Kind == chat.KindJoined && c.OwnDevice && c.Phone {
-		if m.Mine {
-			return lang.Tr(phrase.ClaimOwnLine)
-		}
-		return lang.Tr(phrase.ClaimLine, locale.Args{"Name": author})
+		return tr(phrase.ClaimLine, locale.Args{"Name": author})
 	}
 	if text, known := ownDeviceTexts[m.Kind]; known && c.OwnDevice {
-		return lang.Tr(text, locale.Args{"Name": author})
+		return tr(text, locale.Args{"Name": author})
 	}
 	if c.Moved {
-		return lang.Tr(phrase.MailboxMovedLine, who)
-	}
-	if text, known := ownMailboxTexts[m.Kind]; known && Own(m) {
-		return lang.Tr(text, who)
+		return tr(phrase.MailboxMovedLine, who)
 	}
 	switch m.Kind {
 	case chat.KindJoined:
-		return lang.Tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
+		return tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
 	case chat.KindLeft:
-		return lang.Tr(phrase.LeftRoom, locale.Args{"Name": author})
+		return tr(phrase.LeftRoom, locale.Args{"Name": author})
 	case chat.KindPortrait: // only older versions store this as a message
-		return lang.Tr(phrase.PortraitLine, locale.Args{"Name": author})
+		return tr(phrase.PortraitLine, locale.Args{"Name": author})
 	case chat.KindRemoved:
-		return lang.Tr(phrase.RemovedLine, who)
+		return tr(phrase.RemovedLine, who)
 	case chat.KindSamePerson:
 		if who["Old"] = markup.VisibleLine(c.Old); c.Old == "" {
-			return lang.Tr(phrase.ClaimAdminLine, who)
+			return tr(phrase.ClaimAdminLine, who)
 		}
-		return lang.Tr(phrase.MergedLine, who)
+		return tr(phrase.MergedLine, who)
 	case chat.KindRenamed:
-		return lang.Tr(phrase.RenamedLine, locale.Args{"Old": markup.VisibleLine(c.Old), "New": author})
+		return tr(phrase.RenamedLine, locale.Args{"Old": markup.VisibleLine(c.Old), "New": author})
 	case chat.KindOrdering:
 		if chat.Order(c.New) == chat.Leader {
-			return lang.Tr(phrase.OrderLed, who)
+			return tr(phrase.OrderLed, who)
 		}
-		return lang.Tr(phrase.OrderShared, who)
+		return tr(phrase.OrderShared, who)
 	case chat.KindPromoted:
-		return lang.Tr(phrase.Promoted, who)
+		return tr(phrase.Promoted, who)
 	case chat.KindDemoted:
-		return lang.Tr(phrase.Demoted, who)
+		if Own(m) && c.Who == c.By && !c.OwnDevice {
+			return lang.Tr(phrase.YouResigned)
+		}
+		return tr(phrase.Demoted, who)
 	case chat.KindMailboxAdded:
-		return lang.Tr(phrase.MailboxAddedLine, who)
+		return tr(phrase.MailboxAddedLine, who)
 	case chat.KindMailboxRemoved:
-		return lang.Tr(phrase.MailboxRemovedLine, who)
+		return tr(phrase.MailboxRemovedLine, who)
 	case chat.KindSettles:
-		return lang.Tr(phrase.SettlesLine, who)
+		return tr(phrase.SettlesLine, who)
 	case chat.KindUnsettled:
-		return lang.Tr(phrase.UnsettledLine, who)
+		return tr(phrase.UnsettledLine, who)
 	case chat.KindNotice:
 		return markup.VisibleLine(m.Text)
 	case chat.KindRevoked:
-		return lang.Tr(phrase.RevokedLine, who)
+		return tr(phrase.RevokedLine, who)
 	case chat.KindTimer:
 		return timerText(lang, m, who)
 	case chat.KindRule:
-		return lang.Tr(cmp.Or(ruleTexts[chat.Rule(c.New)].on, ruleTexts[chat.Rule(c.Old)].off, phrase.Unknown), who)
+		return tr(cmp.Or(ruleTexts[chat.Rule(c.New)].on, ruleTexts[chat.Rule(c.Old)].off, phrase.Unknown), who)
 	case chat.KindTitle:
 		who["Name"] = markup.VisibleLine(c.New)
-		return lang.Tr(phrase.TitleSet, who)
+		return tr(phrase.TitleSet, who)
 	case chat.KindText, chat.KindUnknown, chat.KindEdited, chat.KindDeleted, chat.KindReacted, chat.KindUnreacted, chat.KindPinned, chat.KindUnpinned, chat.KindMove:
 	}
 	return ""
-}
-
-// ownMailboxTexts holds the "You …" phrases for the user's own changes to mailboxes.
-var ownMailboxTexts = map[chat.Kind]string{
-	chat.KindMailboxAdded: phrase.YouAddedMailbox, chat.KindMailboxRemoved: phrase.YouRemovedMailbox,
-	chat.KindSettles: phrase.YouLetSettle, chat.KindUnsettled: phrase.YouUnsettled,
 }
 
 // joinedText selects the phrase for a join notice.

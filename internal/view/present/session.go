@@ -573,11 +573,12 @@ func (s *Session) publish(ctx context.Context) {
 	seen := MessageRange{
 		lang:     s.language(),
 		Messages: append(slices.Clip(messages), s.pendingMessages()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
-		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, cards: cards.ByID,
+		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, reader: readerID(f.members, s.view.Username), cards: cards.ByID,
 	}
 	s.deliver(&Snapshot{
-		Pins: f.pinned(ctx), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
-		View: s.mentions.addTo(s.view), Skipped: s.read.skipped, Passed: s.mentions.passed(), Looks: s.viewReloads, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
+		Pins: pinsFor(seen.lang, f.pinned(ctx), seen.reader), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
+		View: s.mentions.addTo(s.view), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
+		Looks: s.viewReloads, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
 		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(&room), Names: book, Members: f.members,
 	})
 }

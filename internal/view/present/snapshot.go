@@ -51,7 +51,9 @@ type Snapshot struct {
 	// message has been visible.
 	Skipped bool
 	// Passed lists, by room, the mentions that the node counts as read although the reader never saw them.
-	Passed  map[string][]string
+	Passed map[string][]string
+	// Visited lists, by room, the mentions that the reader saw although the node counts them as unread.
+	Visited map[string][]string
 	Jumps   int // incremented when the list should scroll to Aim
 	Aim     ScrollTarget
 	Before  uint64 // number of messages before the loaded range

@@ -78,6 +78,20 @@ func (o mentionTracker) passed() (all map[string][]string) {
 	return all
 }
 
+// visited returns, by room, the seen mentions that the node may still count as unread.
+func (o mentionTracker) visited(rooms []chat.Room) map[string][]string {
+	all := map[string][]string{}
+	for i := range rooms {
+		r := &rooms[i]
+		for _, m := range o[r.ID] {
+			if m.seen && (r.State == chat.Joining || slices.Contains(r.Mentions, m.id)) { // the node lists none during a join
+				all[r.ID] = append(all[r.ID], m.id)
+			}
+		}
+	}
+	return all
+}
+
 func (o mentionTracker) unseen(room string) (ids []string) {
 	for _, m := range o[room] {
 		if !m.seen {

@@ -91,6 +91,7 @@ type Delivery struct {
 	// People counts the members among Holders. One person's linked devices count once, and the local user's
 	// do not count.
 	People int
+	Former bool // a former member is among Holders
 	Mailed bool // a mailbox of the room has the file
 	// Fetched is set if another member or a mailbox has the file, or if a former member, a phone or a phone's
 	// host has downloaded it.
@@ -114,7 +115,8 @@ func (ds *Deliveries) deliveryOf(ctx context.Context, v *roomview.View, f sentFi
 		if first := v.FirstOf(d); v.Member[d] && first != v.FirstOf(ds.host.Device) && !slices.Contains(persons, first) {
 			persons = append(persons, first)
 		}
-		to.Fetched = to.Fetched || d == localReader || v.Former(d) && !ds.linked.Has(d)
+		to.Former = to.Former || v.Former(d) && !ds.linked.Has(d)
+		to.Fetched = to.Fetched || d == localReader || to.Former
 	}
 	// A mailbox can lose a file, so its latest answer overrides the record. It answers only for the files that are offered.
 	offered := f.entry.Origin.Device == ds.host.Device && time.Since(f.written) < DeliveryPeriod

@@ -23,11 +23,11 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	// start. A crash can lose the newest ones, but a mailbox also has every message that it made final.
 	m.Mailed = m.Mailed || len(v.Room.Mailboxes) > 0 && r.WasMailed(row.ID) || v.IsMailbox(row.Final.Leader.Device)
 	// At least one other member has the message if the user wrote it as a guest on that member's device, or
-	// if it was delivered before the last startup. A linked device counts as another member only in a room
-	// without other people.
+	// if it was delivered before the last startup or before a member went. A linked device counts as another
+	// member only in a room without other people.
 	writer := row.ID.Origin.Device
 	own := writer == v.Origin.Device || v.HasAudience() && v.FirstOf(writer) == v.FirstOf(v.Origin.Device)
-	elsewhere := !own || r.WasDelivered(row.ID)
+	elsewhere := !own || r.WasDelivered(row.ID) || row.ID.Seq <= v.HeldBefore[row.ID.Origin]
 	if elsewhere {
 		m.Received = max(m.Received, 2)
 	}
@@ -36,6 +36,9 @@ func (h *History) addDelivery(ctx context.Context, r *replica.Room, m *chat.Mess
 	}
 	file, tracked := h.cache.Deliveries.Of(ctx, r, row)
 	m.Mailed = file.Mailed && (m.Mailed || elsewhere)
+	if file.Former { // as for a text, former members count only if no member has the file
+		file.People = max(file.People, 1)
+	}
 	if tracked {
 		m.Received, m.File.Unfetched = min(m.Received, 1+file.People), !file.Fetched
 	}

@@ -230,9 +230,10 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 			m.Hidden = row.Deed == ordering.Mailbox || row.Deed == ordering.Settle // it may merely repeat the previous decision
 		}
 	}
-	// A removal has no personal signature, so the device decides whether it is ours.
-	removal := row.Kind == ordering.LineRemoved && row.ID.Origin.Device == v.Origin.Device && host.PhoneOf(ctx) == nil
-	if m.Mine = h.isMine(ctx, row.ClientKey); m.Mine || removal || onPhone && host.PhoneOf(ctx) != nil {
+	// Some admin actions have no personal signature, so the device decides whether they are ours.
+	unsigned := m.SenderID == "" && (row.Kind.OfCreator() || row.Kind == ordering.LineDecision)
+	byOwnDevice := unsigned && !r.IsArchive() && host.PhoneOf(ctx) == nil && v.FirstOf(row.ID.Origin.Device) == v.FirstOf(v.Origin.Device)
+	if m.Mine = byOwnDevice || h.isMine(ctx, row.ClientKey); m.Mine || onPhone && host.PhoneOf(ctx) != nil {
 		h.addDelivery(ctx, r, &m, &row)
 	}
 	return m

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"tertulia/node/internal/host"
+	"tertulia/node/internal/roomview"
 	"tertulia/ordering"
+	"tertulia/ordering/dag"
 	core "tertulia/ordering/room"
 	"tertulia/storage"
 )
@@ -51,6 +53,31 @@ func highestHeld(h core.Held) uint64 {
 	return slices.Max(h.Seqs)
 }
 
+// heldBefore returns v.HeldBefore, given the previous view. View.Held covers only current members, but a message
+// stays delivered when the only member that has it goes. What that member receives afterwards, such as its own
+// removal, does not count.
+func heldBefore(old, v *roomview.View) ordering.Vector {
+	if old == nil {
+		return nil
+	}
+	if !slices.ContainsFunc(v.Members, func(m dag.Member) bool { return m.Former && old.Member[m.Device] }) {
+		return old.HeldBefore
+	}
+	return raised(old.HeldBefore, old.Held, highestHeld)
+}
+
+// raised returns a copy of v in which the seq of each chain in held is at least what highest returns for it.
+func raised(v ordering.Vector, held []core.Held, highest func(core.Held) uint64) ordering.Vector {
+	now := ordering.Vector{}
+	maps.Copy(now, v)
+	for _, h := range held {
+		if seq := highest(h); seq > now[h.Origin] {
+			now[h.Origin] = seq
+		}
+	}
+	return now
+}
+
 func (d *delivered) load(ctx context.Context, store *storage.Store, room ordering.RoomID) error {
 	d.stored = make(map[string]ordering.Vector)
 	read := func(setting string, into *ordering.Vector) error {
@@ -64,16 +91,9 @@ func (d *delivered) load(ctx context.Context, store *storage.Store, room orderin
 	return errors.Join(read(host.SettingHeld, &d.upTo), read(host.SettingMailed, &d.mailed))
 }
 
-func (d *delivered) save(ctx context.Context, store *storage.Store, room ordering.RoomID, log *slog.Logger, held []core.Held) {
+func (d *delivered) save(ctx context.Context, store *storage.Store, room ordering.RoomID, log *slog.Logger, v *roomview.View) {
 	d.saveAt = time.Time{}
-	write := func(setting string, old ordering.Vector, highest func(core.Held) uint64) {
-		now := ordering.Vector{}
-		maps.Copy(now, old)
-		for _, h := range held {
-			if seq := highest(h); seq > now[h.Origin] {
-				now[h.Origin] = seq
-			}
-		}
+	write := func(setting string, now ordering.Vector) {
 		if maps.Equal(now, d.stored[setting]) {
 			return
 		}
@@ -85,8 +105,8 @@ func (d *delivered) save(ctx context.Context, store *storage.Store, room orderin
 		}
 		d.stored[setting] = now
 	}
-	write(host.SettingHeld, d.upTo, highestHeld)
-	write(host.SettingMailed, d.mailed, func(h core.Held) uint64 { return h.Mailed })
+	write(host.SettingHeld, raised(d.upTo, v.Held, func(h core.Held) uint64 { return max(highestHeld(h), v.HeldBefore[h.Origin]) }))
+	write(host.SettingMailed, raised(d.mailed, v.Held, func(h core.Held) uint64 { return h.Mailed }))
 }
 
 // WasMailed reports whether a mailbox already held our entry id when the node last stopped.

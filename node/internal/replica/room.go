@@ -185,7 +185,7 @@ func (r *Room) Run(ctx context.Context) error {
 	r.flush()
 	r.leave(timer)
 	r.separation.shutdown()
-	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View().Held)
+	r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, r.View())
 	return nil
 }
 
@@ -288,8 +288,8 @@ func (r *Room) flush() {
 	r.joining.PollAdmission(time.Now())
 	r.joining.rejoinWithSpare()
 	r.views.publish()
-	if held := r.View().Held; r.delivered.saveDue(now, held) {
-		r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, held)
+	if v := r.View(); r.delivered.saveDue(now, v.Held) {
+		r.delivered.save(r.ctx, r.Host.Store, r.ID, r.Log, v)
 	}
 }
 

@@ -179,6 +179,7 @@ func (vs *views) fillReceipts(v, old *roomview.View) {
 		vs.state.core.SetLinked(nil)
 		v.Held = vs.state.core.Held()
 	}
+	v.HeldBefore = heldBefore(old, v)
 	if old != nil && (vs.presence.Version == vs.shownReceipts || len(vs.presence.Unkept) > 0) { // rebuild at most once per batch of persisted receipts
 		v.Read = old.Read
 		return

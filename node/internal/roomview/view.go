@@ -67,6 +67,7 @@ type View struct {
 	Order      core.Order
 	Guests     map[ordering.DeviceKey]bool // allowed even if not members: voters, learners, vouched devices
 	Held       []core.Held                 // how much of our own and linked devices' chains others hold
+	HeldBefore ordering.Vector             // how much of those chains others held when a member last left or was removed
 	Readers    []Reader
 	Read       map[ReaderKey]uint64 // read position from each known receipt
 
