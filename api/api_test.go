@@ -60,6 +60,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff", Phone: true, Here: true, Elsewhere: true, Away: true}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
+	last.Replies, last.LinkPreview = 2, &chat.LinkPreview{URL: "https://example.org", Title: "Example", Description: "For examples", Picture: []byte{1}}
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j", Duration: time.Second, Waveform: "ab"}
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true
@@ -73,7 +74,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		Username:  "Ana", NodeID: "n1", PeerID: "12D3a", Online: 2, Healthy: true, Blocked: []chat.Person{ana}, Peers: peers,
 		Warnings: []chat.Warning{{Kind: chat.WarnDisk, Room: "x", RoomID: "ab", Members: []string{"Ana"}, Bytes: 3, Index: 4, Time: time.Second, Enough: 1, Creator: true, Port: 4001, OwnPort: 4002, File: "plan.pdf", PeerID: "p", OnlyFiles: true, DNSName: "box.example.org", Shortage: chat.ShortOfDisk, Admin: true, Member: true, Cause: "DNS", Detail: "NXDOMAIN", Hint: "Add a record."}},
 		Rooms: []chat.Room{{ID: "ab", Name: "x", Order: chat.Leader, State: chat.Failed, Progress: chat.Progress{Have: 1, Want: 2}, Members: 3, Online: 2, Unread: 1, Last: &last, Total: 5, FinalIndex: 4, Waiting: chat.Waiting{Reason: chat.WaitDiffers, Members: []string{"Bob"}, Index: 4, Enough: 1, Away: true, Unlinked: true, Restored: true}, Forked: []string{"n4"}, FirstUnread: "n1/2", Admin: true, LoneAdmin: true, UndeliveredFiles: 2,
-			Claims: []chat.Claim{{Name: "Kim", PersonID: "0a", Through: "Ana"}}, Timer: time.Hour,
+			Claims: []chat.Claim{{Name: "Kim", PersonID: "0a", Through: "Ana"}}, Timer: time.Hour, Description: "For all",
 			Rules: []chat.Rule{chat.RuleAsk}, Newcomers: []chat.Newcomer{{Phone: true, Name: "Ben", NodeID: "n5", PeerID: "12D3c", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}}, Refused: []chat.Newcomer{{Phone: true, Name: "Tim", NodeID: "n6", PeerID: "12D3d", InvitedBy: "Ana", Namesake: chat.NamesakeKnown, RemovedBy: "Eve", RefusedBy: "Bob"}},
 			Readers: []chat.Reader{{Person: ana, UpTo: 3}}, Typing: []chat.Person{ana}, Settings: chat.RoomSettings{Notify: chat.NotifyMentions, HideRead: true, Nearby: true, KeepDays: 365, FetchBelow: 9, Pinned: true, Archived: true, MarkedUnread: true, MutedUntil: 5},
 			Mailboxes: []chat.Mailbox{mailbox}, Settlers: []string{"pi"},

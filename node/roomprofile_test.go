@@ -43,3 +43,20 @@ func TestOnlyAdministratorsGiveARoomAPictureAndADescription(t *testing.T) {
 		t.Errorf("%d messages are unread", unread)
 	}
 }
+
+func TestAPhoneSeesTheProfileOfItsRoomOnlyAndCannotChangeIt(t *testing.T) {
+	t.Parallel()
+	ana := hosts(t, "n1")[0]
+	other := ana.create("board").ID
+	noError(t, ana.SetRoomPicture(t.Context(), other, square(t, 64)))
+	noError(t, ana.SetRoomPicture(t.Context(), lobby, square(t, 64)))
+	kim := ana.visit(passOf(ana.openPhones(), 1, "Kim"))
+	if ana.SetRoomDescription(kim.ctx, lobby, "Kim's") == nil || ana.SetRoomPicture(kim.ctx, lobby, nil) == nil {
+		t.Error("a phone has changed the profile")
+	}
+	if listed := must(ana.View(kim.ctx))(t).Portraits; len(listed) != 1 || listed[0].Person != ana.state(lobby).ID {
+		t.Errorf("the phone sees the pictures %v", listed)
+	}
+	_, err := ana.Portrait(kim.ctx, other)
+	wantCode(t, err, chat.CodeNotFound)
+}
