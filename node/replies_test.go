@@ -12,8 +12,11 @@ func TestAMessageCountsTheRepliesThatASearchLists(t *testing.T) {
 	nodes := party(t, "ana", "bob")
 	ana, bob, ctx := nodes[0], nodes[1], t.Context()
 	question, other := ana.say("question").ID, ana.say("other").ID
-	bob.untilShown(other)
-	ana.untilRead("other", isFinal)
+	bob.say("hello")
+	bob.untilRead("hello", isFinal)
+	bob.untilRead("other", isFinal)
+	bob.say("again")
+	bob.untilRead("again", isFinal)
 	reply := func(r *rig, to, text string) string {
 		return must(r.Send(ctx, chat.Draft{Room: lobby, Text: text, ReplyTo: to}))(t).ID
 	}
@@ -28,9 +31,9 @@ func TestAMessageCountsTheRepliesThatASearchLists(t *testing.T) {
 		})
 	}
 
-	changes, from := ana.Changes(ctx), ""
+	changes, from := bob.Changes(ctx), ""
 	first := reply(bob, question, "first")
-	for position := ana.untilShown(question).Position; from == "" || from > position; {
+	for position := bob.untilShown(question).Position; from == "" || from > position; {
 		c, ok := within(changes)
 		if !ok {
 			t.Fatal("readers are not told that the question has changed")

@@ -16,7 +16,7 @@ func ServePublic(t testing.TB, h http.Handler) {
 	t.Helper()
 	NeedsOwnNetwork(t)
 	if out, err := exec.CommandContext(t.Context(), "ip", "route", "replace", "local", PublicHost, "dev", "lo").CombinedOutput(); err != nil {
-		Lacks(t, "only root can add a route: "+string(out))
+		Lacks(t, "only root can add a route: %s", out)
 	}
 	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", ":80")
 	if err != nil {
