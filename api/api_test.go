@@ -94,7 +94,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		{Type: chat.EventEpoch, Room: "x", RoomID: "ab", Epoch: 7, Order: chat.Lamport, View: []string{"n1"}, Term: 4, Leader: "n3", NodeID: "n2", Title: "Ben", PersonID: "00ff", RemovedBy: "Ana"},
 	}
 	n.Answers.Info = chat.Info{
-		Message: last, Author: n.Answers.Members[0], Parents: []chat.Parent{{ID: "n1/1", Name: "n1", Text: "hi"}}, Arrived: at,
+		Message: last, Author: n.Answers.Members[0], Parents: []chat.Parent{{ID: "n1/1", Name: "n1", Text: "hi"}}, Arrived: at, Disappears: at,
 		Holders: []string{"n1"}, Missing: []string{"n2"}, Readers: []chat.Person{ana}, Signed: true, Seq: 4, Term: 5,
 		Earlier: []chat.Version{{Text: "ho", Time: at}},
 	}

@@ -29,7 +29,7 @@ const (
 	KindRevoked  Kind = "revoked"  // an administrator revoked an invite
 	KindRule     Kind = "rule"     // a Rule was turned on or off
 	KindTimer    Kind = "timer"    // the timer of disappearing messages changed; see [Change.Timer]
-	KindPortrait Kind = "picture"  // a profile picture changed, or the room's (see RoomPicture); never in a Page
+	KindPortrait Kind = "picture"  // a profile picture changed; in a Page only for the room's (see RoomPicture)
 	KindNotice   Kind = "notice"   // an imported system message of another program, in Text
 	KindUnknown  Kind = "unknown"
 
@@ -263,6 +263,9 @@ type Info struct {
 	Signed  bool      // signed by the author; false only if imported from another program
 	Seq     uint64    // sequence number among the author's entries
 	Term    uint64    // Raft term in which it was ordered; 0 if leaderless or tentative
+
+	// Disappears is when this node makes the message disappear. It is zero if no timer is running for it.
+	Disappears time.Time
 }
 
 // Version is one version of an edited message.

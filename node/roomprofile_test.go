@@ -39,6 +39,15 @@ func TestOnlyAdministratorsGiveARoomAPictureAndADescription(t *testing.T) {
 	noError(t, bob.SetRoomDescription(ctx, lobby, "new"))
 	noError(t, bob.SetRoomPicture(ctx, lobby, nil))
 	has(ana, "new", 0)
+	var changes []string
+	for _, m := range must(ana.Page(ctx, chat.PageQuery{Room: lobby}))(t).Messages {
+		if m.Kind == chat.KindPortrait {
+			changes = append(changes, m.Change.New)
+		}
+	}
+	if got := strings.Join(changes, " "); got != "description description picture description picture" {
+		t.Errorf("the history has lines for %q", got)
+	}
 	if unread := ana.state(lobby).Unread; unread != 1 {
 		t.Errorf("%d messages are unread", unread)
 	}

@@ -40,3 +40,8 @@ func (s *Store) Expiries(ctx context.Context, room ordering.RoomID, limit int) (
 	return query.All(ctx, s.noFlush, "timers", `SELECT `+originBytes+`, seq, since_ms, due_ms FROM expiring e WHERE room = `+roomNum+` ORDER BY due_ms LIMIT ?2`,
 		args{room[:], min(limit, chat.MaxPage)}, func(x *Expiry) []any { return append(query.IDColumns(&x.ID), &x.SinceMS, &x.DueMS) })
 }
+
+// DueMS returns when the timer of a line expires, or 0 if none is running.
+func (s *Store) DueMS(ctx context.Context, room ordering.RoomID, id ordering.EntryID) (int64, error) {
+	return query.First(ctx, s.noFlush, "timer", `SELECT due_ms FROM expiring `+ofOrigin+`AND seq = ?3`, args{room[:], id.Origin.Bytes(), query.Number(id.Seq)}, query.OneColumn[int64])
+}

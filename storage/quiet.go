@@ -21,7 +21,7 @@ func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ord
 // by a random id.
 func (s *Store) RoomProfileLines(ctx context.Context, room ordering.RoomID, field string) ([]Row, error) {
 	return query.All(ctx, s.stmts, "the room's profile", `SELECT `+rowColumns+` FROM entries e WHERE num IN (SELECT max(num) FROM entries INDEXED BY lines_describing
-		WHERE room = `+roomNum+` AND about = 0 AND instr(bytes, CAST('`+ordering.ClientRoomProfile+`' AS BLOB)) > 0
+		WHERE room = `+roomNum+` AND text = '' AND instr(bytes, CAST('`+ordering.ClientRoomProfile+`' AS BLOB)) > 0
 			AND instr(bytes, ?2) AND readable = 1 AND hidden = 0 GROUP BY origin) ORDER BY num DESC LIMIT ?3`,
 		args{room[:], []byte(ordering.ClientRoomProfile + field + "/"), ordering.MaxMembers}, (*Row).columns)
 }

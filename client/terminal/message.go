@@ -37,7 +37,7 @@ func silent(m *chat.Message) bool {
 	if m.Implied || m.Blocked && m.Kind.Changes() && m.Kind != chat.KindDeleted {
 		return true
 	}
-	return m.Hidden || m.Kind == chat.KindPortrait || m.Kind == chat.KindMove
+	return m.Hidden || m.Kind == chat.KindPortrait && m.Change.New == "" || m.Kind == chat.KindMove
 }
 
 func tailOf(m *chat.Message) string {

@@ -5741,9 +5741,11 @@ type InfoResponse struct {
 	// The term of the leader that ordered the message, or 0.
 	Term uint64 `protobuf:"varint,10,opt,name=term,proto3" json:"term,omitempty"`
 	// Earlier versions of an edited message, oldest first.
-	Earlier       []*Version `protobuf:"bytes,11,rep,name=earlier,proto3" json:"earlier,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Earlier []*Version `protobuf:"bytes,11,rep,name=earlier,proto3" json:"earlier,omitempty"`
+	// When this node makes the message disappear; 0 if no timer is running for it.
+	DisappearsUnixMs int64 `protobuf:"varint,12,opt,name=disappears_unix_ms,json=disappearsUnixMs,proto3" json:"disappears_unix_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *InfoResponse) Reset() {
@@ -5851,6 +5853,13 @@ func (x *InfoResponse) GetEarlier() []*Version {
 		return x.Earlier
 	}
 	return nil
+}
+
+func (x *InfoResponse) GetDisappearsUnixMs() int64 {
+	if x != nil {
+		return x.DisappearsUnixMs
+	}
+	return 0
 }
 
 type RenameRoomRequest struct {
@@ -16021,7 +16030,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fHideResponse\"1\n" +
 	"\vInfoRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\"\x97\x03\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\"\xc5\x03\n" +
 	"\fInfoResponse\x12.\n" +
 	"\amessage\x18\x01 \x01(\v2\x14.tertulia.v1.MessageR\amessage\x12+\n" +
 	"\x06author\x18\x02 \x01(\v2\x13.tertulia.v1.MemberR\x06author\x12-\n" +
@@ -16034,7 +16043,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x03seq\x18\t \x01(\x04R\x03seq\x12\x12\n" +
 	"\x04term\x18\n" +
 	" \x01(\x04R\x04term\x12.\n" +
-	"\aearlier\x18\v \x03(\v2\x14.tertulia.v1.VersionR\aearlier\";\n" +
+	"\aearlier\x18\v \x03(\v2\x14.tertulia.v1.VersionR\aearlier\x12,\n" +
+	"\x12disappears_unix_ms\x18\f \x01(\x03R\x10disappearsUnixMs\";\n" +
 	"\x11RenameRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\"\x14\n" +

@@ -106,7 +106,7 @@ func (w *Writer) Add(m chat.Message) error {
 
 // isLine reports whether m is displayed as a separate message, unlike an edit or a hidden message.
 func isLine(m *chat.Message) bool {
-	return !m.Kind.Changes() && !m.Implied && !m.Hidden && m.Kind != chat.KindPortrait
+	return !m.Kind.Changes() && !m.Implied && !m.Hidden && (m.Kind != chat.KindPortrait || m.Change.New != "")
 }
 
 // zoneOf formats the time zone of t, such as "JST, UTC+09:00". Every date heading includes it, because

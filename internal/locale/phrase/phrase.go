@@ -516,7 +516,7 @@ const (
 	Unreadable  = "Waiting for this message. This may take a while."
 	Unknown     = "Update Tertulia to see this message."
 	JoinedRoom  = "{{.Name}} joined"
-	WritesAt    = "{{.Name}} now writes at the computer of {{.Owner}}"
+	WritesAt    = "{{.Name}} joined through the computer of {{.Owner}}"
 	LeftRoom    = "{{.Name}} left"
 	RemovedLine = "{{.By}} removed {{.Name}}"
 	Promoted    = "{{.By}} made {{.Name}} an admin"

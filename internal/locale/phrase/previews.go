@@ -18,4 +18,8 @@ const (
 	DescriptionField   = "What is this conversation for?"
 	RoomPicture        = "Choose a picture"
 	LinkPreviewsStop   = "Stop adding previews"
+	RoomPictureLine    = "{{.Name}} changed the picture of the conversation"
+	DescriptionLine    = "{{.Name}} changed the description"
+	YouSetRoomPicture  = "You changed the picture of the conversation"
+	YouSetDescription  = "You changed the description"
 )

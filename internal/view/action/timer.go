@@ -13,7 +13,7 @@ import (
 )
 
 // timerChoices lists the timers that the dialog offers. The command line can set others.
-var timerChoices = []time.Duration{0, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour, 30 * 24 * time.Hour}
+var timerChoices = []time.Duration{0, 5 * time.Minute, time.Hour, 24 * time.Hour, 7 * 24 * time.Hour, 30 * 24 * time.Hour}
 
 // Timer asks after what time new messages in r disappear. Its second line is the current setting.
 func (s Set) Timer(r *chat.Room) Action {

@@ -53,6 +53,8 @@ func undeliveredText(lang locale.Language, r *chat.Room) string {
 		return lang.Tr(phrase.WaitMailboxAway, locale.Args{"Name": markup.VisibleLine(r.Mailboxes[0].Name)}) + " " + lang.Tr(phrase.MailboxMayHaveMoved)
 	case r.Kind == chat.Direct:
 		text = phrase.WaitOther
+	case r.Last != nil && !r.Last.Kind.Said(): // such as a removal, which has no clock to explain the banner
+		text = phrase.WaitChange
 	}
 	return lang.Tr(text, locale.Args{"Name": markup.VisibleLine(r.Name)})
 }

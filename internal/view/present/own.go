@@ -13,6 +13,8 @@ var ownTexts = map[string]string{
 	phrase.LeftRoom:           phrase.YouLeft,
 	phrase.RenamedLine:        phrase.YouRenamed,
 	phrase.PortraitLine:       phrase.YouChangedPortrait,
+	phrase.RoomPictureLine:    phrase.YouSetRoomPicture,
+	phrase.DescriptionLine:    phrase.YouSetDescription,
 	phrase.DeviceLinked:       phrase.YouLinkedDevice,
 	phrase.DeviceRemoved:      phrase.YouRemovedDevice,
 	phrase.RemovedLine:        phrase.YouRemoved,

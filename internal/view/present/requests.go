@@ -91,7 +91,11 @@ func (s *Session) WatchNetwork(room string) { s.watch.look(room) }
 func (s *Session) SetAlert(level chat.Notify) { s.alert.Store(&level) }
 
 // SetLanguage sets the language of the next snapshots and notifications.
-func (s *Session) SetLanguage(lang locale.Language) { s.lang.Store(lang) }
+func (s *Session) SetLanguage(lang locale.Language) {
+	if s.lang.Swap(lang) != lang {
+		s.LookAgain() // the name of the notes is a translated text
+	}
+}
 
 func (s *Session) language() locale.Language { return s.lang.Load().(locale.Language) }
 

@@ -15,9 +15,11 @@ func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
 	}
 	last := func(mine bool, received int) chat.Room {
 		r := waits(chat.WaitNobody, "Bob")
-		r.Last = &chat.Message{Mine: mine, Received: received}
+		r.Last = &chat.Message{Kind: chat.KindText, Mine: mine, Received: received}
 		return r
 	}
+	removed := last(true, 1)
+	removed.Last.Kind = chat.KindRemoved
 	forked := waits("")
 	forked.Forked = []string{"B\u202eob"}
 	for _, c := range []struct {
@@ -31,6 +33,7 @@ func TestTheBannerSpeaksOnlyWhenSomethingIsTheMatterForTheReader(t *testing.T) {
 		{"alone", waits(chat.WaitAlone), ""},
 		{"others see another order", waits(chat.WaitDiffers), phrase.WaitDiffers},
 		{"nobody there, and nobody got the last words", last(true, 1), phrase.WaitNobody},
+		{"nobody there, and nobody knows of a removal", removed, phrase.WaitChange},
 		{"nobody there, who has them", last(true, 2), ""},
 		{"nobody there, and others spoke last", last(false, 0), ""},
 		{"an answer is missing", waits(chat.WaitAnswer, "Bob"), ""},

@@ -394,8 +394,8 @@ func changeText(lang locale.Language, m *chat.Message) string {
 		return tr(joinedText(m), locale.Args{"Name": author, "Owner": markup.VisibleLine(c.At)})
 	case chat.KindLeft:
 		return tr(phrase.LeftRoom, locale.Args{"Name": author})
-	case chat.KindPortrait: // only older versions store this as a message
-		return tr(phrase.PortraitLine, locale.Args{"Name": author})
+	case chat.KindPortrait: // only older versions store a change of a person's picture as a message
+		return tr(cmp.Or(profileTexts[c.New], phrase.PortraitLine), locale.Args{"Name": author})
 	case chat.KindRemoved:
 		return tr(phrase.RemovedLine, who)
 	case chat.KindSamePerson:
@@ -464,6 +464,9 @@ func joinedText(m *chat.Message) string {
 	}
 	return phrase.JoinedRoom
 }
+
+// profileTexts holds the phrases for a change of the room's picture or description.
+var profileTexts = map[string]string{chat.RoomPicture: phrase.RoomPictureLine, chat.RoomDescription: phrase.DescriptionLine}
 
 // ruleTexts holds the phrases for an admin turning each rule on or off.
 var ruleTexts = map[chat.Rule]struct{ on, off string }{

@@ -510,6 +510,7 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		}
 	case reqCards: // building the snapshot below refreshes the cards
 	case reqRefresh:
+		s.setRooms(slices.Clone(s.view.Rooms)) // the language may have changed
 		s.sendNotifications(ctx)
 	case reqRead:
 		s.moved.Store(false)

@@ -191,11 +191,13 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		if p, err = ls.keys.Ring.Read(e); errors.Is(err, roomkey.ErrNoKey) { // the key may have arrived since e was verified
 			l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, nil))
 			l.KeyID, _ = roomkey.KeyOf(e)
+			l.Changes = l.Changes && !ls.showsProfileChange(e)
 			ls.wantKey(l.KeyID)
 			return l
 		}
 	}
 	l := entrytext.InPair(ls.state.pair, e, entrytext.LineOf(e, p))
+	l.Changes = l.Changes && !ls.showsProfileChange(e)
 	if d, _ := entrytext.DecisionIn(e); d.Deed == ordering.Appoint && entrytext.IsAboutOwnDevice(e.Client.ID) {
 		l.Changes = true // hide the line: the linked device announces itself
 	}

@@ -26,9 +26,16 @@ type profileField struct {
 
 // changesProfile reports whether w may change the room's profile.
 func changesProfile(w *storage.Write) bool {
-	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, func(x storage.Entry) bool {
-		return x.Entry.Kind == ordering.LinePortrait && x.Entry.Client != nil && strings.HasPrefix(x.Entry.Client.ID, ordering.ClientRoomProfile)
-	})
+	return len(w.Opened) > 0 || w.Install != nil || slices.ContainsFunc(w.Entries, func(x storage.Entry) bool { return isOfProfile(x.Entry) })
+}
+
+func isOfProfile(e *ordering.Entry) bool {
+	return e.Kind == ordering.LinePortrait && e.Client != nil && strings.HasPrefix(e.Client.ID, ordering.ClientRoomProfile)
+}
+
+// showsProfileChange reports whether e changes the profile and so gets a line in the history.
+func (ls *lines) showsProfileChange(e *ordering.Entry) bool {
+	return isOfProfile(e) && ls.state.pair == ordering.Pair{} && ls.state.core.Graph().ByAdministrator(e.Ref())
 }
 
 // loadProfile reads the lines that may determine the room's profile.

@@ -36,7 +36,7 @@ func (e *Editor) SwapDraft(from, to string) {
 	e.before = e.Drafts[to].Before
 	e.Field.Fill(e.Drafts[to].Text)
 	delete(e.Drafts, to)
-	e.findReply()
+	e.CheckReply()
 }
 
 // Draft returns the open room's current draft.
@@ -51,16 +51,30 @@ func (e *Editor) Unsent() Draft {
 	return d
 }
 
-// findReply fetches the message that a restored draft replies to, since only its ID is saved across restarts.
-func (e *Editor) findReply() {
+// replyCheck identifies a message and a value of present.Snapshot.Revisions.
+type replyCheck struct {
+	id        string
+	revisions int
+}
+
+// CheckReply reads the message that the draft replies to. It ends the reply if the message was deleted or has disappeared,
+// and fills in the quote of a restored draft, of which only the ID is saved.
+func (e *Editor) CheckReply() {
 	room, id := e.shown.Room, e.Reply.To.ID
-	if id == "" || e.Reply.To.Name != "" {
+	now := replyCheck{id, e.shown.Revisions}
+	if id == "" || now == e.checked {
 		return
 	}
+	e.checked = now
 	present.Fetch(e.Calls, func(ctx context.Context) (chat.Page, error) {
 		return e.node.Page(ctx, chat.PageQuery{Room: room, Around: id, Limit: 1})
 	}, func(page chat.Page, err error) {
-		if err == nil && len(page.Messages) == 1 && e.Reply.To.ID == id {
+		found := err == nil && len(page.Messages) == 1
+		switch {
+		case e.Reply.To.ID != id:
+		case chat.CodeOf(err) == chat.CodeNotFound, found && page.Messages[0].Deleted():
+			e.SetReply(present.Quote{})
+		case found && e.Reply.To.Name == "":
 			to := present.QuoteOf(kit.Lang(), id, &page.Messages[0])
 			to.Edits = e.Reply.To.Edits
 			e.SetReply(to)
@@ -184,8 +198,9 @@ type Editor struct {
 
 	Buttons *fyne.Container // the buttons after the field
 
-	before  string   // the draft to restore after an edit
-	speller *speller // nil if the spell check is off
+	before  string     // the draft to restore after an edit
+	checked replyCheck // what CheckReply read last
+	speller *speller   // nil if the spell check is off
 }
 
 // Node is the part of a node that the editor uses.

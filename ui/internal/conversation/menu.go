@@ -176,6 +176,8 @@ func (c *View) forgetDeleted() {
 	c.Downloads.FollowViewer()
 	if m := c.shown.Message(c.Editor.Reply.To.ID); m != nil && m.Deleted() {
 		c.Editor.SetReply(present.Quote{})
+	} else if m == nil {
+		c.Editor.CheckReply()
 	}
 	deleted := 0
 	for i := range c.shown.Messages {

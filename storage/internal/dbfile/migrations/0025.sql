@@ -3,7 +3,7 @@
 CREATE INDEX lines_replying ON entries (room, reply) WHERE reply IS NOT NULL AND about IS NULL AND hidden = 0;
 
 -- The text is ordering.ClientRoomProfile. Packed and unpacked entries both contain such a client id verbatim.
-CREATE INDEX lines_describing ON entries (room, origin) WHERE about = 0 AND instr(bytes, CAST('tertulia/portrait/room/' AS BLOB)) > 0;
+CREATE INDEX lines_describing ON entries (room, origin) WHERE text = '' AND instr(bytes, CAST('tertulia/portrait/room/' AS BLOB)) > 0;
 
 -- A version that did not know these moves stored them as ordinary ones, although they determine whether a card is open.
 UPDATE entries INDEXED BY lines_changing SET move = -1 WHERE about IS NOT NULL AND hidden = 0 AND move = 1

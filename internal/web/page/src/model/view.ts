@@ -2,7 +2,7 @@
 import { ask } from "../net/calls";
 import type { Answer, Call, Head, Row, View } from "../protocol";
 import { cardOf } from "./cards";
-import { savedText } from "./compose";
+import { savedText, setAbout } from "./compose";
 import { noteView, showCopy, takeCopy } from "./copy";
 import { expireMissed, miss } from "./missed";
 import { flush, settle } from "./outbox";
@@ -27,6 +27,14 @@ export function setHead(head: Head): void {
   update({ head });
 }
 
+/** Reports whether a row of `before` is gone although the loaded range still covers its place. */
+function hasVanished(key: string, before: Row[]): boolean {
+  const stays = (row: Row) => state.rows.some((now) => now.key === row.key);
+  const at = before.findIndex((row) => row.key === key && !stays(row));
+  const { older, newer } = state.head;
+  return at >= 0 && (!older || before.slice(0, at).some(stays)) && (!newer || before.slice(at).some(stays));
+}
+
 export function applyView(view: View): void {
   if (view.copy) takeCopy(view.copy);
   else applyChanges(view);
@@ -39,6 +47,7 @@ function applyChanges(view: View) {
     const rows = view.rows.flatMap((row) => (Array.isArray(row) ? before.slice(row[0], row[0] + row[1]) : row));
     if (state.online && head.room === state.head.room && !head.newer && !state.head.newer) announce(before, rows);
     update({ rows });
+    if (state.about && hasVanished(state.about.row.key, before)) setAbout();
   }
   if (view.docked)
     update({ docked: (view.docked.list ?? []).flatMap((card) => (typeof card === "string" ? (cardOf(card) ?? []) : card)) });
