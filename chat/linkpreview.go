@@ -9,6 +9,14 @@ type LinkPreview struct {
 	Picture     []byte // a JPEG within the limits of a profile picture, or empty
 }
 
+// Words returns the text of p that a search finds, or "" if p is nil.
+func (p *LinkPreview) Words() string {
+	if p == nil {
+		return ""
+	}
+	return p.Title + " " + p.Description
+}
+
 // Limits of a link preview, in bytes.
 const (
 	MaxPreviewURL         = 2048

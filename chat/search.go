@@ -4,7 +4,7 @@ import "time"
 
 // SearchQuery asks for messages that meet all of its conditions.
 type SearchQuery struct {
-	Text  string    // words or prefixes to find in the text or file name
+	Text  string    // words or prefixes to find in the text, file name or link preview
 	Room  string    // "" = all rooms
 	From  string    // a person: an id, a name, or the beginning of a name
 	Since time.Time // written then or later, by the author's clock

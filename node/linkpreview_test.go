@@ -12,7 +12,7 @@ func TestALinkPreviewStaysWithItsMessageWhileTheTextHasTheLink(t *testing.T) {
 	t.Parallel()
 	ana, bob, _, _ := mailboxOfTwo(t, false)
 	ctx := t.Context()
-	preview := &chat.LinkPreview{URL: "https://example.org/a", Title: "A", Description: "About a", Picture: square(t, 64)}
+	preview := &chat.LinkPreview{URL: "https://example.org/a", Title: "A", Description: "About zebras", Picture: square(t, 64)}
 	draft := chat.Draft{Room: lobby, Text: "see https://example.org/a", LinkPreview: preview, ClientID: "once"}
 	id := must(ana.Send(ctx, draft))(t).ID
 	if again := must(ana.Send(ctx, draft))(t); !again.Duplicate {
@@ -28,10 +28,15 @@ func TestALinkPreviewStaysWithItsMessageWhileTheTextHasTheLink(t *testing.T) {
 	has(bob, id, preview)
 	copied := must(bob.Send(ctx, chat.Draft{Room: lobby, Forward: chat.Source{Room: lobby, ID: id}}))(t).ID
 	has(ana, copied, preview)
+	found := func(r *rig) int { return len(must(r.Search(ctx, chat.SearchQuery{Text: "zebra"}))(t)) }
+	if hits := found(ana); hits != 2 {
+		t.Errorf("a search finds %d of two previews", hits)
+	}
 	ana.does(chat.KindEdited, id, "see https://example.org/b")
 	has(bob, id, nil)
 	bob.does(chat.KindDeleted, copied, "")
 	has(ana, copied, nil)
+	ana.until("no preview is found", func() bool { return found(ana) == 0 })
 
 	smallest := &chat.LinkPreview{URL: "http://a.co", Title: "A", Picture: []byte{}}
 	has(bob, must(ana.Send(ctx, chat.Draft{Room: lobby, Text: smallest.URL, ReplyTo: id, LinkPreview: smallest}))(t).ID, smallest)

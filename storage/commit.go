@@ -66,8 +66,9 @@ type Line struct {
 	Changes   bool           // modifies the line ReplyTo and is not displayed itself
 	KeyID     ordering.KeyID // the room key that encrypted the entry
 
-	Move     Move      // only with Changes; may be unset in query results
-	Portrait *Portrait // only with Changes; read it back with Store.Portrait
+	Move      Move      // only with Changes; may be unset in query results
+	Portrait  *Portrait // only with Changes; read it back with Store.Portrait
+	LinkWords string    // the searchable text of a link preview; may be unset in query results
 }
 
 // Empty reports whether a readable line has neither a text nor a file, as after Store.Forget.

@@ -75,6 +75,7 @@ func (t *writer) storeEntry(id ordering.RoomID, room int64, x *Entry) (num int64
 			t.delta.lines = append(t.delta.lines, rowOf(num, x))
 			t.stamps.add(id, r.stamp)
 			t.storePortrait(room, x.Entry.Origin.Device, x.Line.Portrait)
+			t.storeLinkWords(num, x.Line)
 			shown = 1 + t.deduplicate(room, num, r.place, r.stamp)
 			if x.Line.Changes {
 				shown, t.delta.invalidates, t.changes = 0, true, t.changes || x.Line.Move != OtherMove
@@ -200,7 +201,15 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 		}
 	}
 	t.dropPreviewsOf(room, place, st)
+	t.storeLinkWords(num, &o.Line)
 	t.words.Opened(num)
+}
+
+// storeLinkWords stores the searchable text of a line's link preview. Call it before the row num is indexed.
+func (t *writer) storeLinkWords(num int64, l *Line) {
+	if l.LinkWords != "" {
+		t.Exec(`UPDATE entries SET link_words = ? WHERE num = ?`, l.LinkWords, num)
+	}
 }
 
 // about returns the values of the about and about_seq columns, which identify the line that l modifies.
@@ -228,7 +237,7 @@ func (l *Line) indexedBytes() int {
 	if l.File != nil {
 		return len(l.Text) + len(" ") + len(l.File.Name)
 	}
-	return len(l.Text)
+	return len(l.Text) + len(l.LinkWords)
 }
 
 // lineValues returns the values of lineColumns. l is nil for a control entry.

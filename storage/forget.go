@@ -20,7 +20,7 @@ func (s *Store) Forget(ctx context.Context, arrivals []uint64) error {
 		t.Exec(`INSERT INTO words (words, rank) VALUES ('secure-delete', 1)`) // otherwise the words remain until the index is merged
 		for _, num := range arrivals {
 			t.words.Remove(`num = ?`, query.Number(num))
-			t.Exec(`UPDATE entries AS e SET bytes = `+packed.Bytes+`, text = '', file = NULL, forwarded = '', was_read = 1 WHERE num = ?`, query.Number(num))
+			t.Exec(`UPDATE entries AS e SET bytes = `+packed.Bytes+`, text = '', file = NULL, forwarded = '', link_words = NULL, was_read = 1 WHERE num = ?`, query.Number(num))
 		}
 	})
 	if err != nil {

@@ -220,5 +220,5 @@ const withoutMoves = withoutPacking + `DROP INDEX lines_framing; DROP INDEX line
 	CREATE INDEX lines_changing ON entries (room, about, about_seq, place) WHERE about IS NOT NULL AND hidden = 0;`
 
 // withoutPacking undoes the tables of versions 23 to 25.
-const withoutPacking = `DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; DROP TABLE expiring; DROP TABLE expiry_scans; DROP TABLE converted; DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
+const withoutPacking = `ALTER TABLE entries DROP COLUMN link_words; DROP TABLE gaps; DROP INDEX lines_replying; DROP INDEX lines_describing; DROP TABLE expiring; DROP TABLE expiry_scans; DROP TABLE converted; DROP TABLE contexts; ALTER TABLE entries DROP COLUMN context;
 	ALTER TABLE control_log DROP COLUMN brief; ALTER TABLE outlines DROP COLUMN brief;`

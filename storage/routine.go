@@ -10,8 +10,8 @@ import (
 )
 
 // A write is "routine" if it only appends to chains, the final list and the control log. It contains no fork,
-// duplicate, edit, file, forwarded message or setting. Such a write can go to the journal, because it cannot
-// fail validation in the database later, and its rows can be served without a query.
+// duplicate, edit, file, link preview, forwarded message or setting. Such a write can go to the journal, because
+// it cannot fail validation in the database later, and its rows can be served without a query.
 
 // maxLookups limits how many finals of a routine write may need a database lookup for their entry.
 const maxLookups = 512
@@ -86,7 +86,7 @@ func (f *tailCache) takeEntries(room *roomEnd, entries []Entry, n *lineDelta) bo
 		if x.Line == nil {
 			continue
 		}
-		if x.Line.Changes || x.Line.File != nil || x.Line.Forwarded != "" || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
+		if x.Line.Changes || x.Line.File != nil || x.Line.Forwarded != "" || x.Line.LinkWords != "" || !f.stamps.addNew(f.db, room, stampOf(e.Client, x.Line)) {
 			return false
 		}
 		n.lines = append(n.lines, rowOf(f.last, x))

@@ -14,6 +14,8 @@ func Matches(q *chat.SearchQuery, m *chat.Message) bool {
 	text := m.Text
 	if m.File != nil {
 		text += " " + m.File.Name
+	} else if m.LinkPreview != nil {
+		text += " " + m.LinkPreview.Words()
 	}
 	words := fold.ParseQuery(q.Text)
 	return !m.Time.Before(q.Since) && (q.Until.IsZero() || m.Time.Before(q.Until)) && has(m, q.Has) &&

@@ -48,6 +48,9 @@ func (sc *Screen) Hit(s *present.Snapshot, q *chat.SearchQuery, m *chat.Message)
 		h.Title += " · " + markup.VisibleLine(room.Name)
 	}
 	text := present.PlainLine(sc.Lang, cmp.Or(r.Note, r.Body))
+	if m.LinkPreview != nil {
+		text += " " + markup.VisibleLine(m.LinkPreview.Words())
+	}
 	if hits := search.Hits(text, q.Text); len(hits) > 0 && hits[0].From > hitBefore {
 		text = "…" + text[len(markup.Cut(text, hits[0].From-hitBefore)):]
 	}

@@ -1,11 +1,25 @@
 package entrytext
 
 import (
+	"slices"
 	"unicode/utf8"
 
 	"tertulia/chat"
 	"tertulia/chat/picture"
+	"tertulia/chat/weblink"
+	"tertulia/ordering"
 )
+
+// LinkPreviewIn returns the valid link preview in p, or nil. p may be nil.
+func LinkPreviewIn(p *ordering.Payload) *chat.LinkPreview {
+	if p == nil || p.File != nil {
+		return nil
+	}
+	if preview := (*chat.LinkPreview)(ordering.LinkPreviewIn(p.Later)); preview != nil && IsLinkPreview(preview) && slices.Contains(weblink.In(p.Text), preview.URL) {
+		return preview
+	}
+	return nil
+}
 
 // IsLinkPreview reports whether p is within the limits of a link preview.
 func IsLinkPreview(p *chat.LinkPreview) bool {

@@ -16,7 +16,7 @@ import (
 const maxLinkPreviews = 256
 
 // linkPreviewOf returns the preview that a message carries, if its current text still has the link. The preview is read
-// from the encrypted entry, so it needs no erasure of its own, and is also found in a line that an earlier version stored.
+// from the encrypted entry, so it is also found in a line that an earlier version stored.
 func (h *History) linkPreviewOf(ctx context.Context, r *replica.Room, row *storage.Row, text string) *chat.LinkPreview {
 	const leastBytes = 96 // a plain message has fewer bytes than this beside its name, text and reply; one with a preview has more
 	extra := row.BodyBytes - len(row.Line.Sender) - len(row.Line.Text)
@@ -36,12 +36,8 @@ func (h *History) linkPreviewOf(ctx context.Context, r *replica.Room, row *stora
 		if err != nil {
 			return nil
 		}
-		if p, err := r.Keyring().Read(e); err == nil {
-			preview = (*chat.LinkPreview)(ordering.LinkPreviewIn(p.Later))
-		}
-		if preview != nil && !entrytext.IsLinkPreview(preview) {
-			preview = nil
-		}
+		p, _ := r.Keyring().Read(e) // nil if the body is erased
+		preview = entrytext.LinkPreviewIn(p)
 		h.linkPreviews.Add(row.Hash, preview)
 	}
 	if preview == nil || !slices.Contains(links, preview.URL) {

@@ -205,6 +205,9 @@ func (ls *lines) Line(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 		l.Portrait = entrytext.PortraitIn(e, p)
 		ls.joiners.take(e, p)
 	}
+	if e.Kind.Said() && l.Readable {
+		l.LinkWords = entrytext.LinkPreviewIn(p).Words()
+	}
 	if e.Kind == ordering.LineRenamed && l.Readable {
 		l.Text = ls.Phones.FormerName(ls.Authors, e.Origin.Device, l.SenderKey, naming.Shown(l.Text, e.Origin.Tag()))
 	}

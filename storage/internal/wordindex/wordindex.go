@@ -14,7 +14,7 @@ const (
 
 	// wordsOf selects the row number and tokens of entries that have a traits row. The caller appends a
 	// further condition.
-	wordsOf = `num, tokens(text, file) || ' ` + roomMark + `' || room ||
+	wordsOf = `num, tokens(coalesce(text || ' ' || link_words, text), file) || ' ` + roomMark + `' || room ||
 		(SELECT iif(content OR corrects, ' ` + contentMark + `', '') FROM traits WHERE num = e.num) FROM entries e
 		WHERE EXISTS (SELECT 1 FROM traits WHERE num = e.num) AND `
 )

@@ -15,6 +15,9 @@ import (
 // hitItem returns the list item for a search hit, with an excerpt around the first match of text.
 func hitItem(m *chat.Message, text, title string, now time.Time) kit.PickItem {
 	whole := present.PlainLine(kit.Lang(), cardview.TextOf(m, kit.Lang()))
+	if m.LinkPreview != nil {
+		whole += " " + markup.VisibleLine(m.LinkPreview.Words())
+	}
 	if m.File != nil {
 		whole = "📎 " + markup.VisibleLine(present.FileLabel(kit.Lang(), m.File)) + "  " + whole
 	}

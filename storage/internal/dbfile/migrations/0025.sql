@@ -15,3 +15,5 @@ CREATE TABLE gaps ( -- see storage/gaps.go
   high BLOB NOT NULL,
   PRIMARY KEY (room, low)
 ) WITHOUT ROWID;
+
+ALTER TABLE entries ADD COLUMN link_words TEXT; -- the title and description of a link preview, for the search index
