@@ -103,6 +103,9 @@ func TestAConversationGetsADescriptionAndAPictureWithTheMouse(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(w.home, "sunset.jpg"), photo, 0o600))
 	info := func() { w.opens("the conversation info", func() { w.choose(phrase.More, leftButton, phrase.About) }) }
 	info()
+	w.clickOn(phrase.Edit)
+	w.read(phrase.DescriptionAdd)
+	w.still()
 	w.opens("the form", func() { w.clickOn(phrase.DescriptionAdd) })
 	w.read(phrase.DescriptionField)
 	w.write("We meet on Sundays")
@@ -120,16 +123,19 @@ func TestAConversationGetsADescriptionAndAPictureWithTheMouse(t *testing.T) {
 	}
 	info()
 	w.read("We meet on Sundays")
+	w.clickOn(phrase.Edit)
+	w.read(phrase.RoomPicture)
+	w.still()
 	w.clickOn(phrase.RoomPicture)
 	w.clickOn("sunset")
-	w.clickOn("Open")
 	eventually(t, "the witness has the picture", hasPicture)
 	w.read(phrase.Remove)
 	w.still()
 	w.picture("info")
 	w.clickOn(phrase.Remove)
 	eventually(t, "the picture is gone", func() bool { return !hasPicture() })
-	w.keys("Escape")
+	w.do("mousemove", "--window", w.id, "20", "400", "click", leftButton) // beside the dialog
+	w.gone(phrase.RoomPicture)
 	w.close()
 }
 

@@ -62,13 +62,16 @@ func TestLettersWithoutAFontAreBoxesAndAreExplainedOnce(t *testing.T) {
 	m := fakenode.Message(0, "Ana")
 	m.Text = "see \U00030000\U00030001\U00030002 你好，世界" // common fonts lack the first three
 	_, s := among(t, m)
-	s.Until("the notice", func() bool { return strings.Contains(s.win.notice.Text.String(), phrase.FontMissing) })
+	s.Until("the notice", func() bool { return strings.Contains(s.win.room.Advice.Text.String(), phrase.FontMissing) })
 	s.pictureIfAsked("acting-font")
 	if !strings.Contains(drawtest.WordsIn(s.win.room.List), "see □□□") {
 		t.Error("no boxes are drawn")
 	}
-	s.win.notice.Hide()
-	if s.writes("more"); s.win.notice.Root.Visible() {
+	if s.writes("again"); !s.win.room.Advice.Root.Visible() || s.win.notice.Root.Visible() {
+		t.Error("the notice is gone, or floats over the messages")
+	}
+	s.win.room.Advice.Close.OnTapped()
+	if s.writes("more"); s.win.room.Advice.Root.Visible() {
 		t.Error("the notice came back")
 	}
 }

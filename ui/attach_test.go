@@ -108,7 +108,7 @@ func TestDroppedAndPastedFilesMeetInOneSheet(t *testing.T) {
 	press(sheet.Caption, fyne.KeyReturn)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
 	s.WaitForCalls(n, "add file", "add file b.txt true", "add file "+pasted.Name+" true")
-	s.WaitForCalls(n, "send", "send look!", "send ")
+	s.WaitForCalls(n, "send", "send ", "send look!")
 	if s.win.room.Editor.Field.Text != "" {
 		t.Errorf("the composer still has %q", s.win.room.Editor.Field.Text)
 	}

@@ -20,10 +20,10 @@ func TestSeveralFilesAreChosenByKeysAndATIFFIsWarnedOf(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(folder, "scan"), []byte("II*\x00"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	c := files.ShowChooser(s.win.win, s.win.session.Calls, s.win.uploads.AttachPaths)
+	c := files.ShowChooser(s.win.win, s.win.session.Calls, false, s.win.uploads.AttachPaths)
 	c.Enter(folder + files.Separator)
 	s.Until("the files", func() bool { return len(c.Paths) == 3 })
-	for _, key := range []fyne.KeyName{fyne.KeyDown, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn} {
+	for _, key := range []fyne.KeyName{fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn} {
 		c.Picker.Entry.TypedKey(&fyne.KeyEvent{Name: key})
 	}
 	s.Press(phrase.Open)

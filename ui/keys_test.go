@@ -77,7 +77,7 @@ func TestNoShortcutActsBehindASheetOrAMenu(t *testing.T) {
 	covers["a menu"] = func() { kit.PopMenu(s.win.win.Canvas(), fyne.NewPos(400, 100), s.win.menu.items(room, true)...) }
 	for name, open := range covers {
 		open()
-		s.Until(name, s.SheetOpen)
+		s.Until(name, func() bool { return s.SheetOpen() && s.win.session.Backlog() == 0 })
 		before := len(s.win.win.Canvas().Overlays().List())
 		for _, k := range s.win.shortcuts() {
 			s.win.shortcut(&desktop.CustomShortcut{KeyName: k.key, Modifier: k.modifier})

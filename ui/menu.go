@@ -56,7 +56,7 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	actions := m.dialogs.Actions()
 	shared := func(a action.Action, icon fyne.Resource) {
 		if a.Offered() {
-			items = append(items, kit.Item(a.Label, icon, func() { m.take(a, icon) }))
+			items = append(items, kit.Item(a.Label, icon, func() { m.take(a) }))
 		}
 	}
 	sound := fyne.Resource(theme.NewThemedResource(fyne.NewStaticResource("muted.svg", assets.MutedSVG)))
@@ -87,18 +87,18 @@ func (m *roomMenus) itemsAt(listed bool, room chat.Room, rules bool) []*fyne.Men
 	shared(actions.BlockOther(&room), theme.CancelIcon())
 	add(actions.Rename(&room).Offered(), phrase.Rename, theme.DocumentCreateIcon(), func() { m.dialogs.rooms.AskRename(room) })
 	add(room.Total > 0, phrase.Export, theme.DownloadIcon(), func() { m.dialogs.archive.AskExport(room) })
-	return append(items, kit.DangerItem(present.LeaveLabel(kit.Lang(), &room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
+	return append(items, kit.DangerItem(rooms.LeaveLabel(&room), theme.LogoutIcon(), func() { m.dialogs.rooms.AskLeave(room) }))
 }
 
-// take takes an action. If it only leads to a choice of more actions, they replace the menu.
-func (m *roomMenus) take(a action.Action, icon fyne.Resource) {
+// take takes an action. If it only leads to a choice of more actions, they replace the menu, below a heading.
+func (m *roomMenus) take(a action.Action) {
 	if a.Dialog == nil || a.Dialog.Submit.Offered() {
 		m.dialogs.Do(a)
 		return
 	}
 	var items []*fyne.MenuItem
 	for _, next := range a.Dialog.Items {
-		items = append(items, kit.Item(next.Label, icon, func() { m.dialogs.Do(next) }))
+		items = append(items, kit.Item(next.Label, nil, func() { m.dialogs.Do(next) }))
 	}
-	kit.PopMenu(m.dialogs.Win.Canvas(), m.at, items...)
+	kit.PopMenuBelow(m.dialogs.Win.Canvas(), m.at, kit.Padded(0, 0, 3, 3, kit.ParagraphNoWrap(a.Dialog.Title, theme.SizeNameText, kit.ColorMuted, true)), items...)
 }

@@ -23,6 +23,9 @@ func TestARoomIsMutedForEightHours(t *testing.T) {
 	_, s := inRooms(t)
 	s.chooseFor("b", phrase.Mute)
 	s.picture("mute-times")
+	if !s.Reads(phrase.Mute) {
+		t.Error("the times have no heading")
+	}
 	earliest := time.Now().Add(8 * time.Hour).UnixMilli()
 	s.chooseInMenu(1)
 	s.Until("it is muted", func() bool { return s.room("b").Settings.Notify == chat.NotifyNone })

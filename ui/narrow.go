@@ -109,6 +109,7 @@ func (w *Window) setFront(front bool) {
 // updateVisibility updates the session with whether the user can currently see the open room.
 func (w *Window) updateVisibility() {
 	seen := w.front && !w.hidden && !w.pages.shared.Root.Visible() && !(w.panes.narrow && w.panes.rooms)
+	seen = seen && !kit.SheetOpen(w.win.Canvas()) && w.room.Downloads.Viewer == nil
 	if seen && !w.looking {
 		w.room.ShowMissed()
 	}

@@ -134,12 +134,12 @@ func TestPicturesInARowAreSentAsAlbumsOfTen(t *testing.T) {
 	if err := os.WriteFile(picture, photo(t, 9, 6), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	paths := slices.Concat(slices.Repeat([]string{picture}, 12), []string{text, picture, text, picture, picture})
+	paths := slices.Concat([]string{picture, text}, slices.Repeat([]string{picture}, 12), []string{text, picture, text, picture, picture})
 	s.win.uploads.AttachPaths(paths)
 	s.untilAttached(len(paths)).Caption.SetText("!")
 	s.Press(phrase.Send)
 	var want []string
-	for album := range strings.FieldsSeq("a! a a a a a a a a a b b - - - c c") {
+	for album := range strings.FieldsSeq("- - a! a a a a a a a a a b b - - - c c") {
 		want = append(want, "album "+album)
 	}
 	s.WaitForCalls(n, "album", want...)

@@ -50,8 +50,8 @@ func TestOnlyWhoStartedARoomIsOfferedToChangeIt(t *testing.T) {
 			s.win.dialogs.rooms.ShowRoom(room)
 			s.Until("the room's sheet", s.SheetOpen)
 			s.Press(phrase.Advanced)
-			if (s.Button(phrase.Rename) != nil) != rules || (s.Button(phrase.Switch) != nil) != rules {
-				t.Errorf("to rename: %v, to switch: %v", s.Button(phrase.Rename), s.Button(phrase.Switch))
+			if (s.Button(phrase.Edit) != nil) != rules || (s.Button(phrase.Switch) != nil) != rules {
+				t.Errorf("to edit: %v, to switch: %v", s.Button(phrase.Edit), s.Button(phrase.Switch))
 			}
 			s.closeSheets()
 			s.win.dialogs.members.ShowMembers(room)

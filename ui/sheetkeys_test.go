@@ -82,7 +82,7 @@ func TestAFailureLeavesOnlyWhatWasNotSent(t *testing.T) {
 	s.untilAttached(1)
 	s.Press(phrase.Send)
 	s.Until("the sheet is gone", func() bool { return !s.win.covered() })
-	s.WaitForCalls(n, "send", "send look", "send ")
+	s.WaitForCalls(n, "send", "send ", "send look")
 }
 
 func TestASearchForAnEmojiSaysThatItNeedsAWord(t *testing.T) {

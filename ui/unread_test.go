@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
 	"tertulia/chat"
@@ -17,6 +18,7 @@ func TestUnreadMessagesAreNotSkipped(t *testing.T) {
 	}{
 		"button":    {60, func(w *Window) { w.room.List.Jump(0) }, func(w *Window) { test.Tap(w.room.Newest) }},
 		"away":      {60, func(w *Window) { w.setFront(false) }, func(w *Window) { w.setFront(true) }},
+		"dialog":    {60, func(w *Window) { w.showSettings() }, func(w *Window) { w.win.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape}) }},
 		"long away": {3000, func(w *Window) { w.setFront(false) }, func(w *Window) { w.setFront(true) }},
 	} {
 		t.Run(name, func(t *testing.T) {

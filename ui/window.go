@@ -115,10 +115,11 @@ func (w *Window) build() {
 	w.dialogs = newDialogs(w)
 	w.rooms = rooms.NewList()
 	w.buildChat()
+	w.dialogs.ChoosePicture = w.uploads.ChoosePicture
 	w.buildMain()
 	w.buildOnboarding()
 	w.buildConnecting()
-	root := &kit.RootLayout{Tip: kit.NewTip(), OnSize: func() { w.saveState() }, OnBare: w.restoreFocus}
+	root := &kit.RootLayout{Tip: kit.NewTip(), OnSize: func() { w.saveState() }, OnBare: w.restoreFocus, OnCover: w.updateVisibility}
 	content := container.New(root, container.NewStack(w.main, w.onboarding.Root, w.connecting.Root), w.notice.Root, kit.NewHover(root.Tip.Root, w.covered))
 	w.relayout = func() { kit.Relayout(content) }
 	w.notice.OnSize = w.relayout

@@ -12,7 +12,7 @@ import (
 
 // explainBoxes says which font to install, the first time that a letter could not be drawn.
 func (c *View) explainBoxes() {
-	if typeset.MissingLetter == 0 || c.boxesExplained || c.Notice.Root.Visible() {
+	if typeset.MissingLetter == 0 || c.boxesExplained {
 		return
 	}
 	c.boxesExplained = true
@@ -24,5 +24,5 @@ func (c *View) explainBoxes() {
 	if runtime.GOOS == "linux" {
 		hint = kit.Tr(phrase.FontPackage, locale.Args{"Name": name})
 	}
-	c.Notice.Warn(kit.Tr(phrase.FontMissing), hint)
+	c.Calls.Post(func() { c.Advice.Note(kit.Tr(phrase.FontMissing) + " " + hint) }) // later, because the bar resizes the list that is being laid out
 }

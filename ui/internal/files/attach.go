@@ -22,32 +22,49 @@ import (
 
 // ChooseFile opens a file chooser and attaches the chosen files.
 func (a *Uploads) ChooseFile() {
-	if !a.takesFiles() {
-		return
+	if a.takesFiles() {
+		a.choose(false, a.AttachPaths)
 	}
+}
+
+// ChoosePicture opens a file chooser for one picture. It does not call chosen if the person cancels.
+func (a *Uploads) ChoosePicture(chosen func(path string)) {
+	a.choose(true, func(paths []string) {
+		if len(paths) > 0 {
+			chosen(paths[0])
+		}
+	})
+}
+
+// choose opens the desktop's chooser, or the built-in one if that fails.
+func (a *Uploads) choose(onePicture bool, chosen func(paths []string)) {
 	if a.ChooseFiles == nil {
-		a.showChooser()
+		a.showChooser(onePicture, chosen)
 		return
 	}
 	var paths []string
-	title := kit.Tr(phrase.ChooseFiles)
-	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(phrase.ChooseThere)), nil) // modal, so that the open room cannot change
+	title, there := kit.Tr(phrase.ChooseFiles), phrase.ChooseThere
+	if onePicture {
+		title, there = kit.Tr(phrase.RoomPicture), phrase.ChoosePictureThere
+	}
+	wait := kit.NewSheet(a.Win, title, kit.Tr(phrase.Cancel), "", kit.Small(kit.Tr(there)), nil) // modal, so that the open room cannot change
+	wait.Stays = true
 	wait.Show()
 	wait.OnHide = a.Calls.Try(func(ctx context.Context) (err error) {
 		paths, err = a.ChooseFiles(ctx, title)
 		return err
 	}, func(err error) {
 		if wait.Hide(); err != nil {
-			a.showChooser()
+			a.showChooser(onePicture, chosen)
 			return
 		}
-		a.AttachPaths(paths)
+		chosen(paths)
 	})
 }
 
 // showChooser opens the built-in chooser in the folder where it was last closed.
-func (a *Uploads) showChooser() {
-	c := ShowChooser(a.Win, a.Calls, a.AttachPaths)
+func (a *Uploads) showChooser(onePicture bool, chosen func(paths []string)) {
+	c := ShowChooser(a.Win, a.Calls, onePicture, chosen)
 	c.OnHide = func() { a.lastFolder, _ = filepath.Split(c.Picker.Entry.Text) }
 	if a.lastFolder != "" {
 		c.Enter(a.lastFolder)
@@ -148,7 +165,7 @@ type Uploads struct {
 
 	// Accepts reports whether files can be sent to the open room now.
 	Accepts func() bool
-	// Draft returns the message to send with the first file, and a function to call after each file is sent.
+	// Draft returns the caption and the reply for the files, and a function to call once the caption is sent.
 	Draft func() (d chat.Draft, sent func())
 	// ChooseFiles opens the desktop's file chooser and blocks until it closes. It may be nil.
 	ChooseFiles func(ctx context.Context, title string) ([]string, error)

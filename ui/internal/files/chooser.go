@@ -2,6 +2,7 @@ package files
 
 import (
 	"context"
+	"image"
 	"os"
 	"path/filepath"
 	"slices"
@@ -11,12 +12,14 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/theme"
 
+	"tertulia/chat/picture"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/kit"
+	"tertulia/ui/internal/pictures"
 )
 
 // Chooser is the built-in file chooser, used if the desktop has none. Its text field holds a folder path,
@@ -27,24 +30,42 @@ type Chooser struct {
 	Picker *kit.Picker
 	Paths  []string // one per list item; folders end with Separator
 	ticked []string
+
+	onePicture bool // only pictures are listed, and picking one ends the dialog
+	chosen     func(paths []string)
+	thumbnails pictures.Cache[string] // by path
 }
 
 // Separator ends the path of a folder.
 const Separator = string(filepath.Separator)
 
-// ShowChooser opens a chooser in the home directory.
-func ShowChooser(win fyne.Window, l *present.Calls, chosen func(paths []string)) *Chooser {
-	p := kit.NewPicker("", 6)
-	c := &Chooser{calls: l, Picker: p}
-	p.Root = kit.Column(4, p.Entry, container.New(&kit.FixedHeight{Height: float32(p.Most) * kit.PickHeight}, p.Box, p.None), kit.Small(kit.Tr(phrase.ChooseHow)))
-	c.Sheet = kit.NewSheet(win, kit.Tr(phrase.ChooseFiles), kit.Tr(phrase.Cancel), kit.Tr(phrase.Open), p.Root, func() {
+// The list has as many rows as fit into the window beside chooserFrame points for the rest of the dialog.
+const (
+	minChooserRows, maxChooserRows = 3, 12
+	chooserFrame                   = 230
+)
+
+// ShowChooser opens a chooser in the home directory, for several files or for one picture.
+func ShowChooser(win fyne.Window, l *present.Calls, onePicture bool, chosen func(paths []string)) *Chooser {
+	row := kit.PickHeight + theme.Padding()
+	p := kit.NewPicker("", min(max(int((win.Canvas().Size().Height-chooserFrame)/row), minChooserRows), maxChooserRows))
+	c := &Chooser{calls: l, Picker: p, onePicture: onePicture, chosen: chosen}
+	c.thumbnails = pictures.Cache[string]{OnRead: func(string) { p.List.Refresh() }, Calls: l, Most: 2 * maxChooserRows, Read: readThumbnail}
+	title, act, hint := phrase.ChooseFiles, kit.Tr(phrase.Open), phrase.ChooseHow
+	if onePicture {
+		title, act, hint = phrase.RoomPicture, "", phrase.PortraitHint
+	}
+	p.Root = kit.Column(4, p.Entry, container.New(&kit.FixedHeight{Height: float32(p.Most) * row}, p.Box, p.None), kit.Small(kit.Tr(hint)))
+	c.Sheet = kit.NewSheet(win, kit.Tr(title), kit.Tr(phrase.Cancel), act, p.Root, func() {
 		c.Hide()
 		chosen(c.ticked)
 	})
 	p.OnType, p.OnPick, p.OnClose = c.list, c.pick, c.Hide
-	p.OnShortcut = c.CtrlEnter
+	p.OnShortcut, p.Thumbnail = c.CtrlEnter, c.thumbnail
 	c.First = p.Entry
-	c.Action.Disable()
+	if !onePicture {
+		c.Action.Disable()
+	}
 	c.Show()
 	c.Enter("~" + Separator)
 	return c
@@ -71,10 +92,14 @@ func (c *Chooser) list(typed string) {
 			up := strings.TrimSuffix(filepath.Dir(folder), Separator) + Separator
 			c.Paths, items = []string{up}, []kit.PickItem{{Icon: theme.IconNameFolder, Title: "..", Text: markup.VisibleLine(up)}}
 		}
+		c.Picker.First = len(items) // the item after ".."
 		for _, f := range files {
+			if c.onePicture && !f.IsDir() && !namesPicture(f.Name()) {
+				continue
+			}
 			path := filepath.Join(folder, f.Name())
 			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
-			item.Tickable, item.Ticked = !f.IsDir(), slices.Contains(c.ticked, path)
+			item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
 			if f.IsDir() {
 				path, item.Icon, item.Text = path+Separator, theme.IconNameFolder, ""
 			}
@@ -91,6 +116,11 @@ func (c *Chooser) pick(i int) {
 		c.Enter(strings.TrimSuffix(kit.ToHome(path), Separator) + Separator)
 		return
 	}
+	if c.onePicture {
+		c.Hide()
+		c.chosen([]string{path})
+		return
+	}
 	if at := slices.Index(c.ticked, path); at >= 0 {
 		c.ticked = slices.Delete(c.ticked, at, at+1)
 	} else {
@@ -100,6 +130,27 @@ func (c *Chooser) pick(i int) {
 	c.Picker.List.RefreshItem(i)
 	kit.SetParagraph(c.Title, kit.Tr(phrase.Selected, locale.Args{"Count": len(c.ticked)}))
 	kit.SetEnabled(c.Action, len(c.ticked) > 0)
+}
+
+// namesPicture reports whether a file name has the extension of a picture that can be decoded.
+func namesPicture(name string) bool {
+	return slices.Contains([]string{".jpg", ".jpeg", ".png", ".gif", ".webp"}, strings.ToLower(filepath.Ext(name)))
+}
+
+// thumbnail returns the picture of item i, or nil if it has none or is still loading.
+func (c *Chooser) thumbnail(i int) (p image.Image) {
+	if i < len(c.Paths) && namesPicture(c.Paths[i]) && c.Popup.Visible() {
+		p, _ = c.thumbnails.Get(c.Paths[i])
+	}
+	return p
+}
+
+func readThumbnail(_ context.Context, path string) (image.Image, error) {
+	u, err := fileUpload(path)
+	if err != nil || !present.IsPicture(&u.File) {
+		return nil, picture.ErrBroken // so that the cache does not try again
+	}
+	return u.decode(kit.SizeAvatar)
 }
 
 // filesIn returns the entries of folder whose names match words, folders first. Hidden files are included

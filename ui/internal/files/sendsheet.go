@@ -25,12 +25,12 @@ import (
 // The preview size of a single picture, in points.
 const previewWidth, previewHeight = 280, 190
 
-// SendSheet is the dialog that previews and sends files. Each file becomes a message, the first with the
+// SendSheet is the dialog that previews and sends files. Each file becomes a message, one of them with the
 // caption, and consecutive pictures are grouped into albums. After a failure the dialog keeps the unsent
 // files.
 type SendSheet struct {
 	*kit.Sheet
-	OnSent func() // called for each file
+	OnSent func() // called for the file with the caption, and for each later one
 
 	calls    *present.Calls
 	node     Node
@@ -63,7 +63,7 @@ func newSendSheet(win fyne.Window, l *present.Calls, node Node, d chat.Draft) *S
 	s.waiting.Hide()
 	s.Pin(kit.Column(6, s.Metadata, s.Caption, s.Progress, s.waiting))
 	s.AddButton(s.more)
-	s.First = s.Caption
+	s.First, s.Stays = s.Caption, true
 	return s
 }
 
@@ -167,6 +167,16 @@ func (s *SendSheet) chooseAlbum(files []*Upload) {
 	}
 }
 
+// captioned returns the index of the file that gets the caption: the first picture of the first album, or else the last file.
+func (s *SendSheet) captioned() int {
+	for i := range len(s.Files) - 1 {
+		if present.IsPicture(&s.Files[i].File) && present.IsPicture(&s.Files[i+1].File) {
+			return i
+		}
+	}
+	return len(s.Files) - 1
+}
+
 // send sends all files. The dialog keeps listing all of them until the node has accepted them or one fails.
 func (s *SendSheet) send() {
 	s.Caption.EndWord()
@@ -215,8 +225,8 @@ func (s *SendSheet) addFrom(i int, newWarning bool) {
 // files.
 func (s *SendSheet) sendFrom(i int) {
 	s.chooseAlbum(s.Files[i:])
-	d := s.draft
-	if d.Text, d.File, d.ClientID = "", s.Files[i].added, rand.Text(); i == 0 {
+	d, captioned := s.draft, s.captioned()
+	if d.Text, d.File, d.ClientID = "", s.Files[i].added, rand.Text(); i == captioned {
 		d.Text = strings.TrimSpace(s.Caption.Text)
 	}
 	s.stop = s.calls.Try(func(ctx context.Context) error {
@@ -224,8 +234,8 @@ func (s *SendSheet) sendFrom(i int) {
 		return err
 	}, func(err error) {
 		if err != nil {
-			if s.Files = s.Files[i:]; i > 0 {
-				s.Caption.SetText("") // the caption was sent with the first file
+			if s.Files = s.Files[i:]; i > captioned {
+				s.Caption.SetText("") // the caption was sent already
 			}
 			for _, u := range s.Files {
 				u.added = "" // upload again: a restarted node deletes unreferenced files
@@ -235,7 +245,10 @@ func (s *SendSheet) sendFrom(i int) {
 		}
 		s.draft.ReplyTo = ""
 		s.inAlbum++
-		if s.OnSent(); i+1 < len(s.Files) {
+		if i >= captioned {
+			s.OnSent()
+		}
+		if i+1 < len(s.Files) {
 			s.sendFrom(i + 1)
 		} else {
 			s.Hide()

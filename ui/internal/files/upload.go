@@ -79,12 +79,15 @@ func (u *Upload) read(most int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, most))
 }
 
-func previewOf(_ context.Context, u *Upload) (image.Image, error) {
+func previewOf(_ context.Context, u *Upload) (image.Image, error) { return u.decode(previewWidth) }
+
+// decode returns the picture, shrunk to fit a square whose side is given in points.
+func (u *Upload) decode(side float32) (image.Image, error) {
 	file, err := u.read(picture.MaxBytes)
 	if err != nil {
 		return nil, err
 	}
-	return picture.Decode(file, pictures.PixelsAPoint*previewWidth)
+	return picture.Decode(file, int(pictures.PixelsAPoint*side))
 }
 
 // add uploads the file to the node, calling tell with the progress. It returns the name to use in a

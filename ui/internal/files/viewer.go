@@ -63,6 +63,7 @@ func (d *Downloads) showPicture(m *chat.Message) {
 	v.build()
 	d.Viewer = v
 	c.Overlays().Add(v.root)
+	kit.CoverChanged(c)
 	c.SetOnTypedKey(v.Zoom.TypedKey)
 	c.Focus(v.Zoom)
 	v.show(m)

@@ -25,6 +25,7 @@ type AdviceBar struct {
 	Text          *widget.RichText
 	Action, Close *Button
 	advice        Advice
+	note          Advice // shown while there is no other advice
 }
 
 // NewAdviceBar returns a bar that is hidden.
@@ -43,10 +44,20 @@ func NewAdviceBar() *AdviceBar {
 	return b
 }
 
-// Set shows advice. Advice without a text hides the bar.
+// Note shows text until the person closes the bar. Advice that is passed to Set comes first.
+func (b *AdviceBar) Note(text string) {
+	b.note = Advice{Text: text, Heard: func() { b.note = Advice{} }}
+	b.Set(b.advice)
+}
+
+// Set shows advice. Advice without a text hides the bar, unless there is a note.
 func (b *AdviceBar) Set(a Advice) {
+	if a.Text == "" {
+		a = b.note
+	}
 	if b.advice = a; SetParagraph(b.Text, a.Text) {
 		b.Action.SetText(a.Action)
+		SetVisible(b.Action, a.Action != "")
 		SetVisible(b.Root, a.Text != "")
 		b.Root.Refresh()
 		b.OnSize()

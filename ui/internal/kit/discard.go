@@ -37,15 +37,21 @@ func (a *Area) written() string { return a.Text }
 // escape closes the dialog. If the dialog is a form with text that was entered since it opened, escape asks first. It does not
 // ask while Action is disabled, so that Escape cancels a running action at once.
 func (s *Sheet) escape() {
-	if s.Action != nil && !s.Action.Disabled() {
-		for field, text := range s.texts() {
-			if text != s.initial[field] {
-				s.askDiscard()
-				return
-			}
-		}
+	if s.Action != nil && !s.Action.Disabled() && s.edited() {
+		s.askDiscard()
+		return
 	}
 	s.Hide()
+}
+
+// edited reports whether text was entered since the dialog opened.
+func (s *Sheet) edited() bool {
+	for field, text := range s.texts() {
+		if text != s.initial[field] {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *Sheet) askDiscard() {

@@ -2,6 +2,7 @@ package kit
 
 import (
 	"cmp"
+	"image"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -43,6 +44,7 @@ type Picker struct {
 	OnKey      func(*fyne.KeyEvent) bool // gets every key first, and reports whether it took it; may be nil
 	OnMore     func()                    // called when the list nears its end; may be nil
 	Later      func(func())              // runs a function after the current event; needed with OnMore
+	Thumbnail  func(i int) image.Image   // returns the picture that replaces the icon of a visible item, or nil; may be nil
 
 	Root        *fyne.Container // set by the caller, who arranges the parts below
 	Entry       *PickerEntry
@@ -54,6 +56,7 @@ type Picker struct {
 	Items       []PickItem
 	chosen      int
 	noHighlight bool // no item is highlighted, because Enter picks none
+	First       int  // the item that Rewind highlights
 	Most        int  // items visible without scrolling
 	stale       bool // the matches are not known yet
 	more        bool // a call of OnMore is scheduled
@@ -77,6 +80,9 @@ func NewPicker(hint string, most int) *Picker {
 		func() int { return len(p.Items) },
 		func() fyne.CanvasObject { return NewPickCell() },
 		func(i widget.ListItemID, o fyne.CanvasObject) {
+			if p.Thumbnail != nil {
+				o.(*PickCell).Thumbnail = p.Thumbnail(i)
+			}
 			o.(*PickCell).set(p.Items[i], i == p.chosen && !p.noHighlight)
 			p.reached(i)
 		},
@@ -114,9 +120,9 @@ func (p *Picker) Set(items []PickItem, asked bool) {
 	p.Update(items, asked)
 }
 
-// Rewind highlights the first item and scrolls to it.
+// Rewind highlights the item First and scrolls to the top.
 func (p *Picker) Rewind() {
-	p.chosen = 0
+	p.chosen = p.First
 	p.List.ScrollToTop()
 }
 
@@ -248,8 +254,9 @@ func HighlightBackground(size fyne.Size) fyne.CanvasObject {
 // PickCell draws one item.
 type PickCell struct {
 	Paint
-	Item   PickItem
-	chosen bool
+	Item      PickItem
+	Thumbnail image.Image // replaces the icon; may be nil
+	chosen    bool
 }
 
 // NewPickCell returns a cell without an item.
@@ -291,6 +298,11 @@ func (c *PickCell) drawItem(size fyne.Size) []fyne.CanvasObject {
 		s.Check(fyne.NewPos(size.Width-right+8, (size.Height-SizeCheck)/2), c.Item.Ticked)
 	}
 	switch y := (size.Height - SizeAvatar) / 2; {
+	case c.Thumbnail != nil:
+		left = SizeAvatar + 16
+		width, height := float32(c.Thumbnail.Bounds().Dx()), float32(c.Thumbnail.Bounds().Dy())
+		scale := SizeAvatar / max(width, height)
+		s.Add(NewImage(c.Thumbnail, 4), 6+(SizeAvatar-width*scale)/2, (size.Height-height*scale)/2, width*scale, height*scale)
 	case c.Item.Icon != "":
 		left = SizeAvatar + 16
 		s.Add(canvas.NewImageFromResource(theme.Icon(c.Item.Icon)), 10, y+4, SizeAvatar-8, SizeAvatar-8)

@@ -14,10 +14,12 @@ import (
 // Sheet is a modal dialog inside the window, with a title, a body, buttons and its own error notice. Enter
 // presses Action, and Escape closes the topmost dialog, after a question if text would be lost. A dialog is not drawn while another one covers it.
 type Sheet struct {
-	win     fyne.Window
-	initial map[fyne.CanvasObject]string // the texts of the fields when the dialog opened
-	width   float32
-	OnHide  func() // called after the dialog closes; may be nil
+	win            fyne.Window
+	initial        map[fyne.CanvasObject]string // the texts of the fields when the dialog opened
+	width          float32
+	OnHide         func() // called after the dialog closes; may be nil
+	Stays          bool   // a click beside the dialog does not close it
+	busyIfDisabled bool   // whether a disabled Action means that the action is running, rather than that input is missing
 
 	Title          *widget.RichText
 	Notice         *Notice
@@ -117,7 +119,7 @@ func (s *Sheet) PinBeside(e *CaptionEntry) {
 // Show opens the dialog, which receives the window's key events until it is closed.
 func (s *Sheet) Show() {
 	s.Fit()
-	s.initial = s.texts()
+	s.initial, s.busyIfDisabled = s.texts(), s.busyIfDisabled || s.Action != nil && !s.Action.Disabled()
 	coverTop(s.Canvas, true)
 	s.behind, _ = s.Canvas.Focused().(coverable)
 	if s.Popup.Show(); s.behind != nil {
@@ -129,6 +131,13 @@ func (s *Sheet) Show() {
 	s.Canvas.Focus(s.First)
 	popupIn[s.Popup.layer] = s.Popup // register last, so that initially focusing a button does not scroll
 	s.reveal(s.First)
+	s.addBackdrop()
+	CoverChanged(s.Canvas)
+}
+
+// SheetOpen reports whether a dialog is open on c. Menus do not count.
+func SheetOpen(c fyne.Canvas) bool {
+	return slices.ContainsFunc(c.Overlays().List(), func(layer fyne.CanvasObject) bool { return popupIn[layer] != nil })
 }
 
 // reveal scrolls the focused widget into view if it is an Entry.
@@ -301,6 +310,7 @@ func (s *Sheet) Begin() bool {
 	if s.Action.Disabled() {
 		return false
 	}
+	s.busyIfDisabled = true
 	s.Action.Disable()
 	return true
 }

@@ -294,6 +294,8 @@ type RootLayout struct {
 	OnSize func()
 	// OnBare is called when the last open menu or dialog closes.
 	OnBare func()
+	// OnCover is called when a dialog may have opened or closed. It may be nil.
+	OnCover func()
 
 	Tip  *Tip
 	size fyne.Size
@@ -326,8 +328,16 @@ func rootLayoutOf(c fyne.Canvas) *RootLayout {
 	return nil
 }
 
+// CoverChanged must be called after a dialog on c opens. It calls OnCover.
+func CoverChanged(c fyne.Canvas) {
+	if l := rootLayoutOf(c); l != nil && l.OnCover != nil {
+		l.OnCover()
+	}
+}
+
 // OverlayClosed must be called after a menu or dialog on c closes. If it was the last, OverlayClosed calls OnBare.
 func OverlayClosed(c fyne.Canvas) {
+	CoverChanged(c)
 	if l := rootLayoutOf(c); l != nil && c.Overlays().Top() == nil {
 		l.OnBare()
 	}

@@ -26,20 +26,26 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
 		card := kit.NewCard(kit.CardWords{Who: room.ID})
 		controls, heading, list := kit.Column(0), kit.Heading(""), kit.NewCardList()
-		description := kit.Paragraph("", theme.SizeNameText, kit.ColorText, false)
-		body := kit.Column(0, kit.Padded(0, 6, 8, 0, card), description, controls, heading, list.Root)
-		s := kit.NewSheet(d.Win, kit.Tr(phrase.About), kit.Tr(phrase.Close), "", body, nil)
+		description, described := kit.Paragraph("", theme.SizeNameText, kit.ColorText, false), ""
+		body, title := kit.Column(0, kit.Padded(0, 6, 8, 0, card), description, controls), phrase.About
+		if room.Kind == chat.Direct {
+			title = phrase.SectionProfile
+		} else {
+			body.Objects = append(body.Objects, heading, list.Root)
+		}
+		s := kit.NewSheet(d.Win, kit.Tr(title), kit.Tr(phrase.Close), "", body, nil)
 		leave := kit.NewRow(kit.RowWords{Icon: theme.LogoutIcon(), Danger: true}, func() { instead(s, d.roomNow(room, members), d.AskLeave)() })
 		body.Add(kit.Padded(6, 0, 0, 0, leave))
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
 			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
-			if kit.SetVisible(description, room.Description != ""); kit.SetParagraph(description, markup.Visible(room.Description)) {
-				s.Fit()
+			if kit.SetVisible(description, room.Description != ""); room.Description != described {
+				described = room.Description
+				d.describe(s, description, described, false)
 			}
-			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite()}); len(controls.Objects) == 0 || now != drawn {
+			if now := (rights{present.IsAdmin(members), present.MayWrite(&room), room.MayInvite(), room.With}); len(controls.Objects) == 0 || now != drawn {
 				drawn, controls.Objects = now, d.roomControls(s, room, members)
-				leave.Words.Title = present.LeaveLabel(kit.Lang(), &room)
+				leave.Words.Title = LeaveLabel(&room)
 				leave.Set(leave.Words)
 				controls.Refresh()
 				s.Fit()
@@ -52,8 +58,11 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 	})
 }
 
-// rights are what the person may do in a room.
-type rights struct{ admin, write, invite bool }
+// rights determine what the person may do in a room.
+type rights struct {
+	admin, write, invite bool
+	with                 chat.Person // the other person of a direct conversation
+}
 
 // roomNow returns the latest state of room, with its admin flag and member counts recomputed from members.
 func (d *Dialogs) roomNow(room chat.Room, members []chat.Member) chat.Room {
@@ -91,7 +100,10 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 	}
 	room.Admin = present.IsAdmin(members)
 	if present.MayInvite(&room) {
-		add(kit.Padded(2, 6, 0, 0, kit.NewRow(kit.RowWords{Icon: InviteIcon, Title: kit.Tr(phrase.Invite), Primary: true}, instead(s, room, d.Members.OnInvite))))
+		add(kit.NewRow(kit.RowWords{Icon: InviteIcon, Title: kit.Tr(phrase.Invite)}, instead(s, room, d.Members.OnInvite)))
+	}
+	if m := otherPerson(&room, members); m != nil {
+		add(d.Row(s, d.Actions().Identify(room.ID, m)))
 	}
 	usual, joining, rare := d.settingsRows(&room, s.Fail)
 	add(usual)
@@ -102,14 +114,13 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		add(timer)
 	}
 	if a := d.Actions().Rename(&room); a.Offered() {
-		add(kit.NewRow(sheets.RowWords(a), instead(s, room, d.AskRename)))
-	}
-	if a := d.Actions().Describe(&room); a.Offered() {
-		node := d.Actor.(chat.RoomProfiles) // the action is offered only by such a node
-		add(d.Row(s, a))
-		add(d.PictureRow(kit.Tr(phrase.RoomPicture), func() string { return room.ID }, s.Notice, func(ctx context.Context, jpeg []byte) error {
-			return node.SetRoomPicture(ctx, room.ID, jpeg)
-		}))
+		edits := []fyne.CanvasObject{kit.NewRow(sheets.RowWords(a), instead(s, room, d.AskRename))}
+		if a := d.Actions().Describe(&room); a.Offered() {
+			node := d.Actor.(chat.RoomProfiles) // the action is offered only by such a node
+			edits = append(edits, d.Row(s, a), d.PictureRow(kit.Tr(phrase.RoomPicture), func() string { return room.ID }, false, s.Notice,
+				func(ctx context.Context, jpeg []byte) error { return node.SetRoomPicture(ctx, room.ID, jpeg) }))
+		}
+		fold(phrase.Edit, edits...)
 	}
 	switch {
 	case present.MayInvite(&room):
@@ -131,7 +142,21 @@ func (d *Dialogs) roomControls(s *kit.Sheet, room chat.Room, members []chat.Memb
 		add(d.recoverRow(s, room, "", true))
 	}
 	fold(phrase.Advanced, rare)
+	if a := d.Actions().BlockOther(&room); a.Offered() {
+		add(d.Row(s, a))
+	}
 	return rows
+}
+
+// otherPerson returns the other person of a direct conversation as a member, or nil if that person is not among members.
+func otherPerson(room *chat.Room, members []chat.Member) *chat.Member {
+	for _, m := range members {
+		if i := slices.IndexFunc(m.People, func(p chat.Person) bool { return p.ID == room.With.ID }); i >= 0 && room.Kind == chat.Direct {
+			m.People = m.People[i : i+1]
+			return &m
+		}
+	}
+	return nil
 }
 
 // AskRename asks for a new name for the room.

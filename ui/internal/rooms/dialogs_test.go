@@ -31,13 +31,13 @@ func open(t *testing.T) (*fakenode.Node, *stage) {
 
 func isOn(r *kit.Row) bool { return r.Words.End.Name() == kit.SwitchIcon(true).Name() }
 
-func TestTheInfoBeginsWithItsPrimaryActionAndEndsWithLeavingInRed(t *testing.T) {
+func TestTheInfoHighlightsNoRowAndEndsWithLeavingInRed(t *testing.T) {
 	_, s := open(t)
 	s.dialogs.ShowRoom(*s.Room("a"))
 	s.Until("the sheet", s.SheetOpen)
 	rows := sheetstest.OnTop[*kit.Row](s)
 	for i, r := range rows {
-		if w := r.Words; w.Icon == nil || w.Primary != (i == 0) || w.Danger != (i == len(rows)-1) {
+		if w := r.Words; w.Icon == nil || w.Primary || w.Danger != (i == len(rows)-1) {
 			t.Errorf("row %d is %+v", i, w)
 		}
 	}

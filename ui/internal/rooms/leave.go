@@ -9,6 +9,14 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
+// LeaveLabel names the action of AskLeave. A direct conversation is removed rather than left.
+func LeaveLabel(room *chat.Room) string {
+	if room.Kind == chat.Direct && present.MayWrite(room) {
+		return kit.Tr(phrase.RemoveRoom)
+	}
+	return present.LeaveLabel(kit.Lang(), room)
+}
+
 // AskLeave asks for confirmation to leave a room or, if it is read-only, to remove it from the list.
 func (d *Dialogs) AskLeave(room chat.Room) {
 	if !present.MayWrite(&room) {
@@ -16,7 +24,11 @@ func (d *Dialogs) AskLeave(room chat.Room) {
 		return
 	}
 	d.Members.WithMembers(room.ID, func(members []chat.Member) {
-		d.confirmLeave(room, kit.Tr(phrase.Leave), present.LeaveText(kit.Lang(), &room, members), kit.Tr(phrase.LeaveConfirm))
+		act := phrase.LeaveConfirm
+		if room.Kind == chat.Direct {
+			act = phrase.Remove
+		}
+		d.confirmLeave(room, LeaveLabel(&room), present.LeaveText(kit.Lang(), &room, members), kit.Tr(act))
 	})
 }
 

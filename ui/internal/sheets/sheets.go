@@ -53,6 +53,8 @@ type Host struct {
 	OnEnter func(room string)
 	// OnChair shows the chair's panel of the open room.
 	OnChair func()
+	// ChoosePicture lets the person choose a picture file.
+	ChoosePicture func(chosen func(path string))
 	// Rooms returns the rooms in the list.
 	Rooms func() []chat.Room
 

@@ -1,0 +1,4 @@
+package phrase
+
+// ChoosePictureThere is translated in ../translations/chooser.LANGUAGE.json.
+const ChoosePictureThere = "Choose it in the window that opens."
