@@ -204,6 +204,8 @@ type State struct {
 	ListWidth float32 `toml:"list_width,omitempty"` // width of the room list; 0 = default
 
 	Words []string `toml:"words,omitempty"` // added to the spelling dictionary, oldest first
+
+	Played []string `toml:"played,omitempty"` // IDs of the voice messages that were played last, oldest first
 }
 
 // RoomState is the saved state of one room's view.

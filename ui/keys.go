@@ -42,6 +42,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyK, kit.Ctrl, w.pages.openSearch},
 		{fyne.KeyN, kit.Ctrl, w.dialogs.rooms.AskNewRoom},
 		{fyne.KeyO, kit.Ctrl, w.uploads.ChooseFile},
+		{fyne.KeyR, kit.Ctrl | kit.Shift, inRoom(func() { w.room.Editor.ToggleRecording() })},
 		{fyne.KeyE, kit.Ctrl, w.room.Editor.WriteEmoji},
 		{fyne.KeyF, kit.Ctrl | kit.Shift, w.pages.openShared},
 		{fyne.KeyN, kit.Ctrl | kit.Shift, w.pages.openNetwork},

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/theme"
@@ -14,41 +15,67 @@ import (
 	"tertulia/ui/internal/kit"
 )
 
-// quitDialog is the dialog that confirms quitting while messages are undelivered or phones are connected
-// through this node.
+// quitDialog is the dialog that confirms quitting while a recording is unsent, messages are undelivered or phones are
+// connected through this node.
 type quitDialog struct {
 	OnQuit, OnTray func()
 
-	shown   *present.Snapshot   // the currently displayed snapshot
-	unsent  func() []chat.Draft // drafts that no remote node has accepted yet
-	hasTray func() bool
+	shown    *present.Snapshot   // the currently displayed snapshot
+	unsent   func() []chat.Draft // drafts that no remote node has accepted yet
+	hasTray  func() bool
+	recorded func() []string // IDs of the rooms with an unsent recording
 
 	sheet    *kit.Sheet // nil unless the dialog is open
 	words    *widget.RichText
 	autoQuit bool // the dialog announced an automatic exit after delivery
 }
 
-// atStake returns the names of the rooms with undelivered messages, and the number of people connected by
-// phone. A remote node keeps running without the window, so in that case only drafts that it has not accepted
-// count.
-func (f *quitDialog) atStake() (rooms []string, phones int) {
-	v := &f.shown.View
-	if f.shown.Link.Elsewhere {
-		unsent := f.unsent()
-		for i := range v.Rooms {
-			if r := &v.Rooms[i]; r.Kind != chat.Notes && slices.ContainsFunc(unsent, func(d chat.Draft) bool { return d.Room == r.ID }) {
-				rooms = append(rooms, present.QuotedName(r.Name))
-			}
-		}
-		return rooms, 0
-	}
-	for _, r := range present.Undelivered(v) {
-		rooms = append(rooms, present.QuotedName(r.Name))
-	}
+// stakes is what quitting would lose or interrupt. Rooms are given by their quoted names.
+type stakes struct {
+	recorded    []string            // rooms with an unsent recording
+	undelivered map[string][]string // rooms, by the phrase that says what is undelivered
+	phones      int                 // people connected by phone
+}
+
+func (s stakes) none() bool { return len(s.recorded)+len(s.undelivered)+s.phones == 0 }
+
+// atStake returns what quitting now would affect. A remote node keeps running without the window, so in that case
+// only recordings, and drafts that it has not accepted, count.
+func (f *quitDialog) atStake() stakes {
+	v, s := &f.shown.View, stakes{undelivered: map[string][]string{}}
+	note := func(what, room string) { s.undelivered[what] = append(s.undelivered[what], present.QuotedName(room)) }
+	recorded, unsent := f.recorded(), f.unsent()
 	for i := range v.Rooms {
-		phones += v.Rooms[i].PhonesHere
+		r := &v.Rooms[i]
+		if slices.Contains(recorded, r.ID) {
+			s.recorded = append(s.recorded, present.QuotedName(r.Name))
+		}
+		if !f.shown.Link.Elsewhere {
+			s.phones += r.PhonesHere
+		} else if r.Kind != chat.Notes && slices.ContainsFunc(unsent, func(d chat.Draft) bool { return d.Room == r.ID }) {
+			note(phrase.QuitMessage, r.Name)
+		}
 	}
-	return rooms, phones
+	if !f.shown.Link.Elsewhere {
+		for _, r := range present.Undelivered(v) {
+			note(undeliveredPhrase(&r), r.Name)
+		}
+	}
+	return s
+}
+
+// undeliveredPhrase returns the phrase that says what is waiting in one of the rooms of [present.Undelivered].
+func undeliveredPhrase(r *chat.Room) string {
+	said := r.Last != nil && present.IsChatMessage(r.Last)
+	switch {
+	case said && present.Own(r.Last) && r.Last.Received <= 1 && !r.Last.Mailed:
+		return phrase.QuitMessage
+	case r.UndeliveredFiles > 0:
+		return phrase.QuitFile
+	case said: // written by a phone user or a bot of this node
+		return phrase.QuitPhoneMessage
+	}
+	return phrase.QuitChange
 }
 
 // ask opens the dialog, unless it is already open. Enter and Escape keep the program running.
@@ -56,12 +83,13 @@ func (f *quitDialog) ask(win fyne.Window) {
 	if f.sheet != nil {
 		return
 	}
-	rooms, phones := f.atStake()
-	title := phrase.QuitEarly
-	if len(rooms) == 0 {
-		title = phrase.QuitPhonesTitle
+	at, title := f.atStake(), phrase.QuitPhonesTitle
+	if len(at.recorded) > 0 {
+		title = phrase.QuitRecordingTitle
+	} else if len(at.undelivered) > 0 {
+		title = phrase.QuitEarly
 	}
-	f.words, f.autoQuit = kit.Paragraph(quitWarning(rooms, phones), theme.SizeNameText, theme.ColorNameForeground, false), phones == 0
+	f.words, f.autoQuit = kit.Paragraph(at.warning(), theme.SizeNameText, theme.ColorNameForeground, false), at.phones+len(at.recorded) == 0
 	body := kit.Column(-6, f.words)
 	if f.autoQuit {
 		body.Add(kit.Small(kit.Tr(phrase.QuitLater)))
@@ -83,29 +111,37 @@ func (f *quitDialog) cancel() {
 }
 
 // update updates the open dialog. If the dialog announced an automatic exit and nothing is pending any more,
-// follow quits.
+// update quits.
 func (f *quitDialog) update() {
 	if f.sheet == nil {
 		return
 	}
-	switch rooms, phones := f.atStake(); {
-	case len(rooms) == 0 && phones == 0 && f.autoQuit:
+	switch at := f.atStake(); {
+	case at.none() && f.autoQuit:
 		f.cancel()
 		f.OnQuit()
-	case (len(rooms) > 0 || phones > 0) && kit.SetParagraph(f.words, quitWarning(rooms, phones)):
+	case !at.none() && kit.SetParagraph(f.words, at.warning()):
 		f.sheet.Fit()
 	}
 }
 
-// quitWarning returns the warning about undelivered messages and connected phones.
-func quitWarning(rooms []string, phones int) string {
-	undelivered := kit.Tr(phrase.QuitUndelivered, locale.Args{"Rooms": kit.Lang().Names(rooms)})
-	served := kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(phones))})
-	switch {
-	case phones == 0:
-		return undelivered
-	case len(rooms) == 0:
-		return served
+// warning returns the text of the dialog.
+func (s stakes) warning() string {
+	var lines []string
+	add := func(text string, rooms []string) {
+		if len(rooms) > 0 {
+			lines = append(lines, kit.Tr(text, locale.Args{"Rooms": kit.Lang().Names(rooms)}))
+		}
 	}
-	return undelivered + "\n" + served
+	add(phrase.QuitRecording, s.recorded)
+	for _, what := range []string{phrase.QuitMessage, phrase.QuitPhoneMessage, phrase.QuitFile, phrase.QuitChange} {
+		add(what, s.undelivered[what])
+	}
+	if len(s.undelivered) > 0 {
+		lines[len(lines)-1] += " " + kit.Tr(phrase.QuitUndelivered)
+	}
+	if s.phones > 0 {
+		lines = append(lines, kit.Tr(phrase.QuitPhones, locale.Args{"Count": kit.Lang().Number(uint64(s.phones))}))
+	}
+	return strings.Join(lines, "\n")
 }

@@ -39,7 +39,7 @@ func (s *leavingStage) receive(members int) {
 func TestEveryWayToQuitAsksWhileAMessageIsUndelivered(t *testing.T) {
 	s := withUndelivered(t, false)
 	for name, quit := range map[string]func(){"closing": s.win.close, "the tray": s.win.tray.OnQuit, "the keys": s.win.quit} {
-		if quit(); s.closed || !s.Reads("in “Garden” has reached no other member") {
+		if quit(); s.closed || !s.Reads("Your last message in “Garden” has reached nobody else yet") {
 			t.Fatalf("%s: closed %t, and the window says %q", name, s.closed, s.Words())
 		}
 		if s.win.win.Canvas().Focused() != s.Button(phrase.StayOpen) {
@@ -82,8 +82,21 @@ func TestTheQuestionOffersTheTray(t *testing.T) {
 func TestOnlyMessagesThatNoNodeElsewhereHasAreAtStake(t *testing.T) {
 	s := withUndelivered(t, false)
 	s.win.shown.Link.Elsewhere = true
-	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }}
-	if rooms, _ := f.atStake(); len(rooms) != 1 || rooms[0] != "“Book circle”" {
+	f := quitDialog{shown: &s.win.shown, unsent: func() []chat.Draft { return []chat.Draft{{Room: "a"}} }, recorded: func() []string { return nil }}
+	if rooms := f.atStake().undelivered[phrase.QuitMessage]; len(rooms) != 1 || rooms[0] != "“Book circle”" {
 		t.Errorf("at stake: %q", rooms)
+	}
+}
+
+func TestTheQuestionNamesWhatIsWaiting(t *testing.T) {
+	for want, room := range map[string]chat.Room{
+		phrase.QuitMessage:      {UndeliveredFiles: 1, Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 1}},
+		phrase.QuitFile:         {UndeliveredFiles: 1, Last: &chat.Message{Kind: chat.KindText, Mine: true, Received: 2}},
+		phrase.QuitPhoneMessage: {Last: &chat.Message{Kind: chat.KindText}},
+		phrase.QuitChange:       {Last: &chat.Message{Kind: chat.KindRemoved, Received: 1}},
+	} {
+		if got := undeliveredPhrase(&room); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }

@@ -20,6 +20,7 @@ type viewState struct {
 	work      *composer.UnsentWork
 	places    map[string]present.Place   // scroll position, by room ID
 	dismissed map[string]dismissedAdvice // dismissed advice, by room ID
+	played    []string                   // see [State.Played]
 	advice    string                     // the text of the advice that is shown
 
 	OnMembers, OnAbout func() // open the dialogs that the advice bar links to
@@ -28,7 +29,7 @@ type viewState struct {
 
 // restoreViewState restores a [viewState] from the saved state s.
 func restoreViewState(s *State) *viewState {
-	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji, AddedWords: s.Words}, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
+	m := &viewState{work: &composer.UnsentWork{Drafts: map[string]composer.Draft{}, LastEmoji: s.Emoji, AddedWords: s.Words}, played: s.Played, places: map[string]present.Place{}, dismissed: map[string]dismissedAdvice{}}
 	for id, r := range s.Rooms {
 		if r.Draft != "" || r.ReplyTo != "" {
 			to := present.QuoteOf(kit.Lang(), r.ReplyTo, nil)
@@ -55,7 +56,7 @@ func (w *Window) saveState() {
 	s := w.viewState.stateNow(&w.shown, w.win.Canvas().Size(), w.room.Editor.Unsent())
 	s.ListWidth = w.panes.width
 	if was := w.session.saved.Load(); s.Width == was.Width && s.Height == was.Height && s.ListWidth == was.ListWidth && s.Room == was.Room && maps.Equal(s.Rooms, was.Rooms) &&
-		slices.Equal(s.Emoji, was.Emoji) && slices.Equal(s.Words, was.Words) {
+		slices.Equal(s.Emoji, was.Emoji) && slices.Equal(s.Words, was.Words) && slices.Equal(s.Played, was.Played) {
 		return
 	}
 	w.session.saved.Store(&s)
@@ -64,7 +65,7 @@ func (w *Window) saveState() {
 
 // stateNow returns the State to save for the given snapshot, window size and current draft.
 func (m *viewState) stateNow(shown *present.Snapshot, size fyne.Size, writing composer.Draft) State {
-	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Words: m.work.AddedWords, Rooms: map[string]RoomState{}}
+	s := State{Width: size.Width, Height: size.Height, Room: shown.Room, Emoji: m.work.LastEmoji, Words: m.work.AddedWords, Played: m.played, Rooms: map[string]RoomState{}}
 	for id, at := range m.places {
 		if at != (present.Place{}) {
 			s.Rooms[id] = RoomState{Top: at.ID, Bottom: at.Bottom}

@@ -72,11 +72,12 @@ func (t *tray) build() {
 	app.SetSystemTrayMenu(fyne.NewMenu(kit.Tr(phrase.AppName), fyne.NewMenuItem(kit.Tr(phrase.Open), t.OnOpen), quit))
 }
 
-// quit exits the program. It asks for confirmation if messages are undelivered or phones are connected.
+// quit exits the program. It asks for confirmation if that would lose or interrupt something.
 func (w *Window) quit() {
 	w.room.Editor.Previews.Flush()
-	w.quitDialog.unsent = w.session.Waiting
-	if rooms, phones := w.quitDialog.atStake(); len(rooms) == 0 && phones == 0 {
+	w.room.Downloads.Voice.Finish()
+	w.quitDialog.unsent, w.quitDialog.recorded = w.session.Waiting, w.room.Downloads.Voice.Rooms
+	if w.quitDialog.atStake().none() {
 		w.end()
 		return
 	}
@@ -119,6 +120,7 @@ func (w *Window) close() {
 // hide puts the window into the tray.
 func (w *Window) hide() {
 	w.quitDialog.cancel()
+	w.room.Downloads.Voice.Finish()
 	w.hidden = true
 	w.updateVisibility() // before Hide, which is slow
 	w.win.Hide()

@@ -161,8 +161,10 @@ func (w *Window) addVoice(previous *conversation.View) {
 		r = previous.Downloads.Voice
 	}
 	c := w.room
-	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.source.Node, &w.shown, c.List.ShowPlayback, r)
+	r = voice.NewRecorder(w.dialogs.Host, w.config.Audio, w.session.source.Node, &w.shown, c.ShowPlayback, r)
 	r.Draft, r.Hidden = c.Caption, func() bool { return w.hidden || !w.roomShown() }
 	c.Downloads.Voice, c.List.Player = r, r.Player
+	r.Player.Played, r.Player.OnPlayed = &w.viewState.played, w.saveState
+	r.OnGone, w.rooms.Recorded = w.listRooms, r.Rooms
 	c.Editor.AddRecorder(r)
 }

@@ -737,7 +737,6 @@ const (
 	LeavePhones      = "People on phones take part through your computer. When you leave, they are disconnected and need another member’s code."
 	QuitPhonesTitle  = "Quit while phones are connected?"
 	QuitEarly        = "Not everything is delivered yet"
-	QuitUndelivered  = "A message, file or change of yours in {{.Rooms}} has reached no other member yet. It can only be delivered while Tertulia is open."
 	QuitLater        = "If you quit, it waits until you open Tertulia again. If you leave this question open, Tertulia quits once all is delivered."
 	QuitAnyway       = "Quit anyway"
 	StayOpen         = "Stay open"

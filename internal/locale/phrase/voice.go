@@ -8,6 +8,8 @@ const (
 	VoiceDiscard    = "Discard the recording"
 	VoicePlay       = "Play"
 	VoicePause      = "Pause"
+	VoiceClose      = "Stop playing"
+	VoiceKey        = "Start or stop recording a voice message"
 	VoiceSpeed      = "Playback speed"
 	VoiceMicrophone = "No microphone was found, or this page may not use it."
 	VoiceFailed     = "This browser cannot play or record the voice message."

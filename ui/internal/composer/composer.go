@@ -43,6 +43,7 @@ type Field struct {
 
 	Completion *completion
 
+	record        func()      // starts or stops a voice recording; may be nil
 	sendRecording func() bool // sends the room's voice recording, if it has one; may be nil
 	sending       bool        // the text is being removed in order to be sent
 }

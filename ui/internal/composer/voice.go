@@ -14,12 +14,13 @@ import (
 // AddRecorder replaces the send button with a microphone while there is nothing to send. While the room has a
 // recording, the text is its caption. Call AddRecorder after setting the callbacks of the editor and its field.
 func (e *Editor) AddRecorder(r *voice.Recorder) {
-	record := kit.NewIconButton(kit.Tr(phrase.VoiceRecord), voice.MicrophoneIcon, func() {
-		if !e.Field.Disabled() {
+	e.Field.record = func() {
+		if !r.Finish() && !r.Active() && !e.Field.Disabled() && !e.Reply.To.Edits {
 			r.Start()
 			e.Win.Canvas().Focus(e.Field)
 		}
-	})
+	}
+	record := kit.NewIconButton(kit.Tr(phrase.VoiceRecord), voice.MicrophoneIcon, e.Field.record)
 	record.Importance = widget.HighImportance
 	e.Buttons.Add(record)
 	e.Root.Objects = slices.Insert(e.Root.Objects, 1, fyne.CanvasObject(r.Bar.Root))
@@ -47,4 +48,11 @@ func (e *Editor) AddRecorder(r *voice.Recorder) {
 		}
 	}
 	e.Field.sendRecording = func() bool { return !e.Reply.To.Edits && r.Send() }
+}
+
+// ToggleRecording starts a recording, or stops the one in progress. It leaves a finished recording alone.
+func (e *Editor) ToggleRecording() {
+	if e.Field.record != nil {
+		e.Field.record()
+	}
 }

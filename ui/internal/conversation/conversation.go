@@ -27,6 +27,7 @@ import (
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
 	"tertulia/ui/internal/typeset"
+	"tertulia/ui/internal/voice"
 )
 
 // View is the open room: its header, its messages and the editor.
@@ -51,6 +52,7 @@ type View struct {
 	titled  *fyne.Container // contains Header and Back
 	head    *fyne.Container // contains titled, or the selection bar
 	Pins    *messages.PinBar
+	Playing *voice.PlayerBar
 	Waiting *kit.Strip
 	Door    *rooms.ApprovalBar
 	Claims  *rooms.ClaimBar
@@ -76,7 +78,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 	c := &View{
 		Host: d.Host, Editor: e, Search: s, Downloads: files, Cards: desk, session: l, shown: shown, dialogs: d,
 		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Claims: rooms.NewClaimBar(d.Host), Advice: kit.NewAdviceBar(), List: messages.NewList(),
-		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(),
+		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(), Playing: voice.NewPlayerBar(),
 	}
 	typeset.MissingLetter = 0
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
@@ -98,7 +100,7 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		container.NewBorder(nil, widget.NewSeparator(), nil, nil, container.NewStack(c.titled, c.List.Several.Root)))
 	bottom := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0),
 		container.NewBorder(widget.NewSeparator(), nil, nil, nil, kit.Padded(9, 9, kit.PadEdge, kit.PadEdge, container.NewStack(c.Editor.Root, c.Closed.Root))))
-	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root, c.Waiting.Root, c.Pins.Root, c.Advice.Root)
+	bars := newBars(func() { kit.Relayout(c.Root) }, c.Claims.Root, c.Door.Root, c.Cards.Bar.Root, c.Waiting.Root, c.Playing.Root, c.Pins.Root, c.Advice.Root)
 	top := kit.Column(0, c.head, bars.root, c.Search.InRoom.Root)
 	c.Root = container.New(bars, top, middle, bottom)
 	c.List.Bars = func() float32 { return top.Size().Height - c.head.Size().Height }
@@ -121,6 +123,7 @@ func (c *View) connect() {
 	}
 	c.Editor.OnResize, c.Search.InRoom.OnSize, c.Door.OnResize = resize, resize, resize
 	c.Editor.OnSent = c.sent
+	c.Playing.OnGo, c.Playing.OnDone = c.session.GoToMessage, func() { c.OnDone() }
 	c.Editor.Field.OnCopy, c.Editor.Field.OnPage = c.List.Copy, c.Paging
 	c.Editor.Field.OnTyped = func() { c.session.Typing(c.shown.Room) }
 	c.Pins.OnGo, c.Pins.OnUnpin = c.GoTo, c.askUnpin
@@ -161,6 +164,15 @@ func (c *View) connect() {
 		c.Notice.InfoBriefly(kit.Tr(phrase.Copied), "", c.Calls.Post)
 	}
 	c.List.OnFocus = func() { c.Win.Canvas().Focus(c.List) }
+}
+
+// ShowPlayback updates the messages and the bar after a playback has changed.
+func (c *View) ShowPlayback() {
+	if c.Playing.Set(c.List.Player, c.shown) {
+		kit.Relayout(c.Root)
+		c.Notice.Reposition()
+	}
+	c.List.ShowPlayback()
 }
 
 // SetFront records whether the window is visible and focused. GIFs play only while it is.

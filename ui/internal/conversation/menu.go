@@ -135,12 +135,17 @@ func (c *View) cardsMenu() {
 	kit.PopMenu(c.Win.Canvas(), c.App.Driver().AbsolutePositionForObject(c.Editor.Cards), c.Cards.NewItems()...)
 }
 
+// openIcon is an arrow that leaves a box, for opening a file in another program.
+var openIcon = kit.PathIcon("open", `M3 5h8v2H5v12h12v-6h2v8H3zM14 3h7v7h-2V6.4l-8 8L9.6 13l8-8H14z`)
+
 // fileItems returns the menu items for m's attachment, with icons.
 func (c *View) fileItems(m *chat.Message) []*fyne.MenuItem {
 	icons := map[string]fyne.Resource{
 		kit.Tr(phrase.PictureShow): theme.VisibilityIcon(), kit.Tr(phrase.PictureCopy): theme.MediaPhotoIcon(),
 		kit.Tr(phrase.FileSave): theme.DownloadIcon(), kit.Tr(phrase.FileReveal): theme.FolderOpenIcon(),
-		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(),
+		kit.Tr(phrase.FileSaveAs) + "…": theme.DocumentSaveIcon(), kit.Tr(phrase.Open): openIcon,
+		kit.Tr(phrase.VoicePlay): theme.MediaPlayIcon(), kit.Tr(phrase.VoicePause): theme.MediaPauseIcon(),
+		kit.Tr(phrase.FileFetch): theme.DownloadIcon(), kit.Tr(phrase.FileCancel): theme.CancelIcon(), kit.Tr(phrase.FileAgain): theme.ViewRefreshIcon(),
 	}
 	items := c.Downloads.FileItems(m)
 	for _, item := range items {

@@ -21,6 +21,7 @@ const (
 	waveLeft   = files.SizeFileDisc + 10
 	speedLeft  = waveLeft + 52
 	speedWidth = 44
+	dotSize    = 6 // marks a message that has not been played
 )
 
 // playable reports whether a click plays f. Otherwise it cancels or repeats the download, as for any file.
@@ -60,7 +61,11 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 		v.show(v.word(speed, kit.TextSizeSmall, theme.Color(kit.ColorText), bold), at.X+speedLeft+(speedWidth-width)/2, y, width, m.small)
 	}
 	status = typeset.FitLine(status, room, kit.TextSizeSmall, false)
-	v.show(v.word(status, kit.TextSizeSmall, theme.Color(kit.ColorClock), fyne.TextStyle{}), x, y, typeset.TextWidth(status, kit.TextSizeSmall, fyne.TextStyle{}), m.small)
+	width := typeset.TextWidth(status, kit.TextSizeSmall, fyne.TextStyle{})
+	v.show(v.word(status, kit.TextSizeSmall, theme.Color(kit.ColorClock), fyne.TextStyle{}), x, y, width, m.small)
+	if p.Unplayed && !v.row.Mine && playable(f) {
+		v.show(v.patch(theme.ColorNamePrimary, dotSize/2), x+width+dotSize, y+(m.small-dotSize)/2, dotSize, dotSize)
+	}
 }
 
 // tapVoice handles a click at a point in row i, and reports whether the row has a voice message that can be played.

@@ -34,6 +34,8 @@ type List struct {
 	OnSettings func()
 	// OnAgain is called, before OnOpen, when the user chooses the room that is already open.
 	OnAgain func(chat.Room)
+	// Recorded returns the IDs of the rooms with an unsent recording, which counts as a draft.
+	Recorded func() []string
 
 	Root    *fyne.Container
 	Search  *kit.Picker
@@ -58,7 +60,7 @@ type List struct {
 
 // NewList returns an empty list.
 func NewList() *List {
-	l := &List{Network: network.NewStatusLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4)}
+	l := &List{Network: network.NewStatusLine(), Search: kit.NewPicker(kit.Tr(phrase.SwitchHint), 4), Recorded: func() []string { return nil }}
 	l.List = kit.NewChoices(
 		func() int { return l.first + len(l.Rooms) },
 		func() fyne.CanvasObject { return NewRoomCell(l) },
@@ -133,10 +135,16 @@ func (l *List) UpdateBody() {
 	kit.Relayout(l.body.Objects[1].(*fyne.Container))
 }
 
-// Set shows the rooms of a snapshot, highlighting the open room and previewing the drafts of the others.
+// Set shows the rooms of a snapshot, highlighting the open room and previewing the drafts of the others. It adds
+// the unsent recordings to drafts.
 func (l *List) Set(s *present.Snapshot, open string, drafts map[string]string) {
 	if l.Network.Set(s) {
 		l.Root.Refresh()
+	}
+	for _, room := range l.Recorded() {
+		if room != s.Room {
+			drafts[room] = kit.Tr(phrase.VoiceMessage)
+		}
 	}
 	v := &s.View
 	switch {

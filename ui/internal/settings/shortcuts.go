@@ -24,6 +24,7 @@ var allKeyHelp = []keyHelp{
 	{"Ctrl+Shift+P", phrase.FormatSpoiler},
 	{"F7", phrase.KeySpelling},
 	{"Ctrl+O", phrase.SendFile},
+	{"Ctrl+Shift+R", phrase.VoiceKey},
 	{"@", phrase.KeyMention},
 	{"Ctrl+E  :smile", phrase.Emoji},
 	{"↑", phrase.KeyEdit},

@@ -5,6 +5,8 @@ import (
 	"context"
 	"crypto/rand"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +54,8 @@ type Recorder struct {
 	Hidden func() bool
 	// OnChange is called when the open room gains or loses its recording.
 	OnChange func()
+	// OnGone is called when a recording, in any room, has been sent or has turned out to be empty.
+	OnGone func()
 
 	node  Node
 	shown *present.Snapshot
@@ -78,6 +82,14 @@ func NewRecorder(h *sheets.Host, device audio.Device, node Node, shown *present.
 
 // Active reports whether the open room has a recording, finished or not.
 func (r *Recorder) Active() bool { return r.takes[r.shown.Room] != nil }
+
+// Rooms returns the IDs of the rooms with an unsent recording. r may be nil.
+func (r *Recorder) Rooms() []string {
+	if r == nil {
+		return nil
+	}
+	return slices.Collect(maps.Keys(r.takes))
+}
 
 // Follow updates the recorder and the player after the shown snapshot has changed.
 func (r *Recorder) Follow() {
@@ -125,6 +137,7 @@ func (r *Recorder) Start() {
 		t.stop, t.clip, t.waveform, t.sending = nil, clip, waveform, t.sending && err == nil
 		if r.Notice.Fail(err); clip == nil {
 			delete(r.takes, room)
+			r.OnGone()
 		} else if t.length = clip.Duration(); t.sending {
 			r.send(t)
 		}
@@ -152,7 +165,11 @@ func (r *Recorder) finishAll(except string) (was bool) {
 }
 
 // Finish ends the recording in progress, which can then be heard, sent or discarded. It reports whether there was one.
+// r may be nil.
 func (r *Recorder) Finish() bool {
+	if r == nil {
+		return false
+	}
 	defer r.show()
 	return r.finishAll("")
 }
@@ -165,7 +182,7 @@ func (r *Recorder) discard() {
 }
 
 func (r *Recorder) stopListening(room string) {
-	if r.Player.key == takeKey+room {
+	if r.Player.track.Key == takeKey+room {
 		r.Player.Stop()
 	}
 }
@@ -178,7 +195,7 @@ func (r *Recorder) toggle() {
 // seek calls to with the open room's finished recording, if there is one, and the position at a share of its length.
 func (r *Recorder) seek(share float32, to func(Track, time.Duration)) {
 	if t := r.takes[r.shown.Room]; t != nil && t.clip != nil && !t.sending {
-		to(Track{takeKey + r.shown.Room, func(context.Context) (*audio.Clip, error) { return t.clip, nil }}, Position(share, t.length))
+		to(Track{Key: takeKey + r.shown.Room, load: func(context.Context) (*audio.Clip, error) { return t.clip, nil }}, Position(share, t.length))
 	}
 }
 
@@ -211,6 +228,7 @@ func (r *Recorder) send(t *take) {
 				delete(r.takes, d.Room)
 			}
 			t.sent()
+			r.OnGone()
 		}
 		r.Notice.Fail(err)
 		r.show()

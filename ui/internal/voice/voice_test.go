@@ -36,7 +36,7 @@ func newStudio(t *testing.T) *studio {
 	s := &studio{Stage: sheetstest.New(t, locale.English), drafts: make(chan chat.Draft, 1)}
 	s.shown = s.Shown
 	s.r = NewRecorder(s.Host, s.open, s, &s.shown, func() {}, nil)
-	s.r.Hidden, s.r.OnChange = func() bool { return false }, func() {}
+	s.r.Hidden, s.r.OnChange, s.r.OnGone = func() bool { return false }, func() {}, func() {}
 	s.r.Draft = func() (chat.Draft, func()) { return chat.Draft{Room: s.shown.Room}, func() {} }
 	s.r.Bar.wave.Resize(fyne.NewSize(clockWidth+200, 36))
 	return s
@@ -63,6 +63,10 @@ func (s *studio) AddFile(_ context.Context, name string, file io.Reader, _ chat.
 func (s *studio) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
 	_, err := w.Write(s.ogg)
 	return err
+}
+
+func (s *studio) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	return s.Node.Page(ctx, q)
 }
 
 func (s *studio) Send(_ context.Context, d chat.Draft) (chat.Sent, error) {
@@ -135,29 +139,20 @@ func TestARecordingThatIsSentJustBeforeASwitchGoesToItsRoom(t *testing.T) {
 	}
 }
 
-func TestSwitchingRoomsStopsPlaying(t *testing.T) {
+func TestSwitchingRoomsStopsPlayingAnUnsentRecording(t *testing.T) {
 	s := newStudio(t)
 	s.record()
 	s.finish()
-	p := s.r.Player
-	stopsOnSwitch := func(key string) {
-		t.Helper()
-		s.Until("playing", func() bool { return p.Playback(key).At > 0 })
-		if s.r.Follow(); !p.Playback(key).Playing {
-			t.Error("a snapshot of the same room stops playing")
-		}
-		if s.switchTo("b"); p.Playback(key) != (Playback{}) {
-			t.Errorf("after the switch, the playback is %+v", p.Playback(key))
-		}
-		s.waitForIdle()
-		s.switchTo("a")
-	}
+	p, key := s.r.Player, takeKey+"a"
 	test.Tap(s.r.Bar.play)
-	stopsOnSwitch(takeKey + "a")
-	s.sendsAll()
-	s.shown.Messages = []chat.Message{{ID: "voice", File: &chat.File{Duration: spoken}}}
-	p.Toggle(p.Message("a", "voice"))
-	stopsOnSwitch("voice")
+	s.Until("playing", func() bool { return p.Playback(key).At > 0 })
+	if s.r.Follow(); !p.Playback(key).Playing {
+		t.Error("a snapshot of the same room stops playing")
+	}
+	if s.switchTo("b"); p.Playback(key) != (Playback{}) {
+		t.Errorf("after the switch, the playback is %+v", p.Playback(key))
+	}
+	s.waitForIdle()
 }
 
 func TestAMicrophoneThatFailsLeavesWhatWasRecorded(t *testing.T) {
