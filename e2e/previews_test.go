@@ -136,6 +136,7 @@ func TestAConversationGetsADescriptionAndAPictureWithTheMouse(t *testing.T) {
 	eventually(t, "the picture is gone", func() bool { return !hasPicture() })
 	w.do("mousemove", "--window", w.id, "20", "400", "click", leftButton) // beside the dialog
 	w.gone(phrase.RoomPicture)
+	w.still()
 	w.close()
 }
 
