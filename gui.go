@@ -192,6 +192,7 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk she
 		shell.TakeSignals(cancel)
 		group.Go(func() {
 			runErr = win.Run(ctx)
+			win.Quitting()
 			quit.Do(func() { fyne.Do(a.Quit) })
 		})
 		group.Go(func() {
@@ -209,7 +210,10 @@ func run(ctx context.Context, a fyne.App, win *ui.Window, w cli.Window, desk she
 		group.Go(func() { desk.Run(ctx) })
 	})
 	ended := make(chan struct{})
-	win.OnClosed(func() { time.AfterFunc(endWait, func() { endAnyway(ended) }) })
+	win.OnClosed(func() {
+		win.Quitting()
+		time.AfterFunc(endWait, func() { endAnyway(ended) })
+	})
 	if w.InTray {
 		win.ShowInTray()
 	} else {

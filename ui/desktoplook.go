@@ -31,7 +31,7 @@ func followDesktop(app fyne.App) {
 		case first <- look:
 		default:
 		}
-		fyne.Do(func() {
+		kit.Post(func() {
 			if kit.DesktopLook != string(look) {
 				kit.DesktopLook = string(look)
 				app.Settings().SetTheme(app.Settings().Theme()) // forces a full redraw

@@ -6,8 +6,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"fyne.io/fyne/v2"
-
 	"tertulia/chat"
 	"tertulia/internal/view/present"
 	"tertulia/ui/internal/invites"
@@ -42,7 +40,7 @@ type connection struct {
 
 // connect opens a session between a source and the widgets.
 func (w *Window) connect(s Source) {
-	post, every := fyne.Do, invites.NearbyEvery
+	post, every := kit.Post, invites.NearbyEvery
 	if w.session != nil {
 		post, every = w.session.Post, w.session.nearbyEvery
 	}

@@ -22,7 +22,7 @@ func (w *Window) ShowInTray() {
 	w.hidden, w.unopened = true, true
 	w.updateVisibility()
 	if !w.tray.available() {
-		time.AfterFunc(trayWait, func() { fyne.Do(w.TrayChanged) })
+		time.AfterFunc(trayWait, func() { kit.Post(w.TrayChanged) })
 	}
 }
 
@@ -36,6 +36,9 @@ func (w *Window) Raise() {
 
 // OnClosed registers f to be called when the window is closed, as opposed to hidden in the tray.
 func (w *Window) OnClosed(f func()) { w.win.SetOnClosed(f) }
+
+// Quitting drops the window's pending timers and updates. Call it before the toolkit stops.
+func (w *Window) Quitting() { kit.StopPosting() }
 
 // OpenRoom raises the window and opens the given room.
 func (w *Window) OpenRoom(room string) {

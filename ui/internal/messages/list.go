@@ -151,7 +151,7 @@ func NewList() *List {
 		plate:    newNameplate(),
 		hoverBar: hoverBar{root: &fyne.Container{Hidden: true}},
 		cursor:   desktop.DefaultCursor,
-		later:    func(d time.Duration, do func()) { time.AfterFunc(d, func() { fyne.Do(do) }) },
+		later:    func(d time.Duration, do func()) { time.AfterFunc(d, func() { kit.Post(do) }) },
 	}
 	l.Selection.layer = kit.Bare()
 	l.hover = kit.NewHover(kit.Bare(l.hoverBar.root, l.Tip.Root), func() bool { return l.Covered() })
