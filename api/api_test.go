@@ -60,7 +60,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 	ana, at := chat.Person{Name: "Ana", ID: "00ff", Bot: true, Owner: true, Blocked: true, Verified: true, Namesake: chat.NamesakeVerified, Tag: "00ff", Phone: true, Here: true, Elsewhere: true, Away: true}, apitest.Start
 	last.Edited, last.DeletedBy, last.Reactions = true, ana, []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}, Mine: true}}
 	last.Pinned, last.PinnedBy, last.Forwarded, last.Hidden = true, ana, "Eve", true
-	last.Replies, last.LinkPreview = 2, &chat.LinkPreview{URL: "https://example.org", Title: "Example", Description: "For examples", Picture: []byte{1}}
+	last.Disappears, last.Replies, last.LinkPreview = at, 2, &chat.LinkPreview{URL: "https://example.org", Title: "Example", Description: "For examples", Picture: []byte{1}}
 	last.Blocked, last.Implied, last.Change.OwnDevice, last.Change.Phone, last.Change.Moved = true, true, true, true, true
 	last.File = &chat.File{Name: "plan.pdf", Type: "application/pdf", Size: 5, ID: "ab", State: chat.FileFailed, Here: 3, Failure: chat.FileDiskFull, Arriving: true, Unfetched: true, Width: 3, Height: 4, Blur: "00TI:j", Duration: time.Second, Waveform: "ab"}
 	last.Album, last.Card, last.Mailed = "a1", chat.CardPoll, true
@@ -94,7 +94,7 @@ func TestValuesComeOutAsTheyWentIn(t *testing.T) {
 		{Type: chat.EventEpoch, Room: "x", RoomID: "ab", Epoch: 7, Order: chat.Lamport, View: []string{"n1"}, Term: 4, Leader: "n3", NodeID: "n2", Title: "Ben", PersonID: "00ff", RemovedBy: "Ana"},
 	}
 	n.Answers.Info = chat.Info{
-		Message: last, Author: n.Answers.Members[0], Parents: []chat.Parent{{ID: "n1/1", Name: "n1", Text: "hi"}}, Arrived: at, Disappears: at,
+		Message: last, Author: n.Answers.Members[0], Parents: []chat.Parent{{ID: "n1/1", Name: "n1", Text: "hi"}}, Arrived: at,
 		Holders: []string{"n1"}, Missing: []string{"n2"}, Readers: []chat.Person{ana}, Signed: true, Seq: 4, Term: 5,
 		Earlier: []chat.Version{{Text: "ho", Time: at}},
 	}

@@ -94,6 +94,8 @@ type Message struct {
 	Card  CardType // set for a card; Text is then its plain-text description
 	// LinkPreview summarizes a link in Text, or is nil. It is shared, and must not be modified.
 	LinkPreview *LinkPreview
+	// Disappears is when this node makes the message disappear. It is zero if no timer is running for it.
+	Disappears time.Time
 	// Replies is the number of messages that answer this one. Only Page sets it, and not for a card.
 	Replies int
 	// Result is set if the message announces the result of the card ReplyTo. Both Result and Text come from
@@ -263,9 +265,6 @@ type Info struct {
 	Signed  bool      // signed by the author; false only if imported from another program
 	Seq     uint64    // sequence number among the author's entries
 	Term    uint64    // Raft term in which it was ordered; 0 if leaderless or tentative
-
-	// Disappears is when this node makes the message disappear. It is zero if no timer is running for it.
-	Disappears time.Time
 }
 
 // Version is one version of an edited message.

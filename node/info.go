@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"tertulia/chat"
 	"tertulia/node/internal/history"
@@ -63,11 +62,6 @@ func (n *Node) Info(ctx context.Context, ref, id string) (chat.Info, error) {
 	}
 	if r.IsArchive() {
 		return info, nil
-	}
-	if due, err := n.host.Store.DueMS(ctx, r.ID, row.ID); err != nil {
-		return info, err
-	} else if due > 0 {
-		info.Disappears = time.UnixMilli(due)
 	}
 	holds, err := replica.Inspect(ctx, r, func(c *core.Core) map[ordering.DeviceKey]bool {
 		holds := make(map[ordering.DeviceKey]bool)

@@ -67,7 +67,7 @@ func TestOnlyMessagesWrittenUnderATimerDisappearWithTheirFilesAndWords(t *testin
 			return len(running) == 1 && running[0].ID.String() == slow
 		})
 	}
-	if left := time.Until(must(ana.Info(ctx, lobby, slow))(t).Disappears); left < time.Hour/2 || left > 2*time.Hour || !must(ana.Info(ctx, lobby, after))(t).Disappears.IsZero() {
+	if left := time.Until(must(ana.Info(ctx, lobby, slow))(t).Message.Disappears); left < time.Hour/2 || left > 2*time.Hour || !must(ana.Info(ctx, lobby, after))(t).Message.Disappears.IsZero() {
 		t.Errorf("the info says that the slow message disappears in %s, or that a lasting one does", left)
 	}
 	box.until("the mailbox has erased its copy", func() bool { return !box.hasBody(row.ID) && !box.cache.Store.Has(file) })

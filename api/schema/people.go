@@ -115,14 +115,13 @@ func Info(i chat.Info) *pb.InfoResponse {
 		Parents: each(i.Parents, func(p chat.Parent) *pb.Parent {
 			return &pb.Parent{Id: p.ID, Name: p.Name, Text: p.Text}
 		}),
-		ArrivedUnixMs:    UnixMS(i.Arrived),
-		DisappearsUnixMs: UnixMS(i.Disappears),
-		Holders:          i.Holders,
-		Missing:          i.Missing,
-		Readers:          each(i.Readers, person),
-		Verified:         i.Signed,
-		Seq:              i.Seq,
-		Term:             i.Term,
+		ArrivedUnixMs: UnixMS(i.Arrived),
+		Holders:       i.Holders,
+		Missing:       i.Missing,
+		Readers:       each(i.Readers, person),
+		Verified:      i.Signed,
+		Seq:           i.Seq,
+		Term:          i.Term,
 		Earlier: each(i.Earlier, func(v chat.Version) *pb.Version {
 			return &pb.Version{Text: v.Text, TimeUnixMs: UnixMS(v.Time)}
 		}),
@@ -147,7 +146,6 @@ func ChatInfo(i *pb.InfoResponse) chat.Info {
 		Earlier: each(i.GetEarlier(), func(v *pb.Version) chat.Version {
 			return chat.Version{Text: v.GetText(), Time: ChatTime(v.GetTimeUnixMs())}
 		}),
-		Disappears: ChatTime(i.GetDisappearsUnixMs()),
 	}
 }
 

@@ -52,11 +52,12 @@ func Message(m chat.Message) *pb.Message {
 		Reactions: each(m.Reactions, func(r chat.Reaction) *pb.Reaction {
 			return &pb.Reaction{Emoji: r.Emoji, By: each(r.By, person), Mine: r.Mine}
 		}),
-		ForwardedFrom: m.Forwarded,
-		Album:         m.Album,
-		LinkPreview:   LinkPreview(m.LinkPreview),
-		Replies:       int64(m.Replies),
-		Card:          string(m.Card),
+		ForwardedFrom:    m.Forwarded,
+		Album:            m.Album,
+		LinkPreview:      LinkPreview(m.LinkPreview),
+		Replies:          int64(m.Replies),
+		DisappearsUnixMs: UnixMS(m.Disappears),
+		Card:             string(m.Card),
 	}
 	if f := m.File; f != nil {
 		sent.File = &pb.File{Name: f.Name, Type: f.Type, Size: f.Size, Id: f.ID, State: string(f.State), Here: f.Here, Failure: string(f.Failure), Arriving: f.Arriving, Unfetched: f.Unfetched, Width: int64(f.Width), Height: int64(f.Height), Blur: f.Blur,
@@ -128,6 +129,7 @@ func ChatMessage(m *pb.Message) chat.Message {
 		}),
 		LinkPreview: ChatLinkPreview(m.GetLinkPreview()),
 		Replies:     int(m.GetReplies()),
+		Disappears:  ChatTime(m.GetDisappearsUnixMs()),
 	}
 }
 

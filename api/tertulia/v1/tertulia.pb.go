@@ -262,9 +262,11 @@ type Message struct {
 	// The sender's preview of a link in `text`, if any.
 	LinkPreview *LinkPreview `protobuf:"bytes,42,opt,name=link_preview,json=linkPreview,proto3" json:"link_preview,omitempty"`
 	// The number of messages that answer this one. Only Page sets it, and not for a card.
-	Replies       int64 `protobuf:"varint,43,opt,name=replies,proto3" json:"replies,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Replies int64 `protobuf:"varint,43,opt,name=replies,proto3" json:"replies,omitempty"`
+	// When this node makes the message disappear; 0 if no timer is running for it.
+	DisappearsUnixMs int64 `protobuf:"varint,44,opt,name=disappears_unix_ms,json=disappearsUnixMs,proto3" json:"disappears_unix_ms,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Message) Reset() {
@@ -601,6 +603,13 @@ func (x *Message) GetLinkPreview() *LinkPreview {
 func (x *Message) GetReplies() int64 {
 	if x != nil {
 		return x.Replies
+	}
+	return 0
+}
+
+func (x *Message) GetDisappearsUnixMs() int64 {
+	if x != nil {
+		return x.DisappearsUnixMs
 	}
 	return 0
 }
@@ -5741,11 +5750,9 @@ type InfoResponse struct {
 	// The term of the leader that ordered the message, or 0.
 	Term uint64 `protobuf:"varint,10,opt,name=term,proto3" json:"term,omitempty"`
 	// Earlier versions of an edited message, oldest first.
-	Earlier []*Version `protobuf:"bytes,11,rep,name=earlier,proto3" json:"earlier,omitempty"`
-	// When this node makes the message disappear; 0 if no timer is running for it.
-	DisappearsUnixMs int64 `protobuf:"varint,12,opt,name=disappears_unix_ms,json=disappearsUnixMs,proto3" json:"disappears_unix_ms,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	Earlier       []*Version `protobuf:"bytes,11,rep,name=earlier,proto3" json:"earlier,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *InfoResponse) Reset() {
@@ -5853,13 +5860,6 @@ func (x *InfoResponse) GetEarlier() []*Version {
 		return x.Earlier
 	}
 	return nil
-}
-
-func (x *InfoResponse) GetDisappearsUnixMs() int64 {
-	if x != nil {
-		return x.DisappearsUnixMs
-	}
-	return 0
 }
 
 type RenameRoomRequest struct {
@@ -15567,7 +15567,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"hintPhrase\"8\n" +
 	"\x06Phrase\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\targuments\x18\x02 \x03(\tR\targuments\"\xfe\t\n" +
+	"\targuments\x18\x02 \x03(\tR\targuments\"\xac\n" +
+	"\n" +
 	"\aMessage\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\tR\x02id\x12\x12\n" +
 	"\x04room\x18\x02 \x01(\tR\x04room\x12\x17\n" +
@@ -15619,7 +15620,8 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x06result\x182 \x01(\v2\x11.tertulia.v1.CardR\x06result\x12\x16\n" +
 	"\x06mailed\x18) \x01(\bR\x06mailed\x12;\n" +
 	"\flink_preview\x18* \x01(\v2\x18.tertulia.v1.LinkPreviewR\vlinkPreview\x12\x18\n" +
-	"\areplies\x18+ \x01(\x03R\areplies\"q\n" +
+	"\areplies\x18+ \x01(\x03R\areplies\x12,\n" +
+	"\x12disappears_unix_ms\x18, \x01(\x03R\x10disappearsUnixMs\"q\n" +
 	"\vLinkPreview\x12\x10\n" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x12\x14\n" +
 	"\x05title\x18\x02 \x01(\tR\x05title\x12 \n" +
@@ -16030,7 +16032,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\fHideResponse\"1\n" +
 	"\vInfoRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\"\xc5\x03\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\"\x97\x03\n" +
 	"\fInfoResponse\x12.\n" +
 	"\amessage\x18\x01 \x01(\v2\x14.tertulia.v1.MessageR\amessage\x12+\n" +
 	"\x06author\x18\x02 \x01(\v2\x13.tertulia.v1.MemberR\x06author\x12-\n" +
@@ -16043,8 +16045,7 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x03seq\x18\t \x01(\x04R\x03seq\x12\x12\n" +
 	"\x04term\x18\n" +
 	" \x01(\x04R\x04term\x12.\n" +
-	"\aearlier\x18\v \x03(\v2\x14.tertulia.v1.VersionR\aearlier\x12,\n" +
-	"\x12disappears_unix_ms\x18\f \x01(\x03R\x10disappearsUnixMs\";\n" +
+	"\aearlier\x18\v \x03(\v2\x14.tertulia.v1.VersionR\aearlier\";\n" +
 	"\x11RenameRoomRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\"\x14\n" +

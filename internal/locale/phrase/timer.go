@@ -18,4 +18,5 @@ const (
 	TimerAbout     = "The timer applies to messages and files sent from now on. Polls, lists and minutes stay."
 	TimerCannot    = "People can still copy, forward or photograph a message, and backups keep it. While its author's computer is off, an encrypted copy stays on the other computers."
 	InfoDisappears = "Disappears"
+	TimerExport    = "Disappearing messages stay in the file."
 )

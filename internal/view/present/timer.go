@@ -6,6 +6,9 @@ import (
 	"tertulia/internal/locale/phrase"
 )
 
+// timerMark precedes the time of a message that will disappear.
+const timerMark = "⏳"
+
 // timerText returns the text of a line that sets the timer of disappearing messages. who names its author.
 func timerText(lang locale.Language, m *chat.Message, who locale.Args) string {
 	on, off := phrase.TimerOnLine, phrase.TimerOffLine

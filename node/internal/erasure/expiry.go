@@ -2,6 +2,7 @@ package erasure
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"slices"
 	"time"
@@ -103,6 +104,9 @@ func (x *Eraser) startTimers(ctx context.Context, r *replica.Room) error {
 		saved, more = rows[len(rows)-1].Index, len(rows) == chat.MaxPage
 		if err = errors.Join(failed, unapplied); err == nil && (len(started) > 0 || changed || len(rows) >= maxRescan) {
 			err = x.host.Store.SaveExpiries(ctx, r.ID, started, saved)
+		}
+		if len(started) > 0 { // readers mark these messages
+			x.host.Notify(chat.Changes{Rooms: map[string]string{r.ID.String(): hex.EncodeToString(rows[0].Place())}})
 		}
 	}
 	return err

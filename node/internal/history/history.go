@@ -11,6 +11,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
@@ -212,6 +213,11 @@ func (h *History) MessageOf(ctx context.Context, r *replica.Room, row storage.Ro
 	}
 	if m.Kind.Said() && m.Card == "" && m.Result == nil {
 		m.LinkPreview = h.linkPreviewOf(ctx, r, &row, m.Text)
+	}
+	if len(v.Timers) > 0 && m.Kind.Said() && m.State == chat.Final {
+		if due, _ := h.host.Store.DueMS(ctx, r.ID, row.ID); due > 0 { // 0 after an error
+			m.Disappears = time.UnixMilli(due)
+		}
 	}
 	if owner, known := v.Authors.Owner(row.ID.Origin.Device); m.Kind == chat.KindJoined && (onPhone || known && owner.Person != row.ClientKey) {
 		m.Change.At = v.TitleOf(row.ID.Origin.Device)

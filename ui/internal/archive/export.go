@@ -44,7 +44,11 @@ func (d *Dialogs) AskExport(room chat.Room) {
 		days := d.daysField(&since)
 		return kit.Column(6, formatField(file, &format, days), kit.Labelled(kit.Tr(phrase.ExportDays), days))
 	}
-	d.AskFileBelow(formats, kit.Tr(phrase.Export), kit.Tr(phrase.ExportAbout), kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
+	about := kit.Tr(phrase.ExportAbout)
+	if room.Timer > 0 {
+		about += " " + kit.Tr(phrase.TimerExport)
+	}
+	d.AskFileBelow(formats, kit.Tr(phrase.Export), about, kit.Tr(phrase.Save), name, sheets.WriteTrouble, func(path string, done func(error)) {
 		node := recent{d.Node, since}
 		x := export{lang: kit.Lang(), room: room, format: format, path: withExtension(path, format)}
 		d.Calls.Do(func(ctx context.Context) error { return x.run(ctx, node) }, func(err error) {

@@ -59,11 +59,15 @@ func (b *ReplyBar) set(to present.Quote, title string) bool {
 }
 
 func (b *ReplyBar) place(size fyne.Size) []fyne.CanvasObject {
-	bar := canvas.NewRectangle(kit.AuthorColor(b.To.Who))
+	ink := theme.Color(theme.ColorNamePrimary)
+	if b.To.Who != "" {
+		ink = kit.AuthorColor(b.To.Who)
+	}
+	bar := canvas.NewRectangle(ink)
 	bar.CornerRadius = 1.5
 	name := kit.NewText(kit.TextSizeSmall)
 	name.TextStyle.Bold = true
-	kit.SetText(name, typeset.FitLine(b.title, size.Width-16, kit.TextSizeSmall, true), kit.AuthorColor(b.To.Who))
+	kit.SetText(name, typeset.FitLine(b.title, size.Width-16, kit.TextSizeSmall, true), ink)
 	text := kit.SetText(kit.NewText(kit.TextSizeSmall), typeset.FitLine(b.To.Text, size.Width-16, kit.TextSizeSmall, false), theme.Color(kit.ColorMuted))
 	h := name.MinSize().Height
 	return []fyne.CanvasObject{

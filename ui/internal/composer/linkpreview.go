@@ -140,9 +140,9 @@ func (p *Previews) show() {
 		asks = !decided
 	}
 	if card := present.LinkCardOf(p.ready); p.ready != nil {
-		q = present.Quote{ID: p.link, Who: card.Site, Name: card.Title, Text: cmp.Or(card.Description, card.Site)}
+		q = present.Quote{ID: p.link, Name: card.Title, Text: cmp.Or(card.Description, card.Site)}
 	} else if site := present.SiteOf(p.link); p.loading {
-		q = present.Quote{ID: p.link, Who: site, Name: kit.Tr(phrase.LinkPreviewLoading), Text: site}
+		q = present.Quote{ID: p.link, Name: kit.Tr(phrase.LinkPreviewLoading), Text: site}
 	}
 	was := p.Root.Visible()
 	p.Bar.set(q, q.Name)
