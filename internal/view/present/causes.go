@@ -87,13 +87,28 @@ var causeTexts = map[chat.WarningKind]string{
 	chat.WarnRestored:        phrase.RestoredHere,
 }
 
+// uploadText asks the sender to stay online until the file of the warning w has been delivered in r.
+func uploadText(lang locale.Language, w chat.Warning, r *chat.Room) string {
+	text, voice := phrase.Upload, phrase.UploadVoice
+	switch {
+	case slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }):
+		text, voice = phrase.MailboxUpload, phrase.UploadVoiceMailbox
+	case r.Kind == chat.Direct && r.With.Name != "":
+		text, voice = phrase.UploadDirect, phrase.UploadVoiceDirect
+	}
+	if w.Time > 0 { // only a voice message has a duration
+		text = voice
+	}
+	return lang.Tr(text, locale.Args{"File": markup.VisibleLine(w.File), "Name": markup.VisibleLine(r.With.Name)})
+}
+
 // RoomTexts returns the banner shown above a room and the text that replaces the composer. If the cause of a
 // problem is known, it replaces the generic text about other members being offline.
 func RoomTexts(lang locale.Language, v *chat.View, r *chat.Room) (banner, closed string) {
 	banner, closed = waitingText(lang, r), ClosedText(lang, r)
 	cause := CauseText(lang, v.Warnings, r.ID)
-	if w := CauseOf(v.Warnings, r.ID); w.Kind == chat.WarnUpload && slices.ContainsFunc(r.Mailboxes, func(b chat.Mailbox) bool { return b.Online && b.Full == "" }) {
-		cause = lang.Tr(phrase.MailboxUpload, locale.Args{"File": markup.VisibleLine(w.File)})
+	if w := CauseOf(v.Warnings, r.ID); w.Kind == chat.WarnUpload {
+		cause = uploadText(lang, w, r)
 	}
 	offline := slices.ContainsFunc(v.Warnings, func(w chat.Warning) bool { return w.Kind == chat.WarnNoNetwork })
 	asking := r.Waiting.Reason == chat.WaitInviters || r.Waiting.Reason == chat.WaitAdmission

@@ -3,6 +3,7 @@ package present
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
@@ -41,6 +42,27 @@ func TestAKnownCauseIsNamedInPlaceOfThoseWhoAreAway(t *testing.T) {
 			if got, want := pair[0], pair[1]; !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("%s in a room that is %s: %q, want %q", c.warning.Kind, c.room.State, got, want)
 			}
+		}
+	}
+}
+
+func TestTheBannerOfAnUploadNamesAVoiceMessageAndTheOtherPerson(t *testing.T) {
+	group := chat.Room{ID: "a", State: chat.Joined, Members: 2, Online: 2}
+	direct, mailed := group, group
+	direct.Kind, direct.With.Name, mailed.Mailboxes = chat.Direct, "Noam", []chat.Mailbox{{Online: true}}
+	for _, c := range []struct {
+		room     chat.Room
+		duration time.Duration
+		want     string
+	}{
+		{group, time.Second, "No other member has downloaded your voice message yet."},
+		{direct, time.Second, "Noam has not downloaded your voice message yet."},
+		{direct, 0, "Noam has not downloaded a.ogg yet."},
+		{mailed, time.Second, "Your voice message is still being sent."},
+	} {
+		v := chat.View{Warnings: []chat.Warning{{Kind: chat.WarnUpload, RoomID: "a", File: "a.ogg", Time: c.duration}}}
+		if banner, _ := RoomTexts(locale.English, &v, &c.room); !strings.Contains(banner, c.want) {
+			t.Errorf("the banner says %q, want %q", banner, c.want)
 		}
 	}
 }

@@ -50,6 +50,7 @@ type sentFile struct {
 	entry   ordering.EntryID
 	id      files.ID
 	name    string
+	voice   time.Duration // the duration of a voice message; 0 for other files
 	written time.Time
 	warnAt  time.Time
 }
@@ -82,7 +83,9 @@ func (ds *Deliveries) sentFileOf(id ordering.EntryID, wallMS int64, f *ordering.
 	if f.Size >= chat.DefaultFetchBelow {
 		since = since.Add(-DeliveryPeriod)
 	}
-	return sentFile{entry: id, id: files.ID(f.ID), name: f.Name, written: written}, !written.Before(since)
+	var shown chat.File
+	showVoice(&shown, f)
+	return sentFile{entry: id, id: files.ID(f.ID), name: f.Name, voice: shown.Duration, written: written}, !written.Before(since)
 }
 
 // Delivery describes who has a complete copy of a file.
@@ -156,7 +159,7 @@ func (ds *Deliveries) Warnings(ctx context.Context, views []*roomview.View) (all
 	for _, v := range views {
 		late := slices.DeleteFunc(ds.undelivered(ctx, v), func(f sentFile) bool { return time.Now().Before(f.warnAt) })
 		for _, f := range late[:min(len(late), maxUploadWarnings)] {
-			all = append(all, chat.Warning{Kind: chat.WarnUpload, Room: v.Room.Name, RoomID: v.Room.ID, File: naming.OfFile(f.name)})
+			all = append(all, chat.Warning{Kind: chat.WarnUpload, Room: v.Room.Name, RoomID: v.Room.ID, File: naming.OfFile(f.name), Time: f.voice})
 		}
 	}
 	return all
