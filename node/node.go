@@ -213,6 +213,7 @@ func (n *Node) assemble(ctx context.Context, sealed *files.Store) error {
 	n.reporter = status.New(h, p, rooms, n.cache, n.cfg.Version, n.cfg.Bootstrap || h.Mailbox)
 	n.env = &replica.Env{
 		Host: h, People: p, Siblings: backend{n, rooms}, Directs: n.directs, Metrics: replica.NewMetrics(), OnDeletion: n.eraser.Wake,
+		OnAgreed: n.cache.FetchWaiting,
 		OnCommit: func(r *replica.Room, w *storage.Write) {
 			n.cache.OnCommit(r, w)
 			n.cards.OnCommit(r, w)

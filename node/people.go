@@ -36,6 +36,11 @@ func (n *Node) block(ctx context.Context, p ordering.PersonKey, name string) err
 		return err
 	}
 	defer n.membersChanged()
+	for _, r := range n.rooms.All() {
+		if _, writes := r.View().Authors.NameOf(n.host.Device, p); writes && name == "" {
+			n.cache.FetchWaiting(r)
+		}
+	}
 	return n.rooms.RefreshPeople(ctx)
 }
 

@@ -136,6 +136,20 @@ func (c *Cache) fetchSmall(r *replica.Room, author ordering.DeviceKey, f *orderi
 	}
 }
 
+// FetchWaiting starts, in the background, the automatic downloads of a room's recent files. It is called when a
+// reason to skip them has ended: the conversation was accepted, or an author was unblocked.
+func (c *Cache) FetchWaiting(r *replica.Room) {
+	c.host.Go(func(ctx context.Context) {
+		rows, err := c.host.Store.Files(ctx, r.ID, lastFiles)
+		if err != nil && ctx.Err() == nil {
+			r.Log.Warn("could not look for files", "err", err)
+		}
+		for i := range rows {
+			c.fetchSmall(r, rows[i].ID.Origin.Device, rows[i].Line.File)
+		}
+	})
+}
+
 // Resume restarts the downloads of recent files that were unfinished at shutdown, and deletes files that no
 // message refers to.
 func (c *Cache) Resume(ctx context.Context) {

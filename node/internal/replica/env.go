@@ -20,6 +20,7 @@ type Env struct {
 	Order    core.Config // Priority, Waits and Keep apply to all rooms
 
 	OnCommit   func(*Room, *storage.Write) // called after lines are persisted
+	OnAgreed   func(*Room)                 // if set, called when a direct conversation has been accepted, here or on a linked device
 	OnDeletion func()                      // called when texts may need erasing
 }
 

@@ -12,6 +12,9 @@ import (
 // notifyPairChange signals when a private room's members or waiting reason changed between old and v, and emits an
 // event for a new conversation request.
 func (vs *views) notifyPairChange(old, v *roomview.View, members bool) {
+	if old != nil && v.Pair.Agreed && !old.Pair.Agreed {
+		vs.onAgreed()
+	}
 	now := v.Room.Waiting.Reason
 	if !v.Private() || old == nil || !members && old.Room.Waiting.Reason == now {
 		return
@@ -19,6 +22,13 @@ func (vs *views) notifyPairChange(old, v *roomview.View, members bool) {
 	vs.Directs.Wake()
 	if now == chat.WaitRequest && old.Room.Waiting.Reason != now {
 		vs.Host.Emit(chat.Event{Type: chat.EventRequest, Room: v.Room.Name, RoomID: v.Room.ID, Title: v.Room.Name, PersonID: v.Room.With.ID})
+	}
+}
+
+// agreed notifies the rest of the node that the direct conversation has been accepted.
+func (r *Room) agreed() {
+	if r.OnAgreed != nil {
+		r.OnAgreed(r)
 	}
 }
 

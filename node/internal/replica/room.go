@@ -153,7 +153,7 @@ func (r *Room) buildComponents() {
 		strangers: r.strangers, presence: r.presence, separation: r.separation,
 	}
 	r.views = &views{
-		ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Directs: r.Directs, state: r.shared, settings: &r.settings,
+		onAgreed: r.agreed, ID: r.ID, Host: r.Host, People: r.People, Siblings: r.Siblings, Directs: r.Directs, state: r.shared, settings: &r.settings,
 		view:  &r.view,
 		lines: r.lines, strangers: r.strangers, presence: r.presence, separation: r.separation, requests: r.requests,
 		fullAt: make(map[ordering.DeviceKey]roomview.Space),

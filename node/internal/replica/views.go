@@ -40,6 +40,7 @@ type views struct {
 	presence   *presence
 	separation *separation
 	requests   *requests
+	onAgreed   func() // called when a direct conversation has been accepted
 
 	shownHeld     uint64                                // HeldVersion in the last snapshot
 	shownReceipts uint64                                // receipts version in the last snapshot
