@@ -85,3 +85,26 @@ func TestAMemberIsCalledByItsFirstOwnerAlone(t *testing.T) {
 		return last.Kind == chat.KindRemoved
 	})
 }
+
+func TestAChosenNameStaysTheMembersNameWhenABotUsesIt(t *testing.T) {
+	t.Parallel()
+	nodes := party(t, "n1", "harbour", "late", "server")
+	reader, harbour, late, server := nodes[0], nodes[1], nodes[2], nodes[3]
+	called(map[*rig]string{harbour: "Lin"})
+	for r, name := range map[*rig]string{harbour: "Lin", late: "Kim", server: "Cron"} {
+		id := must(r.Send(t.Context(), chat.Draft{Room: lobby, Username: name, Text: "beep", Bot: true}))(t).ID
+		if !reader.untilShown(id).Bot {
+			t.Errorf("the message of %s is not marked as a bot's", name)
+		}
+	}
+	reader.untilTitled(map[*rig]string{harbour: "Lin", late: "late", server: "server"})
+	called(map[*rig]string{late: "Kim"})
+	reader.untilTitled(map[*rig]string{harbour: "Lin", late: "Kim", server: "server"})
+	for _, m := range must(reader.Members(t.Context(), lobby))(t) {
+		for _, p := range m.People {
+			if bot := p.Name == "Cron"; p.Bot != bot || p.Owner == bot {
+				t.Errorf("the person is %+v", p)
+			}
+		}
+	}
+}

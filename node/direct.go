@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/registry"
 	"tertulia/ordering"
@@ -63,7 +62,7 @@ func (n *Node) AnswerRequest(ctx context.Context, ref string, accept bool) error
 	case v.Pair.Agreed:
 		return nil
 	case accept:
-		if err := r.WriteAndWait(ctx, r.StampedEntry(own.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: own.Name})); err != nil {
+		if err := r.WriteAndWait(ctx, r.StampedEntry(own.Key, ordering.LineJoined, r.JoinedID(ctx, own.Name), ordering.Payload{Name: own.Name})); err != nil {
 			return err
 		}
 		return r.Refresh(ctx) // so that the caller's next read sees the change

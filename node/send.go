@@ -6,7 +6,6 @@ import (
 	"tertulia/chat"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
-	"tertulia/node/internal/replica"
 	"tertulia/ordering"
 )
 
@@ -20,15 +19,15 @@ func (n *Node) Send(ctx context.Context, d chat.Draft) (chat.Sent, error) {
 // JoinUser writes a local user's "joined" line, unless the user has joined before. If the device is still
 // joining the room, its join requests carry the user's name, and the line is written after admission.
 func (n *Node) JoinUser(ctx context.Context, room, username string) error {
-	return n.announce(ctx, room, username, ordering.LineJoined, replica.JoinedID(ctx))
+	return n.announce(ctx, room, username, ordering.LineJoined)
 }
 
 // LeaveUser writes a local user's "left" line. The device stays a member.
 func (n *Node) LeaveUser(ctx context.Context, room, username string) error {
-	return n.announce(ctx, room, username, ordering.LineLeft, entrytext.ClientLeft)
+	return n.announce(ctx, room, username, ordering.LineLeft)
 }
 
-func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind, id string) error {
+func (n *Node) announce(ctx context.Context, ref, username string, kind ordering.Kind) error {
 	r, err := n.rooms.Find(ctx, ref)
 	// In these cases, opening or closing the room is not announced.
 	if err != nil || r.IsArchive() || host.PhoneOf(ctx) != nil || r.View().Private() {
@@ -48,8 +47,12 @@ func (n *Node) announce(ctx context.Context, ref, username string, kind ordering
 			return err
 		}
 	}
-	if kind == ordering.LineJoined && r.Knows(key) {
-		return nil
+	id := entrytext.ClientLeft
+	if kind == ordering.LineJoined {
+		if r.Knows(key) {
+			return nil
+		}
+		id = r.JoinedID(ctx, name)
 	}
 	return r.WriteAndWait(ctx, r.StampedEntry(key, kind, id, ordering.Payload{Name: name}))
 }

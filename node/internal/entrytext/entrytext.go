@@ -42,6 +42,10 @@ const ClientRenamed = "tertulia/renamed/"
 // request for a direct conversation.
 const ClientAsked = "tertulia/asked/"
 
+// ClientNamed replaces ClientJoined for a person who chose their name on the device, which shows that they are no
+// bot. Older versions match only the prefix, and read the line as ClientJoined.
+const ClientNamed = ClientJoined + "-named"
+
 // ClientMoved is the client ID prefix of a decision that updates the addresses of a room's existing mailbox.
 const ClientMoved = "tertulia/moved/"
 
@@ -63,7 +67,9 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 	a := storage.Author{Device: e.Origin.Device, Person: e.Client.Key, Name: l.Sender, Namesake: storage.Namesake{Line: e.Client.ID}}
 	switch {
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientLinked):
-		a.Marks = storage.AuthorAtHome | storage.AuthorLinked
+		a.Marks = storage.AuthorAtHome | storage.AuthorLinked | storage.AuthorHuman
+	case e.Kind == ordering.LineJoined && e.Client.ID == ClientNamed:
+		a.Marks = storage.AuthorAtHome | storage.AuthorHuman
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientJoined):
 		a.Marks = storage.AuthorAtHome
 	case e.Kind == ordering.LineJoined && strings.HasPrefix(e.Client.ID, ClientPhone):
@@ -72,7 +78,7 @@ func AuthorOf(e *ordering.Entry, l *storage.Line) (storage.Author, bool) {
 		a.Marks = storage.AuthorLeft
 	case e.Kind.Said() && l.Bot:
 		a.Marks = storage.AuthorProgram
-	case e.Kind.Said():
+	case e.Kind.Said(), e.Kind == ordering.LineRenamed:
 		a.Marks = storage.AuthorHuman
 	}
 	return a, true

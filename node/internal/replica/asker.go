@@ -6,7 +6,6 @@ import (
 	"crypto/ed25519"
 
 	"tertulia/chat"
-	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/people"
 	"tertulia/ordering"
@@ -75,6 +74,6 @@ func (j *joining) announceJoined() {
 	}
 	j.saveAsker(nil)
 	if own, _ := j.People.Profile(); who.Person != own.Person && !j.Knows(who.Key) {
-		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, entrytext.ClientJoined, ordering.Payload{Name: who.Name}))
+		j.outbox.Enqueue(j.outbox.StampedEntry(who.Key, ordering.LineJoined, ownJoinedID(j.People, who.Name), ordering.Payload{Name: who.Name}))
 	}
 }

@@ -22,9 +22,18 @@ type Message struct {
 
 // JoinedID returns the client id for the caller's "joined" line. A guest other than the owner gets a
 // different id.
-func JoinedID(ctx context.Context) string {
+func (r *Room) JoinedID(ctx context.Context, name string) string {
 	if g := chat.GuestOf(ctx); g != nil && !g.Owner {
 		return entrytext.ClientCame
+	}
+	return ownJoinedID(r.People, name)
+}
+
+// ownJoinedID returns the client id of the "joined" line of a local user who is no guest. Every writer of that line
+// must use it, so that the room hides a second line as a repeat.
+func ownJoinedID(ps *people.People, name string) string {
+	if name == ps.Chosen() {
+		return entrytext.ClientNamed
 	}
 	return entrytext.ClientJoined
 }
@@ -49,7 +58,7 @@ func (r *Room) Send(ctx context.Context, began time.Time, messages []Message) er
 		m := &messages[i]
 		// A person's first message joins the room implicitly. Phone users have joined already.
 		if !joined[m.Name] && !r.Knows(m.Key) && host.PhoneOf(ctx) == nil {
-			join := r.StampedEntry(m.Key, ordering.LineJoined, JoinedID(ctx), ordering.Payload{Name: m.Name})
+			join := r.StampedEntry(m.Key, ordering.LineJoined, r.JoinedID(ctx, m.Name), ordering.Payload{Name: m.Name})
 			join.Reply = func(ordering.Ref, bool, error) {} // the message's outcome covers the join too
 			says = append(says, join)
 		}

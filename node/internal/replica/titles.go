@@ -26,13 +26,15 @@ func (o *outbox) AnnounceSelf() {
 	}
 	known := o.lines.Authors[o.Host.Device]
 	if i := o.lines.Authors.Find(o.Host.Device, own.Person); i < 0 || known[i].Marks&storage.AuthorAtHome == 0 {
-		id := entrytext.ClientJoined
+		id := ownJoinedID(o.People, own.Name)
 		if _, there := o.lines.Authors.NameOf(o.state.self.Device, own.Person); there && len(o.People.Linked.Book()) > 0 {
 			id = entrytext.ClientLinked + o.state.self.Tag()
 		}
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, id, ordering.Payload{Name: own.Name}))
 	} else if known[i].Name != own.Name {
 		o.Enqueue(o.StampedEntry(own.Key, ordering.LineRenamed, o.renameID(own.Person), ordering.Payload{Name: own.Name, Text: known[i].Name}))
+	} else if known[i].IsBot() && own.Name == o.People.Chosen() { // so far, only a program has used the name
+		o.Enqueue(o.StampedEntry(own.Key, ordering.LineJoined, entrytext.ClientNamed, ordering.Payload{Name: own.Name}))
 	}
 }
 
