@@ -46,6 +46,7 @@ func (w *Window) shortcuts() []shortcut {
 		{fyne.KeyE, kit.Ctrl, w.room.Editor.WriteEmoji},
 		{fyne.KeyF, kit.Ctrl | kit.Shift, w.pages.openShared},
 		{fyne.KeyN, kit.Ctrl | kit.Shift, w.pages.openNetwork},
+		{fyne.KeyI, kit.Ctrl | kit.Shift, w.forOpen(w.dialogs.rooms.ShowRoom)},
 		{fyne.KeyComma, kit.Ctrl, w.showSettings},
 		{fyne.KeySlash, kit.Ctrl, w.dialogs.settings.ShowShortcuts},
 		{fyne.KeyW, kit.Ctrl, w.close},
@@ -176,6 +177,10 @@ func (w *Window) escape() {
 	case w.room.List.Several.Active():
 		w.room.List.Several.Clear()
 	case w.room.List.Unselect():
+	case !w.room.Editor.Reply.To.Edits && w.room.Downloads.Voice.Escape():
+		if w.covered() {
+			return // the question keeps the focus
+		}
 	case w.room.Editor.Reply.To.ID != "":
 		w.room.List.ClearHighlight()
 		w.room.Editor.SetReply(present.Quote{})

@@ -142,14 +142,14 @@ func TestEveryMessageIsReachedByKeysAndHasItsMenuThere(t *testing.T) {
 	}
 	up()
 	up()
-	if l.Lit != "m/297" || s.win.room.Editor.Reply.To.ID != "" {
-		t.Errorf("at a line that cannot be answered: lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
+	if l.Lit != "m/296" || s.win.room.Editor.Reply.To.ID != "m/296" {
+		t.Errorf("past a system line: lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
 	}
 	s.key(fyne.KeyDown, fyne.KeyModifierShortcutDefault)
 	if l.Lit != "m/298" || s.win.room.Editor.Reply.To.ID != "m/298" {
 		t.Errorf("down: lit %q, answers %q", l.Lit, s.win.room.Editor.Reply.To.ID)
 	}
-	for i := 297; i >= 0; i-- {
+	for i := 296; i >= 0; i-- {
 		want := fmt.Sprintf("m/%d", i)
 		s.Until("the message above", func() bool {
 			if l.Lit != want {

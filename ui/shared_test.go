@@ -26,6 +26,9 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	}
 	s.win.room.Header.OnShared()
 	lists(files.SharedPageSize, all[len(all)-1].ID)
+	if p.Older.Size().IsZero() || !p.Older.Visible() {
+		t.Error("the button for the next page is not shown")
+	}
 	test.Tap(p.Older)
 	lists(2, "m/3")
 	if !p.Older.Disabled() || p.Newer.Disabled() || s.win.session.Seen() {
@@ -38,6 +41,9 @@ func TestOnePageHasThePicturesFilesAndLinks(t *testing.T) {
 	lists(1, "m/2")
 	test.Tap(p.Tabs[1])
 	lists(1, "m/1")
+	if p.Older.Visible() || p.Newer.Visible() {
+		t.Error("a single page has buttons for other pages")
+	}
 	press(p.Shelf, fyne.KeyReturn)
 	s.WaitForCalls(n, "fetch file", "fetch file lobby m/1")
 	test.Tap(p.Tabs[2])

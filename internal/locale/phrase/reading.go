@@ -6,7 +6,7 @@ const (
 	PinBarBy    = "by {{.Name}}"
 	PinBarByYou = "by you"
 	QuotePart   = "Quote selected text"
-	FontMissing = "Some characters appear as boxes, because this computer has no font for them."
-	FontInstall = "Install a font for that language, then restart Tertulia."
-	FontPackage = "Install a font for that language, then restart Tertulia. On Debian and Ubuntu, the package is {{.Name}}."
+	FontMissing = "A font is missing."
+	FontInstall = "Install one for this language and restart Tertulia."
+	FontPackage = "Install {{.Name}} (Debian, Ubuntu) and restart Tertulia."
 )

@@ -49,7 +49,7 @@ func (r *readState) open(messages []chat.Message, unread string) {
 // moves the unread divider above the first of them.
 func (r *readState) miss(messages []chat.Message) {
 	for i := range messages {
-		if m := &messages[i]; m.Arrival > r.upTo && !Own(m) {
+		if m := &messages[i]; m.Arrival > r.upTo && countsAsUnread(m) {
 			if !r.line || r.lineAt != r.upTo {
 				r.line, r.lineID, r.lineAt = true, "", r.upTo
 			}
@@ -79,7 +79,7 @@ func (r *readState) firstUnread(messages []chat.Message) string {
 		return ""
 	}
 	for i := range messages {
-		if m := &messages[i]; m.Arrival > r.lineAt && !Own(m) {
+		if m := &messages[i]; m.Arrival > r.lineAt && countsAsUnread(m) {
 			if i == 0 {
 				return ""
 			}
@@ -88,6 +88,9 @@ func (r *readState) firstUnread(messages []chat.Message) string {
 	}
 	return ""
 }
+
+// countsAsUnread reports whether m can be unread. The user's own messages and system lines cannot.
+func countsAsUnread(m *chat.Message) bool { return !Own(m) && IsChatMessage(m) }
 
 func newestArrival(messages []chat.Message) (newest uint64) {
 	for i := range messages {

@@ -26,7 +26,6 @@ import (
 	"tertulia/ui/internal/pictures"
 	"tertulia/ui/internal/rooms"
 	"tertulia/ui/internal/sheets"
-	"tertulia/ui/internal/typeset"
 	"tertulia/ui/internal/voice"
 )
 
@@ -70,7 +69,8 @@ type View struct {
 	away    bool          // the window is hidden or unfocused
 	deleted int           // number of deleted messages in the snapshot
 
-	boxesExplained bool // the notice about a missing font has been shown
+	boxesIn        string // the room that shows the note about a missing font, or ""
+	boxesExplained bool   // the user has closed that note
 }
 
 // New assembles the view of the room that is open in shown. The caller must set its callbacks.
@@ -80,7 +80,6 @@ func New(l *present.Session, shown *present.Snapshot, e *composer.Editor, s *fin
 		Header: rooms.NewHeader(), Waiting: kit.NewStrip(), Door: rooms.NewApprovalBar(), Claims: rooms.NewClaimBar(d.Host), Advice: kit.NewAdviceBar(), List: messages.NewList(),
 		hint: kit.Paragraph("", theme.SizeNameText, kit.ColorMuted, false), Closed: rooms.NewReadOnlyBar(), Playing: voice.NewPlayerBar(),
 	}
-	typeset.MissingLetter = 0
 	c.List.ReadPicturesFrom(l.Calls, thumbnails, func() bool { return !c.away && c.InSight() })
 	c.hint.Wrapping = fyne.TextWrapOff
 	c.Invite = kit.NewButton(kit.Tr(phrase.Invite), nil, func() { c.Header.OnInvite() })

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"runtime"
 	"unicode"
 
@@ -10,19 +11,34 @@ import (
 	"tertulia/ui/internal/typeset"
 )
 
-// explainBoxes says which font to install, the first time that a letter could not be drawn.
-func (c *View) explainBoxes() {
-	if typeset.MissingLetter == 0 || c.boxesExplained {
+// explainBoxes says which font to install if a letter of the visible messages cannot be drawn. The note stays until
+// the user closes it or opens another room.
+func (c *View) explainBoxes(visible []string) {
+	if c.boxesExplained || c.boxesIn != "" {
 		return
 	}
-	c.boxesExplained = true
+	var letter rune
+	for _, id := range visible {
+		if m := c.shown.Message(id); m != nil && letter == 0 {
+			letter = cmp.Or(typeset.MissingLetter(m.Text), typeset.MissingLetter(m.Sender))
+		}
+	}
+	if letter == 0 {
+		return
+	}
+	room := c.shown.Room
+	c.boxesIn = room
 	name := "fonts-noto-core"
-	if unicode.In(typeset.MissingLetter, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul, unicode.Bopomofo, unicode.Common) {
+	if unicode.In(letter, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul, unicode.Bopomofo, unicode.Common) {
 		name = "fonts-noto-cjk"
 	}
 	hint := kit.Tr(phrase.FontInstall)
 	if runtime.GOOS == "linux" {
 		hint = kit.Tr(phrase.FontPackage, locale.Args{"Name": name})
 	}
-	c.Calls.Post(func() { c.Advice.Note(kit.Tr(phrase.FontMissing) + " " + hint) }) // later, because the bar resizes the list that is being laid out
+	c.Calls.Post(func() { // later, because the bar resizes the list that is being laid out
+		if c.boxesIn == room {
+			c.Advice.Note(kit.Tr(phrase.FontMissing)+" "+hint, func() { c.boxesExplained = true })
+		}
+	})
 }

@@ -111,7 +111,7 @@ func (c *View) viewed(keys []string) {
 	if c.isSteady() {
 		c.session.SetInView(c.Listed, keys)
 	}
-	c.explainBoxes()
+	c.explainBoxes(keys)
 	c.OnChange()
 }
 
@@ -137,6 +137,10 @@ func (c *View) SetAtEnd(stuck bool) {
 func (c *View) ShowMessages(s *present.Snapshot, all uint64, jump bool) {
 	if jump {
 		c.List.Stuck = s.Aim.Kind == present.ScrollToEnd
+	}
+	if c.boxesIn != "" && c.boxesIn != s.Room {
+		c.boxesIn = ""
+		defer c.Advice.Note("", nil) // last, because the bar resizes the list
 	}
 	c.List.Before, c.List.All = s.Before, all
 	c.jumping = jump

@@ -30,6 +30,7 @@ type Chooser struct {
 	Picker *kit.Picker
 	Paths  []string // one per list item; folders end with Separator
 	ticked []string
+	enter  bool // the next pick comes from Enter rather than from a click
 
 	onePicture bool // only pictures are listed, and picking one ends the dialog
 	chosen     func(paths []string)
@@ -62,6 +63,10 @@ func ShowChooser(win fyne.Window, l *present.Calls, onePicture bool, chosen func
 	})
 	p.OnType, p.OnPick, p.OnClose = c.list, c.pick, c.Hide
 	p.OnShortcut, p.Thumbnail = c.CtrlEnter, c.thumbnail
+	p.OnKey = func(k *fyne.KeyEvent) bool {
+		c.enter = k.Name == fyne.KeyReturn || k.Name == fyne.KeyEnter
+		return false
+	}
 	c.First = p.Entry
 	if !onePicture {
 		c.Action.Disable()
@@ -97,6 +102,9 @@ func (c *Chooser) list(typed string) {
 			if c.onePicture && !f.IsDir() && !namesPicture(f.Name()) {
 				continue
 			}
+			if f.Name() == words {
+				c.Picker.First = len(items)
+			}
 			path := filepath.Join(folder, f.Name())
 			item := kit.PickItem{Icon: kit.FileIcon(path), Title: markup.VisibleLine(f.Name()), Text: kit.Lang().FileSize(f.Size()), When: kit.Lang().ShortTime(zone.Local(f.ModTime()), c.calls.Now())}
 			item.Tickable, item.Ticked = !f.IsDir() && !c.onePicture, slices.Contains(c.ticked, path)
@@ -109,16 +117,22 @@ func (c *Chooser) list(typed string) {
 	})
 }
 
+// pick enters a folder or toggles a file. Enter on a file whose whole name was typed opens it with the ticked files.
 func (c *Chooser) pick(i int) {
 	path := c.Paths[i]
+	named := c.enter && filepath.Base(path) == filepath.Base(strings.TrimSpace(c.Picker.Entry.Text))
+	c.enter = false
 	c.Canvas.Focus(c.Picker.Entry)
 	if strings.HasSuffix(path, Separator) {
 		c.Enter(strings.TrimSuffix(kit.ToHome(path), Separator) + Separator)
 		return
 	}
-	if c.onePicture {
+	if c.onePicture || named {
+		if !slices.Contains(c.ticked, path) {
+			c.ticked = append(c.ticked, path)
+		}
 		c.Hide()
-		c.chosen([]string{path})
+		c.chosen(c.ticked)
 		return
 	}
 	if at := slices.Index(c.ticked, path); at >= 0 {

@@ -46,6 +46,7 @@ func NewSharedPage() *SharedPage {
 		left.Add(p.Tabs[i])
 	}
 	p.Newer, p.Older = kit.NewButton(kit.Tr(phrase.SharedNewer), theme.NavigateBackIcon(), p.toNewer), kit.NewButton(kit.Tr(phrase.SharedOlder), theme.NavigateNextIcon(), p.toOlder)
+	p.Newer.Hidden, p.Older.Hidden = true, true
 	p.Older.IconPlacement = widget.ButtonIconTrailingText
 	p.Shelf.OnNewer, p.Shelf.OnOlder = p.toNewer, p.toOlder
 	head := container.NewStack(kit.NewBackground(theme.ColorNameHeaderBackground, 0), kit.Column(0, kit.Padded(9, 9, 6, 8, left), widget.NewSeparator()))
@@ -111,5 +112,9 @@ func (p *SharedPage) set(found []chat.Message) {
 	}
 	kit.SetEnabled(p.Newer, len(p.earlier) > 0)
 	kit.SetEnabled(p.Older, p.next != 0)
+	if paged := len(p.earlier) > 0 || p.next != 0; paged != p.Older.Visible() {
+		p.Newer.Hidden, p.Older.Hidden = !paged, !paged
+		p.Root.Refresh()
+	}
 	p.Shelf.set(p.query.Has, found)
 }

@@ -38,6 +38,7 @@ func (d *Dialogs) ShowInvite(room chat.Room) {
 	offer(theme.ComputerIcon(), phrase.ByNetwork, phrase.ByNetworkAbout, d.showNearby)
 	offer(kit.PhoneIcon, phrase.ByPhone, phrase.ByPhoneAbout, d.OnPhones)
 	offer(theme.MailSendIcon(), phrase.ByLink, phrase.ByLinkAbout, d.ShowLink)
+	s.First = ways.Objects[0].(*kit.Row).Button
 	s.Show()
 }
 

@@ -44,9 +44,16 @@ func NewAdviceBar() *AdviceBar {
 	return b
 }
 
-// Note shows text until the person closes the bar. Advice that is passed to Set comes first.
-func (b *AdviceBar) Note(text string) {
-	b.note = Advice{Text: text, Heard: func() { b.note = Advice{} }}
+// Note shows text until the person closes the bar, which calls heard. An empty text removes the note. Advice that is
+// passed to Set comes first.
+func (b *AdviceBar) Note(text string, heard func()) {
+	if b.advice.Text == b.note.Text {
+		b.advice = Advice{}
+	}
+	b.note = Advice{Text: text, Heard: func() {
+		b.note = Advice{}
+		heard()
+	}}
 	b.Set(b.advice)
 }
 

@@ -370,8 +370,12 @@ type Fold struct {
 	body fyne.CanvasObject
 }
 
+// foldIndent is how far the body of a fold is indented.
+const foldIndent = 16
+
 // NewFold returns a fold that is closed.
 func NewFold(title string, body fyne.CanvasObject) *Fold {
+	body = Padded(0, 0, foldIndent, 0, body)
 	f := &Fold{body: body}
 	f.head = NewRow(RowWords{Icon: theme.MenuExpandIcon(), Title: title}, f.turn)
 	f.Root = Column(0, f.head, body)

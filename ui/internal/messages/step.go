@@ -25,7 +25,7 @@ func (l *List) Step(by int) string {
 	var stops []string
 	at := -1
 	if i < l.Last {
-		stops = stopsOf(&l.Rows[i])
+		stops = stepsOf(&l.Rows[i])
 		at = max(slices.Index(stops, l.Lit), 0) + by
 	}
 	for at < 0 || at >= len(stops) {
@@ -36,13 +36,21 @@ func (l *List) Step(by int) string {
 			l.ClearHighlight()
 			return ""
 		}
-		if stops, at = stopsOf(&l.Rows[i]), 0; by < 0 {
+		if stops, at = stepsOf(&l.Rows[i]), 0; by < 0 {
 			at = len(stops) - 1
 		}
 	}
 	l.Lit = stops[at]
 	l.reveal(i)
 	return l.Lit
+}
+
+// stepsOf is like stopsOf, but leaves out system lines, which cannot be replied to.
+func stepsOf(r *present.Row) []string {
+	if r.Kind == present.RowSystem {
+		return nil
+	}
+	return stopsOf(r)
 }
 
 // stopsOf returns the IDs of the individually selectable messages in a row.

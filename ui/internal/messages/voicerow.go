@@ -41,7 +41,7 @@ func (v *rowView) bindVoice(f *chat.File, at fyne.Position, size fyne.Size, m Me
 		v.show(v.patch(theme.ColorNamePrimary, files.SizeFileDisc/2), disc.X, disc.Y, files.SizeFileDisc, files.SizeFileDisc)
 		sign := canvas.NewImageFromResource(theme.NewColoredResource(icon, theme.ColorNameForegroundOnPrimary))
 		v.show(sign, disc.X+inset, disc.Y+inset, files.SizeFileSign, files.SizeFileSign)
-		status = present.VoiceClock(f.Duration)
+		status = present.VoiceClock(max(f.Duration, time.Second))
 	} else {
 		v.bindDisc(f, disc)
 	}

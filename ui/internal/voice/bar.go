@@ -102,6 +102,8 @@ func (w *wave) place(size fyne.Size) []fyne.CanvasObject {
 		waveform = (string(make([]byte, n)) + waveform)[len(waveform):]
 	} else if w.at > 0 {
 		shown = w.at
+	} else {
+		shown = max(shown, time.Second)
 	}
 	text := kit.SetText(kit.NewText(kit.TextSizeBody), present.VoiceClock(shown), clock)
 	objects := []fyne.CanvasObject{kit.Put(text, 4, 0, clockWidth-4, size.Height)}

@@ -12,8 +12,10 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/audio"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/locale/zone"
 	"tertulia/internal/view/present"
+	"tertulia/ui/internal/kit"
 	"tertulia/ui/internal/sheets"
 )
 
@@ -22,6 +24,9 @@ const (
 	maxLevels = 256     // recent levels that are kept for drawing while recording
 	takeKey   = "take " // followed by a room's ID, the key of its unsent recording
 )
+
+// maxUnasked is the length of the longest recording that Escape discards without a question.
+const maxUnasked = 3 * time.Second
 
 // take is a recording that has not been sent.
 type take struct {
@@ -172,6 +177,28 @@ func (r *Recorder) Finish() bool {
 	}
 	defer r.show()
 	return r.finishAll("")
+}
+
+// Escape ends the recording in progress, or else discards the open room's recording, after a question if it is long.
+// It reports whether there was a recording. r may be nil.
+func (r *Recorder) Escape() bool {
+	if r == nil {
+		return false
+	}
+	switch t := r.takes[r.shown.Room]; {
+	case t == nil || t.sending:
+		return false
+	case r.Finish():
+	case t.length <= maxUnasked:
+		r.discard()
+	default:
+		r.Confirm(kit.Tr(phrase.VoiceDiscardAsk), kit.Tr(phrase.DiscardAbout), kit.Tr(phrase.Discard), func(s *kit.Sheet) {
+			if s.Hide(); r.takes[r.shown.Room] == t {
+				r.discard()
+			}
+		})
+	}
+	return true
 }
 
 func (r *Recorder) discard() {
