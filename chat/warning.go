@@ -12,7 +12,7 @@ type Warning struct {
 	Creator bool     // WarnMajority, WarnOldVoter: this node created the room and can recover it
 	Bytes   uint64   // WarnDiskLow: free space
 	Index   uint64   // WarnOrder: the first position at which the orders differ
-	Time    time.Duration
+	Time    time.Duration // for WarnUpload, the duration of a voice message
 	Port    int    // WarnFirewall: port of the first unreachable peer
 	OwnPort int    // WarnFirewall: this node's port
 	File    string // WarnUpload: the file's name

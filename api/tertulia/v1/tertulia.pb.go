@@ -9920,7 +9920,8 @@ type Warning struct {
 	Members []string `protobuf:"bytes,4,rep,name=members,proto3" json:"members,omitempty"`
 	Bytes   uint64   `protobuf:"varint,5,opt,name=bytes,proto3" json:"bytes,omitempty"`
 	Index   uint64   `protobuf:"varint,6,opt,name=index,proto3" json:"index,omitempty"`
-	TimeMs  int64    `protobuf:"varint,7,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`
+	// For the kind `upload`, the duration of a voice message; 0 for other files.
+	TimeMs int64 `protobuf:"varint,7,opt,name=time_ms,json=timeMs,proto3" json:"time_ms,omitempty"`
 	// For kind `majority`: how many of `members` must come back online; 0 means all.
 	Enough int64 `protobuf:"varint,8,opt,name=enough,proto3" json:"enough,omitempty"`
 	// For kind `majority`: this node created the room, so it can call RecoverRoom to continue without
