@@ -7,15 +7,15 @@ type Warning struct {
 	Kind    WarningKind
 	Room    string // "" if it is not about a room
 	RoomID  string
-	Members []string // display names
-	Enough  int      // WarnMajority: how many of Members have to return; 0 = all
-	Creator bool     // WarnMajority, WarnOldVoter: this node created the room and can recover it
-	Bytes   uint64   // WarnDiskLow: free space
-	Index   uint64   // WarnOrder: the first position at which the orders differ
+	Members []string      // display names
+	Enough  int           // WarnMajority: how many of Members have to return; 0 = all
+	Creator bool          // WarnMajority, WarnOldVoter: this node created the room and can recover it
+	Bytes   uint64        // WarnDiskLow: free space
+	Index   uint64        // WarnOrder: the first position at which the orders differ
 	Time    time.Duration // for WarnUpload, the duration of a voice message
-	Port    int    // WarnFirewall: port of the first unreachable peer
-	OwnPort int    // WarnFirewall: this node's port
-	File    string // WarnUpload: the file's name
+	Port    int           // WarnFirewall: port of the first unreachable peer
+	OwnPort int           // WarnFirewall: this node's port
+	File    string        // WarnUpload: the file's name
 
 	OnlyFiles bool // WarnMailboxFull: messages are still accepted
 	// Admin reports that this node is an administrator and can fix the problem. It is set for
