@@ -135,6 +135,7 @@ func TestPhonesHoldAMeetingThatTheProjectorShows(t *testing.T) {
 	wall.do("holds", `document.querySelector(".vacant").offsetHeight < innerHeight / 6`)
 	wall.picture("wall-empty")
 	bia.taps(dock.with(button("Raise hand")))
+	chair.sees(dock.with(button("Call Bia"))) // the raised hand moves the buttons of the card
 	chair.taps(button("More: Debate"), button("Speaking time"), button("2 minutes"), dock.with(button("Call Bia")), button("Raise hand"))
 	bia.sees(saying("alert", "It is your turn"))
 	wall.sees(saying("timer", ":"), wording("1. Caio"))
