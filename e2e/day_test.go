@@ -201,7 +201,7 @@ func (d *day) switchesTheOrder() {
 	})
 	w.opens("about the room", func() { w.keys("Down", "Return") })
 	w.opens("what a switch means", func() {
-		w.back(1 + 3)                                          // behind the members
+		w.back(1 + 1 + 3)                                      // past the row that leaves, and the members
 		w.keys("Return", "Tab", "Tab", "Tab", "Tab", "Return") // past three settings
 	})
 	w.picture("switch")
