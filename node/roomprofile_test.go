@@ -24,6 +24,10 @@ func TestOnlyAdministratorsGiveARoomAPictureAndADescription(t *testing.T) {
 	noError(t, ana.SetRoomPicture(ctx, lobby, square(t, 64)))
 	has(bob, "Rules:\nbe kind", 64)
 
+	// A client of an administrator's node gives an ordinary message, without a text, the client id of a change.
+	file := must(ana.AddFile(ctx, "a.txt", strings.NewReader("a"), chat.FileOptions{}))(t)
+	must(ana.Send(ctx, chat.Draft{Room: lobby, File: file, ClientID: ordering.ClientRoomProfile + chat.RoomDescription + "/1"}))(t)
+
 	// A modified program writes the line without being an administrator.
 	name := must(bob.people.Person(ctx, ""))(t)
 	forged := bob.inner().StampedEntry(must(bob.people.ClientKey(ctx, name))(t), ordering.LinePortrait,

@@ -18,10 +18,10 @@ func (s *Store) QuietLines(ctx context.Context, room ordering.RoomID, person ord
 
 // RoomProfileLines returns each origin's last readable line that sets a field of the room's profile, for up to
 // ordering.MaxMembers origins. The client id of such a line is ordering.ClientRoomProfile, the field and a slash, followed
-// by a random id.
+// by a random id. The index only narrows the search, because a name or the client id of a message can contain the same text.
 func (s *Store) RoomProfileLines(ctx context.Context, room ordering.RoomID, field string) ([]Row, error) {
-	return query.All(ctx, s.stmts, "the room's profile", `SELECT `+rowColumns+` FROM entries e WHERE num IN (SELECT max(num) FROM entries INDEXED BY lines_describing
+	return query.All(ctx, s.stmts, "the room's profile", `SELECT `+rowColumns+` FROM entries e WHERE num IN (SELECT max(num) FROM entries e INDEXED BY lines_describing
 		WHERE room = `+roomNum+` AND text = '' AND instr(bytes, CAST('`+ordering.ClientRoomProfile+`' AS BLOB)) > 0
-			AND instr(bytes, ?2) AND readable = 1 AND hidden = 0 GROUP BY origin) ORDER BY num DESC LIMIT ?3`,
-		args{room[:], []byte(ordering.ClientRoomProfile + field + "/"), ordering.MaxMembers}, (*Row).columns)
+			AND instr(portrait_id(`+packed.Bytes+`), ?2) = 1 AND readable = 1 AND hidden = 0 GROUP BY origin) ORDER BY num DESC LIMIT ?3`,
+		args{room[:], ordering.ClientRoomProfile + field + "/", ordering.MaxMembers}, (*Row).columns)
 }

@@ -20,9 +20,10 @@ const (
 	ContentLink
 )
 
-// registerIndexFunctions registers the SQL functions used to build the search index.
+// registerIndexFunctions registers the SQL functions that build the search index or examine an entry.
 func registerIndexFunctions(c *sqlite3.Conn) error {
 	return errors.Join(
+		c.CreateFunction("portrait_id", 1, sqlite3.DETERMINISTIC, sqlPortraitID),
 		c.CreateFunction("file_name", 1, sqlite3.DETERMINISTIC, sqlFileName),
 		c.CreateFunction("tokens", 2, sqlite3.DETERMINISTIC, sqlTokens),
 		c.CreateFunction("folding", 0, sqlite3.DETERMINISTIC, func(ctx sqlite3.Context, _ ...sqlite3.Value) { ctx.ResultText(fold.Version) }),
@@ -68,4 +69,11 @@ func sqlContentOf(ctx sqlite3.Context, arg ...sqlite3.Value) {
 		content |= ContentLink
 	}
 	ctx.ResultInt(content)
+}
+
+// sqlPortraitID implements portrait_id(bytes): the client id of an unpacked entry of kind LinePortrait, or else NULL.
+func sqlPortraitID(ctx sqlite3.Context, arg ...sqlite3.Value) {
+	if e, err := ordering.DecodeEntry(arg[0].RawBlob()); err == nil && e.Kind == ordering.LinePortrait && e.Client != nil {
+		ctx.ResultText(e.Client.ID)
+	}
 }
