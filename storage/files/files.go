@@ -6,7 +6,6 @@
 package files
 
 import (
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -21,6 +20,8 @@ import (
 	"time"
 
 	"golang.org/x/crypto/chacha20poly1305"
+
+	"tertulia/internal/file/writeback"
 )
 
 // Dir is the subdirectory of a data directory that holds the Store.
@@ -35,9 +36,6 @@ const (
 	SealedPiece = pieceSize + chacha20poly1305.Overhead
 
 	pieceSize = 256 << 10
-	// A download is synced every piecesSynced pieces, so that one large sync at the end does not stall the
-	// download or message commits.
-	piecesSynced = 32
 )
 
 // Errors of this package.
@@ -177,72 +175,6 @@ func nonceOf(piece int) []byte {
 	return nonce
 }
 
-// Add encrypts the contents of r with a new key and stores them.
-func (s *Store) Add(r io.Reader) (id ID, key Key, size int64, err error) {
-	rand.Read(key[:])
-	id, size, err = s.encrypt(r, key, nil)
-	return id, key, size, err
-}
-
-// Restore stores the contents of r under a known ID and key. It returns ErrWrong if they do not match the ID.
-func (s *Store) Restore(r io.Reader, id ID, key Key) error {
-	_, _, err := s.encrypt(r, key, &id)
-	return err
-}
-
-// encrypt encrypts and stores the contents of r. It returns ErrWrong if wanted is set and the resulting ID
-// differs.
-func (s *Store) encrypt(r io.Reader, key Key, wanted *ID) (id ID, size int64, err error) {
-	aead, err := chacha20poly1305.New(key[:])
-	if err != nil {
-		return id, 0, err
-	}
-	if err := os.MkdirAll(s.dir, 0o700); err != nil {
-		return id, 0, err
-	}
-	f, err := os.CreateTemp(s.dir, "*"+newSuffix)
-	if err != nil {
-		return id, 0, err
-	}
-	defer func() {
-		if f.Close(); err != nil {
-			os.Remove(f.Name())
-		}
-	}()
-	var hashes []byte
-	plain := make([]byte, pieceSize)
-	sealed := make([]byte, 0, SealedPiece)
-	for end := false; !end; {
-		n, err := io.ReadFull(r, plain)
-		end = errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
-		if err != nil && !end {
-			return id, 0, err
-		}
-		if n == 0 {
-			break
-		}
-		if size += int64(n); size > MaxSize {
-			return id, 0, ErrTooLarge
-		}
-		sealed = aead.Seal(sealed[:0], nonceOf(len(hashes)/sha256.Size), plain[:n], nil)
-		hash := sha256.Sum256(sealed)
-		hashes = append(hashes, hash[:]...)
-		if _, err := f.Write(sealed); err != nil {
-			return id, 0, err
-		}
-	}
-	if _, err = f.Write(hashes); err != nil {
-		return id, 0, err
-	}
-	if id = IDOf(hashes); wanted != nil && id != *wanted {
-		return id, 0, ErrWrong
-	}
-	if err = errors.Join(f.Sync(), f.Close()); err == nil {
-		err = os.Rename(f.Name(), s.path(id))
-	}
-	return id, size, err
-}
-
 // File is an open stored file, either complete or partial.
 type File struct {
 	store  *Store
@@ -250,7 +182,8 @@ type File struct {
 	f      *os.File
 	size   int64 // plaintext size
 	hashes []byte
-	last   []byte // reused buffer holding the last piece read
+	last   []byte            // reused buffer holding the last piece read
+	syncer *writeback.Syncer // set only by Fill
 
 	mu      sync.Mutex
 	missing map[int]bool // pieces still to download; set only by Fill
@@ -299,6 +232,7 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 		return nil, err
 	}
 	file := &File{store: s, id: id, f: f, size: size, missing: make(map[int]bool)}
+	file.syncer = writeback.New(func() error { return file.f.Sync() }) // Reopen replaces file.f
 	if err := errors.Join(f.Truncate(encryptedSize(size)), file.readHashes()); err != nil && !errors.Is(err, ErrNotHere) {
 		f.Close()
 		return nil, err
@@ -380,10 +314,8 @@ func (f *File) Put(i int, sealed []byte) error {
 	if _, err := f.f.WriteAt(sealed, int64(i)*SealedPiece); err != nil {
 		return err
 	}
-	if (i+1)%piecesSynced == 0 {
-		if err := f.f.Sync(); err != nil {
-			return err
-		}
+	if err := f.syncer.Wrote(len(sealed)); err != nil {
+		return err
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -413,7 +345,7 @@ func (f *File) Finish() error {
 	if f.hashes == nil || len(f.missing) > 0 {
 		return ErrNotHere
 	}
-	if err := errors.Join(f.f.Sync(), f.f.Close()); err != nil {
+	if err := errors.Join(f.syncer.Sync(), f.f.Close()); err != nil {
 		return err
 	}
 	return os.Rename(f.store.path(f.id)+partialSuffix, f.store.path(f.id))
@@ -445,19 +377,36 @@ func (f *File) Resize(size int64) error {
 func (f *File) Size() int64 { return f.size }
 
 // Close closes the file.
-func (f *File) Close() error { return f.f.Close() }
+func (f *File) Close() error {
+	if f.syncer != nil {
+		f.syncer.Wait()
+	}
+	return f.f.Close()
+}
 
-// WriteTo decrypts the file with key and writes the plaintext to w.
-func (f *File) WriteTo(w io.Writer, key Key) error {
+// WriteTo decrypts a complete file with key and writes the plaintext to w.
+func (f *File) WriteTo(w io.Writer, key Key) error { return f.WriteRest(w, key, 0) }
+
+// WriteRest is like WriteTo, but starts with piece first.
+func (f *File) WriteRest(w io.Writer, key Key, first int) error {
 	_ = os.Chtimes(f.store.path(f.id), time.Time{}, time.Now()) // on failure, the file is just evicted sooner
+	if !f.store.Has(f.id) {
+		return ErrNotHere
+	}
+	return f.WritePieces(w, key, first, f.Pieces())
+}
+
+// WritePieces decrypts the pieces from first up to, but not including, end, and writes the plaintext to w. The
+// file may be partial. A piece that is missing or damaged is an error, and none of it is written.
+func (f *File) WritePieces(w io.Writer, key Key, first, end int) error {
 	aead, err := chacha20poly1305.New(key[:])
 	if err != nil {
 		return err
 	}
-	if !f.store.Has(f.id) {
+	if first < 0 || end > f.Pieces() {
 		return ErrNotHere
 	}
-	for i := range pieces(f.size) {
+	for i := first; i < end; i++ {
 		sealed, err := f.read(i) // no hash check: decryption authenticates the piece
 		if err != nil {
 			return err

@@ -1,11 +1,6 @@
 package files
 
-import (
-	"crypto/sha256"
-	"io"
-
-	"golang.org/x/crypto/chacha20poly1305"
-)
+import "io"
 
 // Same reports whether the stored file id has the same plaintext as the file other, which need not be stored.
 // It re-encrypts the plaintext with otherKey and compares the resulting ID.
@@ -19,19 +14,7 @@ func (s *Store) Same(id ID, key Key, other ID, otherKey Key) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	aead, err := chacha20poly1305.New(otherKey[:])
-	if err != nil {
-		return false, err
-	}
-	var hashes []byte
-	text, piece := io.NewSectionReader(plain, 0, f.size), make([]byte, SealedPiece)
-	for i := range pieces(f.size) {
-		n, err := io.ReadFull(text, piece[:min(pieceSize, f.size-int64(i)*pieceSize)])
-		if err != nil {
-			return false, err
-		}
-		hash := sha256.Sum256(aead.Seal(piece[:0], nonceOf(i), piece[:n], nil)) // reuses a nonce: never store this ciphertext
-		hashes = append(hashes, hash[:]...)
-	}
-	return IDOf(hashes) == other, nil
+	// The ciphertext reuses the nonces of otherKey, so it must never be stored.
+	hashes, _, err := sealPieces(io.NewSectionReader(plain, 0, f.size), otherKey, func(int, []byte) error { return nil })
+	return err == nil && IDOf(hashes) == other, err
 }
