@@ -1,6 +1,7 @@
 package p2p
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -124,6 +125,7 @@ func (c *client) stream(ctx context.Context, d ordering.DeviceKey, id protocol.I
 	rate := throughputCheck{window: c.slowest}
 	if id == protocolFile {
 		rate.window = pieceWait
+		s.r.Reuse = true
 	}
 	c.extendDeadline(d, s, &rate, s.wait)
 	if extend := s.onRead; came != nil {
@@ -205,6 +207,11 @@ func (c *client) File(ctx context.Context, from ordering.DeviceKey, req wire.Fil
 // FileWithProgress is like File, but also calls came, on the same goroutine, with the number of bytes of
 // every read.
 func (c *client) FileWithProgress(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
+	return c.FilePieces(ctx, from, req, came, func(piece int, data []byte) error { return each(piece, bytes.Clone(data)) })
+}
+
+// FilePieces is like FileWithProgress, but data is valid only until each returns.
+func (c *client) FilePieces(ctx context.Context, from ordering.DeviceKey, req wire.FileRequest, came func(bytes int), each func(piece int, data []byte) error) error {
 	return c.stream(ctx, from, protocolFile, &req, came, func(f wire.Frame) (last bool, err error) {
 		switch f := f.(type) {
 		case *wire.FileHashes:

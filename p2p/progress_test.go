@@ -1,6 +1,7 @@
 package p2p
 
 import (
+	"errors"
 	"testing"
 
 	"tertulia/p2p/wire"
@@ -17,5 +18,17 @@ func TestTheBytesOfAPieceAreToldBeforeItIsWhole(t *testing.T) {
 	err := b.FileWithProgress(t.Context(), a.Self(), wire.FileRequest{Count: 1}, came, func(int, []byte) error { return nil })
 	if err != nil || reads < 2 || bytes < size {
 		t.Errorf("%d bytes were told in %d reads, %v", bytes, reads, err)
+	}
+}
+
+func TestTheCallerOfFileMayKeepThePieces(t *testing.T) {
+	a, b := pair(t)
+	put(a.scribe, &a.scribe.file, func(_ wire.FileRequest, send func(wire.Frame) error) error {
+		return errors.Join(send(&wire.FilePiece{Data: []byte("the first")}), send(&wire.FilePiece{Index: 1, Data: []byte("second")}))
+	})
+	var kept [2][]byte
+	err := b.File(t.Context(), a.Self(), wire.FileRequest{Count: 2}, func(i int, data []byte) error { kept[i] = data; return nil })
+	if err != nil || string(kept[0]) != "the first" || string(kept[1]) != "second" {
+		t.Errorf("kept %q, %v", kept, err)
 	}
 }

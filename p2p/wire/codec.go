@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"unicode/utf8"
 
 	"tertulia/ordering"
@@ -17,10 +18,16 @@ const (
 )
 
 // Reader reads frames.
-type Reader struct{ r *bufio.Reader }
+type Reader struct {
+	// Reuse makes all frames share one buffer, so that a frame's byte slices are valid only until the next Read.
+	Reuse bool
+
+	r      *bufio.Reader
+	shared []byte
+}
 
 // NewReader returns a reader of the frames in r.
-func NewReader(r io.Reader) *Reader { return &Reader{bufio.NewReaderSize(r, bufferSize)} }
+func NewReader(r io.Reader) *Reader { return &Reader{r: bufio.NewReaderSize(r, bufferSize)} }
 
 // Read returns the next frame. The error is io.EOF at a frame boundary, an error of the stream, or an error
 // from Decode. After ordering.ErrOversize the stream is unusable; after other Decode errors, reading can
@@ -34,7 +41,7 @@ func (r *Reader) Read() (Frame, error) {
 	if n > MaxFrame {
 		return nil, fmt.Errorf("wire: read a frame of %d bytes: %w", n, ordering.ErrOversize)
 	}
-	b := make([]byte, n)
+	b := r.buffer(int(n))
 	if _, err := io.ReadFull(r.r, b); err != nil {
 		if errors.Is(err, io.EOF) {
 			err = io.ErrUnexpectedEOF
@@ -44,19 +51,30 @@ func (r *Reader) Read() (Frame, error) {
 	return Decode(b)
 }
 
+func (r *Reader) buffer(size int) []byte {
+	if !r.Reuse {
+		return make([]byte, size)
+	}
+	r.shared = slices.Grow(r.shared[:0], size)
+	return r.shared[:size]
+}
+
 // Rest returns a reader for the data after the frames read so far.
 func (r *Reader) Rest() io.Reader { return r.r }
 
 // Writer writes frames to a buffer. Call Flush to send them.
-type Writer struct{ w *bufio.Writer }
+type Writer struct {
+	w     *bufio.Writer
+	piece []byte // reused for encoding each FilePiece
+}
 
 // NewWriter returns a writer to w.
-func NewWriter(w io.Writer) *Writer { return &Writer{bufio.NewWriterSize(w, bufferSize)} }
+func NewWriter(w io.Writer) *Writer { return &Writer{w: bufio.NewWriterSize(w, bufferSize)} }
 
 // Write appends a frame to the buffer. If the frame exceeds a limit, which is a bug in the caller, Write
 // writes nothing and returns ordering.ErrOversize.
 func (w *Writer) Write(f Frame) error {
-	b, err := Encode(f)
+	b, err := w.encode(f)
 	if err != nil {
 		return err
 	}
@@ -65,6 +83,14 @@ func (w *Writer) Write(f Frame) error {
 	}
 	_, err = w.w.Write(b)
 	return err
+}
+
+func (w *Writer) encode(f Frame) (b []byte, err error) {
+	if _, ok := f.(*FilePiece); !ok {
+		return Encode(f)
+	}
+	w.piece, err = appendFrame(w.piece[:0], f)
+	return w.piece, err
 }
 
 // Send writes a frame and flushes.
@@ -79,8 +105,11 @@ func (w *Writer) Send(f Frame) error {
 func (w *Writer) Flush() error { return w.w.Flush() }
 
 // Encode returns a frame's bytes, without its length.
-func Encode(f Frame) ([]byte, error) {
-	c := coder{out: &ordering.Encoder{B: make([]byte, 0, sizeHint(f))}}
+func Encode(f Frame) ([]byte, error) { return appendFrame(nil, f) }
+
+// appendFrame encodes a frame into the empty slice b.
+func appendFrame(b []byte, f Frame) ([]byte, error) {
+	c := coder{out: &ordering.Encoder{B: slices.Grow(b, sizeHint(f))}}
 	c.out.U8(kinds[typeOf(f)])
 	f.fields(&c)
 	c.limit(len(c.out.B), MaxFrame)

@@ -53,7 +53,8 @@ func timeless() *x509.Certificate {
 func newYamux(writeWait time.Duration) network.Multiplexer {
 	t := *yamux.DefaultTransport
 	t.MaxStreamWindowSize = streamWindow
-	t.MeasureRTTInterval = 10 * time.Minute  // default pings would be 40% of a quiet link's packets
-	t.ConnectionWriteTimeout = 2 * writeWait // the timeout may fire after half its value
+	t.MaxMessageSize = noise.MaxPlaintextLength // a longer frame takes two Noise messages and two system calls
+	t.MeasureRTTInterval = 10 * time.Minute     // default pings would be 40% of a quiet link's packets
+	t.ConnectionWriteTimeout = 2 * writeWait    // the timeout may fire after half its value
 	return &t
 }
