@@ -37,14 +37,14 @@ func (s *service) Export(ctx context.Context, req *connect.Request[pb.ExportRequ
 }
 
 func (s *service) Import(ctx context.Context, stream *connect.ClientStream[pb.ImportRequest]) (*connect.Response[pb.ImportResponse], error) {
-	return receiveFile(s, stream, (*pb.ImportRequest).GetFile, func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
+	return receiveFile(s, stream, func(r *pb.ImportRequest) *[]byte { return &r.File }, func(first *pb.ImportRequest, r io.Reader) (*pb.ImportResponse, error) {
 		room, added, err := s.node(ctx).Import(ctx, first.GetName(), r)
 		return &pb.ImportResponse{Room: schema.Room(room), Added: added}, err
 	})
 }
 
 func (s *service) AddFile(ctx context.Context, stream *connect.ClientStream[pb.AddFileRequest]) (*connect.Response[pb.AddFileResponse], error) {
-	return receiveFile(s, stream, (*pb.AddFileRequest).GetData, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
+	return receiveFile(s, stream, func(r *pb.AddFileRequest) *[]byte { return &r.Data }, func(first *pb.AddFileRequest, r io.Reader) (*pb.AddFileResponse, error) {
 		o := chat.FileOptions{KeepMetadata: first.GetKeepMetadata(), Voice: first.GetVoice(), Uncleaned: new(chat.Uncleaned)}
 		file, err := s.node(ctx).AddFile(ctx, first.GetName(), r, o)
 		return &pb.AddFileResponse{File: file, Uncleaned: string(*o.Uncleaned)}, err
@@ -65,7 +65,9 @@ func (s *service) ReadFile(ctx context.Context, req *connect.Request[pb.ReadFile
 		return err
 	}
 	defer release()
-	return s.node(ctx).ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), download(func(part []byte) error {
-		return stream.Send(&pb.ReadFileResponse{Data: part})
-	}))
+	var w io.Writer = download(func(part []byte) error { return stream.Send(&pb.ReadFileResponse{Data: part}) })
+	if req.Msg.GetEarly() {
+		w = chat.TempWriter{Writer: w}
+	}
+	return s.node(ctx).ReadFile(ctx, roomRef(req.Msg.GetRoom()), req.Msg.GetId(), w)
 }

@@ -47,6 +47,8 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	path, calls := tertuliav1connect.NewChatServiceHandler(s, options)
 	mux.Handle(path, transcodeJSON(calls))
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
+	path = tertuliav1connect.ChatServiceAddFileProcedure
+	mux.Handle(path, connect.NewClientStreamHandler(path, s.AddFile, options, connect.WithCodec(schema.PartCodec{})))
 	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
 	mux.Handle(path, transcodeJSON(calls))
 	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)

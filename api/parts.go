@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"errors"
 	"io"
 
 	"connectrpc.com/connect"
@@ -20,8 +21,8 @@ func (send download) Write(p []byte) (int, error) {
 }
 
 // receiveFile handles a streamed upload. It calls use with the first request and a reader over the chunks,
-// which part extracts from each request.
-func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], part func(*Req) []byte, use func(*Req, io.Reader) (*Resp, error)) (*connect.Response[Resp], error) {
+// which are in the field that part points to.
+func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], part func(*Req) *[]byte, use func(*Req, io.Reader) (*Resp, error)) (*connect.Response[Resp], error) {
 	release, err := s.open()
 	if err != nil {
 		return nil, err
@@ -30,26 +31,32 @@ func receiveFile[Req, Resp any](s *service, stream *connect.ClientStream[Req], p
 	if !stream.Receive() {
 		return nil, cmp.Or[error](stream.Err(), chat.Errorf(chat.CodeInvalid, "The call has no file."))
 	}
-	resp, err := use(stream.Msg(), &upload[Req]{stream, part, part(stream.Msg())})
+	resp, err := use(stream.Msg(), &upload[Req]{conn: stream.Conn(), part: part, rest: *part(stream.Msg())})
 	return connect.NewResponse(resp), err
 }
 
 // upload reads the file that a client sends in parts.
 type upload[T any] struct {
-	stream *connect.ClientStream[T]
-	part   func(*T) []byte
-	rest   []byte // unread bytes of the current chunk
+	conn    connect.StreamingHandlerConn
+	part    func(*T) *[]byte
+	request T      // reused for every chunk; see schema.PartCodec
+	rest    []byte // unread bytes of the current chunk
+	err     error  // why the stream has ended
 }
 
 func (u *upload[T]) Read(b []byte) (int, error) {
 	for len(u.rest) == 0 {
-		if !u.stream.Receive() {
-			if err := u.stream.Err(); err != nil {
-				return 0, err
-			}
+		if errors.Is(u.err, io.EOF) {
 			return 0, io.EOF
 		}
-		u.rest = u.part(u.stream.Msg())
+		if u.err != nil {
+			return 0, u.err
+		}
+		part := u.part(&u.request)
+		*part = (*part)[:0] // Connect does not decode an empty message
+		if u.err = u.conn.Receive(&u.request); u.err == nil {
+			u.rest = *part
+		}
 	}
 	n := copy(b, u.rest)
 	u.rest = u.rest[n:]

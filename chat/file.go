@@ -1,6 +1,9 @@
 package chat
 
-import "time"
+import (
+	"io"
+	"time"
+)
 
 // File is a message attachment.
 type File struct {
@@ -30,6 +33,10 @@ type File struct {
 	Duration time.Duration
 	Waveform string
 }
+
+// TempWriter marks a destination of ReadFile whose content the caller discards if the call fails, such as a temporary
+// file. ReadFile may then write the verified start of a file while the rest is still being downloaded.
+type TempWriter struct{ io.Writer }
 
 // FileState is the download state of a file.
 type FileState string

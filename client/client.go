@@ -76,7 +76,7 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 	}
 	return &Client{
 		service:      service(options...),
-		files:        service(uncompressed),
+		files:        service(uncompressed, connect.WithCodec(schema.PartCodec{})),
 		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
 		timers:       tertuliav1connect.NewTimerServiceClient(calls, base, limit),
 		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, base, limit),

@@ -38,8 +38,11 @@ func (c *Client) AddFile(ctx context.Context, name string, file io.Reader, o cha
 	if err := userfile.MaySendFrom(name, file); err != nil {
 		return "", err
 	}
-	resp, err := upload(ctx, c.service.AddFile, file, func(part []byte) *pb.AddFileRequest {
-		return &pb.AddFileRequest{Name: name, Data: part, KeepMetadata: o.KeepMetadata, Voice: o.Voice}
+	next := &pb.AddFileRequest{Name: name, KeepMetadata: o.KeepMetadata, Voice: o.Voice}
+	resp, err := upload(ctx, c.service.AddFile, file, func(part []byte) (request *pb.AddFileRequest) {
+		request, next = next, &pb.AddFileRequest{} // only the first request has the name and the options
+		request.Data = part
+		return request
 	})
 	if o.Uncleaned != nil {
 		*o.Uncleaned = chat.Uncleaned(resp.GetUncleaned())
@@ -59,7 +62,14 @@ func (c *Client) CancelFile(ctx context.Context, room, id string) error {
 	return err
 }
 
-// ReadFile writes a message's file to w, waiting until the node has downloaded it.
+// ReadFile writes a message's file to w, waiting until the node has downloaded it. A [chat.TempWriter] receives the
+// file during the download.
 func (c *Client) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
-	return download(ctx, c.files.ReadFile, &pb.ReadFileRequest{Room: room, Id: id}, writeTo[*pb.ReadFileResponse](w))
+	_, early := w.(chat.TempWriter)
+	var part pb.ReadFileResponse // reused for every chunk; see schema.PartCodec
+	next := func() *pb.ReadFileResponse {
+		part.Data = part.GetData()[:0] // Connect does not decode an empty message
+		return &part
+	}
+	return downloadInto(ctx, c.files.ReadFile, &pb.ReadFileRequest{Room: room, Id: id, Early: early}, next, writeTo[*pb.ReadFileResponse](w))
 }

@@ -35,6 +35,11 @@ func upload[Req, Resp any](ctx context.Context, method func(context.Context) *co
 
 // download calls take for each message of a streamed response, stopping at the first error.
 func download[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, take func(*Resp) error) error {
+	return downloadInto(ctx, method, req, func() *Resp { return new(Resp) }, take)
+}
+
+// downloadInto is like download, but decodes each message into the result of next.
+func downloadInto[Req, Resp any](ctx context.Context, method func(context.Context, *connect.Request[Req]) (*connect.ServerStreamForClient[Resp], error), req *Req, next func() *Resp, take func(*Resp) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	stream, err := method(ctx, connect.NewRequest(req))
@@ -42,16 +47,21 @@ func download[Req, Resp any](ctx context.Context, method func(context.Context, *
 		return failure(ctx, err)
 	}
 	defer stream.Close()
-	for stream.Receive() {
-		if err := take(stream.Msg()); err != nil {
+	conn, err := stream.Conn()
+	for err == nil {
+		message := next()
+		if err = conn.Receive(message); err != nil {
+			break
+		}
+		if err := take(message); err != nil {
 			cancel() // else Close waits until the node has sent everything
 			return err
 		}
 	}
-	if err := stream.Err(); err != nil {
-		return failure(ctx, err)
+	if errors.Is(err, io.EOF) {
+		return nil
 	}
-	return nil
+	return failure(ctx, err)
 }
 
 // writeTo returns a function that writes the parts of a download to w.

@@ -28,7 +28,8 @@ func (n *Node) CancelFile(ctx context.Context, ref, id string) error {
 	return n.cache.Cancel(r, row.Line.File)
 }
 
-// ReadFile waits until a message's attachment is available and writes it to w.
+// ReadFile waits until a message's attachment is available and writes it to w. A [chat.TempWriter]
+// receives the file during the download.
 func (n *Node) ReadFile(ctx context.Context, ref, id string, w io.Writer) error {
 	r, row, err := n.history.FileIn(ctx, ref, id)
 	if err != nil {

@@ -38,6 +38,7 @@ func (t *transfer) timeLeft() time.Duration {
 type meter struct {
 	*transfer
 	silence time.Duration // idle time allowed after a write
+	upload  bool          // more idle time is allowed for each byte; see slowDisk
 	bytes   int64
 }
 
@@ -45,7 +46,9 @@ func (t *transfers) meter(in input) *meter { return &meter{transfer: in.transfer
 
 // Write implements io.Writer.
 func (m *meter) Write(b []byte) (int, error) {
-	m.bytes += int64(len(b))
+	if m.upload {
+		m.bytes += int64(len(b))
+	}
 	m.extendDeadline(m.silence + time.Duration(m.bytes/slowDisk)*time.Second)
 	return len(b), nil
 }

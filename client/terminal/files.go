@@ -57,7 +57,9 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if err := userfile.MaySendFrom(path, file); err != nil {
 		return nil, err
 	}
-	content := bufio.NewReader(io.TeeReader(file, t.meter(in)))
+	m := t.meter(in)
+	m.upload = true
+	content := bufio.NewReader(io.TeeReader(file, m))
 	var uncleaned chat.Uncleaned
 	o := chat.FileOptions{KeepMetadata: in.command == "/original", Voice: in.command == "/voice", Uncleaned: new(chat.Uncleaned)}
 	head, _ := content.Peek(picture.HeadBytes) // any error recurs on Read
@@ -174,7 +176,7 @@ func (t *transfers) saveFile(in input, room chat.Room, begun func()) (show func(
 	begun()
 	stop := t.followFile(room.ID, id, f.Here, t.meter(in))
 	err = savefile.Write(to, func(w io.Writer) error {
-		return t.node.ReadFile(t.ctx, room.ID, id, io.MultiWriter(w, t.meter(in)))
+		return t.node.ReadFile(t.ctx, room.ID, id, chat.TempWriter{Writer: io.MultiWriter(w, t.meter(in))})
 	})
 	stop()
 	if err == nil {

@@ -1835,7 +1835,10 @@ type ReadFileRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Room  string                 `protobuf:"bytes,1,opt,name=room,proto3" json:"room,omitempty"`
 	// The message id.
-	Id            string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	Id string `protobuf:"bytes,2,opt,name=id,proto3" json:"id,omitempty"`
+	// Send the verified start of the file while the node is still downloading the rest. Discard the
+	// chunks if the call fails. Older nodes ignore this field.
+	Early         bool `protobuf:"varint,3,opt,name=early,proto3" json:"early,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1882,6 +1885,13 @@ func (x *ReadFileRequest) GetId() string {
 		return x.Id
 	}
 	return ""
+}
+
+func (x *ReadFileRequest) GetEarly() bool {
+	if x != nil {
+		return x.Early
+	}
+	return false
 }
 
 type ReadFileResponse struct {
@@ -15702,10 +15712,11 @@ const file_tertulia_v1_tertulia_proto_rawDesc = "" +
 	"\x14SetFileLimitsRequest\x12/\n" +
 	"\x06limits\x18\x01 \x01(\v2\x17.tertulia.v1.FileLimitsR\x06limits\"G\n" +
 	"\x15SetFileLimitsResponse\x12.\n" +
-	"\acleared\x18\x01 \x01(\v2\x14.tertulia.v1.ClearedR\acleared\"5\n" +
+	"\acleared\x18\x01 \x01(\v2\x14.tertulia.v1.ClearedR\acleared\"K\n" +
 	"\x0fReadFileRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\x12\x0e\n" +
-	"\x02id\x18\x02 \x01(\tR\x02id\"&\n" +
+	"\x02id\x18\x02 \x01(\tR\x02id\x12\x14\n" +
+	"\x05early\x18\x03 \x01(\bR\x05early\"&\n" +
 	"\x10ReadFileResponse\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\fR\x04data\"Y\n" +
 	"\bReaction\x12\x14\n" +

@@ -3,8 +3,8 @@
 //
 // A message carries only the ID and the key of its file. The content is downloaded from any member that has
 // it: automatically for small files, and on request for others. fetch.go schedules the downloads, each on its
-// own goroutine, and pull.go transfers the pieces. deliveries.go tracks who has received the files sent from
-// this node.
+// own goroutine, pull.go transfers the pieces, and read.go decrypts them for a reader. deliveries.go tracks who
+// has received the files sent from this node.
 package filecache
 
 import (
@@ -12,7 +12,6 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
-	"io"
 	"sync"
 	"time"
 
@@ -244,29 +243,4 @@ func (c *Cache) Cancel(r *replica.Room, f *ordering.File) error {
 		return nil
 	}
 	return c.decline(r, files.ID(f.ID))
-}
-
-// Read writes a line's attachment to w, downloading it first if necessary.
-func (c *Cache) Read(ctx context.Context, r *replica.Room, row *storage.Row, w io.Writer) error {
-	if x := c.Fetch(r, row.ID.Origin.Device, row.Line.File); x != nil {
-		select {
-		case <-x.ended:
-			if x.err != nil {
-				return x.err
-			}
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-c.host.Ctx.Done():
-			return host.ErrStopping
-		}
-	}
-	f, err := c.Store.Read(files.ID(row.Line.File.ID))
-	if err != nil {
-		return chat.Errorf(chat.CodeBusy, "Too many files are fetched already.").WithHint("Try again in a moment.")
-	}
-	defer f.Close()
-	if err = f.WriteTo(w, row.Line.File.Key); err == nil {
-		c.Deliveries.noteRead(ctx, r, row)
-	}
-	return err
 }

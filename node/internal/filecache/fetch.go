@@ -38,6 +38,7 @@ type Fetch struct {
 	several  chan struct{} // closed when there is more than one claim
 	part     *files.File   // the partial file; nil before the first attempt
 	received atomic.Int64  // bytes received, including incomplete pieces
+	prefix   prefix
 	flow     flow
 	queued   atomic.Bool   // waiting for a download slot
 	ended    chan struct{} // closed when the file is complete or err is set

@@ -56,7 +56,7 @@ func (p *pull) settle(piece int) {
 	p.count()
 }
 
-// count updates the download's count of received bytes and returns the number of missing pieces.
+// count updates the download's count of received bytes and its prefix, and returns the number of missing pieces.
 func (p *pull) count() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -74,6 +74,7 @@ func (p *pull) count() int {
 		}
 	}
 	p.x.received.Store(max(0, here+size-int64(missing)*pieceBytes))
+	p.x.prefix.advance(p.f)
 	return missing
 }
 

@@ -1,7 +1,6 @@
 package filecache
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"math/rand/v2"
@@ -22,7 +21,6 @@ import (
 const (
 	fileSources = 4  // members to download one file from in parallel
 	piecesAsked = 64 // maximum pieces per request
-	piecesHeld  = 8  // pieces per member being verified and written at once
 )
 
 // pull is one attempt to download a file, from several members in parallel.
@@ -150,11 +148,9 @@ func (p *pull) next(at, most int, tried map[int]bool) (first, count int) {
 	return 0, 0
 }
 
-// pieces downloads a range of pieces from member d. Pieces are verified and written while the next ones
-// arrive.
+// pieces downloads a range of pieces from member d. While a piece is verified and written, the next one
+// arrives in the stream's receive window.
 func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count int) error {
-	puts, ctx := errgroup.WithContext(ctx)
-	puts.SetLimit(piecesHeld)
 	defer p.x.flow.open()()
 	defer p.flow.open()()
 	next, arrived := first, int64(0) // the piece being received, and its bytes so far
@@ -170,22 +166,19 @@ func (p *pull) pieces(ctx context.Context, d ordering.DeviceKey, first, count in
 		}
 	}
 	req := wire.FileRequest{Room: p.room.ID, File: ordering.Hash(p.x.id), First: first, Count: count}
-	err := p.host.Net.FileWithProgress(ctx, d, req, came, func(i int, data []byte) error {
+	return p.host.Net.FilePieces(ctx, d, req, came, func(i int, data []byte) error {
 		if i != next { // the member skipped a piece that it lacks
 			p.note(i, arrived)
 			p.settle(next)
 		}
 		next, arrived = i+1, 0
-		puts.Go(func() error {
-			defer p.settle(i)
-			return p.check(p.f.Put(i, data))
-		})
+		err := p.check(p.f.Put(i, data))
+		p.settle(i)
 		if time.Now().After(p.until) {
 			p.done()
 		}
-		return nil
+		return err
 	})
-	return cmp.Or(puts.Wait(), err)
 }
 
 // check ends the pull after an error that is not the sender's fault.
