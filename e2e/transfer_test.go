@@ -8,14 +8,17 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
 )
 
-var transfersFlag = flag.Int("transfers", 0, "measure so many times how fast 1 GiB goes from node to node, and by scp")
+var (
+	transfersFlag   = flag.Int("transfers", 0, "measure so many times how fast a file goes from node to node, and by scp")
+	transferMiBFlag = flag.Int64("transfer-mib", 1024, "the size of that file")
+)
 
 // startSSH starts a server on loopback with a key of its own, and returns a function that copies a file through it.
 func startSSH(t *testing.T) (scp func(from, to string) error) {
@@ -38,7 +41,7 @@ func TestTheSpeedOfALargeFile(t *testing.T) {
 	if *transfersFlag == 0 {
 		t.Skip("a measurement: make transfer")
 	}
-	const size = 1 << 30
+	size := *transferMiBFlag << 20
 	scp, path := startSSH(t), randomFile(t, size)
 	members := gather(t, nil, "n1", "n2")
 	from, to := members[0].attach("Ana"), members[1].attach("Bob")
@@ -46,41 +49,41 @@ func TestTheSpeedOfALargeFile(t *testing.T) {
 		peak := func(p *process) int { return memoryOf(t, p.cmd.Process.Pid, "VmHWM:") }
 		t.Logf("peak memory in MB: sender %d, receiver %d, their chats %d and %d", peak(members[0].process), peak(members[1].process), peak(from), peak(to))
 	}
-	var began time.Time
-	begin := func() {
-		syscall.Sync() // no step pays for the one before
-		began = time.Now()
-	}
-	took := func(what string) {
-		seconds := time.Since(began).Seconds()
-		t.Logf("%-20s %5.2f s %5.0f MB/s", what, seconds, size/seconds/1e6)
+	timed := func(step func()) (seconds float64) {
+		began := time.Now()
+		step()
+		return time.Since(began).Seconds()
 	}
 	peaks()
+	var ratios []float64
 	for round := range *transfersFlag {
-		begin()
-		if err := scp(path, path+".copy"); err != nil {
-			t.Fatal(err)
-		}
-		took("scp")
-		os.Remove(path + ".copy")
-		begin()
-		id := from.sendFile(path, fmt.Sprint("film ", round), to)
-		took("into the sender")
-		begin()
-		saved := to.getFile(id)
-		eventually(t, "the node has it", func() bool {
-			whole, _ := filepath.Glob(filepath.Join(members[1].dir, "files", strings.Repeat("?", 64)))
-			return len(whole) > 0
+		syscall.Sync() // neither program pays for the writes of the other
+		copying := timed(func() {
+			if err := scp(path, path+".copy"); err != nil {
+				t.Fatal(err)
+			}
 		})
-		took("from node to node")
-		to.untilFile(id, "here")
-		took("the same, and saved")
+		os.Remove(path + ".copy")
+		syscall.Sync()
+		var id, saved string
+		sending := timed(func() { id = from.sendFile(path, fmt.Sprint("film ", round), to) })
+		saving := timed(func() {
+			saved = to.getFile(id)
+			to.untilFile(id, "here")
+		})
+		whole := sending + saving
+		ratios = append(ratios, whole/copying)
+		t.Logf("scp %.2f s; from the send to the saved file %.2f s (%.2f s until the message, %.2f s to download and save); ratio %.2f",
+			copying, whole, sending, saving, whole/copying)
 		sameBytes(t, path, saved)
 		os.Remove(saved)
 		for _, m := range members {
 			m.command("space", "clear", "lobby", "--force")
 		}
 	}
+	slices.Sort(ratios)
+	t.Logf("median ratio to scp: %.2f", ratios[len(ratios)/2])
 	peaks()
-	t.Log("processor time of the nodes:", spent(t, members[0].cmd.Process.Pid), spent(t, members[1].cmd.Process.Pid))
+	used := func(p *process) time.Duration { return spent(t, p.cmd.Process.Pid).Round(time.Millisecond) }
+	t.Logf("processor time: sender %v, receiver %v, their chats %v and %v", used(members[0].process), used(members[1].process), used(from), used(to))
 }
