@@ -20,16 +20,16 @@ import (
 
 // Limits of a Verifier.
 const (
-	// A key gets a table after this many valid signatures. Building one costs about 40 verifications.
-	tableThreshold = 64
-	maxTables      = 64          // each table takes 490 kB
+	// A key gets a table after this many valid signatures. Building one costs about 12 verifications.
+	tableThreshold = 12
+	maxTables      = 192         // each table takes 165 kB
 	maxKeys        = 4096        // keys whose signatures are counted
 	tableTTL       = time.Minute // all tables and counts are dropped after this long
 )
 
 // Window sizes: the bits of a scalar that one table lookup covers. A window must fit within two bytes.
 const (
-	keyBits  = 8
+	keyBits  = 6  // small, so that a crowd of authors fits, and a table pays off after a few dozen messages
 	baseBits = 10 // the base point's table takes 1.6 MB
 )
 
@@ -70,14 +70,14 @@ func (v *Verifier) begin(c *claims, public, message, sig []byte) bool {
 		return c.add(t, public, message, sig)
 	}
 	valid := ed25519.Verify(public, message, sig)
-	if valid {
-		v.count(key(public))
+	if valid && v.count(key(public)) {
+		v.build(key(public))
 	}
 	return valid
 }
 
-// count counts a valid signature by k, and builds k's table when the threshold is reached.
-func (v *Verifier) count(k key) {
+// count counts a valid signature by k. It reports whether k has reached the threshold and got a place for a table.
+func (v *Verifier) count(k key) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if v.counts == nil {
@@ -87,8 +87,20 @@ func (v *Verifier) count(k key) {
 	if v.counts[k] > 0 || len(v.counts) < maxKeys {
 		v.counts[k]++
 	}
-	if v.counts[k] == tableThreshold && len(v.tables) < maxTables {
-		v.tables[k] = tableOf(k)
+	if v.counts[k] != tableThreshold || len(v.tables) == maxTables {
+		return false
+	}
+	v.tables[k] = nil
+	return true
+}
+
+// build builds k's table, without the lock, so that other goroutines go on verifying.
+func (v *Verifier) build(k key) {
+	t := tableOf(k)
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if _, placed := v.tables[k]; placed { // forget may have run meanwhile
+		v.tables[k] = t
 	}
 }
 

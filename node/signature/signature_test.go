@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -148,6 +149,27 @@ func TestOnlyKeysThatSignOftenTakeMemoryAndNotForLong(t *testing.T) {
 			t.Error("the table stays")
 		}
 	})
+}
+
+func TestACrowdOfKeysGetsTablesUpToTheLimit(t *testing.T) {
+	const crowd = 128
+	var v Verifier
+	var signers sync.WaitGroup
+	for n := range maxTables + 2 {
+		signers.Go(func() {
+			public, private := signer(n)
+			sig := ed25519.Sign(private, nil)
+			for range tableThreshold + 1 {
+				if !v.Verify(public, nil, sig) {
+					t.Errorf("key %d is refused", n)
+				}
+			}
+		})
+	}
+	signers.Wait()
+	if got := len(v.tables); got != maxTables || got < crowd {
+		t.Errorf("%d keys have a table, want %d, and at least %d", got, maxTables, crowd)
+	}
 }
 
 // stampedRun returns a run with a signature for each entry, and one for all. That with the number forged is wrong.
