@@ -43,6 +43,10 @@ const OnlyNearVoters Mutant = "only-near-voters"
 // never resends its last commit index. It breaks U8.
 const RestAtOnce Mutant = "rest-at-once"
 
+// PausesUnanswered (docs/protocol.md#control-log): a leader skips ticks although its voters do not answer, so it
+// never steps down (B11). It breaks U8.
+const PausesUnanswered Mutant = "pauses-unanswered"
+
 // ParkCut (H6): a replica does not accept a removed member's entries, even though an epoch's cut includes
 // them. It breaks U8.
 const ParkCut Mutant = "park-cut"

@@ -22,10 +22,10 @@ const (
 
 // feed sends committed records to observers (P5).
 func (f *finality) feed() {
-	if !f.feedDue {
+	if !f.feedDue && (f.feedAt.IsZero() || f.now.Before(f.feedAt)) {
 		return
 	}
-	f.feedDue = false
+	f.feedDue, f.feedAt = false, time.Time{}
 	if f.rolledBack {
 		return
 	}
@@ -50,6 +50,9 @@ func (f *finality) feed() {
 			}
 			k.fed, k.fedAt, k.installs = upTo, f.now, snapshot
 			f.peers.signal(v.Device, &ordering.Raft{Data: data})
+		}
+		if again := k.fedAt.Add(feedRetry); f.leader.pause.on && again.After(f.now) && again.Before(f.leader.quiesceAt) {
+			f.feedAt = earliest(f.feedAt, again)
 		}
 	}
 }

@@ -58,6 +58,9 @@ func (f *finality) handleBully(d ordering.DeviceKey, m *ordering.Bully) {
 	if p := f.peers.connected[d]; p != nil && m.Kind == ordering.Probe {
 		p.lastSent.resend = true
 	}
+	if m.Kind == ordering.Election || m.Kind == ordering.Probe {
+		f.leader.keepTicking(quiesceAfterWork) // the sender has forgotten its leader, and only a Raft message restores that
+	}
 	f.bully.Hear(f.electionInput(), from, m)
 	f.act()
 	f.electDue = true

@@ -35,6 +35,8 @@ type finality struct {
 
 	ackedAll ordering.Ack // the last Ack that went to all members
 
+	feedAt time.Time // when a leader that skips its ticks resends records to an observer, or zero
+
 	recovering time.Time // start of the recovery in progress (P11), or zero
 	// checkedBy holds the peers that completed the status handshake. It is non-nil only during the wait of
 	// [Core.AwaitMember].
@@ -493,7 +495,7 @@ func (f *finality) deadline() time.Time {
 		return time.Time{}
 	}
 	return earliest(f.bully.Deadline(), f.leader.deadline(), f.install.deadline(), f.lamportDeadline(), f.queueDeadline(), f.recoverDeadline(),
-		f.attestations.due)
+		f.attestations.due, f.feedAt)
 }
 
 // queueDeadline returns when a run is next to be proposed, or offered to the leader.

@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"tertulia/ordering"
-	"tertulia/ordering/control"
 	"tertulia/ordering/lamport"
 )
 
@@ -26,6 +25,7 @@ type leader struct {
 	tickAt       time.Time                     // when the next tick is due
 	quiesceAt    time.Time                     // when ticking stops if nothing is pending
 	quiesced     bool                          // ticking has stopped because nothing is pending
+	pause        tickPause                     // skips ticks before that (pause.go)
 	snaps        map[ordering.Origin]time.Time // when each unacknowledged snapshot was sent
 	planAt       time.Time                     // when to re-evaluate the seats and the view; zero if not scheduled
 	joint        time.Time                     // when the joint configuration became idle
@@ -54,6 +54,7 @@ func (l *leader) keepTicking(d time.Duration) {
 		l.quiesceAt = at
 	}
 	l.quiesced = false
+	l.resume()
 }
 
 // lead runs the leader's pending tasks: planning, view changes and proposals.
@@ -123,10 +124,13 @@ func (l *leader) proposeCheckpoint() {
 
 // tick ticks the log if that is due, and reports whether it was.
 func (l *leader) tick() bool {
-	if l.status.Role != control.Leader || l.quiesced || l.now.Before(l.tickAt) {
+	if due := l.tickDue(); due.IsZero() || l.now.Before(due) {
 		return false
 	}
 	l.tickAt = l.now.Add(tick)
+	if l.skipsTick() {
+		return true
+	}
 	l.log.Tick()
 	if len(l.holdback.Late(l.now)) > 0 {
 		l.planAt = l.now
@@ -149,7 +153,10 @@ func (l *leader) tick() bool {
 // quiesceIfIdle stops ticking once nothing has been pending for a while. A lagging seat holder counts as pending
 // only while it is reachable, directly or by relay.
 func (l *leader) quiesceIfIdle() {
-	pending := l.holdback.Len() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
+	if l.pause.on {
+		return
+	}
+	pending := l.hasWork()
 	for _, p := range l.status.Progress {
 		if l.peers.reachable(p.Origin) {
 			pending = pending || p.Match < l.status.LastIndex
@@ -163,11 +170,14 @@ func (l *leader) quiesceIfIdle() {
 	l.quiesced = !l.now.Before(l.quiesceAt) || !pending && l.cfg.mutantRestAtOnce()
 }
 
+// hasWork reports whether an entry is not final or a record is not committed.
+func (l *leader) hasWork() bool {
+	return l.holdback.Len() > 0 || l.status.Commit < l.status.LastIndex || l.queue.InFlight() > 0
+}
+
 // deadline returns when the leader's next timer expires, or zero.
-func (l *leader) deadline() (due time.Time) {
-	if l.status.Role == control.Leader && !l.quiesced {
-		due = l.tickAt
-	}
+func (l *leader) deadline() time.Time {
+	due := l.tickDue()
 	if l.mayPropose() {
 		due = earliest(due, l.planAt, l.changeDeadline())
 	}

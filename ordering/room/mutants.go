@@ -39,6 +39,7 @@ func (c *Config) mutantOnlyNearVoters() bool       { return c.Mutant == mutant.O
 func (c *Config) mutantParkCut() bool              { return c.Mutant == mutant.ParkCut }
 func (c *Config) mutantParkSealed() bool           { return c.Mutant == mutant.ParkSealed }
 func (c *Config) mutantParkSnapshot() bool         { return c.Mutant == mutant.ParkSnapshot }
+func (c *Config) mutantPausesUnanswered() bool     { return c.Mutant == mutant.PausesUnanswered }
 func (c *Config) mutantRecoverBlind() bool         { return c.Mutant == mutant.RecoverBlind }
 func (c *Config) mutantRestAtOnce() bool           { return c.Mutant == mutant.RestAtOnce }
 func (c *Config) mutantSeatWithoutHistory() bool   { return c.Mutant == mutant.SeatWithoutHistory }
