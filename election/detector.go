@@ -12,6 +12,7 @@ const Interval = 100 * time.Millisecond
 // urgent. The next message restores the fast rate.
 const (
 	offerAfter = 2 * time.Second // see OfferIdle
+	offerSoon  = 2 * Interval    // see OfferIdleSoon
 	idleAfter  = 30 * time.Second
 	quietAfter = 3 * time.Minute
 )
@@ -101,7 +102,20 @@ func (d *Detector) Said(now time.Time) {
 // No offer is made to an overdue peer, because a rate change restarts the timeout. Nor is one made on a
 // high-latency link, where the first fast heartbeat after new traffic could arrive too late.
 func (d *Detector) OfferIdle(now time.Time, rtt time.Duration) bool {
-	d.offered = d.offered || now.Sub(d.traffic) >= offerAfter && d.Silence(now) <= 2*Interval && rtt <= Interval
+	return d.offerIdle(now, rtt, offerAfter)
+}
+
+// OfferIdleSoon is like OfferIdle, given when this node last sent or received an entry on any link. If that was long
+// ago, the link's traffic was only about seats and leaders. No more is likely to follow, so the offer comes sooner.
+func (d *Detector) OfferIdleSoon(now time.Time, rtt time.Duration, lastEntry time.Time) bool {
+	if now.Sub(lastEntry) < offerAfter {
+		return d.OfferIdle(now, rtt)
+	}
+	return d.offerIdle(now, rtt, offerSoon)
+}
+
+func (d *Detector) offerIdle(now time.Time, rtt, after time.Duration) bool {
+	d.offered = d.offered || now.Sub(d.traffic) >= after && d.Silence(now) <= 2*Interval && rtt <= Interval
 	d.updateRate(now)
 	return d.offered
 }

@@ -106,6 +106,19 @@ func TestAnIdleLinkBeatsSlowlyAndIsSuspectedAfter3s(t *testing.T) {
 	}
 }
 
+func TestALinkOffersTheIdleRateSoonerIfNobodyWrites(t *testing.T) {
+	for _, c := range []struct{ lastEntry, want time.Duration }{{0, offerAfter}, {-time.Minute, offerSoon}} {
+		l := newLink()
+		began := l.now
+		for l.Said(began); !l.OfferIdleSoon(l.now, time.Millisecond, began.Add(c.lastEntry)); {
+			l.beats(t, Interval, Interval)
+		}
+		if got := l.now.Sub(began); got != c.want {
+			t.Errorf("with an entry at %v, the offer came after %v, want %v", c.lastEntry, got, c.want)
+		}
+	}
+}
+
 func TestTrafficReturnsAnIdleLinkToTheFastRate(t *testing.T) {
 	l := newLink()
 	l.beats(t, Interval, idleAfter)

@@ -7,7 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"runtime"
 	"sync"
+	"time"
 
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
 	pb "github.com/libp2p/go-libp2p-pubsub/pb"
@@ -72,7 +74,7 @@ func newGossip(b *base) (g *gossip, err error) {
 		return nil, fmt.Errorf("p2p: start gossip: %w", err)
 	}
 	params := pubsub.DefaultGossipSubParams()
-	params.HeartbeatInitialDelay = b.UntilBeat(params.HeartbeatInterval)
+	params.HeartbeatInitialDelay = 0
 	g.ps, err = pubsub.NewGossipSub(b.ctx, b.host, pubsub.WithGossipSubParams(params),
 		// Runs carry their author's signature; a second one adds nothing.
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
@@ -93,6 +95,8 @@ func newGossip(b *base) (g *gossip, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("p2p: start gossip: %w", err)
 	}
+	runtime.Gosched()    // lets pubsub start its ticker of one second
+	b.epoch = time.Now() // our heartbeats take that ticker's phase, so an idle node wakes once for both
 	g.spawn(g.publishQueued)
 	return g, nil
 }

@@ -70,9 +70,7 @@ func (s *session) reachableChanged() bool {
 // sent records that a message was sent to the peer. If the message is a line written here and the link has
 // infrequent heartbeats, sent requests a heartbeat, so that the author soon learns if nobody is reachable.
 func (s *session) sent(f *wire.Room) {
-	if traffic(f) {
-		s.note((*election.Detector).Said)
-	}
+	s.noteTraffic(f, (*election.Detector).Said)
 	if bytes := outbox.BulkBytes(f); bytes > 0 {
 		s.sentBulk(bytes)
 	}
@@ -117,7 +115,7 @@ func (s *session) heartbeat(now time.Time) *wire.Heartbeat {
 	defer s.mu.Unlock()
 	s.update(func(d *election.Detector) {
 		d.Calm(now, s.beat.calm && s.peerCalm)
-		h.Idle = d.OfferIdle(now, s.state.rtt)
+		h.Idle = d.OfferIdleSoon(now, s.state.rtt, s.k.epoch.Add(time.Duration(s.k.pushedAt.Load())))
 	})
 	s.window.Probed(now, h.SentNS)
 	s.unasked = s.unasked && !h.Ask
@@ -198,6 +196,16 @@ func traffic(f *wire.Room) bool {
 		return false
 	}
 	return true
+}
+
+// noteTraffic records event in the detector if f is traffic.
+func (s *session) noteTraffic(f *wire.Room, event func(*election.Detector, time.Time)) {
+	if _, push := f.Msg.(*ordering.Push); push {
+		s.k.pushedAt.Store(int64(time.Since(s.k.epoch)))
+	}
+	if traffic(f) {
+		s.note(event)
+	}
 }
 
 // note records an event in the detector.

@@ -53,7 +53,7 @@ func New(cfg Config) (*Network, error) {
 	if cfg.Log == nil {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
-	b := &base{cfg: cfg, epoch: time.Now(), log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
+	b := &base{cfg: cfg, log: cfg.Log, own: netaddr.NewOwn(), started: make(chan struct{}), blamed: map[ordering.DeviceKey]bool{}}
 	copy(b.self[:], cfg.Key.Public().(ed25519.PublicKey))
 	b.ctx, b.cancel = context.WithCancel(context.Background())
 	bootstraps := b.infos(cfg.BootstrapAddrs)
@@ -197,7 +197,7 @@ type base struct {
 	host host.Host
 	dht  discovery.Rendezvous // unset if Config.NoDHT
 
-	epoch time.Time // time base of heartbeat ticks and SentNS
+	epoch time.Time // time base of heartbeat ticks and SentNS; set by newGossip
 
 	own   *netaddr.Own
 	mdns  *discovery.MDNS // inactive if Config.NoMDNS
@@ -205,6 +205,7 @@ type base struct {
 	punch *nat.Puncher
 
 	bulkAnswers atomic.Int32 // bulk replies in progress, to all peers
+	pushedAt    atomic.Int64 // when a run was last pushed to or by any peer, in nanoseconds since epoch
 
 	dialling  dialling
 	obstacles obstacles

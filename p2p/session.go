@@ -244,9 +244,7 @@ func (s *session) handleFrame(f wire.Frame) error {
 			s.callHandlerFromReader(func(h Handler) { h.SharedRooms(s.device, f.IDs, f.Name) })
 		}
 	case *wire.Room:
-		if traffic(f) {
-			s.note((*election.Detector).Heard)
-		}
+		s.noteTraffic(f, (*election.Detector).Heard)
 		s.callHandlerFromReader(func(h Handler) { h.Message(s.device, f.Room, f.Msg) })
 	case *wire.PeerRecords:
 		s.note((*election.Detector).Alive)
