@@ -16,12 +16,11 @@ const (
 	size    = 3                   // number of members before the newcomer joins
 	singles = 31                  // messages that are sent one by one
 	burst   = 200                 // messages that are sent back to back
-	history = 2 + singles + burst // total messages; setUp and rest each send one
+	history = 3 + singles + burst // total messages; setUp and both rests each send one
 	prefix  = "message "
 
 	pause            = 100 * time.Millisecond            // delay before each single message
 	poll             = 20 * time.Millisecond             // retry interval of await
-	quiet            = 45 * time.Second                  // wait after set-up, while Tertulia assigns voters and elects a leader
 	restFrom, restTo = 5 * time.Second, 25 * time.Second // window after a message in which idle CPU use is measured
 )
 
@@ -41,7 +40,8 @@ var steps = []struct {
 	name string
 	take func(*group, context.Context) (float64, error)
 }{
-	{fmt.Sprintf("a member from %v to %v after a message, %% of a core", restFrom, restTo), (*group).rest},
+	{fmt.Sprintf("a member of a new room from %v to %v after a message, %% of a core", restFrom, restTo), (*group).rest},
+	{"the same after the next message, % of a core", (*group).rest},
 	{fmt.Sprintf("send to seen, median of %d, ms", singles), (*group).median},
 	{fmt.Sprintf("a burst of %d, ms", burst), func(g *group, ctx context.Context) (float64, error) { return g.deliver(ctx, burst) }},
 	{fmt.Sprintf("a newcomer has %d messages, ms", history), (*group).newcomer},
@@ -88,10 +88,8 @@ func (g *group) setUp(ctx context.Context) error {
 			return err
 		}
 	}
-	if _, err := g.deliver(ctx, 1); err != nil {
-		return err
-	}
-	return sleep(ctx, quiet)
+	_, err := g.deliver(ctx, 1)
+	return err
 }
 
 // add starts the next member.
