@@ -5,6 +5,7 @@ package e2e
 import (
 	"crypto/ed25519"
 	"flag"
+	"fmt"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -15,12 +16,17 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"tertulia/chat"
 	"tertulia/client"
 	"tertulia/storage"
 )
 
-var historyMeasured = flag.Int("history", 0, "how many messages a measurement writes into one room")
+var (
+	historyMeasured = flag.Int("history", 0, "how many messages a measurement writes into one room")
+	historyBeside   = flag.String("beside", "", "another program, such as that of a release, whose newcomer is measured in turns with ours")
+)
 
 // TestMeasureAHistory prints what a long room costs in each order: on the disk, for a newcomer and for an export.
 func TestMeasureAHistory(t *testing.T) {
@@ -43,6 +49,66 @@ func TestMeasureAHistory(t *testing.T) {
 			t.Logf("bytes for a message: %d at the newcomer, %d at the author", bob.diskAfterStop()/len(lines), ana.diskAfterStop()/len(lines))
 		})
 	}
+}
+
+// TestMeasureAHistoryOfACrowd prints how long a newcomer takes for a history that many clients wrote at once. Each
+// client has its own key and waits for each answer, so the messages are signed singly or in small batches.
+func TestMeasureAHistoryOfACrowd(t *testing.T) {
+	if *historyMeasured == 0 {
+		t.Skip("make history runs it")
+	}
+	const clients, rounds = 128, 3
+	lines, programs := prose(t, *historyMeasured, 64), []string{built(t, "E2E_HEADLESS")}
+	if *historyBeside != "" {
+		programs = append(programs, *historyBeside)
+	}
+	for _, order := range []string{"lamport", "leader"} {
+		t.Run(order, func(t *testing.T) {
+			authors, invites := make([]*member, len(programs)), make([]string, len(programs))
+			for i, program := range programs {
+				authors[i] = newMember(t, "ana")
+				authors[i].release = program
+				invites[i] = authors[i].up("--bootstrap", "--ordering", order).Invite
+				authors[i].writeAsCrowd(clients, lines)
+			}
+			took := make([][]time.Duration, len(programs))
+			for round := range rounds {
+				for i, program := range programs {
+					time.Sleep(restAfterWork)
+					bob := newMember(t, fmt.Sprint("bob", round))
+					bob.release = program
+					took[i] = append(took[i], bob.timeToJoin(invites[i], len(lines)))
+					bob.diskAfterStop() // so that the next newcomer has only the author to ask
+				}
+			}
+			for i, program := range programs {
+				slices.Sort(took[i])
+				t.Logf("%s: a newcomer has all after %s, the median of %s", program, took[i][rounds/2], took[i])
+			}
+			if len(programs) > 1 {
+				t.Logf("ours takes %.2f of the other's time", took[0][rounds/2].Seconds()/took[1][rounds/2].Seconds())
+			}
+		})
+	}
+}
+
+// writeAsCrowd sends the lines through so many concurrent clients, each with a name of its own.
+func (m *member) writeAsCrowd(clients int, lines []string) {
+	var crowd errgroup.Group
+	for c := range clients {
+		crowd.Go(func() error {
+			node, err := client.Local(m.dir)
+			if err != nil {
+				return err
+			}
+			defer node.Close()
+			for i := c; i < len(lines) && err == nil; i += clients {
+				_, err = node.Send(m.t.Context(), chat.Draft{Room: chat.DefaultRoom, Username: fmt.Sprint("user", c), Text: lines[i]})
+			}
+			return err
+		})
+	}
+	must(m.t, crowd.Wait())
 }
 
 const restAfterWork = 3 * time.Second // for the index of words and the outlines
