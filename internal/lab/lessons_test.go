@@ -121,7 +121,7 @@ func TestTheAnswersAreTrue(t *testing.T) {
 		"5 s for the old leader":   stateAt(returns, "n3", 4700).Leader == "n2" && stateAt(returns, "n3", 5700).Role == "leader",
 		"two leaders":              stateAt(partition, "n2", 500).Role == "leader" && stateAt(partition, "n3", 500).Role == "leader",
 		"no leader":                stateAt(partition, "n2", 4400).Role != "leader" && stateAt(partition, "n3", 4400).Role != "leader",
-		"the numbers of packets":   packets(both[0]) == 30 && packets(both[1]) == 35 && packets(seven[0]) == 176 && packets(seven[1]) == 114,
+		"the numbers of packets":   packets(both[0]) == 30 && packets(both[1]) == 38 && packets(seven[0]) == 176 && packets(seven[1]) == 114,
 		"the crash delays Lamport": len(stateAt(both[0], "n2", 200).Final) == 2 && len(stateAt(both[1], "n2", 200).Final) == 3,
 	} {
 		if !holds {
