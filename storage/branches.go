@@ -18,6 +18,7 @@ import (
 // stored holds the columns of a stored entry that are needed to finalize it.
 type stored struct {
 	num    int64
+	seq    uint64
 	place  []byte
 	hidden bool
 	read   bool
@@ -30,11 +31,45 @@ type stored struct {
 }
 
 // at returns all entries with the given origin and seq, starting with the one on the main chain.
-func (x *emission) at(origin int64, seq uint64) []stored {
-	return query.FindAll(x.Writer, `SELECT num, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
-		FROM entries WHERE room = ? AND origin = ? AND seq = ? ORDER BY branch`, args{x.room, origin, query.Number(seq)}, func(e *stored) []any {
-		return []any{&e.num, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
+func (x *emission) at(origin int64, seq uint64) []stored { return x.between(origin, seq, seq) }
+
+// between is like at for the seqs from first to last, in ascending order.
+func (x *emission) between(origin int64, first, last uint64) []stored {
+	return query.FindAll(x.Writer, `SELECT num, seq, place, hidden, was_read, stamp, payload, final, branch, about IS NULL, move
+		FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ? ORDER BY seq, branch`, args{x.room, origin, query.Number(first), query.Number(last)}, func(e *stored) []any {
+		return []any{&e.num, &e.seq, &e.place, &e.hidden, &e.read, &e.stamp.client, &e.stamp.payload, &e.final, &e.branch, &e.lines, (*int)(&e.move)}
 	})
+}
+
+// readAhead holds the next entries of one origin, which become final in the order of their seqs.
+type readAhead struct {
+	rows []stored
+	seqs uint64 // how many seqs were read last; doubles each time, up to maxAhead
+}
+
+// take is like at, but reads ahead, because a newcomer makes a whole history final at once. It returns each row once,
+// so the caller may change it. Whoever changes another row must clear x.ahead.
+func (x *emission) take(origin int64, seq uint64) []stored {
+	a := x.ahead[origin]
+	for len(a.rows) > 0 && a.rows[0].seq < seq {
+		a.rows = a.rows[1:]
+	}
+	if len(a.rows) == 0 || a.rows[0].seq != seq {
+		a.seqs = min(max(1, 2*a.seqs), maxAhead)
+		a.rows = x.between(origin, seq, seq+a.seqs-1)
+	}
+	n := 0
+	for n < len(a.rows) && a.rows[n].seq == seq {
+		n++
+	}
+	x.ahead[origin] = readAhead{a.rows[n:], a.seqs}
+	return a.rows[:n]
+}
+
+// hide is like [writer.hide], for a row that may have been read ahead.
+func (x *emission) hide(num int64, hidden bool) {
+	clear(x.ahead)
+	x.writer.hide(num, hidden)
 }
 
 // entry loads the entry in row num. It returns an empty entry on failure.
@@ -50,7 +85,7 @@ func (x *emission) choose(f *linear.Final) *stored {
 	if r := x.fresh[f.ID]; r != nil {
 		return &r.stored
 	}
-	all := x.at(x.origin(f.ID.Origin), f.ID.Seq)
+	all := x.take(x.origin(f.ID.Origin), f.ID.Seq)
 	if len(all) == 1 && all[0].branch == 0 {
 		return &all[0]
 	}
@@ -78,6 +113,7 @@ func (x *emission) toChain(all []stored, i int) {
 		return
 	}
 	x.delta.invalidates = true
+	clear(x.ahead)
 	x.Exec(setBranch, -1, named.num) // temporary value that keeps branch numbers unique
 	if first.branch == 0 {
 		x.Exec(setBranch, named.branch, first.num)

@@ -28,10 +28,11 @@ type emission struct {
 	shown     int    // change in the count of shown lines
 	emitted   map[ordering.Origin]ordering.Ref
 	fresh     map[ordering.EntryID]*newRow // rows not inserted yet
+	ahead     map[int64]readAhead          // by origin; see take
 }
 
 func (t *writer) emission(room int64) *emission {
-	x := &emission{writer: t, room: room, emitted: map[ordering.Origin]ordering.Ref{}}
+	x := &emission{writer: t, room: room, emitted: map[ordering.Origin]ordering.Ref{}, ahead: map[int64]readAhead{}}
 	var place []byte
 	if t.Find(`SELECT place FROM entries INDEXED BY lines_shown
 		WHERE room = ? AND hidden = 0 AND place < x'01' ORDER BY place DESC LIMIT 1`, args{room}, &place) {
