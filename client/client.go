@@ -20,6 +20,8 @@ import (
 const (
 	// maxResponseBytes fits chat.MaxPage messages of chat.MaxTextBytes each, plus overhead.
 	maxResponseBytes = 160 << 20
+
+	baseURL = "http://localhost" // placeholder; dial chooses the real destination
 )
 
 // pingTimeouts holds the HTTP/2 keepalive timeouts: the idle time before a ping, and the time allowed for its
@@ -49,6 +51,8 @@ type Client struct {
 	failover     *failover // nil unless created by NewRemote
 	writer       *Client   // separate client for sending messages, or nil
 	onClose      func()    // called by Close, if set
+
+	saving chan tertuliav1connect.ChatServiceClient // holds the service of newLocalClient while it is unused
 }
 
 // New returns the client of the node that dial connects to.
@@ -69,21 +73,20 @@ func newClient(dial func(ctx context.Context) (net.Conn, error), token string, p
 	if token != "" {
 		round = bearer{token, transport}
 	}
-	const base = "http://localhost" // placeholder; dial chooses the real destination
 	calls, limit := &http.Client{Transport: round}, connect.WithReadMaxBytes(maxResponseBytes)
 	service := func(o ...connect.ClientOption) tertuliav1connect.ChatServiceClient {
-		return tertuliav1connect.NewChatServiceClient(calls, base, append(o, limit)...)
+		return tertuliav1connect.NewChatServiceClient(calls, baseURL, append(o, limit)...)
 	}
 	return &Client{
 		service:      service(options...),
 		files:        service(uncompressed, connect.WithCodec(schema.PartCodec{})),
-		phones:       tertuliav1connect.NewPhoneServiceClient(calls, base, limit),
-		timers:       tertuliav1connect.NewTimerServiceClient(calls, base, limit),
-		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, base, limit),
-		claims:       tertuliav1connect.NewClaimServiceClient(calls, base, limit),
-		cards:        tertuliav1connect.NewCardServiceClient(calls, base, limit),
-		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, base, limit),
-		mailboxAdmin: tertuliav1connect.NewMailboxAdminServiceClient(calls, base, limit),
+		phones:       tertuliav1connect.NewPhoneServiceClient(calls, baseURL, limit),
+		timers:       tertuliav1connect.NewTimerServiceClient(calls, baseURL, limit),
+		roomProfiles: tertuliav1connect.NewRoomProfileServiceClient(calls, baseURL, limit),
+		claims:       tertuliav1connect.NewClaimServiceClient(calls, baseURL, limit),
+		cards:        tertuliav1connect.NewCardServiceClient(calls, baseURL, limit),
+		mailboxes:    tertuliav1connect.NewMailboxServiceClient(calls, baseURL, limit),
+		mailboxAdmin: tertuliav1connect.NewMailboxAdminServiceClient(calls, baseURL, limit),
 		transport:    transport,
 	}
 }

@@ -65,11 +65,16 @@ func (c *Client) CancelFile(ctx context.Context, room, id string) error {
 // ReadFile writes a message's file to w, waiting until the node has downloaded it. A [chat.TempWriter] receives the
 // file during the download.
 func (c *Client) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
+	service, release := c.files, func() {}
 	_, early := w.(chat.TempWriter)
+	if early {
+		service, release = c.savingService()
+	}
+	defer release()
 	var part pb.ReadFileResponse // reused for every chunk; see schema.PartCodec
 	next := func() *pb.ReadFileResponse {
 		part.Data = part.GetData()[:0] // Connect does not decode an empty message
 		return &part
 	}
-	return downloadInto(ctx, c.files.ReadFile, &pb.ReadFileRequest{Room: room, Id: id, Early: early}, next, writeTo[*pb.ReadFileResponse](w))
+	return downloadInto(ctx, service.ReadFile, &pb.ReadFileRequest{Room: room, Id: id, Early: early}, next, writeTo[*pb.ReadFileResponse](w))
 }

@@ -52,7 +52,7 @@ func Local(dir string) (*Client, error) {
 		return nil, noNode(dir, err)
 	}
 	if tokenFile == "" {
-		return newClient(dial, "", localPingTimeouts, uncompressed), nil
+		return newLocalClient(dial, ""), nil
 	}
 	token, err := bounded.ReadFile(tokenFile, bounded.SmallFile)
 	if err != nil {
@@ -62,7 +62,7 @@ func Local(dir string) (*Client, error) {
 	if text, err := charset.Decode(token); err == nil && slices.Contains(token, 0) {
 		token = []byte(text)
 	}
-	return newClient(dial, strings.TrimSpace(string(token)), localPingTimeouts, uncompressed), nil
+	return newLocalClient(dial, strings.TrimSpace(string(token))), nil
 }
 
 // LocalAddress returns where the node that runs on dir serves its API: `unix:` and a path,

@@ -98,6 +98,9 @@ func TestAFileArrivesByteForByte(t *testing.T) {
 	t.Log("the sender was killed in the middle:", killMidway(t, a, b, 2))
 	fmt.Fprintln(to.stdin, "where are you?") // people go on talking
 	b.has("lobby", "where are you?")
+	if info, err := os.Stat(saved); err == nil && info.Size() != 64<<20 {
+		t.Errorf("%d bytes of the file have its final name", info.Size())
+	}
 	a.up()
 	to.untilFile(id, "here")
 	sameBytes(t, path, saved)

@@ -12,7 +12,10 @@ import (
 // Write marks the new file f as downloaded, calls content to fill it, and syncs and closes it. On any error
 // it removes the file. The mark survives a rename.
 func Write(f *os.File, content func(io.Writer) error) error {
-	syncer := writeback.New(f.Sync)
+	syncer := writeback.New(func() error {
+		defer uncache(f)
+		return f.Sync()
+	})
 	err := mark(f) // mark first, so that unmarked content never exists
 	if err != nil {
 		err = &fs.PathError{Op: "mark", Path: f.Name(), Err: err}
