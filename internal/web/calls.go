@@ -66,7 +66,7 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 	case "push":
 		return v.push.servePush(&c.Push, a)
 	case "typing":
-		v.session.Typing(c.Room)
+		_ = v.node.Typing(v.ctx, c.Room) // a missing indicator needs no explanation
 	case "look":
 		v.updateViewport(shown, c)
 	case "read":
@@ -127,7 +127,11 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 		Room: d.Room, Kind: kind, Text: d.Text, ReplyTo: d.ReplyTo, File: file, Album: d.Album, Card: d.Card, Move: d.Move, LinkPreview: d.Preview,
 		ClientID: view.ClientIDPrefix + d.ClientID, Written: time.UnixMilli(d.Written),
 	})
-	if err == nil && !kind.Changes() {
+	switch {
+	case err != nil:
+	case kind == chat.KindMove:
+		s.session.NoteMove()
+	case !kind.Changes():
 		s.session.NoteAnswer()
 	}
 	return err

@@ -2,16 +2,19 @@ package web
 
 import (
 	"slices"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 	"tertulia/internal/web/reader"
+	"tertulia/internal/web/sealed"
 	"tertulia/internal/web/view"
 )
 
-// display keeps a page up to date with the snapshots of its session. Only the goroutine that sends view updates may call
+// display keeps a page up to date with the snapshots of its session. Only the session's callbacks may call
 // its methods.
 type display struct {
 	*pageUser
@@ -21,9 +24,13 @@ type display struct {
 	stale  *staleWatch
 	shown  atomic.Pointer[present.Snapshot] // the newest snapshot that was drawn; any goroutine may read it
 
-	read   string // last read mark sent to the page
-	looks  int    // Snapshot.Looks when others was last refreshed
+	read   int // count of the last read mark sent to the page
+	looks  int // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
+
+	adaptsBeats bool // the page accepts another interval of heartbeats
+	crowdStep   int
+	slowdown    int // index in heartbeats of the interval that the page was last told
 }
 
 // staleWatch records that a page shows a list or a dialog that is not part of the snapshots. The page is told once
@@ -76,14 +83,45 @@ func (d *display) draw(s *present.Snapshot) {
 		if u == nil {
 			u = &view.Update{}
 		}
-		u.Read, d.read = read, read
+		u.Read, d.read = mark.Text(read), read
 	}
 	if u != nil {
-		d.send(frame{View: u})
+		d.sendUpdate(u)
 	}
 	if !d.Mine && s.Looks != d.looks {
 		d.sendFailoverServers()
+		d.adaptHeartbeat(s)
 		d.looks = s.Looks
+	}
+}
+
+// heartbeats lists the intervals of the heartbeats for each [crowdStep] phones at this node. Each heartbeat and
+// its answer cost the node and the Wi-Fi about as much as a message.
+var heartbeats = [...]time.Duration{sealed.Heartbeat, 3 * sealed.Heartbeat, 6 * sealed.Heartbeat}
+
+// adaptHeartbeat slows the heartbeats down in a crowd, unless the page needs them to fail over to another server.
+func (d *display) adaptHeartbeat(s *present.Snapshot) {
+	slowdown := 0
+	if room, _ := s.OpenedRoom(); d.adaptsBeats && len(d.others) == 0 {
+		slowdown = min(room.PhonesHere/d.crowdStep, len(heartbeats)-1)
+	}
+	if slowdown != d.slowdown {
+		d.slowdown = slowdown
+		d.send(frame{BeatMS: heartbeats[slowdown].Milliseconds()})
+		d.conn.SetHeartbeat(heartbeats[slowdown])
+	}
+}
+
+// buffers holds the buffers in which updates are encoded.
+var buffers = sync.Pool{New: func() any { return new([]byte) }}
+
+// sendUpdate sends the frame whose field View is u, and ends the session if that fails.
+func (d *display) sendUpdate(u *view.Update) {
+	b := buffers.Get().(*[]byte)
+	defer buffers.Put(b)
+	*b = append(u.AppendJSON(append((*b)[:0], `{"view":`...)), '}')
+	if err := d.conn.SendJSON(*b); err != nil {
+		d.end(err)
 	}
 }
 

@@ -40,6 +40,9 @@ func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	if cancel(); err != nil {
 		return
 	}
+	if h.NoTrailers {
+		c.OmitTrailers()
+	}
 	lang := locale.Match(h.Lang)
 	if found, ok := s.sessions.Load(h.Ticket); ok {
 		lang, err = found.(*pageSession).lang, found.(*pageSession).transfers.transfer(ctx, c, &h)
@@ -121,7 +124,7 @@ func (s *server) enter(ctx context.Context, c *sealed.Conn, h *hello, lang local
 		in.Person.Name = e.Name
 	}
 	user := &pageUser{Visit: in, conn: c, quota: may, lang: lang, zone: zone.OfReader(h.Zone, h.Offset), log: s.Log}
-	return s.newPageSession(user, &e).serve(&s.sessions, h.FastBeats)
+	return s.newPageSession(user, &e).serve(&s.sessions, h)
 }
 
 // refuseLink explains why this device was not linked. The code is always "invalid", for which the page asks again.

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"sync"
@@ -12,26 +13,22 @@ import (
 	"tertulia/internal/web/view"
 )
 
-// Limits of a page's session.
-const (
-	pageMessages = 40 // messages loaded per request
-	maxPosts     = 8  // session callbacks queued for the page
-)
+// pageMessages is how many messages a page loads at a time.
+const pageMessages = 40
 
-// awayAfter is the silence after which a person is shown as away. A page sends a frame at least every 5 s. Its
-// channel stays open for longer, so that a pause in the Wi-Fi does not abort its transfers.
-const awayAfter = 8 * time.Second
+// crowdStep is the number of phones at which heartbeats slow down by one step.
+const crowdStep = 1000
 
 // pageSession is the server side of one admitted page. It passes each call to the part that serves it.
 //
-// It uses four goroutines: one runs the [present.Session], one handles calls, one watches for silence, and one sends view
-// updates. A slow page blocks only the last, and newer snapshots replace the pending one.
+// A guest's page costs two goroutines: one handles calls, and one runs the [present.Session] and sends its view
+// updates. A slow page blocks only these, and the changes that it misses meanwhile are merged into one.
 type pageSession struct {
 	*pageUser
 	node    Node
 	reader  present.Node // the node as this person sees it
 	session *present.Session
-	posts   chan func() // callbacks for the goroutine that sends view updates
+	posting sync.Mutex // lets the session's callbacks run one at a time
 
 	display   *display
 	drafts    *draftSender
@@ -48,20 +45,21 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	if u.Guest != nil {
 		u.ctx = chat.WithGuest(u.ctx, u.Guest)
 	}
-	v := &pageSession{pageUser: u, node: s.node, posts: make(chan func(), maxPosts)}
+	v := &pageSession{pageUser: u, node: s.node}
+	screen := &view.Screen{Lang: u.lang, Mine: u.Mine, Guest: u.Person.ID, Now: u.now}
 	var own *reader.Own
 	if u.Mine {
 		own = reader.NewOwn(s.node, u.zone)
-		v.reader = own
+		v.reader, v.session = own, present.Open(own, nil, u.lang, v.post)
 	} else {
 		phone := s.roomCaches.NewPhone(u.ctx, u.RoomID, u.Person, u.zone, reader.ParseMark(e.Read))
 		v.reader, own, e.Room = phone, phone.Own, u.RoomID
+		v.session, screen.Shared = present.OpenViewer(phone, u.Person.ID, phone.Shared(), u.lang, v.post), phone.Shared()
 	}
-	screen := &view.Screen{Lang: u.lang, Mine: u.Mine, Guest: u.Person.ID, Now: u.now}
 	stale, backup := &staleWatch{}, &backupOffer{}
-	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale}
+	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowdStep: cmp.Or(s.crowdStep, crowdStep)}
 	v.display.shown.Store(&present.Snapshot{})
-	v.openSession(e)
+	v.configureSession(e)
 	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session}
 	v.lookups = &lookups{pageUser: u, reader: v.reader, cards: own, screen: screen, stale: stale, caches: &s.roomCaches}
 	v.transfers = &transfers{pageUser: u, node: s.node, cards: own, pictures: s.pictures, drafts: v.drafts, backup: backup}
@@ -72,8 +70,8 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 }
 
 // serve serves the page and returns the error that ended the session. Meanwhile, sessions lists v under the ticket
-// that authorizes its transfers. fastBeats is false for older pages, whose heartbeats are too infrequent to detect absence.
-func (v *pageSession) serve(sessions *sync.Map, fastBeats bool) error {
+// that authorizes its transfers. h says what the page supports.
+func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 	defer v.end(nil)
 	ticket := rand.Text()
 	sessions.Store(ticket, v)
@@ -82,30 +80,21 @@ func (v *pageSession) serve(sessions *sync.Map, fastBeats bool) error {
 	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
 	var group sync.WaitGroup
 	defer group.Wait()
-	group.Go(func() { v.session.Run(v.ctx) })
 	group.Go(func() { v.end(v.serveCalls()) })
-	if fastBeats {
-		group.Go(func() { v.conn.WatchSilence(v.ctx, awayAfter, v.Presence.SetAway) })
+	v.display.adaptsBeats = h.SlowBeats
+	if h.FastBeats { // the heartbeats of older pages are too infrequent to detect absence
+		v.conn.WatchSilence(v.Presence.SetAway)
 	}
-	for {
-		select {
-		case f := <-v.posts:
-			f()
-		case <-v.ctx.Done():
-			return context.Cause(v.ctx)
-		}
-	}
+	v.session.Run(v.ctx)
+	return context.Cause(v.ctx)
 }
 
-func (v *pageSession) openSession(e *enter) {
-	s := present.Open(v.reader, nil, v.lang, v.post)
+func (v *pageSession) configureSession(e *enter) {
+	s := v.session
 	// Failures need no handling: the session logs them and retries on the next change.
 	s.Now, s.OnSnapshot, s.OnFailure = v.now, v.display.draw, func(error) {}
 	s.OnNotify = func(n present.Notification) {
-		select {
-		case v.posts <- func() { v.send(frame{Notify: &notification{Room: n.Room, Title: n.Title, Text: n.Text}}) }:
-		default:
-		}
+		s.Post(func() { v.send(frame{Notify: &notification{Room: n.Room, Title: n.Title, Text: n.Text}}) })
 	}
 	s.OnRefused = func(d chat.Draft, err error) {
 		f := frame{Refused: v.explain(err)}
@@ -117,12 +106,12 @@ func (v *pageSession) openSession(e *enter) {
 	s.SetPageSize(pageMessages)
 	s.SetSeen(false)
 	s.Resume(e.Room, e.At)
-	v.session = s
 }
 
 func (v *pageSession) post(f func()) {
-	select {
-	case v.posts <- f:
-	case <-v.ctx.Done():
+	v.posting.Lock()
+	defer v.posting.Unlock()
+	if v.ctx.Err() == nil {
+		f()
 	}
 }

@@ -13,9 +13,10 @@ import (
 // hello is the first message on a channel. It corresponds to Hello in protocol.ts, or to Transfer if Ticket
 // is set.
 type hello struct {
-	Secret, Lang, Zone string
-	Offset             int
-	FastBeats          bool
+	Secret, Lang, Zone   string
+	Offset               int
+	FastBeats, SlowBeats bool
+	NoTrailers           bool
 
 	Ticket   string
 	Download *download
@@ -75,6 +76,7 @@ type frame struct {
 	Missed   *missed       `json:"missed,omitempty"`
 	Wall     *view.Wall    `json:"wall,omitempty"`
 	Now      int64         `json:"now,omitempty"`
+	BeatMS   int64         `json:"beatMs,omitempty"`
 	Stale    bool          `json:"stale,omitempty"`
 	Done     bool          `json:"done,omitempty"`
 

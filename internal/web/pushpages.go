@@ -22,8 +22,8 @@ func (p *openPages) setVisible(v *pageUser, visible bool) {
 type subscriber struct{ room, person string }
 
 // watching returns the people who have a visible page, with the time of that page's last frame. A phone that is locked
-// or loses its network may not report that, so a page counts only until it has been silent for awayAfter.
-func (p *openPages) watching(now time.Time) map[subscriber]time.Time {
+// or loses its network may not report that, so a page counts only until it is away.
+func (p *openPages) watching() map[subscriber]time.Time {
 	heard := make(map[subscriber]time.Time)
 	for _, session := range p.sessions.Range {
 		v := session.(*pageSession)
@@ -31,8 +31,8 @@ func (p *openPages) watching(now time.Time) map[subscriber]time.Time {
 		if !reported { // a page with notifications off makes no push call, but still reports whether it is seen
 			visible = v.session.Seen()
 		}
-		who, last := subscriber{v.RoomID, v.Person.ID}, v.conn.Heard()
-		if visible.(bool) && now.Sub(last) < awayAfter && last.After(heard[who]) {
+		who := subscriber{v.RoomID, v.Person.ID}
+		if last, away := v.conn.Heard(); visible.(bool) && !away && last.After(heard[who]) {
 			heard[who] = last
 		}
 	}

@@ -81,7 +81,7 @@ func later(a, b time.Time) time.Time {
 // postDue starts the requests that are due. It returns when it must be called again, or zero. The end of a request
 // also leads to a call.
 func (p *pusher) postDue(ctx context.Context, now time.Time) (next time.Time) {
-	watching := sync.OnceValue(func() map[subscriber]time.Time { return p.pages.watching(now) })
+	watching := sync.OnceValue(p.pages.watching)
 	for _, s := range p.subscriptions {
 		for topic, n := range s.pending {
 			if n.count == 0 || s.inFlight || p.posting[s.to.Service()] >= maxPosting {

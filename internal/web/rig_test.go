@@ -25,8 +25,9 @@ type host struct {
 	address chat.PhoneAddress
 }
 
-// startNode runs a node on loopback, and the server of its page, until the test ends.
-func startNode(t *testing.T, cfg node.Config) *host {
+// startNode runs a node on loopback, and the server of its page, until the test ends. Each adapt may change how the
+// page is served.
+func startNode(t *testing.T, cfg node.Config, adapt ...func(Node, *Config) Node) *host {
 	t.Helper()
 	cfg.Dir, cfg.Listen, cfg.NoMDNS, cfg.NoDHT = t.TempDir(), []string{"/ip4/127.0.0.1/tcp/0"}, true, true
 	n := must(node.Open(cfg))
@@ -40,7 +41,11 @@ func startNode(t *testing.T, cfg node.Config) *host {
 	nodeCtx, stop := context.WithCancel(context.Background())
 	running.Go(func() { h.ok(n.Run(nodeCtx)) })
 	<-n.Ready()
-	serving.Go(func() { h.ok(Serve(h.ctx, n, Config{Log: slog.New(slog.DiscardHandler)})) })
+	served, how := Node(n), Config{Log: slog.New(slog.DiscardHandler)}
+	for _, f := range adapt {
+		served = f(served, &how)
+	}
+	serving.Go(func() { h.ok(Serve(h.ctx, served, how)) })
 	t.Cleanup(func() {
 		cancel()
 		serving.Wait()
@@ -50,10 +55,10 @@ func startNode(t *testing.T, cfg node.Config) *host {
 	return h
 }
 
-func newHost(t *testing.T) *host {
+func newHost(t *testing.T, adapt ...func(Node, *Config) Node) *host {
 	t.Helper()
 	t.Parallel()
-	h := startNode(t, node.Config{NodeID: "desk", Web: node.WebConfig{Listen: "127.0.0.1:0"}})
+	h := startNode(t, node.Config{NodeID: "desk", Web: node.WebConfig{Listen: "127.0.0.1:0"}}, adapt...)
 	n := h.Node
 	h.ok(n.SetUsername(h.ctx, "Ana"))
 	h.room = must(n.CreateRoom(h.ctx, "Garden", chat.Lamport))

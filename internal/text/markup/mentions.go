@@ -24,8 +24,20 @@ const (
 // ==.
 type Mentions struct {
 	Names string // newline-separated
-	Me    string // the reader's name
+	Me    string // the reader's name, if it is mentioned
 }
+
+// Has reports whether name is among the mentioned names.
+func (m Mentions) Has(name string) bool {
+	for line := range strings.Lines(m.Names) {
+		if sameName(strings.TrimSuffix(line, "\n"), name) {
+			return true
+		}
+	}
+	return false
+}
+
+func sameName(a, b string) bool { return strings.EqualFold(norm.NFC.String(a), norm.NFC.String(b)) }
 
 // Mark splits the plain-text spans of passages so that each mention is a separate span.
 func (m Mentions) Mark(passages []Passage) {
@@ -61,7 +73,7 @@ func (m Mentions) split(s Span, names []string) (parts []Span) {
 	}
 	for from, to := range Addressed(s.Text, names) {
 		upTo(from, MentionNone)
-		if strings.EqualFold(norm.NFC.String(NameIn(s.Text[from:to])), norm.NFC.String(m.Me)) {
+		if sameName(NameIn(s.Text[from:to]), m.Me) {
 			upTo(to, MentionMe)
 		} else {
 			upTo(to, MentionOther)

@@ -2,23 +2,19 @@ package cardview
 
 import (
 	"context"
+	"encoding/json"
 	"reflect"
 	"slices"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 )
 
 // Node is the part of a node that this package needs to query cards.
 type Node interface {
 	Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error)
-}
-
-// Sharer is optionally implemented by a [Node] that serves the same messages to many readers.
-type Sharer interface {
-	// SharedView returns the view for a comparable key. It calls draw only if no reader has asked for that key recently.
-	SharedView(key any, draw func() *View) *View
 }
 
 // resultKey identifies the view of a posted result, which is the same for all readers of one language.
@@ -37,24 +33,31 @@ type Shown struct {
 
 // Cache caches the cards of the room that one reader has open, and reloads them when they may have changed.
 type Cache struct {
+	// Shared, if it is set, makes readers with equal views use the same pointers, and draws each result once for all.
+	Shared *memo.Cache
+
 	room  string
 	held  []string // ids of the cards among the loaded messages
 	cards []chat.Card
 	fresh bool
 	shown Shown
-	final map[string]finalView // by the id of the view
+	drawn map[string]drawing // by the id of the view
 
 	// awaited maps the id of each poll that was not final when last seen to its room. The reader's vote in
 	// such a poll may still turn out to be too late.
 	awaited map[string]string
 }
 
-// finalView is the view of a final card, with what it was drawn from.
-type finalView struct {
+// drawing is the view of a card, with what it was drawn from.
+type drawing struct {
 	card   *chat.Card
-	reader Reader // without the time
+	reader Reader // with the time in whole minutes
 	view   *View
+	text   contents // of view; set only if views are shared
 }
+
+// contents is the JSON form of a view.
+type contents string
 
 // Changed invalidates the cache if c may affect the cards of the current room.
 func (s *Cache) Changed(c chat.Changes) {
@@ -69,7 +72,9 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 		s.room, s.cards, s.shown, s.fresh = room, nil, Shown{}, false
 	}
 	var held []string
+	hasResults := false
 	for i := range messages {
+		hasResults = hasResults || messages[i].Result != nil
 		if messages[i].Card != "" {
 			held = append(held, messages[i].ID)
 		}
@@ -79,51 +84,69 @@ func (s *Cache) Read(ctx context.Context, node Node, room string, messages []cha
 			return s.shown, nil, err
 		}
 	}
-	next := Shown{ByID: make(map[string]*View, len(s.cards))}
+	if len(s.cards) == 0 && !hasResults {
+		s.shown, s.drawn = Shown{}, nil
+		return s.shown, late, nil
+	}
+	next, drawn := Shown{ByID: make(map[string]*View, len(s.cards))}, make(map[string]drawing, len(s.cards))
 	add := func(v *View) {
 		if v == nil {
 			return
 		}
-		if v.Type == chat.CardAgenda && v.Docked { // a room uses only its newest agenda
-			v.Docked = !slices.ContainsFunc(next.Docked, func(newer *View) bool { return newer.Type == v.Type })
+		// A room uses only its newest agenda.
+		if v.Type == chat.CardAgenda && v.Docked && slices.ContainsFunc(next.Docked, func(newer *View) bool { return newer.Type == v.Type }) {
+			v = new(*v)
+			v.Docked = false
 		}
-		if was := s.shown.ByID[v.ID]; reflect.DeepEqual(was, v) {
+		if was := s.shown.ByID[v.ID]; was == v || reflect.DeepEqual(was, v) {
 			v = was
 		}
 		if next.ByID[v.ID] = v; v.Docked {
 			next.Docked = append(next.Docked, v)
 		}
 	}
-	final, timeless := map[string]finalView{}, r
-	timeless.Now = time.Time{}
-	// draw reuses the view of a final motion or election, because drawing all of them anew delays a result on many phones.
+	thisMinute := r
+	thisMinute.Now = r.Now.Truncate(time.Minute)
+	// draw reuses the view of an unchanged card, because drawing all cards anew delays every message on many phones.
 	draw := func(id string, c *chat.Card, anew func() *View) *View {
-		if c == nil || c.Tally == nil || c.State != chat.Final {
-			return anew()
+		d := s.drawn[id]
+		if d.reader != thisMinute || c.Type == chat.CardMinutes || d.card != c && !reflect.DeepEqual(d.card, c) { // minutes depend on other cards
+			d = drawing{card: c, reader: thisMinute, view: anew()}
 		}
-		f := s.final[id]
-		if f.reader != timeless || !reflect.DeepEqual(f.card, c) {
-			f = finalView{c, timeless, anew()}
-		}
-		final[id] = f
-		return f.view
+		s.intern(&d)
+		drawn[id] = d
+		return d.view
 	}
 	for i := len(s.cards) - 1; i >= 0; i-- {
 		c := &s.cards[i]
 		add(withoutHeldRunOff(draw(c.ID, c, func() *View { return warnOfOpenVote(Of(c, r), s.cards[:i], r) }), c, s.cards[i+1:]))
 	}
-	sharer, shares := node.(Sharer)
 	for i := range messages {
 		m := &messages[i]
 		anew := func() *View { return resultOf(m, r) }
-		if shares && m.Result != nil {
-			add(sharer.SharedView(resultKey{m.ID, m.Result, r.Lang}, anew))
-		} else {
+		switch {
+		case m.Result == nil:
+		case s.Shared != nil:
+			add(memo.Get(s.Shared, resultKey{m.ID, m.Result, r.Lang}, func() *View { return s.intern(&drawing{view: anew()}) }))
+		default:
 			add(draw(m.ID, m.Result, anew))
 		}
 	}
-	s.shown, s.final = next, final
+	s.shown, s.drawn = next, drawn
 	return next, late, nil
+}
+
+// intern replaces the view of d with the equal one that the other readers of s.Shared use, and returns it.
+func (s *Cache) intern(d *drawing) *View {
+	if s.Shared == nil || d.view == nil {
+		return d.view
+	}
+	if d.text == "" {
+		text, _ := json.Marshal(d.view) // a view always encodes, with all its fields
+		d.text = contents(text)
+	}
+	d.view = memo.Get(s.Shared, d.text, func() *View { return d.view })
+	return d.view
 }
 
 func (s *Cache) fetch(ctx context.Context, node Node, held []string) (late []string, err error) {

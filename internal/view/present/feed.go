@@ -34,6 +34,9 @@ type Feed struct {
 	pinsOf    int // value of revisions when pins was loaded
 
 	size int // messages per request; 0 means PageMessages
+	// shared means that Node answers many feeds from one cache. A feed at the end of the room then always asks for
+	// whole pages, and so holds the same slice as the others.
+	shared bool
 }
 
 func (f *Feed) pageSize() int { return cmp.Or(f.size, PageMessages) }
@@ -103,7 +106,7 @@ func (f *Feed) LoadNewer(ctx context.Context, at string) error {
 // IDs of the visible messages, topmost first. Final messages before from are kept. The rest are read in a
 // single call, so that a message that moves concurrently is neither lost nor duplicated.
 func (f *Feed) Reload(ctx context.Context, from string, following bool, view []string) error {
-	if from <= FinalPosition(0) {
+	if from <= beforeFinals {
 		f.revisions++
 		for id := range f.quoted {
 			f.quoted[id] = nil
@@ -114,7 +117,7 @@ func (f *Feed) Reload(ctx context.Context, from string, following bool, view []s
 		kept++
 	}
 	switch {
-	case kept == 0 || following && f.Newer:
+	case kept == 0 || following && (f.Newer || f.shared):
 		return f.reloadAll(ctx, following, view)
 	case f.Newer && kept == len(f.Messages):
 		return nil // the change is outside the loaded range
@@ -157,7 +160,11 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 		return f.LoadNewest(ctx)
 	}
 	if following {
-		p, err := f.page(ctx, chat.PageQuery{Limit: min(max(f.pageSize(), len(f.Messages)), FeedMessages)})
+		limit := max(f.pageSize(), len(f.Messages))
+		if f.shared {
+			limit = (limit + f.pageSize() - 1) / f.pageSize() * f.pageSize()
+		}
+		p, err := f.page(ctx, chat.PageQuery{Limit: min(limit, FeedMessages)})
 		if err != nil {
 			return err
 		}
@@ -293,9 +300,9 @@ func (f *Feed) isAfter(ctx context.Context, held, other string) bool {
 	return err == nil && f.Messages[i].Position > m.Position
 }
 
-// quotes returns the messages that the loaded messages reply to, keyed by ReplyTo. Messages that have not
-// arrived yet are retried on the next call.
-func (f *Feed) quotes(ctx context.Context) map[string]*chat.Message {
+// quotes returns the messages that the loaded messages reply to, keyed by ReplyTo. It fetches at most limit
+// new ones. The others, and messages that have not arrived yet, are retried on the next call.
+func (f *Feed) quotes(ctx context.Context, limit int) map[string]*chat.Message {
 	out := map[string]*chat.Message{}
 	asked := 0
 	for i := range f.Messages {
@@ -313,7 +320,7 @@ func (f *Feed) quotes(ctx context.Context) map[string]*chat.Message {
 		}
 		if _, again := f.quoted[id]; again {
 			delete(f.quoted, id)
-		} else if asked++; asked > pageQuotes {
+		} else if asked++; asked > limit {
 			continue
 		}
 		m, err := f.find(ctx, id)
@@ -339,7 +346,12 @@ func (f *Feed) index(id string) int {
 
 // IndexOf returns the index of the message id, or -1.
 func IndexOf(messages []chat.Message, id string) int {
-	return slices.IndexFunc(messages, func(m chat.Message) bool { return m.ID == id })
+	for i := range messages { // slices.IndexFunc would copy each message
+		if messages[i].ID == id {
+			return i
+		}
+	}
+	return -1
 }
 
 func (f *Feed) trimOldest(at string) {
@@ -389,6 +401,11 @@ func join(a, b []chat.Message) []chat.Message {
 
 // FinalPosition returns the position of a room's n-th final message, counting from 1.
 func FinalPosition(n uint64) string { return fmt.Sprintf("%s%016x", chat.BeforeAll, n) }
+
+var beforeFinals = FinalPosition(0)
+
+// ChangesAny reports whether a change at the position from may affect any message, as an edit or a reaction does.
+func ChangesAny(from string) bool { return from != "" && from <= beforeFinals }
 
 // pinned returns the pinned messages of the room. It asks the node only if they may have changed.
 func (f *Feed) pinned(ctx context.Context) []chat.Message {

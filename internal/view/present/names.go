@@ -1,7 +1,6 @@
 package present
 
 import (
-	"context"
 	"slices"
 	"strings"
 
@@ -29,11 +28,6 @@ func WithTag(name, tag string) string {
 
 // NameBook maps person ids to people with their current names.
 type NameBook map[string]chat.Person
-
-// Namer is optionally implemented by a single-room [Node] that shares one NameBook among many sessions.
-type Namer interface {
-	Names(ctx context.Context) NameBook
-}
 
 // With adds the people of some members to b, and returns it.
 func (b NameBook) With(members []chat.Member) NameBook {
@@ -90,9 +84,12 @@ func (b NameBook) mentionedIn(text, me string) markup.Mentions {
 		return markup.Mentions{}
 	}
 	names := slices.AppendSeq([]string{me}, b.All)
-	m := markup.Mentions{Me: me}
+	var m markup.Mentions
 	for from, to := range markup.Addressed(text, names) {
 		m.Names += markup.NameIn(text[from:to]) + "\n"
+	}
+	if m.Has(me) { // otherwise the row is the same for all readers
+		m.Me = me
 	}
 	return m
 }

@@ -54,11 +54,19 @@ func readerID(members []chat.Member, name string) (id string) {
 	return id
 }
 
-// pinsFor returns a copy of pins in which the person reader is called "you" as a pinner.
+// readerID returns the person id of the session's reader, or "" if it is unknown.
+func (s *Session) readerID() string {
+	if s.person != "" {
+		return s.person
+	}
+	return readerID(s.feed.members, s.view.Username)
+}
+
+// pinsFor returns pins in which the person reader is called "you" as a pinner.
 func pinsFor(lang locale.Language, pins []chat.Message, reader string) []chat.Message {
-	pins = slices.Clone(pins)
 	for i := range pins {
 		if reader != "" && pins[i].PinnedBy.ID == reader {
+			pins = slices.Clone(pins)
 			pins[i].PinnedBy = chat.Person{ID: reader, Name: lang.Tr(phrase.YouAsPinner)}
 		}
 	}

@@ -75,7 +75,8 @@ func (r *readState) firstUnread(messages []chat.Message) string {
 	if r.lineID != "" && IndexOf(messages, r.lineID) >= 0 {
 		return r.lineID
 	}
-	if r.lineID != "" && len(messages) > 0 && messages[0].Arrival > r.lineAt { // the divider is above the loaded range
+	// The divider may be above the loaded range.
+	if len(messages) > 0 && (messages[0].Arrival > r.lineAt+1 || r.lineID != "" && messages[0].Arrival > r.lineAt) {
 		return ""
 	}
 	for i := range messages {
@@ -141,7 +142,7 @@ func (s *Session) markRead(ctx context.Context) bool {
 		}
 	}
 	if err := s.node.MarkRead(ctx, f.room, now.position); err != nil {
-		if ctx.Err() == nil {
+		if ctx.Err() == nil && chat.CodeOf(err) != chat.CodeBusy {
 			slog.Warn("room not marked as read", "room", f.room, "err", err)
 		}
 		return false

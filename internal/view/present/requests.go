@@ -25,6 +25,9 @@ func (s *Session) LookAgain() { s.ask(request{kind: reqRefresh}) }
 // NoteAnswer marks the loaded messages as read, because the reader has sent a message.
 func (s *Session) NoteAnswer() { s.ask(request{kind: reqAnswer}) }
 
+// NoteMove reads the cards again, because the reader has made a move on one.
+func (s *Session) NoteMove() { s.ask(request{kind: reqCards}) }
+
 // GoToUnread goes to the first unread message.
 func (s *Session) GoToUnread() { s.ask(request{kind: reqUnread}) }
 

@@ -3,7 +3,7 @@ package present
 import "testing"
 
 func TestScrollingIsReportedAgainAfterTheQueueWasFull(t *testing.T) {
-	s := &Session{requests: make(chan request, 1)}
+	s := &Session{requests: make(chan *request, 1)}
 	s.inView.Store(&inView{})
 	s.ask(request{kind: reqRefresh})
 	s.SetInView("lobby", []string{"n1/1"})

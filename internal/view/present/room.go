@@ -175,9 +175,12 @@ func RoomAvatarKey(r *chat.Room) string {
 // SuccessorOf returns the id of the private room that replaced the room gone, or "". A room is replaced when
 // two people open a direct conversation with each other at the same time.
 func SuccessorOf(gone string, before, now []chat.Room) string {
-	was, _ := FindRoom(before, gone)
+	was := roomIn(before, gone)
+	if !was.Private() || HasRoom(now, gone) {
+		return ""
+	}
 	i := slices.IndexFunc(now, func(r chat.Room) bool { return r.Kind == was.Kind && r.With.ID == was.With.ID && MayWrite(&r) })
-	if !was.Private() || i < 0 || HasRoom(now, gone) {
+	if i < 0 {
 		return ""
 	}
 	return now[i].ID
@@ -239,18 +242,25 @@ func OrderAbout(lang locale.Language, o chat.Order) string {
 
 // FindRoom returns the room with the given id.
 func FindRoom(rooms []chat.Room, id string) (room chat.Room, ok bool) {
-	i := slices.IndexFunc(rooms, func(r chat.Room) bool { return r.ID == id })
-	if i < 0 {
-		return room, false
+	r := roomIn(rooms, id)
+	return *r, r != &noRoom
+}
+
+// noRoom stands for a room that does not exist. It is never modified.
+var noRoom chat.Room
+
+// roomIn returns a pointer to the room with the given id, or to noRoom. It avoids copies, because a room is large.
+func roomIn(rooms []chat.Room, id string) *chat.Room {
+	for i := range rooms {
+		if rooms[i].ID == id {
+			return &rooms[i]
+		}
 	}
-	return rooms[i], true
+	return &noRoom
 }
 
 // HasRoom reports whether rooms contains the given id.
-func HasRoom(rooms []chat.Room, id string) bool {
-	_, ok := FindRoom(rooms, id)
-	return ok
-}
+func HasRoom(rooms []chat.Room, id string) bool { return roomIn(rooms, id) != &noRoom }
 
 // SameRoom reports whether two rooms have equal contents.
 func SameRoom(a, b chat.Room) bool { return a.Equal(&b) }

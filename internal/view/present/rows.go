@@ -174,17 +174,21 @@ func (l MessageRange) row(m *chat.Message) Row {
 			r.Replies = RepliesText(l.lang, m.Replies)
 		}
 		if m.Card != "" || m.Result != nil {
-			r.Card = l.cards[m.ID]
-		}
-		if r.Card != nil && m.Result != nil {
-			r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
-			r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, l.lang)
-		} else if m.Result != nil && m.Result.Type == chat.CardAgenda { // it only says that the meeting has ended
-			r.Quote = Quote{}
+			r.setCard(l.lang, m, l.cards[m.ID])
 		}
 		l.receipts(&r, m)
 	}
 	return r
+}
+
+// setCard shows a card, which may be nil, in the row of the message m that holds the card or its result.
+func (r *Row) setCard(lang locale.Language, m *chat.Message, card *cardview.View) {
+	if r.Card = card; card != nil && m.Result != nil {
+		r.Quote = Quote{ID: m.ReplyTo, Who: m.Result.Author.ID}
+		r.Quote.Name, r.Quote.Text = cardview.ResultHeading(m.Result, lang)
+	} else if m.Result != nil && m.Result.Type == chat.CardAgenda { // it only says that the meeting has ended
+		r.Quote = Quote{}
+	}
 }
 
 // namesakeRow returns the warning shown below the first message of someone who uses another person's name.

@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
@@ -63,7 +64,7 @@ const (
 	reqPage    // go to the first message of a page
 	reqUnread  // go to the first unread message
 	reqAllRead // mark a whole room as read
-	reqCards   // refresh the cards, to flag undelivered votes
+	reqCards   // read the cards again, to show the reader's move or to flag an undelivered vote
 )
 
 // Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
@@ -72,6 +73,8 @@ type Session struct {
 	*Calls
 
 	node        Node
+	person      string                    // the reader's id, or "" if it has to be looked up by name
+	shared      *memo.Cache               // see OpenViewer; may be nil
 	persist     func(...chat.Draft) error // persists drafts; nil for an in-process node
 	link        Link                      // state of the connection to the node
 	feed        Feed
@@ -88,7 +91,7 @@ type Session struct {
 	notifier     notifier
 	begin        request // initial room and position; zero lets the session choose
 
-	requests  chan request
+	requests  chan *request
 	drafts    chan chat.Draft
 	outbox    outbox
 	votes     votes
@@ -121,16 +124,27 @@ type Session struct {
 // Open returns a new session for one reader. post must run a function on the reader's goroutine. hold is nil
 // for an in-process node. For a remote node, hold must persist drafts until they are final.
 func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post func(func())) *Session {
+	s := OpenViewer(node, "", nil, lang, post)
+	s.persist, s.link = hold, Link{Elsewhere: hold != nil}
+	s.actions, s.drafts, s.typing = make(chan func(context.Context), maxActions), make(chan chat.Draft, MaxDrafts), make(chan string, 1)
+	return s
+}
+
+// OpenViewer returns a session that only shows a room, and runs on a single goroutine. It takes no drafts, calls,
+// typing notifications or network polls. person is the id of the reader, if it is known.
+//
+// Viewers that have the same cache shared build their rows together. Their nodes must then answer equal queries
+// with the same slices, report a change with the same map of rooms, and modify neither.
+func OpenViewer(node Node, person string, shared *memo.Cache, lang locale.Language, post func(func())) *Session {
 	s := &Session{
-		Calls:    &Calls{actions: make(chan func(context.Context), maxActions), Post: post, Now: time.Now},
+		Calls:    &Calls{Post: post, Now: time.Now},
 		node:     node,
-		persist:  hold,
-		link:     Link{Elsewhere: hold != nil},
-		feed:     Feed{Node: node},
-		requests: make(chan request, maxRequests),
-		drafts:   make(chan chat.Draft, MaxDrafts),
+		person:   person,
+		shared:   shared,
+		feed:     Feed{Node: node, shared: shared != nil},
+		cards:    cardview.Cache{Shared: shared},
+		requests: make(chan *request, maxRequests),
 		watch:    newWatch(),
-		typing:   make(chan string, 1),
 		notifier: notifier{rooms: map[string]*notifyState{}},
 		mentions: mentionTracker{},
 	}
@@ -158,18 +172,19 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 		drafts = make(chan chat.Draft, maxOutbox)
 		group.Go(func() { s.persistDrafts(ctx, drafts) })
 	}
-	group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
-	s.serveRequests(ctx, &group)
+	if drafts != nil { // otherwise the session is a viewer
+		group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
+		group.Go(func() { s.readNetwork(ctx) })
+		group.Go(func() { s.forwardTyping(ctx) })
+		group.Go(func() { s.Calls.run(ctx, &group) })
+	}
+	s.serveRequests(ctx)
 	group.Wait()
 	return unsent
 }
 
-// serveRequests is the session's event loop. It runs until ctx is done, and starts its helper goroutines in
-// group.
-func (s *Session) serveRequests(ctx context.Context, group *sync.WaitGroup) {
-	group.Go(func() { s.readNetwork(ctx) })
-	group.Go(func() { s.forwardTyping(ctx) })
-	group.Go(func() { s.Calls.run(ctx, group) })
+// serveRequests is the session's event loop. It runs until ctx is done.
+func (s *Session) serveRequests(ctx context.Context) {
 	changes := s.node.Changes(ctx)
 	if !s.link.Elsewhere { // a remote node signals a change once it is connected
 		s.report(ctx, s.refresh(ctx, chat.Changes{All: true}))
@@ -192,12 +207,12 @@ func (s *Session) serveRequests(ctx context.Context, group *sync.WaitGroup) {
 				<-ctx.Done()
 				return
 			}
-			err = s.refresh(ctx, c)
+			err = s.handleChange(ctx, c)
 			if s.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
 				err = nil // the next change reports the lost connection
 			}
 		case w := <-s.requests:
-			err = s.serve(ctx, w)
+			err = s.serve(ctx, *w)
 		}
 		s.report(ctx, err)
 	}
@@ -509,6 +524,7 @@ func (s *Session) serve(ctx context.Context, w request) error {
 			s.read.skipped = !w.page.At.IsZero() && s.feed.isAfter(ctx, id, s.room(s.feed.room).FirstUnread)
 		}
 	case reqCards: // building the snapshot below refreshes the cards
+		s.cards.Changed(chat.Changes{All: true})
 	case reqRefresh:
 		s.setRooms(slices.Clone(s.view.Rooms)) // the language may have changed
 		s.sendNotifications(ctx)
@@ -562,25 +578,15 @@ func (s *Session) publish(ctx context.Context) {
 	if s.markRead(ctx) {
 		s.report(ctx, s.reloadRooms(ctx, slices.Values([]string{f.room})))
 	}
-	room := s.room(f.room)
+	room := roomIn(s.view.Rooms, f.room)
 	book := s.nameBook(ctx)
-	messages, quotes := book.Of(f.Messages), f.quotes(ctx)
-	for id, m := range quotes {
-		if m != nil {
-			quotes[id] = &book.Of([]chat.Message{*m})[0]
-		}
-	}
-	cards := s.readCards(ctx, &room)
-	seen := MessageRange{
-		lang:     s.language(),
-		Messages: append(slices.Clip(messages), s.pendingMessages()...), quotes: quotes, Unread: s.read.firstUnread(f.Messages), Room: room, Now: s.Now(),
-		admins: adminsOf(&room, s.feed.members), names: book, me: s.view.Username, reader: readerID(f.members, s.view.Username), cards: cards.ByID,
-	}
+	cards := s.readCards(ctx, room)
+	l := s.layOut(ctx, room, book, cards.ByID)
 	s.deliver(&Snapshot{
-		Pins: pinsFor(seen.lang, f.pinned(ctx), seen.reader), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
-		View: s.mentions.addTo(s.view), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
-		Looks: s.viewReloads, Room: f.room, Rows: seen.Rows(), Messages: messages, Link: s.link,
-		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(&room), Names: book, Members: f.members,
+		Pins: pinsFor(s.language(), f.pinned(ctx), s.readerID()), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
+		View: s.visibleView(), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
+		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
+		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
 	})
 }
 
@@ -597,23 +603,6 @@ func (s *Session) deliver(snap *Snapshot) {
 	})
 }
 
-// nameBook returns the current names of the people in the open room. Names come from the member list or,
-// failing that, from the person's newest loaded message.
-func (s *Session) nameBook(ctx context.Context) NameBook {
-	if s.feed.members == nil {
-		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // on error, the next call retries
-	}
-	if shared, ok := s.node.(Namer); ok {
-		return shared.Names(ctx)
-	}
-	now := NameBook{}
-	for i := range s.feed.Messages {
-		m := &s.feed.Messages[i]
-		now[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
-	}
-	return now.With(s.feed.members)
-}
-
 func (s *Session) report(ctx context.Context, err error) {
 	if err == nil || ctx.Err() != nil {
 		return
@@ -626,7 +615,7 @@ func (s *Session) report(ctx context.Context, err error) {
 // again when it next scrolls.
 func (s *Session) ask(w request) {
 	select {
-	case s.requests <- w:
+	case s.requests <- &w:
 	default:
 		if w.kind == reqRead {
 			s.moved.Store(false)

@@ -42,6 +42,7 @@ type Snapshot struct {
 	Room         string // id of the open room, "" = none
 	Rows         []Row
 	Messages     []chat.Message
+	Shared       bool // other sessions may have the same Rows and Messages; see OpenViewer
 	Pins         []chat.Message
 	Cards        cardview.Shown
 	Revisions    int // incremented when any message may have changed
@@ -64,6 +65,9 @@ type Snapshot struct {
 
 // OpenedRoom returns the open room from s.View.
 func (s *Snapshot) OpenedRoom() (chat.Room, bool) { return FindRoom(s.View.Rooms, s.Room) }
+
+// OpenedRoomRef is like OpenedRoom without the copy. It returns an empty room if none is open.
+func (s *Snapshot) OpenedRoomRef() *chat.Room { return roomIn(s.View.Rooms, s.Room) }
 
 // Agenda returns the id of an open agenda of the open room, or "".
 func (s *Snapshot) Agenda() (id string) {

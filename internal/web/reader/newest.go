@@ -8,6 +8,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/view/cardview"
 	"tertulia/internal/view/present"
@@ -36,17 +37,17 @@ func Newest(ctx context.Context, n present.Node, view chat.View, r chat.Room, la
 	r.FirstUnread = "" // otherwise the session would load the messages around the first unread one
 	view.Rooms = []chat.Room{r}
 	still := &stillNode{Node: n, view: view}
-	var source present.Node = still
-	if namer, ok := n.(present.Namer); ok {
-		source = struct {
-			*stillNode
-			present.Namer
-		}{still, namer}
+	var (
+		person string
+		shared *memo.Cache
+	)
+	if p, ok := n.(*Phone); ok {
+		person, shared = p.person, p.Shared()
 	}
 
 	// A session of its own lays out the rows, and ends with its first snapshot.
 	var snapshot *present.Snapshot
-	s := present.Open(source, nil, lang, func(f func()) { f() })
+	s := present.OpenViewer(still, person, shared, lang, func(f func()) { f() })
 	s.Now, s.OnRefused = now, func(chat.Draft, error) {}
 	s.OnFailure = func(err error) { still.err = err }
 	s.OnSnapshot = func(first *present.Snapshot) {

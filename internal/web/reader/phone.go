@@ -2,10 +2,12 @@ package reader
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/view/present"
 )
 
@@ -16,17 +18,17 @@ const newestMessages = 100
 // Phone implements present.Node for a guest on a phone.
 type Phone struct {
 	*Own
-	cache   *roomCache
-	changes <-chan chat.Changes
-	name    string
-	unread  unread
+	cache        *roomCache
+	subscription *subscription
+	name         string
+	unread       unread
 }
 
 // NewPhone returns a Phone for a person who has read room up to the mark read. It is valid until ctx is done.
 // If the mark is missing or unknown, all existing messages count as read.
 func (as *RoomCaches) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
-	a, changes := as.join(ctx, room)
-	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, cache: a, changes: changes, name: who.Name, unread: unread{of: who}}
+	a, sub := as.join(ctx, room)
+	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, cache: a, subscription: sub, name: who.Name, unread: unread{of: who, people: a.names}}
 	if !p.resume(ctx, read) {
 		if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
 			p.markAt(&newest.Messages[len(newest.Messages)-1])
@@ -65,23 +67,85 @@ func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
 }
 
 // Changes implements present.Node.
-func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.changes }
+func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.subscription.changes }
 
-// Names implements present.Namer.
-func (p *Phone) Names(ctx context.Context) present.NameBook { return p.cache.names(ctx) }
+// Shared returns the cache in which the phones of the room share what they derive from their queries.
+func (p *Phone) Shared() *memo.Cache { return &p.cache.derived }
+
+// Page implements present.Node. Phones that see the same messages get the same slice.
+func (p *Phone) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
+	limit := q.Limit
+	if limit > 0 && limit < newestMessages && q == (chat.PageQuery{Room: q.Room, Limit: limit}) {
+		q.Limit = newestMessages // one query serves the rows and the count of unread messages
+	}
+	page, err := p.cache.Page(ctx, q)
+	if extra := len(page.Messages) - limit; limit != q.Limit && extra > 0 {
+		page.Messages, page.Older = page.Messages[extra:], true
+	}
+	page.Messages = p.personalizeShared(page.Messages)
+	return page, err
+}
+
+// personalizeShared is like [Own.personalize] for messages from the room's cache.
+func (p *Phone) personalizeShared(messages []chat.Message) []chat.Message {
+	type (
+		sharesKey  struct{ messages memo.SliceID[chat.Message] }
+		variantKey struct {
+			messages memo.SliceID[chat.Message]
+			zone     *time.Location
+			share    string
+		}
+	)
+	mine := memo.Get(p.Shared(), sharesKey{memo.IDOf(messages)}, func() map[string]share { return sharesIn(messages) })[p.person]
+	if mine.wrote {
+		p.cache.wantReceipts(p.subscription)
+	}
+	return memo.Get(p.Shared(), variantKey{memo.IDOf(messages), p.zone, mine.places}, func() []chat.Message { return p.personalize(messages) })
+}
+
+// share is what one person has contributed to a list of messages.
+type share struct {
+	places string // lists the indexes of the person's messages and reactions
+	wrote  bool   // one of those messages is not a system line
+}
+
+// sharesIn returns the share of each person who has written or reacted to one of the messages.
+func sharesIn(messages []chat.Message) map[string]share {
+	shares := map[string]share{}
+	add := func(person, place string, wrote bool) {
+		shares[person] = share{shares[person].places + place, shares[person].wrote || wrote}
+	}
+	for i := range messages {
+		m := &messages[i]
+		add(m.SenderID, fmt.Sprint(i, ","), present.IsChatMessage(m))
+		for j, r := range m.Reactions {
+			place := fmt.Sprint(i, ".", j, ",")
+			for _, by := range r.By {
+				add(by.ID, place, false)
+			}
+		}
+	}
+	return shares
+}
+
+// errMoved makes a session mark a message again after the next change.
+var errMoved = chat.Errorf(chat.CodeBusy, "The message is not final yet.")
 
 // MarkRead implements present.Node. The mark never moves backwards.
 func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 	newest, err := p.newest(ctx)
-	mark, _ := p.Mark()
-	read := readIn(newest.Messages, mark)
-	for i, m := range slices.Backward(newest.Messages[max(read-1, 0):]) {
-		if m.Position == position {
-			p.markAt(&newest.Messages[max(read-1, 0)+i])
+	for i := len(newest.Messages) - 1; i >= 0; i-- {
+		if newest.Messages[i].Position == position {
+			if mark, _ := p.Mark(); i >= readIn(newest.Messages, mark)-1 {
+				p.markAt(&newest.Messages[i])
+			}
 			return nil
 		}
 	}
-	if read == 0 && position > mark.Position {
+	if len(newest.Messages) > 0 && position > newest.Messages[0].Position {
+		return errMoved // it has become final between the session's query and that of newest
+	}
+	if mark, _ := p.Mark(); readIn(newest.Messages, mark) == 0 && position > mark.Position {
 		p.setMark(Mark{Room: room, Position: position})
 	}
 	return err
@@ -105,8 +169,8 @@ func readIn(newest []chat.Message, mark Mark) int {
 
 // View implements present.Node.
 func (p *Phone) View(ctx context.Context) (chat.View, error) {
-	v, err := p.Own.View(ctx)
-	v.Username = p.name
+	v, err := p.cache.View(ctx)
+	v.Username, v.Rooms = p.name, slices.Clone(v.Rooms)
 	for i := range v.Rooms {
 		p.complete(ctx, &v.Rooms[i])
 	}
@@ -115,18 +179,29 @@ func (p *Phone) View(ctx context.Context) (chat.View, error) {
 
 // Room implements present.Node.
 func (p *Phone) Room(ctx context.Context, id string) (chat.Room, error) {
-	r, err := p.Own.Room(ctx, id)
+	r, err := p.cache.Room(ctx, id)
 	p.complete(ctx, &r)
 	return r, err
 }
 
-// complete fills in the per-person fields of r, such as the unread count.
+// complete fills in the per-person fields of a room from the cache, such as the unread count.
 func (p *Phone) complete(ctx context.Context, r *chat.Room) {
+	type (
+		mergesKey struct {
+			merges memo.SliceID[chat.Merge]
+			zone   *time.Location
+		}
+		lastKey struct{ last *chat.Message }
+	)
+	if len(r.Merges) > 0 {
+		r.Merges = memo.Get(p.Shared(), mergesKey{memo.IDOf(r.Merges), p.zone}, func() []chat.Merge { return p.inZone(r.Merges) })
+	}
+	if r.Last != nil {
+		r.Last = &p.personalizeShared(memo.Get(p.Shared(), lastKey{r.Last}, func() []chat.Message { return []chat.Message{*r.Last} }))[0]
+	}
 	r.Settings = chat.RoomSettings{} // the stored settings belong to the host
-	r.Typing = slices.DeleteFunc(slices.Clone(r.Typing), func(o chat.Person) bool { return o.ID == p.person })
-	newest, _ := p.newest(ctx) // the session's own query reports any error
+	newest, _ := p.newest(ctx)       // the session's own query reports any error
 	mark, _ := p.Mark()
-	p.unread.people = p.Names(ctx)
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID
 		page, _ := p.cache.Page(ctx, q)

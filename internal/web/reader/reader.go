@@ -35,7 +35,12 @@ type Mark struct {
 	ID             string // message ID, if known; a tentative message's Position can change
 }
 
-// ParseMark parses the string form from [Own.Mark]. The page stores that string, so it is untrusted.
+// Text returns the string form of m. count makes it different after every update; see [Own.Mark].
+func (m Mark) Text(count int) string {
+	return m.Room + " " + m.Position + " " + m.ID + " " + strconv.Itoa(count)
+}
+
+// ParseMark parses the string form from [Mark.Text]. The page stores that string, so it is untrusted.
 func ParseMark(text string) Mark {
 	f := append(strings.SplitN(text, " ", 4), "", "")
 	return Mark{Room: f[0], Position: f[1], ID: f[2]}
@@ -58,11 +63,11 @@ func (o *Own) setMark(m Mark) {
 	o.marks++
 }
 
-// Mark returns the latest read mark and its string form, which is different after every update.
-func (o *Own) Mark() (Mark, string) {
+// Mark returns the latest read mark, and how often a mark has been set.
+func (o *Own) Mark() (_ Mark, count int) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	return o.mark, o.mark.Room + " " + o.mark.Position + " " + o.mark.ID + " " + strconv.Itoa(o.marks)
+	return o.mark, o.marks
 }
 
 // LeaveRoom implements present.Node. Leaving can take seconds, so it continues even if the page is closed.
@@ -100,11 +105,17 @@ func (o *Own) Search(ctx context.Context, q chat.SearchQuery) ([]chat.Message, e
 	return o.personalize(hits), err
 }
 
-func (o *Own) personalizeRoom(r *chat.Room) {
-	r.Merges = slices.Clone(r.Merges)
-	for i := range r.Merges {
-		r.Merges[i].From, r.Merges[i].To = r.Merges[i].From.In(o.zone), r.Merges[i].To.In(o.zone)
+// inZone returns a copy of merges with times in the reader's zone.
+func (o *Own) inZone(merges []chat.Merge) []chat.Merge {
+	merges = slices.Clone(merges)
+	for i := range merges {
+		merges[i].From, merges[i].To = merges[i].From.In(o.zone), merges[i].To.In(o.zone)
 	}
+	return merges
+}
+
+func (o *Own) personalizeRoom(r *chat.Room) {
+	r.Merges = o.inZone(r.Merges)
 	if r.Last == nil {
 		return
 	}

@@ -9,15 +9,12 @@ import (
 	"golang.org/x/time/rate"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/view/present"
 )
 
-// Limits of a room's shared cache.
-const (
-	maxAnswers = 64                     // cached query results
-	pauseEach  = 100 * time.Microsecond // pause after a broadcast, per reader, so that changes coalesce
-	lookPause  = 20 * time.Millisecond  // pause between checks while changes are being deferred
-)
+// lookPause is the longest pause between two checks while changes are being deferred.
+const lookPause = 10 * time.Millisecond
 
 // RoomCaches holds a shared query cache for each room that is open on at least one phone.
 type RoomCaches struct {
@@ -36,44 +33,71 @@ type roomCache struct {
 	room    string
 	ctx     context.Context // anonymous phone guest; cancelled when the last reader leaves
 	end     context.CancelFunc
-	readers map[chan chat.Changes]bool
+	readers map[*subscription]bool
 
-	ofRoom atomic.Pointer[queryCache] // results that any change invalidates
-	ofNode atomic.Pointer[queryCache] // results that only node or membership changes invalidate
-	views  atomic.Pointer[queryCache] // see Phone.SharedView; separate, so that views do not evict query results
+	ofRoom  memo.Cache // results that any change invalidates
+	ofNode  memo.Cache // results that only node or membership changes invalidate
+	derived memo.Cache // what readers compute from those results, such as rows; its keys name all inputs
 }
 
-// join subscribes a reader to a room until ctx is done. It returns the room's cache and a channel of changes.
-func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, <-chan chat.Changes) {
+// subscription carries a room's changes to one reader.
+type subscription struct {
+	changes chan chat.Changes
+	// receipts is set once the reader shows a message of its own. No other reader is told when only read receipts change.
+	receipts atomic.Bool
+}
+
+// Watch returns a channel that reports a room's changes until ctx is done, batched in the same way as for
+// phones.
+func (as *RoomCaches) Watch(ctx context.Context, room string) <-chan chat.Changes {
+	_, sub := as.join(ctx, room)
+	return sub.changes
+}
+
+// join subscribes a reader to a room until ctx is done.
+func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subscription) {
 	as.mu.Lock()
 	defer as.mu.Unlock()
 	a := as.byRoom[room]
 	if a == nil {
-		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[chan chat.Changes]bool)}
+		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[*subscription]bool)}
 		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}))
-		a.ofRoom.Store(new(queryCache))
-		a.views.Store(new(queryCache))
-		a.ofNode.Store(new(queryCache))
 		if as.byRoom == nil {
 			as.byRoom = make(map[string]*roomCache)
 		}
 		as.byRoom[room] = a
 		go a.follow(as.Node.Changes(a.ctx))
 	}
-	changes := make(chan chat.Changes, 1)
-	a.readers[changes] = true
+	sub := &subscription{changes: make(chan chat.Changes, 1)}
+	a.readers[sub] = true
 	context.AfterFunc(ctx, func() {
 		as.mu.Lock()
 		defer as.mu.Unlock()
-		if delete(a.readers, changes); len(a.readers) == 0 {
+		if delete(a.readers, sub); len(a.readers) == 0 {
 			delete(as.byRoom, room)
 			a.end()
 		}
 	})
-	return a, changes
+	return a, sub
 }
 
-// follow forwards changes to the readers. Votes come in bursts, so it batches changes that are not urgent.
+// wantReceipts subscribes a reader to read receipts, and tells it to load those that it has missed.
+func (a *roomCache) wantReceipts(sub *subscription) {
+	if sub.receipts.Swap(true) {
+		return
+	}
+	a.all.mu.Lock()
+	defer a.all.mu.Unlock()
+	chat.Changes{Rooms: map[string]string{a.room: ""}}.Tell(sub.changes)
+}
+
+func (a *roomCache) countReaders() int {
+	a.all.mu.Lock()
+	defer a.all.mu.Unlock()
+	return len(a.readers)
+}
+
+// follow forwards changes to the readers, and batches those that are not urgent.
 func (a *roomCache) follow(changes <-chan chat.Changes) {
 	var (
 		held batch
@@ -91,11 +115,12 @@ func (a *roomCache) follow(changes <-chan chat.Changes) {
 			held.changes = held.changes.And(c)
 		case <-due:
 		}
-		pause, now := lookPause, a.readUrgentState(held.was)
-		if left := held.delay(now); left > 0 {
-			due = time.After(left)
+		var pause time.Duration
+		now := a.readState(&held.was)
+		if left := held.delay(&now, a.countReaders()); left > 0 {
+			due, pause = time.After(left), min(left/4, lookPause)
 		} else {
-			pause = a.broadcast(held.changes)
+			pause = time.Duration(a.broadcast(held.changes, held.onlyReceipts(&now))) * pauseEach
 			held, due = batch{was: now, began: time.Now()}, nil
 		}
 		select {
@@ -105,52 +130,51 @@ func (a *roomCache) follow(changes <-chan chat.Changes) {
 	}
 }
 
-// broadcast invalidates the cached results that c affects, and then notifies the readers. It returns how long to
-// pause before the next broadcast.
-func (a *roomCache) broadcast(c chat.Changes) time.Duration {
+// broadcast invalidates the cached results that c affects, and then notifies the readers. It returns their number.
+func (a *roomCache) broadcast(c chat.Changes, onlyReceipts bool) (told int) {
 	if c.Node || c.All {
-		a.ofNode.Store(new(queryCache))
+		a.ofNode.Clear()
 	}
-	a.ofRoom.Store(new(queryCache))
-	a.views.Store(new(queryCache))
+	a.ofRoom.Clear()
+	if !onlyReceipts {
+		a.derived.Sweep()
+	}
+	c.Rooms = map[string]string{a.room: c.Rooms[a.room]} // sessions recognize a broadcast by this map
 	a.all.mu.Lock()
 	defer a.all.mu.Unlock()
-	for reader := range a.readers {
-		c.Tell(reader)
+	for sub := range a.readers {
+		if !onlyReceipts || sub.receipts.Load() {
+			c.Tell(sub.changes)
+			told++
+		}
 	}
-	return time.Duration(len(a.readers)) * pauseEach
-}
-
-// queryCache caches the node's results by query.
-type queryCache struct {
-	mu    sync.Mutex
-	known map[any]any
+	return told
 }
 
 // cached returns the cached result for question, calling ask on a miss. Concurrent callers share one call.
-func cached[T any](in *atomic.Pointer[queryCache], question any, ask func() (T, error)) (T, error) {
-	as := in.Load()
-	as.mu.Lock()
-	answer, ok := as.known[question].(func() (T, error))
-	if !ok {
-		if as.known == nil || len(as.known) >= maxAnswers {
-			as.known = make(map[any]any)
-		}
-		answer = sync.OnceValues(ask)
-		as.known[question] = answer
+func cached[K comparable, T any](in *memo.Cache, question K, ask func() (T, error)) (T, error) {
+	type result struct {
+		value T
+		err   error
 	}
-	as.mu.Unlock()
-	return answer()
+	r := memo.Get(in, question, func() *result {
+		value, err := ask()
+		return &result{value, err}
+	})
+	return r.value, r.err
 }
+
+// query is the key of a cached result other than a page.
+type query struct{ call, room string }
 
 // View implements present.Node.
 func (a *roomCache) View(context.Context) (chat.View, error) {
-	return cached(&a.ofRoom, "view", func() (chat.View, error) { return a.Node.View(a.ctx) })
+	return cached(&a.ofRoom, query{call: "view"}, func() (chat.View, error) { return a.Node.View(a.ctx) })
 }
 
 // Room implements present.Node.
 func (a *roomCache) Room(_ context.Context, id string) (chat.Room, error) {
-	return cached(&a.ofRoom, "room "+id, func() (chat.Room, error) { return a.Node.Room(a.ctx, id) })
+	return cached(&a.ofRoom, query{"room", id}, func() (chat.Room, error) { return a.Node.Room(a.ctx, id) })
 }
 
 // Page implements present.Node.
@@ -160,19 +184,30 @@ func (a *roomCache) Page(_ context.Context, q chat.PageQuery) (chat.Page, error)
 
 // Pins implements present.Node.
 func (a *roomCache) Pins(_ context.Context, room string) ([]chat.Message, error) {
-	return cached(&a.ofRoom, "pins "+room, func() ([]chat.Message, error) { return a.Node.Pins(a.ctx, room) })
+	return cached(&a.ofRoom, query{"pins", room}, func() ([]chat.Message, error) { return a.Node.Pins(a.ctx, room) })
 }
 
 // Members implements present.Node.
 func (a *roomCache) Members(_ context.Context, room string) ([]chat.Member, error) {
-	return cached(&a.ofNode, "members "+room, func() ([]chat.Member, error) { return a.Node.Members(a.ctx, room) })
+	return cached(&a.ofNode, query{"members", room}, func() ([]chat.Member, error) { return a.Node.Members(a.ctx, room) })
 }
 
-// names returns the names of the room's people.
-func (a *roomCache) names(ctx context.Context) present.NameBook {
-	book, _ := cached(&a.ofNode, "names", func() (present.NameBook, error) {
-		members, err := a.Members(ctx, a.room)
-		return present.NameBook{}.With(members), err
+// mayHaveOpenCards returns false if the room is known to have no open card.
+func (a *roomCache) mayHaveOpenCards() bool {
+	return memo.Get(&a.ofRoom, query{call: "cards"}, func() bool {
+		cards, err := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true})
+		return err != nil || len(cards) > 0
 	})
-	return book
+}
+
+// names yields the names of the room's people.
+func (a *roomCache) names(yield func(string) bool) {
+	members, _ := a.Members(a.ctx, a.room) // on error, a name that begins with the reader's counts as a mention
+	for i := range members {
+		for j := range members[i].People {
+			if !yield(members[i].People[j].Name) {
+				return
+			}
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package reader
 
 import (
+	"iter"
 	"slices"
 
 	"tertulia/chat"
@@ -14,7 +15,7 @@ const maxMentions = 32
 // unread counts a phone guest's unread messages. It is incremental: each final message is scanned only once.
 type unread struct {
 	of      chat.Person
-	people  present.NameBook // names in the room, for detecting mentions
+	people  iter.Seq[string] // names in the room, for detecting mentions
 	finals  []unreadMessage  // unread final messages up to scanned
 	scanned string           // position of the last scanned final message
 }
@@ -79,7 +80,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := unreadMessage{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people.All)}
+		x := unreadMessage{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people)}
 		if m.ReplyTo != "" && !x.mentions {
 			answered := present.IndexOf(messages, m.ReplyTo)
 			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID

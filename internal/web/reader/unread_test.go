@@ -14,7 +14,7 @@ import (
 func TestTheCountIsThatOfAllMessagesAfterTheMark(t *testing.T) {
 	for seed := range uint64(10) {
 		dice, me := rand.New(rand.NewPCG(seed, 0)), chat.Person{ID: "me", Name: "Kim"}
-		u, mark := unread{of: me, people: present.NameBook{"other": {Name: "Kim Lee"}}}, Mark{}
+		u, mark := unread{of: me, people: slices.Values([]string{"Kim Lee"})}, Mark{}
 		var all []chat.Message
 		final, read := 0, 0
 		for step := range 60 {

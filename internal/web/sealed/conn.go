@@ -6,14 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"net"
 	"net/http"
+	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/flynn/noise"
-
-	"tertulia/internal/async/wake"
 )
 
 // Frame types, stored in the first byte of the plaintext. An empty plaintext is a heartbeat.
@@ -38,75 +37,83 @@ type Conn struct {
 	Request *http.Request // the request that opened the channel
 
 	ctx     context.Context
-	heard   wake.Signal // signals that a frame has arrived since the last receive
-	trailer *time.Timer // fires trailerDelay after the last message
+	end     context.CancelFunc
 	pieces  chan []byte // decrypted frames, excluding heartbeats
 	file    []byte      // unread remainder of the last PieceFile frame
-	silent  atomic.Int32
-	heardAt atomic.Int64 // when the last frame arrived, in Unix nanoseconds
-	reading sync.Mutex   // guards the field in, and keeps pieces in order
+	silence silence
+	reading sync.Mutex // guards the field in, and keeps pieces in order
 	in      *noise.CipherState
 
-	writing sync.Mutex // guards the fields below
-	out     *noise.CipherState
-	w       io.Writer
-	control *http.ResponseController
+	writing    sync.Mutex // guards the fields below
+	out        *noise.CipherState
+	w          io.Writer // nil once the response has ended
+	control    *http.ResponseController
+	beats      *time.Timer   // sends the next heartbeat; nil before start
+	interval   time.Duration // of the heartbeats
+	deadline   time.Time     // of the writes
+	noTrailers bool
 }
 
-func newConn(ctx context.Context, w http.ResponseWriter, r *http.Request) *Conn {
-	return &Conn{
-		Request: r, ctx: ctx, w: w, control: http.NewResponseController(w),
-		pieces: make(chan []byte), heard: wake.New(), trailer: time.NewTimer(trailerDelay),
+func newConn(w http.ResponseWriter, r *http.Request) *Conn {
+	c := &Conn{Request: r, w: w, control: http.NewResponseController(w), pieces: make(chan []byte), interval: Heartbeat}
+	c.ctx, c.end = context.WithCancel(r.Context())
+	return c
+}
+
+// start sends the reply to the handshake, and begins the heartbeats and the timeout for a silent page.
+func (c *Conn) start(reply []byte) error {
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	c.beats = time.AfterFunc(c.untilBeat(), c.beat)
+	c.silence.start(c.end)
+	return c.flush(append(make([]byte, lengthBytes), reply...))
+}
+
+// close ends the channel. It returns once nothing more is written to the response.
+func (c *Conn) close() {
+	c.end()
+	c.silence.stop()
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	c.beats.Stop()
+	c.w = nil
+}
+
+// SetHeartbeat changes the interval of the heartbeats, which is [Heartbeat] at first. The caller must have told the page.
+func (c *Conn) SetHeartbeat(interval time.Duration) {
+	c.silence.expect(interval)
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	c.interval = interval
+}
+
+// OmitTrailers turns off the extra heartbeat that follows each burst of messages. Only WebKit needs that, because
+// some of its versions withhold a chunk of a streamed response until the next chunk arrives (WebKit bug 322545).
+func (c *Conn) OmitTrailers() {
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	c.noTrailers = true
+}
+
+// untilBeat returns the time until the next heartbeat. Heartbeats of all channels are aligned, so that an idle node
+// wakes only once per interval.
+func (c *Conn) untilBeat() time.Duration {
+	left := c.interval - time.Duration(time.Now().UnixNano())%c.interval
+	if c.interval > Heartbeat && left < c.interval/3 { // a busy crowd needs no heartbeats
+		return left + c.interval
 	}
+	return left
 }
 
-// Heard returns when the page has last sent a frame.
-func (c *Conn) Heard() time.Time { return time.Unix(0, c.heardAt.Load()) }
-
-// WatchSilence calls report with true when the page has sent no frame for the duration limit, and with false when
-// it sends one again. It returns when ctx ends. Only one goroutine may call it.
-func (c *Conn) WatchSilence(ctx context.Context, limit time.Duration, report func(silent bool)) {
-	timeout := time.NewTimer(limit)
-	defer timeout.Stop()
-	for silent := false; ; {
-		was := silent
-		select {
-		case <-ctx.Done():
-			return
-		case <-timeout.C:
-			silent = true
-		case <-c.heard:
-			silent = false
-			timeout.Reset(limit)
-		}
-		if silent != was {
-			report(silent)
-		}
-	}
-}
-
-// beat sends heartbeats until the channel closes or the page times out. Heartbeats of all channels are
-// aligned, so that an idle node wakes only once per interval.
-//
-// An extra heartbeat follows each burst of messages, because some versions of WebKit withhold a chunk of a
-// streamed response until the next chunk arrives (WebKit bug 322545).
+// beat sends a heartbeat and schedules the next.
 func (c *Conn) beat() {
-	untilBeat := func() time.Duration { return heartbeat - time.Duration(time.Now().UnixNano())%heartbeat }
-	next := time.NewTimer(untilBeat())
-	defer next.Stop()
-	for time.Duration(c.silent.Load())*heartbeat < idleTimeout {
-		select {
-		case <-c.ctx.Done():
-			return
-		case <-c.trailer.C:
-		case <-next.C:
-			c.silent.Add(1)
-			next.Reset(untilBeat())
-		}
-		if c.send(make([]byte, lengthBytes, lengthBytes+tagBytes)) != nil {
-			return
-		}
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	if c.encryptAndSend(make([]byte, lengthBytes, lengthBytes+tagBytes)) != nil {
+		c.end()
+		return
 	}
+	c.beats.Reset(c.untilBeat())
 }
 
 // receive decrypts the next frame of a request body and passes it to the reader. It returns io.EOF at the end
@@ -126,9 +133,7 @@ func (c *Conn) receive(body io.Reader) error {
 	if err != nil {
 		return err
 	}
-	c.heard.Wake()
-	c.heardAt.Store(time.Now().UnixNano())
-	if c.silent.Store(0); len(piece) == 0 {
+	if c.silence.end(); len(piece) == 0 {
 		return nil
 	}
 	select {
@@ -189,8 +194,11 @@ func (c *Conn) Send(v any) error {
 	if err != nil {
 		return err
 	}
-	return c.sendPieces(message, PieceMore, PieceLast)
+	return c.SendJSON(message)
 }
+
+// SendJSON sends a message that is already encoded.
+func (c *Conn) SendJSON(message []byte) error { return c.sendPieces(message, PieceMore, PieceLast) }
 
 // Write implements io.Writer for the bytes of a file.
 func (c *Conn) Write(b []byte) (int, error) {
@@ -200,7 +208,12 @@ func (c *Conn) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
+// frames holds the buffers in which frames are encrypted.
+var frames = sync.Pool{New: func() any { return new([]byte) }}
+
 func (c *Conn) sendPieces(b []byte, kind, last byte) error {
+	frame := frames.Get().(*[]byte)
+	defer frames.Put(frame)
 	c.writing.Lock()
 	defer c.writing.Unlock()
 	for len(b) > 0 {
@@ -208,20 +221,18 @@ func (c *Conn) sendPieces(b []byte, kind, last byte) error {
 		if n == len(b) {
 			kind = last
 		}
-		frame := make([]byte, lengthBytes, lengthBytes+1+n+tagBytes)
-		if err := c.encryptAndSend(append(append(frame, kind), b[:n]...)); err != nil {
+		*frame = slices.Grow((*frame)[:0], lengthBytes+1+n+tagBytes)
+		if err := c.encryptAndSend(append(append((*frame)[:lengthBytes], kind), b[:n]...)); err != nil {
 			return err
 		}
 		b = b[n:]
 	}
-	c.trailer.Reset(trailerDelay)
+	if c.noTrailers {
+		c.beats.Reset(c.untilBeat())
+	} else {
+		c.beats.Reset(trailerDelay)
+	}
 	return nil
-}
-
-func (c *Conn) send(frame []byte) error {
-	c.writing.Lock()
-	defer c.writing.Unlock()
-	return c.encryptAndSend(frame)
 }
 
 // encryptAndSend encrypts the bytes after the length prefix in place and sends the frame. The caller must hold
@@ -236,8 +247,14 @@ func (c *Conn) encryptAndSend(frame []byte) error {
 
 // flush fills in the length of a frame, and sends it.
 func (c *Conn) flush(frame []byte) error {
+	if c.w == nil {
+		return net.ErrClosed
+	}
 	binary.BigEndian.PutUint16(frame, uint16(len(frame)-lengthBytes))
-	_ = c.control.SetWriteDeadline(time.Now().Add(frameTimeout)) // net/http's ResponseWriter supports deadlines
+	if time.Until(c.deadline) < frameTimeout { // moving the deadline for every frame would cost a crowd much time
+		c.deadline = time.Now().Add(frameTimeout + frameTimeout/3)
+		_ = c.control.SetWriteDeadline(c.deadline) // net/http's ResponseWriter supports deadlines
+	}
 	if _, err := c.w.Write(frame); err != nil {
 		return err
 	}

@@ -17,8 +17,10 @@ func testCipher() *noise.CipherState { return noise.UnsafeNewCipherState(Suite, 
 // newTestConn returns a channel that writes to a recorder. It skips the handshake.
 func newTestConn(t *testing.T) (*Conn, *httptest.ResponseRecorder) {
 	w := httptest.NewRecorder()
-	c := newConn(t.Context(), w, nil)
+	c := newConn(w, httptest.NewRequestWithContext(t.Context(), "POST", OpenPath, nil))
 	c.in, c.out = testCipher(), testCipher()
+	c.start(nil)
+	t.Cleanup(c.close)
 	return c, w
 }
 
@@ -38,8 +40,7 @@ func TestOneEmptyFrameFollowsEachBurstOfMessages(t *testing.T) {
 			defer w.Body.Reset()
 			return w.Body.Len()
 		}
-		go c.beat()
-		advance(heartbeat - time.Duration(time.Now().UnixNano())%heartbeat)
+		advance(c.untilBeat())
 		advance(trailerDelay)
 		for _, burst := range []func(){func() { c.Send("one"); c.Send("two") }, func() { c.Write([]byte("file")) }} {
 			burst()
@@ -49,21 +50,30 @@ func TestOneEmptyFrameFollowsEachBurstOfMessages(t *testing.T) {
 				t.Errorf("%d bytes follow the burst, want %d", n, empty)
 			}
 		}
-		advance(10 * heartbeat)
+		c.OmitTrailers()
+		c.Send("three")
+		sent()
+		advance(10 * Heartbeat)
 		if n := sent(); n != 10*empty {
 			t.Errorf("an idle channel sends %d frames in the time of 10 heartbeats", n/empty)
+		}
+		c.SetHeartbeat(6 * Heartbeat)
+		advance(12 * Heartbeat)
+		sent()
+		if advance(60 * Heartbeat); sent() != 10*empty {
+			t.Error("the heartbeats keep their first interval")
 		}
 	})
 }
 
 func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const limit = 8 * time.Second
+		const limit = awayAfter
 		c, _ := newTestConn(t)
 		page := testCipher()
 		reported := make(chan bool, 16)
 		var reports []bool
-		go c.WatchSilence(t.Context(), limit, func(silent bool) { reported <- silent })
+		c.WatchSilence(func(silent bool) { reported <- silent })
 		beatAfter := func(d time.Duration, want ...bool) {
 			t.Helper()
 			advance(d)
@@ -83,6 +93,15 @@ func TestEachSilenceOfAPageAndItsEndAreReportedOnce(t *testing.T) {
 		beatAfter(limit - 1)
 		beatAfter(limit - 1)
 		beatAfter(limit, true, false)
-		beatAfter(5*limit, true, false)
+		c.SetHeartbeat(limit)
+		beatAfter(2 * limit)
+		beatAfter(3*limit, true, false)
+		beatAfter(idleTimeout-1, true, false)
+		if c.ctx.Err() != nil {
+			t.Error("the channel has ended before its timeout")
+		}
+		if advance(idleTimeout); c.ctx.Err() == nil {
+			t.Error("the channel of a silent page stays open")
+		}
 	})
 }

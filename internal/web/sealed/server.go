@@ -30,7 +30,11 @@ var Suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.Ha
 
 // Intervals and timeouts.
 const (
-	heartbeat    = 1500 * time.Millisecond // a page disconnects after missing about two heartbeats
+	// awayAfter is the silence after which a page is away. A page sends a frame at least every 5 s. Its channel stays
+	// open for longer, so that a pause in the Wi-Fi does not abort its transfers.
+	awayAfter = 8 * time.Second
+
+	Heartbeat    = 1500 * time.Millisecond // a page disconnects after missing about two heartbeats
 	frameTimeout = 30 * time.Second        // timeout for reading or writing one frame
 	idleTimeout  = time.Minute             // the channel is closed if the page sends nothing for this long
 
@@ -86,9 +90,8 @@ func (s *Server) Wait() {
 // stream handles OpenPath. It completes the handshake, and then streams the node's frames in the response
 // body.
 func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
-	ctx, end := context.WithCancel(r.Context())
-	defer end()
-	c := newConn(ctx, w, r)
+	c := newConn(w, r)
+	defer c.end()
 	var id channelID
 	rand.Read(id[:])
 	_ = c.control.SetReadDeadline(time.Now().Add(frameTimeout)) // net/http's ResponseWriter supports deadlines
@@ -104,17 +107,10 @@ func (s *Server) stream(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer s.remove(id, host)
-	if c.flush(append(make([]byte, lengthBytes), reply...)) != nil {
-		return
+	defer c.close()
+	if c.start(reply) == nil {
+		s.Serve(c.ctx, c)
 	}
-	var serving sync.WaitGroup
-	serving.Go(func() {
-		defer end()
-		s.Serve(ctx, c)
-	})
-	c.beat()
-	end()
-	serving.Wait()
 }
 
 // handshake reads the page's handshake message, sets c's keys and returns the reply.

@@ -1,11 +1,13 @@
 package view
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
 	"tertulia/chat/weblink"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -110,6 +112,26 @@ type Span struct {
 var kinds = map[present.RowKind]string{
 	present.RowMessage: "message", present.RowSystem: "system", present.RowDay: "day",
 	present.RowUnread: "unread", present.RowMerge: "merge", present.RowNamesake: "namesake",
+}
+
+// changedRows returns the value of Update.Rows for the step from was to s, or nil if the rows are the same.
+func (sc *Screen) changedRows(was, s *present.Snapshot, room *chat.Room) json.RawMessage {
+	type key struct { // shared rows belong to one language, and to one version of the messages and the members
+		was, now        memo.SliceID[present.Row]
+		portraits       memo.SliceID[chat.Portrait]
+		admin, mayWrite bool
+	}
+	shared := sc.Shared
+	if !was.Shared || !s.Shared {
+		shared = nil
+	}
+	return memo.Get(shared, key{memo.IDOf(was.Rows), memo.IDOf(s.Rows), memo.IDOf(s.View.Portraits), room.Admin, present.MayWrite(room)}, func() json.RawMessage {
+		if slices.Equal(was.Rows, s.Rows) {
+			return nil
+		}
+		encoded, _ := json.Marshal(sc.rowsOf(s, was.Rows)) // a row always encodes
+		return encoded
+	})
 }
 
 // rowsOf encodes the rows of s as a diff against was, the rows that the page already has.

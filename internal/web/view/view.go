@@ -4,6 +4,7 @@ package view
 
 import (
 	"bytes"
+	"encoding/json"
 	"reflect"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -20,19 +22,37 @@ import (
 
 const (
 	maxNewcomers = 3 // join requests shown at a time
+	// receiptsPerSecond is about the most read receipts that the phones of a room send together. The node signs and
+	// stores each one, and every member verifies it.
+	receiptsPerSecond = 300
 )
 
 // Update contains the parts of the view that changed since the previous update.
 type Update struct {
-	Head   *Head   `json:"head,omitempty"`
-	Rooms  *Rooms  `json:"rooms,omitempty"`
-	Rows   []any   `json:"rows,omitzero"` // each a *Row, or a [start, count] range of the previous rows
-	Docked *Docked `json:"docked,omitempty"`
-	Aim    *Aim    `json:"aim,omitempty"`
-	Read   string  `json:"read,omitempty"`
+	Head   *Head           `json:"head,omitempty"`
+	Rooms  *Rooms          `json:"rooms,omitempty"`
+	Rows   json.RawMessage `json:"rows,omitzero"` // a list in which each element is a Row, or a [start, count] range of the previous rows
+	Docked *Docked         `json:"docked,omitempty"`
+	Aim    *Aim            `json:"aim,omitempty"`
+	Read   string          `json:"read,omitempty"`
 
 	Copy     *Copy    `json:"copy,omitempty"`
 	Outdated []string `json:"outdated,omitempty"`
+}
+
+// AppendJSON appends the JSON form of u to b. Unlike [json.Marshal], it does not parse the rows again, which many
+// pages share.
+func (u Update) AppendJSON(b []byte) []byte {
+	rows := u.Rows
+	u.Rows = nil
+	rest, _ := json.Marshal(&u) // an update always encodes
+	if rows == nil {
+		return append(b, rest...)
+	}
+	if b = append(append(b, `{"rows":`...), rows...); len(rest) > len("{}") {
+		b = append(b, ',')
+	}
+	return append(b, rest[1:]...)
 }
 
 // Aim is the position to which the message list should scroll.
@@ -76,6 +96,7 @@ type Head struct {
 	Claim       *Item  `json:"claim,omitempty"`
 	Chair       bool   `json:"chair,omitempty"`  // the chair's panel is offered
 	Agenda      string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
+	ReadMS      int    `json:"readMs,omitempty"` // in a crowd, the shortest time between two read receipts of the page
 }
 
 // Item is a selectable list entry.
@@ -120,9 +141,11 @@ type Screen struct {
 	Now   func() time.Time
 	Mine  bool   // the page belongs to the node's owner
 	Guest string // the guest's person id, unless Mine is set
+	// Shared is the cache of the guest's session, or nil. Pages that have the same rows get the same encoded update.
+	Shared *memo.Cache
 
 	shown *present.Snapshot
-	head  Head
+	head  *Head // without the digits of a guest
 	rooms []Room
 	admin bool // the reader is an admin of the open room
 
@@ -132,28 +155,28 @@ type Screen struct {
 // Update returns the changes that bring the page up to date with s, or nil if there are none.
 func (sc *Screen) Update(s *present.Snapshot) *Update {
 	var u Update
-	was := sc.shown
-	room, _ := s.OpenedRoom()
-	head := sc.headOf(s, &room)
-	if n := present.UnreadIn(s.View.Rooms); sc.Mine && n > 0 {
-		head.AllUnread = sc.Lang.Unread(n)
-	}
-	if was == nil || !reflect.DeepEqual(head, sc.head) {
-		anew := head.Room != sc.head.Room || head.Closed != sc.head.Closed // resend all rows, because they include permissions
-		if sc.head, u.Head = head, &head; anew {
-			was = nil
+	was, room := sc.shown, s.OpenedRoomRef()
+	head := sc.sharedHeadOf(s, room)
+	if was == nil || head != sc.head && !reflect.DeepEqual(head, sc.head) {
+		if was != nil && (head.Room != sc.head.Room || head.Closed != sc.head.Closed) {
+			was = nil // resend all rows, because they include permissions
+		}
+		if u.Head = new(*head); !sc.Mine && head.Room != "" {
+			u.Head.Digits = digitsOf(sc.Guest)
 		}
 	}
-	if was != nil && (room.Admin != sc.admin || !slices.Equal(was.View.Portraits, s.View.Portraits)) {
+	sc.head = head
+	if was != nil && (room.Admin != sc.admin || !samePortraits(was.View.Portraits, s.View.Portraits)) {
 		was = nil
 	}
 	if rooms := sc.roomsOf(s); sc.Mine && (sc.shown == nil || !slices.Equal(rooms, sc.rooms)) {
 		sc.rooms, u.Rooms = rooms, &Rooms{rooms}
 	}
 	if was == nil {
-		u.Rows = sc.rowsOf(s, nil)
-	} else if !slices.Equal(was.Rows, s.Rows) {
-		u.Rows = sc.rowsOf(s, was.Rows)
+		was = &present.Snapshot{Shared: true}
+	}
+	if u.Rows = sc.changedRows(was, s, room); u.Rows == nil && was != sc.shown {
+		u.Rows = json.RawMessage("[]")
 	}
 	if sc.shown == nil {
 		u.Docked = dockedOf(s, nil)
@@ -171,9 +194,27 @@ func (sc *Screen) Update(s *present.Snapshot) *Update {
 	return &u
 }
 
+func samePortraits(a, b []chat.Portrait) bool {
+	return memo.IDOf(a) == memo.IDOf(b) || slices.Equal(a, b)
+}
+
+// sharedHeadOf returns the result of headOf. Pages whose sessions have taken the same step get the same pointer.
+func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
+	type key struct {
+		room *chat.Room // stands for the whole view
+		rows memo.SliceID[present.Row]
+		pins memo.SliceID[chat.Message]
+	}
+	shared := sc.Shared
+	if !s.Shared || s.Skipped || len(s.Rows) == 0 {
+		shared = nil
+	}
+	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins)}, func() *Head { return new(sc.headOf(s, r)) })
+}
+
 func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 	if r.ID == "" {
-		return Head{}
+		return Head{AllUnread: sc.allUnread(s)}
 	}
 	h := Head{
 		Room: r.ID, Title: markup.VisibleLine(r.Name), Description: markup.Visible(r.Description), Face: roomFace(s, r), State: present.TypingText(sc.Lang, r.Typing),
@@ -189,21 +230,21 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Timer = sc.Lang.Tr(phrase.Timer) + ": " + sc.Lang.Timer(r.Timer)
 	}
 	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
-	for i := range s.Pins {
-		h.Pins = append(h.Pins, Item{s.Pins[i].ID, present.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
-	}
+	h.Pins = sc.pinsOf(s)
+	var host chat.Member
 	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {
-		h.Host = markup.VisibleLine(s.Members[i].Title)
-		for _, p := range s.Members[i].People {
-			if p.Owner {
-				h.Digits = digitsOf(p.ID)
-			}
-		}
+		host = s.Members[i]
 	}
-	if !sc.Mine {
-		h.Digits = digitsOf(sc.Guest)
+	if h.Host = markup.VisibleLine(host.Title); !sc.Mine {
+		h.ReadMS = r.PhonesHere / receiptsPerSecond * 1000
 		return h
 	}
+	for _, p := range host.People {
+		if p.Owner {
+			h.Digits = digitsOf(p.ID)
+		}
+	}
+	h.AllUnread = sc.allUnread(s)
 	h.MayInvite, h.Leave, h.Request = present.MayInvite(r), present.LeaveLabel(sc.Lang, r), r.Waiting.Reason == chat.WaitRequest
 	if h.Chair = r.Admin && present.MayWrite(r) && !r.Private(); h.Chair {
 		h.Agenda = s.Agenda()
@@ -220,6 +261,19 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Newcomers = append(h.Newcomers, Item{r.Newcomers[i].PeerID, text})
 	}
 	return h
+}
+
+func (sc *Screen) pinsOf(s *present.Snapshot) []Item {
+	type key struct {
+		pins memo.SliceID[chat.Message]
+		lang locale.Language
+	}
+	return memo.Get(sc.Shared, key{memo.IDOf(s.Pins), sc.Lang}, func() (pins []Item) {
+		for i := range s.Pins {
+			pins = append(pins, Item{s.Pins[i].ID, present.QuoteOf(sc.Lang, s.Pins[i].ID, &s.Pins[i]).Text})
+		}
+		return pins
+	})
 }
 
 // digitsOf formats a person id in groups of four digits, as in meeting minutes.
@@ -247,6 +301,13 @@ func (sc *Screen) roomsOf(s *present.Snapshot) (rooms []Room) {
 	return rooms
 }
 
+func (sc *Screen) allUnread(s *present.Snapshot) string {
+	if n := present.UnreadIn(s.View.Rooms); sc.Mine && n > 0 {
+		return sc.Lang.Unread(n)
+	}
+	return ""
+}
+
 func (sc *Screen) unread(r *chat.Room) string {
 	if r.Unread == 0 {
 		return ""
@@ -256,14 +317,17 @@ func (sc *Screen) unread(r *chat.Room) string {
 
 // roomFace returns a room's avatar. It uses the default colour, which does not depend on the open room.
 func roomFace(s *present.Snapshot, r *chat.Room) Face {
-	f := FaceOf(s, present.RoomAvatarKey(r), r.Name)
-	f.Color = monogram.Color(present.RoomAvatarKey(r))
-	return f
+	id := present.RoomAvatarKey(r)
+	return faceOf(s, id, r.Name, monogram.Color(id))
 }
 
 // FaceOf returns the avatar of a person in the open room.
 func FaceOf(s *present.Snapshot, id, name string) Face {
-	f := Face{Color: s.AvatarColors().Color(id), Letter: monogram.Letter(name)}
+	return faceOf(s, id, name, s.AvatarColors().Color(id))
+}
+
+func faceOf(s *present.Snapshot, id, name string, color int) Face {
+	f := Face{Color: color, Letter: monogram.Letter(name)}
 	if i := slices.IndexFunc(s.View.Portraits, func(p chat.Portrait) bool { return p.Person == id }); i >= 0 {
 		f.Portrait = id + "." + strconv.FormatInt(s.View.Portraits[i].Version, 10)
 	}

@@ -25,7 +25,8 @@ type Object = map[string]any
 
 // Channel is the page's end of an encrypted channel. Only one goroutine may read, but any may write.
 type Channel struct {
-	Close context.CancelFunc
+	Close   context.CancelFunc
+	OnFrame func(size int) // if it is set, Read calls it with the size of each frame's plaintext
 
 	ctx    context.Context
 	client *http.Client
@@ -126,6 +127,9 @@ func (c *Channel) Read(file *[]byte) (message []byte, err error) {
 		frame, err := c.frame()
 		if err == nil {
 			frame, err = c.in.Decrypt(frame[:0], nil, frame)
+		}
+		if c.OnFrame != nil {
+			c.OnFrame(len(frame))
 		}
 		switch {
 		case err != nil:

@@ -23,6 +23,7 @@ type Person struct {
 	Claim      bool         // asks to continue as the person called Name
 	Seed       []byte       // replaces the derived key
 	FastBeats  bool         // the caller sends heartbeats as often as a browser
+	Chrome     bool         // the browser is not WebKit
 	Client     *http.Client // nil means http.DefaultClient
 }
 
@@ -63,6 +64,7 @@ type Page struct {
 	Ended   *Refusal
 	Refused *Refusal // later rejection of a move that was accepted at first
 	Wall    view.Wall
+	BeatMS  int
 
 	ClaimNumber string
 	Continued   struct{ Seed []byte }
@@ -89,7 +91,7 @@ func Open(ctx context.Context, address string, who Person) (*Page, error) {
 	seed := sha256.Sum256([]byte(cmp.Or(who.Key, who.Name)))
 	copy(seed[:], who.Seed)
 	_ = p.Say( // fails if the node rejects us; Next returns the reason
-		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats},
+		Object{"secret": code[chat.PhoneCodeKey:], "lang": who.Lang, "zone": who.Zone, "fastBeats": who.FastBeats, "slowBeats": who.FastBeats, "noTrailers": who.Chrome},
 		Object{"seed": seed[:], "name": who.Name, "read": who.Read, "at": who.At, "claim": who.Claim},
 	)
 	return p, nil

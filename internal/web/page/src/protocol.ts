@@ -15,6 +15,10 @@ export interface Hello {
   offset: number;
   /** The page sends a frame at least every 5 s, so the node may show the person as away after a longer silence. */
   fastBeats: boolean;
+  /** The page understands `Frame.beatMs`. */
+  slowBeats: boolean;
+  /** The browser is not WebKit, and so needs no heartbeat after each burst of messages. */
+  noTrailers: boolean;
 }
 
 /** The second message. It may follow Hello at once. The node answers with `entered` or `ended`. */
@@ -241,6 +245,8 @@ export interface Frame {
   wall?: Wall;
   /** The member list may have changed. Sent once after each "members" call with `watch`. */
   stale?: boolean;
+  /** The interval of the node's heartbeats from now on. It is longer in a crowd. */
+  beatMs?: number;
   /** With `entered` and `wall`: the node's Unix time in ms. */
   now?: number;
 }
@@ -386,6 +392,8 @@ export interface Head {
   /** Oldest first. */
   pins?: { key: string; text: string }[];
   mayPin?: boolean;
+  /** In a crowd, the shortest time between two "read" calls. */
+  readMs?: number;
   mayInvite?: boolean;
   /** The label of the menu item that makes the "leave" call. */
   leave?: string;

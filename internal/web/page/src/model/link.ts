@@ -58,7 +58,8 @@ export function start(code: Code): void {
   }
   const wake = () => {
     if (document.hidden) rest();
-    else if (state.stage !== "name" && (!line || Date.now() - line.channel.heard > silentMs)) connect();
+    else if (state.stage !== "name" && (!line || Date.now() - line.channel.heard > silentMs + line.channel.beatMs - nodeBeatMs))
+      connect();
   };
   document.addEventListener("visibilitychange", wake);
   addEventListener("pageshow", (event) => event.persisted && wake());
@@ -256,7 +257,8 @@ function endedElsewhere(): string | undefined {
 async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | undefined> {
   await channel.open();
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone ?? "";
-  channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset(), fastBeats: true });
+  const noTrailers = !navigator.vendor.startsWith("Apple");
+  channel.send({ secret, lang, zone, offset: -new Date().getTimezoneOffset(), fastBeats: true, slowBeats: true, noTrailers });
   let host = channel.server.host;
   let changed = false;
   for (;;) {
@@ -286,6 +288,7 @@ async function visit(channel: Channel, signal: AbortSignal): Promise<Refusal | u
     else if (frame.refused && frame.missed) miss(frame.missed.room, frame.missed.card, reason(frame.refused));
     else if (frame.refused) toast(reason(frame.refused));
     else if (frame.answer) answered(frame.answer);
+    else if (frame.beatMs) channel.beatMs = frame.beatMs;
     else if (frame.stale) update({ membersVersion: state.membersVersion + 1 });
     else if (frame.notify) void showNotification(frame.notify);
     else if (frame.others) keepOthers(frame.others.servers ?? []);

@@ -12,7 +12,7 @@ const maxMessageBytes = 32 << 20;
 const maxPostMs = 60_000;
 /** The page replies to every third heartbeat from the node. This avoids a timer, which hidden tabs throttle. */
 const heartbeatMs = 3200;
-/** A node sends something at least this often. */
+/** A node sends something at least this often, unless it announces another interval. */
 export const nodeBeatMs = 1500;
 /** The default idle timeout, used when giving up sooner would not help. */
 export const patientMs = 10_000;
@@ -40,7 +40,11 @@ export class Channel {
   heard = Date.now();
   /** The room that the route had at the start. All requests of a channel must name the same one. */
   readonly room?: string;
+  /** The interval of the node's heartbeats. */
+  beatMs = nodeBeatMs;
   private said = Date.now();
+  /** The part of a long `beatMs` after which the page replies. It varies, so that a crowd does not reply all at once. */
+  private readonly replyAt = 0.5 + Math.random() / 3;
   private readonly ended = new AbortController();
   private watchdog = 0;
   private reader!: ReadableStreamDefaultReader<Uint8Array>;
@@ -89,7 +93,7 @@ export class Channel {
     const pieces: Uint8Array[] = [];
     for (;;) {
       const plain = this.receiving.decrypt(await this.frame());
-      if (Date.now() - this.said > heartbeatMs) this.queue(new Uint8Array());
+      if (Date.now() - this.said > Math.max(heartbeatMs, this.beatMs * this.replyAt)) this.queue(new Uint8Array());
       if (plain.length === 0) {
         if (pieces.length === 0) return {};
         continue;
@@ -163,7 +167,7 @@ export class Channel {
       const { value } = await this.reader.read();
       if (!value) break;
       this.heard = Date.now();
-      this.watch(this.patience());
+      this.watch(Math.max(this.patience(), 2 * this.beatMs));
       this.unread = concatBytes(this.unread, value);
     }
     if (this.unread.length < count || this.ended.signal.aborted) throw new Error("channel ended");

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/view/present"
 )
 
 // polling is a node whose room has one poll.
@@ -83,8 +84,35 @@ func TestACloseThatStaysTentativeIsToldAfterALimitedWait(t *testing.T) {
 		if <-told; time.Since(start) != resultWait {
 			t.Errorf("the close is told after %v", time.Since(start))
 		}
-		if n.change(true, chat.Tentative); len(told) == 0 {
+		n.change(true, chat.Tentative)
+		if <-told; time.Since(start) > resultWait+presencePauseEach {
 			t.Error("a later change waits too")
 		}
 	})
+}
+
+func TestInACrowdOnlyANewMessageIsToldAtOnce(t *testing.T) {
+	const crowd = 1000
+	old := &chat.Message{ID: "old", Kind: chat.KindText, State: chat.Final}
+	later := present.FinalPosition(7)
+	for name, c := range map[string]struct {
+		last    *chat.Message
+		from    string
+		members bool
+		each    time.Duration
+	}{
+		"a final message":          {&chat.Message{ID: "new", Kind: chat.KindText, State: chat.Final}, later, true, 0},
+		"a tentative message":      {&chat.Message{ID: "new", Kind: chat.KindText, State: chat.Tentative}, later, false, finalWaitEach},
+		"a reaction":               {old, chat.BeforeAll, false, editPauseEach},
+		"typing":                   {old, "", false, presencePauseEach},
+		"a join":                   {&chat.Message{ID: "new", Kind: chat.KindJoined}, later, true, presencePauseEach},
+		"a join beside a reaction": {&chat.Message{ID: "new", Kind: chat.KindJoined}, chat.BeforeAll, true, editPauseEach},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			b := batch{changes: chat.Changes{Node: c.members, Rooms: map[string]string{"room": c.from}}, was: roomState{room: chat.Room{Last: old}}, began: time.Now()}
+			if got := b.delay(&roomState{room: chat.Room{ID: "room", Last: c.last}}, crowd); got != crowd*c.each {
+				t.Errorf("%s waits for %v, want %v", name, got, crowd*c.each)
+			}
+		})
+	}
 }

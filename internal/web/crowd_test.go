@@ -1,0 +1,79 @@
+package web
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"testing"
+
+	"tertulia/chat"
+	"tertulia/internal/web/sealed"
+	"tertulia/internal/web/webtest"
+)
+
+// cardCounter counts how often the cards are read for a person on a phone.
+type cardCounter struct {
+	Node
+	reads atomic.Int32
+}
+
+func (n *cardCounter) Cards(ctx context.Context, q chat.CardQuery) ([]chat.Card, error) {
+	if g := chat.GuestOf(ctx); g != nil && g.Key != nil {
+		n.reads.Add(1)
+	}
+	return n.Node.Cards(ctx, q)
+}
+
+func TestOnePhoneLoadsAMessageForAllThatShowTheSame(t *testing.T) {
+	const crowd, messages = 20, 10
+	counter := &cardCounter{}
+	h := newHost(t, func(n Node, _ *Config) Node { counter.Node = n; return counter })
+	var phones []phone
+	for i := range crowd {
+		phones = append(phones, h.phone(fmt.Sprint("Pupil ", i)))
+		phones[i].call(phones[i].Look())
+	}
+	say := func(text string) {
+		h.say(text)
+		for _, p := range phones {
+			p.final(text)
+		}
+	}
+	h.open(h.room.ID, chat.CardSpec{Type: chat.CardPoll, Title: "Lunch?", Options: []string{"Yes", "No"}})
+	for i := range pageMessages {
+		say(fmt.Sprint("filler ", i))
+	}
+	before := counter.reads.Load()
+	for i := range messages {
+		say(fmt.Sprint("message ", i))
+	}
+	if reads := counter.reads.Load() - before; reads == 0 || reads >= crowd*messages/2 {
+		t.Errorf("%d phones have read the cards %d times for %d messages", crowd, reads, messages)
+	}
+}
+
+func TestHeartbeatsSlowDownInACrowdForThePagesThatAcceptIt(t *testing.T) {
+	h := newHost(t, func(n Node, cfg *Config) Node { cfg.crowdStep = 3; return n })
+	recent, older := h.enter(h.address.URL, webtest.Person{Name: "Kim", FastBeats: true}), h.phone("Lee")
+	third := h.phone("Noa")
+	recent.until("it is told of slower heartbeats", func() bool { return recent.BeatMS == int(3*sealed.Heartbeat.Milliseconds()) })
+	h.say("Hello")
+	if older.final("Hello"); older.BeatMS != 0 {
+		t.Errorf("an older page is told of heartbeats every %d ms", older.BeatMS)
+	}
+	third.Close()
+	recent.until("the heartbeats are fast again", func() bool { return recent.BeatMS == int(sealed.Heartbeat.Milliseconds()) })
+}
+
+func TestAnAuthorSeesReadReceiptsThatOtherPhonesAreNotToldOf(t *testing.T) {
+	h := newHost(t)
+	author, other := h.phone("Kim"), h.phone("Lee")
+	other.call(other.Look())
+	author.send("Has anybody read this?")
+	other.final("Has anybody read this?")
+	h.say("Later")
+	other.final("Later")
+	author.final("Later")
+	other.call(object{"call": "read", "text": other.Mark})
+	author.until("its message is read", func() bool { return author.Row("Has anybody read this?").Stand == 3 })
+}
