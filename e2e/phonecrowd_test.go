@@ -7,19 +7,31 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"io"
+	"math/rand/v2"
 	"net"
-	"net/http"
+	"os"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/flynn/noise"
+
 	"tertulia/chat"
 	"tertulia/internal/testing/testenv"
+	"tertulia/internal/web/sealed"
 	"tertulia/internal/web/webtest"
 )
 
-var phonesMeasured = flag.Int("phones", 0, "how many simulated phones a measurement opens")
+var (
+	phonesMeasured = flag.Int("phones", 0, "how many simulated phones a measurement opens")
+	phoneMessages  = flag.Int("phone-messages", 40, "how many messages the simulated phones write in each part of a measurement")
+	phonesBeside   = flag.String("phones-beside", "", "another headless program, which is measured first")
+)
 
 // audience is a number of simulated phones at one node. They make the calls that the page makes.
 type audience struct {
@@ -27,12 +39,17 @@ type audience struct {
 	ctx     context.Context
 	pages   []*webtest.Page
 	readers sync.WaitGroup
+	written int    // messages so far
+	room    string // the id of the room
+	jump    int    // the number with which every page was told to go to the end
+
+	text atomic.Pointer[string] // of the message that is awaited
 
 	mu      sync.Mutex // guards what follows
 	reading int
-	text    string      // of the message that is awaited
-	arrived []time.Time // when it came to each page
+	arrived int // pages that have the awaited message
 	all     chan struct{}
+	frames  [2][]int // sizes of the frames that one phone of each kind has received
 }
 
 // join lets phones in at once, each from an address of its own. Every tenth then stops reading.
@@ -43,10 +60,16 @@ func (a *audience) join(urls []string, n int) time.Duration {
 	for i := first; i < first+n; i++ {
 		joining.Go(func() {
 			p, err := openPupil(a.ctx, urls[i%len(urls)], i)
-			if a.pages[i] = p; err != nil {
+			switch a.pages[i] = p; {
+			case err != nil:
 				a.t.Errorf("pupil %d: %v", i, err)
-			} else if i%10 != 9 {
-				a.readers.Go(func() { a.read(p) })
+			case i%10 == 9:
+				beat(p)
+			default:
+				if i == 0 {
+					a.room, a.jump = p.Head.Room, p.Aim.Jump
+				}
+				a.readers.Go(func() { a.read(p, i) })
 			}
 		})
 	}
@@ -56,74 +79,56 @@ func (a *audience) join(urls []string, n int) time.Duration {
 	return time.Since(began)
 }
 
-// openPupil opens a page from an address of its own, and has it look at the room.
-func openPupil(ctx context.Context, url string, i int) (*webtest.Page, error) {
-	from := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 1, byte(i/250), byte(i%250+1))}}
-	who := webtest.Person{Name: fmt.Sprintf("Pupil %d", i), Zone: "America/Sao_Paulo", FastBeats: true, Client: &http.Client{Transport: &http.Transport{DialContext: from.DialContext}}}
-	p, err := webtest.Open(ctx, url, who)
-	if err == nil {
-		err = p.Until(func() bool { return p.Aim.Kind != "" })
-	}
-	if err != nil {
-		return nil, err
-	}
-	beat(p)
-	return p, p.Say(p.Look())
+func (a *audience) noteFrame(page, size int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.frames[page] = append(a.frames[page], size)
 }
 
-// beat sends the heartbeats of a page.
-func beat(p *webtest.Page) {
-	const period = 4500 * time.Millisecond // a page answers the node's heartbeats, which reach all pages at once
-	time.AfterFunc(period-time.Duration(time.Now().UnixNano())%period, func() {
-		if p.Say(nil) == nil {
-			beat(p)
-		}
-	})
+// takeFrames returns the sizes of the frames that one phone of each kind has received since the previous call.
+func (a *audience) takeFrames() (sizes [2][]int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	sizes, a.frames = a.frames, sizes
+	return sizes
 }
 
-// read notes when the awaited message comes, and confirms what was read once a second.
-func (a *audience) read(p *webtest.Page) {
+// read notes when the awaited message comes to a page.
+func (a *audience) read(p *webtest.Page, i int) {
 	a.mu.Lock()
 	a.reading++
 	a.mu.Unlock()
-	var (
-		mu        sync.Mutex // guards mark and due
-		mark, had string
-		due       bool
-	)
-	for p.Next() == nil {
-		a.mu.Lock()
-		if a.text != "" && a.text != had && p.Row(a.text) != nil {
-			if had, a.arrived = a.text, append(a.arrived, time.Now()); len(a.arrived) == a.reading {
+	l := &pupilPage{Page: p, replyAt: 0.5 + rand.Float64()/3, said: time.Now()}
+	p.OnFrame = func(size int) {
+		if l.heard(); i == 1 || i == 2 { // an iPhone and another phone, which write nothing
+			a.noteFrame(i%2, size)
+		}
+	}
+	for had := ""; ; {
+		has, err := l.next(i == 0, &a.text)
+		if err != nil {
+			return
+		}
+		if has != "" && has != had {
+			a.mu.Lock()
+			if had, a.arrived = has, a.arrived+1; a.arrived == a.reading {
 				close(a.all)
 			}
+			a.mu.Unlock()
 		}
-		a.mu.Unlock()
-		mu.Lock()
-		if p.Mark != mark && !due {
-			due = true
-			time.AfterFunc(time.Second, func() {
-				mu.Lock()
-				call := webtest.Object{"call": "read", "text": mark}
-				due = false
-				mu.Unlock()
-				p.Say(call)
-			})
-		}
-		mark = p.Mark
-		mu.Unlock()
 	}
 }
 
 // talk has phones write, twice a second at most. For each message it returns how long the last page waited.
 func (a *audience) talk(room string, messages int) (last []time.Duration) {
 	for i := range messages {
-		text, all, next := fmt.Sprintf("Message %d of %d phones, as long as people write", i, len(a.pages)), make(chan struct{}), time.After(500*time.Millisecond)
+		text, all, next := fmt.Sprintf("Message %d of %d phones, as long as people write", a.written+i, len(a.pages)), make(chan struct{}), time.After(500*time.Millisecond)
 		a.mu.Lock()
-		a.text, a.arrived, a.all = text, nil, all
+		a.arrived, a.all = 0, all
 		a.mu.Unlock()
+		a.text.Store(&text)
 		began := time.Now()
-		a.pages[i*10%len(a.pages)].Say(webtest.Object{"call": "send", "draft": webtest.Object{"clientId": text[:30], "room": room, "kind": "text", "text": text}})
+		a.pages[(a.written+i)*10%len(a.pages)].Say(webtest.Object{"call": "send", "draft": webtest.Object{"clientId": text[:30], "room": room, "kind": "text", "text": text}})
 		select {
 		case <-all:
 		case <-time.After(time.Minute):
@@ -132,9 +137,8 @@ func (a *audience) talk(room string, messages int) (last []time.Duration) {
 		last = append(last, time.Since(began))
 		<-next
 	}
-	a.mu.Lock()
-	a.text = ""
-	a.mu.Unlock()
+	a.written += messages
+	a.text.Store(nil)
 	slices.Sort(last)
 	return last
 }
@@ -146,7 +150,16 @@ func TestMeasurePhones(t *testing.T) {
 		t.Skip("make phones runs it")
 	}
 	testenv.NeedsOwnNetwork(t)
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // leaves more of the processors to the node
+	if *phonesBeside != "" {
+		t.Run("baseline", func(t *testing.T) { measurePhones(t, n, *phonesBeside) })
+	}
+	t.Run("this program", func(t *testing.T) { measurePhones(t, n, "") })
+}
+
+func measurePhones(t *testing.T, n int, program string) {
 	host := newMember(t, "host")
+	host.release = program
 	host.up("--bootstrap", "--web", fmt.Sprintf("127.0.0.1:%d", freePort(t)))
 	host.say("Ana", "An earlier message, as long as people write them:", 200)
 	var urls []string
@@ -167,15 +180,84 @@ func TestMeasurePhones(t *testing.T) {
 	before := memory(t, pid)
 	t.Logf("%d phones have joined in %s", n, a.join(urls, n-1).Round(time.Millisecond))
 	<-time.After(2 * time.Second)
+	talk := func(when string) (each time.Duration) {
+		used := spent(t, pid)
+		last := a.talk("lobby", *phoneMessages)
+		each = (spent(t, pid) - used) / time.Duration(len(last)*n)
+		t.Logf("%s, a message is on all %d pages that read: p50 %s, p95 %s; the node works %s for each message and phone",
+			when, a.reading, last[len(last)/2].Round(time.Millisecond), last[len(last)*95/100].Round(time.Millisecond), each.Round(100*time.Nanosecond))
+		return each
+	}
+	a.takeFrames()
+	each := talk("in a chat")
+	frames := a.takeFrames()
+	t.Logf("one page alone has a message after %s; the node has %d MB with one phone, and %d kB more for each",
+		alone[len(alone)/2].Round(100*time.Microsecond), before, 1000*(memory(t, pid)-before)/(n-1))
+
+	<-time.After(time.Duration(n)*4*time.Millisecond + time.Second) // for the last read receipts
+	const idle = 18 * time.Second
 	used := spent(t, pid)
-	last := a.talk("lobby", 60)
-	t.Logf("a message is on all %d pages that read: p50 %s, p95 %s; on one page alone: p50 %s; the node works %s for each",
-		a.reading, last[len(last)/2].Round(time.Millisecond), last[len(last)*95/100].Round(time.Millisecond), alone[len(alone)/2].Round(100*time.Microsecond),
-		((spent(t, pid) - used) / time.Duration(len(last))).Round(time.Millisecond))
-	t.Logf("the node has %d MB with one phone, and %d kB more for each", before, 1000*(memory(t, pid)-before)/(n-1))
-	<-time.After(5 * time.Second)
-	const idle = 30 * time.Second
-	used = spent(t, pid)
 	<-time.After(idle)
 	t.Logf("while nobody writes, it takes %.2f%% of a core", 100*float64(spent(t, pid)-used)/float64(idle))
+
+	poll := chat.CardSpec{Type: chat.CardPoll, Title: "Shall we go on?", Options: []string{"Yes", "No"}}
+	a.pages[0].Say(webtest.Object{"call": "send", "draft": webtest.Object{"clientId": "poll", "room": a.room, "kind": "text", "card": poll}})
+	for i := 9; i < n; i += 10 {
+		a.pages[i].Say(webtest.Object{"call": "look", "room": a.room, "jump": a.jump, "seen": true})
+	}
+	talk("with an open poll, and every tenth phone scrolled up")
+
+	cancel()
+	host.kill()
+	if a.readers.Wait(); len(a.pages[0].Docked) != 1 {
+		t.Error("the poll was not open")
+	}
+	bare := bareLoop(t, n, frames) / time.Duration(*phoneMessages*n)
+	t.Logf("a bare loop that seals and writes the chat's frames to %d sockets works %s for each message and socket; the node %.1f times as much",
+		n, bare.Round(100*time.Nanosecond), float64(each)/float64(bare))
+}
+
+// bareLoop returns the processor time that one thread needs to seal frames of the given sizes, and to write each to
+// as many loopback sockets. As in a measurement of phones, nine of ten sockets are read.
+func bareLoop(t *testing.T, sockets int, frames [2][]int) time.Duration {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	ends, ciphers := make([]net.Conn, sockets), make([]*noise.CipherState, sockets)
+	for i := range ends {
+		phone, err := net.Dial("tcp", l.Addr().String())
+		if err == nil {
+			ends[i], err = l.Accept()
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer phone.Close()
+		defer ends[i].Close()
+		if ciphers[i] = noise.UnsafeNewCipherState(sealed.Suite, [32]byte{byte(i)}, 0); i%10 != 9 {
+			go io.Copy(io.Discard, phone)
+		}
+	}
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	threadTime := func() (used time.Duration) {
+		stat, _ := os.ReadFile("/proc/thread-self/schedstat")
+		fmt.Sscan(string(stat), &used)
+		return used
+	}
+	plain, frame, began := make([]byte, 1<<16), make([]byte, 2, 1<<16), threadTime()
+	for round := range max(len(frames[0]), len(frames[1])) {
+		for i, end := range ends {
+			if round >= len(frames[i%2]) {
+				continue
+			}
+			frame, _ = ciphers[i].Encrypt(frame[:2], nil, plain[:frames[i%2][round]])
+			if _, err := end.Write(frame); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	return threadTime() - began
 }

@@ -82,7 +82,9 @@ func measureVotes(t *testing.T, spec chat.CardSpec, choicesOf func(phone int) []
 		return time.Since(began)
 	}
 	each(func(i int, _ *webtest.Page) (err error) {
-		pages[i], err = openPupil(ctx, urls[i%len(urls)], i)
+		if pages[i], err = openPupil(ctx, urls[i%len(urls)], i); err == nil {
+			beat(pages[i])
+		}
 		return err
 	})
 	sameHistory(t, "lobby", hosts...)
