@@ -27,23 +27,27 @@ func (s *service) SendMessages(ctx context.Context, req *connect.Request[pb.Send
 	}
 	resp := &pb.SendMessagesResponse{}
 	for _, o := range s.node(ctx).SendAll(ctx, drafts) {
-		if o.Err != nil {
-			logFault(s.log, "SendMessages", o.Err)
-			resp.Outcomes = append(resp.Outcomes, &pb.Outcome{Error: schema.Detail(o.Err)})
-		} else {
-			resp.Outcomes = append(resp.Outcomes, &pb.Outcome{Sent: sentMessage(o.Sent)})
-		}
+		resp.Outcomes = append(resp.Outcomes, s.outcome("SendMessages", o.Sent, o.Err))
 	}
 	return connect.NewResponse(resp), ctx.Err()
 }
 
+// outcome returns the result of sending one message in the given call, and logs an internal error.
+func (s *service) outcome(call string, sent chat.Sent, err error) *pb.Outcome {
+	if err != nil {
+		logFault(s.log, call, err)
+		return &pb.Outcome{Error: schema.Detail(err)}
+	}
+	return &pb.Outcome{Sent: sentMessage(sent)}
+}
+
 func draft(m *pb.SendMessageRequest) chat.Draft {
 	from := chat.Source{Room: m.GetForwardRoom(), ID: m.GetForwardId()}
-	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), Album: m.GetAlbum(), LinkPreview: schema.ChatLinkPreview(m.GetLinkPreview()), Card: schema.ChatCardSpec(m.GetCard()), Move: schema.ChatMove(m.GetMove()), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs())}
+	return chat.Draft{Room: roomRef(m.GetRoom()), Forward: from, Username: m.GetUsername(), Kind: chat.Kind(m.GetKind()), Text: m.GetText(), ReplyTo: m.GetReplyTo(), File: m.GetFile(), Album: m.GetAlbum(), LinkPreview: schema.ChatLinkPreview(m.GetLinkPreview()), Card: schema.ChatCardSpec(m.GetCard()), Move: schema.ChatMove(m.GetMove()), ClientID: m.GetClientId(), Bot: m.GetBot(), Written: schema.ChatTime(m.GetWrittenUnixMs()), UntilFinal: m.GetUntilFinal()}
 }
 
 func sentMessage(s chat.Sent) *pb.SendMessageResponse {
-	return &pb.SendMessageResponse{Id: s.ID, ClientId: s.ClientID, Duplicate: s.Duplicate}
+	return &pb.SendMessageResponse{Id: s.ID, ClientId: s.ClientID, Duplicate: s.Duplicate, Index: s.Index}
 }
 
 func (s *service) Page(ctx context.Context, req *connect.Request[pb.PageRequest]) (*connect.Response[pb.PageResponse], error) {

@@ -49,6 +49,8 @@ func NewHandler(n Node, log *slog.Logger) http.Handler {
 	mux.Handle(tertuliav1connect.ChatServiceMessagesProcedure, batched(calls))
 	path = tertuliav1connect.ChatServiceAddFileProcedure
 	mux.Handle(path, connect.NewClientStreamHandler(path, s.AddFile, options, connect.WithCodec(schema.PartCodec{})))
+	path, calls = tertuliav1connect.NewSendServiceHandler(s, options)
+	mux.Handle(path, batched(calls))
 	path, calls = tertuliav1connect.NewPhoneServiceHandler(newPhoneService(n), options)
 	mux.Handle(path, transcodeJSON(calls))
 	path, calls = tertuliav1connect.NewCardServiceHandler(newCardService(s, n), options)

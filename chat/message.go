@@ -192,8 +192,8 @@ type Draft struct {
 	// Written is when the message was composed, which may be long before a node accepts it. A time that is
 	// zero, in the future or more than MaxWaited ago means now.
 	Written time.Time
-	// UntilFinal delays the reply until the message is final, for at most FinalWait. It is meant for callers
-	// of the plain API; other clients follow the room instead.
+	// UntilFinal delays the reply until the message is final, for at most FinalWait. It is meant for programs
+	// that call the API themselves; package client ignores it, and its users follow the room instead.
 	UntilFinal bool
 }
 

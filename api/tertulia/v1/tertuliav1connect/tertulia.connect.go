@@ -41,6 +41,8 @@ const (
 	PhoneServiceName = "tertulia.v1.PhoneService"
 	// ClaimServiceName is the fully-qualified name of the ClaimService service.
 	ClaimServiceName = "tertulia.v1.ClaimService"
+	// SendServiceName is the fully-qualified name of the SendService service.
+	SendServiceName = "tertulia.v1.SendService"
 	// TimerServiceName is the fully-qualified name of the TimerService service.
 	TimerServiceName = "tertulia.v1.TimerService"
 	// RoomProfileServiceName is the fully-qualified name of the RoomProfileService service.
@@ -229,6 +231,8 @@ const (
 	// ClaimServiceMergePeopleProcedure is the fully-qualified name of the ClaimService's MergePeople
 	// RPC.
 	ClaimServiceMergePeopleProcedure = "/tertulia.v1.ClaimService/MergePeople"
+	// SendServiceSendStreamProcedure is the fully-qualified name of the SendService's SendStream RPC.
+	SendServiceSendStreamProcedure = "/tertulia.v1.SendService/SendStream"
 	// TimerServiceSetTimerProcedure is the fully-qualified name of the TimerService's SetTimer RPC.
 	TimerServiceSetTimerProcedure = "/tertulia.v1.TimerService/SetTimer"
 	// TimerServiceIgnoringTimerProcedure is the fully-qualified name of the TimerService's
@@ -2550,6 +2554,82 @@ func (UnimplementedClaimServiceHandler) RefuseClaim(context.Context, *connect.Re
 
 func (UnimplementedClaimServiceHandler) MergePeople(context.Context, *connect.Request[v1.MergePeopleRequest]) (*connect.Response[v1.MergePeopleResponse], error) {
 	return nil, connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.ClaimService.MergePeople is not implemented"))
+}
+
+// SendServiceClient is a client for the tertulia.v1.SendService service.
+type SendServiceClient interface {
+	// SendStream handles each request like a call of SendMessage, up to 128 at once, and costs less than those calls.
+	// Messages that are in flight together may be stored and answered in any order. A rejected message does not end
+	// the stream. If the stream breaks, send the unanswered messages again with the same client_id.
+	SendStream(context.Context) *connect.BidiStreamForClient[v1.SendStreamRequest, v1.SendStreamResponse]
+}
+
+// NewSendServiceClient constructs a client for the tertulia.v1.SendService service. By default, it
+// uses the Connect protocol with the binary Protobuf Codec, asks for gzipped responses, and sends
+// uncompressed requests. To use the gRPC or gRPC-Web protocols, supply the connect.WithGRPC() or
+// connect.WithGRPCWeb() options.
+//
+// The URL supplied here should be the base URL for the Connect or gRPC server (for example,
+// http://api.acme.com or https://acme.com/grpc).
+func NewSendServiceClient(httpClient connect.HTTPClient, baseURL string, opts ...connect.ClientOption) SendServiceClient {
+	baseURL = strings.TrimRight(baseURL, "/")
+	sendServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("SendService").Methods()
+	return &sendServiceClient{
+		sendStream: connect.NewClient[v1.SendStreamRequest, v1.SendStreamResponse](
+			httpClient,
+			baseURL+SendServiceSendStreamProcedure,
+			connect.WithSchema(sendServiceMethods.ByName("SendStream")),
+			connect.WithClientOptions(opts...),
+		),
+	}
+}
+
+// sendServiceClient implements SendServiceClient.
+type sendServiceClient struct {
+	sendStream *connect.Client[v1.SendStreamRequest, v1.SendStreamResponse]
+}
+
+// SendStream calls tertulia.v1.SendService.SendStream.
+func (c *sendServiceClient) SendStream(ctx context.Context) *connect.BidiStreamForClient[v1.SendStreamRequest, v1.SendStreamResponse] {
+	return c.sendStream.CallBidiStream(ctx)
+}
+
+// SendServiceHandler is an implementation of the tertulia.v1.SendService service.
+type SendServiceHandler interface {
+	// SendStream handles each request like a call of SendMessage, up to 128 at once, and costs less than those calls.
+	// Messages that are in flight together may be stored and answered in any order. A rejected message does not end
+	// the stream. If the stream breaks, send the unanswered messages again with the same client_id.
+	SendStream(context.Context, *connect.BidiStream[v1.SendStreamRequest, v1.SendStreamResponse]) error
+}
+
+// NewSendServiceHandler builds an HTTP handler from the service implementation. It returns the path
+// on which to mount the handler and the handler itself.
+//
+// By default, handlers support the Connect, gRPC, and gRPC-Web protocols with the binary Protobuf
+// and JSON codecs. They also support gzip compression.
+func NewSendServiceHandler(svc SendServiceHandler, opts ...connect.HandlerOption) (string, http.Handler) {
+	sendServiceMethods := v1.File_tertulia_v1_tertulia_proto.Services().ByName("SendService").Methods()
+	sendServiceSendStreamHandler := connect.NewBidiStreamHandler(
+		SendServiceSendStreamProcedure,
+		svc.SendStream,
+		connect.WithSchema(sendServiceMethods.ByName("SendStream")),
+		connect.WithHandlerOptions(opts...),
+	)
+	return "/tertulia.v1.SendService/", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case SendServiceSendStreamProcedure:
+			sendServiceSendStreamHandler.ServeHTTP(w, r)
+		default:
+			http.NotFound(w, r)
+		}
+	})
+}
+
+// UnimplementedSendServiceHandler returns CodeUnimplemented from all methods.
+type UnimplementedSendServiceHandler struct{}
+
+func (UnimplementedSendServiceHandler) SendStream(context.Context, *connect.BidiStream[v1.SendStreamRequest, v1.SendStreamResponse]) error {
+	return connect.NewError(connect.CodeUnimplemented, errors.New("tertulia.v1.SendService.SendStream is not implemented"))
 }
 
 // TimerServiceClient is a client for the tertulia.v1.TimerService service.
