@@ -121,7 +121,7 @@ func TestTheAnswersAreTrue(t *testing.T) {
 		"5 s for the old leader":   stateAt(returns, "n3", 4700).Leader == "n2" && stateAt(returns, "n3", 5700).Role == "leader",
 		"two leaders":              stateAt(partition, "n2", 500).Role == "leader" && stateAt(partition, "n3", 500).Role == "leader",
 		"no leader":                stateAt(partition, "n2", 4400).Role != "leader" && stateAt(partition, "n3", 4400).Role != "leader",
-		"the numbers of packets":   packets(both[0]) == 30 && packets(both[1]) == 38 && packets(seven[0]) == 176 && packets(seven[1]) == 114,
+		"the numbers of packets":   packets(both[0]) == 28 && packets(both[1]) == 25 && packets(seven[0]) == 176 && packets(seven[1]) == 114,
 		"the crash delays Lamport": len(stateAt(both[0], "n2", 200).Final) == 2 && len(stateAt(both[1], "n2", 200).Final) == 3,
 	} {
 		if !holds {
@@ -143,7 +143,7 @@ func TestAQueuedMessageNamesWhatItWaitsFor(t *testing.T) {
 		{lesson("silent"), "n1", 1000, "[{clock [n2]  0}]"},
 		{lesson("bully"), "n1", 1, "[{propose [] n3 0}]"},
 		{lesson("bully"), "n1", 15, "[{replicate [n1 n2] n3 1}]"},
-		{lesson("bully"), "n1", 35, "[{commit [] n3 0}]"},
+		{"nodes 5 ordering=leader\nsay n1 A\nfinish", "n1", 35, "[{commit [] n5 0}]"},
 		{lesson("partition"), "n3", 500, "[{replicate [n1 n2] n3 1} {no-majority [n1 n2]  0}]"},
 		{election, "n1", 80, "[{no-leader []  0}]"},
 		{election, "n1", 100, "[{votes [n1 n3] n2 1}]"},

@@ -203,8 +203,8 @@ func (l *Log) next() Ready {
 	if to := r.Save.CompactTo; to > 0 && to < math.MaxInt64 {
 		l.store.compact(to + 1) // the disk keeps one extra record to preserve its term
 	}
+	old := l.hard
 	if !raft.IsEmptyHardState(rd.HardState) {
-		old := l.hard
 		l.hard = Hard{Term: rd.HardState.GetTerm(), Vote: rd.HardState.GetVote(), Commit: rd.HardState.GetCommit()}
 		r.Save.Hard, r.Save.Promises = new(l.hard), r.Save.Promises || l.hard.Term != old.Term || l.hard.Vote != old.Vote
 	}
@@ -213,6 +213,10 @@ func (l *Log) next() Ready {
 	l.mutateHardState(r.Save.Hard)
 	for _, m := range rd.Messages {
 		to, known := l.seats.owner(m.GetTo())
+		if l.hard.Commit > old.Commit && l.needsNoNotice(m, l.answers[to]) {
+			continue
+		}
+		l.reportCommit(m)
 		if data := encodeMessage(l.cfg.Self, m, false); known && data != nil {
 			r.Messages = append(r.Messages, Envelope{To: to, Data: data})
 		}

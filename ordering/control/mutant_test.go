@@ -8,18 +8,19 @@ import (
 
 func TestEveryMutantBreaksItsRule(t *testing.T) {
 	// lead returns a leader of three voters that has committed and applied five commands.
-	lead := func(m mutant.Mutant) (*cluster, []*replica) {
+	leadOf := func(m mutant.Mutant, count byte) (*cluster, []*replica) {
 		c := newCluster(t, 1)
 		c.mutant = m
-		three := c.voters(3)
-		c.elect(three[0])
+		voters := c.voters(count)
+		c.elect(voters[0])
 		for n := uint64(1); n <= 5; n++ {
-			three[0].log.Propose(command(n))
+			voters[0].log.Propose(command(n))
 		}
 		c.run()
 		c.tick(1)
-		return c, three
+		return c, voters
 	}
+	lead := func(m mutant.Mutant) (*cluster, []*replica) { return leadOf(m, 3) }
 	for _, k := range []struct {
 		m    mutant.Mutant
 		does func(m mutant.Mutant) bool // whether the rule is broken
@@ -71,27 +72,27 @@ func TestEveryMutantBreaksItsRule(t *testing.T) {
 			return other.log.Status().Leader == three[1].self
 		}},
 		{mutant.AckUncommitted, func(m mutant.Mutant) bool {
-			c, three := lead(m)
-			c.cut[three[0].self] = true
-			three[0].log.Propose(command(6))
-			c.drain(three[0]) // its messages are in the queue
-			delete(c.cut, three[0].self)
+			c, five := leadOf(m, 5) // with three voters, the follower would commit the record (P4)
+			c.cut[five[0].self] = true
+			five[0].log.Propose(command(6))
+			c.drain(five[0]) // its messages are in the queue
+			delete(c.cut, five[0].self)
 			for _, p := range c.queue {
-				if p.to == three[1].self {
-					three[1].log.Step(p.from, p.data)
+				if p.to == five[1].self {
+					five[1].log.Step(p.from, p.data)
 				}
 			}
 			c.queue = nil
-			c.drain(three[1])
-			e, ok := three[1].log.Ack()
+			c.drain(five[1])
+			e, ok := five[1].log.Ack()
 			if !ok {
 				t.Fatal("nobody to acknowledge to")
 			}
-			read, err := decodeMessage(three[0].log.cfg, three[1].self.Device, e.Data)
+			read, err := decodeMessage(five[0].log.cfg, five[1].self.Device, e.Data)
 			if err != nil {
 				t.Fatal(err)
 			}
-			return read.GetIndex() > three[1].log.Status().Commit
+			return read.GetIndex() > five[1].log.Status().Commit
 		}},
 		{mutant.InstallAtOnce, func(m mutant.Mutant) bool {
 			c, three := lead(m)

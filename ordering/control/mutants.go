@@ -17,6 +17,14 @@ func (c *Config) mutantProposeEarly() bool     { return c.Mutant == mutant.Propo
 func (c *Config) mutantRecoverInTerm() bool    { return c.Mutant == mutant.RecoverInTerm }
 func (c *Config) mutantSnapshotOldConf() bool  { return c.Mutant == mutant.SnapshotOldConf }
 
+// mutatePairVoters takes two voters for a majority of five.
+func (c *Config) mutatePairVoters(voters int) int {
+	if c.Mutant == mutant.PairOfFive {
+		voters = 5
+	}
+	return voters
+}
+
 // mutateFeedLimit extends a feed to uncommitted records.
 func (l *Log) mutateFeedLimit(commit uint64) uint64 {
 	if l.cfg.Mutant == mutant.FeedUncommitted {

@@ -95,15 +95,21 @@ func (l *Log) step(from ordering.DeviceKey, data []byte) ordering.Reason {
 }
 
 // answer is the term and local tick of a replica's latest response.
-type answer struct{ term, tick uint64 }
+type answer struct {
+	term, tick uint64
+	committed  uint64 // the index of its last acknowledgement if it had committed that record, else 0 (P4)
+}
 
 // noteAnswer records the time of a replica's response, for the quorum check.
 func (l *Log) noteAnswer(m *message) {
 	//exhaustive:ignore
 	switch m.GetType() {
 	case raftpb.MsgAppResp, raftpb.MsgVoteResp, raftpb.MsgHeartbeatResp:
-		if m.GetTerm() >= l.answers[m.from].term {
-			l.answers[m.from] = answer{m.GetTerm(), l.ticks}
+		if a := l.answers[m.from]; m.GetTerm() >= a.term {
+			if m.GetType() == raftpb.MsgAppResp {
+				a.committed = reportedCommit(m.Message)
+			}
+			l.answers[m.from] = answer{m.GetTerm(), l.ticks, a.committed}
 		}
 	}
 }
@@ -140,6 +146,9 @@ func (l *Log) stepApp(m *message, st raft.BasicStatus) ordering.Reason {
 	leads := st.RaftState == raft.StateLeader && m.GetTerm() == st.GetTerm()
 	term, here := l.tail.termOf(l.store, m.GetIndex())
 	accepted := m.GetTerm() >= st.GetTerm() && !leads && m.GetIndex() >= st.GetCommit() && here && term == m.GetLogTerm()
+	if accepted {
+		l.commitAsPair(m)
+	}
 	l.raftStep(m.Message)
 	if accepted {
 		l.tail.append(l.store, m.GetEntries())

@@ -160,6 +160,8 @@ type tail struct {
 	from  uint64 // index of terms[0]; the store has the records below
 	terms []uint64
 	more  bool // this replica led since the last Ready, so raft may have more records
+
+	changesConf bool // one of the records may be a configuration change
 }
 
 func (s *store) tail() tail { return tail{from: s.last() + 1} }
@@ -190,7 +192,7 @@ func (t *tail) append(s *store, entries []*raftpb.Entry) {
 		}
 		t.terms = t.terms[:e.GetIndex()-t.from]
 		for _, e := range entries[i:] {
-			t.terms = append(t.terms, e.GetTerm())
+			t.terms, t.changesConf = append(t.terms, e.GetTerm()), t.changesConf || changesConf(e)
 		}
 		return
 	}

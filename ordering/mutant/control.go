@@ -20,4 +20,5 @@ const (
 	BothRecover      Mutant = "both-recover"      // P11: of two recoveries at the same record, neither wins
 	ForgetTail       Mutant = "forget-tail"       // P11: a recovery drops records that may have been committed
 	FedIsFollowing   Mutant = "fed-is-following"  // P5: an observer mistakes the sender of committed records for the leader
+	PairOfFive       Mutant = "pair-of-five"      // P4: a voter takes itself and the leader for a majority of five voters
 )

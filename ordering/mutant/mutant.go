@@ -27,7 +27,7 @@ func All() []Mutant {
 		JoinWithoutHistory, KeepProposed, KeepRemoved, LonelyCut, LostTail, MailboxUnserved, MailboxVotes,
 		MailboxWithoutLeader, MembersVote, NamesAsStrings, NoAdoption, NoFreeze, NoHeir, NoQuorum, NoReturn, NoSeal,
 		NoSpreading, NoTakingBack, NoViewMember, OnlyNearVoters, OwnAckMoves, OwnClock, ParkCut, ParkSealed, ParkSnapshot,
-		PausesUnanswered, PromiseLazily, ProposeEarly, RecoverBlind, RecoverInTerm, RestAtOnce, RestartIndex, SeatOfDevice,
+		PairOfFive, PausesUnanswered, PromiseLazily, ProposeEarly, RecoverBlind, RecoverInTerm, RestAtOnce, RestartIndex, SeatOfDevice,
 		SeatWithoutHistory, SelfRank, ShowRepeats, SilentObserver, SnapshotAhead, SnapshotBehind, SnapshotOldConf,
 		SparesTheView, StaleAdmission, StaleStanding, StandsForever, TakesOverAtOnce, TakesOverBehind, TiesByArrival,
 		Uncovered, VoidAdmits, VoteTwice, WaitForLearner, WaitForever, WakesBlind, WideView, YoungerDecides,

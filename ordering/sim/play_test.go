@@ -232,6 +232,7 @@ var plays = map[string]func(*Lab, mutant.Mutant) *Failure{
 	"long-history":     scripted("l12_after_a_long_history", "U8"),
 	"distant-voters":   scripted("l10_distant_voters", "U8"),
 	"lost-commit":      scripted("51_lost_commit", "U8"),
+	"pair-of-five":     scripted("p04_pair_of_five", "P-3"),
 	"young-room":       scripted("53_young_room", "U8"),
 	"park-snapshot":    scripted("h06_parked_in_a_snapshot", "U8"),
 	"apart":            scripted("l11_only_a_former_member", "U8"),
