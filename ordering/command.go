@@ -76,6 +76,11 @@ func EncodeCommand(c Command) []byte {
 		}
 		e.Str(c.Reason)
 	case *Batch:
+		size := 8 + OriginSize + 2
+		for _, r := range c.Runs {
+			size += 4 + r.Size()
+		}
+		e.B = slices.Grow(e.B, size)
 		e.U64(c.Epoch)
 		e.Origin(c.Leader)
 		e.U16(uint16(len(c.Runs)))

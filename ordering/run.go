@@ -87,7 +87,7 @@ func DecodeRun(b []byte) (Run, error) {
 	if d.Err == nil && (n == 0 || n > MaxRunEntries) {
 		return Run{}, ErrMalformed
 	}
-	var r Run
+	r := Run{Entries: make([]*Entry, 0, min(n, MaxRunEntries))}
 	for range n {
 		raw := d.Bytes(MaxRunBytes)
 		if d.Err != nil {

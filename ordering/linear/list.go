@@ -411,11 +411,15 @@ func (l *List) emit(e *ordering.Entry, c *chain, by ordering.Source) Final {
 
 // modeIn returns the mode that an administrator asks for in an entry; 0 if it asks for none.
 func (l *List) modeIn(e *ordering.Entry) ordering.Mode {
-	if s, err := ordering.DecodeSwitch(e.Body); e.Kind == ordering.LineSwitch && err == nil && e.Origin.Device == l.members.creator {
-		return s.Mode
+	if e.Kind == ordering.LineSwitch {
+		if s, err := ordering.DecodeSwitch(e.Body); err == nil && e.Origin.Device == l.members.creator {
+			return s.Mode
+		}
 	}
-	if d, err := ordering.DecodeDecision(e.Body); e.Kind == ordering.LineDecision && err == nil && l.cfg.decided(e) {
-		return d.Mode
+	if e.Kind == ordering.LineDecision {
+		if d, err := ordering.DecodeDecision(e.Body); err == nil && l.cfg.decided(e) {
+			return d.Mode
+		}
 	}
 	return 0
 }
