@@ -84,10 +84,8 @@ func (x *emission) storeRecords(records []*record) {
 		}
 		x.emitAll(r.Finals)
 	}
+	x.insertAll(x.room, rows)
 	for i := range rows {
-		if x.insert(x.room, &rows[i]) == 0 {
-			x.Fail(errPlaceTaken)
-		}
 		if l := rows[i].Line; l != nil {
 			x.shown++
 			x.words.Unindexed += l.indexedBytes()

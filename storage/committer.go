@@ -17,7 +17,7 @@ import (
 // Thresholds and delays for flushing the journal to the database and for background maintenance. A reader can
 // force an earlier flush.
 const (
-	maxBacklogBytes      = 2 << 20
+	maxBacklogBytes      = 4 << 20
 	maintenanceDelay     = time.Second           // delay from a write until it is flushed and indexed
 	maintenanceRetry     = time.Minute           // retry delay after a flush or maintenance failed
 	maintenanceStepPause = 20 * time.Millisecond // pause between outlines when idle, or conversion steps

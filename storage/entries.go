@@ -3,6 +3,7 @@ package storage
 import (
 	"bytes"
 	"errors"
+	"strings"
 	"time"
 
 	"tertulia/ordering"
@@ -16,6 +17,19 @@ const (
 
 	addTotal = `UPDATE rooms SET total = total + ? WHERE num = ?`
 	countRun = `SELECT count(DISTINCT seq) FROM entries WHERE room = ? AND origin = ? AND seq BETWEEN ? AND ?`
+)
+
+// A statement opens a cursor on each index of entries, so rows are inserted several at a time.
+const (
+	rowsAtOnce = 64
+	rowValues  = 36
+)
+
+var (
+	rowParameters = `(?` + strings.Repeat(`, ?`, rowValues-1) + `)`
+	insertRow     = `INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
+		record, about, about_seq, pin, move, ` + lineColumns + `, ` + finalColumns + `) VALUES ` + rowParameters
+	insertRows = insertRow + strings.Repeat(`, `+rowParameters, rowsAtOnce-1)
 )
 
 var errPlaceTaken = errors.New("another entry has its place")
@@ -115,6 +129,31 @@ func (t *writer) newRow(room int64, x *Entry, num, arrivedMS int64) newRow {
 
 // insert inserts r and returns its row number, or 0 if a row with the same origin, seq and branch exists.
 func (t *writer) insert(room int64, r *newRow) int64 {
+	_, num := t.Exec(insertRow, t.appendRow(make(args, 0, rowValues), room, r)...)
+	return num
+}
+
+// insertAll inserts rows, none of which may exist.
+func (t *writer) insertAll(room int64, rows []newRow) {
+	values := make(args, 0, min(len(rows), rowsAtOnce)*rowValues)
+	for len(rows) > 0 {
+		text, n := insertRow, 1
+		if len(rows) >= rowsAtOnce {
+			text, n = insertRows, rowsAtOnce
+		}
+		values = values[:0]
+		for i := range n {
+			values = t.appendRow(values, room, &rows[i])
+		}
+		if changed, _ := t.Exec(text, values...); changed != int64(n) {
+			t.Fail(errPlaceTaken)
+		}
+		rows = rows[n:]
+	}
+}
+
+// appendRow appends the values that insertRow takes.
+func (t *writer) appendRow(values args, room int64, r *newRow) args {
 	e := r.Entry.Entry
 	var sig []byte
 	if r.Run > 0 {
@@ -127,13 +166,16 @@ func (t *writer) insert(room int64, r *newRow) int64 {
 		line = new(*line)
 		line.SenderKey = [32]byte{}
 	}
-	values := append(make(args, 0, 36), r.num, context, room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, signed, r.place, r.stamp.client, r.stamp.payload,
+	values = append(values, nullIfZero(r.num), nullIfZero(context), room, t.origin(e.Origin), int64(e.Seq), r.Run, sig, signed, r.place, r.stamp.client, r.stamp.payload,
 		r.arrivedMS, r.branch, r.hidden, r.read, r.Record, about, aboutSeq, pinOf(e.Kind), int(r.move))
-	_, num := t.Exec(`INSERT OR IGNORE INTO entries (num, context, room, origin, seq, run, sig, bytes, place, stamp, payload, arrived_ms, branch, hidden, was_read,
-			record, about, about_seq, pin, move, `+lineColumns+`, `+finalColumns+`)
-		VALUES (nullif(?, 0), nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-		t.appendFinal(append(values, lineValues(line)...), r.emitted)...)
-	return num
+	return t.appendFinal(appendLine(values, line), r.emitted)
+}
+
+func nullIfZero(n int64) any {
+	if n == 0 {
+		return nil
+	}
+	return n
 }
 
 // runContinues reports whether rest[0] is followed in rest by the next entry of its origin's chain.
@@ -194,7 +236,7 @@ func (t *writer) openLine(id ordering.RoomID, room int64, o *Opened) {
 	t.delta.invalidates = true
 	about, aboutSeq := t.about(&o.Line)
 	t.Exec(`UPDATE entries SET (stamp, payload, about, about_seq, move, `+lineColumns+`) = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE num = ?`,
-		append(append(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, lineValues(&o.Line)...), num)...)
+		append(appendLine(args{st.client, st.payload, about, aboutSeq, int(o.Line.Move)}, &o.Line), num)...)
 	if !hidden {
 		if fewer := t.deduplicate(room, num, place, st); !o.Line.Changes {
 			t.count(room, fewer)
@@ -240,8 +282,8 @@ func (l *Line) indexedBytes() int {
 	return len(l.Text) + len(l.LinkWords)
 }
 
-// lineValues returns the values of lineColumns. l is nil for a control entry.
-func lineValues(l *Line) []any {
+// appendLine appends the values of lineColumns. l is nil for a control entry.
+func appendLine(values args, l *Line) args {
 	if l == nil {
 		l = &Line{}
 	}
@@ -265,7 +307,7 @@ func lineValues(l *Line) []any {
 	if l.File != nil && l.Readable {
 		file = l.File.Encode()
 	}
-	return []any{l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded}
+	return append(values, l.Readable, sealedBy, senderKey, reply, l.Sender, text, l.Bot, file, l.Forwarded)
 }
 
 // deduplicate deduplicates the shown line num. If another shown line has the same stamp, the one later in room

@@ -59,7 +59,7 @@ func (t *writer) preview(room int64, x *Entry) {
 		t.Exec(dropSamePreview, room, st.client, st.payload)
 	}
 	t.Exec(`INSERT OR REPLACE INTO previews (room, origin, seq, place, stamp, payload, bytes, `+lineColumns+`) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
-		append(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, lineValues(x.Line)...)...)
+		appendLine(args{room, origin, int64(e.Seq), place, st.client, st.payload, e.Bytes()}, x.Line)...)
 }
 
 const dropSamePreview = `DELETE FROM previews WHERE room = ? AND stamp = ? AND payload = ?`

@@ -30,7 +30,7 @@ func stampOf(c *ordering.Stamp, l *Line) stamp {
 }
 
 func clientNumber(key [32]byte, id string) int64 {
-	h := sha256.Sum256(append(key[:], id...))
+	h := sha256.Sum256(append(append(make([]byte, 0, len(key)+ordering.MaxClientID), key[:]...), id...))
 	return int64(binary.BigEndian.Uint64(h[:]))
 }
 

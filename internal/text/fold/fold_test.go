@@ -73,6 +73,9 @@ func checkAgreement(t *testing.T, text, typed string) {
 	}
 	q := ParseQuery(typed)
 	tokens := " " + strings.Join(Tokens(text), " ") + " "
+	if joined := JoinedTokens(text); " "+joined+" " != tokens {
+		t.Errorf("%+q has the tokens %+q, but joined %+q", text, tokens, joined)
+	}
 	for _, p := range q {
 		wanted, open := p.Tokens()
 		row := " " + strings.Join(wanted, " ")

@@ -71,6 +71,15 @@ func beginsUnspaced(word string) bool {
 // characters to be looked up together, and the single character prevents matches across a word boundary.
 func Tokens(text string) []string { return tokensOf(Words(text)) }
 
+// JoinedTokens returns the Tokens of text, separated by spaces.
+func JoinedTokens(text string) string {
+	words := cut(text, nil)
+	if strings.ContainsFunc(words, func(r rune) bool { return r >= utf8.RuneSelf && isUnspaced(r) }) {
+		return strings.Join(tokensOf(strings.Fields(words)), " ")
+	}
+	return strings.TrimPrefix(words, " ")
+}
+
 func tokensOf(words []string) []string {
 	tokens := make([]string, 0, len(words))
 	for _, word := range words {

@@ -1,8 +1,8 @@
 package dbfile
 
 import (
+	"bytes"
 	"errors"
-	"strings"
 
 	"github.com/ncruces/go-sqlite3"
 
@@ -46,7 +46,7 @@ func sqlTokens(ctx sqlite3.Context, arg ...sqlite3.Value) {
 			text += " " + f.Name
 		}
 	}
-	ctx.ResultText(strings.Join(fold.Tokens(text), " "))
+	ctx.ResultText(fold.JoinedTokens(text))
 }
 
 // sqlWrittenMS implements written_ms(entry): the author's wall clock time. It is NULL except for messages and
@@ -65,7 +65,7 @@ func sqlContentOf(ctx sqlite3.Context, arg ...sqlite3.Value) {
 			content = ContentPicture
 		}
 	}
-	if weblink.In(arg[0].Text()) != nil {
+	if bytes.ContainsAny(arg[0].RawText(), ".:") && weblink.In(arg[0].Text()) != nil { // an address has a domain or a scheme
 		content |= ContentLink
 	}
 	ctx.ResultInt(content)
