@@ -38,7 +38,7 @@ func (s *service) SendStream(ctx context.Context, stream *connect.BidiStream[pb.
 	if err := respond(ctx, stream, out, responses); err != nil {
 		cancel()
 		_ = http.NewResponseController(out).SetReadDeadline(time.Unix(0, 1)) // ends a blocked Receive
-		for range responses {                                                //nolint:revive // wait for the senders
+		for range responses {                                                // wait for the senders
 		}
 		return err
 	}
