@@ -18,6 +18,7 @@ import (
 	"tertulia/cli/systemd"
 	"tertulia/client"
 	"tertulia/client/terminal"
+	"tertulia/internal/gctarget"
 	"tertulia/internal/locale/words"
 	"tertulia/p2p"
 )
@@ -33,7 +34,9 @@ func (s *server) announce(ctx context.Context, address string, events <-chan cha
 	}
 	_, noMailbox := s.node.MailboxLinks(ctx)
 	s.mailbox = noMailbox == nil // a mailbox stays one even when restarted without --mailbox
-	if s.mailbox && os.Getenv("GOGC") == "" {
+	if !s.mailbox {
+		gctarget.Enable()
+	} else if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(mailboxGCPercent)
 	}
 	if rooms, err := s.node.Rooms(ctx); err == nil && len(s.flags.join) == 0 && !s.mailbox {

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"tertulia/chat"
+	"tertulia/internal/gctarget"
 	"tertulia/node/internal/entrytext"
 	"tertulia/node/internal/host"
 	"tertulia/node/internal/roomkey"
@@ -180,6 +181,7 @@ func (r *Room) persist(ready core.Ready) ([]ordering.RoomKey, error) {
 		return nil, err
 	}
 	r.meta = meta
+	gctarget.Stored(len(w.Entries))
 	if len(ready.Final) > manyFinals || ready.Install != nil && len(ready.Install.Order) > manyFinals {
 		r.Host.Go(freeMemory)
 	}
@@ -208,6 +210,12 @@ func freeMemory(ctx context.Context) {
 	}
 }
 
+// loggedID is an entry's id in a log record. Formatting an id takes a hash, so it is put off until the record is written.
+type loggedID ordering.EntryID
+
+// LogValue implements slog.LogValuer.
+func (id loggedID) LogValue() slog.Value { return slog.StringValue(ordering.EntryID(id).String()) }
+
 func (r *Room) logWrite(w *storage.Write) {
 	for _, e := range w.Entries {
 		r.Log.Debug("journaled", "entry", e.Entry.ID().String(), "kind", int(e.Entry.Kind))
@@ -225,9 +233,13 @@ func (r *Room) logWrite(w *storage.Write) {
 // granted in this batch is used at once to decrypt the entries after it.
 func (r *Room) fill(w *storage.Write, accepted []dag.Accepted) {
 	var given roomkey.Ring
+	count := 0
+	for _, a := range accepted {
+		count += len(a.Entries())
+	}
+	w.Entries, w.Authors = slices.Grow(w.Entries, count), slices.Grow(w.Authors, count)
 	for _, a := range accepted {
 		run := a.Run.Run()
-		w.Entries, w.Authors = slices.Grow(w.Entries, len(run.Entries)), slices.Grow(w.Authors, len(run.Entries))
 		for i, e := range run.Entries[a.Skip:] {
 			plain := a.Run.Plain[a.Skip+i]
 			if plain == nil && e.Kind.Encrypted() {

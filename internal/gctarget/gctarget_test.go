@@ -1,0 +1,78 @@
+package gctarget
+
+import (
+	"runtime/debug"
+	"runtime/metrics"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func percent() uint64 {
+	synctest.Wait()
+	gogc := []metrics.Sample{{Name: "/gc/gogc:percent"}}
+	metrics.Read(gogc)
+	return gogc[0].Value.Uint64()
+}
+
+// inFreshProcess runs test with a fake clock, as if the process had just started with the given environment.
+func inFreshProcess(t *testing.T, gogc, limit string, test func(t *testing.T)) {
+	t.Setenv("GOGC", gogc)
+	t.Setenv("GOMEMLIMIT", limit)
+	defer debug.SetGCPercent(debug.SetGCPercent(usualPercent))
+	enabled, begun, count = false, time.Time{}, 0
+	synctest.Test(t, test)
+}
+
+func TestTheTargetIsRaisedWhileTheLoadLasts(t *testing.T) {
+	inFreshProcess(t, "", "", func(t *testing.T) {
+		Enable()
+		for range 10 {
+			if Stored(busyEntries); percent() <= usualPercent {
+				t.Fatal("the target is not raised")
+			}
+			<-time.After(2 * window)
+		}
+		<-time.After(calmAfter)
+		if got := percent(); got != usualPercent || timer != nil {
+			t.Errorf("after the load, GOGC is %d, or a timer still runs", got)
+		}
+	})
+}
+
+func TestAConversationIsNoLoad(t *testing.T) {
+	inFreshProcess(t, "", "", func(t *testing.T) {
+		Enable()
+		for range 10 * busyEntries {
+			Stored(1)
+			<-time.After(window / 10)
+		}
+		if got := percent(); got != usualPercent || timer != nil {
+			t.Errorf("GOGC is %d, or a timer runs", got)
+		}
+	})
+}
+
+func TestATargetOfTheUserOrOfTheProgramIsKept(t *testing.T) {
+	for _, c := range []struct {
+		gogc, limit string
+		enable      bool
+	}{{"100", "", true}, {"", "200MiB", true}, {"", "", false}} {
+		inFreshProcess(t, c.gogc, c.limit, func(t *testing.T) {
+			if c.enable {
+				Enable()
+			}
+			if Stored(busyEntries); percent() != usualPercent {
+				t.Errorf("%+v: the target is changed", c)
+			}
+		})
+	}
+}
+
+func TestTheExtraMemoryIsBounded(t *testing.T) {
+	for _, live := range []uint64{0, 1 << 20, 20 << 20, 1 << 30, 1 << 40} {
+		if p := percentFor(live); p < usualPercent || live*uint64(p-usualPercent)/100 > extraBytes {
+			t.Errorf("GOGC is %d for %d live bytes", p, live)
+		}
+	}
+}
