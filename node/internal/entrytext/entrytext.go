@@ -115,7 +115,10 @@ func LineOf(e *ordering.Entry, p *ordering.Payload) *storage.Line {
 	// An erased entry counts as readable, but has no text or sender name.
 	l.SenderKey, l.Readable = e.Client.Key, e.HasRelease()
 	if p != nil {
-		l.Sender, l.Text, l.ReplyTo, l.Readable = naming.Shown(p.Name, e.Origin.Tag()), p.Text, p.ReplyTo, true
+		if l.Sender = naming.Shown(p.Name, ""); l.Sender == "" {
+			l.Sender = e.Origin.Tag()
+		}
+		l.Text, l.ReplyTo, l.Readable = p.Text, p.ReplyTo, true
 		l.Bot, l.File = p.Bot, p.File
 		if p.From != "" {
 			l.Forwarded = naming.Shown(p.From, "?")

@@ -159,12 +159,14 @@ func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 	if s.Client == nil {
 		return false
 	}
-	conflict := chat.Errorf(chat.CodeConflict, "The client id %q was used with another text or file.", s.Client.ID).
-		WithHint("Take a new id for a new message.")
+	conflict := func() error {
+		return chat.Errorf(chat.CodeConflict, "The client id %q was used with another text or file.", s.Client.ID).
+			WithHint("Take a new id for a new message.")
+	}
 	key := string(s.Client.Key[:]) + s.Client.ID
 	if p, ok := pending[key]; ok {
 		if p.hash != s.Client.Hash {
-			s.Reply(ordering.Ref{}, false, conflict)
+			s.Reply(ordering.Ref{}, false, conflict())
 		} else {
 			p.also = append(p.also, s)
 		}
@@ -179,7 +181,7 @@ func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 		s.Reply(ordering.Ref{EntryID: row.ID, Hash: row.Hash}, true, nil)
 		return true
 	case found:
-		s.Reply(ordering.Ref{}, false, conflict)
+		s.Reply(ordering.Ref{}, false, conflict())
 		return true
 	}
 	p := &repeats{hash: s.Client.Hash}
@@ -198,7 +200,7 @@ func (o *outbox) repeated(s *PendingEntry, pending map[string]*repeats) bool {
 // rest.
 func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*PendingEntry {
 	seq := o.state.core.NextSeq()
-	var drafts []core.Draft
+	drafts := make([]core.Draft, 0, min(len(says), ordering.MaxRunEntries))
 	size, n := 0, 0
 	for ; n < len(says) && n < ordering.MaxRunEntries; n++ {
 		s := says[n]
@@ -235,7 +237,7 @@ func (o *outbox) writeRun(says []*PendingEntry, key ordering.RoomKey) []*Pending
 		return says[n:]
 	}
 	for i, ref := range refs {
-		o.Log.Debug("said", "entry", ref.EntryID.String())
+		o.Log.Debug("said", "entry", loggedID(ref.EntryID))
 		s := said[i]
 		if (s.Kind.Said() || s.Final != nil) && len(o.Timed) < maxTimed {
 			o.Timed = append(o.Timed, inFlightMessage{ref.EntryID, ordering.PersonKey(s.Client.Key), now, s.Final})

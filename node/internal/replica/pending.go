@@ -37,8 +37,10 @@ type title struct {
 
 // take records e if it is the genesis, a mode change or a rename. g must contain e.
 func (w *pendingChanges) take(e *ordering.Entry, g *dag.Graph) {
-	if first, err := ordering.DecodeGenesis(e.Body); e.Kind == ordering.KindGenesis && err == nil {
-		w.first, w.state.pair = naming.OfRoom(first.Name, w.ID), first.Pair
+	if e.Kind == ordering.KindGenesis {
+		if first, err := ordering.DecodeGenesis(e.Body); err == nil {
+			w.first, w.state.pair = naming.OfRoom(first.Name, w.ID), first.Pair
+		}
 	}
 	d, ok := entrytext.DecisionIn(e)
 	if !ok || e.Kind == ordering.LineDecision && !g.Decided(e.Ref()) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
 	"tertulia/chat"
@@ -117,7 +118,7 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		if r.broken {
 			return
 		}
-		r.Log.Debug("received", "entry", v.Run().Last().ID().String())
+		r.Log.Debug("received", "entry", loggedID(v.Run().Last().ID()))
 		if r.strangers.removes(v) && (r.transfers.full || !holdsDeps(r.core.Graph(), v.Run())) {
 			if r.strangers.learnRemoval(v) {
 				r.views.publish()
@@ -131,6 +132,8 @@ func (r *Room) received(from ordering.DeviceKey, v ordering.Verified) {
 		if r.transfers.refused(err); err == nil && !r.core.Graph().HoldsRef(v.Run().Last().Ref()) {
 			r.joining.showEarly(v)
 		}
+		o := &r.View().Order
+		r.awaitsRecord = err == nil && o.Mode == ordering.Leader && o.Leader != r.self && slices.Contains(o.Voters, r.self)
 	})
 }
 
