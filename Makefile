@@ -42,7 +42,7 @@ MAIN_E2E := $(shell echo TheFirstMinute APersonLivesADay ThreeHundredMessages No
 
 .PHONY: help run three quick check nightly compat cross test race e2e sim storm mailbox history build bin/tertulia bin/tertulia-headless bin/empty-window \
 	install uninstall short-tests pure-tests long-tests main-e2e other-e2e race-build long-race cross-vet \
-	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare compare-jami transfer classroom phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
+	shot shots phone-shots lab-shots lab-steps generate generated lint page-tools vet fuzz model bench compare profile compare-jami transfer classroom phones anywhere vote seats scroll measure size vuln dist dist-test dist-again clean
 
 help: ## list these commands
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/make \1\t\2/p' Makefile | expand -t 18
@@ -200,13 +200,18 @@ compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side b
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
 
+profile: ## record packaging/cpu.pgo, which guides the compiler, from three real nodes under load; a minute
+	$(PLAIN) go build -tags 'nogui profile' -o bin/tertulia-profiled .
+	cd bench && $(PLAIN) go build -o ../bin/compare .
+	.ci/offline bin/compare -program bin/tertulia-profiled -profile packaging/cpu.pgo
+
 compare-jami: bin/tertulia-headless ## Tertulia and Jami side by side in a network of their own, four minutes; needs jami-daemon
 	cd bench && $(PLAIN) go build -o ../bin/compare-jami ./jami
 	bin/compare-jami
 
 transfer: N = 3
 transfer: bin/tertulia-headless ## N (3) times 1 GiB from node to node, and by scp; needs OpenSSH and 5 GB of disk
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run TestTheSpeedOfALargeFile -transfers $(N)
 
 classroom: N = 60
 classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle node cost, then 100 and 512 simulated; as root, 25 minutes
@@ -234,8 +239,8 @@ mailbox: N = 20
 mailbox: bin/tertulia-headless ## what a mailbox with N (20) rooms of MEMBERS (10) costs at rest, and how fast it hands on a history
 	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 60m ./e2e -run '^TestMeasureAMailbox$$' -rooms $(N) -members $(or $(MEMBERS),10)
 
-history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 ./e2e -run '^TestMeasureAHistory$$' -history $(N)
+history: bin/tertulia-headless ## what N (30000) messages cost on the disk, for a newcomer and for an export; BESIDE=program for another build in the same run
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 20m ./e2e -run '^TestMeasureAHistory' -history $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 
 lab-steps: N = 100
 lab-steps: bin/tertulia-headless page-tools ## how long N (100) steps back and forward take in the lab, in a run of over 2,000 events; as root

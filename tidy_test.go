@@ -26,7 +26,7 @@ const module = "tertulia"
 // topLevel lists what lies at the top, beside hidden files and what .gitignore names.
 var topLevel = strings.Fields(`
 	README.md ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE Makefile FyneApp.toml go.mod go.sum
-	main.go gui.go nogui.go glshim_linux.go protocol_test.go tidy_test.go
+	main.go gui.go nogui.go profile.go glshim_linux.go protocol_test.go tidy_test.go
 	api assets bench chat cli client desktop docs e2e election internal node ordering p2p packaging storage ui`)
 
 // reserved names what only some places may import. A place is a folder, a
@@ -46,7 +46,7 @@ var reserved = []struct {
 	{"miniaudio", []string{"github.com/gen2brain/malgo"}, []string{"internal/audio/device"}},
 	{"ACME", []string{"github.com/caddyserver/", "github.com/mholt/acmez"}, []string{"internal/autotls"}},
 	{"the system's keyring", []string{"github.com/zalando/go-keyring"}, []string{"storage/datakey"}},
-	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client"}},
+	{"protobuf", []string{"google.golang.org/protobuf", "github.com/golang/protobuf"}, []string{"api/...", "client", "bench"}},
 	{"Connect", []string{"connectrpc.com/"}, []string{"api/...", "client"}},
 	{"Raft", []string{"go.etcd.io/raft"}, []string{"ordering/control"}},
 	{"the command line", []string{"github.com/spf13/"}, []string{"cli/...", "packaging/generate"}},

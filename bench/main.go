@@ -4,7 +4,12 @@
 //
 // The programs are leader and lamport (Tertulia's two ordering modes), readers (leader with three clients
 // attached), etcd and nats. By default all are measured. Programs that are left out keep their previous
-// results.
+// results. Tertulia's authors send on a gRPC stream; leader includes leader-calls and leader-json, whose authors
+// use the API's other two ways.
+//
+//	compare -program FILE -profile FILE
+//
+// records a processor profile of Tertulia instead (profile.go).
 package main
 
 import (
@@ -18,6 +23,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
+	"time"
 )
 
 // program is one of the systems being benchmarked.
@@ -33,6 +39,8 @@ type cluster interface {
 	write(ctx context.Context, node int) error
 	// leader waits until all nodes have joined, and returns the index of the leader.
 	leader(ctx context.Context) (int, error)
+	// cpu returns the processor time that the nodes have used.
+	cpu() time.Duration
 	// kill terminates a node with SIGKILL.
 	kill(node int)
 	// explain returns an error about a node that exited unexpectedly, or err if no node did.
@@ -43,15 +51,11 @@ type cluster interface {
 
 func programs(tertulia string) []program {
 	return []program{
-		{"leader", "Tertulia, order `leader`", func(ctx context.Context, dir string) (cluster, error) {
-			return startTertulia(ctx, dir, tertulia, "leader", false)
-		}},
-		{"lamport", "Tertulia, order `lamport`", func(ctx context.Context, dir string) (cluster, error) {
-			return startTertulia(ctx, dir, tertulia, "lamport", false)
-		}},
-		{"readers", "`leader`, with three readers", func(ctx context.Context, dir string) (cluster, error) {
-			return startTertulia(ctx, dir, tertulia, "leader", true)
-		}},
+		{"leader", "Tertulia, `leader`, gRPC stream", setup{file: tertulia, order: "leader", client: byStream}.start},
+		{"leader-calls", "`leader`, gRPC calls", setup{file: tertulia, order: "leader", client: byCalls}.start},
+		{"leader-json", "`leader`, HTTP with JSON", setup{file: tertulia, order: "leader", client: byJSON}.start},
+		{"lamport", "`lamport`, gRPC stream", setup{file: tertulia, order: "lamport", client: byStream}.start},
+		{"readers", "`leader`, stream, three readers", setup{file: tertulia, order: "leader", client: byStream, attached: true}.start},
 		{"etcd", "etcd " + version("go.etcd.io/etcd/server/v3"), startEtcd},
 		{"nats", "NATS JetStream " + version("github.com/nats-io/nats-server/v2"), startNATS},
 	}
@@ -90,6 +94,7 @@ func run(ctx context.Context, args []string) error {
 	tertulia := flags.String("program", "bin/tertulia-headless", "the `file` of Tertulia")
 	rounds := flags.Int("rounds", 5, "how often each program is measured; the table has the medians; 0 only draws the results again")
 	out := flags.String("out", "build/compare", "the `directory` for the results, and for the data of the nodes meanwhile")
+	profile := flags.String("profile", "", "compare nothing, and write a processor profile of Tertulia to this `file`")
 	flags.Parse(args) //nolint:errcheck // it exits
 
 	all := programs(*tertulia)
@@ -99,6 +104,9 @@ func run(ctx context.Context, args []string) error {
 	}
 	if err := os.MkdirAll(*out, 0o755); err != nil {
 		return err
+	}
+	if *profile != "" {
+		return recordProfile(ctx, *tertulia, *out, *profile)
 	}
 	results, err := readResults(filepath.Join(*out, "results.json"))
 	if err != nil {
@@ -118,7 +126,7 @@ func run(ctx context.Context, args []string) error {
 			if i == 0 {
 				results.Rounds[p.key] = nil // discard the results of earlier runs
 			}
-			fmt.Fprintf(os.Stderr, "%-8s %d of %d: %s\n", p.key, i+1, *rounds, r)
+			fmt.Fprintf(os.Stderr, "%-12s %d of %d: %s\n", p.key, i+1, *rounds, r)
 			results.Rounds[p.key] = append(results.Rounds[p.key], r)
 			if err := results.write(*out, all); err != nil {
 				return err
@@ -129,20 +137,21 @@ func run(ctx context.Context, args []string) error {
 	return results.write(*out, all)
 }
 
-// choose returns the programs with the given keys, or all programs if keys is empty.
+// choose returns the programs with the given keys and their variants, or all programs if keys is empty.
 func choose(all []program, keys []string) (chosen []program, err error) {
 	if len(keys) == 0 {
 		return all, nil
 	}
-next:
 	for _, key := range keys {
+		before := len(chosen)
 		for _, p := range all {
-			if p.key == key {
+			if p.key == key || strings.HasPrefix(p.key, key+"-") {
 				chosen = append(chosen, p)
-				continue next
 			}
 		}
-		return nil, fmt.Errorf("there is no program %q: choose from leader, lamport, readers, etcd and nats", key)
+		if len(chosen) == before {
+			return nil, fmt.Errorf("there is no program %q: choose from leader, lamport, readers, etcd and nats", key)
+		}
 	}
 	return chosen, nil
 }

@@ -34,10 +34,15 @@ type round struct {
 	Few  float64 `json:"few_per_second"`
 	Many float64 `json:"many_per_second"`
 	Gap  float64 `json:"gap_ms"` // time from killing the leader to the next successful write
+
+	// Processor time for each message with manyAuthors, in microseconds.
+	NodesCPU  float64 `json:"nodes_us"`
+	ClientCPU float64 `json:"client_us"`
 }
 
 func (r round) String() string {
-	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, %.0f/s, %.0f/s, without a leader %.0f ms", r.P50, r.P99, r.Few, r.Many, r.Gap)
+	return fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, %.0f/s, %.0f/s at %.0f + %.0f µs, without a leader %.0f ms",
+		r.P50, r.P99, r.Few, r.Many, r.NodesCPU, r.ClientCPU, r.Gap)
 }
 
 // measure starts a cluster of p with temporary data under dir, runs one round, and stops the cluster.
@@ -70,9 +75,13 @@ func play(ctx context.Context, c cluster) (r round, err error) {
 	if r.Few, err = crowd(ctx, c, fewAuthors, crowded); err != nil {
 		return r, err
 	}
+	start, nodes, client := time.Now(), c.cpu(), cpuOf(os.Getpid())
 	if r.Many, err = crowd(ctx, c, manyAuthors, crowded); err != nil {
 		return r, err
 	}
+	messages := r.Many * time.Since(start).Seconds()
+	r.NodesCPU = float64((c.cpu() - nodes).Microseconds()) / messages
+	r.ClientCPU = float64((cpuOf(os.Getpid()) - client).Microseconds()) / messages
 	r.Gap, err = failover(ctx, c)
 	return r, err
 }

@@ -67,6 +67,7 @@ type process struct {
 func (n *nodes) start(i int, out io.Writer, file string, args ...string) error {
 	p := &process{cmd: exec.Command(file, args...), ended: make(chan struct{})}
 	p.cmd.Stdout, p.cmd.Stderr = out, &p.log
+	p.cmd.Env = append(os.Environ(), "TERTULIA_PPROF="+n.profileSocket(i))
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := p.cmd.Start(); err != nil {
 		return err
@@ -78,6 +79,9 @@ func (n *nodes) start(i int, out io.Writer, file string, args ...string) error {
 	}()
 	return nil
 }
+
+// profileSocket returns where node i serves its profiles, if it was built with the tag profile.
+func (n *nodes) profileSocket(i int) string { return filepath.Join(n.dir, strconv.Itoa(i)+".pprof") }
 
 // startOwn starts all nodes of etcd or NATS, and returns the ports for their clients.
 func (n *nodes) startOwn(kind string) (ports []int, err error) {
@@ -111,6 +115,28 @@ func freePorts(count int) (ports []int, err error) {
 		ports = append(ports, l.Addr().(*net.TCPAddr).Port)
 	}
 	return ports, nil
+}
+
+// clockTick is the unit of the times in /proc/PID/stat.
+const clockTick = 10 * time.Millisecond
+
+func (n *nodes) cpu() (sum time.Duration) {
+	for _, p := range n.procs {
+		sum += cpuOf(p.cmd.Process.Pid)
+	}
+	return sum
+}
+
+// cpuOf returns the user and system time of a process, or 0 if the process has ended.
+func cpuOf(pid int) time.Duration {
+	stat, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
+	fields := bytes.Fields(stat[bytes.LastIndexByte(stat, ')')+1:]) // from the third field on
+	if len(fields) < 13 {
+		return 0
+	}
+	user, _ := strconv.Atoi(string(fields[11]))
+	system, _ := strconv.Atoi(string(fields[12]))
+	return time.Duration(user+system) * clockTick
 }
 
 func (n *nodes) kill(i int) {

@@ -54,15 +54,15 @@ func (r results) write(dir string, all []program) error {
 // table returns the medians in Markdown.
 func (r results) table(all []program) string {
 	var b strings.Builder
-	b.WriteString("| program | latency p50 | latency p99 | messages a second, 64 authors | 256 authors | pause when the leader is killed |\n")
-	b.WriteString("|---|--:|--:|--:|--:|--:|\n")
+	b.WriteString("| program | latency p50 | latency p99 | messages a second, 64 authors | 256 authors | CPU per message, nodes + client | pause when the leader is killed |\n")
+	b.WriteString("|---|--:|--:|--:|--:|--:|--:|\n")
 	for _, p := range all {
 		if rounds := r.Rounds[p.key]; len(rounds) > 0 {
 			m := median(rounds)
-			fmt.Fprintf(&b, "| %s | %.1f ms | %.1f ms | %.0f | %.0f | %.0f ms |\n", p.name, m.P50, m.P99, m.Few, m.Many, m.Gap)
+			fmt.Fprintf(&b, "| %s | %.1f ms | %.1f ms | %.0f | %.0f | %.0f + %.0f µs | %.0f ms |\n", p.name, m.P50, m.P99, m.Few, m.Many, m.NodesCPU, m.ClientCPU, m.Gap)
 		}
 	}
-	b.WriteString("| *what the two older programs promised* | *100 ms* | | | | *2 to 5 s* |\n")
+	b.WriteString("| *what the two older programs promised* | *100 ms* | | | | | *2 to 5 s* |\n")
 	fmt.Fprintf(&b, "\nMeasured on: %s.\n", r.Machine)
 	return b.String()
 }
@@ -83,5 +83,8 @@ func median(rounds []round) round {
 		Few:  of(func(r round) float64 { return r.Few }),
 		Many: of(func(r round) float64 { return r.Many }),
 		Gap:  of(func(r round) float64 { return r.Gap }),
+
+		NodesCPU:  of(func(r round) float64 { return r.NodesCPU }),
+		ClientCPU: of(func(r round) float64 { return r.ClientCPU }),
 	}
 }

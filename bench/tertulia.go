@@ -15,6 +15,8 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
+
+	"google.golang.org/grpc"
 )
 
 // room is the name of the room that the first node creates.
@@ -23,10 +25,37 @@ const room = "lobby"
 // tertulia is a cluster of three nodes in one room, driven through the bot API (see docs/bots.md).
 type tertulia struct {
 	nodes
+	setup
 	http    http.Client
+	grpc    [size]*grpc.ClientConn
+	streams [size]*sendStream
 	readers nodes        // clients that follow the room
 	api     [size]string // API address of each node
 	count   atomic.Int64
+}
+
+// setup selects how Tertulia is measured.
+type setup struct {
+	file     string // the program
+	order    string
+	client   client
+	attached bool // a client follows the room at each node
+}
+
+// client is the way in which the authors send.
+type client int
+
+const (
+	byJSON   client = iota // a POST of JSON for each message, on a connection for each author
+	byCalls                // a gRPC call for each message
+	byStream               // one gRPC stream to each node
+)
+
+// message is what an author sends.
+type message struct {
+	Username string `json:"username"`
+	Text     string `json:"text"`
+	ClientID string `json:"client_id"`
 }
 
 // event holds the fields that the benchmark needs from a node's JSON output.
@@ -35,8 +64,8 @@ type event struct {
 	Invite string `json:"invite"`
 }
 
-func startTertulia(ctx context.Context, dir, file, order string, readers bool) (cluster, error) {
-	t := &tertulia{nodes: nodes{dir: dir}}
+func (s setup) start(ctx context.Context, dir string) (cluster, error) {
+	t := &tertulia{nodes: nodes{dir: dir}, setup: s}
 	t.http.Transport = &http.Transport{MaxIdleConnsPerHost: manyAuthors}
 	secret := filepath.Join(dir, "passphrase") // without a passphrase, nodes would use the user's keyring
 	if err := os.WriteFile(secret, []byte("only for this measurement"), 0o600); err != nil {
@@ -50,15 +79,23 @@ func startTertulia(ctx context.Context, dir, file, order string, readers bool) (
 			"--leader-stability", "1s", "--leader-hold", "1s", // make all nodes voters after 1 s instead of 10 s
 		}
 		if i == 0 {
-			args = append(args, "--bootstrap", "--ordering", order)
+			args = append(args, "--bootstrap", "--ordering", s.order)
 		} else {
 			args = append(args, "--join", invite)
 		}
-		ready, err := t.startJSON(i, file, args)
+		ready, err := t.startJSON(i, s.file, args)
 		if err != nil {
 			return t, err
 		}
 		t.api[i] = "http://" + ready.API
+		if t.grpc[i], err = dialGRPC(ready.API); err != nil {
+			return t, err
+		}
+		if s.client == byStream {
+			if t.streams[i], err = openStream(ctx, t.grpc[i]); err != nil {
+				return t, err
+			}
+		}
 		if i == 0 {
 			invite = ready.Invite
 		}
@@ -66,8 +103,8 @@ func startTertulia(ctx context.Context, dir, file, order string, readers bool) (
 	if _, err := t.leader(ctx); err != nil {
 		return t, err
 	}
-	if readers {
-		return t, t.attach(file)
+	if s.attached {
+		return t, t.attach()
 	}
 	return t, nil
 }
@@ -99,10 +136,10 @@ func (n *nodes) startJSON(i int, file string, args []string) (ready event, err e
 }
 
 // attach starts a `tertulia chat --json` at each node, and returns when all of them listen.
-func (t *tertulia) attach(file string) error {
+func (t *tertulia) attach() error {
 	for i := range size {
 		args := []string{"chat", "--json", "--follow", "--data", filepath.Join(t.dir, strconv.Itoa(i)), "--username", "Reader " + strconv.Itoa(i)}
-		if _, err := t.readers.startJSON(i, file, args); err != nil {
+		if _, err := t.readers.startJSON(i, t.file, args); err != nil {
 			return err
 		}
 	}
@@ -111,13 +148,17 @@ func (t *tertulia) attach(file string) error {
 
 // write returns when the message is final at the author's own node.
 func (t *tertulia) write(ctx context.Context, node int) error {
-	said := struct {
-		Username string `json:"username"`
-		Text     string `json:"text"`
-		ClientID string `json:"client_id"`
-	}{"Author", text, strconv.FormatInt(t.count.Add(1), 10)}
+	m := message{"Author", text, strconv.FormatInt(t.count.Add(1), 10)}
 	var sent struct{ Index uint64 }
-	err := t.post(ctx, t.api[node]+"/v1/rooms/"+room+"/messages?until=final", said, &sent)
+	var err error
+	switch t.client {
+	case byStream:
+		sent.Index, err = t.streams[node].send(ctx, m)
+	case byCalls:
+		sent.Index, err = sendByGRPC(ctx, t.grpc[node], m)
+	case byJSON:
+		err = t.post(ctx, t.api[node]+"/v1/rooms/"+room+"/messages?until=final", m, &sent)
+	}
 	if err == nil && sent.Index == 0 {
 		return errors.New("a message has no place in the final list")
 	}
@@ -179,4 +220,9 @@ func (t *tertulia) end() {
 	t.readers.end()
 	t.nodes.end()
 	t.http.CloseIdleConnections()
+	for _, conn := range t.grpc {
+		if conn != nil {
+			conn.Close()
+		}
+	}
 }
