@@ -25,7 +25,7 @@ import (
 
 var (
 	historyMeasured = flag.Int("history", 0, "how many messages a measurement writes into one room")
-	historyBeside   = flag.String("beside", "", "another program, such as that of a release, whose newcomer is measured in turns with ours")
+	programBeside   = flag.String("beside", "", "another headless program, such as that of a release, which is measured beside ours")
 )
 
 // TestMeasureAHistory prints what a long room costs in each order: on the disk, for a newcomer and for an export.
@@ -59,8 +59,8 @@ func TestMeasureAHistoryOfACrowd(t *testing.T) {
 	}
 	const clients, rounds = 128, 3
 	lines, programs := prose(t, *historyMeasured, 64), []string{built(t, "E2E_HEADLESS")}
-	if *historyBeside != "" {
-		programs = append(programs, *historyBeside)
+	if *programBeside != "" {
+		programs = append(programs, *programBeside)
 	}
 	for _, order := range []string{"lamport", "leader"} {
 		t.Run(order, func(t *testing.T) {

@@ -30,7 +30,6 @@ import (
 var (
 	phonesMeasured = flag.Int("phones", 0, "how many simulated phones a measurement opens")
 	phoneMessages  = flag.Int("phone-messages", 40, "how many messages the simulated phones write in each part of a measurement")
-	phonesBeside   = flag.String("phones-beside", "", "another headless program, which is measured first")
 )
 
 // audience is a number of simulated phones at one node. They make the calls that the page makes.
@@ -151,8 +150,8 @@ func TestMeasurePhones(t *testing.T) {
 	}
 	testenv.NeedsOwnNetwork(t)
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // leaves more of the processors to the node
-	if *phonesBeside != "" {
-		t.Run("baseline", func(t *testing.T) { measurePhones(t, n, *phonesBeside) })
+	if *programBeside != "" {
+		t.Run("baseline", func(t *testing.T) { measurePhones(t, n, *programBeside) })
 	}
 	t.Run("this program", func(t *testing.T) { measurePhones(t, n, "") })
 }
@@ -191,8 +190,8 @@ func measurePhones(t *testing.T, n int, program string) {
 	a.takeFrames()
 	each := talk("in a chat")
 	frames := a.takeFrames()
-	t.Logf("one page alone has a message after %s; the node has %d MB with one phone, and %d kB more for each",
-		alone[len(alone)/2].Round(100*time.Microsecond), before, 1000*(memory(t, pid)-before)/(n-1))
+	t.Logf("one page alone has a message after %s; the node has %d MB with one phone, and %d kB more for each (%d kB at its peak)",
+		alone[len(alone)/2].Round(100*time.Microsecond), before, 1000*(memory(t, pid)-before)/(n-1), 1000*(memoryOf(t, pid, "VmHWM:")-before)/(n-1))
 
 	<-time.After(time.Duration(n)*4*time.Millisecond + time.Second) // for the last read receipts
 	const idle = 18 * time.Second

@@ -60,11 +60,12 @@ func (s *Session) layOut(ctx context.Context, room *chat.Room, names NameBook, c
 // mayShare reports whether the session follows the end of the room, and its reader has neither written nor
 // deleted a loaded message.
 func (s *Session) mayShare(names NameBook) bool {
-	if s.shared == nil || s.feed.Newer || !s.follows() || names[s.person].Name != s.view.Username {
+	if s.shared == nil || s.feed.Newer || !s.follows() {
 		return false
 	}
+	unlisted := names[s.person].Name != s.view.Username // shared rows mark only the mentions of listed names
 	for i := range s.feed.Messages {
-		if m := &s.feed.Messages[i]; m.Mine || m.DeletedBy.ID == s.person {
+		if m := &s.feed.Messages[i]; m.Mine || m.DeletedBy.ID == s.person || unlisted && hasAtSign(m.Text) {
 			return false
 		}
 	}

@@ -78,9 +78,11 @@ func AvatarKey(m *chat.Member) string {
 	return m.PeerID
 }
 
+func hasAtSign(text string) bool { return strings.Contains(text, "@") || strings.Contains(text, "＠") }
+
 // mentionedIn returns the @-mentions in text. It recognizes the names in b, and the reader's name me.
 func (b NameBook) mentionedIn(text, me string) markup.Mentions {
-	if !strings.Contains(text, "@") && !strings.Contains(text, "＠") {
+	if !hasAtSign(text) {
 		return markup.Mentions{}
 	}
 	names := slices.AppendSeq([]string{me}, b.All)

@@ -134,7 +134,7 @@ func sameCardsForAll(was, now *Snapshot, from string) bool {
 func (s *Session) isConcerned(next *step) bool {
 	name, names := s.view.Username, next.snapshot.Names
 	folded := foldCase(name)
-	return next.people[s.person] || next.reloaded && names[s.person].Name != name || mentionsName(next.snapshot.Rows, name) ||
+	return next.people[s.person] || names[s.person].Name != name || mentionsName(next.snapshot.Rows, name) ||
 		slices.ContainsFunc(next.texts, func(text string) bool {
 			return strings.Contains(text, folded) && markup.Mentioned(text, name, names.All)
 		})
