@@ -48,20 +48,30 @@ func mockPushFor(m *member, namespace string, service *pushtest.Service) {
 // listenIn opens a TCP port in a network namespace.
 func listenIn(t *testing.T, namespace, address string) (l net.Listener) {
 	t.Helper()
+	must(t, inNamespace(namespace, func() (err error) {
+		l, err = net.Listen("tcp", address)
+		return err
+	}))
+	return l
+}
+
+// inNamespace calls open, whose sockets then belong to a network namespace.
+func inNamespace(namespace string, open func() error) error {
 	handle, err := os.Open("/run/netns/" + namespace)
-	must(t, err)
+	if err != nil {
+		return err
+	}
 	defer handle.Close()
 	done := make(chan error)
 	go func() {
 		runtime.LockOSThread() // never unlocked, so the thread ends with this goroutine
 		err := unix.Setns(int(handle.Fd()), unix.CLONE_NEWNET)
 		if err == nil {
-			l, err = net.Listen("tcp", address)
+			err = open()
 		}
 		done <- err
 	}()
-	must(t, <-done)
-	return l
+	return <-done
 }
 
 // joinsWithPush is like joins, in a browser that allows notifications.

@@ -29,6 +29,9 @@ func openPupil(ctx context.Context, url string, i int) (*webtest.Page, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(p.Rows) < 15 && p.Head.Older { // the rows do not fill the screen
+		return p, p.Say(p.Look(), webtest.Object{"call": "older"})
+	}
 	return p, p.Say(p.Look())
 }
 

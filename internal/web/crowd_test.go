@@ -3,10 +3,12 @@ package web
 import (
 	"context"
 	"fmt"
+	"sync"
 	"sync/atomic"
 	"testing"
 
 	"tertulia/chat"
+	"tertulia/internal/view/present"
 	"tertulia/internal/web/sealed"
 	"tertulia/internal/web/webtest"
 )
@@ -76,4 +78,36 @@ func TestAnAuthorSeesReadReceiptsThatOtherPhonesAreNotToldOf(t *testing.T) {
 	author.final("Later")
 	other.call(object{"call": "read", "text": other.Mark})
 	author.until("its message is read", func() bool { return author.Row("Has anybody read this?").Stand == 3 })
+}
+
+func TestAPageStaysAtTheEndBelowMoreJoinsThanItCanHold(t *testing.T) {
+	h := newHost(t)
+	h.say("Welcome")
+	join := func(from, to int) {
+		var joining sync.WaitGroup
+		for i := from; i < to; i++ {
+			joining.Go(func() { h.phone(fmt.Sprint("Pupil ", i)).Close() })
+		}
+		joining.Wait()
+	}
+	join(0, 3*pageMessages)
+	p := h.phone("Kim")
+	p.call(p.Look())
+	p.call(object{"call": "older"})
+	p.until("one call has loaded the message above the joins", func() bool { return p.Row("Welcome") != nil })
+
+	join(3*pageMessages, present.FeedMessages+1)
+	h.say("All here?")
+	p.final("All here?")
+	p.call(object{"call": "older"})
+	p.until("it is told not to ask again", func() bool { return !p.Head.Older })
+	h.say("Then we begin")
+	if p.final("Then we begin"); p.Head.Newer {
+		t.Error("the page has left the end")
+	}
+
+	look := p.Look()
+	look["following"] = false
+	p.call(look)
+	p.until("it may scroll further up", func() bool { return p.Head.Older })
 }

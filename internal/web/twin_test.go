@@ -217,9 +217,6 @@ func TestEveryPhoneShowsWhatASessionOfItsOwnWould(t *testing.T) {
 			for i, name := range []string{"Kim", "Lee", "Kim Lee", "Noa", "Max", "Rui", "Zoé"} {
 				h.twins = append(h.twins, h.twin(webtest.Person{Name: name, Lang: []string{"en", "pt-BR"}[i/5], Zone: []string{"Asia/Tokyo", "America/Lima"}[i/4%2*(1-i/5)]}))
 			}
-			for i := range pageMessages { // the line of its own joining would keep each phone from sharing
-				h.say(fmt.Sprint("filler ", i))
-			}
 			for step := range 40 {
 				marker := fmt.Sprint("step ", step)
 				if step > 0 {

@@ -33,6 +33,9 @@ type Feed struct {
 	pins      []chat.Message
 	pinsOf    int // value of revisions when pins was loaded
 
+	// crowded means that more join notices precede the newest messages than the feed can hold; see [Feed.fillScreen].
+	crowded bool
+
 	size int // messages per request; 0 means PageMessages
 	// shared means that Node answers many feeds from one cache. A feed at the end of the room then always asks for
 	// whole pages, and so holds the same slice as the others.
@@ -45,6 +48,7 @@ func (f *Feed) pageSize() int { return cmp.Or(f.size, PageMessages) }
 // returns the ID under which it is displayed. Otherwise it loads the newest page and returns "".
 func (f *Feed) Open(ctx context.Context, room, around string) (string, error) {
 	f.room, f.Messages, f.Older, f.Newer, f.quoted, f.members = room, nil, false, false, nil, nil
+	f.crowded = false
 	f.revisions++
 	if room == "" {
 		return "", nil
@@ -84,6 +88,38 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 	f.Older = p.Older
 	f.trimNewest(at)
 	return nil
+}
+
+// fillScreen is like LoadOlder for a feed that begins with join notices and must keep the newest messages. The notices
+// collapse into one row and fill no screen, so it reads back to the next other message. If that is too far, it
+// sets f.crowded and drops the notices that it does not need.
+func (f *Feed) fillScreen(ctx context.Context) error {
+	p, err := f.page(ctx, chat.PageQuery{Limit: FeedMessages})
+	if err != nil {
+		return err
+	}
+	start := max(IndexOf(p.Messages, f.Messages[0].ID), 0)
+	for start > 0 && isJoin(&p.Messages[start-1]) {
+		start--
+	}
+	wanted := len(p.Messages) - start + 1
+	if f.crowded = start == 0 && p.Older; f.crowded {
+		wanted = len(f.Messages)
+		for i := 0; i < len(f.Messages) && isJoin(&f.Messages[i]); i++ {
+			wanted = len(f.Messages) - i
+		}
+	}
+	if p, err = f.page(ctx, chat.PageQuery{Limit: min(f.wholePages(wanted), FeedMessages)}); err == nil {
+		f.Messages, f.Older = p.Messages, p.Older
+	}
+	return err
+}
+
+func (f *Feed) beginsWithJoins() bool { return len(f.Messages) > 0 && isJoin(&f.Messages[0]) }
+
+// wholePages rounds a number of messages up to whole pages.
+func (f *Feed) wholePages(messages int) int {
+	return (messages + f.pageSize() - 1) / f.pageSize() * f.pageSize()
 }
 
 // LoadNewer appends a page to the loaded messages. When trimming, it keeps the message with the ID at and all
@@ -162,7 +198,7 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 	if following {
 		limit := max(f.pageSize(), len(f.Messages))
 		if f.shared {
-			limit = (limit + f.pageSize() - 1) / f.pageSize() * f.pageSize()
+			limit = f.wholePages(limit)
 		}
 		p, err := f.page(ctx, chat.PageQuery{Limit: min(limit, FeedMessages)})
 		if err != nil {

@@ -131,6 +131,8 @@ func (l MessageRange) albumRow(pictures []*chat.Message) Row {
 // minJoins is the minimum number of consecutive join notices that are collapsed into one row.
 const minJoins = 4
 
+func isJoin(m *chat.Message) bool { return m.Kind == chat.KindJoined }
+
 // joins returns the consecutive join notices of the same kind that start at message i, or nil if there are
 // fewer than minJoins.
 func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*chat.Message) {

@@ -49,7 +49,7 @@ func (s *Session) layOut(ctx context.Context, room *chat.Room, names NameBook, c
 			// The quotes are read anew, because those that this session has cached may be older than the messages.
 			return build(&Feed{Node: f.Node, room: f.room, Messages: f.Messages, members: f.members}, maxQuotes, nil)
 		})
-		if !mentionsName(common.rows, s.view.Username) {
+		if !s.isNamedIn(common.rows) {
 			return layout{common.messages, s.withCards(common, cards), true}
 		}
 	}
@@ -72,9 +72,10 @@ func (s *Session) mayShare(names NameBook) bool {
 	return true
 }
 
-func mentionsName(rows []Row, name string) bool {
+// isNamedIn reports whether one of the rows mentions the reader, or is a system line by the reader.
+func (s *Session) isNamedIn(rows []Row) bool {
 	for i := range rows {
-		if rows[i].Named.Has(name) {
+		if r := &rows[i]; r.Named.Has(s.view.Username) || r.Kind == RowSystem && r.ids == "" && r.Who == s.person {
 			return true
 		}
 	}

@@ -75,6 +75,10 @@ func pinsFor(lang locale.Language, pins []chat.Message, reader string) []chat.Me
 
 // rowFor is like [RowOf], but says "you" exactly where the person reader acted. reader may be "" if it is unknown.
 func rowFor(lang locale.Language, m *chat.Message, reader string) Row {
+	if isJoin(m) && !m.Mine && reader != "" && m.SenderID == reader {
+		m = new(*m)
+		m.Mine = true
+	}
 	r := RowOf(lang, m)
 	switch {
 	case reader == "" || m.SenderID == "" || m.SenderID == reader:

@@ -499,7 +499,11 @@ func (s *Session) serve(ctx context.Context, w request) error {
 	case reqRoom:
 		err = s.serveRoom(ctx, w.room, w.at)
 	case reqOlder:
-		err = s.feed.LoadOlder(ctx, s.top())
+		if s.follows() && !s.feed.Newer && s.feed.beginsWithJoins() {
+			err = s.feed.fillScreen(ctx)
+		} else {
+			err = s.feed.LoadOlder(ctx, s.top())
+		}
 	case reqNewer:
 		err = s.feed.LoadNewer(ctx, s.top())
 	case reqAllRead:
@@ -530,7 +534,7 @@ func (s *Session) serve(ctx context.Context, w request) error {
 		s.sendNotifications(ctx)
 	case reqRead:
 		s.moved.Store(false)
-		if noticed := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed {
+		if noticed := s.Seen() && s.mentions.see(s.room(s.feed.room), s.viewed()); !s.markRead(ctx) && !noticed && !s.feed.crowded {
 			return nil
 		}
 		err = s.reloadRooms(ctx, slices.Values([]string{s.feed.room}))
@@ -578,6 +582,7 @@ func (s *Session) publish(ctx context.Context) {
 	if s.markRead(ctx) {
 		s.report(ctx, s.reloadRooms(ctx, slices.Values([]string{f.room})))
 	}
+	f.crowded = f.crowded && s.follows() && f.beginsWithJoins()
 	room := roomIn(s.view.Rooms, f.room)
 	book := s.nameBook(ctx)
 	cards := s.readCards(ctx, room)
@@ -586,7 +591,7 @@ func (s *Session) publish(ctx context.Context) {
 		Pins: pinsFor(s.language(), f.pinned(ctx), s.readerID()), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
 		View: s.visibleView(), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
 		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
-		Older: f.Older, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
+		Older: f.Older && !f.crowded, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
 	})
 }
 

@@ -26,15 +26,17 @@ type stepKey struct {
 	rows       memo.SliceID[Row]
 	docked     [maxSharedDocked]*cardview.View
 	finalIndex uint64
+	crowded    bool
 }
 
 // step is the state of a session after it has loaded a change. It holds nothing that is personal to that session's reader.
 type step struct {
-	snapshot *Snapshot
-	view     chat.View
-	messages []chat.Message // of the feed
-	read     mark
-	reloaded bool // the whole view was read again
+	snapshot       *Snapshot
+	view           chat.View
+	messages       []chat.Message // of the feed
+	older, crowded bool           // of the feed
+	read           mark
+	reloaded       bool // the whole view was read again
 
 	texts  []string        // of the new messages, folded
 	people map[string]bool // ids of those who wrote a new message, or were answered in one
@@ -47,7 +49,7 @@ func (s *Session) handleChange(ctx context.Context, c chat.Changes) (err error) 
 		return s.refresh(ctx, c)
 	}
 	was := s.latest.Load()
-	key := stepKey{change: memo.IDOfMap(c.Rooms), rows: memo.IDOf(was.Rows), finalIndex: was.OpenedRoomRef().FinalIndex}
+	key := stepKey{change: memo.IDOfMap(c.Rooms), rows: memo.IDOf(was.Rows), finalIndex: was.OpenedRoomRef().FinalIndex, crowded: s.feed.crowded}
 	copy(key.docked[:], was.Cards.Docked)
 	var (
 		led   bool
@@ -91,7 +93,10 @@ func (s *Session) stepSince(ctx context.Context, was *Snapshot, from string) *st
 	if !s.isPlain() || now.Jumps != was.Jumps || now.Room != was.Room || !sameCardsForAll(was, now, from) {
 		return nil
 	}
-	next := &step{snapshot: now, view: s.view, messages: s.feed.Messages, read: s.read.reported, reloaded: now.Looks != was.Looks, people: map[string]bool{}}
+	next := &step{
+		snapshot: now, view: s.view, messages: s.feed.Messages, older: s.feed.Older, crowded: s.feed.crowded,
+		read: s.read.reported, reloaded: now.Looks != was.Looks, people: map[string]bool{},
+	}
 	sameMark := func(a, b chat.Reaction) bool { return a.Mine == b.Mine && a.Emoji == b.Emoji }
 	for i := range now.Messages {
 		m := &now.Messages[i]
@@ -134,7 +139,7 @@ func sameCardsForAll(was, now *Snapshot, from string) bool {
 func (s *Session) isConcerned(next *step) bool {
 	name, names := s.view.Username, next.snapshot.Names
 	folded := foldCase(name)
-	return next.people[s.person] || names[s.person].Name != name || mentionsName(next.snapshot.Rows, name) ||
+	return next.people[s.person] || names[s.person].Name != name || s.isNamedIn(next.snapshot.Rows) ||
 		slices.ContainsFunc(next.texts, func(text string) bool {
 			return strings.Contains(text, folded) && markup.Mentioned(text, name, names.All)
 		})
@@ -151,7 +156,7 @@ func (s *Session) takeStep(ctx context.Context, next *step, c chat.Changes) erro
 	}
 	s.view = next.view
 	s.view.Username = name
-	f.Messages, f.Older, f.members = next.messages, other.Older, other.Members
+	f.Messages, f.Older, f.crowded, f.members = next.messages, next.older, next.crowded, other.Members
 	s.cards.Changed(c)
 	if next.reloaded {
 		s.viewReloads++

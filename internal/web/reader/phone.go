@@ -117,7 +117,9 @@ func sharesIn(messages []chat.Message) map[string]share {
 	}
 	for i := range messages {
 		m := &messages[i]
-		add(m.SenderID, fmt.Sprint(i, ","), present.IsChatMessage(m))
+		if m.Kind != chat.KindJoined {
+			add(m.SenderID, fmt.Sprint(i, ","), present.IsChatMessage(m))
+		}
 		for j, r := range m.Reactions {
 			place := fmt.Sprint(i, ".", j, ",")
 			for _, by := range r.By {

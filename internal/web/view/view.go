@@ -201,15 +201,16 @@ func samePortraits(a, b []chat.Portrait) bool {
 // sharedHeadOf returns the result of headOf. Pages whose sessions have taken the same step get the same pointer.
 func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
 	type key struct {
-		room *chat.Room // stands for the whole view
-		rows memo.SliceID[present.Row]
-		pins memo.SliceID[chat.Message]
+		room  *chat.Room // stands for the whole view
+		rows  memo.SliceID[present.Row]
+		pins  memo.SliceID[chat.Message]
+		older bool
 	}
 	shared := sc.Shared
 	if !s.Shared || s.Skipped || len(s.Rows) == 0 {
 		shared = nil
 	}
-	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins)}, func() *Head { return new(sc.headOf(s, r)) })
+	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins), s.Older}, func() *Head { return new(sc.headOf(s, r)) })
 }
 
 func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
