@@ -74,7 +74,7 @@ func Tokens(text string) []string { return tokensOf(Words(text)) }
 // JoinedTokens returns the Tokens of text, separated by spaces.
 func JoinedTokens(text string) string {
 	words := cut(text, nil)
-	if strings.ContainsFunc(words, func(r rune) bool { return r >= utf8.RuneSelf && isUnspaced(r) }) {
+	if utf8.RuneCountInString(words) < len(words) && strings.ContainsFunc(words, isUnspaced) {
 		return strings.Join(tokensOf(strings.Fields(words)), " ")
 	}
 	return strings.TrimPrefix(words, " ")

@@ -31,9 +31,8 @@ import (
 
 // Limits and timeouts of a room's goroutine.
 const (
-	inboxSize            = 1024                 // calls queued for the room's goroutine
-	maxDrain             = 256                  // queued calls batched into one commit
-	recordWait           = 2 * time.Millisecond // see awaitRecord
+	inboxSize            = 1024 // calls queued for the room's goroutine
+	maxDrain             = 256  // queued calls batched into one commit
 	probeBytes           = 512 << 10
 	ProbeEvery           = time.Second // retry interval while the disk is not writable
 	PreviewSize          = 50          // newest messages shown while the history downloads
@@ -206,6 +205,7 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 		if f(); r.awaitsRecord {
 			r.awaitRecord(timer, latest)
 		}
+		time.Sleep(r.outbox.gatherTime())
 		r.drain()
 	case <-r.reconcileSignal:
 		r.sharing.reconcile()
@@ -213,17 +213,6 @@ func (r *Room) next(ctx context.Context, timer *time.Timer, latest time.Time) bo
 	}
 	r.flush()
 	return true
-}
-
-// awaitRecord postpones the commit of a pushed run until the next input, by at most recordWait and until latest. That
-// input is usually the leader's record of the run, and both then share one sync of the disk.
-func (r *Room) awaitRecord(timer *time.Timer, latest time.Time) {
-	timer.Reset(min(recordWait, time.Until(latest)))
-	select {
-	case f := <-r.calls.inbox:
-		f()
-	case <-timer.C:
-	}
 }
 
 // leave hands over leadership before the room stops (B9), waiting at most HandoverWait.

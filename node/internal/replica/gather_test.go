@@ -24,3 +24,26 @@ func TestAPushedRunWaitsForTheNextInputButNotForLong(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyACrowdThatWaitsForFinalityPostponesCommits(t *testing.T) {
+	for _, c := range []struct {
+		waiting, others int
+		lastFinal, want time.Duration
+	}{
+		{1, 0, 0, 0},
+		{crowdSize - 1, maxTimed - crowdSize, 0, 0},
+		{crowdSize, 0, 0, crowdSize * gatherEach},
+		{maxTimed, 0, 0, maxGatherTime},
+		{maxTimed, 0, 2 * crowdStuck, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			o := outbox{Timed: make([]inFlightMessage, c.waiting+c.others), finalAt: time.Now().Add(-c.lastFinal)}
+			for i := range c.waiting {
+				o.Timed[i].final = make(chan uint64)
+			}
+			if got := o.gatherTime(); got != c.want {
+				t.Errorf("%+v: the delay is %v", c, got)
+			}
+		})
+	}
+}
