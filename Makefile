@@ -21,6 +21,10 @@ SEED ?= $(shell echo $$(( 0x$$(git rev-parse --short=7 HEAD^{tree} 2>/dev/null |
 export GOFLAGS := -trimpath -buildvcs=false
 LDFLAGS := -X main.commit=$(COMMIT)
 PLAIN := CGO_ENABLED=0
+# The compiler is guided by a profile only for the programs that people keep, and for the comparisons with other
+# programs. A guided build compiles every package again, which would add minutes to the tests. PGO=off skips it.
+PGO := off
+install compare compare-jami: PGO := packaging/cpu.pgo
 LINT := $(PLAIN) go tool -modfile=.ci/tools.mod golangci-lint
 
 # The tests of each package run in a network of their own. They skip vet, which is part of the linter.
@@ -60,11 +64,11 @@ build: bin/tertulia bin/tertulia-headless ## build both programs into bin
 # times a second.
 bin/tertulia:
 	@.ci/need-go
-	CGO_ENABLED=1 go build -tags 'x11 no_animations' -ldflags '$(LDFLAGS)' -o $@ .
+	CGO_ENABLED=1 go build -pgo=$(PGO) -tags 'x11 no_animations' -ldflags '$(LDFLAGS)' -o $@ .
 
 bin/tertulia-headless:
 	@.ci/need-go
-	$(PLAIN) go build -tags nogui -ldflags '$(LDFLAGS)' -o $@ .
+	$(PLAIN) go build -pgo=$(PGO) -tags nogui -ldflags '$(LDFLAGS)' -o $@ .
 
 # What the toolkit costs without us: tests and measure hold the window against it.
 bin/empty-window:
@@ -196,7 +200,7 @@ bench: ## the benchmarks, some minutes; a room of 1,000,000 messages too with LA
 	$(PLAIN) go test ./node -tags ci -run '^$$' -bench . -benchtime $(BENCHTIME) -benchmem -timeout 40m -largest $(LARGEST)
 
 compare: N = 5
-compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, ten minutes; ONLY="leader lamport readers etcd nats"
+compare: bin/tertulia-headless ## N (5) rounds of Tertulia, etcd and NATS side by side, a quarter of an hour; ONLY="leader lamport readers etcd nats"
 	cd bench && $(PLAIN) go build -o ../bin/compare .
 	bin/compare -rounds $(N) $(ONLY)
 

@@ -17,6 +17,7 @@ export VERSION SOURCE_DATE_EPOCH
 LDFLAGS="-s -w -X main.commit=$COMMIT"
 
 TOP=$PWD
+PGO=$TOP/packaging/cpu.pgo # guides the compiler; `make profile` records it
 DIST=$TOP/dist       # what people download
 WORK=$TOP/build/dist # all on the way there
 SBOM=$WORK/tertulia-$VERSION-sbom
@@ -38,7 +39,7 @@ tool() {
 # build_headless OS ARCH FILE builds the program without a window. It needs no library.
 build_headless() {
 	echo "Building the headless program for $1 on $2"
-	CGO_ENABLED=0 GOOS=$1 GOARCH=${2%v7} go build -tags nogui -ldflags "$LDFLAGS" -o "$3" .
+	CGO_ENABLED=0 GOOS=$1 GOARCH=${2%v7} go build -pgo="$PGO" -tags nogui -ldflags "$LDFLAGS" -o "$3" .
 }
 
 # list_parts PROGRAM NAME writes the bill of materials of a program. It ends up in the archive of all of them.
