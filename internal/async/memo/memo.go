@@ -8,7 +8,7 @@ import (
 )
 
 // maxEntries limits the results of one generation of a [Cache].
-const maxEntries = 256
+const maxEntries = 1024
 
 // Cache holds results by key. Callers must not modify them. The zero value is empty, and a nil Cache holds
 // nothing, so that every call computes its own result.

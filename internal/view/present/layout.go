@@ -28,8 +28,8 @@ type layoutKey struct {
 	today    int
 }
 
-// layOut converts the loaded messages to rows. A session that follows the end of the room uses the rows that were
-// built for all such sessions, unless they would look different to its reader.
+// layOut converts the loaded messages to rows. A viewer uses the rows that were built for all viewers with the same
+// messages, unless they would look different to its reader.
 func (s *Session) layOut(ctx context.Context, room *chat.Room, names NameBook, cards map[string]*cardview.View) layout {
 	f := &s.feed
 	l := MessageRange{lang: s.language(), Unread: s.read.firstUnread(f.Messages), Room: *room, Now: s.Now(), names: names}
@@ -57,10 +57,9 @@ func (s *Session) layOut(ctx context.Context, room *chat.Room, names NameBook, c
 	return build(f, pageQuotes, s.pendingMessages())
 }
 
-// mayShare reports whether the session follows the end of the room, and its reader has neither written nor
-// deleted a loaded message.
+// mayShare reports whether the session is a viewer whose reader has neither written nor deleted a loaded message.
 func (s *Session) mayShare(names NameBook) bool {
-	if s.shared == nil || s.feed.Newer || !s.follows() {
+	if s.shared == nil {
 		return false
 	}
 	unlisted := names[s.person].Name != s.view.Username // shared rows mark only the mentions of listed names

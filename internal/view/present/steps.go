@@ -79,7 +79,7 @@ func (s *Session) handleChange(ctx context.Context, c chat.Changes) (err error) 
 // and has seen everything.
 func (s *Session) isPlain() bool {
 	snap := s.latest.Load()
-	if snap == nil || !snap.Shared || snap.Skipped || len(snap.Rows) == 0 || len(snap.Cards.Docked) > maxSharedDocked {
+	if snap == nil || !snap.Shared || snap.Skipped || snap.Newer || len(snap.Rows) == 0 || len(snap.Cards.Docked) > maxSharedDocked {
 		return false
 	}
 	room := snap.OpenedRoomRef()

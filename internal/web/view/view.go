@@ -207,7 +207,7 @@ func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
 		older bool
 	}
 	shared := sc.Shared
-	if !s.Shared || s.Skipped || len(s.Rows) == 0 {
+	if !s.Shared || s.Skipped || s.Newer || len(s.Rows) == 0 {
 		shared = nil
 	}
 	return memo.Get(shared, key{r, memo.IDOf(s.Rows), memo.IDOf(s.Pins), s.Older}, func() *Head { return new(sc.headOf(s, r)) })
