@@ -92,7 +92,7 @@ func (f *Feed) LoadOlder(ctx context.Context, at string) error {
 
 // fillScreen is like LoadOlder for a feed that begins with join notices and must keep the newest messages. The notices
 // collapse into one row and fill no screen, so it reads back to the next other message. If that is too far, it
-// sets f.crowded and drops the notices that it does not need.
+// only sets f.crowded.
 func (f *Feed) fillScreen(ctx context.Context) error {
 	p, err := f.page(ctx, chat.PageQuery{Limit: FeedMessages})
 	if err != nil {
@@ -102,20 +102,22 @@ func (f *Feed) fillScreen(ctx context.Context) error {
 	for start > 0 && isJoin(&p.Messages[start-1]) {
 		start--
 	}
-	wanted := len(p.Messages) - start + 1
 	if f.crowded = start == 0 && p.Older; f.crowded {
-		wanted = len(f.Messages)
-		for i := 0; i < len(f.Messages) && isJoin(&f.Messages[i]); i++ {
-			wanted = len(f.Messages) - i
-		}
+		return nil
 	}
-	if p, err = f.page(ctx, chat.PageQuery{Limit: min(f.wholePages(wanted), FeedMessages)}); err == nil {
+	if p, err = f.page(ctx, chat.PageQuery{Limit: min(f.wholePages(len(p.Messages)-start+1), FeedMessages)}); err == nil {
 		f.Messages, f.Older = p.Messages, p.Older
 	}
 	return err
 }
 
-func (f *Feed) beginsWithJoins() bool { return len(f.Messages) > 0 && isJoin(&f.Messages[0]) }
+// leadingJoins returns the number of join notices that the loaded messages begin with.
+func (f *Feed) leadingJoins() (n int) {
+	for n < len(f.Messages) && isJoin(&f.Messages[n]) {
+		n++
+	}
+	return n
+}
 
 // wholePages rounds a number of messages up to whole pages.
 func (f *Feed) wholePages(messages int) int {
@@ -199,6 +201,9 @@ func (f *Feed) reloadAll(ctx context.Context, following bool, view []string) err
 		limit := max(f.pageSize(), len(f.Messages))
 		if f.shared {
 			limit = f.wholePages(limit)
+			if f.Older { // whole pages of join notices at the top add nothing to the screen
+				limit = max(limit-f.leadingJoins()/f.pageSize()*f.pageSize(), f.pageSize())
+			}
 		}
 		p, err := f.page(ctx, chat.PageQuery{Limit: min(limit, FeedMessages)})
 		if err != nil {

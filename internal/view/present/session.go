@@ -499,7 +499,7 @@ func (s *Session) serve(ctx context.Context, w request) error {
 	case reqRoom:
 		err = s.serveRoom(ctx, w.room, w.at)
 	case reqOlder:
-		if s.follows() && !s.feed.Newer && s.feed.beginsWithJoins() {
+		if s.follows() && !s.feed.Newer && s.feed.leadingJoins() > 0 {
 			err = s.feed.fillScreen(ctx)
 		} else {
 			err = s.feed.LoadOlder(ctx, s.top())
@@ -582,7 +582,7 @@ func (s *Session) publish(ctx context.Context) {
 	if s.markRead(ctx) {
 		s.report(ctx, s.reloadRooms(ctx, slices.Values([]string{f.room})))
 	}
-	f.crowded = f.crowded && s.follows() && f.beginsWithJoins()
+	f.crowded = f.crowded && s.follows() && f.leadingJoins() > 0
 	room := roomIn(s.view.Rooms, f.room)
 	book := s.nameBook(ctx)
 	cards := s.readCards(ctx, room)
