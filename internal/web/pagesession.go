@@ -21,8 +21,8 @@ const crowdStep = 1000
 
 // pageSession is the server side of one admitted page. It passes each call to the part that serves it.
 //
-// A guest's page costs two goroutines: one handles calls, and one runs the [present.Session] and sends its view
-// updates. A slow page blocks only these, and the changes that it misses meanwhile are merged into one.
+// One goroutine handles the page's calls. Its [present.Session] sends the view updates; a guest's session has a goroutine
+// only while it works. A slow page blocks only these two, and the changes that it misses meanwhile are merged into one.
 type pageSession struct {
 	*pageUser
 	node    Node
@@ -78,14 +78,18 @@ func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 	defer sessions.Delete(ticket)
 	in := entered{Name: v.Person.Name, Ticket: ticket, MaxFile: v.uploadLimit(), MaxText: chat.MaxTextBytes, Menu: v.menus.accountMenu(), Notice: v.expiryNotice()}
 	v.send(frame{Entered: &in, Now: time.Now().UnixMilli()})
-	var group sync.WaitGroup
-	defer group.Wait()
-	group.Go(func() { v.end(v.serveCalls()) })
 	v.display.adaptsBeats = h.SlowBeats
 	if h.FastBeats { // the heartbeats of older pages are too infrequent to detect absence
 		v.conn.WatchSilence(v.Presence.SetAway)
 	}
-	v.session.Run(v.ctx)
+	if phone, isGuest := v.reader.(*reader.Phone); isGuest {
+		defer phone.Start(v.ctx, v.session)()
+	} else {
+		var group sync.WaitGroup
+		defer group.Wait()
+		group.Go(func() { v.session.Run(v.ctx) })
+	}
+	v.end(v.serveCalls())
 	return context.Cause(v.ctx)
 }
 

@@ -26,6 +26,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
+	"tertulia/internal/async/turns"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/cardview"
@@ -92,6 +93,7 @@ type Session struct {
 	begin        request // initial room and position; zero lets the session choose
 
 	requests  chan *request
+	task      *turns.Task // set by Start
 	drafts    chan chat.Draft
 	outbox    outbox
 	votes     votes
@@ -130,7 +132,7 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 	return s
 }
 
-// OpenViewer returns a session that only shows a room, and runs on a single goroutine. It takes no drafts, calls,
+// OpenViewer returns a session that only shows a room. It takes no drafts, calls,
 // typing notifications or network polls. person is the id of the reader, if it is known.
 //
 // Viewers that have the same cache shared build their rows together. Their nodes must then answer equal queries
@@ -621,6 +623,9 @@ func (s *Session) report(ctx context.Context, err error) {
 func (s *Session) ask(w request) {
 	select {
 	case s.requests <- &w:
+		if s.task != nil {
+			s.task.Wake()
+		}
 	default:
 		if w.kind == reqRead {
 			s.moved.Store(false)

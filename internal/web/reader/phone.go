@@ -69,6 +69,14 @@ func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
 // Changes implements present.Node.
 func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.subscription.changes }
 
+// Start runs the viewer s, which reads from p, until ctx is done. The returned function waits for its end.
+func (p *Phone) Start(ctx context.Context, s *present.Session) (wait func()) {
+	task := s.Start(ctx, &p.cache.all.sessions)
+	p.subscription.task.Store(task)
+	task.Wake()
+	return task.Stop
+}
+
 // Shared returns the cache in which the phones of the room share what they derive from their queries.
 func (p *Phone) Shared() *memo.Cache { return &p.cache.derived }
 

@@ -10,6 +10,7 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
+	"tertulia/internal/async/turns"
 	"tertulia/internal/view/present"
 )
 
@@ -19,6 +20,8 @@ const lookPause = 10 * time.Millisecond
 // RoomCaches holds a shared query cache for each room that is open on at least one phone.
 type RoomCaches struct {
 	Node Node
+
+	sessions turns.Queue
 
 	mu     sync.Mutex // guards the fields below, and the readers field of each cache
 	byRoom map[string]*roomCache
@@ -45,6 +48,15 @@ type subscription struct {
 	changes chan chat.Changes
 	// receipts is set once the reader shows a message of its own. No other reader is told when only read receipts change.
 	receipts atomic.Bool
+	task     atomic.Pointer[turns.Task] // is woken after each change, if it is set
+}
+
+// tell reports c to the reader. The caller must hold the lock of the caches.
+func (sub *subscription) tell(c chat.Changes) {
+	c.Tell(sub.changes)
+	if task := sub.task.Load(); task != nil {
+		task.Wake()
+	}
 }
 
 // Watch returns a channel that reports a room's changes until ctx is done, batched in the same way as for
@@ -88,7 +100,7 @@ func (a *roomCache) wantReceipts(sub *subscription) {
 	}
 	a.all.mu.Lock()
 	defer a.all.mu.Unlock()
-	chat.Changes{Rooms: map[string]string{a.room: ""}}.Tell(sub.changes)
+	sub.tell(chat.Changes{Rooms: map[string]string{a.room: ""}})
 }
 
 func (a *roomCache) countReaders() int {
@@ -144,7 +156,7 @@ func (a *roomCache) broadcast(c chat.Changes, onlyReceipts bool) (told int) {
 	defer a.all.mu.Unlock()
 	for sub := range a.readers {
 		if !onlyReceipts || sub.receipts.Load() {
-			c.Tell(sub.changes)
+			sub.tell(c)
 			told++
 		}
 	}
