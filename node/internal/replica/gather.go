@@ -28,7 +28,7 @@ func (r *Room) awaitRecord(timer *time.Timer, latest time.Time) {
 // gatherTime returns how long to collect further input before a commit. It is zero unless many senders wait for their
 // messages to become final. They then wait mostly for the processor, so fewer commits serve them sooner.
 func (o *outbox) gatherTime() time.Duration {
-	var waiting time.Duration
+	waiting := 0
 	for i := range o.Timed {
 		if o.Timed[i].final != nil {
 			waiting++
@@ -37,5 +37,5 @@ func (o *outbox) gatherTime() time.Duration {
 	if waiting < crowdSize || time.Since(o.finalAt) > crowdStuck {
 		return 0
 	}
-	return min(waiting*gatherEach, maxGatherTime)
+	return min(time.Duration(waiting)*gatherEach, maxGatherTime)
 }
