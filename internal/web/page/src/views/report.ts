@@ -6,7 +6,7 @@ import type { Call } from "../protocol";
 import type { Scroller } from "./scroller";
 
 const lookMs = 330;
-const readMs = () => state.head.readMs ?? 1000;
+const readMs = 1000;
 /** How long to wait before repeating an unanswered request for rows. */
 const askAgainMs = 3000;
 
@@ -14,8 +14,8 @@ const askAgainMs = 3000;
 let told: { on?: typeof line; look?: string; reads?: boolean; read?: string; rows?: unknown; askedAt?: number } = {};
 let current: Scroller;
 
-/** Returns a throttled version of `work`. Whenever `work` returns true, the next run is delayed by `ms()`. */
-function paced(ms: () => number, work: () => boolean): () => void {
+/** Returns a throttled version of `work`. Whenever `work` returns true, the next run is delayed by `ms`. */
+function paced(ms: number, work: () => boolean): () => void {
   let pausing = false;
   const run = () => {
     if (pausing || !state.online || told.on !== line || !work()) return;
@@ -23,7 +23,7 @@ function paced(ms: () => number, work: () => boolean): () => void {
     setTimeout(() => {
       pausing = false;
       run();
-    }, ms());
+    }, ms);
   };
   return run;
 }
@@ -41,7 +41,7 @@ function look(): boolean {
   return true;
 }
 
-const lookSoon = paced(() => lookMs, look);
+const lookSoon = paced(lookMs, look);
 
 const read = paced(readMs, () => {
   if (document.hidden || !state.read || told.read === state.read) return false;
