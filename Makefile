@@ -224,8 +224,8 @@ classroom: bin/tertulia-headless ## what a class of N (60) nodes and an idle nod
 	for n in 100 512; do $(PLAIN) go test -tags ci -v -count=1 ./ordering/room -run TestTheCostOfALargeRoom -members $$n; done
 
 phones: N = 300
-phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message
-	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasurePhones$$' -phones $(N)
+phones: bin/tertulia-headless ## what N (300) simulated phones cost one node, and how soon they have a message; BESIDE=program for another build in the same run
+	$(PLAIN) E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless go test $(OFFLINE) -tags 'ci e2e' -v -count=1 -timeout 40m ./e2e -run '^TestMeasurePhones$$' -phones $(N) $(if $(BESIDE),-beside $(abspath $(BESIDE)))
 
 anywhere: N = 300
 anywhere: bin/tertulia-headless ## what forwarding for N (300) simulated phones costs a mailbox, and how much time it adds

@@ -193,8 +193,8 @@ func measurePhones(t *testing.T, n int, program string) {
 	t.Logf("one page alone has a message after %s; the node has %d MB with one phone, and %d kB more for each (%d kB at its peak)",
 		alone[len(alone)/2].Round(100*time.Microsecond), before, 1000*(memory(t, pid)-before)/(n-1), 1000*(memoryOf(t, pid, "VmHWM:")-before)/(n-1))
 
-	<-time.After(time.Duration(n)*4*time.Millisecond + time.Second) // for the last read receipts
-	const idle = 18 * time.Second
+	<-time.After(time.Duration(n)*7*time.Millisecond + 2*time.Second) // for the last read receipts
+	const idle = 36 * time.Second
 	used := spent(t, pid)
 	<-time.After(idle)
 	t.Logf("while nobody writes, it takes %.2f%% of a core", 100*float64(spent(t, pid)-used)/float64(idle))

@@ -54,11 +54,10 @@ type pupilPage struct {
 	*webtest.Page
 	replyAt float64 // the part of a long interval of heartbeats after which the page replies
 
-	mu         sync.Mutex // guards what follows
-	said       time.Time
-	mark, told string
-	readPace   time.Duration
-	pausing    bool // a read receipt was sent less than readPace ago
+	mu           sync.Mutex // guards what follows
+	said, toldAt time.Time
+	mark, told   string
+	confirming   bool // a read receipt is scheduled
 }
 
 // next reads a message from the node, and reports whether it has the row with the given text.
@@ -82,23 +81,24 @@ func (l *pupilPage) next(whole bool, text *atomic.Pointer[string]) (has string, 
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.mark, l.readPace = l.Mark, max(time.Second, time.Duration(l.Head.ReadMS)*time.Millisecond)
-	if l.mark != l.told && !l.pausing {
-		l.pausing = true
-		go l.confirm()
+	if l.mark = l.Mark; l.mark != l.told && !l.confirming {
+		delay := time.Second - time.Since(l.toldAt)
+		if l.Head.ReadMS > 0 {
+			delay = rand.N(time.Duration(l.Head.ReadMS) * time.Millisecond)
+		}
+		l.confirming = true
+		time.AfterFunc(delay, l.confirm)
 	}
 	return has, err
 }
 
-// confirm sends a read receipt if there is a new one, and looks again after the pause that the node asks for.
+// confirm sends a read receipt.
 func (l *pupilPage) confirm() {
 	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.pausing = l.told != l.mark; l.pausing {
-		l.told, l.said = l.mark, time.Now()
-		time.AfterFunc(l.readPace, l.confirm)
-		go l.Say(webtest.Object{"call": "read", "text": l.mark})
-	}
+	l.confirming, l.told, l.toldAt, l.said = false, l.mark, time.Now(), time.Now()
+	call := webtest.Object{"call": "read", "text": l.mark}
+	l.mu.Unlock()
+	l.Say(call)
 }
 
 // heard answers a frame with a heartbeat if the page has been silent for long.

@@ -55,7 +55,7 @@ func TestOnePhoneLoadsAMessageForAllThatShowTheSame(t *testing.T) {
 }
 
 func TestHeartbeatsSlowDownInACrowdForThePagesThatAcceptIt(t *testing.T) {
-	h := newHost(t, func(n Node, cfg *Config) Node { cfg.crowdStep = 3; return n })
+	h := newHost(t, func(n Node, cfg *Config) Node { cfg.minCrowd = 3; return n })
 	recent, older := h.enter(h.address.URL, webtest.Person{Name: "Kim", FastBeats: true}), h.phone("Lee")
 	third := h.phone("Noa")
 	recent.until("it is told of slower heartbeats", func() bool { return recent.BeatMS == int(3*sealed.Heartbeat.Milliseconds()) })

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -28,9 +29,9 @@ type display struct {
 	looks  int // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
 
-	adaptsBeats bool // the page accepts another interval of heartbeats
-	crowdStep   int
-	slowdown    int // index in heartbeats of the interval that the page was last told
+	adaptsBeats bool          // the page accepts another interval of heartbeats
+	crowd       int           // see [minCrowd]
+	heartbeat   time.Duration // the interval that the page was last told, or 0
 }
 
 // staleWatch records that a page shows a list or a dialog that is not part of the snapshots. The page is told once
@@ -95,20 +96,21 @@ func (d *display) draw(s *present.Snapshot) {
 	}
 }
 
-// heartbeats lists the intervals of the heartbeats for each [crowdStep] phones at this node. Each heartbeat and
-// its answer cost the node and the Wi-Fi about as much as a message.
-var heartbeats = [...]time.Duration{sealed.Heartbeat, 3 * sealed.Heartbeat, 6 * sealed.Heartbeat}
+// maxSlowdown limits the interval of the heartbeats, as a multiple of the usual one.
+const maxSlowdown = 9
 
-// adaptHeartbeat slows the heartbeats down in a crowd, unless the page needs them to fail over to another server.
+// adaptHeartbeat slows the heartbeats down in a crowd, unless the page needs them to fail over to another server. Each
+// heartbeat and its answer cost the node and the Wi-Fi about as much as a message. A page answers every third of the
+// usual heartbeats, and every slow one, so the answers of a growing crowd stay as many as those of the smallest.
 func (d *display) adaptHeartbeat(s *present.Snapshot) {
-	slowdown := 0
-	if room, _ := s.OpenedRoom(); d.adaptsBeats && len(d.others) == 0 {
-		slowdown = min(room.PhonesHere/d.crowdStep, len(heartbeats)-1)
+	interval := sealed.Heartbeat
+	if phones := s.OpenedRoomRef().PhonesHere; d.adaptsBeats && len(d.others) == 0 && phones >= d.crowd {
+		interval *= time.Duration(min(3*phones/d.crowd, maxSlowdown))
 	}
-	if slowdown != d.slowdown {
-		d.slowdown = slowdown
-		d.send(frame{BeatMS: heartbeats[slowdown].Milliseconds()})
-		d.conn.SetHeartbeat(heartbeats[slowdown])
+	if interval != cmp.Or(d.heartbeat, sealed.Heartbeat) {
+		d.heartbeat = interval
+		d.send(frame{BeatMS: interval.Milliseconds()})
+		d.conn.SetHeartbeat(interval)
 	}
 }
 

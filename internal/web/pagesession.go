@@ -16,8 +16,8 @@ import (
 // pageMessages is how many messages a page loads at a time.
 const pageMessages = 40
 
-// crowdStep is the number of phones at which heartbeats slow down by one step.
-const crowdStep = 1000
+// minCrowd is the number of a room's phones at this node from which heartbeats slow down.
+const minCrowd = 1000
 
 // pageSession is the server side of one admitted page. It passes each call to the part that serves it.
 //
@@ -57,7 +57,7 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 		v.session, screen.Shared = present.OpenViewer(phone, u.Person.ID, phone.Shared(), u.lang, v.post), phone.Shared()
 	}
 	stale, backup := &staleWatch{}, &backupOffer{}
-	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowdStep: cmp.Or(s.crowdStep, crowdStep)}
+	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowd: cmp.Or(s.minCrowd, minCrowd)}
 	v.display.shown.Store(&present.Snapshot{})
 	v.configureSession(e)
 	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session}

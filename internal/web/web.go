@@ -49,7 +49,7 @@ type Config struct {
 	Log     *slog.Logger
 
 	pushTransport http.RoundTripper // test hook: replaces the connections to push services
-	crowdStep     int               // test hook: replaces the constant
+	minCrowd      int               // test hook: replaces the constant
 }
 
 // HTTP server limits.

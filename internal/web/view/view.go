@@ -96,7 +96,7 @@ type Head struct {
 	Claim       *Item  `json:"claim,omitempty"`
 	Chair       bool   `json:"chair,omitempty"`  // the chair's panel is offered
 	Agenda      string `json:"agenda,omitempty"` // with Chair, the id of the open agenda
-	ReadMS      int    `json:"readMs,omitempty"` // in a crowd, the shortest time between two read receipts of the page
+	ReadMS      int    `json:"readMs,omitempty"` // in a crowd, the page delays each read receipt by a random time up to this
 }
 
 // Item is a selectable list entry.
@@ -237,7 +237,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		host = s.Members[i]
 	}
 	if h.Host = markup.VisibleLine(host.Title); !sc.Mine {
-		h.ReadMS = r.PhonesHere / receiptsPerSecond * 1000
+		h.ReadMS = r.PhonesHere / receiptsPerSecond * 2000 // the mean delay is half of this
 		return h
 	}
 	for _, p := range host.People {

@@ -392,7 +392,7 @@ export interface Head {
   /** Oldest first. */
   pins?: { key: string; text: string }[];
   mayPin?: boolean;
-  /** In a crowd, the shortest time between two "read" calls. */
+  /** In a crowd, the page delays each "read" call by a random time up to this. */
   readMs?: number;
   mayInvite?: boolean;
   /** The label of the menu item that makes the "leave" call. */

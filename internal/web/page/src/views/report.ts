@@ -43,12 +43,27 @@ function look(): boolean {
 
 const lookSoon = paced(lookMs, look);
 
-const read = paced(readMs, () => {
+function tellRead(): boolean {
   if (document.hidden || !state.read || told.read === state.read) return false;
   told.read = state.read;
   tell({ call: "read", text: state.read });
   return true;
-});
+}
+
+const readSoon = paced(readMs, tellRead);
+let readPlanned = false;
+
+/** Confirms what was read. In a crowd it waits for a random time, so that one message does not make all phones answer at once. */
+function read() {
+  const spread = state.head.readMs;
+  if (!spread) return readSoon();
+  if (readPlanned) return;
+  readPlanned = true;
+  setTimeout(() => {
+    readPlanned = false;
+    if (state.online) tellRead();
+  }, Math.random() * spread);
+}
 
 function loadAhead() {
   const { head, rows } = state;
