@@ -112,6 +112,7 @@ type draftSender struct {
 	*pageUser
 	node    chat.Node
 	session *present.Session
+	opened  time.Time // when the session began
 }
 
 // sendDraft sends a draft to the node. file is the result of AddFile, or "".
@@ -131,6 +132,7 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 	case err != nil:
 	case kind == chat.KindMove:
 		s.session.NoteMove()
+	case d.Written > 0 && d.Written < s.opened.UnixMilli(): // written without a connection, before the messages that were missed
 	case !kind.Changes():
 		s.session.NoteAnswer()
 	}

@@ -40,6 +40,11 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 		mark.Position = newest.Messages[covered-1].Position
 	}
 	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return x.position <= mark.Position })
+	for i := covered; i < len(newest.Messages); i++ {
+		if m := &newest.Messages[i]; m.Deleted() {
+			u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool { return x.id == m.ID })
+		}
+	}
 	if mark.Position < chat.BeforeTentative {
 		u.scanned = max(u.scanned, mark.Position, chat.BeforeAll)
 	}

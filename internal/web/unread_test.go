@@ -1,0 +1,46 @@
+package web
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"tertulia/chat"
+	"tertulia/internal/web/view"
+	"tertulia/internal/web/webtest"
+)
+
+func TestAMessageThatWasWrittenOfflineLeavesTheDividerWhereItIs(t *testing.T) {
+	h := newHost(t)
+	p := h.phone("Kim")
+	p.call(p.Look())
+	h.say("Read")
+	p.final("Read")
+	p.Close()
+	draft := p.Draft("Written offline")
+	draft["written"] = time.Now().Add(-time.Minute).UnixMilli()
+	for i := range 3 {
+		h.say(fmt.Sprint("Missed ", i))
+	}
+
+	p = h.enter(h.address.URL, webtest.Person{Name: "Kim", Read: p.Mark})
+	p.call(object{"call": "send", "draft": draft})
+	h.say("Later")
+	p.call(object{"call": "newest"})
+	p.until("it is at the end", func() bool { return p.Aim.Kind == "end" && p.Row("Later") != nil })
+	if i := slices.IndexFunc(p.Rows, func(r view.Row) bool { return r.Kind == "unread" }); i < 0 || p.Rows[i+1].Text != "Missed 0" {
+		t.Errorf("the divider is row %d of %+v", i, p.Rows)
+	}
+}
+
+func TestADeletedMessageNoLongerCountsAsUnreadOnAPhone(t *testing.T) {
+	h := newHost(t)
+	p := h.phone("Kim")
+	mistake := h.say("A mistake")
+	h.say("The correction")
+	p.final("The correction")
+	p.until("both are unread", func() bool { return p.Head.Unread == "2" })
+	must(h.Send(h.ctx, chat.Draft{Room: h.room.ID, Kind: chat.KindDeleted, ReplyTo: mistake}))
+	p.until("one is unread", func() bool { return p.Head.Unread == "1" })
+}
