@@ -70,7 +70,15 @@ func TestThreeHundredMessagesAtOnceAreOneListOnEveryNode(t *testing.T) {
 }
 
 func TestNothingSentIsLostWhenEveryNodeIsKilledInMidLoad(t *testing.T) {
-	members := gather(t, nil, "n1", "n2", "n3")
+	t.Run("a new room", func(t *testing.T) { killAllInMidLoad(t, gather(t, nil, "n1", "n2", "n3")) })
+	t.Run("a leader and three voters", func(t *testing.T) {
+		members := court(t, quick, "n1", "n2", "n3")
+		until(t, "all vote", patience, members, func(s standing) bool { return len(s.Voters) == len(members) })
+		killAllInMidLoad(t, members)
+	})
+}
+
+func killAllInMidLoad(t *testing.T, members []*member) {
 	const each = 150
 	var chats []*process
 	for i, m := range members {

@@ -28,9 +28,10 @@ type gallery struct {
 	file []byte
 }
 
-func (g *gallery) ReadFile(_ context.Context, _, _ string, w io.Writer) error {
-	if f, ok := w.(*os.File); ok && filepath.Base(f.Name()) == "unwritable" {
-		f.Close()
+func (g *gallery) ReadFile(ctx context.Context, room, id string, w io.Writer) error {
+	p, _ := g.Page(ctx, chat.PageQuery{Room: room, Around: id, Limit: 1})
+	if len(p.Messages) == 1 && p.Messages[0].File != nil && p.Messages[0].File.Name == "unwritable" {
+		return &os.PathError{Op: "write", Path: "unwritable", Err: os.ErrClosed}
 	}
 	_, err := w.Write(g.file)
 	return err
