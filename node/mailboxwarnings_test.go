@@ -62,6 +62,11 @@ func TestAMemberIsToldThatAConnectedMailboxHasDroppedTheRoom(t *testing.T) {
 		must(ana.AddMailbox(t.Context(), chat.MailboxOptions{Room: ana.create("other").ID, Link: link}))(t)
 		must(0, box.DropKeptRoom(t.Context(), lobby))(t)
 		ana.say("after it")
+		ana.until("the room's view has lost the mailbox", func() bool { // the warning may come a moment earlier
+			v := ana.inner().View()
+			away, _ := v.VotersAway(v.Online)
+			return len(away) > 0 == settle
+		})
 		if w := ana.untilWarned(chat.WarnMailboxDropped); w.Room != lobby || w.Enough > 0 != settle || ana.isWarned(chat.WarnMailboxAway, time.Now()) {
 			t.Errorf("it warns: %+v", w)
 		}
