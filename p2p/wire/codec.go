@@ -23,11 +23,13 @@ type Reader struct {
 	Reuse bool
 
 	r      *bufio.Reader
-	shared []byte
+	shared *[]byte // a pointer keeps the type comparable
 }
 
 // NewReader returns a reader of the frames in r.
-func NewReader(r io.Reader) *Reader { return &Reader{r: bufio.NewReaderSize(r, bufferSize)} }
+func NewReader(r io.Reader) *Reader {
+	return &Reader{r: bufio.NewReaderSize(r, bufferSize), shared: new([]byte)}
+}
 
 // Read returns the next frame. The error is io.EOF at a frame boundary, an error of the stream, or an error
 // from Decode. After ordering.ErrOversize the stream is unusable; after other Decode errors, reading can
@@ -55,8 +57,8 @@ func (r *Reader) buffer(size int) []byte {
 	if !r.Reuse {
 		return make([]byte, size)
 	}
-	r.shared = slices.Grow(r.shared[:0], size)
-	return r.shared[:size]
+	*r.shared = slices.Grow((*r.shared)[:0], size)
+	return (*r.shared)[:size]
 }
 
 // Rest returns a reader for the data after the frames read so far.
@@ -65,11 +67,13 @@ func (r *Reader) Rest() io.Reader { return r.r }
 // Writer writes frames to a buffer. Call Flush to send them.
 type Writer struct {
 	w     *bufio.Writer
-	piece []byte // reused for encoding each FilePiece
+	piece *[]byte // reused for encoding each FilePiece; a pointer keeps the type comparable
 }
 
 // NewWriter returns a writer to w.
-func NewWriter(w io.Writer) *Writer { return &Writer{w: bufio.NewWriterSize(w, bufferSize)} }
+func NewWriter(w io.Writer) *Writer {
+	return &Writer{w: bufio.NewWriterSize(w, bufferSize), piece: new([]byte)}
+}
 
 // Write appends a frame to the buffer. If the frame exceeds a limit, which is a bug in the caller, Write
 // writes nothing and returns ordering.ErrOversize.
@@ -89,8 +93,8 @@ func (w *Writer) encode(f Frame) (b []byte, err error) {
 	if _, ok := f.(*FilePiece); !ok {
 		return Encode(f)
 	}
-	w.piece, err = appendFrame(w.piece[:0], f)
-	return w.piece, err
+	*w.piece, err = appendFrame((*w.piece)[:0], f)
+	return *w.piece, err
 }
 
 // Send writes a frame and flushes.
