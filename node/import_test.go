@@ -224,7 +224,8 @@ func TestTheFilesOfAnExportComeAlongUnlessTheyWereChanged(t *testing.T) {
 	file := must(ana.AddFile(t.Context(), "plan.txt", strings.NewReader("dig"), chat.FileOptions{}))(t)
 	must(ana.Send(t.Context(), chat.Draft{Room: room.ID, Username: "Ana", File: file}))(t)
 	ana.until("it is final", func() bool {
-		return slices.ContainsFunc(ana.archived("plans"), func(m chat.Message) bool { return m.File != nil && m.State == chat.Final })
+		exportable := must(ana.Room(t.Context(), room.ID))(t).FinalIndex // may be a moment behind the history
+		return slices.ContainsFunc(ana.archived("plans"), func(m chat.Message) bool { return m.File != nil && m.State == chat.Final && m.Index <= exportable })
 	})
 	dir := ana.saveWithFiles("plans")
 	saved := must(filepath.Glob(filepath.Join(dir, "room_files", "*")))(t)[0]
