@@ -22,7 +22,7 @@ const minCrowd = 1000
 // pageSession is the server side of one admitted page. It passes each call to the part that serves it.
 //
 // One goroutine handles the page's calls. Its [present.Session] sends the view updates; a guest's session has a goroutine
-// only while it works. A slow page blocks only these two, and the changes that it misses meanwhile are merged into one.
+// only while it works. A slow page blocks only its own calls and its own session, which then loads all missed changes at once.
 type pageSession struct {
 	*pageUser
 	node    Node

@@ -445,7 +445,8 @@ func FinalPosition(n uint64) string { return fmt.Sprintf("%s%016x", chat.BeforeA
 
 var beforeFinals = FinalPosition(0)
 
-// ChangesAny reports whether a change at the position from may affect any message, as an edit or a reaction does.
+// ChangesAny reports whether from, the first changed position in [chat.Changes], lies before all messages. The node
+// reports such a position for an edit or a reaction, which may affect any message.
 func ChangesAny(from string) bool { return from != "" && from <= beforeFinals }
 
 // pinned returns the pinned messages of the room. It asks the node only if they may have changed.

@@ -16,7 +16,7 @@ const (
 	// message becomes final. The batch ends with the last of these steps, so that phones are updated once for all four.
 	resultWait = 250 * time.Millisecond
 
-	// The next four are per reader, so that a small room waits for nothing.
+	// The next four are multiplied by the number of the room's readers, so that a small room hardly waits.
 
 	// pauseEach follows every broadcast. It is about the time that the node needs to update one phone.
 	pauseEach = 30 * time.Microsecond
