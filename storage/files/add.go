@@ -45,7 +45,7 @@ func (s *Store) encrypt(r io.Reader, key Key, wanted *ID) (id ID, size int64, er
 	if err != nil {
 		return id, 0, err
 	}
-	syncer := writeback.New(f.Sync)
+	syncer := writeback.New(func() error { return writeback.Flush(f) }, f.Sync)
 	defer func() {
 		syncer.Wait()
 		if f.Close(); err != nil {

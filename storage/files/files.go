@@ -232,7 +232,8 @@ func (s *Store) Fill(id ID, size int64) (*File, error) {
 		return nil, err
 	}
 	file := &File{store: s, id: id, f: f, size: size, missing: make(map[int]bool)}
-	file.syncer = writeback.New(func() error { return file.f.Sync() }) // Reopen replaces file.f
+	// Both functions read file.f anew, because Reopen replaces it.
+	file.syncer = writeback.New(func() error { return writeback.Flush(file.f) }, func() error { return file.f.Sync() })
 	if err := errors.Join(f.Truncate(encryptedSize(size)), file.readHashes()); err != nil && !errors.Is(err, ErrNotHere) {
 		f.Close()
 		return nil, err

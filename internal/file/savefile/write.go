@@ -14,8 +14,8 @@ import (
 func Write(f *os.File, content func(io.Writer) error) error {
 	syncer := writeback.New(func() error {
 		defer uncache(f)
-		return f.Sync()
-	})
+		return writeback.Flush(f)
+	}, f.Sync)
 	err := mark(f) // mark first, so that unmarked content never exists
 	if err != nil {
 		err = &fs.PathError{Op: "mark", Path: f.Name(), Err: err}
