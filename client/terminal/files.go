@@ -216,8 +216,11 @@ func place(from, to, message string) error {
 // fileSilence is how long a download may stall before that is reported.
 const fileSilence = 3 * time.Second
 
-// followFile monitors a download until stop is called. It prints progress in JSON mode and stalls in every
-// mode; completion is reported when the file is saved. It extends m's deadline while a member is sending or
+// progressSteps is the number of equal parts of a download after each of which a person sees a line of progress.
+const progressSteps = 4
+
+// followFile monitors a download until stop is called. It prints progress in JSON mode and on a terminal, and stalls in
+// every mode; completion is reported when the file is saved. It extends m's deadline while a member is sending or
 // the file grows beyond here bytes.
 func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func()) {
 	var told fileLine
@@ -229,6 +232,9 @@ func (t *transfers) followFile(room, id string, here int64, m *meter) (stop func
 			return
 		}
 		line := fileLine{"file", id, string(f.State), f.Here, f.Size, "", string(f.Failure)}
+		if t.print.pane != nil && here < f.Here && f.Here < f.Size && f.Here*progressSteps/f.Size > here*progressSteps/f.Size {
+			t.post(t.ctx, func() { t.print.progress(f) })
+		}
 		if f.Here > here || f.Arriving {
 			here = max(here, f.Here)
 			m.extendDeadline(m.silence)
@@ -295,6 +301,10 @@ func (p *Printer) sentFile(s chat.Sent, name string, uncleaned chat.Uncleaned, u
 	case unmailed == mailboxPending:
 		p.status(name + " has not reached the mailbox yet. Stay online until it has.")
 	}
+}
+
+func (p *Printer) progress(f *chat.File) {
+	p.status(fmt.Sprintf("%s: %s of %s", f.Name, chat.SizeText(f.Here), chat.SizeText(f.Size)))
 }
 
 func (p *Printer) stalled(line fileLine, f *chat.File) {

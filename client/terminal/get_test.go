@@ -52,6 +52,18 @@ func TestAGetToANameThatIsTakenIsRefusedFirst(t *testing.T) {
 	p.until("the file is saved as soon as it is here")
 }
 
+func TestAPersonSeesHowFarADownloadIs(t *testing.T) {
+	inFolder(t)
+	n := newFileNode(forever)
+	n.Put("lobby", bob("n2/1", "the plan"))
+	p := sit(t, apitest.Serve(t, n), 100, 20)
+	p.until("  1 Bob: the plan")
+	p.press("/get 1 b.txt" + enter)
+	p.until("the file is saved as soon as it is here")
+	n.here.Store(1 << 19)
+	p.until("plan.pdf: " + chat.SizeText(1<<19) + " of " + chat.SizeText(1<<20))
+}
+
 func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {
 	inFolder(t)
 	n := apitest.New()
