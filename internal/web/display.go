@@ -29,9 +29,9 @@ type display struct {
 	looks  int // Snapshot.Looks when others was last refreshed
 	others []chat.PageServer
 
-	adaptsBeats bool          // the page accepts another interval of heartbeats
+	adaptsBeats bool          // the page supports a change of the heartbeat interval
 	crowd       int           // see [minCrowd]
-	heartbeat   time.Duration // the interval that the page was last told, or 0
+	heartbeat   time.Duration // the heartbeat interval last sent to the page, or 0
 }
 
 // staleWatch records that a page shows a list or a dialog that is not part of the snapshots. The page is told once
@@ -96,12 +96,15 @@ func (d *display) draw(s *present.Snapshot) {
 	}
 }
 
-// maxSlowdown limits the interval of the heartbeats, as a multiple of the usual one.
+// maxSlowdown is the longest heartbeat interval, as a multiple of [sealed.Heartbeat].
 const maxSlowdown = 9
 
-// adaptHeartbeat slows the heartbeats down in a crowd, unless the page needs them to fail over to another server. Each
-// heartbeat and its answer cost the node and the Wi-Fi about as much as a message. A page answers every third of the
-// usual heartbeats, and every slow one, so the answers of a growing crowd stay as many as those of the smallest.
+// adaptHeartbeat lengthens the heartbeat interval when the node serves many phones, because each heartbeat and its answer
+// cost the node and the Wi-Fi about as much as a message. A page that can fail over to another server keeps the normal
+// interval, so that it notices a failure quickly.
+//
+// A page answers every third heartbeat at the normal interval, and every heartbeat at a longer one. The interval therefore
+// starts at three times the normal one and grows with the number of phones, which keeps the rate of answers about constant.
 func (d *display) adaptHeartbeat(s *present.Snapshot) {
 	interval := sealed.Heartbeat
 	if phones := s.OpenedRoomRef().PhonesHere; d.adaptsBeats && len(d.others) == 0 && phones >= d.crowd {
@@ -117,7 +120,7 @@ func (d *display) adaptHeartbeat(s *present.Snapshot) {
 // buffers holds the buffers in which updates are encoded.
 var buffers = sync.Pool{New: func() any { return new([]byte) }}
 
-// sendUpdate sends the frame whose field View is u, and ends the session if that fails.
+// sendUpdate sends u as the View field of a frame, and ends the session if that fails.
 func (d *display) sendUpdate(u *view.Update) {
 	b := buffers.Get().(*[]byte)
 	defer buffers.Put(b)

@@ -16,7 +16,7 @@ import (
 // pageMessages is how many messages a page loads at a time.
 const pageMessages = 40
 
-// minCrowd is the number of a room's phones at this node from which heartbeats slow down.
+// minCrowd is the number of phones that this node must serve in a room before it sends heartbeats less often.
 const minCrowd = 1000
 
 // pageSession is the server side of one admitted page. It passes each call to the part that serves it.
@@ -69,8 +69,8 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	return v
 }
 
-// serve serves the page and returns the error that ended the session. Meanwhile, sessions lists v under the ticket
-// that authorizes its transfers. h says what the page supports.
+// serve serves the page and returns the error that ended the session. While it runs, v is stored in sessions under the
+// ticket that authorizes its transfers. h lists the features that the page supports.
 func (v *pageSession) serve(sessions *sync.Map, h *hello) error {
 	defer v.end(nil)
 	ticket := rand.Text()

@@ -3,6 +3,7 @@ package present
 import (
 	"context"
 	"slices"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/async/memo"
@@ -10,11 +11,23 @@ import (
 	"tertulia/internal/view/cardview"
 )
 
-// layout is the loaded messages of a session, as its reader sees them. It is immutable.
+// layout holds the loaded messages of a session and the rows that display them. It is immutable.
 type layout struct {
 	messages []chat.Message // with their authors' current names
 	rows     []Row
 	shared   bool // other sessions may have the same slices
+}
+
+// layoutBuilder holds the inputs from which the layout of one snapshot is built.
+type layoutBuilder struct {
+	feed   *Feed
+	room   *chat.Room
+	names  NameBook
+	cards  map[string]*cardview.View // as the reader sees them, by message ID
+	unread string                    // ID of the message below the unread divider, or ""
+	reader identity
+	lang   locale.Language
+	now    time.Time
 }
 
 // layoutKey holds everything that a shared layout depends on.
@@ -22,68 +35,56 @@ type layoutKey struct {
 	messages memo.SliceID[chat.Message]
 	members  memo.SliceID[chat.Member]
 	merges   memo.SliceID[chat.Merge]
-	class    bool
+	class    bool // the room has [chat.RuleClass]
 	unread   string
 	lang     locale.Language
-	today    int
+	today    int // day of the year, because date separators say "Today"
 }
 
-// layOut converts the loaded messages to rows. A viewer uses the rows that were built for all viewers with the same
-// messages, unless they would look different to its reader.
-func (s *Session) layOut(ctx context.Context, room *chat.Room, names NameBook, cards map[string]*cardview.View) layout {
-	f := &s.feed
-	l := MessageRange{lang: s.language(), Unread: s.read.firstUnread(f.Messages), Room: *room, Now: s.Now(), names: names}
-	build := func(f *Feed, fetches int, pending []chat.Message) layout {
-		messages := names.Of(f.Messages)
-		l.Messages, l.quotes, l.admins = append(slices.Clip(messages), pending...), f.quotes(ctx, fetches), adminsOf(room, f.members)
-		for id, m := range l.quotes {
-			quoted := names.Of([]chat.Message{*m})[0]
-			quoted.Mine = false // a quoted system line names its author
-			l.quotes[id] = &quoted
-		}
-		return layout{messages: messages, rows: l.Rows()}
-	}
-	if s.mayShare(names) {
-		key := layoutKey{memo.IDOf(f.Messages), memo.IDOf(f.members), memo.IDOf(room.Merges), slices.Contains(room.Rules, chat.RuleClass), l.Unread, l.lang, l.Now.YearDay()}
-		common := memo.Get(s.shared, key, func() layout {
-			// The quotes are read anew, because those that this session has cached may be older than the messages.
-			return build(&Feed{Node: f.Node, room: f.room, Messages: f.Messages, members: f.members}, maxQuotes, nil)
-		})
-		if !s.isNamedIn(common.rows) {
-			return layout{common.messages, s.withCards(common, cards), true}
-		}
-	}
-	l.me, l.reader, l.cards = s.view.Username, s.readerID(), cards
-	return build(f, pageQuotes, s.pendingMessages())
+// personal builds a layout for the reader alone. pending holds the reader's unsent messages, which are shown last.
+func (b *layoutBuilder) personal(ctx context.Context, pending []chat.Message) layout {
+	return b.build(MessageRange{me: b.reader.name, reader: b.reader.id, cards: b.cards}, b.feed.quotes(ctx, pageQuotes), pending)
 }
 
-// mayShare reports whether the session is a viewer whose reader has neither written nor deleted a loaded message.
-func (s *Session) mayShare(names NameBook) bool {
-	if s.shared == nil {
-		return false
+// shared returns the layout that all viewers with the same messages use, and builds it if it is not in cache yet.
+// ok is false if cache is nil, or if the rows must look different to this reader.
+func (b *layoutBuilder) shared(ctx context.Context, cache *memo.Cache) (_ layout, ok bool) {
+	f := b.feed
+	if cache == nil || b.reader.needsOwnRows(f.Messages, b.names) {
+		return layout{}, false
 	}
-	unlisted := names[s.person].Name != s.view.Username // shared rows mark only the mentions of listed names
-	for i := range s.feed.Messages {
-		if m := &s.feed.Messages[i]; m.Mine || m.DeletedBy.ID == s.person || unlisted && hasAtSign(m.Text) {
-			return false
-		}
+	key := layoutKey{
+		messages: memo.IDOf(f.Messages), members: memo.IDOf(f.members), merges: memo.IDOf(b.room.Merges),
+		class: slices.Contains(b.room.Rules, chat.RuleClass), unread: b.unread, lang: b.lang, today: b.now.YearDay(),
 	}
-	return true
+	common := memo.Get(cache, key, func() layout {
+		// A new feed reads the quoted messages again, because the copies that f has cached may be out of date.
+		fresh := Feed{Node: f.Node, room: f.room, Messages: f.Messages}
+		return b.build(MessageRange{}, fresh.quotes(ctx, maxQuotes), nil)
+	})
+	if b.reader.isNamedIn(common.rows) {
+		return layout{}, false
+	}
+	return layout{messages: common.messages, rows: b.withCards(cache, common), shared: true}, true
 }
 
-// isNamedIn reports whether one of the rows mentions the reader, or is a system line by the reader.
-func (s *Session) isNamedIn(rows []Row) bool {
-	for i := range rows {
-		if r := &rows[i]; r.Named.Has(s.view.Username) || r.Kind == RowSystem && r.ids == "" && r.Who == s.person {
-			return true
-		}
+// build lays out the feed's messages, followed by pending. The caller sets the fields of r that depend on the reader,
+// or none of them for a shared layout. build modifies quotes.
+func (b *layoutBuilder) build(r MessageRange, quotes map[string]*chat.Message, pending []chat.Message) layout {
+	for id, m := range quotes {
+		quoted := b.names.Of([]chat.Message{*m})[0]
+		quoted.Mine = false // a quoted system line names its author instead of saying "you"
+		quotes[id] = &quoted
 	}
-	return false
+	messages := b.names.Of(b.feed.Messages)
+	r.Messages, r.quotes, r.admins = append(slices.Clip(messages), pending...), quotes, adminsOf(b.room, b.feed.members)
+	r.Room, r.names, r.Unread, r.lang, r.Now = *b.room, b.names, b.unread, b.lang, b.now
+	return layout{messages: messages, rows: r.Rows()}
 }
 
-// withCards returns the rows of a shared layout with the reader's views of its cards. Readers who have the same
-// views get the same slice.
-func (s *Session) withCards(common layout, cards map[string]*cardview.View) []Row {
+// withCards returns the rows of a shared layout, with the reader's views of the cards filled in. It adds one card at a
+// time and caches each result, so readers who have the same views get the same slice.
+func (b *layoutBuilder) withCards(cache *memo.Cache, common layout) []Row {
 	type key struct {
 		rows memo.SliceID[Row]
 		card *cardview.View
@@ -91,34 +92,16 @@ func (s *Session) withCards(common layout, cards map[string]*cardview.View) []Ro
 	rows := common.rows
 	for i := range common.messages {
 		m := &common.messages[i]
-		if m.Card == "" && m.Result == nil || cards[m.ID] == nil {
+		if m.Card == "" && m.Result == nil || b.cards[m.ID] == nil {
 			continue
 		}
-		rows = memo.Get(s.shared, key{memo.IDOf(rows), cards[m.ID]}, func() []Row {
+		rows = memo.Get(cache, key{memo.IDOf(rows), b.cards[m.ID]}, func() []Row {
 			with := slices.Clone(rows)
 			if at := slices.IndexFunc(with, func(r Row) bool { return r.Key == m.ID && r.Kind == RowMessage }); at >= 0 {
-				with[at].setCard(s.language(), m, cards[m.ID])
+				with[at].setCard(b.lang, m, b.cards[m.ID])
 			}
 			return with
 		})
 	}
 	return rows
-}
-
-// nameBook returns the current names of the people in the open room. Names come from the member list or,
-// failing that and for a session that shares nothing, from the person's newest loaded message.
-func (s *Session) nameBook(ctx context.Context) NameBook {
-	if s.feed.members == nil {
-		s.feed.members, _ = s.node.Members(ctx, s.feed.room) // on error, the next call retries
-	}
-	if s.shared != nil {
-		type key struct{ members memo.SliceID[chat.Member] }
-		return memo.Get(s.shared, key{memo.IDOf(s.feed.members)}, func() NameBook { return NameBook{}.With(s.feed.members) })
-	}
-	now := NameBook{}
-	for i := range s.feed.Messages {
-		m := &s.feed.Messages[i]
-		now[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
-	}
-	return now.With(s.feed.members)
 }

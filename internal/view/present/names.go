@@ -1,10 +1,12 @@
 package present
 
 import (
+	"context"
 	"slices"
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
@@ -28,6 +30,25 @@ func WithTag(name, tag string) string {
 
 // NameBook maps person ids to people with their current names.
 type NameBook map[string]chat.Person
+
+// nameBook returns the current names of the people in the feed's room, and loads the members if necessary. If shared
+// is nil, an author who is not among the members gets the name of their newest loaded message. Otherwise the book
+// lists only the members, so that all viewers can use the same one.
+func (f *Feed) nameBook(ctx context.Context, shared *memo.Cache) NameBook {
+	if f.members == nil {
+		f.members, _ = f.Node.Members(ctx, f.room) // on error, the next call retries
+	}
+	if shared != nil {
+		type key struct{ members memo.SliceID[chat.Member] }
+		return memo.Get(shared, key{memo.IDOf(f.members)}, func() NameBook { return NameBook{}.With(f.members) })
+	}
+	book := NameBook{}
+	for i := range f.Messages {
+		m := &f.Messages[i]
+		book[m.SenderID] = chat.Person{Name: m.Sender, Tag: m.Tag}
+	}
+	return book.With(f.members)
+}
 
 // With adds the people of some members to b, and returns it.
 func (b NameBook) With(members []chat.Member) NameBook {
@@ -90,7 +111,7 @@ func (b NameBook) mentionedIn(text, me string) markup.Mentions {
 	for from, to := range markup.Addressed(text, names) {
 		m.Names += markup.NameIn(text[from:to]) + "\n"
 	}
-	if m.Has(me) { // otherwise the row is the same for all readers
+	if m.Has(me) { // leaving Me empty otherwise lets all readers share the row
 		m.Me = me
 	}
 	return m

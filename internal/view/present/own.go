@@ -73,7 +73,7 @@ func pinsFor(lang locale.Language, pins []chat.Message, reader string) []chat.Me
 	return pins
 }
 
-// rowFor is like [RowOf], but says "you" exactly where the person reader acted. reader may be "" if it is unknown.
+// rowFor is like [RowOf], but says "you" only for what the person with the id reader did. reader is "" if it is unknown.
 func rowFor(lang locale.Language, m *chat.Message, reader string) Row {
 	if isJoin(m) && !m.Mine && reader != "" && m.SenderID == reader {
 		m = new(*m)

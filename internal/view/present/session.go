@@ -8,6 +8,9 @@
 // an immutable [Snapshot] to the front end's UI goroutine, called the reader's goroutine. Snapshots that
 // arrive faster than they are drawn are coalesced.
 //
+// A viewer is a session that only shows a room, as a guest's phone does. It runs with [Session.Start] instead of Run.
+// The viewers of a room share their rows, so that a message is laid out once for thousands of phones.
+//
 // A front end draws snapshots and calls the session's methods, which do not block. It makes other node calls
 // in the background through [Calls].
 package present
@@ -69,7 +72,7 @@ const (
 )
 
 // Session connects one reader to a node. It delivers snapshots to the reader and forwards the reader's
-// requests. The fields above [Session.requests] are owned by Run's goroutine.
+// requests. The fields above [Session.requests] are owned by the goroutine of Run, or by the task of Start.
 type Session struct {
 	*Calls
 
@@ -132,11 +135,12 @@ func Open(node Node, hold func(...chat.Draft) error, lang locale.Language, post 
 	return s
 }
 
-// OpenViewer returns a session that only shows a room. It takes no drafts, calls,
-// typing notifications or network polls. person is the id of the reader, if it is known.
+// OpenViewer returns a session that only shows a room. It accepts no drafts, calls, typing notifications or network
+// polls, and runs with [Session.Start] or [Session.Load]. person is the id of the reader, or "" if it is unknown.
 //
-// Viewers that have the same cache shared build their rows together. Their nodes must then answer equal queries
-// with the same slices, report a change with the same map of rooms, and modify neither.
+// Viewers that are given the same cache, shared, reuse each other's rows. They recognize equal inputs by address, so
+// their nodes must return the same slice for equal queries, report a change with the same Rooms map, and modify
+// neither. shared may be nil.
 func OpenViewer(node Node, person string, shared *memo.Cache, lang locale.Language, post func(func())) *Session {
 	s := &Session{
 		Calls:    &Calls{Post: post, Now: time.Now},
@@ -159,7 +163,7 @@ func OpenViewer(node Node, person string, shared *memo.Cache, lang locale.Langua
 	return s
 }
 
-// Run runs the session until ctx is done or End is called, and then waits for running calls. It returns the
+// Run runs a session from [Open] until ctx is done or End is called, and then waits for running calls. It returns the
 // drafts that could not be sent before shutdown.
 func (s *Session) Run(ctx context.Context) []chat.Draft {
 	ctx, cancel := context.WithCancel(ctx)
@@ -174,12 +178,10 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 		drafts = make(chan chat.Draft, maxOutbox)
 		group.Go(func() { s.persistDrafts(ctx, drafts) })
 	}
-	if drafts != nil { // otherwise the session is a viewer
-		group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
-		group.Go(func() { s.readNetwork(ctx) })
-		group.Go(func() { s.forwardTyping(ctx) })
-		group.Go(func() { s.Calls.run(ctx, &group) })
-	}
+	group.Go(func() { unsent = s.sendDrafts(ctx, drafts) })
+	group.Go(func() { s.readNetwork(ctx) })
+	group.Go(func() { s.forwardTyping(ctx) })
+	group.Go(func() { s.Calls.run(ctx, &group) })
 	s.serveRequests(ctx)
 	group.Wait()
 	return unsent
@@ -189,7 +191,7 @@ func (s *Session) Run(ctx context.Context) []chat.Draft {
 func (s *Session) serveRequests(ctx context.Context) {
 	changes := s.node.Changes(ctx)
 	if !s.link.Elsewhere { // a remote node signals a change once it is connected
-		s.report(ctx, s.refresh(ctx, chat.Changes{All: true}))
+		s.Load(ctx)
 	}
 	for {
 		var (
@@ -209,7 +211,7 @@ func (s *Session) serveRequests(ctx context.Context) {
 				<-ctx.Done()
 				return
 			}
-			err = s.handleChange(ctx, c)
+			err = s.refresh(ctx, c)
 			if s.link.Elsewhere && chat.CodeOf(err) == chat.CodeUnreachable {
 				err = nil // the next change reports the lost connection
 			}
@@ -586,15 +588,30 @@ func (s *Session) publish(ctx context.Context) {
 	}
 	f.crowded = f.crowded && s.follows() && f.leadingJoins() > 0
 	room := roomIn(s.view.Rooms, f.room)
-	book := s.nameBook(ctx)
+	book := f.nameBook(ctx, s.shared)
 	cards := s.readCards(ctx, room)
-	l := s.layOut(ctx, room, book, cards.ByID)
+	b := layoutBuilder{
+		feed: f, room: room, names: book, cards: cards.ByID, unread: s.read.firstUnread(f.Messages),
+		reader: identity{s.readerID(), s.view.Username}, lang: s.language(), now: s.Now(),
+	}
+	l, ok := b.shared(ctx, s.shared)
+	if !ok {
+		l = b.personal(ctx, s.pendingMessages())
+	}
 	s.deliver(&Snapshot{
-		Pins: pinsFor(s.language(), f.pinned(ctx), s.readerID()), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
+		Pins: pinsFor(s.language(), f.pinned(ctx), b.reader.id), Revisions: f.revisions, RoomChanges: s.roomChanges, Cards: cards,
 		View: s.visibleView(), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
 		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
 		Older: f.Older && !f.crowded, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
 	})
+}
+
+// visibleView returns the view for a snapshot. It lists the mentions that the reader has not seen, and omits the
+// reader's own typing indicator.
+func (s *Session) visibleView() chat.View {
+	v := s.mentions.addTo(s.view)
+	v.Rooms = identity{id: s.person}.withoutOwnTyping(v.Rooms, s.feed.room)
+	return v
 }
 
 // deliver posts a snapshot to the reader. At most one post is pending, so a newer snapshot replaces one that

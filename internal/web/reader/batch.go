@@ -16,9 +16,9 @@ const (
 	// message becomes final. The batch ends with the last of these steps, so that phones are updated once for all four.
 	resultWait = 250 * time.Millisecond
 
-	// The next four are multiplied by the number of the room's readers, so that a small room hardly waits.
+	// The following durations are per reader. They are multiplied by the number of readers, so a small room hardly waits.
 
-	// pauseEach follows every broadcast. It is about the time that the node needs to update one phone.
+	// pauseEach is the pause after every broadcast. It is about the time that the node needs to update one phone.
 	pauseEach = 30 * time.Microsecond
 	// finalWaitEach is how long a new message may wait to become final, so that phones are updated once for both steps.
 	finalWaitEach = 10 * time.Microsecond
@@ -31,7 +31,7 @@ const (
 // roomState is the part of a room's state that decides how soon its changes must reach readers.
 type roomState struct {
 	room         chat.Room // without its read receipts
-	open, closed []string  // IDs of the cards that are not final
+	open, closed []string  // IDs of the open cards, and of the closed cards whose closing is not final yet
 	awaitsResult bool      // a vote has just closed or become final, and the message with its result is not final yet
 }
 

@@ -45,19 +45,16 @@ func Newest(ctx context.Context, n present.Node, view chat.View, r chat.Room, la
 		person, shared = p.person, p.Shared()
 	}
 
-	// A session of its own lays out the rows, and ends with its first snapshot.
+	// A temporary viewer lays out the rows.
 	var snapshot *present.Snapshot
 	s := present.OpenViewer(still, person, shared, lang, func(f func()) { f() })
 	s.Now, s.OnRefused = now, func(chat.Draft, error) {}
 	s.OnFailure = func(err error) { still.err = err }
-	s.OnSnapshot = func(first *present.Snapshot) {
-		snapshot = cmp.Or(snapshot, first)
-		s.End()
-	}
+	s.OnSnapshot = func(loaded *present.Snapshot) { snapshot = loaded }
 	s.SetPageSize(CopyMessages)
 	s.SetSeen(false)
 	s.Resume(r.ID, "")
-	s.Run(ctx)
+	s.Load(ctx)
 	return snapshot, cmp.Or(still.err, ctx.Err())
 }
 

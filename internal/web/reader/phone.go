@@ -69,7 +69,8 @@ func (p *Phone) newest(ctx context.Context) (chat.Page, error) {
 // Changes implements present.Node.
 func (p *Phone) Changes(context.Context) <-chan chat.Changes { return p.subscription.changes }
 
-// Start runs the viewer s, which reads from p, until ctx is done. The returned function waits for its end.
+// Start runs the viewer s, which must read from p. Once ctx is done, the caller must call the returned function, which
+// stops s and waits for it.
 func (p *Phone) Start(ctx context.Context, s *present.Session) (wait func()) {
 	task := s.Start(ctx, &p.cache.all.sessions)
 	p.subscription.task.Store(task)
@@ -77,7 +78,7 @@ func (p *Phone) Start(ctx context.Context, s *present.Session) (wait func()) {
 	return task.Stop
 }
 
-// Shared returns the cache in which the phones of the room share what they derive from their queries.
+// Shared returns the cache for values that the room's phones compute from query results, such as rows.
 func (p *Phone) Shared() *memo.Cache { return &p.cache.derived }
 
 // Page implements present.Node. Phones that see the same messages get the same slice.
@@ -94,34 +95,35 @@ func (p *Phone) Page(ctx context.Context, q chat.PageQuery) (chat.Page, error) {
 	return page, err
 }
 
-// personalizeShared is like [Own.personalize] for messages from the room's cache.
+// personalizeShared is like [Own.personalize] for messages from the room's cache. Guests get the same slice if they
+// have the same time zone and the same contribution, which for most of them is none.
 func (p *Phone) personalizeShared(messages []chat.Message) []chat.Message {
 	type (
-		sharesKey  struct{ messages memo.SliceID[chat.Message] }
-		variantKey struct {
+		contributionsKey struct{ messages memo.SliceID[chat.Message] }
+		variantKey       struct {
 			messages memo.SliceID[chat.Message]
 			zone     *time.Location
-			share    string
+			places   string
 		}
 	)
-	mine := memo.Get(p.Shared(), sharesKey{memo.IDOf(messages)}, func() map[string]share { return sharesIn(messages) })[p.person]
+	mine := memo.Get(p.Shared(), contributionsKey{memo.IDOf(messages)}, func() map[string]contribution { return contributionsTo(messages) })[p.person]
 	if mine.wrote {
 		p.cache.wantReceipts(p.subscription)
 	}
 	return memo.Get(p.Shared(), variantKey{memo.IDOf(messages), p.zone, mine.places}, func() []chat.Message { return p.personalize(messages) })
 }
 
-// share is what one person has contributed to a list of messages.
-type share struct {
-	places string // lists the indexes of the person's messages and reactions
-	wrote  bool   // one of those messages is not a system line
+// contribution describes one person's messages and reactions within a list of messages.
+type contribution struct {
+	places string // their indexes, as a string so that they can be part of a cache key
+	wrote  bool   // the person wrote a chat message, which shows read receipts
 }
 
-// sharesIn returns the share of each person who has written or reacted to one of the messages.
-func sharesIn(messages []chat.Message) map[string]share {
-	shares := map[string]share{}
+// contributionsTo returns, by person id, the contribution of each person who has written or reacted to one of the messages.
+func contributionsTo(messages []chat.Message) map[string]contribution {
+	all := map[string]contribution{}
 	add := func(person, place string, wrote bool) {
-		shares[person] = share{shares[person].places + place, shares[person].wrote || wrote}
+		all[person] = contribution{all[person].places + place, all[person].wrote || wrote}
 	}
 	for i := range messages {
 		m := &messages[i]
@@ -135,10 +137,10 @@ func sharesIn(messages []chat.Message) map[string]share {
 			}
 		}
 	}
-	return shares
+	return all
 }
 
-// errMoved makes a session mark a message again after the next change.
+// errMoved means that the message to be marked as read has changed its position. The session retries after the next change.
 var errMoved = chat.Errorf(chat.CodeBusy, "The message is not final yet.")
 
 // MarkRead implements present.Node. The mark never moves backwards.
@@ -153,7 +155,7 @@ func (p *Phone) MarkRead(ctx context.Context, room, position string) error {
 		}
 	}
 	if len(newest.Messages) > 0 && position > newest.Messages[0].Position {
-		return errMoved // it has become final between the session's query and that of newest
+		return errMoved // the message became final after the session had read it
 	}
 	if mark, _ := p.Mark(); readIn(newest.Messages, mark) == 0 && position > mark.Position {
 		p.setMark(Mark{Room: room, Position: position})

@@ -14,14 +14,14 @@ import (
 	"tertulia/internal/view/present"
 )
 
-// lookPause is the longest pause between two checks while changes are being deferred.
+// lookPause is the longest pause between two reads of the room's state while changes are being deferred.
 const lookPause = 10 * time.Millisecond
 
 // RoomCaches holds a shared query cache for each room that is open on at least one phone.
 type RoomCaches struct {
 	Node Node
 
-	sessions turns.Queue
+	sessions turns.Queue // runs the viewers of all guests
 
 	mu     sync.Mutex // guards the fields below, and the readers field of each cache
 	byRoom map[string]*roomCache
@@ -40,18 +40,19 @@ type roomCache struct {
 
 	ofRoom  memo.Cache // results that any change invalidates
 	ofNode  memo.Cache // results that only node or membership changes invalidate
-	derived memo.Cache // what readers compute from those results, such as rows; its keys name all inputs
+	derived memo.Cache // values computed from those results, such as rows; never stale, because each key identifies all inputs
 }
 
 // subscription carries a room's changes to one reader.
 type subscription struct {
 	changes chan chat.Changes
-	// receipts is set once the reader shows a message of its own. No other reader is told when only read receipts change.
+	// receipts is set once the reader has loaded a message that they wrote. Only such readers are notified of a change
+	// that consists of read receipts alone.
 	receipts atomic.Bool
-	task     atomic.Pointer[turns.Task] // is woken after each change, if it is set
+	task     atomic.Pointer[turns.Task] // the reader's viewer, which is woken after each change; may be nil
 }
 
-// tell reports c to the reader. The caller must hold the lock of the caches.
+// tell reports c to the reader. The caller must hold RoomCaches.mu.
 func (sub *subscription) tell(c chat.Changes) {
 	c.Tell(sub.changes)
 	if task := sub.task.Load(); task != nil {
@@ -93,7 +94,7 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subsc
 	return a, sub
 }
 
-// wantReceipts subscribes a reader to read receipts, and tells it to load those that it has missed.
+// wantReceipts subscribes a reader to read receipts, and reports a change so that it loads the receipts it has missed.
 func (a *roomCache) wantReceipts(sub *subscription) {
 	if sub.receipts.Swap(true) {
 		return
@@ -142,7 +143,8 @@ func (a *roomCache) follow(changes <-chan chat.Changes) {
 	}
 }
 
-// broadcast invalidates the cached results that c affects, and then notifies the readers. It returns their number.
+// broadcast invalidates the cached results that c affects, and then notifies the readers. It returns the number of
+// readers notified.
 func (a *roomCache) broadcast(c chat.Changes, onlyReceipts bool) (told int) {
 	if c.Node || c.All {
 		a.ofNode.Clear()
@@ -151,7 +153,7 @@ func (a *roomCache) broadcast(c chat.Changes, onlyReceipts bool) (told int) {
 	if !onlyReceipts {
 		a.derived.Sweep()
 	}
-	c.Rooms = map[string]string{a.room: c.Rooms[a.room]} // sessions recognize a broadcast by this map
+	c.Rooms = map[string]string{a.room: c.Rooms[a.room]} // all readers get the same map, whose address identifies the change
 	a.all.mu.Lock()
 	defer a.all.mu.Unlock()
 	for sub := range a.readers {

@@ -49,8 +49,8 @@ type Conn struct {
 	w          io.Writer // nil once the response has ended
 	control    *http.ResponseController
 	beats      *time.Timer   // sends the next heartbeat; nil before start
-	interval   time.Duration // of the heartbeats
-	deadline   time.Time     // of the writes
+	interval   time.Duration // between heartbeats
+	deadline   time.Time     // the current write deadline
 	noTrailers bool
 }
 
@@ -99,7 +99,7 @@ func (c *Conn) OmitTrailers() {
 // wakes only once per interval.
 func (c *Conn) untilBeat() time.Duration {
 	left := c.interval - time.Duration(time.Now().UnixNano())%c.interval
-	if c.interval > Heartbeat && left < c.interval/3 { // a busy crowd needs no heartbeats
+	if c.interval > Heartbeat && left < c.interval/3 { // skipped, so that frequent messages replace most slow heartbeats
 		return left + c.interval
 	}
 	return left
@@ -251,7 +251,7 @@ func (c *Conn) flush(frame []byte) error {
 		return net.ErrClosed
 	}
 	binary.BigEndian.PutUint16(frame, uint16(len(frame)-lengthBytes))
-	if time.Until(c.deadline) < frameTimeout { // moving the deadline for every frame would cost a crowd much time
+	if time.Until(c.deadline) < frameTimeout { // setting the deadline for every frame is too slow with thousands of pages
 		c.deadline = time.Now().Add(frameTimeout + frameTimeout/3)
 		_ = c.control.SetWriteDeadline(c.deadline) // net/http's ResponseWriter supports deadlines
 	}

@@ -12,7 +12,7 @@ type silence struct {
 	since   time.Time
 	timer   *time.Timer // nil unless the channel is open
 	timeOut func()
-	limit   time.Duration // after which the page is away
+	limit   time.Duration // the silence after which the page counts as away
 	report  func(away bool)
 	away    bool
 }

@@ -145,7 +145,7 @@ type Screen struct {
 	Shared *memo.Cache
 
 	shown *present.Snapshot
-	head  *Head // without the digits of a guest
+	head  *Head // as last sent, but without a guest's Digits, so that guests can share it
 	rooms []Room
 	admin bool // the reader is an admin of the open room
 
@@ -198,10 +198,11 @@ func samePortraits(a, b []chat.Portrait) bool {
 	return memo.IDOf(a) == memo.IDOf(b) || slices.Equal(a, b)
 }
 
-// sharedHeadOf returns the result of headOf. Pages whose sessions have taken the same step get the same pointer.
+// sharedHeadOf returns the result of headOf. Pages whose sessions have copied their state from the same session get the
+// same pointer.
 func (sc *Screen) sharedHeadOf(s *present.Snapshot, r *chat.Room) *Head {
 	type key struct {
-		room  *chat.Room // stands for the whole view
+		room  *chat.Room // points into the view's rooms, so it identifies the whole view
 		rows  memo.SliceID[present.Row]
 		pins  memo.SliceID[chat.Message]
 		older bool

@@ -1,0 +1,52 @@
+package present
+
+import (
+	"slices"
+
+	"tertulia/chat"
+)
+
+// identity says who a session's reader is. Its methods find the places in which a room looks different to that person
+// than to everybody else.
+type identity struct {
+	id   string // person id, or "" if it is unknown
+	name string
+}
+
+// needsOwnRows reports whether the person has written or deleted one of the messages, or may be mentioned in one
+// under a name that names does not list yet. Shared rows show none of these.
+func (who identity) needsOwnRows(messages []chat.Message, names NameBook) bool {
+	unlisted := !who.isListedIn(names)
+	for i := range messages {
+		if m := &messages[i]; m.Mine || m.DeletedBy.ID == who.id || unlisted && hasAtSign(m.Text) {
+			return true
+		}
+	}
+	return false
+}
+
+// isListedIn reports whether names has the person under their current name.
+func (who identity) isListedIn(names NameBook) bool { return names[who.id].Name == who.name }
+
+// isNamedIn reports whether one of the rows mentions the person, or is a system line that would call them "you".
+func (who identity) isNamedIn(rows []Row) bool {
+	for i := range rows {
+		if r := &rows[i]; r.Named.Has(who.name) || r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
+			return true
+		}
+	}
+	return false
+}
+
+// withoutOwnTyping returns rooms without the person's own typing indicator in the room with the given id. It does not
+// modify rooms.
+func (who identity) withoutOwnTyping(rooms []chat.Room, id string) []chat.Room {
+	isReader := func(p chat.Person) bool { return p.ID == who.id }
+	if who.id == "" || !slices.ContainsFunc(roomIn(rooms, id).Typing, isReader) {
+		return rooms
+	}
+	rooms = slices.Clone(rooms)
+	room := roomIn(rooms, id)
+	room.Typing = slices.DeleteFunc(slices.Clone(room.Typing), isReader)
+	return rooms
+}
