@@ -70,8 +70,7 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 	case "look":
 		v.updateViewport(shown, c)
 	case "read":
-		mark := reader.ParseMark(c.Text)
-		return v.node.MarkRead(v.ctx, mark.Room, mark.Position)
+		return v.confirmRead(reader.ParseMark(c.Text))
 	case "older":
 		v.session.LoadOlder()
 	case "newer":
@@ -105,6 +104,15 @@ func (v *pageSession) serveCall(c *call, a *answer) error {
 		return v.owner.serveOwn(c, a)
 	}
 	return nil
+}
+
+// confirmRead records that the page has displayed the messages up to mark.
+func (v *pageSession) confirmRead(mark reader.Mark) error {
+	err := v.node.MarkRead(v.ctx, mark.Room, mark.Position)
+	if phone, isGuest := v.reader.(*reader.Phone); isGuest && err == nil {
+		phone.ShareMark(mark)
+	}
+	return err
 }
 
 // draftSender passes a page's messages to the node.

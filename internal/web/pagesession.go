@@ -46,7 +46,7 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 		u.ctx = chat.WithGuest(u.ctx, u.Guest)
 	}
 	v := &pageSession{pageUser: u, node: s.node}
-	screen := &view.Screen{Lang: u.lang, Mine: u.Mine, Guest: u.Person.ID, Now: u.now}
+	screen := &view.Screen{Lang: u.lang, Mine: u.Mine, Local: u.Local, Guest: u.Person.ID, Now: u.now}
 	var own *reader.Own
 	if u.Mine {
 		own = reader.NewOwn(s.node, u.zone)

@@ -202,8 +202,12 @@ func TypingText(lang locale.Language, people []chat.Person) string {
 	return lang.Typing(len(people))
 }
 
-// RoomState returns a room's status line, such as its join progress or member count.
-func RoomState(lang locale.Language, r *chat.Room) string {
+// RoomState returns a room's status line, such as its join progress or member count. Of the phones, it counts as
+// online only those that this node serves.
+func RoomState(lang locale.Language, r *chat.Room) string { return RemotePhones{}.RoomState(lang, r) }
+
+// RoomState is like the function [RoomState], but also counts the phones that other computers serve.
+func (p RemotePhones) RoomState(lang locale.Language, r *chat.Room) string {
 	switch {
 	case r.State == chat.Joining && r.Progress.Want > 0:
 		return lang.Tr(phrase.Fetching, locale.Args{"Have": lang.Number(r.Progress.Have), "Want": lang.Number(r.Progress.Want)})
@@ -220,11 +224,11 @@ func RoomState(lang locale.Language, r *chat.Room) string {
 	case !MayWrite(r):
 		return lang.Tr(phrase.Removed)
 	case OthersOnline(r):
-		online := phrase.Online
-		if r.Phones > r.PhonesHere { // the count omits the phones that other computers serve
+		online, phones := phrase.Online, min(r.PhonesHere+p.online, max(r.Phones, r.PhonesHere))
+		if r.Phones > phones && !p.complete {
 			online = phrase.MeetAtLeast
 		}
-		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + r.PhonesHere))})
+		return lang.Members(r.Members+r.Phones) + ", " + lang.Tr(online, locale.Args{"Count": lang.Number(uint64(r.Online + phones))})
 	}
 	return lang.Members(r.Members + r.Phones)
 }

@@ -603,6 +603,7 @@ func (s *Session) publish(ctx context.Context) {
 		View: s.visibleView(), Skipped: s.read.skipped && room.State != chat.Joining, Passed: s.mentions.passed(), Visited: s.mentions.visited(s.view.Rooms),
 		Looks: s.viewReloads, Room: f.room, Rows: l.rows, Messages: l.messages, Shared: l.shared, Link: s.link,
 		Older: f.Older && !f.crowded, Newer: f.Newer, Jumps: int(s.jumps.Load()), Aim: s.scrollTarget, Before: f.before(room), Names: book, Members: f.members,
+		Phones: remotePhonesOf(f.members, s.latest.Load(), s.shared),
 	})
 }
 

@@ -60,6 +60,7 @@ type Snapshot struct {
 	Before  uint64 // number of messages before the loaded range
 	Names   NameBook
 	Members []chat.Member // members of the open room
+	Phones  RemotePhones  // of the open room
 	Link    Link
 }
 

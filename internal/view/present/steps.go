@@ -115,7 +115,7 @@ func (st *step) copyTo(f *Feed, snap *Snapshot) {
 	from := st.snapshot
 	f.Messages, f.Older, f.crowded, f.members = st.messages, st.older, st.crowded, from.Members
 	snap.Rows, snap.Messages, snap.Older, snap.Before = from.Rows, from.Messages, from.Older, from.Before
-	snap.Names, snap.Members = from.Names, from.Members
+	snap.Names, snap.Members, snap.Phones = from.Names, from.Members, from.Phones
 }
 
 // foldCase returns text in the form in which [markup.Mentioned] searches it for a name.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"tertulia/chat"
@@ -22,6 +23,9 @@ type Phone struct {
 	subscription *subscription
 	name         string
 	unread       unread
+
+	hasOtherTabs atomic.Bool          // the guest has other open pages
+	offered      atomic.Pointer[Mark] // a mark from one of those pages that has not been adopted yet
 }
 
 // NewPhone returns a Phone for a person who has read room up to the mark read. It is valid until ctx is done.
@@ -29,33 +33,33 @@ type Phone struct {
 func (as *RoomCaches) NewPhone(ctx context.Context, room string, who chat.Person, zone *time.Location, read Mark) *Phone {
 	a, sub := as.join(ctx, room)
 	p := &Phone{Own: &Own{Node: a, cards: as.Node, zone: zone, person: who.ID}, cache: a, subscription: sub, name: who.Name, unread: unread{of: who, people: a.names}}
-	if !p.resume(ctx, read) {
-		if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
-			p.markAt(&newest.Messages[len(newest.Messages)-1])
-		}
+	if mark, ok := p.locate(ctx, read); ok {
+		p.setMark(mark)
+	} else if newest, _ := p.newest(ctx); len(newest.Messages) > 0 {
+		p.markAt(&newest.Messages[len(newest.Messages)-1])
 	}
+	a.addTab(ctx, p)
 	return p
 }
 
-// resume restores a read mark that the page has stored, and reports whether it is valid for this room.
-func (p *Phone) resume(ctx context.Context, read Mark) bool {
+// locate returns a read mark with the current position of its message, and reports whether the mark is valid for this room.
+func (p *Phone) locate(ctx context.Context, read Mark) (_ Mark, ok bool) {
 	if read.Room != p.cache.room || read.Position == "" {
-		return false
+		return read, false
 	}
 	q := chat.PageQuery{Room: read.Room, Around: read.ID, Limit: 1}
 	if read.ID == "" {
 		q.Before = read.Position
 	}
 	found, err := p.cache.Page(ctx, q)
-	if err != nil {
-		// The message may exist only on another node, so fall back to its position.
-		return read.ID != "" && p.resume(ctx, Mark{Room: read.Room, Position: read.Position})
-	}
-	if read.ID != "" && len(found.Messages) > 0 {
+	switch {
+	case read.ID == "":
+	case err != nil: // the message may exist only on another node, so fall back to its position
+		return p.locate(ctx, Mark{Room: read.Room, Position: read.Position})
+	case len(found.Messages) > 0:
 		read.Position = found.Messages[0].Position
 	}
-	p.setMark(read)
-	return true
+	return read, err == nil
 }
 
 func (p *Phone) markAt(m *chat.Message) {
@@ -212,7 +216,10 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 		r.Last = &p.personalizeShared(memo.Get(p.Shared(), lastKey{r.Last}, func() []chat.Message { return []chat.Message{*r.Last} }))[0]
 	}
 	r.Settings = chat.RoomSettings{} // the stored settings belong to the host
-	newest, _ := p.newest(ctx)       // the session's own query reports any error
+	p.adoptOffer(ctx)
+	revision := p.cache.revision.Load() // read first, so that the queries below are at least as new
+	newest, _ := p.newest(ctx)          // the session's own query reports any error
+	p.unread.dropDeleted(revision, &newest, p.cache.deletedIn)
 	mark, _ := p.Mark()
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID

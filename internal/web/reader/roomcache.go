@@ -23,7 +23,7 @@ type RoomCaches struct {
 
 	sessions turns.Queue // runs the viewers of all guests
 
-	mu     sync.Mutex // guards the fields below, and the readers field of each cache
+	mu     sync.Mutex // guards the fields below, and the readers and tabs fields of each cache
 	byRoom map[string]*roomCache
 	copies *rate.Limiter
 }
@@ -37,6 +37,10 @@ type roomCache struct {
 	ctx     context.Context // anonymous phone guest; cancelled when the last reader leaves
 	end     context.CancelFunc
 	readers map[*subscription]bool
+	tabs    map[string][]*Phone // the open pages of each guest, by person id
+
+	// revision is incremented after each change that may have edited or deleted any message, however old.
+	revision atomic.Uint32
 
 	ofRoom  memo.Cache // results that any change invalidates
 	ofNode  memo.Cache // results that only node or membership changes invalidate
@@ -73,7 +77,7 @@ func (as *RoomCaches) join(ctx context.Context, room string) (*roomCache, *subsc
 	defer as.mu.Unlock()
 	a := as.byRoom[room]
 	if a == nil {
-		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[*subscription]bool)}
+		a = &roomCache{Node: as.Node, all: as, room: room, readers: make(map[*subscription]bool), tabs: make(map[string][]*Phone)}
 		a.ctx, a.end = context.WithCancel(chat.WithGuest(context.Background(), &chat.Guest{Grant: chat.Grant{Kind: chat.GrantPhone, Room: room}}))
 		if as.byRoom == nil {
 			as.byRoom = make(map[string]*roomCache)
@@ -150,6 +154,9 @@ func (a *roomCache) broadcast(c chat.Changes, onlyReceipts bool) (told int) {
 		a.ofNode.Clear()
 	}
 	a.ofRoom.Clear()
+	if c.All || present.ChangesAny(c.Rooms[a.room]) {
+		a.revision.Add(1)
+	}
 	if !onlyReceipts {
 		a.derived.Sweep()
 	}

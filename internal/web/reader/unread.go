@@ -14,16 +14,18 @@ const maxMentions = 32
 
 // unread counts a phone guest's unread messages. It is incremental: each final message is scanned only once.
 type unread struct {
-	of      chat.Person
-	people  iter.Seq[string] // names in the room, for detecting mentions
-	finals  []unreadMessage  // unread final messages up to scanned
-	scanned string           // position of the last scanned final message
+	of       chat.Person
+	people   iter.Seq[string] // names in the room, for detecting mentions
+	finals   []unreadMessage  // unread final messages up to scanned
+	scanned  string           // position of the last scanned final message
+	revision uint32           // value of roomCache.revision when finals was last checked for deleted messages
 }
 
 // unreadMessage is an unread message.
 type unreadMessage struct {
 	id, position string
-	mentions     bool // mentions or replies to the person
+	block        uint32 // see blockOf; valid only for a final message
+	mentions     bool   // mentions or replies to the person
 }
 
 // count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
@@ -71,6 +73,32 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 	return min(len(all), chat.MaxUnread), first, mentions
 }
 
+// dropDeleted stops counting the deleted messages that precede the page newest; count handles those within that page.
+// It does nothing if it has already succeeded for this revision of the room.
+func (u *unread) dropDeleted(revision uint32, newest *chat.Page, deletedIn func(block uint32) (map[string]bool, error)) {
+	if revision == u.revision || len(newest.Messages) == 0 {
+		return
+	}
+	var (
+		deleted map[string]bool // in the block of the previous message
+		block   uint32
+		err     error
+	)
+	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool {
+		if err != nil || x.position >= newest.Messages[0].Position {
+			return false
+		}
+		if deleted == nil || x.block != block {
+			block = x.block
+			deleted, err = deletedIn(block)
+		}
+		return deleted[x.id]
+	})
+	if err == nil {
+		u.revision = revision
+	}
+}
+
 // scan finds the unread messages in messages[from:]. It adds the final ones to u.finals and returns the
 // tentative ones.
 func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMessage) {
@@ -85,7 +113,7 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := unreadMessage{m.ID, m.Position, markup.Mentioned(m.Text, u.of.Name, u.people)}
+		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), markup.Mentioned(m.Text, u.of.Name, u.people)}
 		if m.ReplyTo != "" && !x.mentions {
 			answered := present.IndexOf(messages, m.ReplyTo)
 			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID

@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"tertulia/chat"
+	"tertulia/internal/locale"
+	"tertulia/internal/locale/phrase"
 	"tertulia/internal/text/markup"
 	"tertulia/internal/view/present"
 )
@@ -38,7 +40,7 @@ type Tile struct {
 }
 
 func (sc *Screen) fileOf(f *chat.File) *File {
-	file := &File{Name: markup.VisibleLine(f.Name), Status: present.FileStatus(sc.Lang, f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
+	file := &File{Name: markup.VisibleLine(f.Name), Status: sc.fileStatus(f), Picture: present.IsPicture(f), Here: f.State == chat.FileHere}
 	if present.IsVoice(f) {
 		file.Name, file.Seconds, file.Waveform = present.FileLabel(sc.Lang, f), f.Duration.Seconds(), []byte(f.Waveform)
 	}
@@ -47,6 +49,19 @@ func (sc *Screen) fileOf(f *chat.File) *File {
 		file.Width, file.Height, file.Blur = box.Width, box.Height, f.Blur != ""
 	}
 	return file
+}
+
+// fileStatus returns the text below a file's name. The state of f is that of the node's download, which is the page's own
+// only on the node's computer. Any other page can download the file only once the node has it.
+func (sc *Screen) fileStatus(f *chat.File) string {
+	switch {
+	case sc.Local:
+	case f.State == chat.FileComing && f.Arriving:
+		return sc.Lang.Tr(phrase.HostFileComing, locale.Args{"Size": sc.Lang.FileSize(f.Size), "Here": sc.Lang.FileSize(f.Here)})
+	case f.State == chat.FileFailed:
+		return sc.Lang.Tr(phrase.HostFileFailed, locale.Args{"Size": sc.Lang.FileSize(f.Size)})
+	}
+	return present.FileStatus(sc.Lang, f)
 }
 
 func (sc *Screen) albumOf(s *present.Snapshot, r *present.Row) *Album {

@@ -140,6 +140,7 @@ type Screen struct {
 	Lang  locale.Language
 	Now   func() time.Time
 	Mine  bool   // the page belongs to the node's owner
+	Local bool   // the page runs on the node's computer
 	Guest string // the guest's person id, unless Mine is set
 	// Shared is the cache of the guest's session, or nil. Pages that have the same rows get the same encoded update.
 	Shared *memo.Cache
@@ -223,7 +224,7 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		Older: s.Older, Newer: s.Newer, Skipped: s.Skipped, Unread: sc.unread(r), Mentioned: r.Mentioned, MayPin: present.MayPin(r),
 	}
 	if h.Typing = h.State != ""; !h.Typing {
-		h.State = present.RoomState(sc.Lang, r)
+		h.State = s.Phones.RoomState(sc.Lang, r)
 	}
 	if len(r.Mentions) > 0 {
 		h.Mention = r.Mentions[0]
