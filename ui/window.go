@@ -241,7 +241,7 @@ func (w *Window) show(s *present.Snapshot) {
 		w.listRooms()
 		return
 	}
-	w.room.Header.Set(room)
+	w.room.Header.Set(room, s.Phones)
 	w.pages.network.SetDelivery(present.DeliveryText(kit.Lang(), s))
 	trouble, whyClosed := present.RoomTexts(kit.Lang(), &s.View, &room)
 	if s.Link.Differs == room.ID {

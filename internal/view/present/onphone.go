@@ -51,26 +51,29 @@ type RemotePhones struct {
 	complete bool // false if a computer runs an older version, which does not report its open pages
 }
 
-// remotePhonesOf returns the count for a room with the given members. last is the session's previous snapshot or nil, and
-// shared may be nil. Both serve to count only once for each member list.
+// CountRemotePhones returns the count for a room with the given members.
+func CountRemotePhones(members []chat.Member) RemotePhones {
+	count, phones := RemotePhones{complete: len(members) > 0}, OnPhones(members)
+	for i := range phones {
+		switch p := &phones[i]; {
+		case p.Here:
+		case p.Elsewhere:
+			count.online++
+		case !p.Away:
+			count.complete = false
+		}
+	}
+	return count
+}
+
+// remotePhonesOf is like CountRemotePhones, but counts only once for each member list. last is the session's previous
+// snapshot or nil, and shared may be nil.
 func remotePhonesOf(members []chat.Member, last *Snapshot, shared *memo.Cache) RemotePhones {
 	type key struct{ members memo.SliceID[chat.Member] }
 	if last != nil && memo.IDOf(last.Members) == memo.IDOf(members) {
 		return last.Phones
 	}
-	return memo.Get(shared, key{memo.IDOf(members)}, func() RemotePhones {
-		count, phones := RemotePhones{complete: len(members) > 0}, OnPhones(members)
-		for i := range phones {
-			switch p := &phones[i]; {
-			case p.Here:
-			case p.Elsewhere:
-				count.online++
-			case !p.Away:
-				count.complete = false
-			}
-		}
-		return count
-	})
+	return memo.Get(shared, key{memo.IDOf(members)}, func() RemotePhones { return CountRemotePhones(members) })
 }
 
 // Card returns the person's card without the host's name, for places that name the host separately.

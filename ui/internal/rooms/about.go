@@ -38,7 +38,8 @@ func (d *Dialogs) ShowRoom(room chat.Room) {
 		body.Add(kit.Padded(6, 0, 0, 0, leave))
 		var drawn rights
 		fill := func(room chat.Room, members []chat.Member) {
-			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: present.RoomState(kit.Lang(), &room)})
+			state := present.CountRemotePhones(members).RoomState(kit.Lang(), &room)
+			card.Set(kit.CardWords{Who: present.RoomAvatarKey(&room), Title: markup.VisibleLine(room.Name), Below: state})
 			if kit.SetVisible(description, room.Description != ""); room.Description != described {
 				described = room.Description
 				d.describe(s, description, described, false)

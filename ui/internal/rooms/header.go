@@ -33,6 +33,7 @@ type Header struct {
 	title  *kit.Tappable
 	Invite *kit.Button
 	Room   chat.Room
+	remote present.RemotePhones
 	phones []string // IDs of the rooms with a valid phone code
 	narrow bool     // the window is narrow
 }
@@ -110,10 +111,10 @@ func (f *headerLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 	return fyne.NewSize(120+last.Width, max(f.wanted().Height, last.Height, f.first[0].MinSize().Height))
 }
 
-// Set shows a room.
-func (h *Header) Set(r chat.Room) {
+// Set shows a room. remote counts its phones at other computers.
+func (h *Header) Set(r chat.Room, remote present.RemotePhones) {
 	was := h.shown()
-	h.Room = r
+	h.Room, h.remote = r, remote
 	h.redraw(was)
 }
 
@@ -172,12 +173,12 @@ func (h *Header) about() (string, fyne.ThemeColorName) {
 // state returns the subtitle shown while nobody is typing.
 func (h *Header) state() string {
 	if h.toPhones() {
-		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
+		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.PhonesOpen)
 	}
 	if present.WaitsAtMailbox(&h.Room) {
-		return present.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
+		return h.remote.RoomState(kit.Lang(), &h.Room) + " · " + kit.Tr(phrase.MailboxKeeps)
 	}
-	return present.RoomState(kit.Lang(), &h.Room)
+	return h.remote.RoomState(kit.Lang(), &h.Room)
 }
 
 func (h *Header) toPhones() bool { return slices.Contains(h.phones, h.Room.ID) }
