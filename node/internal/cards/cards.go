@@ -76,7 +76,7 @@ func (k *Manager) Cards(ctx context.Context, q chat.CardQuery) (list []chat.Card
 		}
 		slices.SortFunc(boards, func(a, b *board) int { return slices.Compare(a.message.Place(), b.message.Place()) })
 		for _, b := range boards {
-			c := b.show(r, reader)
+			c := b.show(r, b.withCurrentNames(r.View(), reader))
 			if c.Type == chat.CardAgenda {
 				if err := t.addVotes(ctx, &c); err != nil {
 					return err

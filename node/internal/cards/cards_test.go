@@ -79,6 +79,27 @@ func TestARepeatedCardOrMoveIsOne(t *testing.T) {
 	}
 }
 
+func TestAnOpenPollShowsAVotersCurrentNameAndAClosedOneDoesNotChange(t *testing.T) {
+	t.Parallel()
+	ana, ctx := newMeeting(t), t.Context()
+	open, closed := ana.openCard(lunch()), ana.openCard(lunch())
+	for _, id := range []string{open, closed} {
+		Check(t, ana.move(id, chat.Move{Do: chat.DoVote, Choices: []int{1}}))
+	}
+	Check(t, ana.move(closed, chat.Move{Do: chat.DoClose}))
+	minutes := ana.openCard(chat.CardSpec{Type: chat.CardMinutes, Title: "Lunch", First: closed})
+	Check(t, ana.room.People.Rename(ctx, "Anabela"))
+	ana.says(chat.Draft{Text: "That is my whole name"})
+
+	for id, want := range map[string]string{open: "Anabela", closed: "Ana"} {
+		c := Must(ana.Cards(ctx, chat.CardQuery{Room: lobby, IDs: []string{id}}))(t)[0]
+		if voters := c.Items[0].People; len(voters) != 1 || voters[0].Name != want || c.Author.Name != want {
+			t.Errorf("the poll of %q has the voters %+v, want %q", c.Author.Name, voters, want)
+		}
+	}
+	Check(t, ana.move(minutes, chat.Move{Do: chat.DoSign})) // signing compares the minutes with the history
+}
+
 func TestACardComesWithItsWords(t *testing.T) {
 	t.Parallel()
 	ana := newMeeting(t)

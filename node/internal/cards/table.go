@@ -44,6 +44,8 @@ type board struct {
 	edition uint64
 	agreed  bool               // for minutes: they match the local history
 	closer  ordering.DeviceKey // the device that wrote the closing move
+	// devices has the device of each person's last move.
+	devices map[ordering.PersonKey]ordering.DeviceKey
 
 	byAdmin, byAdminKnown bool // see [board.loadByAdmin]
 }
@@ -143,6 +145,10 @@ func (t *roomCards) play(ctx context.Context, b *board, row *storage.Row, final 
 			return err
 		}
 	}
+	if b.devices == nil {
+		b.devices = map[ordering.PersonKey]ordering.DeviceKey{}
+	}
+	b.devices[row.ClientKey] = row.ID.Origin.Device
 	if b.Play(m) == nil && m.Do == chat.DoClose {
 		b.closer = row.ID.Origin.Device
 	}
