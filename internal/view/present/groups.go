@@ -141,7 +141,7 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 		m := &l.Messages[j]
 		c := &m.Change
 		if m.Kind != chat.KindJoined || m.Unreadable || m.Namesake != "" || c.OwnDevice || c.Overruled || c.At != "" && !c.Phone ||
-			j > i && (c.Phone != first.Change.Phone || c.At != first.Change.At || m.ID == l.Unread || merges[m.ID] != nil || !locale.SameDay(first.Time, m.Time)) {
+			j > i && (c.Phone != first.Change.Phone || m.ID == l.Unread || merges[m.ID] != nil || !locale.SameDay(first.Time, m.Time)) {
 			break
 		}
 		lines = append(lines, m)
@@ -152,7 +152,8 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 	return lines
 }
 
-// joinsRow collapses several join notices into one row.
+// joinsRow collapses several join notices into one row. The row names no computer, because the people may have joined
+// through different ones.
 func (l MessageRange) joinsRow(lines []*chat.Message) Row {
 	names := make([]string, len(lines))
 	for i, m := range lines {

@@ -89,6 +89,20 @@ func TestManyWhoJoinAreOneLine(t *testing.T) {
 	}
 }
 
+func TestPhonesThatJoinThroughDifferentComputersAreOneLineThatNamesNoComputer(t *testing.T) {
+	ms := sentTogether(4)
+	for i := range ms {
+		ms[i].Kind, ms[i].File = chat.KindJoined, nil
+		ms[i].Change = chat.Change{Who: "P" + ms[i].ID, Phone: true, At: []string{"Ana", "Bia"}[i%2]}
+	}
+	if got := grouped(ms); got != "0+1+2+3" {
+		t.Errorf("rows %q", got)
+	}
+	if got := rowsOf(ms)[1].Text; !strings.HasSuffix(got, " joined on their phones") {
+		t.Errorf("the line reads %q", got)
+	}
+}
+
 func TestAPictureKeepsItsShapeUnlessItIsAStrip(t *testing.T) {
 	for _, c := range []struct {
 		width, height int
