@@ -51,11 +51,10 @@ func TestASmallPageShowsOneBarAndNeverAPinInsteadOfAVote(t *testing.T) {
 	shows("admitted", ballot, letIn, pin)
 
 	s.host.stop()
-	s.sees(button("Next notice 1/3"))
-	shows("offline", ballot, pin)
+	s.do("holds", `!!document.querySelector("[role=status]:not(.covered) > .banner") && !!document.querySelector(".step .icon")`)
+	shows("offline", button("Next notice 1/3"), ballot, pin)
 	s.taps(nextBar)
-	s.do("holds", `!!document.querySelector("[role=status]:not(.covered) > .banner")`)
-	shows("notice", button("Next notice 2/3"), ballot, pin)
+	shows("offline-vote", ballot, pin)
 }
 
 func TestThePageListsOnlyUnreadConversationsOnRequest(t *testing.T) {

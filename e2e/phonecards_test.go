@@ -54,7 +54,10 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 	bia := far.browser("chromium").joins(h.address, "Bia")
 	bia.taps(dock.with(button("Show ballot")), named("dialog", "Poll").with(choice("radio", "Soup")))
 	wall.sees(wording("1 vote"))
-	bia.taps(button("Close"))
+	bia.taps(button("Close"), button("Menu"), button("Change your name"))
+	bia.do("fill", nameField, "Beatriz")
+	bia.taps(button("Save"))
+	chair.sees(row("Lunch?").with(wording("Beatriz")))
 	far.plug(false)
 	bia.taps(choice("radio", "<b>Salad</b>"))
 	bia.do("holds", `document.querySelector('[aria-checked="true"]').textContent.includes("Salad")`)
@@ -74,7 +77,7 @@ func TestAPhoneThatReturnsAfterTheCloseIsToldThatItsVoteIsLate(t *testing.T) {
 		t.Errorf("%s has %q", name, contents(t, saved))
 	}
 	bia.sees(notice.with(button("Close")))
-	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Bia"]}`)
+	fmt.Fprintln(h.ana.stdin, `{"decision":"Shall we buy a pump?","voters":["Beatriz"]}`)
 	bia.do("holds", `!document.querySelector(".missed")`)
 }
 

@@ -39,6 +39,14 @@ func TestPeopleOnPhonesDoWhatAChatLetsThemDo(t *testing.T) {
 	caio.acts("I can bring mine", "👍")
 	changed("reaction", answer.ID)
 	bia.sees(row("I can bring mine").with(button("👍 1")))
+	for _, px := range []int{8, 5} { // a tap on the text opens the menu, however near the reaction is
+		bia.do("tapAbove", button("👍 1"), px)
+		bia.sees(button("Reply"))
+		bia.do("press", "Escape")
+		bia.do("lacks", button("Reply"))
+	}
+	bia.taps(button("👍 1"))
+	caio.sees(button("👍 2"))
 
 	caio.do("fill", composer, "Thank you, @Bi")
 	bia.sees(wording("Caio is typing…"))

@@ -35,12 +35,17 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	p.do("hide", true)
 	h.ana.writes("While you were away")
 	p.do("hide", false)
+	p.do("evaluate", `{ const now = Date.now; Date.now = () => now() + 3600_000; }`) // the phone's clock is fast
 	waits("On the stairs")
 	p.isAccessible("offline")
 	p.do("close")
 	h.village.drop("")
 	p.do("open", h.address)
 	h.ana.hearsFrom("Bia", "On the stairs")
+	p.sees(row("On the stairs").with(named("img", "Sent")))
+	h.ana.writes("Welcome back")
+	p.sees(row("Welcome back"))
+	p.do("holds", `document.querySelector(".unread + li")?.textContent.includes("While you were away")`)
 
 	p.do("hide", true)
 	h.ana.writes("While it was locked")

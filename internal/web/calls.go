@@ -120,7 +120,6 @@ type draftSender struct {
 	*pageUser
 	node    chat.Node
 	session *present.Session
-	opened  time.Time // when the session began
 }
 
 // sendDraft sends a draft to the node. file is the result of AddFile, or "".
@@ -140,7 +139,7 @@ func (s *draftSender) sendDraft(d *draft, file string) error {
 	case err != nil:
 	case kind == chat.KindMove:
 		s.session.NoteMove()
-	case d.Written > 0 && d.Written < s.opened.UnixMilli(): // written without a connection, before the messages that were missed
+	case d.Queued: // its author had not seen the messages that arrived meanwhile
 	case !kind.Changes():
 		s.session.NoteAnswer()
 	}

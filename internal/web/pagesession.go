@@ -60,7 +60,7 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowd: cmp.Or(s.minCrowd, minCrowd)}
 	v.display.shown.Store(&present.Snapshot{})
 	v.configureSession(e)
-	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session, opened: time.Now()}
+	v.drafts = &draftSender{pageUser: u, node: s.node, session: v.session}
 	v.lookups = &lookups{pageUser: u, reader: v.reader, cards: own, screen: screen, stale: stale, caches: &s.roomCaches}
 	v.transfers = &transfers{pageUser: u, node: s.node, cards: own, pictures: s.pictures, drafts: v.drafts, backup: backup}
 	v.push = &pushCalls{pageUser: u, node: s.node, pusher: s.pusher, session: v.session, loopback: s.isLocal(u.conn)}

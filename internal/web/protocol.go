@@ -41,6 +41,7 @@ type draft struct {
 	ClientID, Room, Kind, Text, ReplyTo, Album string
 	Written                                    int64
 	Voice                                      bool // the uploaded file is a voice message
+	Queued                                     bool // written before this connection began
 	Card                                       *chat.CardSpec
 	Move                                       *chat.Move
 	Preview                                    *chat.LinkPreview

@@ -19,7 +19,7 @@ func TestAMessageThatWasWrittenOfflineLeavesTheDividerWhereItIs(t *testing.T) {
 	p.final("Read")
 	p.Close()
 	draft := p.Draft("Written offline")
-	draft["written"] = time.Now().Add(-time.Minute).UnixMilli()
+	draft["queued"], draft["written"] = true, time.Now().Add(time.Hour).UnixMilli() // the phone's clock is fast
 	for i := range 3 {
 		h.say(fmt.Sprint("Missed ", i))
 	}
@@ -32,6 +32,13 @@ func TestAMessageThatWasWrittenOfflineLeavesTheDividerWhereItIs(t *testing.T) {
 	if i := slices.IndexFunc(p.Rows, func(r view.Row) bool { return r.Kind == "unread" }); i < 0 || p.Rows[i+1].Text != "Missed 0" {
 		t.Errorf("the divider is row %d of %+v", i, p.Rows)
 	}
+
+	draft = p.Draft("An answer")
+	draft["written"] = time.Now().Add(-time.Hour).UnixMilli() // now the clock is slow
+	p.call(object{"call": "send", "draft": draft})
+	p.until("an answer removes the divider", func() bool {
+		return !slices.ContainsFunc(p.Rows, func(r view.Row) bool { return r.Kind == "unread" })
+	})
 }
 
 func TestADeletedMessageNoLongerCountsAsUnreadOnAPhone(t *testing.T) {

@@ -87,6 +87,8 @@ export interface Draft {
   album?: string;
   /** Unix time in ms. */
   written: number;
+  /** The draft was written before this connection began, so sending it does not mean that the user has read the room. */
+  queued?: boolean;
 }
 
 /** A request to the node. Calls are handled in order, and those with an `id` above 0 get an Answer. */

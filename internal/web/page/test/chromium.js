@@ -56,6 +56,11 @@ function verbs(page, tap) {
     lacks: (part) => all(part).first().waitFor({ state: "detached" }),
     count: (part) => all(part).count(),
     tap: (part) => one(part)[tap](),
+    tapAbove: async (part, px) => {
+      await paint();
+      const { x, y, width } = await one(part).boundingBox();
+      await page.touchscreen.tap(x + width / 2, y - px);
+    },
     fill: (part, text) => one(part).fill(text),
     value: (part) => one(part).inputValue(),
     type: (text) => page.keyboard.type(text),

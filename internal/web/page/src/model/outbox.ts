@@ -40,6 +40,8 @@ export interface Item extends Stored {
   /** Upload progress, from 0 to 1. */
   progress?: number;
   uploading?: AbortController;
+  /** The connection that was open when the draft was written. */
+  writtenOn?: typeof line;
   /** The connection on which the draft was accepted. */
   sentOn?: typeof line;
   hasRow?: boolean;
@@ -90,6 +92,7 @@ export async function post(
     draft,
     quote,
     title,
+    writtenOn: line,
     blob: file,
     file: file && { name: file.name, size: file.size, picture: pictureTypes.test(file.type) },
   };
@@ -170,6 +173,7 @@ async function sendAll(lane: string) {
     const item = items.find((item) => laneOf(item) === lane && due(item));
     if (!item) break;
     const on = line;
+    if (item.writtenOn !== on) item.draft.queued = true;
     const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft: item.draft })).error;
     if (!items.includes(item)) continue;
     if (!refusal) {

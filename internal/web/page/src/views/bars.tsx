@@ -20,6 +20,7 @@ export function Bars({ room }: { room: string }) {
   const notice = state.online ? head.banner : state.expired ? "" : state.notice;
   const votes = openVotes().map(({ id }) => id);
   const urgentFirst = [
+    !state.online && notice && "notice", // it explains why the other bars do not respond
     missedIn(room).length > 0 && "missed",
     docked.some((card) => card.alert) && "dock",
     claim && "claim",
