@@ -67,6 +67,9 @@ func (s *session) unfinished() error {
 		return s.unfinishedMessages()
 	}
 	hint := "See whether the node and other members can be reached: tertulia status. --wait gives them more time."
+	if s.console != nil && !slices.ContainsFunc(commands, func(in input) bool { return in.command != "/get" }) {
+		hint = "A new chat numbers the messages anew. Find the file with /search NAME, and /get it again; what has arrived is kept."
+	}
 	if told, ok := errors.AsType[*chat.Error](s.unfinishedMessages()); ok {
 		undone, hint = append(undone, told.Message), cmp.Or(told.Hint, hint)
 	}
@@ -164,7 +167,12 @@ func (s *session) named(in input) string {
 		text = quote(in.replyTo) + " " + string(in.kind)
 	}
 	if in.command != "" { // allow long arguments, because paths often differ only at the end
-		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, in.argument))
+		argument := in.argument
+		if in.number != "" { // show the number that was typed, instead of the message's id
+			_, rest, _ := strings.Cut(argument, " ")
+			argument = in.number + " " + rest
+		}
+		text = strings.TrimSpace(fmt.Sprintf("%s %.*s", in.command, maxArgumentRunes, argument))
 	}
 	name := fmt.Sprintf("“%s”", Escape(text))
 	if s.cfg.JSON && in.clientID != "" {

@@ -14,6 +14,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/google/uuid"
+
 	"tertulia/chat"
 	"tertulia/chat/jsonline"
 	"tertulia/chat/picture"
@@ -81,8 +83,9 @@ func (t *transfers) send(in input, d chat.Draft, done func(input, chat.Draft, ch
 	if uncleaned = cmp.Or(*o.Uncleaned, uncleaned); uncleaned != "" && !t.print.JSON {
 		return nil, notCleaned(path, uncleaned)
 	}
-	d.File, d.Album = name, in.album
-	sent, err := t.node.Send(t.ctx, d)
+	d.File, d.Album, d.ClientID = name, in.album, cmp.Or(d.ClientID, uuid.NewString())
+	outcome := sendUntilAnswered(t.ctx, t.node, d)[0]
+	sent, err := outcome.Sent, outcome.Err
 	unmailed := ""
 	if err == nil {
 		unmailed = t.awaitMailbox(d.Room, sent.ID)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -62,6 +63,50 @@ func TestAPersonSeesHowFarADownloadIs(t *testing.T) {
 	p.until("the file is saved as soon as it is here")
 	n.here.Store(1 << 19)
 	p.until("plan.pdf: " + chat.SizeText(1<<19) + " of " + chat.SizeText(1<<20))
+}
+
+func TestAnInterruptedGetIsNamedAsTypedAndSaysHowToGoOn(t *testing.T) {
+	inFolder(t)
+	n := newFileNode(forever)
+	n.Put("lobby", bob("n2/1", "the plan"))
+	p := sit(t, apitest.Serve(t, n), 100, 20)
+	p.until("  1 Bob: the plan")
+	p.press("/get 1 b.txt" + enter)
+	p.until("the file is saved as soon as it is here")
+	p.press(ctrlC)
+	if message, hint := terminal.Words(p.ends()); !strings.Contains(message, "“/get 1 b.txt”") || !strings.Contains(hint, "/search") {
+		t.Errorf("it says %q, with the hint %q", message, hint)
+	}
+}
+
+// forgetfulNode stores each message, and loses its first answer for it, like a node that is killed at that moment.
+type forgetfulNode struct {
+	*apitest.Node
+	asked sync.Map // by client id
+}
+
+func (n *forgetfulNode) SendAll(ctx context.Context, drafts []chat.Draft) []chat.Outcome {
+	outcomes := n.Node.SendAll(ctx, drafts)
+	for i, d := range drafts {
+		if _, again := n.asked.LoadOrStore(d.ClientID, true); !again {
+			outcomes[i] = chat.Outcome{Err: chat.Errorf(chat.CodeUnreachable, "The node does not answer.")}
+		}
+	}
+	return outcomes
+}
+
+func TestAFileOrAForwardWhoseAnswerIsLostIsSentOnceAndNotRefused(t *testing.T) {
+	inFolder(t)
+	for _, line := range []string{"/file a.txt", "/forward n2/1 lobby"} {
+		n := &forgetfulNode{Node: apitest.New()}
+		n.Put("lobby", bob("n2/1", "the plan"))
+		if err := pipe(t, apitest.Serve(t, n), terminal.Config{JSON: true}, line); err != nil {
+			t.Errorf("%s: %v", line, err)
+		}
+		if page, _ := n.Page(t.Context(), chat.PageQuery{Room: "lobby", Limit: 9}); len(page.Messages) != 2 {
+			t.Errorf("%s: the room has %+v", line, page.Messages)
+		}
+	}
 }
 
 func TestAPersonIsToldToStayOnlineForAFile(t *testing.T) {

@@ -75,7 +75,7 @@ func (s *session) forward(in input, room chat.Room) (show func(), err error) {
 		}
 		drafts[i] = d
 	}
-	outcomes := s.node.SendAll(s.ctx, drafts)
+	outcomes := sendUntilAnswered(s.ctx, s.node, drafts...)
 	return func() {
 		var sent uint64
 		for i, o := range outcomes {

@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -178,6 +179,20 @@ func (s *session) send(drafts []chat.Draft, room chat.Room) int {
 		}
 	}
 	return len(drafts)
+}
+
+// sendUntilAnswered sends drafts, which must have client ids, and returns their outcomes. It retries after a temporary
+// error, because the node may have stored a draft although its answer was lost.
+func sendUntilAnswered(ctx context.Context, node *client.Client, drafts ...chat.Draft) []chat.Outcome {
+	outcomes, answered := make([]chat.Outcome, len(drafts)), 0
+	sendretry.Retry(ctx, minPause, maxPause, func() bool {
+		copy(outcomes[answered:], node.SendAll(ctx, drafts[answered:]))
+		for answered < len(drafts) && !chat.Temporary(outcomes[answered].Err) {
+			answered++
+		}
+		return answered < len(drafts) && !errors.Is(outcomes[answered].Err, client.ErrOver)
+	})
+	return outcomes
 }
 
 // finalID returns the id under which d is already final, or "". The stream may never report that, because d
