@@ -152,12 +152,13 @@ func (l MessageRange) joins(i int, merges map[string][]chat.Merge) (lines []*cha
 	return lines
 }
 
-// joinsRow collapses several join notices into one row. The row names no computer, because the people may have joined
-// through different ones.
+// joinsRow collapses several join notices into one row, with the people's current names. The row names no computer,
+// because the people may have joined through different ones.
 func (l MessageRange) joinsRow(lines []*chat.Message) Row {
 	names := make([]string, len(lines))
 	for i, m := range lines {
-		names[i] = chat.Called(m.Change.Who, m.Tag)
+		who := l.names.current(chat.Person{ID: m.SenderID, Name: m.Change.Who, Tag: m.Tag})
+		names[i] = who.Called()
 	}
 	text := phrase.ManyJoined
 	if lines[0].Change.Phone {

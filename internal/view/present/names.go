@@ -69,21 +69,54 @@ func (b NameBook) All(yield func(string) bool) {
 	}
 }
 
-// Of returns the messages with their authors' current names. System lines keep their names, and so do the messages
-// of somebody who took the name of another person.
+// Of returns the messages with the current names of their authors, and of the people who reacted to them or deleted
+// them. System lines keep their names, and so does the author of a message under the name of another person.
 func (b NameBook) Of(messages []chat.Message) []chat.Message {
 	out, copied := messages, false
+	edit := func(i int) *chat.Message {
+		if !copied {
+			out, copied = slices.Clone(messages), true
+		}
+		return &out[i]
+	}
 	for i := range messages {
 		m := &messages[i]
-		if now := b[m.SenderID]; now.Name != "" && m.Namesake == "" && m.Kind.Said() && (m.Sender != now.Name || m.Tag != now.Tag) {
-			if !copied {
-				out, copied = slices.Clone(messages), true
-			}
-			out[i].Sender, out[i].Tag = now.Name, now.Tag
+		if author := (chat.Person{ID: m.SenderID, Name: m.Sender, Tag: m.Tag}); m.Namesake == "" && m.Kind.Said() && b.isOutdated(author) {
+			now := b.current(author)
+			edit(i).Sender, edit(i).Tag = now.Name, now.Tag
+		}
+		if m.Deleted() && b.isOutdated(m.DeletedBy) {
+			edit(i).DeletedBy = b.current(m.DeletedBy)
+		}
+		if slices.ContainsFunc(m.Reactions, func(r chat.Reaction) bool { return slices.ContainsFunc(r.By, b.isOutdated) }) {
+			edit(i).Reactions = b.ofReactions(m.Reactions)
 		}
 	}
 	return out
 }
+
+// ofReactions returns a copy of reactions with current names.
+func (b NameBook) ofReactions(reactions []chat.Reaction) []chat.Reaction {
+	reactions = slices.Clone(reactions)
+	for i := range reactions {
+		by := slices.Clone(reactions[i].By)
+		for j := range by {
+			by[j] = b.current(by[j])
+		}
+		reactions[i].By = by
+	}
+	return reactions
+}
+
+// current returns p with the name and tag that b has, if any.
+func (b NameBook) current(p chat.Person) chat.Person {
+	if now := b[p.ID]; now.Name != "" {
+		p.Name, p.Tag = now.Name, now.Tag
+	}
+	return p
+}
+
+func (b NameBook) isOutdated(p chat.Person) bool { return b.current(p) != p }
 
 // AvatarKey returns the key that selects a member's avatar colour. It prefers the id of the person who uses the
 // device, so that the colour matches that person's messages.

@@ -3,6 +3,7 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"tertulia/chat"
@@ -80,5 +81,26 @@ func TestNotificationsAndTicksTellPeopleOfOneNameApart(t *testing.T) {
 	rows := MessageRange{Messages: []chat.Message{mine}, Now: fakenode.Start, Room: room}.Rows()
 	if got := rows[len(rows)-1].Readers; got != tagged {
 		t.Errorf("the ticks say %q", got)
+	}
+}
+
+func TestReactionsDeletionsAndFoldedJoinsShowCurrentNames(t *testing.T) {
+	ana := chat.Person{ID: "ana", Name: "Ana", Tag: "5255 ccec"}
+	names, ms := NameBook{"ana": {Name: "Aninha"}}, fakenode.Messages(minJoins+2)
+	for i := range minJoins {
+		ms[i].Kind, ms[i].Change = chat.KindJoined, chat.Change{Who: "Ben"}
+	}
+	ms[0].SenderID, ms[0].Change.Who, ms[0].Tag = ana.ID, ana.Name, ana.Tag
+	ms[minJoins].Reactions = []chat.Reaction{{Emoji: "👍", By: []chat.Person{ana}}}
+	ms[minJoins+1].DeletedBy = ana
+	rows := MessageRange{Messages: names.Of(ms), names: names, Now: fakenode.Start}.Rows()
+	rows = rows[len(rows)-3:]
+	for _, text := range []string{rows[0].Text, slices.Collect(rows[1].Reactions.All())[0].Names, rows[2].Note} {
+		if !strings.Contains(text, "Aninha") || strings.Contains(text, ana.Tag) {
+			t.Errorf("%q lacks the current name", text)
+		}
+	}
+	if ms[minJoins].Reactions[0].By[0] != ana {
+		t.Error("the loaded message, which other sessions share, was modified")
 	}
 }
