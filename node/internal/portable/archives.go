@@ -3,7 +3,6 @@ package portable
 import (
 	"context"
 	"slices"
-	"strings"
 	"sync"
 
 	"tertulia/chat"
@@ -71,7 +70,7 @@ func Open(ctx context.Context, e *replica.Env, meta storage.Room) (*replica.Room
 	for _, r := range receipts {
 		v.Readers = append(v.Readers, roomview.Reader{Key: r.Person, Reader: chat.Reader{Person: v.PersonOf(r.Person, r.Name), UpTo: r.UpTo}})
 	}
-	slices.SortFunc(v.Readers, func(a, b roomview.Reader) int { return strings.Compare(a.Name, b.Name) })
+	v.Readers = roomview.OnePerPerson(v.Readers)
 	v.Order.FinalIndex = total
 	v.Room = chat.Room{
 		ID: meta.ID.String(), Name: meta.Name, Order: entrytext.OrderOf(meta.Mode), State: chat.Archived, FinalIndex: total, Waiting: v.Waiting(),

@@ -3,7 +3,6 @@
 package receipts
 
 import (
-	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -249,10 +248,7 @@ func (p *Book) Readers(as roomview.Authors) []roomview.Reader {
 		}
 		list = append(list, roomview.Reader{Key: k.Person, Reader: chat.Reader{Person: people.PersonOf(k.Person, name), UpTo: r.UpTo}})
 	}
-	slices.SortFunc(list, func(a, b roomview.Reader) int {
-		return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:]), cmp.Compare(b.UpTo, a.UpTo))
-	})
-	return slices.CompactFunc(list, func(a, b roomview.Reader) bool { return a.Key == b.Key }) // keep each person's highest position
+	return roomview.OnePerPerson(list)
 }
 
 // Typists returns the people who are typing, converted by show and sorted by name.

@@ -169,3 +169,17 @@ func TestPhonesTakeNoPlaceAndNoTurnFromOthers(t *testing.T) {
 		t.Errorf("%d messages, the first with %d receipts", len(all), len(first.Receipts))
 	}
 }
+
+func TestAPersonWhoReadOnTwoDevicesUnderTwoNamesIsOneReader(t *testing.T) {
+	p := NewBook()
+	for _, r := range []ordering.Receipt{
+		{Device: ordering.DeviceKey{1}, Person: ordering.PersonKey{1}, Name: "Ana", UpTo: 3},
+		{Device: ordering.DeviceKey{1}, Person: ordering.PersonKey{2}, Name: "Ana Maria", UpTo: 4},
+		{Device: ordering.DeviceKey{2}, Person: ordering.PersonKey{1}, Name: "Aninha", UpTo: 5},
+	} {
+		p.Take(time.Unix(1, 0), r.Device, r)
+	}
+	if got := p.Readers(nil); len(got) != 2 || got[1].Name != "Aninha" || got[1].UpTo != 5 {
+		t.Errorf("the readers are %+v", got)
+	}
+}

@@ -1,10 +1,24 @@
 package roomview
 
 import (
+	"bytes"
+	"cmp"
 	"slices"
+
 	"tertulia/chat"
 	"tertulia/ordering"
 )
+
+// OnePerPerson returns each person's highest read position, sorted by name. A person has a receipt for each device
+// that they have used, and these may have different names. It modifies list.
+func OnePerPerson(list []Reader) []Reader {
+	slices.SortFunc(list, func(a, b Reader) int {
+		return cmp.Or(bytes.Compare(a.Key[:], b.Key[:]), cmp.Compare(b.UpTo, a.UpTo), cmp.Compare(a.Name, b.Name))
+	})
+	list = slices.CompactFunc(list, func(a, b Reader) bool { return a.Key == b.Key })
+	slices.SortFunc(list, func(a, b Reader) int { return cmp.Or(cmp.Compare(a.Name, b.Name), bytes.Compare(a.Key[:], b.Key[:])) })
+	return list
+}
 
 // ReadersBut returns the readers except the given person.
 func (v *View) ReadersBut(one ordering.PersonKey) []chat.Reader {
