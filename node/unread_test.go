@@ -56,3 +56,22 @@ func TestManyUnreadMessagesAreCountedAndTheirMentionsNamed(t *testing.T) {
 		t.Errorf("%d are unread, with the mentions %v", r.Unread, r.Mentions)
 	}
 }
+
+func TestUnreadMentionsFollowEditsAndRenames(t *testing.T) {
+	t.Parallel()
+	a := party(t, "n1")[0]
+	must(0, a.SetUsername(t.Context(), "Ana"))(t)
+	a.say("hello")
+	write := func(d chat.Draft) string {
+		d.Room, d.Username = lobby, "Robert"
+		return must(a.Send(t.Context(), d))(t).ID
+	}
+	edited, plain := write(chat.Draft{Text: "look"}), write(chat.Draft{Text: "@Ana, look"})
+	write(chat.Draft{Text: "@Bia, look"})
+	write(chat.Draft{Kind: chat.KindEdited, ReplyTo: edited, Text: "look, @Ana"})
+	if got := a.state(lobby).Mentions; !slices.Equal(got, []string{edited, plain}) {
+		t.Errorf("after the edit, the mentions are %v", got)
+	}
+	must(0, a.SetUsername(t.Context(), "Bia"))(t)
+	a.until("the mentions are still those of Ana", func() bool { return slices.Equal(a.state(lobby).Mentions, []string{edited, plain}) })
+}

@@ -2,6 +2,7 @@ package present
 
 import (
 	"slices"
+	"strings"
 
 	"tertulia/chat"
 )
@@ -31,7 +32,8 @@ func (who identity) isListedIn(names NameBook) bool { return names[who.id].Name 
 // isNamedIn reports whether one of the rows mentions the person, or is a system line that would call them "you".
 func (who identity) isNamedIn(rows []Row) bool {
 	for i := range rows {
-		if r := &rows[i]; r.Named.Has(who.name) || r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
+		if r := &rows[i]; r.Named.Has(who.name) || r.renamed != "" && strings.Contains(r.renamed, who.id) ||
+			r.Kind == RowSystem && r.ids == "" && r.Who == who.id {
 			return true
 		}
 	}

@@ -79,6 +79,7 @@ func (b *layoutBuilder) build(r MessageRange, quotes map[string]*chat.Message, p
 	messages := b.names.Of(b.feed.Messages)
 	r.Messages, r.quotes, r.admins = append(slices.Clip(messages), pending...), quotes, adminsOf(b.room, b.feed.members)
 	r.Room, r.names, r.Unread, r.lang, r.Now = *b.room, b.names, b.unread, b.lang, b.now
+	r.renames = b.names.renamesIn(b.feed.Messages, b.feed.Newer)
 	return layout{messages: messages, rows: r.Rows()}
 }
 

@@ -9,7 +9,6 @@ import (
 	"tertulia/internal/async/memo"
 	"tertulia/internal/locale"
 	"tertulia/internal/locale/phrase"
-	"tertulia/internal/text/markup"
 )
 
 // tagOf returns the tag that follows the name of m's author.
@@ -130,22 +129,4 @@ func AvatarKey(m *chat.Member) string {
 		return m.People[i].ID
 	}
 	return m.PeerID
-}
-
-func hasAtSign(text string) bool { return strings.Contains(text, "@") || strings.Contains(text, "＠") }
-
-// mentionedIn returns the @-mentions in text. It recognizes the names in b, and the reader's name me.
-func (b NameBook) mentionedIn(text, me string) markup.Mentions {
-	if !hasAtSign(text) {
-		return markup.Mentions{}
-	}
-	names := slices.AppendSeq([]string{me}, b.All)
-	var m markup.Mentions
-	for from, to := range markup.Addressed(text, names) {
-		m.Names += markup.NameIn(text[from:to]) + "\n"
-	}
-	if m.Has(me) { // leaving Me empty otherwise lets all readers share the row
-		m.Me = me
-	}
-	return m
 }

@@ -58,7 +58,8 @@ func TestAPieceOfTheKeyStandsAfterTheNameThatItBelongsTo(t *testing.T) {
 func TestMentionsStandOut(t *testing.T) {
 	const text = "@ana, **@Ana Maria** @Anabela x@Ana `@Ana`"
 	passages, got := markup.Parse(text), map[markup.Mention]string{}
-	NameBook{"1": {Name: "Ana Maria"}}.mentionedIn(text, "Ana").Mark(passages)
+	named, _ := MessageRange{names: NameBook{"1": {Name: "Ana Maria"}}, me: "Ana"}.mentionsIn(&chat.Message{Text: text})
+	named.Mark(passages)
 	for _, s := range passages[0].Spans {
 		got[s.Mention] += text[s.At : s.At+len(s.Text)]
 	}
@@ -102,5 +103,42 @@ func TestReactionsDeletionsAndFoldedJoinsShowCurrentNames(t *testing.T) {
 	}
 	if ms[minJoins].Reactions[0].By[0] != ana {
 		t.Error("the loaded message, which other sessions share, was modified")
+	}
+}
+
+func TestAMentionBelongsToWhoHadTheNameWhenItWasWritten(t *testing.T) {
+	lines := []chat.Message{
+		{Kind: chat.KindText, SenderID: "ana", Sender: "Ana", Text: "hello"},
+		{Kind: chat.KindText, Text: "@Ana is the hall booked?"},
+		{Kind: chat.KindText, Text: "@Ana Maria?"},
+		{Kind: chat.KindText, Text: "@Aninha, added later", Edited: true},
+		{Kind: chat.KindRenamed, SenderID: "ana", Sender: "Aninha", Change: chat.Change{Old: "Ana"}},
+		{Kind: chat.KindRenamed, SenderID: "maria", Sender: "Ana", Change: chat.Change{Old: "Ana Maria"}},
+		{Kind: chat.KindText, Text: "@Ana again"},
+		{Kind: chat.KindJoined, SenderID: "new", Sender: "Ana Maria"},
+	}
+	for i := range lines {
+		lines[i].ID, lines[i].Arrival = fmt.Sprint(i), uint64(i+1)
+	}
+	names := NameBook{"ana": {Name: "Aninha"}, "maria": {Name: "Ana"}, "new": {Name: "Ana Maria"}}
+	for _, c := range []struct {
+		reader string
+		loaded int
+		want   string
+	}{{"ana", 8, "13"}, {"maria", 8, "26"}, {"new", 8, ""}, {"ana", 2, "1"}} {
+		who := identity{c.reader, names[c.reader].Name}
+		b := layoutBuilder{feed: &Feed{Messages: lines[:c.loaded], Newer: c.loaded < len(lines)}, room: &chat.Room{}, names: names, reader: who}
+		got := ""
+		for _, r := range b.personal(t.Context(), nil).rows {
+			if r.Named.Me != "" {
+				got += r.Key
+			}
+		}
+		if got != c.want {
+			t.Errorf("%s is mentioned in the messages %q, want %q", who.name, got, c.want)
+		}
+		if c.want != "" && !who.isNamedIn(b.build(MessageRange{}, nil, nil).rows) {
+			t.Errorf("%s would get the shared rows, which highlight nobody", who.name)
+		}
 	}
 }

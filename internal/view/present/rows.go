@@ -78,6 +78,7 @@ type Row struct {
 	mailed     bool     // stored by a mailbox
 	Quote      Quote
 	Named      markup.Mentions
+	renamed    string // newline-separated ids of the people whom Named has under a former name
 
 	Card      *cardview.View // replaces Body; the pointer changes only with the content
 	File      RowFile        // attachment of the message whose ID is Key
@@ -107,6 +108,7 @@ type MessageRange struct {
 	Room     chat.Room
 	Now      time.Time
 	names    NameBook
+	renames  markup.Renames
 	cards    map[string]*cardview.View
 	me       string          // the reader's name
 	reader   string          // the reader's person id, or "" if it is unknown
@@ -166,7 +168,9 @@ func (l MessageRange) row(m *chat.Message) Row {
 		}
 		r.Private = l.Room.Private()
 		r.Quote = QuoteOf(l.lang, m.ReplyTo, l.captioned(l.quotes[m.ReplyTo]))
-		r.Named = l.names.mentionedIn(m.Text, l.me)
+		if hasAtSign(m.Text) {
+			r.Named, r.renamed = l.mentionsIn(m)
+		}
 		if p := m.LinkPreview; p != nil && r.Note == "" && LinkToPreview(m.Text, p.URL) != "" {
 			r.Link = LinkCardOf(p)
 		}

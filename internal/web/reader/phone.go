@@ -219,7 +219,7 @@ func (p *Phone) complete(ctx context.Context, r *chat.Room) {
 	p.adoptOffer(ctx)
 	revision := p.cache.revision.Load() // read first, so that the queries below are at least as new
 	newest, _ := p.newest(ctx)          // the session's own query reports any error
-	p.unread.dropDeleted(revision, &newest, p.cache.deletedIn)
+	p.unread.revise(revision, &newest, p.cache.revisedIn)
 	mark, _ := p.Mark()
 	r.Unread, r.FirstUnread, r.Mentions = p.unread.count(mark, &newest, func(q chat.PageQuery) []chat.Message {
 		q.Room = r.ID

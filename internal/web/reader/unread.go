@@ -18,19 +18,32 @@ type unread struct {
 	people   iter.Seq[string] // names in the room, for detecting mentions
 	finals   []unreadMessage  // unread final messages up to scanned
 	scanned  string           // position of the last scanned final message
-	revision uint32           // value of roomCache.revision when finals was last checked for deleted messages
+	revision uint32           // value of roomCache.revision when finals was last checked for edits and deletions
+	renames  markup.Renames   // those among the scanned messages
+	stale    bool             // a rename may have changed which of the messages scanned before it mention the person
 }
 
 // unreadMessage is an unread message.
 type unreadMessage struct {
 	id, position string
 	block        uint32 // see blockOf; valid only for a final message
-	mentions     bool   // mentions or replies to the person
+	mentions     bool   // mentions the person
+	replies      bool   // replies to the person
 }
 
 // count returns the number of unread messages after mark, the ID of the first, and the IDs of those that
 // mention or reply to the person. It calls read to load messages older than the page newest.
 func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
+	if n, first, mentions = u.update(mark, newest, read); u.stale {
+		u.finals, u.scanned = nil, ""
+		n, first, mentions = u.update(mark, newest, read)
+		u.stale = false
+	}
+	return n, first, mentions
+}
+
+// update is like count, but does not return to the messages that it scanned before it found a rename.
+func (u *unread) update(mark Mark, newest *chat.Page, read func(chat.PageQuery) []chat.Message) (n int, first string, mentions []string) {
 	// The marked message was tentative and may have become final, so look up its current position.
 	if mark.Position >= chat.BeforeTentative && present.IndexOf(newest.Messages, mark.ID) < 0 {
 		if found := read(chat.PageQuery{Around: mark.ID, Limit: 1}); len(found) > 0 {
@@ -66,35 +79,46 @@ func (u *unread) count(mark Mark, newest *chat.Page, read func(chat.PageQuery) [
 		first = all[0].id
 	}
 	for i := range all {
-		if all[i].mentions {
+		if all[i].mentions || all[i].replies {
 			mentions = append(mentions[max(len(mentions)+1-maxMentions, 0):], all[i].id)
 		}
 	}
 	return min(len(all), chat.MaxUnread), first, mentions
 }
 
-// dropDeleted stops counting the deleted messages that precede the page newest; count handles those within that page.
-// It does nothing if it has already succeeded for this revision of the room.
-func (u *unread) dropDeleted(revision uint32, newest *chat.Page, deletedIn func(block uint32) (map[string]bool, error)) {
+// revise looks for mentions in the edited messages again, and stops counting the deleted messages that precede the page
+// newest; count handles those within that page. It does nothing if it has already succeeded for this revision of the room.
+func (u *unread) revise(revision uint32, newest *chat.Page, revisedIn func(block uint32) (map[string]*chat.Message, error)) {
 	if revision == u.revision || len(newest.Messages) == 0 {
 		return
 	}
 	var (
-		deleted map[string]bool // in the block of the previous message
+		revised map[string]*chat.Message // in the block of the previous message
 		block   uint32
 		err     error
 	)
-	u.finals = slices.DeleteFunc(u.finals, func(x unreadMessage) bool {
-		if err != nil || x.position >= newest.Messages[0].Position {
-			return false
+	kept, rest := u.finals[:0], newest.Messages
+	for _, x := range u.finals {
+		var m *chat.Message
+		if x.position >= newest.Messages[0].Position {
+			if i := present.IndexOf(rest, x.id); i >= 0 {
+				m, rest = &rest[i], rest[i+1:]
+			}
+		} else if err == nil {
+			if revised == nil || x.block != block {
+				block = x.block
+				revised, err = revisedIn(block)
+			}
+			m = revised[x.id]
 		}
-		if deleted == nil || x.block != block {
-			block = x.block
-			deleted, err = deletedIn(block)
+		if m != nil && m.Edited {
+			x.mentions = u.renames.Mentioned(m, &u.of, u.people)
 		}
-		return deleted[x.id]
-	})
-	if err == nil {
+		if m == nil || !m.Deleted() {
+			kept = append(kept, x)
+		}
+	}
+	if u.finals = kept; err == nil {
 		u.revision = revision
 	}
 }
@@ -110,13 +134,17 @@ func (u *unread) scan(messages []chat.Message, from int) (tentative []unreadMess
 		if m.State == chat.Final {
 			u.scanned = m.Position
 		}
+		if u.renames.Note(m) {
+			isMention := func(x unreadMessage) bool { return x.mentions }
+			u.stale = u.stale || m.SenderID == u.of.ID || slices.ContainsFunc(u.finals, isMention) || slices.ContainsFunc(tentative, isMention)
+		}
 		if !present.IsChatMessage(m) || m.SenderID == u.of.ID || m.Deleted() {
 			continue
 		}
-		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), markup.Mentioned(m.Text, u.of.Name, u.people)}
-		if m.ReplyTo != "" && !x.mentions {
+		x := unreadMessage{m.ID, m.Position, blockOf(m.Index), u.renames.Mentioned(m, &u.of, u.people), false}
+		if m.ReplyTo != "" {
 			answered := present.IndexOf(messages, m.ReplyTo)
-			x.mentions = answered >= 0 && messages[answered].SenderID == u.of.ID
+			x.replies = answered >= 0 && messages[answered].SenderID == u.of.ID
 		}
 		if m.State == chat.Final {
 			u.finals = append(u.finals, x)

@@ -66,3 +66,45 @@ func TestAMessageThatBecomesFinalBetweenTwoQueriesCountsOnce(t *testing.T) {
 		t.Errorf("%d of %d messages are unread", n, len(all))
 	}
 }
+
+// finalMessages gives messages their IDs and final positions. Those without a kind become texts of somebody else.
+func finalMessages(all ...chat.Message) []chat.Message {
+	for i := range all {
+		m := &all[i]
+		m.ID, m.State, m.Index, m.Arrival, m.Position = fmt.Sprint(i), chat.Final, uint64(i+1), uint64(i+1), present.FinalPosition(uint64(i+1))
+		if m.Kind == "" {
+			m.Kind, m.SenderID = chat.KindText, "other"
+		}
+	}
+	return all
+}
+
+func TestAnUnreadMentionStaysWithThePersonWhoWasRenamed(t *testing.T) {
+	newest := chat.Page{Messages: finalMessages(
+		chat.Message{Text: "@Ana is the hall booked?"},
+		chat.Message{Text: "@Ana Maria?"},
+		chat.Message{Kind: chat.KindRenamed, SenderID: "ana", Change: chat.Change{Old: "Ana"}},
+		chat.Message{Kind: chat.KindRenamed, SenderID: "maria", Change: chat.Change{Old: "Ana Maria"}},
+		chat.Message{Text: "@Ana again"},
+	)}
+	for who, want := range map[chat.Person][]string{{ID: "ana", Name: "Aninha"}: {"0"}, {ID: "maria", Name: "Ana"}: {"1", "4"}} {
+		u := unread{of: who, people: slices.Values([]string{"Aninha", "Ana"})}
+		if n, _, got := u.count(Mark{}, &newest, nil); n != 3 || !slices.Equal(got, want) {
+			t.Errorf("%s has %d unread messages with the mentions %q, want %q", who.Name, n, got, want)
+		}
+	}
+}
+
+func TestAnEditAddsAndRemovesAnUnreadMention(t *testing.T) {
+	all := finalMessages(chat.Message{Text: "old"}, chat.Message{Text: "@Kim"}, chat.Message{Text: "new"})
+	newest, read := chat.Page{Messages: all[1:], Older: true}, func(chat.PageQuery) []chat.Message { return all }
+	u := unread{of: chat.Person{ID: "me", Name: "Kim"}, people: slices.Values([]string{"Kim"})}
+	u.count(Mark{}, &newest, read)
+	for i, text := range []string{"old, @Kim", "nobody", "new, @Kim"} {
+		all[i].Text, all[i].Edited = text, true
+	}
+	u.revise(1, &newest, func(uint32) (map[string]*chat.Message, error) { return map[string]*chat.Message{"0": &all[0]}, nil })
+	if n, _, got := u.count(Mark{}, &newest, read); n != 3 || !slices.Equal(got, []string{"0", "2"}) {
+		t.Errorf("%d messages are unread, with the mentions %q", n, got)
+	}
+}

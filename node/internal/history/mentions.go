@@ -1,7 +1,9 @@
 package history
 
 import (
+	"cmp"
 	"context"
+	"encoding/hex"
 	"maps"
 	"slices"
 	"sync"
@@ -34,8 +36,10 @@ type mentionKey struct {
 }
 
 type mentionList struct {
-	upTo uint64   // arrival number of the last line scanned
-	ids  []string // message IDs, oldest first
+	upTo    uint64         // arrival number of the last line scanned
+	ids     []string       // message IDs, oldest first
+	renames markup.Renames // those among the scanned lines
+	person  string         // the reader's person id, if one of the renames is the reader's
 }
 
 // unread returns the IDs of the newest unread messages that mention or reply to a person, oldest first. c is
@@ -50,38 +54,62 @@ func (ms *mentions) unread(ctx context.Context, h *History, r *replica.Room, c *
 	}
 	kept, _ := ms.byName.Load(mentionKey{r, name})
 	list, _ := kept.(mentionList)
-	list.upTo = max(list.upTo, first.Arrival-min(first.Arrival, mentionsAhead))
+	start := first.Arrival - min(first.Arrival, mentionsAhead)
 	if c.Unread >= chat.MaxUnread {
-		list.upTo = max(list.upTo, c.Last.Arrival-min(c.Last.Arrival, mentionsAmong))
+		start = max(start, c.Last.Arrival-min(c.Last.Arrival, mentionsAmong))
 	}
-	to := addressee{h, r, name}
-	list.catchUp(ctx, to)
+	list.upTo = max(list.upTo, start)
+	to := addressee{h, r, name, &list}
+	if renamed := list.catchUp(ctx, to); renamed { // earlier lines may mention the reader's former name
+		list.upTo, list.ids = start, nil
+		list.catchUp(ctx, to)
+	}
+	arrivals := make(map[string]uint64, len(list.ids))
 	list.ids = slices.DeleteFunc(list.ids, func(id string) bool {
 		row, err := h.Row(ctx, r, id)
 		if err != nil || row.Hidden || slices.Compare(row.Place(), first.Place()) < 0 {
 			return true
 		}
 		m := h.MessageOf(ctx, r, row)
-		return !isFindable(&m) || !to.isAddressedBy(ctx, &row, m.Text)
+		arrivals[id] = row.Arrival
+		return !isFindable(&m) || !to.isAddressedBy(ctx, &row, &m)
 	})
+	slices.SortFunc(list.ids, func(a, b string) int { return cmp.Compare(arrivals[a], arrivals[b]) }) // an edit may add an older message
 	if ctx.Err() == nil {
 		ms.byName.Store(mentionKey{r, name}, list)
 	}
 	return append([]string(nil), list.ids...)
 }
 
-// catchUp scans the lines that arrived since the last scan.
-func (l *mentionList) catchUp(ctx context.Context, to addressee) {
+// catchUp scans the lines that arrived since the last scan. It reports whether it found a new rename of the reader.
+func (l *mentionList) catchUp(ctx context.Context, to addressee) (renamed bool) {
 	l.ids = slices.Clone(l.ids) // concurrent calls may share the slice
 	for more := true; more; {
 		rows, _ := to.history.host.Store.Since(ctx, to.room.ID, l.upTo, chat.MaxPage) // after an error, the next call resumes here
 		for i := range rows {
 			row := &rows[i]
-			if l.upTo = row.Arrival; row.Kind.Said() && to.isAddressedBy(ctx, row, row.Line.Text) {
-				l.ids = append(l.ids[max(len(l.ids)+1-mentionsKept, 0):], row.ID.String())
+			l.upTo = row.Arrival
+			text := chat.Message{Text: row.Line.Text, Arrival: row.Arrival}
+			switch {
+			case row.Kind == ordering.LineRenamed:
+				m := to.history.MessageOf(ctx, to.room, *row)
+				if _, here := to.history.people.KeyOf(row.ClientKey); l.renames.Note(&m) && here && m.Sender == to.name {
+					l.person, renamed = m.SenderID, true
+				}
+			case row.Kind == ordering.LineEdited && row.Line.ReplyTo != nil && to.isMentionedIn(&text):
+				l.add(row.Line.ReplyTo.String())
+			case row.Kind.Said() && to.isAddressedBy(ctx, row, &text):
+				l.add(row.ID.String())
 			}
 		}
 		more = len(rows) == chat.MaxPage
+	}
+	return renamed
+}
+
+func (l *mentionList) add(id string) {
+	if !slices.Contains(l.ids, id) {
+		l.ids = append(l.ids[max(len(l.ids)+1-mentionsKept, 0):], id)
 	}
 }
 
@@ -90,20 +118,25 @@ type addressee struct {
 	history *History
 	room    *replica.Room
 	name    string
+	list    *mentionList
 }
 
-// isAddressedBy reports whether another person's line mentions or replies to a. text is the line's current text.
-func (a addressee) isAddressedBy(ctx context.Context, row *storage.Row, text string) bool {
+// isAddressedBy reports whether another person's line mentions or replies to a. m has the line's current text.
+func (a addressee) isAddressedBy(ctx context.Context, row *storage.Row, m *chat.Message) bool {
 	switch {
 	case a.wrote(row), a.history.people.Blocks.Hides(ctx, row.ClientKey):
 		return false
-	case markup.Mentioned(text, a.name, a.people):
+	case a.isMentionedIn(m):
 		return true
 	case row.Line.ReplyTo == nil:
 		return false
 	}
 	answered, err := a.history.Row(ctx, a.room, row.Line.ReplyTo.String())
 	return err == nil && a.wrote(&answered)
+}
+
+func (a addressee) isMentionedIn(m *chat.Message) bool {
+	return a.list.renames.Mentioned(m, &chat.Person{ID: a.list.person, Name: a.name}, a.people)
 }
 
 // people yields the names of all who write in the room.
@@ -114,7 +147,7 @@ func (a addressee) people(yield func(string) bool) {
 
 func (a addressee) wrote(row *storage.Row) bool {
 	_, here := a.history.people.KeyOf(row.ClientKey)
-	return here && row.Line.Sender == a.name
+	return here && (row.Line.Sender == a.name || a.list.person != "" && a.list.person == hex.EncodeToString(row.ClientKey[:8]))
 }
 
 // ForgetRoom drops the cached mentions of a removed room.

@@ -1,0 +1,58 @@
+package present
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"tertulia/chat"
+	"tertulia/internal/text/markup"
+)
+
+// renamesIn returns the renames that the loaded messages reveal. newer means that more messages follow them. An author
+// whose last loaded name is not the current one was then renamed in one of those.
+func (b NameBook) renamesIn(messages []chat.Message, newer bool) (renames markup.Renames) {
+	for i := range messages {
+		renames.Note(&messages[i])
+	}
+	if !newer {
+		return renames
+	}
+	seen := map[string]bool{}
+	for i := len(messages) - 1; i >= 0; i-- {
+		m := &messages[i]
+		if m.Sender == "" || seen[m.SenderID] || !m.Kind.Said() && !isJoin(m) && m.Kind != chat.KindRenamed {
+			continue
+		}
+		seen[m.SenderID] = true
+		if now := b[m.SenderID].Name; now != "" && now != m.Sender {
+			renames = append(renames, markup.Rename{Person: m.SenderID, Old: m.Sender, Arrival: math.MaxUint64})
+		}
+	}
+	return renames
+}
+
+func hasAtSign(text string) bool { return strings.Contains(text, "@") || strings.Contains(text, "＠") }
+
+// mentionsIn returns the @-mentions in m, and the value of Row.renamed.
+func (l MessageRange) mentionsIn(m *chat.Message) (named markup.Mentions, renamed string) {
+	then, since := l.renames.NamesIn(m, &chat.Person{ID: l.reader, Name: l.me})
+	names := slices.AppendSeq([]string{l.me}, l.names.All)
+	for r := range l.renames.After(m) {
+		names = append(names, r.Old)
+	}
+	for from, to := range markup.Addressed(m.Text, names) {
+		named.Names += markup.NameIn(m.Text[from:to]) + "\n"
+	}
+	for r := range l.renames.After(m) {
+		if named.Has(r.Old) {
+			renamed += r.Person + "\n"
+		}
+	}
+	if named.Has(then) { // leaving Me empty otherwise lets all readers share the row
+		named.Me = then
+	} else if named.Has(since) {
+		named.Me = since
+	}
+	return named, renamed
+}
