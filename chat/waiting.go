@@ -6,7 +6,7 @@ type Waiting struct {
 	Reason   WaitReason
 	Members  []string // display names; their meaning depends on Reason
 	Enough   int      // WaitReturn: how many of Members have to return; 0 = all
-	Away     bool     // WaitApproval: none of Members is online
+	Away     bool     // WaitApproval: none of Members is online. WaitNobody: there is no quorum without them
 	Unlinked bool     // WaitRemoved: the user removed this device from another device
 	// Restored, with WaitReturn, means that the missing voters are the pre-restore instances of Members, or
 	// of this node if Members is empty.

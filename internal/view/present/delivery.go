@@ -108,3 +108,13 @@ func receiversText(lang locale.Language, r *chat.Room, last *chat.Message) strin
 	}
 	return lang.Tr(phrase.LastToSome, locale.Args{"Some": lang.Number(uint64(last.Received - 1)), "All": lang.Number(uint64(r.Members - 1))})
 }
+
+// ReceiptsText explains why the newest messages of r are not marked as read, or returns "". A receipt names a final
+// index, so there is none for a message that waits for a voter to return.
+func ReceiptsText(lang locale.Language, r *chat.Room) string {
+	w := &r.Waiting
+	if !r.HasTentative() || w.Restored || w.Reason != chat.WaitReturn && (w.Reason != chat.WaitNobody || !w.Away) {
+		return ""
+	}
+	return lang.Tr(phrase.ReceiptsWait)
+}

@@ -233,6 +233,9 @@ func (sc *Screen) headOf(s *present.Snapshot, r *chat.Room) Head {
 		h.Timer = sc.Lang.Tr(phrase.Timer) + ": " + sc.Lang.Timer(r.Timer)
 	}
 	h.Banner, h.Closed = present.RoomTexts(sc.Lang, &s.View, r)
+	if h.Banner == "" && !sc.Mine { // a guest has no network view, which explains the wait to the owner
+		h.Banner = present.ReceiptsText(sc.Lang, r)
+	}
 	h.Pins = sc.pinsOf(s)
 	var host chat.Member
 	if i := slices.IndexFunc(s.Members, func(m chat.Member) bool { return m.Self }); i >= 0 {

@@ -140,7 +140,8 @@ func (v *View) Waiting() chat.Waiting {
 	case len(v.oldVoters()) > 0:
 		return v.waitingForOld(v.oldVoters())
 	case v.Present() == 0 && !slices.ContainsFunc(v.Online, v.IsMailbox):
-		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device)}
+		away, _ := v.VotersAway(v.Online)
+		return chat.Waiting{Reason: chat.WaitNobody, Members: v.titlesBut(v.Origin.Device), Away: len(away) > 0}
 	case len(v.Order.WaitingFor) == 0:
 		return chat.Waiting{}
 	}

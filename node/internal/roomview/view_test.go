@@ -98,6 +98,7 @@ func TestARoomWaitsForThoseWhoVote(t *testing.T) {
 		{"all voters are away", of(2, 3, 4), of(2, 3, 4), []byte{5}, chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Ben", "Cid"}, Enough: 2}},
 		{"one of three is away, and will be left out", of(2, 3, 4), of(2), []byte{3, 4}, chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"Ana"}}},
 		{"a member without a vote is away", of(1), of(3), []byte{2}, chat.Waiting{Reason: chat.WaitAnswer, Members: []string{"Ben"}}},
+		{"nobody is online, and neither is the only voter", of(2), of(2), nil, chat.Waiting{Reason: chat.WaitNobody, Members: []string{"Ana", "Ben", "Cid", "Dan"}, Away: true}},
 		{"all is final", of(2, 3, 4), nil, []byte{4}, chat.Waiting{}},
 	} {
 		v := View{
