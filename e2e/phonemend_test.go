@@ -138,6 +138,7 @@ func TestAPhoneShowsWhatItSendsAndCanForgetItsPerson(t *testing.T) {
 	h.ana.hearsFrom("Bia", "Quick text")
 	p.do("evaluate", "release()")
 	h.ana.hearsFrom("Bia", "Slow file")
+	p.do("holds", `getComputedStyle(document.querySelector(".file small")).whiteSpace === "normal"`) // a long status wraps
 
 	p.taps(button("Menu"), button("Forget me"), openDialog.with(button("Forget me")))
 	p.sees(nameField)

@@ -62,6 +62,31 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	own := []string{"At the door", "Unanswered", "In the lift", "On the stairs", "Just before a reload", "In the cellar"}
 	h.host.oneAuthor(own...)
 	p.showsOnce(append([]string{"While you were away", "While it was locked"}, own...)...)
+
+	// Messages that are read without a connection stay read. One that arrives meanwhile is unread.
+	h.host.say("Caio", "Earlier", 20)
+	p.do("seesInView", row("Earlier 19"))
+	p.do("evaluate", `document.querySelector(".list .scrolls").scrollTop = 0`)
+	p.sees(button("Newest messages"))
+	h.host.say("Caio", "Tram stop", 15)
+	p.do("holds", `document.title === "(15) lobby"`)
+	h.laptop.plug(false)
+	p.sees(saying("heading", "Connecting"))
+	p.do("evaluate", `document.querySelector(".list .scrolls").scrollTop = 1e6`)
+	p.do("holds", `document.title === "lobby"`)
+	p.taps(row("Tram stop 14").with(wording("Tram stop 14")), button("👍"))
+	p.sees(row("Tram stop 14").with(named("img", "👍 Waiting to be sent")))
+	p.picture("reaction-offline")
+	h.ana.writes("In the tunnel")
+	h.laptop.plug(true)
+	p.do("seesInView", row("In the tunnel"))
+	p.do("holds", `document.querySelector(".unread + li")?.textContent.includes("In the tunnel")`)
+
+	// A draft outlasts the removal of its shared copy, which is what sending from another tab does.
+	p.do("fill", composer, "Half a thought")
+	p.do("evaluate", `Object.keys(localStorage).filter((key) => key.includes("/text/")).forEach((key) => localStorage.removeItem(key))`)
+	p.do("reload")
+	p.do("holds", `document.querySelector("textarea")?.value === "Half a thought"`)
 }
 
 func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
@@ -87,13 +112,18 @@ func TestAPhoneGoesOnThroughAnotherMember(t *testing.T) {
 
 			lost := time.Now()
 			lose(h.host)
+			bruno.writes("Ana has gone")
 			p.writes("Through Bruno")
 			t.Logf("the next message is at the other member after %s", bruno.hearsFrom("Bia", "Through Bruno").at.Sub(lost))
+			p.do("holds", `document.querySelector(".toast p")?.getBoundingClientRect().bottom < innerHeight / 2`)
 			bruno.writes("You are still here")
 			p.showsOnce("Through Ana", "Through Bruno", "You are still here")
 			second.oneAuthor("Through Ana", "Through Bruno")
+			p.do("lacks", wording("Unread messages"))
 			p.taps(button("Menu"))
 			p.sees(openDialog.with(wording("You are Bia. You write through the computer of Bruno.")))
+			p.taps(button("Forget me"), openDialog.with(button("Forget me")))
+			p.sees(wording("On the computer of Bruno"))
 		})
 	}
 }

@@ -51,10 +51,15 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	if u.Mine {
 		own = reader.NewOwn(s.node, u.zone)
 		v.reader, v.session = own, present.Open(own, nil, u.lang, v.post)
+		markSeen(u.ctx, s.node, e)
 	} else {
+		if e.Watching {
+			e.Read = "" // without a mark, all existing messages count as read
+		}
 		phone := s.roomCaches.NewPhone(u.ctx, u.RoomID, u.Person, u.zone, reader.ParseMark(e.Read))
 		v.reader, own, e.Room = phone, phone.Own, u.RoomID
 		v.session, screen.Shared = present.OpenViewer(phone, u.Person.ID, phone.Shared(), u.lang, v.post), phone.Shared()
+		markSeen(u.ctx, phone, e)
 	}
 	stale, backup := &staleWatch{}, &backupOffer{}
 	v.display = &display{pageUser: u, node: s.node, screen: screen, marks: own, stale: stale, crowd: cmp.Or(s.minCrowd, minCrowd)}
@@ -67,6 +72,17 @@ func (s *server) newPageSession(u *pageUser, e *enter) *pageSession {
 	v.owner = &ownerCalls{pageUser: u, node: s.node, session: v.session}
 	v.menus = &ownerMenus{pageUser: u, node: s.node, session: v.session, stale: stale, backup: backup}
 	return v
+}
+
+// markSeen advances the read mark to the last message that the page has displayed, possibly without a connection.
+// If n lacks that message, the mark stays where it is.
+func markSeen(ctx context.Context, n present.Node, e *enter) {
+	if e.Seen == "" {
+		return
+	}
+	if found, err := n.Page(ctx, chat.PageQuery{Room: e.Room, Around: e.Seen, Limit: 1}); err == nil && len(found.Messages) > 0 {
+		_ = n.MarkRead(ctx, e.Room, found.Messages[0].Position) // at worst, the messages stay unread
+	}
 }
 
 // serve serves the page and returns the error that ended the session. While it runs, v is stored in sessions under the
@@ -108,7 +124,7 @@ func (v *pageSession) configureSession(e *enter) {
 		v.send(f)
 	}
 	s.SetPageSize(pageMessages)
-	s.SetSeen(false)
+	s.SetSeen(e.Watching)
 	s.Resume(e.Room, e.At)
 }
 

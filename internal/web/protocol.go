@@ -26,7 +26,8 @@ type hello struct {
 type enter struct {
 	Seed                 []byte
 	Name, Read, Room, At string
-	Claim                bool
+	Seen                 string
+	Claim, Watching      bool
 }
 
 type download struct{ As, Room, ID string }

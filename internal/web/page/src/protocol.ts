@@ -32,6 +32,10 @@ export interface Enter {
   /** The room to open. `at` is the topmost visible message, unless the list is pinned to the bottom. */
   room?: string;
   at?: string;
+  /** The furthest message of `room` that was on screen. It is ahead of `read` if the user has read without a connection. */
+  seen?: string;
+  /** The user has watched the end of the list throughout a failover, so messages from that gap get no unread divider. */
+  watching?: boolean;
   /** Asks to continue as the person called `name`. The node answers with `claimNumber`, and later `continued` or `ended`. */
   claim?: boolean;
 }

@@ -2,7 +2,7 @@
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import { keyName, parseCode } from "../net/code";
 import type { Server } from "../protocol";
-import { savedText } from "./compose";
+import { savedText, saveText } from "./compose";
 import { chooseShelf, common, saved } from "./saved";
 import { state } from "./state";
 
@@ -61,7 +61,8 @@ export function choosePerson(secret: string, room: string): void {
     common.set(`shelf/${secret}`, apart);
     chooseShelf(apart ?? room);
     for (const name of ["seed", "name", "read"]) saved.set(name, carried.get(name) || undefined);
-    if (carried.get("draft")) saved.set(`text/${room}`, carried.get("draft"));
+    const draft = carried.get("draft");
+    if (draft) saveText(room, draft);
     addFormer(parseFormer(carried.get("former")));
   } else chooseShelf(common.get(`shelf/${secret}`) ?? room);
   common.set(`carried/${secret}`);

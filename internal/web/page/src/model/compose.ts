@@ -1,13 +1,18 @@
 // The composer's unsent text, which is saved per room.
 import type { Row } from "../protocol";
-import { saved } from "./saved";
+import { saved, savedInTab } from "./saved";
 import { state, update } from "./state";
 
-export const savedText = (room?: string) => saved.get<string>(`text/${room}`) ?? "";
+export const savedText = (room?: string) => savedInTab.get<string>(`text/${room}`) ?? saved.get<string>(`text/${room}`) ?? "";
+
+/** Saves a draft for this tab, where other tabs cannot overwrite it, and for tabs that are opened later. */
+export function saveText(room: string | undefined, text: string): void {
+  for (const shelf of [savedInTab, saved]) shelf.set(`text/${room}`, text || undefined);
+}
 
 /** Sets the composer's text. It is not saved during an edit, so that the earlier draft can be restored afterwards. */
 export function setText(text: string): void {
-  if (!state.about?.edit) saved.set(`text/${state.head.room}`, text || undefined);
+  if (!state.about?.edit) saveText(state.head.room, text);
   update({ text });
 }
 
@@ -18,6 +23,6 @@ export function setAbout(row?: Row, edit?: boolean): void {
 
 /** Returns rejected text to the room's composer, in front of any text already there. */
 export function giveBack(room: string, text: string): void {
-  saved.set(`text/${room}`, `${text}\n${savedText(room)}`.trim());
+  saveText(room, `${text}\n${savedText(room)}`.trim());
   if (room === state.head.room && !state.about?.edit) update({ text: savedText(room) });
 }

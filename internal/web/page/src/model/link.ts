@@ -10,7 +10,7 @@ import { addressAt, choosePerson, formerServers } from "./carry";
 import { miss } from "./missed";
 import { notifying, showNotification } from "./notify";
 import { allTaken, dropAll, loadOutbox, sending, unsent } from "./outbox";
-import { common, saved } from "./saved";
+import { common, saved, savedInTab } from "./saved";
 import { reason, standalone, state, toast, touch, update } from "./state";
 import { applyView, setHead } from "./view";
 
@@ -24,6 +24,8 @@ const enterGapMs = 700;
 const quietMs = 3000;
 /** How long the page uses a fallback server before it navigates to that server's URL. Tests override it. */
 const moveMs = () => common.get<number>("moveMs") ?? 15_000;
+/** The longest failover, from the last data received, after which a user at the end of the list gets no unread divider. */
+const watchingMs = 10_000;
 const maxRetryMs = 4000;
 const maxOthers = 8;
 
@@ -33,6 +35,8 @@ let last: Server;
 /** One controller per server, to abort its channel and its retries. */
 let running: AbortController[] = [];
 let nextEnter = 0;
+/** When the last connection delivered its last data, if the user had read everything by then. Otherwise 0. */
+let watchedUntil = 0;
 let warned = false;
 /** The page is signing in with a key that it has just received. */
 let continuing = false;
@@ -119,12 +123,16 @@ export function forget(): void {
   const copies = new Set(formerServers().flatMap(({ origin }) => (origin === own.origin ? [] : origin.replace(/^\w+:../, ""))));
   const notice = copies.size > 0 ? t("WebRemembered", { Address: [...copies].join(", ") }) : undefined;
   saved.clear();
+  savedInTab.clear();
   saved.set("others", servers);
   wanted = undefined;
   update({ stage: "name", name: "", notice, expired: undefined, read: undefined, news: [] });
 }
 
+const atEnd = () => !document.hidden && !state.at;
+
 function stop() {
+  if (line) watchedUntil = state.online && atEnd() && !state.head.unread ? line.channel.heard : 0;
   for (const controller of running.splice(0)) controller.abort();
   setLine(undefined);
   update({ online: false });
@@ -315,7 +323,8 @@ async function knock(channel: Channel, door: Door) {
   const claimed = saved.get<string>("claim");
   const name = claimed ?? wanted ?? (door.mine ? "" : saved.get<string>("name"));
   if (!name && !door.name) {
-    update({ stage: "name", notice: undefined });
+    last = channel.server; // the screen names this server, so the sign-in tries it first
+    update({ stage: "name", notice: undefined, host: door.host });
     return stop();
   }
   if (channel.room !== channel.server.room) return connect(); // a mailbox soon closes a channel that names no room
@@ -324,7 +333,9 @@ async function knock(channel: Channel, door: Door) {
   if (wait > 0) await sleep(wait);
   if (!saved.get("seed")) saved.set("seed", btoa(String.fromCharCode(...randomBytes(32))));
   const person = { seed: saved.get<string>("seed") ?? "", name: name ?? "", read: saved.get<string>("read") };
-  channel.send({ ...person, room: state.head.room, at: state.at, claim: !!claimed });
+  const { room } = state.head;
+  const watching = channel.server.key !== last.key && atEnd() && Date.now() - watchedUntil < watchingMs;
+  channel.send({ ...person, room, at: state.at, seen: saved.get<string>(`seen/${room}`), watching, claim: !!claimed });
 }
 
 /** Navigates to the node's version of the page and reports whether it did. It tries only once, to avoid a loop. */
@@ -354,6 +365,8 @@ function enter(channel: Channel, entered: Entered, host: string) {
   const { name, maxFile, maxText } = entered;
   if ((state.stage === "name" || continuing) && !state.door?.mine) update({ arrived: true });
   continuing = false;
+  // A message may have been written before the page noticed that the connection was lost. It must stay in view.
+  if (!state.at && unsent().some((item) => !item.taken)) update({ seeksEnd: true });
   update({ stage: "in", notice: undefined, expired: undefined, aim: undefined, name, host, maxFile, maxText });
   if (channel.server.origin !== own.origin && !state.door?.mine && !standalone) void moveOver(channel);
 }

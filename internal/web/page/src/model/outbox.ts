@@ -130,6 +130,12 @@ export function unsent(): Item[] {
 export const movesOn = (card: string): Move[] =>
   items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);
 
+/** Returns the emoji of the user's reactions to a row that wait for a connection. */
+export const reactionsOn = (row: Row): string =>
+  items
+    .flatMap(({ draft, taken }) => (!line && !taken && draft.kind === "reacted" && draft.replyTo === row.key && draft.text) || [])
+    .join("");
+
 export const waitsOn = (card: string) => items.some(({ draft, taken }) => draft.move && draft.replyTo === card && !taken);
 
 export function dropAll(): void {

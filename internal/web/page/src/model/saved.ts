@@ -3,11 +3,14 @@
 const unstored = new Map<string, string>();
 
 export class Shelf {
-  constructor(readonly prefix: string) {}
+  constructor(
+    readonly prefix: string,
+    private readonly area: "localStorage" | "sessionStorage" = "localStorage",
+  ) {}
 
   get<T>(name: string): T | undefined {
     try {
-      return JSON.parse(unstored.get(this.prefix + name) ?? localStorage.getItem(this.prefix + name) ?? "");
+      return JSON.parse(unstored.get(this.prefix + name) ?? window[this.area].getItem(this.prefix + name) ?? "");
     } catch {
       return undefined;
     }
@@ -18,8 +21,8 @@ export class Shelf {
     const key = this.prefix + name;
     unstored.delete(key);
     try {
-      if (value === undefined) localStorage.removeItem(key);
-      else localStorage.setItem(key, JSON.stringify(value));
+      if (value === undefined) window[this.area].removeItem(key);
+      else window[this.area].setItem(key, JSON.stringify(value));
     } catch {
       if (value !== undefined) unstored.set(key, JSON.stringify(value));
     }
@@ -30,7 +33,7 @@ export class Shelf {
     const mine = (key: string) => key.startsWith(this.prefix);
     for (const key of [...unstored.keys()].filter(mine)) unstored.delete(key);
     try {
-      for (const key of Object.keys(localStorage).filter(mine)) localStorage.removeItem(key);
+      for (const key of Object.keys(window[this.area]).filter(mine)) window[this.area].removeItem(key);
     } catch {
       // Storage is unavailable, so there is nothing to remove.
     }
@@ -39,7 +42,7 @@ export class Shelf {
   /** Returns the stored values whose names start with `beginning`. */
   all<T>(beginning: string): T[] {
     try {
-      const keys = Object.keys(localStorage).filter((key) => key.startsWith(this.prefix + beginning));
+      const keys = Object.keys(window[this.area]).filter((key) => key.startsWith(this.prefix + beginning));
       return keys.flatMap((key) => this.get<T>(key.slice(this.prefix.length)) ?? []);
     } catch {
       return [];
@@ -53,6 +56,10 @@ export const common = new Shelf("tertulia/");
 /** Storage for the current user: per room for a visitor, or per node for the node's owner. */
 export let saved = common;
 
+/** Like `saved`, but separate for each tab. It outlasts a reload. */
+export let savedInTab = common;
+
 export function chooseShelf(id: string): void {
   saved = new Shelf(`tertulia/${id}/`);
+  savedInTab = new Shelf(saved.prefix, "sessionStorage");
 }

@@ -32,7 +32,7 @@ export function Door() {
       <div>
         <img src="icon.svg" alt="" width={72} height={72} />
         <h1 dir="auto">{door?.room ?? (stage === "name" ? t("Welcome") : t("AppName"))}</h1>
-        {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: door.host })}</p>}
+        {door?.host && !door.mine && stage !== "ended" && <p class="muted">{t("PageHost", { Name: state.host || door.host })}</p>}
         {stage === "name" && door?.host && !door.mine && <p class="muted">{reach()}</p>}
         {stage === "name" && (returning ? <Returning /> : <NameForm />)}
         {stage === "name" && door?.mine && (

@@ -50,7 +50,7 @@ function useSave({ room, id, file }: Props) {
 const Lines = ({ file, share }: { file: Props["file"]; share?: number }) => (
   <span class="lines">
     <bdi>{file.name}</bdi>
-    <small>
+    <small class="wraps">
       {file.status} {share !== undefined && <progress value={share} aria-label={file.name} />}
     </small>
   </span>

@@ -1,6 +1,6 @@
 // The message list: the rows from the node, followed by unsent drafts.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Item, idPrefix, unsent } from "../model/outbox";
+import { type Item, idPrefix, reactionsOn, unsent } from "../model/outbox";
 import { state, touch, update } from "../model/state";
 import { go } from "../model/view";
 import { line, tell } from "../net/calls";
@@ -126,7 +126,7 @@ export function List({ room }: { room: string }) {
       >
         <ol>
           {all.map(({ row, item }) => (
-            <RowView key={identity(row)} room={room} row={row} item={item} onGrow={unfold} />
+            <RowView key={identity(row)} room={room} row={row} item={item} waiting={reactionsOn(row)} onGrow={unfold} />
           ))}
         </ol>
       </div>

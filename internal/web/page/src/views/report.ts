@@ -1,6 +1,6 @@
 // Reports the viewport to the node, and prefetches rows before the user scrolls to them.
 import { saved } from "../model/saved";
-import { chatShown, state } from "../model/state";
+import { chatShown, state, update } from "../model/state";
 import { line, tell } from "../net/calls";
 import type { Call } from "../protocol";
 import type { Scroller } from "./scroller";
@@ -74,10 +74,24 @@ function loadAhead() {
   tell({ call: more });
 }
 
+/** Stores the furthest message that was on screen, for the next sign-in. Reports to the node are lost with the connection. */
+function noteSeen() {
+  const { head, rows } = state;
+  // A stored copy that appears only for the moment of connecting has not been read.
+  if (!seen() || head.skipped || !(state.aim || state.notice || state.seeksEnd)) return;
+  const shown = current.visible().flatMap((row) => row.dataset.key || []);
+  const keys = rows.flatMap((row) => row.album?.tiles.map((tile) => tile.key) ?? row.key);
+  const last = rows.find((row) => row.kind === "message" && row.key === shown[shown.length - 1]);
+  const key = last?.album?.tiles.slice(-1)[0]?.key ?? last?.key;
+  if (key && keys.indexOf(key) > keys.indexOf(saved.get(`seen/${head.room}`) ?? "?")) saved.set(`seen/${head.room}`, key);
+  if (!state.online && current.following && head.unread && !head.newer) update({ head: { ...head, unread: undefined } });
+}
+
 /** Reports the viewport and read marker to the node. Called after each render or scroll of the list. */
 export function report(scroller: Scroller): void {
   current = scroller;
   state.at = scroller.following ? undefined : scroller.visible()[0]?.dataset.key;
+  noteSeen();
   if (!state.online) return;
   if (told.on !== line) told = { on: line };
   if (!document.hidden && state.read && state.read !== told.read) saved.set("read", state.read);

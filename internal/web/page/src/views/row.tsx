@@ -16,6 +16,8 @@ import { below, openSheet, type Point, Sheet } from "./sheet";
 import { Body } from "./text";
 
 interface Props {
+  /** The emoji of reactions that are not sent yet. */
+  waiting: string;
   room: string;
   row: Row;
   /** The outbox item, if this row is a placeholder for a message that the node has not returned yet. */
@@ -35,7 +37,7 @@ export const signature = (row: Row) => `${row.mine ? t("You") : row.name} ${row.
 /** Renders a row. Unchanged rows keep their object identity and are not re-rendered. */
 export class RowView extends Component<Props> {
   shouldComponentUpdate(next: Props) {
-    return next.row !== this.props.row;
+    return next.row !== this.props.row || next.waiting !== this.props.waiting;
   }
 
   render(props: Props) {
@@ -48,7 +50,7 @@ export class RowView extends Component<Props> {
   }
 }
 
-function Message({ room, row: given, item, onGrow }: Props) {
+function Message({ room, row: given, item, waiting, onGrow }: Props) {
   const [whole, setWhole] = useState<{ of?: string; row?: Row }>();
   const [revealed, setRevealed] = useState(false);
   const local = useLocalPicture(item?.blob);
@@ -68,7 +70,7 @@ function Message({ room, row: given, item, onGrow }: Props) {
   const note = revealed && row.blocked ? undefined : row.note;
   const body = note ? [{ spans: [{ text: note, italic: true }] }] : (row.body ?? []);
   const { quote, reactions = [] } = row;
-  const chips = reactions.length > 0 || !!row.replies;
+  const chips = reactions.length > 0 || !!row.replies || !!waiting;
   const inline = body.length > 0 && !body[body.length - 1]?.block && !row.more && !row.blocked && !chips && !row.link;
   const flags = (["mine", "first", "last", "tail"] as const).filter((flag) => row[flag]).join(" ");
   const { text = "" } = row;
@@ -126,6 +128,11 @@ function Message({ room, row: given, item, onGrow }: Props) {
                 {emoji} {count}
               </button>
             ))}
+            {waiting && (
+              <span class="reaction waits" role="img" aria-label={`${waiting} ${t("PageWaits")}`}>
+                {waiting} <Icon name="clock" />
+              </span>
+            )}
             {row.replies && (
               <button type="button" class="reaction" onClick={() => openSheet(<Replies room={room} row={row} />)}>
                 {row.replies}
