@@ -2189,6 +2189,7 @@ type Waiting struct {
 	// For reason `return`: how many of `members` must come back online; 0 means all.
 	Enough int64 `protobuf:"varint,4,opt,name=enough,proto3" json:"enough,omitempty"`
 	// For reason `approval`: none of the administrators in `members` is online.
+	// For reason `nobody`: nothing becomes final without the absent members.
 	Away bool `protobuf:"varint,5,opt,name=away,proto3" json:"away,omitempty"`
 	// For reason `removed`: the user removed this device from another of their devices.
 	Unlinked bool `protobuf:"varint,6,opt,name=unlinked,proto3" json:"unlinked,omitempty"`
