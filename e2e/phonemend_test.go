@@ -66,6 +66,33 @@ func TestAPhoneMovesToAnotherMemberUntilItsCodeEnds(t *testing.T) {
 	dora.do("lacks", composer)
 }
 
+func TestAPhoneThatUsesAnotherMemberMovesThereWhenItsOwnStopsLater(t *testing.T) {
+	t.Parallel()
+	h := newHall(t, "chromium")
+	second := h.village.laptop(2)
+	second.up()
+	second.joins(h.host.command("invite"), "joined")
+	second.attach("Bruno")
+	other := second.phoneAddress("lobby").URL
+	origin, _, _ := strings.Cut(other, "/#")
+	const knowsOther = `Object.entries(localStorage).some(([key, value]) => key.endsWith("/others") && value.includes(%s))`
+
+	p := h.joins(h.address, "Bia")
+	p.mayAsk(other)
+	p.movesAfter(100 * time.Millisecond)
+	p.do("holds", fmt.Sprintf(knowsOther, `"http"`))
+	p.taps(button("Menu")) // the page stays at its address while a dialog is open
+	h.host.kill()
+	p.sees(openDialog.with(wording("You are Bia. You write through the computer of Bruno.")))
+	h.host.up()
+	p.do("holds", fmt.Sprintf(knowsOther, "location.origin"))
+	p.do("evaluate", `{ const all = AbortController.prototype, { abort } = all; all.abort = function () { window.probed = true; abort.call(this) } }`)
+	p.do("press", "Escape")
+	p.do("holds", "window.probed") // a probe aborts its request once it has the answer
+	h.host.kill()
+	p.do("holds", fmt.Sprintf(`location.origin === %q`, origin))
+}
+
 func TestAPhoneReturnsToItsOwnMemberWhenTheOtherStopsServing(t *testing.T) {
 	t.Parallel()
 	h := newHall(t, "chromium")

@@ -371,17 +371,21 @@ function enter(channel: Channel, entered: Entered, host: string) {
   if (channel.server.origin !== own.origin && !state.door?.mine && !standalone) void moveOver(channel);
 }
 
-/** Navigates to the fallback server's URL if the original node stays unreachable, so that reloading works. */
+/**
+ * Navigates to the fallback server's URL once the original node is unreachable, so that reloading works. After the original
+ * node has answered, it is not probed again for as long as the fallback server lists it as online.
+ */
 async function moveOver(channel: Channel) {
   let text = state.text; // a draft moves too, once it has stopped changing
   const calm = () => state.online && allTaken() && state.text === text && !(state.about || state.sheet || state.at || wanted);
-  for (;;) {
+  const listed = () => saved.get<Server[]>("others")?.some((server) => idOf(server) === idOf(own) && !server.mailbox);
+  for (let reachable = false; ; ) {
     text = state.text;
     await sleep(moveMs());
     if (line?.channel !== channel) return;
-    if (!calm()) continue;
-    if (await answers(own)) return;
-    if (line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret, own));
+    if (!calm() || (reachable && listed())) continue;
+    reachable = await answers(own);
+    if (!reachable && line?.channel === channel && calm()) return location.replace(addressAt(channel.server, secret, own));
   }
 }
 

@@ -1,6 +1,7 @@
 // The header menu of a conversation and of the conversation list.
+import { useEffect, useState } from "preact/hooks";
 import { anywhere, enterAs, forget } from "../model/link";
-import { state, update } from "../model/state";
+import { onEachUpdate, state, update } from "../model/state";
 import { act } from "../model/view";
 import { line } from "../net/calls";
 import { t } from "../words";
@@ -20,11 +21,14 @@ function rename() {
 
 const askToForget = () => confirm(t("PageForget"), t("PageForgetSure", { Name: state.name }), t("PageForget"), forget);
 
+const servingHost = () => state.head.host || state.host;
+
 /** The header menu. If `general` is set, it omits the items for the open room. */
 export function MainMenu({ at, general }: { at: Point; general?: boolean }) {
   const { head, door } = state;
   const room = general ? undefined : head.room;
-  const host = head.host || state.host;
+  const [host, setHost] = useState(servingHost);
+  useEffect(() => onEachUpdate(() => setHost(servingHost())), []);
   const previews = wantsPreviews();
   const installers = useInstallers(true);
   const offer = () =>
