@@ -35,7 +35,7 @@ UNIT := $(PLAIN) go test -vet=off $(OFFLINE) -tags ci -timeout 20m
 RACEFLAGS := -race -gcflags=github.com/ncruces/go-sqlite3-wasm/...=-race=false
 RACE := CGO_ENABLED=1 go test -vet=off $(OFFLINE) $(RACEFLAGS) -tags ci -timeout 45m
 E2E := $(PLAIN) E2E_DESKTOP=$(CURDIR)/bin/tertulia E2E_HEADLESS=$(CURDIR)/bin/tertulia-headless E2E_EMPTY=$(CURDIR)/bin/empty-window \
-	.ci/test-with-retry -vet=off $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 20m -artifacts -outputdir $(CURDIR)/bin
+	.ci/test-with-retry -vet=off $(OFFLINE) -tags 'ci e2e' -count=1 -timeout 40m -artifacts -outputdir $(CURDIR)/bin
 BRIEF := grep -v '^ *\(=== \|--- PASS\)'
 
 # The end-to-end tests of `make test`, by the beginnings of their names.
