@@ -80,7 +80,7 @@ func TestAPictureOpensLargeAndLeadsToTheOthers(t *testing.T) {
 	s.Until("a picture that is deleted goes", func() bool { return !s.win.covered() })
 }
 
-// It scrolls through the room by half a screen a frame. docs/performance.md has its figures.
+// It scrolls through the room by half a screen a frame.
 func TestManyPicturesScrollFastInBoundedMemory(t *testing.T) {
 	const frameTime, mostHeap = 16 * time.Millisecond, 150 << 20
 	total, every := 10_000, 20
