@@ -53,7 +53,7 @@ func TestAGetToANameThatIsTakenIsRefusedFirst(t *testing.T) {
 	p.until("the file is saved as soon as it is here")
 }
 
-func TestAPersonSeesHowFarADownloadIs(t *testing.T) {
+func TestAGetShowsItsProgressAndSaysHowToGoOnWhenInterrupted(t *testing.T) {
 	inFolder(t)
 	n := newFileNode(forever)
 	n.Put("lobby", bob("n2/1", "the plan"))
@@ -63,16 +63,6 @@ func TestAPersonSeesHowFarADownloadIs(t *testing.T) {
 	p.until("the file is saved as soon as it is here")
 	n.here.Store(1 << 19)
 	p.until("plan.pdf: " + chat.SizeText(1<<19) + " of " + chat.SizeText(1<<20))
-}
-
-func TestAnInterruptedGetIsNamedAsTypedAndSaysHowToGoOn(t *testing.T) {
-	inFolder(t)
-	n := newFileNode(forever)
-	n.Put("lobby", bob("n2/1", "the plan"))
-	p := sit(t, apitest.Serve(t, n), 100, 20)
-	p.until("  1 Bob: the plan")
-	p.press("/get 1 b.txt" + enter)
-	p.until("the file is saved as soon as it is here")
 	p.press(ctrlC)
 	if message, hint := terminal.Words(p.ends()); !strings.Contains(message, "“/get 1 b.txt”") || !strings.Contains(hint, "/search") {
 		t.Errorf("it says %q, with the hint %q", message, hint)
