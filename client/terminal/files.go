@@ -219,7 +219,7 @@ func place(from, to, message string) error {
 // fileSilence is how long a download may stall before that is reported.
 const fileSilence = 3 * time.Second
 
-// progressSteps is the number of equal parts of a download after each of which a person sees a line of progress.
+// progressSteps divides a download into equal parts. A terminal shows a line of progress after each part.
 const progressSteps = 4
 
 // followFile monitors a download until stop is called. It prints progress in JSON mode and on a terminal, and stalls in

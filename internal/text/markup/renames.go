@@ -21,8 +21,8 @@ type Rename struct {
 // when it was written. Arrival numbers decide which came first, because they respect causality and never change.
 type Renames []Rename
 
-// Note adds the change that m announces, and reports whether there was a new one. A join counts if it takes a name
-// that somebody else has given up. Note does not modify the elements that rs had.
+// Note adds the rename that m announces, and reports whether it was new. A join counts as a rename if the newcomer takes
+// a name that somebody else has given up. Note never writes to the old slice, so copies of rs stay valid.
 func (rs *Renames) Note(m *chat.Message) bool {
 	joined := m.Kind == chat.KindJoined && !m.Change.OwnDevice &&
 		slices.ContainsFunc(*rs, func(r Rename) bool { return r.Old == m.Sender && r.Person != m.SenderID })
@@ -48,8 +48,9 @@ func (rs Renames) After(m *chat.Message) iter.Seq[Rename] {
 	}
 }
 
-// NamesIn returns the names by which m can mention a person, given with the current name. then is the person's name
-// when m was written. since is the current name if an edit may have added it and it cannot mean anybody else, or else "".
+// NamesIn returns the names by which m can mention the person who, whose Name must be the current one. The result then
+// is the name that the person had when m was written. The result since is the current name, which an edit may have
+// added. It is "" unless m was edited, the name has changed, and nobody else has given that name up since m was written.
 func (rs Renames) NamesIn(m *chat.Message, who *chat.Person) (then, since string) {
 	var first uint64
 	then, taken := who.Name, false

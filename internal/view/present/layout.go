@@ -68,8 +68,8 @@ func (b *layoutBuilder) shared(ctx context.Context, cache *memo.Cache) (_ layout
 	return layout{messages: common.messages, rows: b.withCards(cache, common), shared: true}, true
 }
 
-// build lays out the feed's messages, followed by pending. The caller sets the fields of r that depend on the reader,
-// or none of them for a shared layout. build modifies quotes.
+// build lays out the feed's messages, followed by pending. For a personal layout, r has the reader's name, id and cards.
+// For a shared layout, r is empty. build replaces the messages in quotes with copies that have current names.
 func (b *layoutBuilder) build(r MessageRange, quotes map[string]*chat.Message, pending []chat.Message) layout {
 	for id, m := range quotes {
 		quoted := b.names.Of([]chat.Message{*m})[0]

@@ -9,8 +9,8 @@ import (
 	"tertulia/internal/text/markup"
 )
 
-// renamesIn returns the renames that the loaded messages reveal. newer means that more messages follow them. An author
-// whose last loaded name is not the current one was then renamed in one of those.
+// renamesIn returns the renames that the loaded messages reveal. newer means that the room has later messages that are
+// not loaded. An author whose last loaded name is not the current one must have been renamed in those later messages.
 func (b NameBook) renamesIn(messages []chat.Message, newer bool) (renames markup.Renames) {
 	for i := range messages {
 		renames.Note(&messages[i])
@@ -34,7 +34,7 @@ func (b NameBook) renamesIn(messages []chat.Message, newer bool) (renames markup
 
 func hasAtSign(text string) bool { return strings.Contains(text, "@") || strings.Contains(text, "＠") }
 
-// mentionsIn returns the @-mentions in m, and the value of Row.renamed.
+// mentionsIn returns the @-mentions in m. renamed lists, one per line, the ids of the people whom m mentions by a former name.
 func (l MessageRange) mentionsIn(m *chat.Message) (named markup.Mentions, renamed string) {
 	then, since := l.renames.NamesIn(m, &chat.Person{ID: l.reader, Name: l.me})
 	names := slices.AppendSeq([]string{l.me}, l.names.All)

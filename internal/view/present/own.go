@@ -73,7 +73,7 @@ func pinsFor(lang locale.Language, pins []chat.Message, reader string) []chat.Me
 	return pins
 }
 
-// rowFor is like [RowOf], but says "you" only for what the person with the id reader did. reader is "" if it is unknown.
+// rowFor is like [RowOf], but says "you" only for the reader's own actions. reader is a person id, or "" if it is unknown.
 func rowFor(lang locale.Language, m *chat.Message, reader string) Row {
 	if isJoin(m) && !m.Mine && reader != "" && m.SenderID == reader {
 		m = new(*m)
