@@ -120,8 +120,7 @@ func (s *Server) handshake(c *Conn, body io.Reader, id channelID) ([]byte, error
 		return nil, errors.Join(errMalformed, err)
 	}
 	state, err := noise.NewHandshakeState(noise.Config{
-		CipherSuite: Suite, Pattern: noise.HandshakeNX, Prologue: []byte(Prologue),
-		StaticKeypair: noise.DHKey{Private: s.Key.Bytes(), Public: s.Key.PublicKey().Bytes()},
+		CipherSuite: newSuite(s.Key), Pattern: noise.HandshakeNX, Prologue: []byte(Prologue), StaticKeypair: noiseKey(s.Key),
 	})
 	if err != nil {
 		return nil, err
