@@ -1,6 +1,7 @@
 package phones
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"net"
@@ -107,7 +108,8 @@ func (l *Listener) listenOn(addrs []string) error {
 		if _, bound := l.ports[addr]; bound {
 			continue
 		}
-		tcp, err := net.Listen("tcp", addr) //nolint:noctx // it does not wait
+		// TCP keep-alive is off, because the web server has a timeout for every state of a connection.
+		tcp, err := (&net.ListenConfig{KeepAlive: -1}).Listen(context.Background(), "tcp", addr)
 		if err != nil {
 			return err
 		}
