@@ -35,8 +35,17 @@ type roomState struct {
 	awaitsResult bool      // a vote has just closed or become final, and the message with its result is not final yet
 }
 
-// readState reads the current state. was is the state at the last broadcast. On error, no changes are deferred for long.
-func (a *roomCache) readState(was *roomState) (now roomState) {
+// readState reads the state that the batch b leads to. On error, no changes are deferred for long.
+func (a *roomCache) readState(b *batch) (now roomState) {
+	was := &b.was
+	now.room, _ = a.Node.Room(a.ctx, a.room)
+	now.room.Readers = nil
+	if !b.changes.All && b.changes.Rooms[a.room] == "" {
+		// The node stores a message just before it reports the change. Readers load messages only after that report, so
+		// a message that is seen early must still count as new in the batch that reports it.
+		now.room.Last, now.open, now.closed = was.room.Last, was.open, was.closed
+		return now
+	}
 	ids := slices.Concat(was.open, was.closed)
 	cards, _ := a.all.Node.Cards(a.ctx, chat.CardQuery{Room: a.room, Open: true, IDs: ids[:min(len(ids), chat.MaxCards)]})
 	var closing []string
@@ -53,8 +62,6 @@ func (a *roomCache) readState(was *roomState) (now roomState) {
 			closing = append(closing, c.ID)
 		}
 	}
-	now.room, _ = a.Node.Room(a.ctx, a.room)
-	now.room.Readers = nil
 	last := now.room.Last
 	posted := last != nil && last.Result != nil && last.State == chat.Final && slices.Contains(closing, last.Result.ID)
 	now.awaitsResult = len(closing) > 0 && !posted

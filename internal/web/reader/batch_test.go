@@ -91,6 +91,21 @@ func TestACloseThatStaysTentativeIsToldAfterALimitedWait(t *testing.T) {
 	})
 }
 
+func TestAMessageThatIsStoredBeforeAReceiptIsReportedIsStillToldAtOnce(t *testing.T) {
+	withOpenPoll(t, func(t *testing.T, n *polling, told <-chan chat.Changes) {
+		start := time.Now()
+		n.last.Store(&chat.Message{ID: "new", Kind: chat.KindText, State: chat.Final})
+		n.changes <- chat.Changes{Rooms: map[string]string{"room": ""}}
+		n.change(false, chat.Tentative)
+		for c := <-told; c.Rooms["room"] == ""; {
+			c = <-told
+		}
+		if time.Since(start) >= movePause {
+			t.Errorf("the message is told after %v", time.Since(start))
+		}
+	})
+}
+
 func TestInACrowdOnlyANewMessageIsToldAtOnce(t *testing.T) {
 	const crowd = 1000
 	old := &chat.Message{ID: "old", Kind: chat.KindText, State: chat.Final}

@@ -133,7 +133,7 @@ func (a *roomCache) follow(changes <-chan chat.Changes) {
 		case <-due:
 		}
 		var pause time.Duration
-		now := a.readState(&held.was)
+		now := a.readState(&held)
 		if left := held.delay(&now, a.countReaders()); left > 0 {
 			due, pause = time.After(left), min(left/4, lookPause)
 		} else {
