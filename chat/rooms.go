@@ -38,6 +38,11 @@ func (r *Room) Equal(o *Room) bool {
 		reflect.DeepEqual(r.Last, o.Last) &&
 		r.Kind == o.Kind && r.With == o.With && r.Seen.Equal(o.Seen) && slices.Equal(r.Outsiders, o.Outsiders) &&
 		r.Waiting.Reason == o.Waiting.Reason && r.Waiting.Index == o.Waiting.Index && r.Waiting.Enough == o.Waiting.Enough && r.Waiting.Away == o.Waiting.Away && r.Waiting.Unlinked == o.Waiting.Unlinked && r.Waiting.Restored == o.Waiting.Restored && slices.Equal(r.Waiting.Members, o.Waiting.Members) &&
-		r.Description == o.Description && r.Timer == o.Timer && r.Admin == o.Admin && r.LoneAdmin == o.LoneAdmin && slices.Equal(r.Rules, o.Rules) && slices.Equal(r.Newcomers, o.Newcomers) && slices.Equal(r.Refused, o.Refused) && slices.Equal(r.Forked, o.Forked) && slices.Equal(r.Readers, o.Readers) &&
+		r.Description == o.Description && r.Timer == o.Timer && r.Admin == o.Admin && r.LoneAdmin == o.LoneAdmin && slices.Equal(r.Rules, o.Rules) && slices.Equal(r.Newcomers, o.Newcomers) && slices.Equal(r.Refused, o.Refused) && slices.Equal(r.Forked, o.Forked) && sameReaders(r.Readers, o.Readers) &&
 		slices.Equal(r.Claims, o.Claims) && slices.Equal(r.Typing, o.Typing) && slices.Equal(r.Merges, o.Merges) && slices.Equal(r.Mailboxes, o.Mailboxes) && slices.Equal(r.Settlers, o.Settlers)
+}
+
+// sameReaders is like slices.Equal, but fast if a and b are the same slice. A room can have thousands of readers.
+func sameReaders(a, b []Reader) bool {
+	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
 }
