@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/meeting/card"
@@ -80,6 +81,37 @@ func TestAPhoneOpensADecisionForSomePeopleAndClosesIt(t *testing.T) {
 	kim.call(kim.Vote(id, chat.VoteFor))
 	kim.call(kim.Move(id, chat.Move{Do: chat.DoClose}))
 	lee.until("it is carried", func() bool { return lee.Card(id) != nil && lee.Card(id).Carried })
+}
+
+func TestTheResultOfAPhonesPollIsPostedOnceInThatPersonsName(t *testing.T) {
+	for name, timed := range map[string]bool{"closed by hand": false, "closed at its deadline": true} {
+		t.Run(name, func(t *testing.T) {
+			h := newHost(t)
+			kim, spec := h.phone("Kim"), lunch
+			if timed {
+				spec.Until = time.Now().Add(2 * time.Second)
+			}
+			kim.call(object{"call": "send", "draft": object{"clientId": "lunch", "room": h.room.ID, "kind": "text", "card": spec}})
+			if !timed {
+				kim.until("it is docked", func() bool { return len(kim.Docked) == 1 })
+				kim.call(kim.Move(kim.Docked[0].ID, chat.Move{Do: chat.DoClose}))
+			}
+			h.until("the result is posted", func(r chat.Room) bool { return r.Last.Result != nil })
+			// The node looks for missing results of all cards whenever one closes.
+			next := h.open(h.room.ID, lunch)
+			h.move(next, chat.Move{Do: chat.DoClose})
+			h.until("the next result is posted", func(r chat.Room) bool { return r.Last.Result != nil && r.Last.Result.ID == next })
+			var posters []string
+			for _, m := range must(h.Page(h.ctx, chat.PageQuery{Room: h.room.ID})).Messages {
+				if m.Result != nil && m.Result.ID != next {
+					posters = append(posters, m.Sender)
+				}
+			}
+			if !slices.Equal(posters, []string{"Kim"}) {
+				t.Errorf("the result was posted by %v", posters)
+			}
+		})
+	}
 }
 
 func TestAnOpenCardFarUpInTheConversationIsDocked(t *testing.T) {

@@ -111,7 +111,11 @@ func (k *Manager) runDueWork(ctx context.Context, r *replica.Room, send func(con
 	err := k.withRoomCards(ctx, r, func(t *roomCards) error { return k.findPendingWork(ctx, t, &work) })
 	k.setAwaitingFinal(r, work.waits)
 	for _, d := range work.drafts {
-		if _, failed := send(ctx, d); chat.Temporary(failed) {
+		author := ctx
+		if d.guest != nil {
+			author = chat.WithGuest(ctx, d.guest)
+		}
+		if _, failed := send(author, d.Draft); chat.Temporary(failed) {
 			err = failed
 		}
 	}
@@ -124,9 +128,19 @@ func (k *Manager) runDueWork(ctx context.Context, r *replica.Room, send func(con
 
 // pendingWork collects the closing moves and results to send in one room, and the time of the next check.
 type pendingWork struct {
-	drafts []chat.Draft
+	drafts []pendingDraft
 	next   time.Time
 	waits  bool // a closing move is not final yet
+}
+
+// pendingDraft is a draft together with the phone user who writes it. guest is nil for a user of this node.
+type pendingDraft struct {
+	chat.Draft
+	guest *chat.Guest
+}
+
+func (c *pendingWork) send(guest *chat.Guest, d chat.Draft) {
+	c.drafts = append(c.drafts, pendingDraft{d, guest})
 }
 
 func (c *pendingWork) at(t time.Time) {
@@ -148,7 +162,7 @@ func (k *Manager) findPendingWork(ctx context.Context, t *roomCards, work *pendi
 			work.waits = true // a tentative close may still turn out invalid
 		case end != nil && b.Opening().Type == chat.CardRoll: // a roll has no result
 		case end != nil && b.closer == k.host.Device:
-			if err := k.draftResult(ctx, t, id, end.By, work); err != nil {
+			if err := k.draftResult(ctx, t, b, work); err != nil {
 				return err
 			}
 		case end != nil, b.Until().IsZero():
@@ -197,7 +211,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 			work.at(again)
 			break
 		}
-		work.drafts = append(work.drafts, chat.Draft{
+		work.send(nil, chat.Draft{
 			Room: t.room.ID.String(), Username: k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
 			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
 		})

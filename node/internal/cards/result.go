@@ -8,6 +8,7 @@ import (
 	"tertulia/node/internal/naming"
 	"tertulia/node/internal/people"
 	"tertulia/node/internal/replica"
+	"tertulia/node/internal/roomview"
 )
 
 // Count returns the tallied card to display in the message that announces its result. The card is the same
@@ -31,11 +32,26 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 }
 
 // draftResult drafts the result message of a card whose close is final, unless this node has already posted
-// it.
-func (k *Manager) draftResult(ctx context.Context, t *roomCards, id string, closer card.Voter, work *pendingWork) error {
+// it. The message is written in the name of the person who closed the card.
+func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
+	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
 	if posted, err := k.hasPosted(ctx, t, name, card.ResultID(id)); posted || err != nil {
 		return err
+	}
+	phones := &t.room.View().Phones
+	phone := phones.Find(closer.Key)
+	if phone == nil && !closed.Until().IsZero() { // the node's own user closes a phone user's card at its deadline
+		phone = phones.Find(closed.message.ClientKey)
+	}
+	var guest *chat.Guest
+	if phone != nil {
+		if _, posted, err := t.store.Client(ctx, t.room.ID, phone.Person, card.ResultID(id)); posted || err != nil {
+			return err
+		}
+		if guest = k.guestOf(ctx, t, phone); guest != nil {
+			name = guest.Username
+		}
 	}
 	b, err := t.board(ctx, id)
 	if chat.CodeOf(err) == chat.CodeNotFound {
@@ -44,9 +60,19 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, id string, clos
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
-		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
+		work.send(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
 	}
 	return nil
+}
+
+// guestOf returns the identity with which this node can write for a phone user. It returns nil if the person was removed,
+// or if their key is not available here.
+func (k *Manager) guestOf(ctx context.Context, t *roomCards, phone *roomview.Phone) *chat.Guest {
+	key, err := k.host.PhoneKey(ctx, t.room.ID, phone.Person)
+	if err != nil || key == nil || phone.Removed() {
+		return nil
+	}
+	return &chat.Guest{Key: key, Grant: chat.Grant{Kind: chat.GrantPhone, Username: phone.Name, Room: t.room.ID.String()}}
 }
 
 // clientVoid is the prefix of the client ID of the message that announces a later voiding. The card's ID follows it.
@@ -68,7 +94,7 @@ func (k *Manager) draftVoid(ctx context.Context, t *roomCards, b *board, work *p
 	}
 	posted, err := k.hasPosted(ctx, t, own.Name, clientVoid+id)
 	if !posted && err == nil && !t.isGone(ctx, &b.message) {
-		work.drafts = append(work.drafts, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
+		work.send(nil, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
 	}
 	return err
 }
