@@ -116,5 +116,6 @@ func ReceiptsText(lang locale.Language, r *chat.Room) string {
 	if !r.HasTentative() || w.Restored || w.Reason != chat.WaitReturn && (w.Reason != chat.WaitNobody || !w.Away) {
 		return ""
 	}
-	return lang.Tr(phrase.ReceiptsWait)
+	names, _ := lang.AwaitedNames(w)
+	return lang.Tr(phrase.ReceiptsWait, locale.Args{"Names": names})
 }

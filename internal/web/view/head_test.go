@@ -5,7 +5,6 @@ import (
 
 	"tertulia/chat"
 	"tertulia/internal/locale"
-	"tertulia/internal/locale/phrase"
 	"tertulia/internal/view/present"
 )
 
@@ -15,8 +14,8 @@ func TestAGuestIsToldWhyNothingIsMarkedAsRead(t *testing.T) {
 		last    chat.State
 		want    string
 	}{
-		{chat.Waiting{Reason: chat.WaitNobody, Away: true}, chat.Tentative, phrase.ReceiptsWait},
-		{chat.Waiting{Reason: chat.WaitReturn}, chat.Tentative, phrase.ReceiptsWait},
+		{chat.Waiting{Reason: chat.WaitNobody, Away: true, Members: []string{"Ana"}}, chat.Tentative, "Read marks are waiting for Ana to come online. Messages still arrive."},
+		{chat.Waiting{Reason: chat.WaitReturn, Members: []string{"Ana", "Bo"}, Enough: 1}, chat.Tentative, "Read marks are waiting for Ana or Bo to come online. Messages still arrive."},
 		{chat.Waiting{Reason: chat.WaitNobody, Away: true}, chat.Final, ""},
 		{chat.Waiting{Reason: chat.WaitNobody}, chat.Tentative, ""}, // this computer is the only voter
 	} {
