@@ -194,7 +194,7 @@ func measurePhones(t *testing.T, n int, program string) {
 		alone[len(alone)/2].Round(100*time.Microsecond), before, 1000*(memory(t, pid)-before)/(n-1), 1000*(memoryOf(t, pid, "VmHWM:")-before)/(n-1))
 
 	<-time.After(time.Duration(n)*7*time.Millisecond + 2*time.Second) // for the last read receipts
-	const idle = 27 * sealed.Heartbeat // three of the longest intervals, because all heartbeats are sent at once
+	const idle = 27 * sealed.Heartbeat                                // three of the longest intervals, because all heartbeats are sent at once
 	used := spent(t, pid)
 	<-time.After(idle)
 	t.Logf("while nobody writes, it takes %.2f%% of a core", 100*float64(spent(t, pid)-used)/float64(idle))
