@@ -56,8 +56,9 @@ func TestOnePhoneLoadsAMessageForAllThatShowTheSame(t *testing.T) {
 
 func TestHeartbeatsSlowDownInACrowdForThePagesThatAcceptIt(t *testing.T) {
 	h := newHost(t, func(n Node, cfg *Config) Node { cfg.minCrowd = 3; return n })
-	recent, older := h.enter(h.address.URL, webtest.Person{Name: "Kim", FastBeats: true}), h.phone("Lee")
-	third := h.phone("Noa")
+	older, third := h.phone("Lee"), h.phone("Noa")
+	// Kim enters last, because this page sends no heartbeats and would be away if the others were slow to join.
+	recent := h.enter(h.address.URL, webtest.Person{Name: "Kim", FastBeats: true})
 	recent.until("it is told of slower heartbeats", func() bool { return recent.BeatMS == int(3*sealed.Heartbeat.Milliseconds()) })
 	h.say("Hello")
 	if older.final("Hello"); older.BeatMS != 0 {

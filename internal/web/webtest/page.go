@@ -219,6 +219,10 @@ func (p *Page) Transfer(what Object, upload []byte) (*Page, error) {
 	defer c.Close()
 	what["ticket"] = p.Entered.Ticket
 	t := &Page{Channel: c}
-	_ = t.Say(what, upload) // fails if the node rejects us; Next returns the reason
+	// The hello goes first, because encrypting a large file can take longer than the node waits for a hello.
+	// Either request fails if the node rejects us; Next returns the reason.
+	if t.Say(what) == nil && len(upload) > 0 {
+		_ = t.Say(upload)
+	}
 	return t, t.Until(func() bool { return t.Done })
 }
