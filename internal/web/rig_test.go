@@ -37,7 +37,7 @@ func startNode(t *testing.T, cfg node.Config, adapt ...func(Node, *Config) Node)
 		serving sync.WaitGroup
 		running sync.WaitGroup
 	)
-	h.ctx, cancel = context.WithTimeout(context.Background(), time.Minute)
+	h.ctx, cancel = context.WithTimeout(context.Background(), 5*time.Minute) // under the race detector, encrypting a backup can take over a minute
 	nodeCtx, stop := context.WithCancel(context.Background())
 	running.Go(func() { h.ok(n.Run(nodeCtx)) })
 	<-n.Ready()
