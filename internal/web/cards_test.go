@@ -114,6 +114,19 @@ func TestTheResultOfAPhonesPollIsPostedOnceInThatPersonsName(t *testing.T) {
 	}
 }
 
+func TestAnAdministratorWhoClosesAPhonesPollEarlyPostsItsResult(t *testing.T) {
+	h := newHost(t)
+	kim, spec := h.phone("Kim"), lunch
+	spec.Until = time.Now().Add(time.Hour)
+	kim.call(object{"call": "send", "draft": object{"clientId": "lunch", "room": h.room.ID, "kind": "text", "card": spec}})
+	kim.until("it is docked", func() bool { return len(kim.Docked) == 1 })
+	h.move(kim.Docked[0].ID, chat.Move{Do: chat.DoClose})
+	h.until("the result is posted", func(r chat.Room) bool { return r.Last.Result != nil })
+	if poster := h.now().Last.Sender; poster != "Ana" {
+		t.Errorf("the result was posted by %s", poster)
+	}
+}
+
 func TestAnOpenCardFarUpInTheConversationIsDocked(t *testing.T) {
 	h := newHost(t)
 	id := h.open(h.room.ID, lunch)

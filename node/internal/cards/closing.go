@@ -139,7 +139,7 @@ type pendingDraft struct {
 	guest *chat.Guest
 }
 
-func (c *pendingWork) send(guest *chat.Guest, d chat.Draft) {
+func (c *pendingWork) add(guest *chat.Guest, d chat.Draft) {
 	c.drafts = append(c.drafts, pendingDraft{d, guest})
 }
 
@@ -211,7 +211,7 @@ func (k *Manager) closeOverdue(ctx context.Context, t *roomCards, b *board, work
 			work.at(again)
 			break
 		}
-		work.send(nil, chat.Draft{
+		work.add(nil, chat.Draft{
 			Room: t.room.ID.String(), Username: k.usernameFor(ctx, card.Voter{Key: b.message.ClientKey}), Kind: chat.KindMove, ReplyTo: id,
 			Move: &chat.Move{Do: chat.DoClose}, ClientID: clientClose + id,
 		})

@@ -32,7 +32,8 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 }
 
 // draftResult drafts the result message of a card whose close is final, unless this node has already posted
-// it. The message is written in the name of the person who closed the card.
+// it. The message is written in the name of the person who closed the card. The node's own user only stands in for a phone
+// user when it closes their card at the deadline, so that result is written in the phone user's name.
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
 	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
@@ -41,7 +42,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 	}
 	phones := &t.room.View().Phones
 	phone := phones.Find(closer.Key)
-	if phone == nil && !closed.Until().IsZero() { // the node's own user closes a phone user's card at its deadline
+	if due := closed.Until(); phone == nil && !due.IsZero() && !closed.Close().Time.Before(due) {
 		phone = phones.Find(closed.message.ClientKey)
 	}
 	var guest *chat.Guest
@@ -60,7 +61,7 @@ func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, 
 		return err
 	}
 	if c, _ := b.Show(k.reader(ctx, t.room, name)); c.State == chat.Final && (c.Type != chat.CardAgenda || card.HasBegun(&c) && b.isOfficial(t.room)) {
-		work.send(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
+		work.add(guest, chat.Draft{Room: t.room.ID.String(), Username: name, Text: card.Result(&c), ReplyTo: id, ClientID: card.ResultID(id)})
 	}
 	return nil
 }
@@ -94,7 +95,7 @@ func (k *Manager) draftVoid(ctx context.Context, t *roomCards, b *board, work *p
 	}
 	posted, err := k.hasPosted(ctx, t, own.Name, clientVoid+id)
 	if !posted && err == nil && !t.isGone(ctx, &b.message) {
-		work.send(nil, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
+		work.add(nil, chat.Draft{Room: t.room.ID.String(), Username: own.Name, Text: card.VoidNotice(b.Opening(), void.Text), ClientID: clientVoid + id})
 	}
 	return err
 }
