@@ -116,6 +116,9 @@ func ReceiptsText(lang locale.Language, r *chat.Room) string {
 	if !r.HasTentative() || w.Restored || w.Reason != chat.WaitReturn && (w.Reason != chat.WaitNobody || !w.Away) {
 		return ""
 	}
+	if w.Reason == chat.WaitNobody && len(w.Members) > 1 { // Members lists everybody else, although a few may be enough
+		return lang.Tr(phrase.ReceiptsWaitOthers)
+	}
 	names, _ := lang.AwaitedNames(w)
 	return lang.Tr(phrase.ReceiptsWait, locale.Args{"Names": names})
 }
