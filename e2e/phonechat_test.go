@@ -34,7 +34,10 @@ func TestPeopleOnPhonesDoWhatAChatLetsThemDo(t *testing.T) {
 		t.Errorf("the correction says %q", l.Text)
 	}
 
+	bia.acts("I can bring mine")
 	caio := h.joins(h.address, "Caio")
+	bia.sees(openDialog.with(wording("Caio"))) // the open menu lists the new reader
+	bia.do("press", "Escape")
 	bia.sees(row("I can bring mine").with(named("img", "Read")))
 	caio.acts("I can bring mine", "👍")
 	changed("reaction", answer.ID)

@@ -6,6 +6,7 @@ import { state } from "../model/state";
 import { act } from "../model/view";
 import type { Draft, Row } from "../protocol";
 import { t } from "../words";
+import { useUpdates } from "./card";
 import { copy } from "./copy";
 import { openMenu } from "./dialog";
 import { composerField, summary } from "./draft";
@@ -51,7 +52,13 @@ async function copyText(row: Row) {
   if (text) copy(text);
 }
 
-export function MessageMenu({ room, row, item, at }: { room: string; row: Row; item?: Item; at: Point }) {
+/** The menu of a message. It follows changes to the message, such as new readers or an edit, while it is open. */
+export function MessageMenu({ room, row: opened, item: draft, at }: { room: string; row: Row; item?: Item; at: Point }) {
+  useUpdates();
+  const now = state.rows.find((row) => (draft ? row.clientId === opened.clientId : row.key === opened.key));
+  const item = now ? undefined : draft;
+  // A long text stays as it was, because the user may have loaded all of it.
+  const row = now?.more ? { ...now, text: opened.text, more: opened.more } : (now ?? opened);
   const about = row.card && row.card.type !== "minutes" ? `${t("DeleteAbout")} ${t("DeleteCard")}` : t("DeleteAbout");
   const keys = (row.album?.tiles ?? [row]).map(({ key }) => key);
   const remove = () => confirm(t("DeleteTitle"), about, t("DeleteForAll"), () => keys.map((key) => change(room, key, "deleted")));
