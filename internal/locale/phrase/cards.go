@@ -33,7 +33,7 @@ const (
 	CardSoFar            = "{{.Votes}} so far"
 	CardAbandoned        = "Nobody here can close it: {{.Name}} has left, and there is no administrator."
 	CardStaysInMinutes   = "Minutes still show a poll or list in full if it is already closed or already in them."
-	CardCollecting       = "It closes when the computer that posted it, or an administrator's, has collected what was sent in time. {{.Name}} can also close it."
+	CardCollecting       = "It closes when the computer that posted it, or an administrator's, has collected what was sent in time. {{.Name}} can also close it, unless they have left the room."
 	CardAwaitsMailbox    = "Not closed yet: votes that were cast in time may be at a mailbox that cannot be reached ({{.Names}}). It closes by itself once they are fetched."
 	CardCloseUncollected = "Votes that are still at the mailbox will not count."
 )
