@@ -82,6 +82,24 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	p.do("seesInView", row("In the tunnel"))
 	p.do("holds", `document.querySelector(".unread + li")?.textContent.includes("In the tunnel")`)
 
+	// An edit and a deletion without a connection are marked as waiting, and a second edit starts from the first.
+	p.writes("The fee is 10")
+	p.writes("Wrong room")
+	p.showsOnce("The fee is 10", "Wrong room")
+	h.laptop.plug(false)
+	p.sees(saying("heading", "Connecting"))
+	p.acts("The fee is 10", "Edit")
+	p.writes("The fee is 20")
+	p.acts("Wrong room", "Delete", "Delete for everybody")
+	p.sees(row("The fee is 20").with(named("img", "Edit Waiting to be sent")), row("Wrong room").with(named("img", "Delete Waiting to be sent")))
+	p.picture("changes-offline")
+	p.acts("The fee is 20", "Edit")
+	p.do("holds", `document.querySelector("textarea")?.value === "The fee is 20"`)
+	p.writes("The fee is 10")
+	h.laptop.plug(true)
+	p.do("lacks", row("Wrong room"))
+	p.showsOnce("The fee is 10")
+
 	// A draft outlasts the removal of its shared copy, which is what sending from another tab does.
 	p.do("fill", composer, "Half a thought")
 	p.do("evaluate", `Object.keys(localStorage).filter((key) => key.includes("/text/")).forEach((key) => localStorage.removeItem(key))`)

@@ -130,11 +130,35 @@ export function unsent(): Item[] {
 export const movesOn = (card: string): Move[] =>
   items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);
 
-/** Returns the emoji of the user's reactions to a row that wait for a connection. */
-export const reactionsOn = (row: Row): string =>
-  items
-    .flatMap(({ draft, taken }) => (!line && !taken && draft.kind === "reacted" && draft.replyTo === row.key && draft.text) || [])
-    .join("");
+/** Returns the user's drafts that refer to a row and wait for a connection. */
+const waitingOn = (row: Row): Draft[] =>
+  items.flatMap(({ draft, taken }) => (!line && !taken && draft.replyTo === row.key ? draft : []));
+
+/** Names the user's changes to a row that wait for a connection. */
+export function changesOn(row: Row): string {
+  const name = ({ kind, text }: Draft) =>
+    ({
+      reacted: text,
+      unreacted: `−${text}`,
+      edited: t("Edit"),
+      deleted: t("Delete"),
+      pinned: t("Pin"),
+      unpinned: t("Unpin"),
+    })[kind as string] ?? [];
+  return [...new Set(waitingOn(row).flatMap(name))].join(" ");
+}
+
+/** Returns the body of a text that the node has not formatted yet. */
+export const plainBody = (text?: string): Row["body"] =>
+  text ? text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined;
+
+/** Returns the row with the text of the user's last edit, if that edit waits for a connection. */
+export function withEdit(row: Row): Row {
+  const edit = waitingOn(row)
+    .reverse()
+    .find(({ kind }) => kind === "edited");
+  return edit ? { ...row, text: edit.text, body: plainBody(edit.text), more: undefined } : row;
+}
 
 export const waitsOn = (card: string) => items.some(({ draft, taken }) => draft.move && draft.replyTo === card && !taken);
 

@@ -1,7 +1,7 @@
 // Message actions: react, reply, copy, forward, edit, pin and delete.
 import { useState } from "preact/hooks";
 import { setAbout } from "../model/compose";
-import { drop, type Item, post } from "../model/outbox";
+import { drop, type Item, post, withEdit } from "../model/outbox";
 import { state } from "../model/state";
 import { act } from "../model/view";
 import type { Draft, Row } from "../protocol";
@@ -43,7 +43,7 @@ const uncut = async (row: Row) => (row.more ? (await act({ call: "whole", key: r
 
 export async function edit(row: Row): Promise<void> {
   closeSheet(composerField());
-  const whole = await uncut(row);
+  const whole = await uncut(withEdit(row));
   if (whole) setAbout(whole, true);
 }
 
@@ -58,7 +58,7 @@ export function MessageMenu({ room, row: opened, item: draft, at }: { room: stri
   const now = state.rows.find((row) => (draft ? row.clientId === opened.clientId : row.key === opened.key));
   const item = now ? undefined : draft;
   // A long text stays as it was, because the user may have loaded all of it.
-  const row = now?.more ? { ...now, text: opened.text, more: opened.more } : (now ?? opened);
+  const row = withEdit(now?.more ? { ...now, text: opened.text, more: opened.more } : (now ?? opened));
   const about = row.card && row.card.type !== "minutes" ? `${t("DeleteAbout")} ${t("DeleteCard")}` : t("DeleteAbout");
   const keys = (row.album?.tiles ?? [row]).map(({ key }) => key);
   const remove = () => confirm(t("DeleteTitle"), about, t("DeleteForAll"), () => keys.map((key) => change(room, key, "deleted")));

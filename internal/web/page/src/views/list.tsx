@@ -1,6 +1,6 @@
 // The message list: the rows from the node, followed by unsent drafts.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Item, idPrefix, reactionsOn, unsent } from "../model/outbox";
+import { changesOn, type Item, idPrefix, plainBody, unsent, withEdit } from "../model/outbox";
 import { state, touch, update } from "../model/state";
 import { go } from "../model/view";
 import { line, tell } from "../net/calls";
@@ -48,7 +48,7 @@ function rowOf({ draft, quote, file }: Item, first: boolean, last: boolean): Row
     mine: true,
     clientId: draft.clientId,
     text,
-    body: text ? text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined,
+    body: plainBody(text),
     clock: new Date(draft.written).toLocaleTimeString(lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" }),
     file: file && { name: file.name, status: sizeInWords(file.size), picture: file.picture },
     quote,
@@ -110,7 +110,7 @@ export function List({ room }: { room: string }) {
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
-  const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row })), ...drafts];
+  const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row: withEdit(row) })), ...drafts];
   const unused = state.online && !head.older && !head.newer && !all.some(({ row }) => row.kind === "message");
   return (
     <div class="list">
@@ -126,7 +126,7 @@ export function List({ room }: { room: string }) {
       >
         <ol>
           {all.map(({ row, item }) => (
-            <RowView key={identity(row)} room={room} row={row} item={item} waiting={reactionsOn(row)} onGrow={unfold} />
+            <RowView key={identity(row)} room={room} row={row} item={item} waiting={changesOn(row)} onGrow={unfold} />
           ))}
         </ol>
       </div>

@@ -16,7 +16,7 @@ import { below, openSheet, type Point, Sheet } from "./sheet";
 import { Body } from "./text";
 
 interface Props {
-  /** The emoji of reactions that are not sent yet. */
+  /** The user's changes to the message that are not sent yet. */
   waiting: string;
   room: string;
   row: Row;
