@@ -88,10 +88,12 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	p.showsOnce("The fee is 10", "Wrong room")
 	h.laptop.plug(false)
 	p.sees(saying("heading", "Connecting"))
+	p.acts("The fee is 10", "🎉")
+	p.acts("The fee is 10", "🎉")
 	p.acts("The fee is 10", "Edit")
 	p.writes("The fee is 20")
 	p.acts("Wrong room", "Delete", "Delete for everybody")
-	p.sees(row("The fee is 20").with(named("img", "Edit Waiting to be sent")), row("Wrong room").with(named("img", "Delete Waiting to be sent")))
+	p.sees(row("The fee is 20").with(named("img", "−🎉 Edit Waiting to be sent")), row("Wrong room").with(named("img", "Delete Waiting to be sent")))
 	p.picture("changes-offline")
 	p.acts("The fee is 20", "Edit")
 	p.do("holds", `document.querySelector("textarea")?.value === "The fee is 20"`)
@@ -99,6 +101,14 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	h.laptop.plug(true)
 	p.do("lacks", row("Wrong room"))
 	p.showsOnce("The fee is 10")
+	p.do("lacks", button("🎉 1")) // the second tap took the reaction back
+
+	// A message that was written to a connection may have arrived, and cancelling it says so.
+	h.village.drop("drop\n")
+	p.writes("Not for you")
+	p.acts("Not for you", "Cancel sending")
+	p.sees(wording("It may have been sent already"))
+	h.village.drop("")
 
 	// A draft outlasts the removal of its shared copy, which is what sending from another tab does.
 	p.do("fill", composer, "Half a thought")

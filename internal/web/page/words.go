@@ -133,6 +133,7 @@ var commonWords = map[string]string{
 	"PageInviteNeeds":   phrase.PageInviteNeeds,
 	"PageKeepDownload":  phrase.PageKeepDownload,
 	"PageLater":         phrase.PageLater,
+	"PageMaybeSent":     phrase.PageMaybeSent,
 	"PageMenu":          phrase.PageMenu,
 	"PageMessages":      phrase.PageMessages,
 	"PageMoreEmoji":     phrase.PageMoreEmoji,

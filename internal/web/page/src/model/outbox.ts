@@ -20,6 +20,8 @@ const keepChangeMs = 30_000;
 const standInMs = 10_000;
 /** How long an accepted move is still applied optimistically, while the updated card is in transit. */
 const moveMs = 2000;
+/** How long a change may be unanswered before its message shows that it waits. */
+const answerMs = 400;
 const maxRetryMs = 8000;
 export const idPrefix = "page-";
 export const newId = () => idPrefix + bytesToHex(randomBytes(16));
@@ -30,6 +32,8 @@ interface Stored {
   /** For a move, the title of its card. */
   title?: string;
   file?: { name: string; size: number; picture: boolean };
+  /** The draft was written to a connection, so a node may have it even if none has answered. */
+  tried?: boolean;
   /** When a node first accepted the draft (`taken`), and the key of the last node that accepted it (`by`). */
   taken?: number;
   by?: string;
@@ -51,8 +55,8 @@ let items: Item[] = [];
 let lastWritten = 0;
 const sendingIn = new Set<string>();
 
-function store({ draft, quote, title, file, taken, by }: Item) {
-  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, taken, by });
+function store({ draft, quote, title, file, tried, taken, by }: Item) {
+  saved.set(`out/${draft.clientId}`, { draft, quote, title, file, tried, taken, by });
 }
 
 /** Loads the drafts stored by an earlier page load or by another tab. */
@@ -106,6 +110,7 @@ export async function post(
       .filter((old) => old.draft.move?.for === draft.move?.for)
       .forEach(drop);
   if (!line && draft.kind !== "text") toast(t("PageLater"));
+  setTimeout(() => item.taken || update(), 1.25 * answerMs);
   update();
   flush();
   return true;
@@ -120,6 +125,12 @@ export function drop(item: Item): void {
   update();
 }
 
+/** Drops a draft at the user's request, and warns them if a node may have it already. */
+export function unsend(item: Item): void {
+  if (item.file ? item.progress === 1 : item.tried) toast(t("PageMaybeSent"));
+  drop(item);
+}
+
 /** Returns the open room's outgoing messages for which the node has not sent a row yet. */
 export function unsent(): Item[] {
   const shown = ({ taken }: Item) => !taken || ((!state.head.newer || state.seeksEnd) && Date.now() - taken < standInMs);
@@ -130,35 +141,11 @@ export function unsent(): Item[] {
 export const movesOn = (card: string): Move[] =>
   items.flatMap(({ draft, taken }) => (draft.replyTo === card && (!taken || Date.now() - taken < moveMs) && draft.move) || []);
 
-/** Returns the user's drafts that refer to a row and wait for a connection. */
-const waitingOn = (row: Row): Draft[] =>
-  items.flatMap(({ draft, taken }) => (!line && !taken && draft.replyTo === row.key ? draft : []));
-
-/** Names the user's changes to a row that wait for a connection. */
-export function changesOn(row: Row): string {
-  const name = ({ kind, text }: Draft) =>
-    ({
-      reacted: text,
-      unreacted: `−${text}`,
-      edited: t("Edit"),
-      deleted: t("Delete"),
-      pinned: t("Pin"),
-      unpinned: t("Unpin"),
-    })[kind as string] ?? [];
-  return [...new Set(waitingOn(row).flatMap(name))].join(" ");
-}
-
-/** Returns the body of a text that the node has not formatted yet. */
-export const plainBody = (text?: string): Row["body"] =>
-  text ? text.split("\n").map((text) => ({ spans: [{ text }] })) : undefined;
-
-/** Returns the row with the text of the user's last edit, if that edit waits for a connection. */
-export function withEdit(row: Row): Row {
-  const edit = waitingOn(row)
-    .reverse()
-    .find(({ kind }) => kind === "edited");
-  return edit ? { ...row, text: edit.text, body: plainBody(edit.text), more: undefined } : row;
-}
+/** Returns the user's drafts that refer to a message and that no node has accepted yet, oldest first. */
+export const waitingOn = (key: string): Draft[] =>
+  items.flatMap(({ draft, taken }) =>
+    !taken && draft.replyTo === key && (!line || Date.now() - draft.written > answerMs) ? draft : [],
+  );
 
 export const waitsOn = (card: string) => items.some(({ draft, taken }) => draft.move && draft.replyTo === card && !taken);
 
@@ -204,6 +191,8 @@ async function sendAll(lane: string) {
     if (!item) break;
     const on = line;
     if (item.writtenOn !== on) item.draft.queued = true;
+    item.tried = true;
+    store(item);
     const refusal = item.file ? await sendFile(item, item.file.name) : (await ask({ call: "send", draft: item.draft })).error;
     if (!items.includes(item)) continue;
     if (!refusal) {

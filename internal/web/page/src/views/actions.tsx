@@ -1,7 +1,8 @@
 // Message actions: react, reply, copy, forward, edit, pin and delete.
 import { useState } from "preact/hooks";
 import { setAbout } from "../model/compose";
-import { drop, type Item, post, withEdit } from "../model/outbox";
+import { type Item, post, unsend } from "../model/outbox";
+import { reacted, withChanges } from "../model/pending";
 import { state } from "../model/state";
 import { act } from "../model/view";
 import type { Draft, Row } from "../protocol";
@@ -22,8 +23,6 @@ const moreEmoji =
 
 const change = (room: string, key: string, kind: Draft["kind"], text?: string) => post({ room, kind, replyTo: key, text });
 
-const reacted = (row: Row, emoji: string) => !!row.reactions?.some((reaction) => reaction.emoji === emoji && reaction.mine);
-
 export const react = (room: string, row: Row, emoji: string) =>
   change(
     room,
@@ -43,7 +42,7 @@ const uncut = async (row: Row) => (row.more ? (await act({ call: "whole", key: r
 
 export async function edit(row: Row): Promise<void> {
   closeSheet(composerField());
-  const whole = await uncut(withEdit(row));
+  const whole = await uncut(withChanges(row));
   if (whole) setAbout(whole, true);
 }
 
@@ -58,7 +57,7 @@ export function MessageMenu({ room, row: opened, item: draft, at }: { room: stri
   const now = state.rows.find((row) => (draft ? row.clientId === opened.clientId : row.key === opened.key));
   const item = now ? undefined : draft;
   // A long text stays as it was, because the user may have loaded all of it.
-  const row = withEdit(now?.more ? { ...now, text: opened.text, more: opened.more } : (now ?? opened));
+  const row = withChanges(now?.more ? { ...now, text: opened.text, more: opened.more } : (now ?? opened));
   const about = row.card && row.card.type !== "minutes" ? `${t("DeleteAbout")} ${t("DeleteCard")}` : t("DeleteAbout");
   const keys = (row.album?.tiles ?? [row]).map(({ key }) => key);
   const remove = () => confirm(t("DeleteTitle"), about, t("DeleteForAll"), () => keys.map((key) => change(room, key, "deleted")));
@@ -81,7 +80,7 @@ export function MessageMenu({ room, row: opened, item: draft, at }: { room: stri
       {row.mayEdit && <Choice icon="edit" label={t("Edit")} run={() => edit(row)} />}
       {row.mayReply && state.head.mayPin && <Choice icon="pin" label={row.pinned ? t("Unpin") : t("Pin")} run={pin} />}
       {row.mayDelete && <Choice icon="trash" label={t("Delete")} danger run={remove} />}
-      {item && !item.taken && <Choice icon="close" label={t("PageUnsend")} danger run={() => drop(item)} />}
+      {item && !item.taken && <Choice icon="close" label={t("PageUnsend")} danger run={() => unsend(item)} />}
       <div class="facts">
         <p>{item ? t("PageWaits") : row.tip}</p>
         {row.reactions?.map(({ emoji, names }) => (

@@ -1,6 +1,6 @@
 // The file or picture of a message, and the viewer.
 import { useEffect, useRef, useState } from "preact/hooks";
-import { drop, type Item } from "../model/outbox";
+import { type Item, unsend } from "../model/outbox";
 import { reason, toast } from "../model/state";
 import { line, offline } from "../net/calls";
 import { download } from "../net/transfer";
@@ -81,7 +81,7 @@ export function Upload({ item, file, local }: { item: Item } & Pick<Props, "file
       label={t("PageUnsend")}
       tabIndex={-1}
       disabled={!!item.taken}
-      onClick={() => drop(item)}
+      onClick={() => unsend(item)}
     />
   );
   return file.picture ? (

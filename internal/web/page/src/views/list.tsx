@@ -1,6 +1,7 @@
 // The message list: the rows from the node, followed by unsent drafts.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { changesOn, type Item, idPrefix, plainBody, unsent, withEdit } from "../model/outbox";
+import { type Item, idPrefix, unsent } from "../model/outbox";
+import { changesOn, plainBody, withChanges } from "../model/pending";
 import { state, touch, update } from "../model/state";
 import { go } from "../model/view";
 import { line, tell } from "../net/calls";
@@ -110,7 +111,7 @@ export function List({ room }: { room: string }) {
   const waiting = unsent();
   const afterMine = rows[rows.length - 1]?.mine;
   const drafts = waiting.map((item, i) => ({ item, row: rowOf(item, i === 0 && !afterMine, i === waiting.length - 1) }));
-  const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row: withEdit(row) })), ...drafts];
+  const all: { row: Row; item?: Item }[] = [...rows.map((row) => ({ row: withChanges(row) })), ...drafts];
   const unused = state.online && !head.older && !head.newer && !all.some(({ row }) => row.kind === "message");
   return (
     <div class="list">
