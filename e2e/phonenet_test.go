@@ -93,7 +93,7 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	p.acts("The fee is 10", "Edit")
 	p.writes("The fee is 20")
 	p.acts("Wrong room", "Delete", "Delete for everybody")
-	p.sees(row("The fee is 20").with(named("img", "−🎉 Edit Waiting to be sent")), row("Wrong room").with(named("img", "Delete Waiting to be sent")))
+	p.sees(row("The fee is 20").with(named("img", "−🎉, Edit Waiting to be sent")), row("Wrong room").with(named("img", "Delete Waiting to be sent")))
 	p.picture("changes-offline")
 	p.acts("The fee is 20", "Edit")
 	p.do("holds", `document.querySelector("textarea")?.value === "The fee is 20"`)
@@ -103,12 +103,16 @@ func TestAPhoneLosesAndRepeatsNothing(t *testing.T) {
 	p.showsOnce("The fee is 10")
 	p.do("lacks", button("🎉 1")) // the second tap took the reaction back
 
-	// A message that was written to a connection may have arrived, and cancelling it says so.
-	h.village.drop("drop\n")
-	p.writes("Not for you")
+	// A cancelled message is deleted if it has reached the node. It does unless an unanswered request is ahead of it.
+	p.do("fill", composer, "Not for you")
+	h.village.drop(fmt.Sprintf("iifname %q ip protocol tcp tcp flags & psh == psh drop\n", h.host.port))
+	p.taps(button("Send"))
 	p.acts("Not for you", "Cancel sending")
 	p.sees(wording("It may have been sent already"))
 	h.village.drop("")
+	p.writes("Never mind")
+	p.showsOnce("Never mind")
+	p.do("lacks", row("Not for you"))
 
 	// A draft outlasts the removal of its shared copy, which is what sending from another tab does.
 	p.do("fill", composer, "Half a thought")

@@ -26,7 +26,7 @@ const (
 	PageDelivered     = "Delivered"
 	PageRead          = "Read"
 	PageUnsend        = "Cancel sending"
-	PageMaybeSent     = "It may have been sent already. If it comes back, delete it."
+	PageMaybeSent     = "It may have been sent already. If so, this page will delete it."
 	PageMoreEmoji     = "More emoji"
 	PageCopyFailed    = "This browser does not let the page copy."
 	PageCamera        = "Camera"

@@ -4,7 +4,7 @@ import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
 import { ask, line, temporary } from "../net/calls";
 import { sleep } from "../net/channel";
 import { pictureTypes, upload } from "../net/transfer";
-import type { Draft, Move, Refusal, Row } from "../protocol";
+import type { Draft, Move, Refusal, Row, Tile } from "../protocol";
 import { t } from "../words";
 import { deleteBlob, getBlob, putBlob } from "./blobs";
 import { giveBack } from "./compose";
@@ -125,10 +125,29 @@ export function drop(item: Item): void {
   update();
 }
 
-/** Drops a draft at the user's request, and warns them if a node may have it already. */
+/** Returns the client IDs of cancelled drafts that a node may have received. */
+const cancelled = () => saved.get<string[]>("cancelled") ?? [];
+
+/** Drops a draft at the user's request. If a node may have it already, the message is deleted when its row arrives. */
 export function unsend(item: Item): void {
-  if (item.file ? item.progress === 1 : item.tried) toast(t("PageMaybeSent"));
+  if (item.file ? item.progress === 1 : item.tried) {
+    saved.set("cancelled", [...cancelled(), item.draft.clientId].slice(-maxWaiting));
+    toast(t("PageMaybeSent"));
+  }
   drop(item);
+}
+
+function deleteCancelled() {
+  const { room } = state.head;
+  for (const id of cancelled()) {
+    const row = state.rows.flatMap<Row | Tile>((row) => row.album?.tiles ?? row).find(({ clientId }) => clientId === id);
+    if (!row || !room) continue;
+    saved.set(
+      "cancelled",
+      cancelled().filter((other) => other !== id),
+    );
+    void post({ room, kind: "deleted", replyTo: row.key });
+  }
 }
 
 /** Returns the open room's outgoing messages for which the node has not sent a row yet. */
@@ -161,6 +180,7 @@ export const sending = () => sendingIn.size > 0;
 
 /** Matches drafts to the node's rows, and drops those that are replicated, final or too old. */
 export function settle(): void {
+  deleteCancelled();
   const spare = items.filter((item) => item.taken).slice(0, -maxTaken);
   for (const item of items) {
     const shows = ({ clientId }: { clientId?: string }) => clientId === item.draft.clientId;

@@ -41,5 +41,5 @@ export function changesOn(row: Row): string {
     const change = changes[kind];
     if (change) names.set(...change);
   }
-  return [...names.values()].join(" ");
+  return [...names.values()].join(", ");
 }

@@ -39,6 +39,8 @@ export function stepFocus(elements: Iterable<Element>, step: number): void {
 export interface Point {
   x: number;
   y: number;
+  /** Where the menu ends if it must open upwards. The default is `y`. */
+  top?: number;
   /** The point comes from a long press, and the finger is still down. */
   held?: boolean;
 }
@@ -61,7 +63,8 @@ export function Sheet({ title, at, kind, back, children }: Props) {
     if (!sheet) return;
     if (at) {
       sheet.style.setProperty("--x", `${Math.max(8, Math.min(at.x, innerWidth - sheet.offsetWidth - 8))}px`);
-      sheet.style.setProperty("--y", `${Math.max(8, Math.min(at.y, innerHeight - sheet.offsetHeight - 8))}px`);
+      const y = at.y + sheet.offsetHeight + 8 > innerHeight ? (at.top ?? at.y) - sheet.offsetHeight : at.y;
+      sheet.style.setProperty("--y", `${Math.max(8, y)}px`);
     }
     (sheet.querySelector<HTMLElement>("[data-focus]") ?? sheet).focus({ preventScroll: true });
     const onKey = (event: KeyboardEvent) => {
@@ -108,8 +111,8 @@ export function Sheet({ title, at, kind, back, children }: Props) {
 
 /** Returns where the menu of a button opens. */
 export function below(event: Event): Point {
-  const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
-  return { x: left, y: bottom };
+  const { left, top, bottom } = (event.currentTarget as Element).getBoundingClientRect();
+  return { x: left, y: bottom, top };
 }
 
 /** A menu item. Choosing it calls `run` and closes the menu, unless `run` opened another dialog. */
