@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -35,7 +36,7 @@ const linkCodePrefix = "tertulia-device:"
 // the error is sent to the page.
 func (s *server) serveChannel(ctx context.Context, c *sealed.Conn) {
 	var h hello
-	soon, cancel := context.WithTimeout(ctx, helloWait)
+	soon, cancel := context.WithTimeout(ctx, cmp.Or(s.helloWait, helloWait))
 	err := c.Receive(soon, maxHelloBytes, &h)
 	if cancel(); err != nil {
 		return

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"tertulia/chat"
 	"tertulia/internal/locale/phrase"
@@ -167,7 +168,8 @@ func TestAFullRoomRefusesNewPagesAndDoesNotAffectAnotherRoomOfItsMember(t *testi
 	if testing.Short() || runtime.GOOS != "linux" {
 		t.Skip("it opens a thousand connections, from several loopback addresses")
 	}
-	h := newHost(t)
+	// These channels send no hello, and the first must still be open when a slow machine has opened the last.
+	h := newHost(t, func(n Node, cfg *Config) Node { cfg.helloWait = time.Hour; return n })
 	_, link := h.usesMailbox()
 	kitchen := h.opensThrough(link, must(h.CreateRoom(h.ctx, "Kitchen", chat.Lamport)).ID)
 	early := phone{must(h.through(h.address.Anywhere, webtest.Person{Name: "Kim", Room: h.room.ID})), t}

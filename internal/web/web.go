@@ -50,6 +50,7 @@ type Config struct {
 
 	pushTransport http.RoundTripper // test hook: replaces the connections to push services
 	minCrowd      int               // test hook: replaces the constant
+	helloWait     time.Duration     // test hook: replaces the constant
 }
 
 // HTTP server limits.
