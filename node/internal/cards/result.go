@@ -32,8 +32,8 @@ func (k *Manager) Count(ctx context.Context, r *replica.Room, id string) (c chat
 }
 
 // draftResult drafts the result message of a card whose close is final, unless this node has already posted
-// it. The message is written in the name of the person who closed the card. The node's own user only stands in for a phone
-// user when it closes their card at the deadline, so that result is written in the phone user's name.
+// it. The message is written in the name of the person who closed the card. There is one exception: if a phone user's
+// card closed automatically at its deadline, the message is written in the phone user's name.
 func (k *Manager) draftResult(ctx context.Context, t *roomCards, closed *board, work *pendingWork) error {
 	id, closer := closed.message.ID.String(), closed.Close().By
 	name := k.usernameFor(ctx, closer)
